@@ -10,7 +10,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { createSignalingServer, type SignalingServer } from '../signaling-server/server.ts';
 import { encodeLinkFragment } from '../src/base/space-keys.ts';
 import { endNodeWebRtc } from '../src/net/node-webrtc/node-platform.ts';
-import { groupTuningDefault } from '../src/replica/raft-group/config.ts';
+import { raftGroupTuningDefault } from '../src/replica/raft-group/config.ts';
 import { AlwaysOn } from './always-on.ts';
 import { startLeashedPeer } from './leashed.testing.ts';
 import { Person } from './person.testing.ts';
@@ -105,8 +105,8 @@ test(
   '[PEER5] it decides alone as soon as it is stable, keeps that over a restart, and goes on when the founder is gone',
   { tags: 'rest' },
   async () => {
-    const bounds = { ...groupTuningDefault.bounds, stableMs: 500, goneMs: 2000 };
-    const tuning = { ...groupTuningDefault, bounds };
+    const bounds = { ...raftGroupTuningDefault.bounds, stableMs: 500, goneMs: 2000 };
+    const tuning = { ...raftGroupTuningDefault, bounds };
     const space = crypto.getRandomValues(new Uint8Array(32));
     const url = `ws://127.0.0.1:${String(server.port)}/signal`;
     const dataDir = join(root, 'voting');

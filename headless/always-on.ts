@@ -7,7 +7,7 @@
 import type { ReplicaId } from '../src/base/ids.ts';
 import { countAhead } from '../src/clocks/vector-clock.ts';
 import { documentEngine } from '../src/replica/documents/document-engine.ts';
-import type { GroupTuning } from '../src/replica/raft-group/config.ts';
+import type { RaftGroupTuning } from '../src/replica/raft-group/config.ts';
 import { cleanName } from '../src/replica/peers/profile.ts';
 import type { Replica } from '../src/replica/replica.ts';
 import type { Files } from '../src/space/files/files.ts';
@@ -17,7 +17,7 @@ import type { Service } from '../src/space/runtime/service.ts';
 import type { SpaceRuntime } from '../src/space/runtime/space-runtime.ts';
 import { BookingService } from '../src/space/services/bookings.ts';
 import { useFiles } from '../src/space/services/files.ts';
-import { GroupService } from '../src/space/services/raft-group.ts';
+import { RaftGroupService } from '../src/space/services/raft-group.ts';
 import { MailboxService } from '../src/space/services/mailbox.ts';
 import { NamesService } from '../src/space/services/names.ts';
 import { serveGuests } from '../src/guests/members/serve.ts';
@@ -28,7 +28,7 @@ export interface AlwaysOnOptions extends FolderOptions {
   /** The most that the space's files may take here. */
   readonly filesBytesMax?: number | undefined;
   /** The tuning of the group that decides; tests wait less long. */
-  readonly tuning?: GroupTuning;
+  readonly tuning?: RaftGroupTuning;
 }
 
 const filesBytesMaxDefault = 10e9;
@@ -75,7 +75,7 @@ export class AlwaysOn {
     names.setName(name);
     peer.files = useFiles(runtime, { isAlwaysOn: true, bytesMax: filesBytesMax });
     // It votes, ahead of everybody who comes and goes.
-    const bookings = new BookingService(runtime, new GroupService(runtime, tuning));
+    const bookings = new BookingService(runtime, new RaftGroupService(runtime, tuning));
     serveGuests(runtime, names, { mailbox, decisions: bookings.knownDecisions() });
     return peer;
   }

@@ -12,7 +12,7 @@ import { endNodeWebRtc } from '../src/net/node-webrtc/node-platform.ts';
 import { nobleCrypto } from '../src/base/crypto.ts';
 import { AlwaysOn } from './always-on.ts';
 import { exportTo, importFrom } from './backup.ts';
-import { openBackup, sealBackup } from '../src/space/backup/encrypted-backup.ts';
+import { openBackup, encryptBackup } from '../src/space/backup/encrypted-backup.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'peerloom-backup-'));
 afterAll(async () => {
@@ -74,7 +74,7 @@ test('[PEER4] selected changes carry by hand what one side lacks, and refused pa
   expect(batches.length).toBe(1);
   const backup = { spaceId: ana.runtime.keys.spaceId, since, clock: ana.replica.durableClock, batches };
   const file = join(root, 'some.peerloom');
-  writeFileSync(file, await sealBackup(nobleCrypto, ana.runtime.keys.storage, backup));
+  writeFileSync(file, await encryptBackup(nobleCrypto, ana.runtime.keys.storage, backup));
   const whole = join(root, 'whole.peerloom');
   await exportTo(whole, ana.runtime);
   await ana.close();
@@ -100,19 +100,19 @@ test('[PEER4] a file that was changed, cut, reassembled or made for another spac
     return result.ok ? 'ok' : result.reason;
   };
   expect(await refusal(bytes)).toBe('ok');
-  const [header, sealed] = [65, 64 * 1024 + 16];
-  for (const at of [20, 40, header, header + sealed, bytes.length - 1]) {
+  const [header, encrypted] = [65, 64 * 1024 + 16];
+  for (const at of [20, 40, header, header + encrypted, bytes.length - 1]) {
     const flipped = bytes.slice();
     flipped[at]! ^= 1;
     expect(['seal', 'another-space']).toContain(await refusal(flipped));
   }
-  expect(await refusal(bytes.subarray(0, header + sealed))).toBe('seal');
+  expect(await refusal(bytes.subarray(0, header + encrypted))).toBe('seal');
   expect(await refusal(bytes.subarray(0, bytes.length - 1))).toBe('seal');
-  const first = bytes.subarray(header, header + sealed);
-  const second = bytes.subarray(header + sealed, header + 2 * sealed);
+  const first = bytes.subarray(header, header + encrypted);
+  const second = bytes.subarray(header + encrypted, header + 2 * encrypted);
   const swapped = bytes.slice();
   swapped.set(second, header);
-  swapped.set(first, header + sealed);
+  swapped.set(first, header + encrypted);
   expect(await refusal(swapped)).toBe('seal');
   expect(await refusal(bytes, new Uint8Array(32))).toBe('another-space');
   expect(await refusal(new Uint8Array(1000))).toBe('not-a-backup');

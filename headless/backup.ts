@@ -8,9 +8,9 @@ import { countAhead } from '../src/clocks/vector-clock.ts';
 import { nobleCrypto } from '../src/base/crypto.ts';
 import type { SpaceRuntime } from '../src/space/runtime/space-runtime.ts';
 import { openBackup } from '../src/space/backup/encrypted-backup.ts';
-import { decodeBackupWithLocks } from '../src/space/backup/backup-with-access.ts';
-import { missingEntry, sealLog } from '../src/space/backup/copy-log.ts';
-import { takeBackup, type Taken } from '../src/space/backup/ingest-backup.ts';
+import { decodeBackupWithAccess } from '../src/space/backup/backup-with-access.ts';
+import { missingEntry, encryptLog } from '../src/space/backup/copy-log.ts';
+import { ingestBackup, type Taken } from '../src/space/backup/ingest-backup.ts';
 
 /** After this long without progress, the rest is not going to be delivered. */
 const patienceMs = 10_000;
@@ -20,14 +20,14 @@ const patienceMs = 10_000;
  * replaces `file`: it is written beside it, and the call rejects.
  */
 export async function exportTo(file: string, runtime: SpaceRuntime): Promise<number> {
-  const { file: copy, clock, missing } = await sealLog(runtime, new Map());
-  const sealed = new Uint8Array(await copy.arrayBuffer());
+  const { file: copy, clock, missing } = await encryptLog(runtime, new Map());
+  const encrypted = new Uint8Array(await copy.arrayBuffer());
   const lacked = missing > 0 ? missing : await countOnlyIn(file, runtime);
   if (lacked === 0) {
-    await replaceFile(file, sealed);
+    await replaceFile(file, encrypted);
     return countAhead(clock, new Map());
   }
-  await replaceFile(`${file}.incomplete`, sealed);
+  await replaceFile(`${file}.incomplete`, encrypted);
   const cause = missing > 0 ? 'is damaged, and cannot read' : 'is behind the existing file by';
   throw new Error(
     `not written, because this copy ${cause} ${String(lacked)} ${lacked === 1 ? 'change' : 'changes'}. ` +
@@ -41,17 +41,17 @@ async function countOnlyIn(file: string, { keys, replica }: SpaceRuntime): Promi
   const earlier = await openBackup(
     nobleCrypto,
     keys.storage,
-    decodeBackupWithLocks(await readFile(file)).backup,
+    decodeBackupWithAccess(await readFile(file)).backup,
   );
   if (!earlier.ok) return 0;
   return replica.lacks(new Map([...earlier.backup.clock].filter(([name]) => name !== missingEntry)));
 }
 
 /** Writes all of it or nothing. */
-async function replaceFile(file: string, sealed: Uint8Array): Promise<void> {
+async function replaceFile(file: string, encrypted: Uint8Array): Promise<void> {
   const written = await open(`${file}.new`, 'w', 0o600);
   try {
-    await written.writeFile(sealed);
+    await written.writeFile(encrypted);
     await written.sync();
   } finally {
     await written.close();
@@ -60,7 +60,7 @@ async function replaceFile(file: string, sealed: Uint8Array): Promise<void> {
 }
 
 export async function importFrom(file: string, { keys, replica, driver }: SpaceRuntime): Promise<Taken> {
-  return takeBackup(nobleCrypto, keys, await readFile(file), {
+  return ingestBackup(nobleCrypto, keys, await readFile(file), {
     replica,
     driver,
     run: effects => driver.run(effects),

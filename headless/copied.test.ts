@@ -6,7 +6,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { createSignalingServer, type SignalingServer } from '../signaling-server/server.ts';
 import { endNodeWebRtc } from '../src/net/node-webrtc/node-platform.ts';
 import { foundingLog } from '../src/consensus/raft/driver.ts';
-import { readSeat, SeatWriter } from '../src/replica/raft-group/rows.ts';
+import { readMemberState, MemberStateWriter } from '../src/replica/raft-group/rows.ts';
 import { LevelStore } from '../src/space/process/level-store.ts';
 import { loadOwn } from '../src/space/process/original.ts';
 import { Person } from './person.testing.ts';
@@ -82,7 +82,7 @@ test('[PEER6] a copied or restored folder is another member of the group, with i
   const folder = join(root, 'seat');
   const seat = {
     nonce: new Uint8Array(8).fill(1),
-    charter: {
+    epochRecord: {
       record: { epoch: 1, before: 0, signer: 'ab'.repeat(32), member: 7, lastTerm: 1, lastIndex: 1, term: 2 },
       signature: new Uint8Array(64),
     },
@@ -91,14 +91,14 @@ test('[PEER6] a copied or restored folder is another member of the group, with i
   };
   const opened = async (at: string, moved = false) => {
     const store = await LevelStore.open(at);
-    const { stored, isCopy, isOriginal } = await loadOwn(store, at, { seat: 0, moved });
-    const read = readSeat(stored, 0);
+    const { stored, isCopy, isOriginal } = await loadOwn(store, at, { tabIndex: 0, moved });
+    const read = readMemberState(stored, 0);
     await store.closed();
-    const { nonce, log } = read.type === 'kept' ? read.seat : {};
+    const { nonce, log } = read.type === 'kept' ? read.memberState : {};
     return { isCopy, isOriginal, isSame: nonce?.every(byte => byte === 1), log: log?.hardState };
   };
   const store = await LevelStore.open(folder);
-  await store.commit(new SeatWriter(0, { agreement: [], damaged: [] }, undefined).begin(seat));
+  await store.commit(new MemberStateWriter(0, { agreement: [], damaged: [] }, undefined).begin(seat));
   await store.closed();
   const same = { isCopy: false, isSame: true, log: { term: 5, votedFor: 7, commitIndex: 1 } };
   // An older version left no note, so the folder may have been copied before.

@@ -99,7 +99,7 @@ const keys = spaceKeysOf(nobleCrypto, new Uint8Array(32).fill(1));
 const page = firstPageIdOf(nobleCrypto, keys.spaceId);
 let skippedMs = 0;
 const clock = { monotonicMs: () => performance.now() + skippedMs, wallMs: () => Date.now() };
-const shared = { keys, slot: 0, crypto: nobleCrypto, documents: documentEngine, clock };
+const shared = { keys, tabIndex: 0, crypto: nobleCrypto, documents: documentEngine, clock };
 /** Names of sessions; nobody dials here. */
 const [session, farSession] = ['5'.repeat(32), 'f'.repeat(32)];
 const wait = (ms: number) => new Promise(resolve => setTimeout(resolve, ms));
@@ -147,7 +147,7 @@ async function main(): Promise<void> {
   const driver = drive(replica, wire, store, device.signingKey, reach);
 
   const far = await openFar(wire, random);
-  driver.meet(PeerNetwork);
+  driver.attachNetwork(PeerNetwork);
   driver.open({ name: 'Subject', colour: 1 });
   wire.hear({ type: 'link-up', linkId: 'wire', replicaId: far.replica.replicaId });
   wire.other?.hear({ type: 'link-up', linkId: 'wire', replicaId: replica.replicaId });
@@ -199,7 +199,7 @@ async function openFar(wire: Wire, random: SeededRandom) {
   const links = new Wire(() => undefined);
   [links.other, wire.other] = [wire, links];
   const driver = drive(replica, links, store, signing.privateKey);
-  driver.meet(PeerNetwork);
+  driver.attachNetwork(PeerNetwork);
   driver.open({ name: 'Far', colour: 2 });
   return { replica, driver };
 }

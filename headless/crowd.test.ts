@@ -3,8 +3,8 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { createSignalingServer, type SignalingServer } from '../signaling-server/server.ts';
 import { endNodeWebRtc } from '../src/net/node-webrtc/node-platform.ts';
 import { activeMax } from '../src/membership/config.ts';
-import { groupTuningDefault } from '../src/replica/raft-group/config.ts';
-import type { GroupView } from '../src/replica/raft-group/view.ts';
+import { raftGroupTuningDefault } from '../src/replica/raft-group/config.ts';
+import type { RaftGroupView } from '../src/replica/raft-group/view.ts';
 import { Person } from './person.testing.ts';
 
 const count = 12;
@@ -41,9 +41,10 @@ test(
       replica.status().peers.flatMap(({ state, replicaId }) => (state === 'connected' ? [replicaId] : []));
     // Links that are made and then refused exist for a moment.
     await expect.poll(() => people.every(person => linked(person).length <= activeMax), poll).toBe(true);
-    const bounds = { ...groupTuningDefault.bounds, stableMs: 1000 };
-    for (const [n, person] of people.entries()) person.joinGroup(n === 0, { ...groupTuningDefault, bounds });
-    const viewOf = ({ replica }: Person): GroupView | undefined => replica.group?.view();
+    const bounds = { ...raftGroupTuningDefault.bounds, stableMs: 1000 };
+    for (const [n, person] of people.entries())
+      person.joinGroup(n === 0, { ...raftGroupTuningDefault, bounds });
+    const viewOf = ({ replica }: Person): RaftGroupView | undefined => replica.group?.view();
     const decide = (voters: number): boolean =>
       people.every(person => {
         const view = viewOf(person);

@@ -24,7 +24,7 @@ export interface OpenMember extends Pick<SpaceRuntime, 'replica' | 'driver'> {
   readonly runtime: SpaceRuntime;
   readonly mesh: Mesh;
 }
-export interface MemberPlace {
+export interface MemberLocation {
   readonly secret: Uint8Array;
   readonly signalingUrl: string;
   readonly seed: number;
@@ -41,7 +41,7 @@ export async function openMember({
   store,
   shown,
   hears = () => true,
-}: MemberPlace): Promise<OpenMember> {
+}: MemberLocation): Promise<OpenMember> {
   const device = webDevice(await newDevice());
   const filtered = new (class extends RenewableMesh {
     readonly webRtc = () => this.created() as Promise<Mesh>;

@@ -1,6 +1,6 @@
 /** The command line of `peerloom-peer`, and links to spaces. */
 import { readFileSync } from 'node:fs';
-import { decodeLinkFragment, type LockedLink, type SpaceLink } from '../src/base/space-keys.ts';
+import { decodeLinkFragment, type RestrictedLink, type SpaceLink } from '../src/base/space-keys.ts';
 import { signalingPath } from '../src/net/signaling.ts';
 import { serversOfLink } from '../src/net/webrtc/server-addresses.ts';
 import { decodeKeepFragment } from '../src/services/vault/link.ts';
@@ -40,7 +40,7 @@ export function version(): string {
 
 export interface PeerOptions {
   readonly secret: Uint8Array;
-  readonly locked?: LockedLink;
+  readonly locked?: RestrictedLink;
   readonly signalingUrls: readonly string[];
   readonly dataDir: string;
   readonly name: string;

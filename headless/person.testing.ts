@@ -5,8 +5,8 @@
 import { firstPageIdOf, type DocumentId } from '../src/base/ids.ts';
 import { SeededRandom } from '../src/base/random.ts';
 import { spaceKeysOf } from '../src/base/space-keys.ts';
-import type { GroupTuning } from '../src/replica/raft-group/config.ts';
-import { Group } from '../src/replica/raft-group/raft-group.ts';
+import type { RaftGroupTuning } from '../src/replica/raft-group/config.ts';
+import { RaftGroup } from '../src/replica/raft-group/raft-group.ts';
 import type { Replica } from '../src/replica/replica.ts';
 import { MemoryStore } from '../src/storage/memory-store.ts';
 import { nobleCrypto } from '../src/base/crypto.ts';
@@ -56,7 +56,7 @@ export class Person {
     this.#runtime.driver.edit(this.#page, [{ from: at, to: at, insert: text }]);
   }
   /** From now on it is a member of the space's group. */
-  joinGroup(isFounder: boolean, tuning: GroupTuning): void {
+  joinGroup(isFounder: boolean, tuning: RaftGroupTuning): void {
     const traits = {
       isAlwaysOn: false,
       isVisible: true,
@@ -67,14 +67,16 @@ export class Person {
     const stored = { agreement: [], damaged: [] };
     const random = new SeededRandom(this.replica.replicaId);
     this.#runtime.driver.join(
-      host => new Group(host, { stored, seat: 0, isFounder, traits, random, tuning }),
+      host => new RaftGroup(host, { stored, tabIndex: 0, isFounder, traits, random, tuning }),
     );
   }
   /** Offers a boat, and books it once the group has agreed on that. */
-  wish(wish: string): void {
-    const command = { type: 'book', wish, resource: 'boat', place: 1 } as const;
-    this.#answered.set(1, () => this.#runtime.driver.withGroup(group => group.request(command, 2)));
-    this.#runtime.driver.withGroup(group => group.request({ type: 'offer', resource: 'boat', places: 1 }, 1));
+  wish(requestId: string): void {
+    const command = { type: 'book', wish: requestId, resource: 'boat', place: 1 } as const;
+    this.#answered.set(1, () => this.#runtime.driver.withRaftGroup(group => group.request(command, 2)));
+    this.#runtime.driver.withRaftGroup(group =>
+      group.request({ type: 'offer', resource: 'boat', places: 1 }, 1),
+    );
   }
   /** How many devices, this one included, have everything that was written here. */
   get holding(): number {

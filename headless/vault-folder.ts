@@ -11,7 +11,7 @@ import { vaultFileBytesMax, vaultFilesMax, vaultPieceBytesMax } from '../src/bas
 import type { Upload } from '../src/services/vault/admission.ts';
 import type { ListedFile, VaultFile } from '../src/services/vault/messages.ts';
 import { syncFolder, unlessMissing, writeDurably } from '../src/space/process/durable-files.ts';
-import { parseSealedJson, sealJson } from '../src/space/process/checksummed-json.ts';
+import { parseChecksummedJson, checksummedJson } from '../src/space/process/checksummed-json.ts';
 
 /** Every wait on the way to the disk, so that a test can stop the vault there or fill its disk. */
 export const vaultPoints = [
@@ -64,12 +64,12 @@ export class VaultFolder {
   /** Undefined if no vault has run here. Rejects if the file is no JSON. */
   async readState(): Promise<unknown> {
     const text = await readFile(join(this.#folder, 'vault.json'), 'utf8').catch(unlessMissing);
-    return text === undefined ? undefined : parseSealedJson(text);
+    return text === undefined ? undefined : parseChecksummedJson(text);
   }
   async keepState(state: VaultState): Promise<void> {
     const file = join(this.#folder, 'vault.json');
     await mkdir(this.#files, { recursive: true, mode: 0o700 });
-    const text = sealJson(JSON.stringify(state, undefined, 2));
+    const text = checksummedJson(JSON.stringify(state, undefined, 2));
     await writeDurably(file, `${file}.new`, text, async point => {
       if (point === 'written' || point === 'renamed') await this.#reach(`link.${point}`);
     });

@@ -229,8 +229,8 @@ test.concurrent(
       const next = await laptop(ana.secret);
       for (const { name, isDamaged } of folder.files) {
         expect(isDamaged, point).toBe(false);
-        const sealed = new Uint8Array(await folder.read(name, 0));
-        for (next.keys of keys) await next.space.take(sealed);
+        const encrypted = new Uint8Array(await folder.read(name, 0));
+        for (next.keys of keys) await next.space.take(encrypted);
       }
       expect(next.text, point).toContain(acknowledged);
       expect([ana.firstKey, keyIn(dataDir)], point).toContainEqual(keyIn(copy));

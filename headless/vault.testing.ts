@@ -5,9 +5,9 @@
 import { firstPageIdOf } from '../src/base/ids.ts';
 import { spaceKeysOf, type SpaceKeys } from '../src/base/space-keys.ts';
 import { covers } from '../src/clocks/vector-clock.ts';
-import { takeBackup } from '../src/space/backup/ingest-backup.ts';
+import { ingestBackup } from '../src/space/backup/ingest-backup.ts';
 import { asVisitor, fetchFiles, type Fetched } from '../src/space/vault/fetch.ts';
-import { bringUpToDate, drawKey, type KeptSpace, type Notes } from '../src/space/vault/keeper.ts';
+import { bringUpToDate, drawKey, type StoredSpace, type Notes } from '../src/space/vault/keeper.ts';
 import { nobody, type Network, type Signer } from '../src/space/vault/room.ts';
 import { MemoryStore } from '../src/storage/memory-store.ts';
 import { nobleCrypto } from '../src/base/crypto.ts';
@@ -52,12 +52,12 @@ export class Laptop {
     return new Laptop(secret, signalingUrl, member, await nobody());
   }
 
-  get space(): KeptSpace {
+  get space(): StoredSpace {
     const { replica, driver } = this.#member;
     const taking = { replica, driver, run: driver.run.bind(driver), patienceMs: 30_000 };
     return {
       ...{ keys: this.keys, device: this.device, replica, driver },
-      take: sealed => takeBackup(nobleCrypto, this.keys, sealed, taking),
+      take: encrypted => ingestBackup(nobleCrypto, this.keys, encrypted, taking),
       entry: { get: () => this.entry, set: value => (this.entry = value) },
       notes: { get: () => this.notes, set: changed => (this.notes = { ...this.notes, ...changed }) },
     };

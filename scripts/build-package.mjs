@@ -211,7 +211,7 @@ const isPacked =
   process.env['npm_package_resolved'] !== undefined && process.env['npm_package_dev'] === undefined;
 
 /** A user may install the package globally, without tools or as a dry run. None applies to its build. */
-function forgetWishes() {
+function forgetNpmOptions() {
   for (const name of ['global', 'prefix', 'local_prefix', 'omit', 'dry_run'])
     delete process.env[`npm_config_${name}`];
   process.env['npm_config_include'] = 'dev';
@@ -221,7 +221,7 @@ if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {
   const [what] = process.argv.slice(2);
   try {
     if (what !== '--if-packed' || isPacked) {
-      if (isPacked) forgetWishes();
+      if (isPacked) forgetNpmOptions();
       await ensureInstalled();
       await buildLibraries();
       if (what !== 'libraries') {

@@ -27,10 +27,10 @@ const PLACES = [
  * @returns {string | undefined}
  */
 export function findChromium() {
-  const wished = process.env['PEERLOOM_CHROMIUM'];
-  if (wished) {
-    if (!isProgram(wished)) throw new Error(`PEERLOOM_CHROMIUM names ${wished}, which is no program.`);
-    return wished;
+  const requested = process.env['PEERLOOM_CHROMIUM'];
+  if (requested) {
+    if (!isProgram(requested)) throw new Error(`PEERLOOM_CHROMIUM names ${requested}, which is no program.`);
+    return requested;
   }
   return PLACES.find(isProgram) ?? playwrightsOwn();
 }

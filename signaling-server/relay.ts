@@ -19,7 +19,7 @@ import type { Metrics } from './limits/metrics.ts';
 import type { FrameBuckets } from './limits/frame-buckets.ts';
 import { iceRenewMs, type IceServers } from './ice-servers.ts';
 import type { ServerLimits } from './limits/limits.mjs';
-import type { Member, Rooms, Seat } from './rooms.ts';
+import type { Member, Rooms, Occupant } from './rooms.ts';
 import { TokenBucket } from './limits/token-buckets.ts';
 import { obeyTopicMessage } from './y-webrtc/client.ts';
 import { decodeTopicMessage } from './y-webrtc/messages.ts';
@@ -95,7 +95,7 @@ export class RelaySocket implements Member {
   #frameBytes: TokenBucket | undefined;
   #joinTimer: NodeJS.Timeout | undefined;
   #iceRenewAtMs = Infinity;
-  #seat: Seat | undefined;
+  #occupant: Occupant | undefined;
   #usesTopics: boolean;
   #faults = 0;
   #missedPings = 0;
@@ -196,7 +196,7 @@ export class RelaySocket implements Member {
       this.#fault('too-fast', waitMs);
       return;
     }
-    if (this.#seat === undefined && this.#receivedForTopics(bytes)) return;
+    if (this.#occupant === undefined && this.#receivedForTopics(bytes)) return;
     if (decoded.ok) {
       this.#obey(decoded.value, bytes.length);
       return;
@@ -246,7 +246,7 @@ export class RelaySocket implements Member {
     const { rooms, metrics } = this.#settings;
     switch (message.type) {
       case 'join': {
-        if (this.#seat !== undefined) {
+        if (this.#occupant !== undefined) {
           this.refuse('already-joined');
           return;
         }
@@ -256,15 +256,15 @@ export class RelaySocket implements Member {
           this.refuse(joined.reason);
           return;
         }
-        this.#seat = joined.seat;
+        this.#occupant = joined.occupant;
         clearTimeout(this.#joinTimer);
         this.#joinTimer = undefined;
         metrics.add('joined');
         return;
       }
       case 'signal':
-        if (this.#seat === undefined) this.#fault('not-joined');
-        else metrics.add(rooms.relay(this.#seat, message.to, message.body) ? 'relayed' : 'nobodyThere');
+        if (this.#occupant === undefined) this.#fault('not-joined');
+        else metrics.add(rooms.relay(this.#occupant, message.to, message.body) ? 'relayed' : 'nobodyThere');
         return;
       case 'frame':
         this.#relayFrame(message.to, message.body, bytes);
@@ -279,19 +279,23 @@ export class RelaySocket implements Member {
 
   #relayFrame(to: string, body: string, bytes: number): void {
     const { rooms, frames, metrics, nowMs } = this.#settings;
-    const seat = this.#seat;
-    if (frames === undefined || seat === undefined) {
+    const occupant = this.#occupant;
+    if (frames === undefined || occupant === undefined) {
       this.#fault(frames === undefined ? 'relay-off' : 'not-joined');
       return;
     }
     const own = (this.#frameBytes ??= new TokenBucket());
-    const verdict = frames.take({ own, topic: seat.topic, address: this.#caller.address }, bytes, nowMs());
+    const verdict = frames.take(
+      { own, topic: occupant.topic, address: this.#caller.address },
+      bytes,
+      nowMs(),
+    );
     if (verdict.type === 'drop') {
       metrics.add('framesDropped', verdict.bucket);
       this.#fault('relay-full', verdict.waitMs);
       return;
     }
-    if (rooms.relay(seat, to, body, 'frame')) {
+    if (rooms.relay(occupant, to, body, 'frame')) {
       metrics.add('frames');
       metrics.add('frameBytes', '', bytes);
     } else metrics.add('framesDropped', 'nobody there');
@@ -318,8 +322,8 @@ export class RelaySocket implements Member {
     clearTimeout(this.#joinTimer);
     this.#settings.topics?.leave(this);
     this.#settings.watchers?.leave(this);
-    const seat = this.#seat;
-    this.#seat = undefined;
-    if (seat !== undefined) this.#settings.rooms.leave(seat);
+    const occupant = this.#occupant;
+    this.#occupant = undefined;
+    if (occupant !== undefined) this.#settings.rooms.leave(occupant);
   }
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { roomPeersMax } from '../src/base/limits.ts';
-import { Rooms, type Member, type Seat } from './rooms.ts';
+import { Rooms, type Member, type Occupant } from './rooms.ts';
 
 const topic = 'aa'.repeat(32);
 const peerOf = (n: number): string => n.toString(16).padStart(32, '0');
@@ -18,11 +18,11 @@ class TestMember implements Member {
   }
 }
 
-function seated(rooms: Rooms, n: number, inTopic = topic): { member: TestMember; seat: Seat } {
+function seated(rooms: Rooms, n: number, inTopic = topic): { member: TestMember; occupant: Occupant } {
   const member = new TestMember();
   const joined = rooms.join(inTopic, peerOf(n), member);
   if (!joined.ok) throw new Error(joined.reason);
-  return { member, seat: joined.seat };
+  return { member, occupant: joined.occupant };
 }
 
 test('a newcomer is welcomed with who is there, and they hear of it; so of leaving', () => {
@@ -34,10 +34,10 @@ test('a newcomer is welcomed with who is there, and they hear of it; so of leavi
     `{"type":"joined","peer":"${peerOf(2)}"}`,
   ]);
   expect(second.member.take()).toEqual([`{"type":"welcome","peers":["${peerOf(1)}"]}`]);
-  rooms.leave(first.seat);
-  rooms.leave(first.seat);
+  rooms.leave(first.occupant);
+  rooms.leave(first.occupant);
   expect(second.member.take()).toEqual([`{"type":"left","peer":"${peerOf(1)}"}`]);
-  rooms.leave(second.seat);
+  rooms.leave(second.occupant);
   expect(rooms.roomCount).toBe(0);
 });
 
@@ -46,9 +46,9 @@ test('a signal reaches one peer of the room, nobody in another room, not the sen
   const [a, b, c] = [seated(rooms, 1), seated(rooms, 2), seated(rooms, 3)];
   const elsewhere = seated(rooms, 4, 'bb'.repeat(32));
   for (const { member } of [a, b, c, elsewhere]) member.take();
-  expect(rooms.relay(a.seat, peerOf(2), 'body')).toBe(true);
-  expect(rooms.relay(a.seat, peerOf(4), 'body')).toBe(false);
-  expect(rooms.relay(a.seat, peerOf(1), 'body')).toBe(false);
+  expect(rooms.relay(a.occupant, peerOf(2), 'body')).toBe(true);
+  expect(rooms.relay(a.occupant, peerOf(4), 'body')).toBe(false);
+  expect(rooms.relay(a.occupant, peerOf(1), 'body')).toBe(false);
   expect(b.member.take()).toEqual([`{"type":"signal","from":"${peerOf(1)}","body":"body"}`]);
   for (const { member } of [a, c, elsewhere]) expect(member.take()).toEqual([]);
 });
@@ -70,8 +70,8 @@ test('a peer that joins again replaces its older self, even as the only one or i
   expect(newer.member.take()).toEqual(['refused replaced']);
   expect(newest.member.heard).toHaveLength(1);
   // The replaced seat no longer counts: leaving it removes nobody.
-  rooms.leave(older.seat);
-  rooms.leave(newer.seat);
+  rooms.leave(older.occupant);
+  rooms.leave(newer.occupant);
   expect(rooms.join(topic, peerOf(roomPeersMax), new TestMember()).ok).toBe(false);
 });
 
@@ -82,7 +82,7 @@ test('a server that holds as many rooms as it may opens no other one, and fills 
   const third = 'cc'.repeat(32);
   expect(rooms.join(third, peerOf(3), new TestMember())).toEqual({ ok: false, reason: 'server-full' });
   seated(rooms, 4);
-  rooms.leave(first.seat);
+  rooms.leave(first.occupant);
   expect(rooms.join(third, peerOf(3), new TestMember()).ok).toBe(false);
   expect(rooms.roomCount).toBe(2);
 });

@@ -16,14 +16,14 @@ export interface Member {
 }
 
 /** A member's place in a room: `join` returns it, and the member hands it back. */
-export interface Seat {
+export interface Occupant {
   readonly topic: string;
   readonly peer: string;
   readonly member: Member;
 }
 
 export type Joined =
-  | { readonly ok: true; readonly seat: Seat }
+  | { readonly ok: true; readonly occupant: Occupant }
   | { readonly ok: false; readonly reason: 'room-full' | 'server-full' };
 
 /** What one peer sends to another. */
@@ -34,13 +34,13 @@ export interface OtherProcesses {
   /** A peer is listed once for each process where it has a socket. */
   peersOf(topic: string): readonly string[];
   /** These are now the room's peers on this process. */
-  seated(topic: string, peers: readonly string[]): void;
+  occupants(topic: string, peers: readonly string[]): void;
   /** False if no other process has the receiver, or the message could not leave. */
   forward(topic: string, to: string, message: Directed): boolean;
 }
 
 export class Rooms {
-  readonly #rooms = new Map<string, Map<string, Seat>>();
+  readonly #rooms = new Map<string, Map<string, Occupant>>();
   readonly #roomsMax: number;
   #others: OtherProcesses | undefined;
 
@@ -68,7 +68,7 @@ export class Rooms {
     const known = this.#rooms.get(topic);
     if (known === undefined && this.#rooms.size >= this.#roomsMax)
       return { ok: false, reason: 'server-full' };
-    const room = known ?? new Map<string, Seat>();
+    const room = known ?? new Map<string, Occupant>();
     const present = this.#peersOf(topic);
     if (!present.has(peer) && present.size >= roomPeersMax) return { ok: false, reason: 'room-full' };
     const older = room.get(peer);
@@ -76,26 +76,26 @@ export class Rooms {
       this.leave(older);
       older.member.refuse('replaced');
     }
-    const seat = { topic, peer, member };
+    const occupant = { topic, peer, member };
     const others = this.#peersOf(topic);
     const wasElsewhere = others.delete(peer);
-    room.set(peer, seat);
+    room.set(peer, occupant);
     this.#rooms.set(topic, room);
-    this.#others?.seated(topic, [...room.keys()]);
+    this.#others?.occupants(topic, [...room.keys()]);
     // Processes that admit peers at the same instant can overfill a room.
     member.send({ type: 'welcome', peers: [...others].slice(0, roomPeersMax) });
     this.#tellJoined(topic, peer, wasElsewhere);
-    return { ok: true, seat };
+    return { ok: true, occupant };
   }
 
   /** Harmless for a seat that was left or replaced before. */
-  leave(seat: Seat): void {
-    const { topic, peer } = seat;
+  leave(occupant: Occupant): void {
+    const { topic, peer } = occupant;
     const room = this.#rooms.get(topic);
-    if (room?.get(peer) !== seat) return;
+    if (room?.get(peer) !== occupant) return;
     room.delete(peer);
     if (room.size === 0) this.#rooms.delete(topic);
-    this.#others?.seated(topic, [...room.keys()]);
+    this.#others?.occupants(topic, [...room.keys()]);
     this.lostSocket(topic, peer);
   }
 
@@ -103,7 +103,12 @@ export class Rooms {
    * Sends to one peer in the sender's own room. False if it is not there: it left while the signal
    * was on its way.
    */
-  relay({ topic, peer: from }: Seat, to: string, body: string, type: Directed['type'] = 'signal'): boolean {
+  relay(
+    { topic, peer: from }: Occupant,
+    to: string,
+    body: string,
+    type: Directed['type'] = 'signal',
+  ): boolean {
     if (to === from) return false;
     const message = { type, from, body };
     const isForwarded = this.#others?.forward(topic, to, message) ?? false;

@@ -37,7 +37,7 @@ export async function fill(
         );
         const { runtime } = (globalThis as unknown as App).peerloom.session;
         const history = await runtime.history();
-        if ((await history.takePack(pack)) === undefined) throw new Error('the page refuses a pack');
+        if ((await history.ingestPack(pack)) === undefined) throw new Error('the page refuses a pack');
         if (bytes.length === 0) return;
         await new Promise(done =>
           runtime.driver.store({ packs: [{ key, bytes }], durability: 'relaxed' }, done),

@@ -149,7 +149,7 @@ export function generate(
       while (typist.documents.hasPending)
         due.push(
           typist.write(
-            typist.documents.takePending(),
+            typist.documents.drainPending(),
             seen.toSpliced(at, 1).sort(),
             wallMs + random.below(1 + 29 * at),
           ),

@@ -7,7 +7,7 @@ import type { ServerLimits } from '../../signaling-server/limits/limits.mjs';
 import { TokenBucket } from '../../signaling-server/limits/token-buckets.ts';
 import { encodeReceipt, Receipts, relayedReceiptBytesMin } from '../../src/net/receipts.ts';
 import { encodeClientMessage } from '../../src/net/signaling.ts';
-import { sealedLengthOf } from '../../src/net/webrtc/relay/records.ts';
+import { encryptedLengthOf } from '../../src/net/webrtc/relay/records.ts';
 import type { Scene } from '../../src/sim/sync/scene.testing.ts';
 
 const tickMs = 250;
@@ -25,7 +25,11 @@ export class RelayLoad {
     const { world } = scene;
     const beganMs = world.nowMs;
     const send = (from: number, { length }: Uint8Array): void => {
-      this.#frames.push({ from, atMs: world.nowMs - beganMs, bytes: envelopeBytes + sealedLengthOf(length) });
+      this.#frames.push({
+        from,
+        atMs: world.nowMs - beganMs,
+        bytes: envelopeBytes + encryptedLengthOf(length),
+      });
     };
     const ends = new Map<string, { readonly node: number; readonly receipts: Receipts }>();
     const sendReceipt = (node: number, total: number | undefined): void => {

@@ -162,7 +162,7 @@ async function measureSignatures(setting: Setting, guests: Browser): Promise<voi
   const guest = await Guest.join(guests, room);
   const history = 'peerloom.session.replica.history';
   const lacksSignatures = `${history}.log.directory.unsigned.size > 0`;
-  await guest.device.until(`${history}.promised === undefined && ${lacksSignatures}`, 300_000);
+  await guest.device.until(`${history}.unverified === undefined && ${lacksSignatures}`, 300_000);
   const typeWhile = async (subject: string, goesOn: (keys: number) => boolean | Promise<boolean>) => {
     const delaysMs: number[] = [];
     const bytesBefore = room.line.downloadedBytes;

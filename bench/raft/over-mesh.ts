@@ -17,9 +17,9 @@ import { createSignalingServer } from '../../signaling-server/server.ts';
 import { SeededRandom } from '../../src/base/random.ts';
 import { put } from '../../src/consensus/machine/commands.ts';
 import type { LinkId } from '../../src/net/transport.ts';
-import { GroupClient } from '../../src/replica/raft-group/client.ts';
-import { groupTuningDefault, type GroupTold } from '../../src/replica/raft-group/config.ts';
-import { Group } from '../../src/replica/raft-group/raft-group.ts';
+import { RaftGroupClient } from '../../src/replica/raft-group/client.ts';
+import { raftGroupTuningDefault, type RaftGroupEvent } from '../../src/replica/raft-group/config.ts';
+import { RaftGroup } from '../../src/replica/raft-group/raft-group.ts';
 import { groupBackend } from '../../src/replica/store/backend.ts';
 import { StoreSession } from '../../src/replica/store/session.ts';
 import { Transactor } from '../../src/replica/store/transactor.ts';
@@ -34,15 +34,15 @@ const [askCode, echoCode] = [0xfe, 0xff];
 const growMsMax = 60_000;
 const warmUp = 20;
 const traits = { isAlwaysOn: true, isVisible: true, isPersisted: true, isInstalled: true, isMobile: false };
-const bounds = { ...groupTuningDefault.bounds, stableMs: 500 };
-const tuning = { ...groupTuningDefault, bounds };
+const bounds = { ...raftGroupTuningDefault.bounds, stableMs: 500 };
+const tuning = { ...raftGroupTuningDefault, bounds };
 
 const medianOf = (figures: readonly number[]): number =>
   figures.toSorted((a, b) => a - b)[figures.length >> 1] ?? Number.NaN;
 
 interface Voter extends OpenMember {
   readonly linkIds: readonly LinkId[];
-  told: ((told: GroupTold) => void) | undefined;
+  told: ((told: RaftGroupEvent) => void) | undefined;
   echoed: (() => void) | undefined;
 }
 
@@ -107,13 +107,13 @@ function agree(voter: Voter, n: number): Promise<number> {
     voter.told = ({ type }) => {
       if (type === 'answered') resolve(performance.now() - fromMs);
     };
-    voter.driver.withGroup(group => group.request(put(`key ${n % 7}`, new Uint8Array(64)), n));
+    voter.driver.withRaftGroup(group => group.request(put(`key ${n % 7}`, new Uint8Array(64)), n));
   });
 }
 
 /** Reads a key and writes it, wired as in src/space/store/connection.ts. */
 function transacting(member: Voter): typeof agree {
-  const client = new GroupClient(call => member.driver.withGroup(call), webSystem.clock);
+  const client = new RaftGroupClient(call => member.driver.withRaftGroup(call), webSystem.clock);
   const session = new StoreSession(
     groupBackend(client, () => member.replica.group),
     webSystem.clock,
@@ -121,7 +121,7 @@ function transacting(member: Voter): typeof agree {
   const transactor = new Transactor(session, new SeededRandom('transactions'));
   member.told = told =>
     queueMicrotask(() => {
-      client.told(told);
+      client.onEvent(told);
       session.poll();
     });
   return (_, n) =>
@@ -149,7 +149,7 @@ async function main(dir: string): Promise<Record<string, number>> {
     driver.join(host => {
       const random = new SeededRandom(n);
       const stored = { agreement: [], damaged: [] };
-      return new Group(host, { stored, seat: 0, isFounder: n === 0, traits, random, tuning });
+      return new RaftGroup(host, { stored, tabIndex: 0, isFounder: n === 0, traits, random, tuning });
     });
   const [first] = all as [Voter];
   const isGrown = (): boolean => {

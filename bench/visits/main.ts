@@ -94,7 +94,7 @@ function main(): void {
         const [value, limit] = [Math.round(100 - first.soon), 100 - least];
         targets.push({ name: `${habit.name}: % not certain at once`, value, limit, holds: value <= limit });
       }
-      return { habit: habit.name, wishes: own.length, columns };
+      return { habit: habit.name, requests: own.length, columns };
     });
   if (values.json)
     process.stdout.write(`${JSON.stringify({ suite: 'visits', seeds, days, rows, targets })}\n`);

@@ -1,6 +1,6 @@
 /** Links and removal, through the screens. */
 import { expect, type Browser, type Locator, type Page } from '@playwright/test';
-import { lockStateOf } from './rotation.ts';
+import { accessStateOf } from './rotation.ts';
 import { copyInvitation, Writer } from '../support/writer.ts';
 
 export const button = ({ page }: Writer, name: string): Locator =>
@@ -15,7 +15,7 @@ export const come = async (browser: Browser, link: string, name: string): Promis
 
 /** Presses a button, and waits until the tab works under a new lock. */
 export async function pressAndFollow(writer: Writer, name: string): Promise<void> {
-  const lockMs = async () => (await lockStateOf(writer))?.lock?.wallMs;
+  const lockMs = async () => (await accessStateOf(writer))?.lock?.wallMs;
   const before = await lockMs();
   await button(writer, name).click();
   await expect.poll(lockMs).not.toBe(before);

@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { askToRemove, button, come, notice, pressAndFollow } from './access-screens.ts';
 import { Booker, errorsOf } from '../bookings/booking.ts';
 import { neverStable } from '../bookings/group-tuning.ts';
-import { linkOf, lockStateOf, lockWithout, worksUnder } from './rotation.ts';
+import { linkOf, accessStateOf, lockWithout, worksUnder } from './rotation.ts';
 import { Keys } from '../support/keys.ts';
 import { expect, test } from '../support/test.ts';
 import { allEqual, Writer } from '../support/writer.ts';
@@ -29,7 +29,7 @@ for (const isLinked of [false, true])
     await ana.switchNetwork(false);
     const lockMs = await lockWithout(ana, [eli]);
     await ana.page.close();
-    expect((await lockStateOf(sleeper))?.lock).toBeUndefined();
+    expect((await accessStateOf(sleeper))?.lock).toBeUndefined();
 
     if (isLinked) await sleeper.append('SECRET');
     else await sleeper.switchNetwork(true);

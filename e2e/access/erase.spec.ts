@@ -9,7 +9,7 @@ import { createSignalingServer } from '../../signaling-server/server.ts';
 import { nobleCrypto } from '../../src/base/crypto.ts';
 import { button, come, notice, unfold } from './access-screens.ts';
 import { axeSource, faultsOf } from '../support/axe.ts';
-import { deviceOf, linkOf, lockStateOf, lockWithout, worksUnder } from './rotation.ts';
+import { deviceOf, linkOf, accessStateOf, lockWithout, worksUnder } from './rotation.ts';
 import { releasedPath } from '../released/unpack.ts';
 import { freePort } from '../support/server.ts';
 import { expect, test } from '../support/test.ts';
@@ -151,7 +151,7 @@ test(
       await erase(ana);
       await peer.says('history was erased');
       await expect(notice(second)).toContainText('You erased the history', soon);
-      await expect.poll(async () => (await lockStateOf(ana))?.lock?.erasure?.unmoved).toEqual([]);
+      await expect.poll(async () => (await accessStateOf(ana))?.lock?.erasure?.unmoved).toEqual([]);
       await ana.shows('Choir sings');
       await expect.poll(async () => (await ana.status()).pill, soon).toMatchObject({ holding: 2, known: 2 });
       expect([await hasSecret(ana), await hasSecret(second)]).toEqual([false, false]);
@@ -205,7 +205,7 @@ for (const change of ['an erasure', 'a lock by another admin'])
             async id => id && (await globalThis.peerloom?.session.locks())?.addAdmin(id),
             await deviceOf(bo),
           );
-          await expect.poll(async () => (await lockStateOf(bo))?.admins?.length).toBe(2);
+          await expect.poll(async () => (await accessStateOf(bo))?.admins?.length).toBe(2);
           await bo.connectedTo(2);
           await lockWithout(bo, []);
         }
@@ -275,7 +275,7 @@ test('[ERASE20] [ERASE21] what was quoted, cached or attached leaves every scree
     await erase(ana);
     await bo.switchNetwork(true);
     await expect(notice(bo)).toContainText('Ana erased the history', soon);
-    await expect.poll(async () => (await lockStateOf(ana))?.lock?.erasure?.unmoved, soon).toEqual([]);
+    await expect.poll(async () => (await accessStateOf(ana))?.lock?.erasure?.unmoved, soon).toEqual([]);
     const reader = await Writer.open(await browser.newContext(), await linkOf(ana, 'read'));
     await reader.beside('Comments');
     await expect(reader.page.getByRole('tabpanel')).toContainText('Should this be here?');

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { BrowserContext, Page } from '@playwright/test';
 import { startLeashedPeer } from '../../headless/leashed.testing.ts';
 import { chromium } from '../support/browsers.ts';
-import { linkOf, lockStateOf, lockWithout, worksUnder } from './rotation.ts';
+import { linkOf, accessStateOf, lockWithout, worksUnder } from './rotation.ts';
 import { expect, test } from '../support/test.ts';
 import { allEqual, Writer } from '../support/writer.ts';
 
@@ -79,18 +79,18 @@ test('[LOCK2] [LOCK3] [LOCK5] Eli is removed while Cy is offline: Cy’s words a
     const lockMs = await lockWithout(ana, [eli]);
     await cy.append('Cy writes under the old key. ');
     for (const writer of [bo, dee]) await worksUnder(writer, lockMs);
-    const missing = async () => (await lockStateOf(ana))?.lock?.devices.map(one => one.hasLock).sort();
+    const missing = async () => (await accessStateOf(ana))?.lock?.devices.map(one => one.hasLock).sort();
     await expect.poll(missing).toEqual([false, true, true, true, true]);
     await bo.append('Since the lock. ');
 
     // In the old room, and by the old link.
     const told = { leftOut: { name: 'Ana', wallMs: lockMs }, isMoving: false };
-    await expect.poll(() => lockStateOf(eli)).toMatchObject(told);
+    await expect.poll(() => accessStateOf(eli)).toMatchObject(told);
     await eli.append('INTRUDER in the old room. ');
     await eli.kept();
     await eli.page.goto('about:blank');
     await eli.page.goto(link);
-    await expect.poll(() => lockStateOf(eli)).toMatchObject(told);
+    await expect.poll(() => accessStateOf(eli)).toMatchObject(told);
 
     // Eli waits there when Cy comes back, whose links have all run out.
     await expect
@@ -109,7 +109,7 @@ test('[LOCK2] [LOCK3] [LOCK5] Eli is removed while Cy is offline: Cy’s words a
       await (await browser.newContext()).newPage(),
     ];
     await second.goto(link);
-    await expect.poll(() => lockStateOf(copied)).toMatchObject(told);
+    await expect.poll(() => accessStateOf(copied)).toMatchObject(told);
     await expect
       .poll(() => second.evaluate(() => globalThis.peerloom?.session.lockState()))
       .toMatchObject(told);
@@ -138,7 +138,7 @@ test('[LOCK2] [LOCK3] [LOCK5] Eli is removed while Cy is offline: Cy’s words a
     copy = await startLeashedPeer(link, join(folder, 'copy'));
     const fay = await Writer.open(await browser.newContext(), newLink, 'Fay');
     await fay.shows(text);
-    await expect.poll(() => lockStateOf(fay)).toMatchObject({ role: 'writer' });
+    await expect.poll(() => accessStateOf(fay)).toMatchObject({ role: 'writer' });
   } finally {
     await profile.close();
     await copy.end('SIGKILL');

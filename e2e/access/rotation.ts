@@ -5,7 +5,7 @@ import type { LockState } from '../../src/space/access/api.ts';
 import type { Writer } from '../support/writer.ts';
 
 /** Undefined while the page is loading. */
-export function lockStateOf({ page }: Writer): Promise<LockState | undefined> {
+export function accessStateOf({ page }: Writer): Promise<LockState | undefined> {
   return page.evaluate(() => globalThis.peerloom?.session.lockState()).catch(() => undefined);
 }
 
@@ -25,7 +25,7 @@ export async function lockWithout(
   out: readonly Writer[],
   keepsLink = false,
 ): Promise<number> {
-  const before = (await lockStateOf(signer))?.lock?.wallMs;
+  const before = (await accessStateOf(signer))?.lock?.wallMs;
   const result = await signer.page.evaluate(
     async ({ gone, keepsLink }) => {
       const session = globalThis.peerloom?.session;
@@ -40,13 +40,13 @@ export async function lockWithout(
   expect(result).toEqual({ ok: true });
   let wallMs: number | undefined;
   await expect
-    .poll(async () => (wallMs = (await lockStateOf(signer))?.lock?.wallMs ?? before))
+    .poll(async () => (wallMs = (await accessStateOf(signer))?.lock?.wallMs ?? before))
     .not.toBe(before);
   await signer.ready();
   return wallMs ?? NaN;
 }
 
 export async function worksUnder(writer: Writer, lockMs: number): Promise<void> {
-  await expect.poll(() => lockStateOf(writer)).toMatchObject({ lock: { wallMs: lockMs }, isMoving: false });
+  await expect.poll(() => accessStateOf(writer)).toMatchObject({ lock: { wallMs: lockMs }, isMoving: false });
   await writer.ready();
 }

@@ -1,6 +1,6 @@
 /** A booking sheet as a person uses it, and the group behind it as a test looks at it. */
 import { expect, type Browser, type Page } from '@playwright/test';
-import type { GroupView } from '../../src/replica/raft-group/view.ts';
+import type { RaftGroupView } from '../../src/replica/raft-group/view.ts';
 import { soonStable } from './group-tuning.ts';
 import { Writer } from '../support/writer.ts';
 
@@ -40,11 +40,11 @@ export class Booker {
   get deciding() {
     return this.page.locator('ws-bookings .deciding');
   }
-  bookable(title: string) {
+  slot(title: string) {
     return this.page.locator('ws-bookings .bookable').filter({ hasText: title });
   }
   wish(title: string) {
-    return this.bookable(title).locator('.wish .words');
+    return this.slot(title).locator('.wish .words');
   }
   async makeSheet(name: string): Promise<void> {
     await rail(this.page).getByRole('button', { name: 'New document' }).click();
@@ -79,11 +79,11 @@ export class Booker {
     await this.page.getByRole('button', { name: `${title}: more` }).click();
     await this.page.getByRole('menuitem', { name: 'Hold it for now' }).click();
   }
-  group(): Promise<GroupView | undefined> {
+  group(): Promise<RaftGroupView | undefined> {
     return this.page.evaluate(() => {
       const view = globalThis.peerloom?.session.group.view();
       // Maps do not cross over.
-      return view && { ...view, standings: new Map() };
+      return view && { ...view, statuses: new Map() };
     });
   }
   /** A majority of so many voters is there, and knows. */

@@ -21,13 +21,13 @@ test('five devices, three of which decide, are split: the same slot booked on bo
   await expect(ana.wish('Saturday 10:00')).toHaveText(/^Requested\. Waiting for /);
   await expect(ana.deciding).toContainText('offline, so new bookings wait.');
   for (const one of [dev, eli])
-    await expect(one.bookable('Saturday 10:00').locator('.owner')).toContainText(winner);
-  for (const one of [ana, bo]) await expect(one.bookable('Saturday 10:00').locator('.owner')).toHaveCount(0);
+    await expect(one.slot('Saturday 10:00').locator('.owner')).toContainText(winner);
+  for (const one of [ana, bo]) await expect(one.slot('Saturday 10:00').locator('.owner')).toHaveCount(0);
 
   await split([ana, bo], [cleo, dev, eli], false);
   await expect(ana.wish('Saturday 10:00')).toHaveText(`Taken by ${winner}`);
   for (const one of [ana, bo, dev, eli])
-    await expect(one.bookable('Saturday 10:00').locator('.owner')).toContainText(winner);
+    await expect(one.slot('Saturday 10:00').locator('.owner')).toContainText(winner);
   await expect(cleo.wish('Saturday 10:00')).toHaveText(/^Confirmed/);
   // Given up, it is free for the next one.
   await cleo.page.getByRole('button', { name: 'Cancel: Saturday 10:00' }).click();
@@ -71,9 +71,9 @@ test('the leader is killed in the middle of a booking: one owner, and asking aga
     const winner = (await words())[0] === 'Confirmed' ? one : two;
     await winner.page.reload();
     await expect(winner.wish(slot)).toHaveText(/^Confirmed/);
-    for (const by of up) await expect(by.bookable(slot).locator('.owner')).toHaveCount(1);
+    for (const by of up) await expect(by.slot(slot).locator('.owner')).toHaveCount(1);
     for (const by of up.filter(by => by !== winner))
-      await expect(by.bookable(slot).locator('.owner')).toHaveText(new RegExp(winner.name));
+      await expect(by.slot(slot).locator('.owner')).toHaveText(new RegExp(winner.name));
   }
   expect(errorsOf(up)).toEqual([]);
 });
@@ -97,11 +97,11 @@ test(
     const link = bo.page.url();
     const context = bo.page.context();
     await bo.page.close();
-    expect(await ana.bookable('Table 4').locator('.owner').count()).toBe(0);
+    expect(await ana.slot('Table 4').locator('.owner').count()).toBe(0);
     // Another tab of the same device, which nobody tells of the wish.
     const again = await context.newPage();
     await again.goto(link);
-    await expect(ana.bookable('Table 4').locator('.owner')).toHaveText(/Bo/);
+    await expect(ana.slot('Table 4').locator('.owner')).toHaveText(/Bo/);
     await expect(again.locator('ws-bookings .wish .words')).toHaveText('Confirmed');
 
     // The one that decides is lost for good: the other goes on with what was agreed, once its
@@ -135,7 +135,7 @@ test(
     await ana.page.close();
     await second.getByRole('button', { name: 'Book Court 2' }).click();
     await expect(second.locator('ws-bookings .wish .words')).toHaveText('Confirmed');
-    await expect(bo.bookable('Court 2').locator('.owner')).toHaveText(/Ana/);
+    await expect(bo.slot('Court 2').locator('.owner')).toHaveText(/Ana/);
     await expect(second.locator('ws-bookings .deciding')).toContainText('You confirm bookings.');
     expect(errorsOf([bo])).toEqual([]);
   },
@@ -152,20 +152,20 @@ test('what is held is nobody else’s until it is confirmed, let go, or its time
   ];
   await bo.hold('Boat');
   await expect(bo.wish('Boat')).toHaveText(/^Held until \d\d:\d\d:\d\d$/);
-  await expect(ana.bookable('Boat').locator('.owner')).toHaveText(/Bo holds it/);
+  await expect(ana.slot('Boat').locator('.owner')).toHaveText(/Bo holds it/);
   await bo.page.getByRole('button', { name: 'Confirm: Boat' }).click();
   await expect(bo.wish('Boat')).toHaveText('Confirmed');
-  await expect(ana.bookable('Boat').locator('.owner')).toHaveText(/Bo$/);
+  await expect(ana.slot('Boat').locator('.owner')).toHaveText(/Bo$/);
 
   await bo.hold('Bike');
-  await expect(ana.bookable('Bike').locator('.owner')).toHaveText(/Bo holds it/);
+  await expect(ana.slot('Bike').locator('.owner')).toHaveText(/Bo holds it/);
   await bo.page.getByRole('button', { name: 'Release: Bike' }).click();
   await ana.book('Bike');
   await expect(ana.wish('Bike')).toHaveText(/^Confirmed/);
 
   // Forgotten: its holder has closed the tab, and the time is up.
   await bo.hold('Tent');
-  await expect(ana.bookable('Tent').locator('.owner')).toHaveText(/Bo holds it/);
+  await expect(ana.slot('Tent').locator('.owner')).toHaveText(/Bo holds it/);
   const link = bo.page.url();
   const context = bo.page.context();
   await bo.page.close();
@@ -174,7 +174,7 @@ test('what is held is nobody else’s until it is confirmed, let go, or its time
   const again = await context.newPage();
   await again.goto(link);
   await expect(again.locator('ws-bookings .wish .words').last()).toHaveText(/^No longer held/);
-  await expect(ana.bookable('Boat').locator('.owner')).toHaveText(/Bo$/);
+  await expect(ana.slot('Boat').locator('.owner')).toHaveText(/Bo$/);
   expect(errorsOf([ana])).toEqual([]);
 });
 
@@ -230,7 +230,7 @@ test('a ticket that a device has in hand is certain at once while nobody else is
   await ana.allowOfflineSignUp();
   // Each has one ready for itself.
   for (const one of [ana, bo])
-    await expect(one.bookable('Lantern').locator('.left')).toHaveText('11 of 12 left, 1 on other devices');
+    await expect(one.slot('Lantern').locator('.left')).toHaveText('11 of 12 left, 1 on other devices');
   await bo.writer.switchNetwork(false);
   const take = bo.page.getByRole('button', { name: 'Sign up: Lantern' });
   await take.click();
@@ -254,7 +254,7 @@ test('a guest on a phone comes to the sheet, not to an empty page, and books und
   await phone.getByRole('button', { name: 'Book Monday' }).click();
   await phone.getByRole('textbox', { name: 'What should others call you?' }).fill('Bo');
   await phone.keyboard.press('Enter');
-  await expect(ana.bookable('Monday').locator('.owner')).toHaveText(/Bo$/);
+  await expect(ana.slot('Monday').locator('.owner')).toHaveText(/Bo$/);
 });
 
 test('[BOOK4] the last place waits for the device that holds it, until the organiser releases it @rest', async ({
@@ -266,7 +266,7 @@ test('[BOOK4] the last place waits for the device that holds it, until the organ
   await ana.offer('Lantern');
   await ana.allowOfflineSignUp();
   for (const one of [ana, bo])
-    await expect(one.bookable('Lantern').locator('.left')).toHaveText('11 of 12 left, 1 on other devices');
+    await expect(one.slot('Lantern').locator('.left')).toHaveText('11 of 12 left, 1 on other devices');
   await bo.writer.switchNetwork(false);
   const signUp = ({ page }: Booker) => page.getByRole('button', { name: 'Sign up: Lantern' }).click();
   await signUp(bo);

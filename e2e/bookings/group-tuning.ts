@@ -1,9 +1,9 @@
 /** Voters are chosen sooner than people would want it, and the rest is as it ships. */
 import type { BrowserContext } from '@playwright/test';
-import type { GroupTuning } from '../../src/replica/raft-group/config.ts';
+import type { RaftGroupTuning } from '../../src/replica/raft-group/config.ts';
 
 declare global {
-  var peerloomGroupTuning: ((tuning: GroupTuning) => GroupTuning) | undefined;
+  var peerloomGroupTuning: ((tuning: RaftGroupTuning) => RaftGroupTuning) | undefined;
 }
 
 export async function soonStable(context: BrowserContext): Promise<BrowserContext> {

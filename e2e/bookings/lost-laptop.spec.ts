@@ -32,16 +32,16 @@ test('the phone that is the same person frees Monday, and the sheet says so @res
   const all = await bookers(browser, server.url, ['Fay', 'Ana', 'Ana'], { voters: 3, slots: ['Monday'] });
   const [fay, laptop, phone] = all as [Booker, Booker, Booker];
   await laptop.book('Monday');
-  await expect(phone.bookable('Monday').locator('.owner')).toHaveText(/Ana \(\w{4}\)$/);
+  await expect(phone.slot('Monday').locator('.owner')).toHaveText(/Ana \(\w{4}\)$/);
 
   await sayTheSame(phone, laptop);
   await expect(people(fay).getByText('Another device')).toBeVisible();
   await expect(people(fay).locator('.name').filter({ hasText: 'Ana' })).toHaveCount(1);
 
   await laptop.page.context().close();
-  await expect(phone.bookable('Monday').locator('.owner')).toHaveText(/Yours$/);
+  await expect(phone.slot('Monday').locator('.owner')).toHaveText(/Yours$/);
   await phone.page.getByRole('button', { name: 'Cancel: Monday' }).click();
-  await expect(fay.bookable('Monday')).toContainText('Ana had it. Released by Ana, today');
+  await expect(fay.slot('Monday')).toContainText('Ana had it. Released by Ana, today');
   await fay.book('Monday');
   await expect(fay.wish('Monday')).toHaveText(/^Confirmed/);
   expect(errorsOf([fay, phone])).toEqual([]);
@@ -87,7 +87,7 @@ test('renaming a booked slot asks first, tells its owner wherever they are, and 
     slots: ['Monday'],
   })) as [Booker, Booker];
   await ben.book('Monday');
-  await expect(ana.bookable('Monday').locator('.owner')).toHaveText(/Ben$/);
+  await expect(ana.slot('Monday').locator('.owner')).toHaveText(/Ben$/);
   await ben.page.getByRole('navigation', { name: 'Documents' }).getByRole('link').first().click();
   await ana.page.getByRole('button', { name: 'Monday: more' }).click();
   await ana.page.getByRole('menuitem', { name: 'Rename' }).click();
@@ -99,7 +99,7 @@ test('renaming a booked slot asks first, tells its owner wherever they are, and 
   await ben.page
     .getByRole('button', { name: 'Ana renamed “Monday”, which you booked. It is now “Friday”.' })
     .click();
-  await expect(ben.bookable('Friday')).toContainText('This was “Monday” when you booked it. Ana renamed it.');
+  await expect(ben.slot('Friday')).toContainText('This was “Monday” when you booked it. Ana renamed it.');
   expect(errorsOf([ana, ben])).toEqual([]);
 });
 
@@ -130,17 +130,17 @@ test('where there is no other device the founder frees it, and that stays to be 
   const all = await bookers(browser, server.url, ['Fay', 'Ana'], { voters: 1, slots: ['Monday'] });
   const [fay, laptop] = all as [Booker, Booker];
   await laptop.book('Monday');
-  await expect(fay.bookable('Monday').locator('.owner')).toHaveText(/Ana$/);
+  await expect(fay.slot('Monday').locator('.owner')).toHaveText(/Ana$/);
   await laptop.page.context().close();
   await fay.page.getByRole('button', { name: 'Monday: more' }).click();
   await fay.page.getByRole('menuitem', { name: 'Release…' }).click();
   await fay.page.getByRole('button', { name: 'Release it' }).click();
   const trace = 'Ana had it. Released by Fay, today';
-  await expect(fay.bookable('Monday')).toContainText(trace);
+  await expect(fay.slot('Monday')).toContainText(trace);
   await fay.book('Monday');
   await expect(fay.wish('Monday')).toHaveText(/^Confirmed/);
   await fay.page.reload();
-  await expect(fay.bookable('Monday')).toContainText(trace);
+  await expect(fay.slot('Monday')).toContainText(trace);
   expect(errorsOf([fay])).toEqual([]);
 });
 
@@ -173,15 +173,15 @@ test(
       const [laptop, phone] = [await open(link, 'Ana'), await open(link, 'Ana')];
       for (const one of [laptop, phone]) await one.go('Court');
       await laptop.book('Monday');
-      await expect(fay.bookable('Monday').locator('.owner')).toHaveText('Ana');
+      await expect(fay.slot('Monday').locator('.owner')).toHaveText('Ana');
       await sayTheSame(phone, laptop);
       await laptop.page.context().close();
       await phone.page.getByRole('button', { name: 'Cancel: Monday' }).click();
-      await expect(phone.bookable('Monday')).toContainText('Ana had it. Released by Ana, today');
+      await expect(phone.slot('Monday')).toContainText('Ana had it. Released by Ana, today');
       await fay.book('Monday');
       for (const slot of ['Monday', 'Tuesday']) {
         await expect(fay.wish(slot)).toHaveText(/^Confirmed/);
-        await expect(phone.bookable(slot).locator('.owner')).toHaveText(/Fay$/);
+        await expect(phone.slot(slot).locator('.owner')).toHaveText(/Fay$/);
       }
       expect(errorsOf([fay, phone])).toEqual([]);
     } finally {

@@ -41,7 +41,7 @@ test('a series is corrected, printed and deleted, and a tie is settled @slow', a
     await expect(page.getByText('ignored: “if dry”')).toBeVisible();
     if (court === 'East') await look(page, 'sentence');
     await button(page, 'Add 3 dates').click();
-    await expect(ana.bookable(court)).toHaveCount(3);
+    await expect(ana.slot(court)).toHaveCount(3);
   }
   await ana.book('East, Sat 27 Mar');
   await choose(page, /^East, Sat 27 Mar.*more/, 'Edit…');
@@ -52,14 +52,14 @@ test('a series is corrected, printed and deleted, and a tie is settled @slow', a
   await page.getByRole('radio', { name: /following Saturday/ }).check();
   await look(page, 'edit');
   await button(page, 'Save').click();
-  await expect(ana.bookable('East')).toContainText([
+  await expect(ana.slot('East')).toContainText([
     /18:00–20:00/,
     /17:00–20:00[^]*of 4[^]*Confirmed/,
     /17:00–20:00[^]*of 4/,
   ]);
   await button(page, /^Sign up: East, Sat 27 Mar/).click();
   await ana.bookAnyway();
-  await expect(ana.bookable('East').nth(1).getByText('Confirmed')).toHaveCount(2);
+  await expect(ana.slot('East').nth(1).getByText('Confirmed')).toHaveCount(2);
   await choose(page, /^East, Sat 27 Mar.*more/, 'Edit…');
   await page.getByRole('spinbutton', { name: 'Places' }).fill('1');
   await button(page, 'Save').click();
@@ -67,16 +67,16 @@ test('a series is corrected, printed and deleted, and a tie is settled @slow', a
   await look(page, 'fewer');
   await page.getByRole('spinbutton', { name: 'Places' }).fill('3');
   await button(page, 'Save').click();
-  await expect(ana.bookable('East').nth(1)).toContainText('1 of 3 left');
+  await expect(ana.slot('East').nth(1)).toContainText('1 of 3 left');
   await button(page, /^Sign up: East, Sat 27 Mar/).click();
   await ana.bookAnyway();
-  await expect(ana.bookable('East').nth(1)).toContainText('0 of 3 left');
+  await expect(ana.slot('East').nth(1)).toContainText('0 of 3 left');
   await page.getByText('How bookings work').click();
   await choose(page, /^West, Sat 27 Mar.*more/, 'Remove this and following');
   await button(page, 'Delete').click();
-  await expect(ana.bookable('West')).toHaveCount(1);
+  await expect(ana.slot('West')).toHaveCount(1);
   await button(page, 'Undo').click();
-  await expect(ana.bookable('West')).toHaveCount(3);
+  await expect(ana.slot('West')).toHaveCount(3);
   await look(page, 'sheet');
   await page.evaluate(() => (globalThis.print = () => undefined));
   await choose(page, 'Hall: more', 'Print');
@@ -86,7 +86,7 @@ test('a series is corrected, printed and deleted, and a tie is settled @slow', a
   await look(page, 'week');
   await button(page, 'Mine').click();
   await button(page, 'List').click();
-  await expect(ana.bookable(':00')).toHaveCount(1);
+  await expect(ana.slot(':00')).toHaveCount(1);
 
   await choose(page, 'New document', 'Poll');
   await page.getByRole('textbox', { name: 'Description' }).fill('In the boat house');
@@ -180,11 +180,11 @@ test('a slot that is moved onto an hour which someone else has added and booked 
   const second = await Writer.open(await browser.newContext(options), link, 'Bo');
   const bo = new Booker(second, 'Bo');
   await bo.go('Hall');
-  await expect(bo.bookable('17:00')).toBeVisible();
+  await expect(bo.slot('17:00')).toBeVisible();
   await second.switchNetwork(false);
   await add(ana, '18:00-20:00');
   await ana.book('Sat 3 Apr 2038, 18:00');
-  await expect(ana.bookable('18:00')).toContainText([/17:00[^]*Overlaps.*booked by Ana/, 'Confirmed']);
+  await expect(ana.slot('18:00')).toContainText([/17:00[^]*Overlaps.*booked by Ana/, 'Confirmed']);
   await button(bo.page, 'Edit').click();
   await choose(bo.page, /17:00.*more/, 'Edit…');
   await bo.page.getByLabel('From', { exact: true }).fill('18:00');
@@ -192,17 +192,17 @@ test('a slot that is moved onto an hour which someone else has added and booked 
   await button(bo.page, 'Save').click();
   await bo.book('Sat 3 Apr 2038, 18:00');
   await second.switchNetwork(true);
-  await expect(bo.bookable('18:00')).toContainText(['Taken by Ana']);
-  for (const booker of [ana, bo]) await expect(booker.bookable(':00')).toHaveCount(1);
+  await expect(bo.slot('18:00')).toContainText(['Taken by Ana']);
+  for (const booker of [ana, bo]) await expect(booker.slot(':00')).toHaveCount(1);
 
   // A booked slot that moves away leaves its hour free at once.
   await choose(ana.page, /18:00.*more/, 'Edit…');
   await ana.page.getByLabel('From', { exact: true }).fill('16:00');
   await button(ana.page, 'Save').click();
-  await expect(bo.bookable('16:00')).toBeVisible();
+  await expect(bo.slot('16:00')).toBeVisible();
   await add(bo, '18:00-20:00');
   await button(bo.page, /^Book .*18:00/).click();
-  await expect(bo.bookable('Confirmed')).toContainText('18:00');
+  await expect(bo.slot('Confirmed')).toContainText('18:00');
 });
 
 test('overlapping slots are pointed out, and a monthly date follows its first day @rest', async ({

@@ -77,9 +77,9 @@ export const work = (one: Booker, mark: string): Promise<Done[]> =>
           resolve({ type: succeeded ? 'swapped' : 'refused' });
         });
       });
-    const book = (resource: string, wish: string) =>
+    const book = (resource: string, requestId: string) =>
       new Promise<CasOutput | undefined>(resolve => {
-        client.book(wish, { resource, places: 1, place: 1 }, answer => {
+        client.book(requestId, { resource, places: 1, place: 1 }, answer => {
           const state = answer.ok && answer.value.type === 'decided' ? answer.value.state.type : undefined;
           if (state === 'confirmed') resolve({ type: 'swapped' });
           else resolve(state === 'taken' ? { type: 'refused' } : undefined);

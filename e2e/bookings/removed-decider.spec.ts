@@ -37,10 +37,10 @@ test('[AGREE28] Eli’s device decides and is removed: what was confirmed stays 
   const link = await linkOf(ana.writer, 'edit');
   const bo = new Booker(await Writer.open(await browser.newContext(), link, 'Bo'), 'Bo');
   await bo.go('Hall');
-  await expect(bo.bookable('Table 4').locator('.owner')).toContainText('Ana');
+  await expect(bo.slot('Table 4').locator('.owner')).toContainText('Ana');
   await bo.book('Table 5');
   await expect(bo.wish('Table 5')).toHaveText(/^Confirmed/);
-  await expect(ana.bookable('Table 5').locator('.owner')).toContainText('Bo');
+  await expect(ana.slot('Table 5').locator('.owner')).toContainText('Bo');
   for (const one of [ana, bo]) expect((await one.group())?.conflicts).toEqual([]);
   expect(errorsOf([ana, bo])).toEqual([]);
 });
@@ -50,7 +50,7 @@ test('the ticket that a removed device had in hand goes back on sale @slow', asy
   await ana.page.getByRole('combobox', { name: 'How it is booked' }).selectOption('tickets');
   await ana.offer('Lantern');
   await ana.allowOfflineSignUp();
-  const left = ana.bookable('Lantern').locator('.left');
+  const left = ana.slot('Lantern').locator('.left');
   await expect(left).toHaveText('11 of 12 left, 1 on other devices');
   await lockWithout(ana.writer, [eli.writer]);
   await expect(left).toHaveText('12 of 12 left');

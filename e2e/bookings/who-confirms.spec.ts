@@ -77,13 +77,13 @@ test('[VOTE12] beside faf9f73f: a handover, a pending choice, a reply, a late re
   await ana.writer.switchNetwork(false);
   await ask(pia, 'Pia', 'Friday', 'Chor 🎶');
   await old.writer.switchNetwork(true);
-  await expect(old.bookable('Friday').locator('.owner')).toContainText('Pia');
+  await expect(old.slot('Friday').locator('.owner')).toContainText('Pia');
   await ana.writer.switchNetwork(true);
-  await expect(ana.bookable('Friday')).toContainText('Pia (guest): “Chor 🎶”');
+  await expect(ana.slot('Friday')).toContainText('Pia (guest): “Chor 🎶”');
 
   await choose(page, 'Sheet options', 'Close sign-up');
   await old.book('Tuesday');
-  await expect(ana.bookable('Tuesday')).toContainText('Late: the request of Old');
+  await expect(ana.slot('Tuesday')).toContainText('Late: the request of Old');
   await choose(page, 'Sheet options', 'Reopen sign-up');
 
   await old.writer.switchNetwork(false);
@@ -91,7 +91,7 @@ test('[VOTE12] beside faf9f73f: a handover, a pending choice, a reply, a late re
   await expect(old.wish('Monday')).toHaveText('Confirmed');
   await ana.book('Monday');
   await button(page, 'Book').click();
-  await expect(ana.bookable('Monday')).toContainText(
+  await expect(ana.slot('Monday')).toContainText(
     'You are first in line for a place. It is not confirmed yet.',
   );
   await page.getByText('Can’t wait?').click();

@@ -124,8 +124,8 @@ test('three guests answer on phones while the organiser is away, two of them for
   await expect(main(ravi)).toContainText('Confirmé');
   await look(quin, 'guest-taken');
   await back.go('Shifts Has a guest link');
-  await expect(back.bookable('Grill')).toContainText('Philippa (guest)');
-  await expect(back.bookable('Cakes')).toContainText(markup);
+  await expect(back.slot('Grill')).toContainText('Philippa (guest)');
+  await expect(back.slot('Cakes')).toContainText(markup);
   await look(page, 'sheet');
   await button(page, /^What’s new/).click();
   await expect(page.getByRole('dialog')).toContainText(
@@ -171,7 +171,7 @@ test('three guests answer on phones while the organiser is away, two of them for
   const tablet = await phone(browser, await pia.getByLabel('Your personal link').inputValue(), 'es-MX');
   await expect(button(tablet, 'Cambiar el nombre: Philippa')).toBeVisible();
   await cancel(tablet, 'Grill');
-  await expect(back.bookable('Grill')).not.toContainText('Philippa');
+  await expect(back.slot('Grill')).not.toContainText('Philippa');
 
   await page.setViewportSize({ width: 375, height: 800 });
   await look(page, 'sheet-phone');
@@ -186,7 +186,7 @@ test('three guests answer on phones while the organiser is away, two of them for
   await button(page, 'Remove selected…').click();
   await button(page, 'Remove').click();
   await comesToSay(ravi, 'Supprimé');
-  await expect(back.bookable('Cakes')).not.toContainText('Ravi');
+  await expect(back.slot('Cakes')).not.toContainText('Ravi');
   await button(page, 'End link…').click();
   await button(page, 'End link').click();
   await comesToSay(pia, 'This link has ended');

@@ -358,6 +358,6 @@ test('[GUEST23] a tab of faf9f73f may answer a waiting guest with Taken, and lea
   const old = await memberOf12(browser, await invitationOf(ana), 'Bo');
   await old.go('Shifts');
   await comesToSay(ivy, 'Taken');
-  for (const one of [old, ana]) await expect(one.bookable('Grill').locator('.owner')).toContainText('Una');
+  for (const one of [old, ana]) await expect(one.slot('Grill').locator('.owner')).toContainText('Una');
   await comesToSay(una, 'Confirmed');
 });

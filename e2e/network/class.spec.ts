@@ -141,7 +141,7 @@ test(
       const winner = rivals[isFirst ? 0 : 1]!;
       for (const witness of tabs.slice(0, 2)) {
         await witness.go('Trip');
-        await expect(witness.bookable(seat)).toContainText(winner.name);
+        await expect(witness.slot(seat)).toContainText(winner.name);
       }
       for (const { writer } of tabs.slice(4)) await writer.shows(pageWith(() => ['a', 'b']));
     });

@@ -113,7 +113,7 @@ test(`a hall of ${String(devices)} is parted by its rows, both sides write and b
     return new Set(texts).size === 1 && hasAll(texts[0] ?? '', [...front, ...back]);
   };
   await expect.poll(healed, patience).toBe(true);
-  await expect(cleo.bookable('Ten o’clock')).toContainText('Bo');
+  await expect(cleo.slot('Ten o’clock')).toContainText('Bo');
   await expect(cleo.wish('Ten o’clock')).not.toHaveText(/^Confirmed/);
 
   await lecture(cleo).getByRole('button', { name: 'Take it back' }).click();

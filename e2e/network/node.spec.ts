@@ -8,9 +8,9 @@ import { NodePeerConnection } from '../../src/net/node-webrtc/peer-connection.ts
 import { signalingPath } from '../../src/net/signaling.ts';
 import type { TransportEvent } from '../../src/net/transport.ts';
 import { Mesh } from '../../src/net/webrtc/mesh.ts';
-import { SealedSignals } from '../../src/net/webrtc/encrypted-signals.ts';
+import { EncryptedSignals } from '../../src/net/webrtc/encrypted-signals.ts';
 import { newIdentity } from '../../src/net/webrtc/space.testing.ts';
-import { decodeGroupMessage } from '../../src/replica/raft-group/messages.ts';
+import { decodeRaftGroupMessage } from '../../src/replica/raft-group/messages.ts';
 import { nobleCrypto } from '../../src/base/crypto.ts';
 import { decodeSyncMessage, encodeSyncMessage, protocolVersion } from '../../src/sync/messages.ts';
 import { expect, test } from '../support/test.ts';
@@ -20,7 +20,7 @@ import { Writer } from '../support/writer.ts';
 function decodeAny(bytes: Uint8Array): { readonly ok: boolean; readonly value?: { readonly type: string } } {
   if (isGossip(bytes)) return gossipOf(bytes);
   const first = bytes[0] ?? 0;
-  return first >= 0xd1 && first <= 0xd3 ? decodeGroupMessage(bytes) : decodeSyncMessage(bytes);
+  return first >= 0xd1 && first <= 0xd3 ? decodeRaftGroupMessage(bytes) : decodeSyncMessage(bytes);
 }
 
 function gossipOf(bytes: Uint8Array) {
@@ -49,7 +49,7 @@ for (const [dialler, self] of [
       platform: nodePlatform,
       signalingUrls: [`ws://127.0.0.1:${String(server.port)}${signalingPath}`],
       topic: keys.topic,
-      signals: await SealedSignals.create(keys.signaling, keys.topic),
+      signals: await EncryptedSignals.create(keys.signaling, keys.topic),
       identity,
       random: new SeededRandom(1),
       seed: 1,
@@ -81,7 +81,7 @@ for (const [dialler, self] of [
       const replicaId = replicaIdOf(nobleCrypto, identity.deviceKey, keys.spaceId, 0, 0);
       const hello = encodeSyncMessage({ type: 'hello', version: protocolVersion, replicaId, heard: true });
       expect(mesh.send(up?.linkId ?? '', 'data', hello)).toEqual({ ok: true });
-      const neighbour = encodeGossip({ type: 'neighbour', word: 'ask' });
+      const neighbour = encodeGossip({ type: 'neighbour', request: 'ask' });
       beat = () => {
         for (const bytes of [hello, neighbour]) mesh.send(up?.linkId ?? '', 'data', bytes);
       };

@@ -3,7 +3,7 @@
  * levers and the seat that the app has, and nobody who looks at it. It lets the lecturer part it.
  */
 import { openMember, type OpenMember } from '../../headless/open-member.ts';
-import { Hall } from '../../src/app/network/lecture/lecture.ts';
+import { Lecture } from '../../src/app/network/lecture/lecture.ts';
 import { Tape } from '../../src/app/session/tape.ts';
 import { NetworkLevers } from '../../src/app/runtime/network-levers.ts';
 import { firstPageIdOf, type DocumentId } from '../../src/base/ids.ts';
@@ -12,11 +12,11 @@ import { decodeLinkFragment, spaceKeysOf } from '../../src/base/space-keys.ts';
 import { TraceRing } from '../../src/base/trace.ts';
 import { signalingPath } from '../../src/net/signaling.ts';
 import type { TransportEvent } from '../../src/net/transport.ts';
-import { Group } from '../../src/replica/raft-group/raft-group.ts';
+import { RaftGroup } from '../../src/replica/raft-group/raft-group.ts';
 import { MemoryStore } from '../../src/storage/memory-store.ts';
 import { nobleCrypto } from '../../src/base/crypto.ts';
-import { hallField, hallFieldsOf } from '../../src/app/session/lecture-presence.ts';
-import { readHallWords } from '../../src/app/session/lecture-state.ts';
+import { lectureField, lectureFieldsOf } from '../../src/app/session/lecture-presence.ts';
+import { readLectureStates } from '../../src/app/session/lecture-state.ts';
 
 const lookEveryMs = 250;
 const traits = {
@@ -34,19 +34,19 @@ export interface PhoneState {
 
 export class Phone {
   readonly #row: number;
-  readonly #hall: Hall;
+  readonly #lecture: Lecture;
   readonly #member: OpenMember;
   readonly #page: DocumentId;
 
-  private constructor(row: number, hall: Hall, member: OpenMember, page: DocumentId) {
+  private constructor(row: number, lecture: Lecture, member: OpenMember, page: DocumentId) {
     this.#row = row;
-    this.#hall = hall;
+    this.#lecture = lecture;
     this.#member = member;
     this.#page = page;
     setInterval(() => {
-      const { asks } = hall;
-      if (asks !== undefined) hall.sit(asks, row);
-      hall.look();
+      const { asks } = lecture;
+      if (asks !== undefined) lecture.sit(asks, row);
+      lecture.look();
     }, lookEveryMs);
   }
 
@@ -88,22 +88,27 @@ export class Phone {
     );
     const stored = { agreement: [], damaged: [] };
     const random = new SeededRandom(replica.replicaId);
-    driver.join(host => new Group(host, { stored, seat: 0, isFounder: false, traits, random }));
-    const hall = new Hall({
+    driver.join(host => new RaftGroup(host, { stored, tabIndex: 0, isFounder: false, traits, random }));
+    const lecture = new Lecture({
       nowMs: () => performance.now(),
-      words: () => readHallWords(hallFieldsOf(replica)),
-      say: word => driver.setPresenceField(hallField, word),
+      states: () => readLectureStates(lectureFieldsOf(replica)),
+      say: word => driver.setPresenceField(lectureField, word),
       keepTo: company => {
         for (const switched of levers.keepTo(company)) driver.step({ type: 'link-switched', ...switched });
       },
     });
-    return new Phone(row, hall, member, firstPageIdOf(nobleCrypto, spaceKeysOf(nobleCrypto, secret).spaceId));
+    return new Phone(
+      row,
+      lecture,
+      member,
+      firstPageIdOf(nobleCrypto, spaceKeysOf(nobleCrypto, secret).spaceId),
+    );
   }
 
   get state(): PhoneState {
     const { replica } = this.#member;
     const there = replica.status().peers.filter(({ state }) => state === 'connected' || state === 'through');
-    const { seat } = this.#hall;
+    const { seat } = this.#lecture;
     return {
       row: this.#row,
       others: there.length,

@@ -22,7 +22,7 @@ test('[SYNC132] each letter is stored and sent while the page hears no answer @r
     for (const insert of ' ferry') {
       // Each letter changes the title, and the page begins to store it in the list of spaces.
       const name = session.page.text();
-      session.keepPlace({ lastDocument: session.firstPage, name, documents: 1, recent: [] });
+      session.storePosition({ lastDocument: session.firstPage, name, documents: 1, recent: [] });
       session.page.replace(name.length, name.length, insert);
       for (const untilMs = performance.now() + 60; performance.now() < untilMs;);
     }

@@ -62,8 +62,8 @@ test('a Worker that cannot open the database, or throws later, is replaced @rest
   await bo.shows('One.');
 
   // It stores and sends three commits without answering, and then throws.
-  const courier = ana.page.workers().findLast(worker => worker.url().includes('courier'))!;
-  await courier.evaluate(() => {
+  const commitWorker = ana.page.workers().findLast(worker => worker.url().includes('commit.worker'))!;
+  await commitWorker.evaluate(() => {
     let unanswered = 0;
     self.postMessage = ({ committed }: { committed?: { signature?: unknown } }) => {
       if (committed?.signature !== undefined && ++unanswered === 3) reportError(new Error('planted'));

@@ -83,7 +83,7 @@ test('each step of the README’s tour gives what it says @slow', async ({ brows
     await first.makeSheet('Hall');
     for (const slot of ['Boat', 'Grill']) await first.offer(slot);
     await second.go('Hall');
-    await expect(second.bookable('Boat')).toBeVisible();
+    await expect(second.slot('Boat')).toBeVisible();
     await bo.switchNetwork(false);
     for (const one of [first, second]) await one.book('Boat');
     await bo.switchNetwork(true);

@@ -3,7 +3,7 @@
  * overwritten there.
  */
 import { readFile } from 'node:fs/promises';
-import { lockStateOf, lockWithout } from '../access/rotation.ts';
+import { accessStateOf, lockWithout } from '../access/rotation.ts';
 import { expect, test } from '../support/test.ts';
 import { Writer } from '../support/writer.ts';
 import { unfold } from '../access/access-screens.ts';
@@ -152,5 +152,5 @@ test('a file for a device that has missed two locks brings it both @slow', async
   await ana.kept();
   expect(await readIn(cy, await saved(ana, /^Save a file for Cy/))).toMatch(/changes? added/);
   expect(await cy.text()).toBe('Notes. By stick.');
-  expect((await lockStateOf(cy))?.lock?.wallMs).toBe(lockMs);
+  expect((await accessStateOf(cy))?.lock?.wallMs).toBe(lockMs);
 });

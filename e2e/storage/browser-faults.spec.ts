@@ -5,8 +5,8 @@ import { Writer } from '../support/writer.ts';
 
 /** Closes the Worker's connections at its next transaction. With `forGood`, new ones fail too. */
 async function disconnect(page: Page, forGood: boolean): Promise<void> {
-  const courier = page.workers().find(worker => worker.url().includes('courier'))!;
-  await courier.evaluate(forGood => {
+  const commitWorker = page.workers().find(worker => worker.url().includes('commit.worker'))!;
+  await commitWorker.evaluate(forGood => {
     const begin = Reflect.get(IDBDatabase.prototype, 'transaction');
     const closed = new Set<string>();
     IDBDatabase.prototype.transaction = function (...args) {

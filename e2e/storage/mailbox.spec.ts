@@ -9,7 +9,7 @@ import { SeededRandom } from '../../src/base/random.ts';
 import { askToRemove, button, come, person, pressAndFollow, takeLink } from '../access/access-screens.ts';
 import { attach, downloads, sample } from '../documents/attached.ts';
 import { Booker } from '../bookings/booking.ts';
-import { lockStateOf, lockWithout } from '../access/rotation.ts';
+import { accessStateOf, lockWithout } from '../access/rotation.ts';
 import { releasedPath } from '../released/unpack.ts';
 import { freePort } from '../support/server.ts';
 import { expect, test as base } from '../support/test.ts';
@@ -109,7 +109,7 @@ test('with no two browsers open at once, a guest reads, votes and books, and lat
   await bo.go('Which day?');
   await bo.page.locator('ws-poll .ballot').filter({ hasText: 'Saturday' }).click();
   await bo.go('Hall');
-  await expect(bo.bookable('Cabin').locator('.owner')).toHaveText(/Ana\s*$/);
+  await expect(bo.slot('Cabin').locator('.owner')).toHaveText(/Ana\s*$/);
   await bo.page.getByRole('button', { name: 'Cabin: more' }).click();
   await expect(bo.page.getByRole('menuitem', { name: 'Join waiting list' })).toBeVisible();
   await bo.page.keyboard.press('Escape');
@@ -120,7 +120,7 @@ test('with no two browsers open at once, a guest reads, votes and books, and lat
   await leave(bo.writer);
 
   ana = await visit(anas);
-  await expect(ana.bookable('Boat').locator('.owner')).toHaveText(/Bo\s*$/);
+  await expect(ana.slot('Boat').locator('.owner')).toHaveText(/Bo\s*$/);
   await ana.page.getByRole('button', { name: 'Cancel: Cabin' }).click();
   await expect(ana.page.getByRole('button', { name: 'Book Cabin' })).toBeVisible();
   await ana.go('Which day?');
@@ -138,7 +138,7 @@ test('with no two browsers open at once, a guest reads, votes and books, and lat
 
   const cleo = await visit(cleos, link, 'Cleo');
   await cleo.go('Hall');
-  await expect(cleo.bookable('Boat').locator('.owner')).toHaveText(/Bo\s*$/);
+  await expect(cleo.slot('Boat').locator('.owner')).toHaveText(/Bo\s*$/);
   await expect(cleo.page.getByRole('button', { name: 'Book Cabin' })).toBeVisible();
 });
 
@@ -211,7 +211,7 @@ test('reading links, the kept link and a removal all work through the mailbox @s
 
   const dev = await come(browser, second, 'Dev');
   await dev.shows('Before. Bo. Eli. After. Bo again. ');
-  await expect.poll(async () => (await lockStateOf(dev))?.role).toBe('writer');
+  await expect.poll(async () => (await accessStateOf(dev))?.role).toBe('writer');
   await dev.append('Dev.');
   await leave(dev);
   await (await back(ana)).shows('Before. Bo. Eli. After. Bo again. Dev.');
@@ -233,7 +233,7 @@ test('another space of the device gets its news and sends its changes, also acro
   await bo.switchNetwork(false);
   await bo.append('Offline. ');
   await bo.kept();
-  await bo.page.evaluate(() => globalThis.peerloom?.session.shelf.create());
+  await bo.page.evaluate(() => globalThis.peerloom?.session.spaceList.create());
   await expect.poll(() => bo.text().catch(() => 'reloading')).toBe('');
   await bo.page.close();
 
@@ -490,7 +490,7 @@ test('a tab of 5d9ce444 works beside a mailbox, and a newer tab carries its chan
     await old.writer.shows('New. ');
     await old.writer.append('Old.');
     await old.go('Hall');
-    await expect(old.bookable('Boat').locator('.owner')).toHaveText(/Ana\s*$/);
+    await expect(old.slot('Boat').locator('.owner')).toHaveText(/Ana\s*$/);
     await expect.poll(() => ana.writer.text()).toBe('New. Old.');
     await expect(ana.writer.pill).toContainText('on 2 of 2 devices, and on the server');
     expect(old.writer.errors).toEqual([]);

@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Browser, Page } from '@playwright/test';
 import { Booker, bookers } from '../bookings/booking.ts';
-import { linkOf, lockStateOf, lockWithout } from '../access/rotation.ts';
+import { linkOf, accessStateOf, lockWithout } from '../access/rotation.ts';
 import { expect, test } from '../support/test.ts';
 import { PeerProcess } from './vault-process.ts';
 import { Writer } from '../support/writer.ts';
@@ -40,7 +40,7 @@ async function restore(writer: Writer, files: Saved[], link?: string): Promise<v
 const loseAll = (browser: Browser) => Promise.all(browser.contexts().map(context => context.close()));
 const device = async (browser: Browser, url: string, name: string) =>
   Writer.open(await browser.newContext(), url, name);
-const roleOf = async (writer: Writer) => (await lockStateOf(writer))?.role;
+const roleOf = async (writer: Writer) => (await accessStateOf(writer))?.role;
 
 async function writeTogether(browser: Browser, host: Writer, name: string): Promise<Writer> {
   const guest = await device(browser, await linkOf(host, 'edit'), name);
@@ -63,7 +63,7 @@ test('remove someone, back up, lose every device: a fresh one has the bookings, 
   ];
   await eli.book('Tuesday');
   await expect(eli.wish('Tuesday')).toHaveText('Confirmed');
-  await expect(ana.bookable('Tuesday')).toContainText('Eli');
+  await expect(ana.slot('Tuesday')).toContainText('Eli');
   await lockWithout(ana.writer, [eli.writer]);
   for (const slot of ['Monday', 'Friday']) {
     await ana.book(slot);
@@ -85,11 +85,11 @@ test('remove someone, back up, lose every device: a fresh one has the bookings, 
   const reader = new Booker(await device(browser, await linkOf(fresh.writer, 'read'), 'Rae'), 'Rae');
   for (const one of [fresh, bo, reader]) await one.go('Hall');
   for (const one of [fresh, bo]) {
-    await expect(one.bookable('Monday').locator('.owner')).toHaveText('Ana');
-    await expect(one.bookable('Tuesday').locator('.owner')).toHaveText('Eli');
+    await expect(one.slot('Monday').locator('.owner')).toHaveText('Ana');
+    await expect(one.slot('Tuesday').locator('.owner')).toHaveText('Eli');
     await expect(one.page.getByRole('button', { name: /^Book / })).toHaveAccessibleName('Book Friday');
   }
-  await expect(reader.bookable('Monday')).toContainText('Ana, confirmed');
+  await expect(reader.slot('Monday')).toContainText('Ana, confirmed');
   await expect(fresh.deciding).toContainText('Restored from a backup');
 
   await bo.book('Friday');
@@ -99,15 +99,15 @@ test('remove someone, back up, lose every device: a fresh one has the bookings, 
   await expect(bo.wish('Friday')).toHaveText('Confirmed');
   await expect(fresh.deciding).toContainText('You confirm bookings.');
   expect((await fresh.group())?.epoch).toBeGreaterThan(epoch);
-  await expect(reader.bookable('Friday')).toContainText('Bo, confirmed');
+  await expect(reader.slot('Friday')).toContainText('Bo, confirmed');
   await button(bo.page, 'Cancel: Friday').click();
-  await expect(reader.bookable('Friday')).toContainText('No requests');
+  await expect(reader.slot('Friday')).toContainText('No requests');
 
   await lockWithout(fresh.writer, [bo.writer]);
-  expect(await lockStateOf(fresh.writer)).toMatchObject({ isFounder: true });
+  expect(await accessStateOf(fresh.writer)).toMatchObject({ isFounder: true });
   await fresh.book('Friday');
   await expect(fresh.wish('Friday')).toHaveText('Confirmed');
-  await expect(fresh.bookable('Monday').locator('.owner')).toHaveText('Ana');
+  await expect(fresh.slot('Monday').locator('.owner')).toHaveText('Ana');
   expect([fresh, bo, reader].flatMap(({ writer }) => writer.errors)).toEqual([]);
 });
 
@@ -118,7 +118,7 @@ test('a backup that does not know the link goes on by a new link @slow', async (
   await expect(bo.editor).toContainText('Dig first.');
   await expect.poll(async () => (await ana.status()).copies.holding).toBe(2);
   await lockWithout(ana, []);
-  await expect.poll(async () => (await lockStateOf(bo))?.lock).toBeDefined();
+  await expect.poll(async () => (await accessStateOf(bo))?.lock).toBeDefined();
   const [backup] = await backUp(ana);
   const laterLink = await linkOf(bo, 'edit');
   await loseAll(browser);

@@ -1,7 +1,7 @@
 /** One tab as a person uses it: by role and label, through the real screen. */
 import { expect, type BrowserContext, type Locator, type Page } from '@playwright/test';
 import type { TraceRing } from '../../src/base/trace.ts';
-import type { GroupClient } from '../../src/replica/raft-group/client.ts';
+import type { RaftGroupClient } from '../../src/replica/raft-group/client.ts';
 import type { SyncStatus } from '../../src/replica/status.ts';
 import type { TransportEvent } from '../../src/net/transport.ts';
 import type { SpaceSession } from '../../src/app/session/space-session.ts';
@@ -13,7 +13,7 @@ import type { SpaceRuntime } from '../../src/space/runtime/space-runtime.ts';
  * into it.
  */
 interface OpenedSession extends SpaceSession {
-  readonly group: SpaceSession['group'] & { readonly client: GroupClient | undefined };
+  readonly group: SpaceSession['group'] & { readonly client: RaftGroupClient | undefined };
   readonly replica: NonNullable<SpaceSession['replica']> & {
     readonly replicaId: string;
     readonly clock: ReadonlyMap<string, number>;

@@ -6,7 +6,7 @@ import { createHash } from 'node:crypto';
 import type { Plugin } from 'vite';
 import type { Catalogue } from '../../src/ui/language.ts';
 import { readCatalogue, translatedLanguages, type Messages } from '../messages/catalogues.ts';
-import { callsIn, extractMessages, wordsFile } from '../messages/extract.ts';
+import { callsIn, extractMessages, stringsFile } from '../messages/extract.ts';
 import { compile, problemsOf } from '../messages/icu.ts';
 
 /** The ids in each page's catalogues. */
@@ -47,7 +47,7 @@ export function compiledMessages(page: PageName): Plugin {
       };
     },
     transform: {
-      filter: { id: wordsFile },
+      filter: { id: stringsFile },
       handler: (code, path) =>
         callsIn(path, code).reduceRight(
           (text, { id, english, start, end }) =>

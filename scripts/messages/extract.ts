@@ -5,7 +5,7 @@ import { normalizePath, parseSync, Visitor, type ESTree } from 'vite';
 import { parametersOf } from './icu.ts';
 
 /** .dependency-cruiser.cjs lets no other file import src/ui/messages.ts. */
-export const wordsFile = /(?:^|[/-])strings\.ts$/;
+export const stringsFile = /(?:^|[/-])strings\.ts$/;
 
 export interface MessageCall {
   readonly id: string;
@@ -61,7 +61,7 @@ export function extractMessages(folder = 'src'): Record<string, string> {
   const messages: Record<string, string> = {};
   const paths = readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .map(name => normalizePath(join(folder, name)))
-    .filter(path => wordsFile.test(path));
+    .filter(path => stringsFile.test(path));
   for (const path of paths.sort())
     for (const { id, english } of callsIn(path, readFileSync(path, 'utf8'))) {
       if ((messages[id] ?? english) !== english)

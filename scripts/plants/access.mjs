@@ -35,7 +35,7 @@ export const rulePlants = [
     'key-without-lock',
     'a device whose log lacks its lock promises guests everything',
     'src/space/mailbox/status.ts',
-    [' || lacksLock(context)', ''],
+    [' ||\n      lacksAccessList(context)', ''],
   ),
   plant('LOCK25', 'anybody-is-admin', 'any writer’s lock counts', 'src/sync/access/access.ts', [
     'adminsIn(one).includes(authority)',
@@ -85,7 +85,7 @@ export const rulePlants = [
     'follows-older-root',
     'an offer from before an erasure is followed',
     'src/space/access/rivals.ts',
-    ['generationUnder(locks) <', 'Infinity <'],
+    ['generationUnder(accessLists) <', 'Infinity <'],
   ),
   plant(
     'ERASE9',

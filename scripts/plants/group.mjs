@@ -13,8 +13,11 @@ export const plants = [
     'a charter is ranked by its number, whatever locks it names and whichever device signed it',
     'cyBringsElisCharter',
     'epoch-signing.ts',
-    ['if (locksHash !== locksHashOf(this.#host) || !mayWrite(this.#host, record.signer)) return false;', ''],
-    ['own === undefined || own.locksHash !== locksHash', 'own === undefined'],
+    [
+      'if (accessHash !== accessHashOf(this.#host) || !mayWrite(this.#host, record.signer)) return false;',
+      '',
+    ],
+    ['own === undefined || own.accessHash !== accessHash', 'own === undefined'],
   ),
   plant(
     'removed-device-signs',

@@ -95,7 +95,7 @@ export const lockPlants = [
     ['    if (this.#isOpen()) driver.leave();\n    network.mesh.leave();\n', ''],
   ),
   plant('lock6-either-list', 1034, 'of two locks, the list of one is enough', access, [
-    'if (others.every(lock => isListed(lock, deviceKey))) writers.add(deviceKey);',
+    'if (others.every(accessList => isListed(accessList, deviceKey))) writers.add(deviceKey);',
     'writers.add(deviceKey);',
   ]),
   plant('lock6-one-key', 1049, 'of two locks, the key of one is the key of the space', keys, [
@@ -108,17 +108,17 @@ export const lockPlants = [
     'links under one of two locks are good',
     access,
     [
-      "record.type === 'link' && isUnder(record.under, locks)",
-      "record.type === 'link' && record.under.some(id => idsOf(locks).includes(id))",
+      "record.type === 'link' && isUnder(record.under, accessLists)",
+      "record.type === 'link' && record.under.some(id => idsOf(accessLists).includes(id))",
     ],
     [
-      'writers.has(record.signer) && isUnder(record.under, locks);',
-      'writers.has(record.signer) && record.under.some(id => idsOf(locks).includes(id));',
+      'writers.has(record.signer) && isUnder(record.under, accessLists);',
+      'writers.has(record.signer) && record.under.some(id => idsOf(accessLists).includes(id));',
       gate,
     ],
   ),
   plant('lock7-only-before', 1034, 'only `before` is looked at, not who has signed', access, [
-    'if (follows && isByAdmin(lock, [...line.values()]))',
+    'if (follows && isByAdmin(accessList, [...line.values()]))',
     'if (follows)',
   ]),
   plant('lock7-signer-believed', 1034, 'a lock is by the signer that it names', records, [

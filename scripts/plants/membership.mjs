@@ -56,7 +56,7 @@ export const plants = [
     '',
   ]),
   plant('view-without-bound', 'any member that asks becomes a neighbour', 'overlay.ts', [
-    "else if (this.#active.size < activeMax || (word === 'ask-urgently' && this.#makeRoom())) {",
+    "else if (this.#active.size < activeMax || (request === 'ask-urgently' && this.#makeRoom())) {",
     'else if (this.#active.size < 99) {',
   ]),
   plant(

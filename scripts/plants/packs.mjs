@@ -61,7 +61,7 @@ export const packPlants = [
     ['context.verify(deviceKey, one)', 'true'],
   ),
   plant('PACK5', 'packs-for-everybody', 3, 'a version without packs is sent packs', history('sender'), [
-    'port.takesPacks(link)',
+    'port.acceptsPacks(link)',
     'true',
   ]),
   plant(

@@ -39,8 +39,8 @@ export const storePlants = [
     "this.session.freshness('sequential')",
   ]),
   plant('read-index-reused', 'a read relies on a ReadIndex that began before it', SESSION, [
-    'this.#confirmed = { charterId, read };',
-    'this.#confirmed = { charterId, read: this.#reads };',
+    'this.#confirmed = { epochId, read };',
+    'this.#confirmed = { epochId, read: this.#reads };',
   ]),
   plant('token-ignored', 'a second tab reads before it has what the first wrote', SESSION, [
     'if (position === undefined) return true;',

@@ -131,7 +131,10 @@ export const plants = [
     'sync',
     'a heartbeat that tells of other batches is not followed by an exchange of clocks',
     'src/replica/peers/acknowledgements.ts',
-    ["    link.disagreements = 0;\n    this.sayClock(link, true, 'control');", '    link.disagreements = 0;'],
+    [
+      "    link.disagreements = 0;\n    this.sendClock(link, true, 'control');",
+      '    link.disagreements = 0;',
+    ],
   ),
   plant(
     'stale-clock-answered',
@@ -173,8 +176,8 @@ export const plants = [
     'a batch leaves while the disk is still writing it',
     'src/replica/replica-driver.ts',
     [
-      '    this.#ports.keep({ transaction,',
-      "    for (const linkId of linkIds) if (message !== undefined) this.#ports.send(linkId, 'data', message);\n    this.#ports.keep({ transaction,",
+      '    this.#ports.commit(\n      { transaction,',
+      "    for (const linkId of linkIds) if (message !== undefined) this.#ports.send(linkId, 'data', message);\n    this.#ports.commit({ transaction,",
     ],
   ),
   plant(

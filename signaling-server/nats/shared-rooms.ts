@@ -58,7 +58,7 @@ export class SharedRooms implements OtherProcesses {
     return [...(this.#rooms.get(topic)?.rosters.values() ?? [])].flatMap(({ peers }) => [...peers]);
   }
 
-  seated(topic: string, peers: readonly string[]): void {
+  occupants(topic: string, peers: readonly string[]): void {
     const { bus, nowMs, rosterEveryMs } = this.#options;
     let room = this.#rooms.get(topic);
     if (room === undefined) {

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { sealBell } from '../../src/services/push/bell.ts';
+import { encryptBell } from '../../src/services/push/bell.ts';
 import { pushKeysOf, type PushKeys } from '../../src/services/push/client.ts';
 import { Harness, until } from '../harness.ts';
 import { Mailboxes } from '../mailboxes/mailboxes.ts';
@@ -39,7 +39,9 @@ async function setUp(listsMock: boolean, address = contact) {
   const keys = (await pushKeysOf(url)) as PushKeys;
   const post = async (body: string) => (await fetch(url, { method: 'POST', body })).status;
   const ring = async (endpoint: string, expiresMs = Date.now() + 1e6) =>
-    post(await sealBell(bytesOf(keys.sealingKey), { endpoint, expiresMs, message: Buffer.from(endpoint) }));
+    post(
+      await encryptBell(bytesOf(keys.sealingKey), { endpoint, expiresMs, message: Buffer.from(endpoint) }),
+    );
   return { lines, service, clock, harness, metrics, keys, post, ring };
 }
 

@@ -119,8 +119,8 @@ export class Ringer implements PushHost {
       return status;
     };
     if (this.#rate.take(address, 1, nowMs()) > 0) return refuse(429, 'too fast');
-    const sealed = new TextDecoder().decode(await bodyOf(request, bellLengthMax));
-    const bell = await openBell(keys.sealingKey, keys.unsealingKey, sealed);
+    const encrypted = new TextDecoder().decode(await bodyOf(request, bellLengthMax));
+    const bell = await openBell(keys.sealingKey, keys.unsealingKey, encrypted);
     if (bell === undefined)
       return refuse(400, 'malformed', 'it is damaged, or was made for another push-keys.json');
     if (!URL.canParse(bell.endpoint) || !isAllowed(new URL(bell.endpoint)))

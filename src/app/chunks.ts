@@ -41,7 +41,7 @@ export const load = {
 
   // Once the page is shown and can be written on.
   beside: () => import('./shell/beside.ts'),
-  agreement: () => import('./runtime/raft-group-services.ts'),
+  raftGroup: () => import('./runtime/raft-group-services.ts'),
   /** Once the log has a second author. */
   upkeep: () => import('./runtime/upkeep.ts'),
   mailbox: () => import('./mailbox/local-mailbox.ts'),
@@ -69,23 +69,23 @@ export const load = {
   doctor: () => import('./network/ws-doctor.ts'),
   /** Renaming, in the list, a document that people may have voted or booked in. */
   editing: () => import('./documents/editing.ts'),
-  files: () => import('./export/files.ts'),
+  exportFiles: () => import('./export/files.ts'),
   find: () => import('./editor/find.ts'),
   /** In a space that has a guest link, or gets one. */
   guests: () => import('./guests/guests.ts'),
   /** With the first lecture. */
-  hall: () => import('./network/lecture/ws-hall.ts'),
+  lecture: () => import('./network/lecture/ws-hall.ts'),
   /** Instead of the app, on a page that is not a secure context. */
   insecure: () => import('./sharing/ws-insecure.ts'),
   /** With the first file that somebody brings. */
-  intake: () => import('./import/ws-intake.ts'),
+  importFiles: () => import('./import/ws-intake.ts'),
   history: () => Promise.all([import('./history/ws-history.ts'), loadTimeline()]),
   /** The way in for guests. */
   joining: () => Promise.all([import('./sharing/ws-joining.ts'), import('./sharing/ws-waiting.ts')]),
   /** In a space that has a lock, and under the link in the share dialog. */
-  locks: kept(() => import('./access/access-screens.ts')),
+  accessScreens: kept(() => import('./access/access-screens.ts')),
   /** With the network view: the Lab's picture of what happened when. */
-  loom: () => import('./network/diagram/ws-loom.ts'),
+  diagram: () => import('./network/diagram/ws-loom.ts'),
   merge: () => Promise.all([import('./merge/ws-merged.ts'), loadTimeline()]),
   network: () => import('./network/ws-network.ts'),
   /** With the first who says that two devices are theirs, or releases what another has booked. */
@@ -94,13 +94,13 @@ export const load = {
     return book;
   },
   /** With the first lock that the space has or hears of. */
-  spaceLocks: kept(() => import('../space/web/space-access.ts')),
+  spaceAccess: kept(() => import('../space/web/space-access.ts')),
   /** On a device that reads. */
-  unsharedWords: () => import('./runtime/unshared-text.ts'),
+  unsharedText: () => import('./runtime/unshared-text.ts'),
   /** With the first link that has to go through the server. */
   relay: () => import('./runtime/relay.ts'),
   /** What is shown where no document is. */
-  places: () => import('./shell/empty-screens.ts'),
+  emptyScreens: () => import('./shell/empty-screens.ts'),
   /** Why no server takes a socket: for a guest who reaches none. */
   serverChecks: () => import('./network/server-checks.ts'),
   templates: () => import('./documents/templates.ts'),
@@ -111,7 +111,7 @@ export const load = {
 
 /** Each is in the chunk of the feature that uses it. */
 export const adapters: LazyAdapters = {
-  locks: load.spaceLocks,
+  locks: load.spaceAccess,
   files: async spaceId => (await load.attachments()).tabFileEngine(spaceId),
   mailbox: async spaceId => (await load.mailbox()).tabMailbox(spaceId),
 };

@@ -10,13 +10,13 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { userEvent } from 'vitest/browser';
 import { nameLengthMax } from '../base/limits.ts';
 import { titleLengthMax } from '../base/values.ts';
-import { placesMax, type Bookable } from '../services/bookings/booking-sheet.ts';
+import { placesMax, type SheetSlot } from '../services/bookings/booking-sheet.ts';
 import { questionLengthMax } from '../services/bookings/sign-up.ts';
 import { partsMax } from '../services/bookings/together.ts';
 import { guestLimits } from '../services/guest-links/limits.ts';
 import type { SpaceFile } from '../space/files/space-file.ts';
 import { showAtField, watchLengthLimits } from '../ui/length-limit.ts';
-import { tooLongWords } from '../ui/length-strings.ts';
+import { tooLongText } from '../ui/length-strings.ts';
 import { descriptionLengthMax } from '../workspace/model/description.ts';
 import { markdownOfFile } from './clipboard/formatted.ts';
 import { roomOnPage } from './clipboard/room-on-page.ts';
@@ -37,7 +37,7 @@ import { brought } from './import/exports-of-others.testing.ts';
 import { labels } from './import/label-strings.ts';
 import { Parcel } from './import/parcel.ts';
 import { fragmentOf } from './page/as-html.ts';
-import type { ImageShelf } from './images/image-store.ts';
+import type { ImageStore } from './images/image-store.ts';
 
 /** The last character fits, the next is reported, and Enter still submits what the field holds. */
 const field = (lengthMax: number) => async (): Promise<void> => {
@@ -46,7 +46,7 @@ const field = (lengthMax: number) => async (): Promise<void> => {
   const submitted = vi.fn((event: Event) => event.preventDefault());
   form.addEventListener('submit', submitted);
   const exceeded = vi.fn((at: typeof input | HTMLTextAreaElement, most: number) =>
-    showAtField(at, tooLongWords(most)),
+    showAtField(at, tooLongText(most)),
   );
   const stop = watchLengthLimits(document, exceeded);
   onTestFinished(() => {
@@ -107,7 +107,7 @@ const limits: Record<string, () => Promise<void> | void> = {
   'a page, by importing': importing('md', more => 'x'.repeat(pageLengthMax + more), 'too-long'),
   'a page, passed by a merge': () => {
     const text = 'x'.repeat(pageLengthMax + 1);
-    expect(fragmentOf(text, new Map() as unknown as ImageShelf).textContent === text).toBe(true);
+    expect(fragmentOf(text, new Map() as unknown as ImageStore).textContent === text).toBe(true);
   },
   'levels of a list': () => {
     const listOf = (levels: number): string[] =>
@@ -118,14 +118,14 @@ const limits: Record<string, () => Promise<void> | void> = {
         .apply(doc)
         .toString();
     };
-    const drawn = (text: string) => fragmentOf(text, new Map() as unknown as ImageShelf);
+    const drawn = (text: string) => fragmentOf(text, new Map() as unknown as ImageStore);
     expect(drawn(deepen(18)).querySelectorAll('ul')).toHaveLength(19);
     expect(drawn(deepen(19)).querySelectorAll('ul')).toHaveLength(19);
     expect(drawn([...listOf(19), `${'  '.repeat(19)}- merged`].join('\n')).textContent).toContain('merged');
   },
   'characters in a line': () => {
     const drawn = (length: number) =>
-      fragmentOf(`${'**bold** '.padEnd(length, 'x')}\n\n**next**`, new Map() as unknown as ImageShelf);
+      fragmentOf(`${'**bold** '.padEnd(length, 'x')}\n\n**next**`, new Map() as unknown as ImageStore);
     expect(drawn(96_000).querySelectorAll('strong')).toHaveLength(2);
     const past = drawn(96_001);
     expect([past.querySelector('strong')?.textContent, past.textContent.slice(0, 9)]).toEqual([
@@ -149,7 +149,7 @@ const limits: Record<string, () => Promise<void> | void> = {
   },
   'places booked together': () => {
     const selection = new Selection({ requestUpdate: () => undefined } as ReactiveControllerHost);
-    const seats = { key: 'hall', kind: 'seats', title: 'Hall', places: 30 } as Bookable;
+    const seats = { key: 'hall', kind: 'seats', title: 'Hall', places: 30 } as SheetSlot;
     const bar = document.createElement('div');
     const canBook = (): boolean => {
       render(
@@ -167,7 +167,7 @@ const limits: Record<string, () => Promise<void> | void> = {
   'cells in a table': () => {
     for (const rows of [1999, 2000]) {
       const text = `| a | b |\n| - | - |\n${'| 1 | 2 |\n'.repeat(rows - 1)}| last | 2 |\n`;
-      expect(fragmentOf(text, new Map() as unknown as ImageShelf).textContent).toContain('last');
+      expect(fragmentOf(text, new Map() as unknown as ImageStore).textContent).toContain('last');
     }
   },
   'rows in an imported table': importing(

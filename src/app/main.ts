@@ -25,7 +25,7 @@ async function main(): Promise<void> {
   // loaded, and the mailbox's text has to be checked and stored. The editor loads meanwhile.
   if (arrival.type === 'opening') {
     const engine = load.documentEngine().catch(() => undefined);
-    if (arrival.isGuest) {
+    if (arrival.isJoiner) {
       const links = load.links().catch(() => undefined);
       // A browser has six connections, so the first request to the mailbox goes before the other chunks.
       await Promise.race([links, arrival.underWay]);
@@ -39,7 +39,7 @@ async function main(): Promise<void> {
   await language;
   // The first screen formats a number, and this thread is idle while the chunks load. A guest's is not: its commit
   // Worker reads the locale data.
-  if (arrival.type !== 'opening' || !arrival.isGuest) loadLocaleData();
+  if (arrival.type !== 'opening' || !arrival.isJoiner) loadLocaleData();
   const { start } = await starting;
   start(root, arrival);
 }

@@ -12,7 +12,7 @@ import type { SpaceSession } from './session/space-session.ts';
 import './status/ws-failed.ts';
 import './shell/ws-space.ts';
 import './shell/ws-update.ts';
-import { frameWords } from './session/frame-strings.ts';
+import { frameStrings } from './session/frame-strings.ts';
 
 export * from './status/failure-strings.ts';
 
@@ -35,7 +35,7 @@ export function showFailed(root: HTMLElement, failure: Failure): void {
 }
 
 /** Shown beside everything else. `apply` takes the new version and reloads. */
-export function showUpdate(root: HTMLElement, apply: () => void, message = frameWords.newVersion): void {
+export function showUpdate(root: HTMLElement, apply: () => void, message = frameStrings.newVersion): void {
   const shown = root.querySelector('ws-update');
   const toast = shown ?? document.createElement('ws-update');
   toast.apply = apply;
@@ -47,5 +47,5 @@ export function showUpdate(root: HTMLElement, apply: () => void, message = frame
 
 /** For a chunk that this page cannot load any more. The offer of a new version does as well. */
 export function offerReload(root: HTMLElement, reload: () => void): void {
-  if (root.querySelector('ws-update') === null) showUpdate(root, reload, frameWords.partMissing);
+  if (root.querySelector('ws-update') === null) showUpdate(root, reload, frameStrings.partMissing);
 }

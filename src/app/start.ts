@@ -11,7 +11,7 @@ import { chunkStuckEvent } from '../ui/import-chunk.ts';
 import { openSpace, reopen } from './runtime/open-space.ts';
 import * as shell from './shell.ts';
 import { showAtField, watchLengthLimits } from '../ui/length-limit.ts';
-import { tooLongWords } from '../ui/length-strings.ts';
+import { tooLongText } from '../ui/length-strings.ts';
 import { errorMessage } from '../base/errors.ts';
 
 /** Whether a route leads to a place in the space that this tab has open. */
@@ -22,7 +22,7 @@ let logLength = (): number => 0;
 
 /** Goes to the person's own spaces, away from what this tab was opened with. */
 const own = () => ({
-  label: keptAside().length > 0 ? shell.failureWords.ownSpace : shell.failureWords.newSpace,
+  label: keptAside().length > 0 ? shell.failureStrings.ownSpace : shell.failureStrings.newSpace,
   run: () => {
     history.replaceState(null, '', appRoot);
     location.reload();
@@ -35,13 +35,13 @@ const own = () => ({
  * Anyone else's are requested before the first word: a browser would wait until it has laid out a word in them, and
  * would draw that word twice.
  */
-async function loadFacesAfterEditor(isGuest: boolean): Promise<void> {
+async function loadFacesAfterEditor(isJoiner: boolean): Promise<void> {
   const { classList } = document.documentElement;
   classList.add('system-fonts');
   await lineIsFree();
   const faces = ['Source Sans 3 Variable', 'Source Serif 4 Variable'];
   const loaded = Promise.allSettled(faces.map(face => document.fonts.load(`1em '${face}'`)));
-  if (isGuest) await loaded;
+  if (isJoiner) await loaded;
   classList.remove('system-fonts');
 }
 
@@ -50,9 +50,9 @@ export function start(root: HTMLElement, arrival: Arrival): void {
     console.error(error);
     shell.showFailed(root, failureOf(error, arrival));
   });
-  if (arrival.type === 'opening' && arrival.isGuest) postponeExtras(shown);
-  if (arrival.type === 'opening') void loadFacesAfterEditor(arrival.isGuest);
-  watchLengthLimits(document, (field, most) => showAtField(field, tooLongWords(most)));
+  if (arrival.type === 'opening' && arrival.isJoiner) postponeExtras(shown);
+  if (arrival.type === 'opening') void loadFacesAfterEditor(arrival.isJoiner);
+  watchLengthLimits(document, (field, most) => showAtField(field, tooLongText(most)));
   // A page that comes back from the browser's back-forward cache has closed its space, so it starts
   // again.
   addEventListener('pageshow', event => {
@@ -93,7 +93,7 @@ async function show(root: HTMLElement, arrival: Arrival): Promise<void> {
     shell.showFailed(root, refusalOf(arrival));
     return;
   }
-  const { isGuest, blocked } = arrival;
+  const { isJoiner, blocked } = arrival;
   void blocked.then(by => {
     shell.showFailed(root, by === 'older-version' ? shell.updateBlocked() : shell.storageBusy());
   });
@@ -107,9 +107,9 @@ async function show(root: HTMLElement, arrival: Arrival): Promise<void> {
   Object.assign(globalThis, { peerloom: { session } });
   // A guest who reloads while nothing has arrived is still on the way in.
   const isBlank = session.lastDocument === undefined || session.page.text() === '';
-  shell.showSpace(root, session, { joining: isGuest && isBlank });
+  shell.showSpace(root, session, { joining: isJoiner && isBlank });
   afterOpening(() => {
-    gathered.meeting.connectNow();
+    gathered.tabNetwork.connectNow();
     session.group.begin();
   });
 }
@@ -144,7 +144,7 @@ function failureOf(error: unknown, arrival: Arrival): shell.Failure {
     case 'store':
     case 'damaged': {
       const { message } = error instanceof OpenFailure && error.cause instanceof Error ? error.cause : error;
-      const isInvited = arrival.type === 'opening' && arrival.isGuest;
+      const isInvited = arrival.type === 'opening' && arrival.isJoiner;
       return shell.storageFailed(message, isInvited ? link : undefined);
     }
   }

@@ -44,21 +44,21 @@ const seenBytes = new Uint8Array(32 * seenHex.length);
  */
 export function idAt(bytes: Uint8Array, at: number, length: number): string {
   if (length > 32) return toHex(bytes.subarray(at, at + length));
-  const slot = (((bytes[at] ?? 0) << 8) | (bytes[at + 1] ?? 0)) & (seenHex.length - 1);
-  const seen = seenHex[slot] ?? '';
+  const tabIndex = (((bytes[at] ?? 0) << 8) | (bytes[at + 1] ?? 0)) & (seenHex.length - 1);
+  const seen = seenHex[tabIndex] ?? '';
   if (seen.length === 2 * length) {
     let n = 0;
-    while (n < length && seenBytes[32 * slot + n] === bytes[at + n]) n++;
+    while (n < length && seenBytes[32 * tabIndex + n] === bytes[at + n]) n++;
     if (n === length) return seen;
   }
   // In one piece: a string that was joined from 32 is slow to read and to hash.
   const codes = (codesByLength[length] ??= []);
   for (let n = 0; n < length; n++) {
-    const byte = (seenBytes[32 * slot + n] = bytes[at + n] ?? 0);
+    const byte = (seenBytes[32 * tabIndex + n] = bytes[at + n] ?? 0);
     codes[2 * n] = digitCode(byte >> 4);
     codes[2 * n + 1] = digitCode(byte & 15);
   }
-  return (seenHex[slot] = String.fromCharCode(...codes));
+  return (seenHex[tabIndex] = String.fromCharCode(...codes));
 }
 
 export function equalBytes(a: Uint8Array, b: Uint8Array): boolean {

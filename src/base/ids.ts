@@ -54,10 +54,10 @@ export function replicaIdOf(
   crypto: Crypto,
   devicePublicKey: Uint8Array,
   spaceId: SpaceId,
-  slot: number,
+  tabIndex: number,
   incarnation: number,
 ): ReplicaId {
-  const place = utf8(`${String(slot)}.${String(incarnation)}`);
+  const place = utf8(`${String(tabIndex)}.${String(incarnation)}`);
   return hashedId(crypto, 'peerloom/replica', [devicePublicKey, fromHex(spaceId), place]) as ReplicaId;
 }
 

@@ -40,7 +40,7 @@ export const mailboxPartBytesMax = 768 * 1024;
 /** Parts in one mailbox. A device's first fetch lists them all, at some 50 bytes each. */
 export const mailboxPartsMax = 4096;
 /** The room that a mailbox reserves for each uploader's lock part: the longest lock fits. */
-export const mailboxLockBytesMax = 48 * 1024;
+export const mailboxAccessBytesMax = 48 * 1024;
 /** Bytes of parts in one answer. The server holds an answer in memory while it sends it. */
 export const mailboxPageBytesMax = 2 * 1024 * 1024;
 /**
@@ -76,7 +76,7 @@ export const handshakeBytesMax = 1024;
 /** How many versions a hello may offer. */
 export const linkVersionsMax = 8;
 /** The greatest number of a tab's slot that a certificate or a hello can name. */
-export const slotMax = 0xffff;
+export const tabIndexMax = 0xffff;
 
 /**
  * Bytes of operations in one batch: a paste of half a megabyte closes a batch, and the rest goes
@@ -220,7 +220,7 @@ export const iceCandidateLengthMax = 512;
  * How many senders' last sequence numbers are kept, so that each signal opens only once: all
  * sessions that meet in a long day.
  */
-export const sealingPeersMax = 4096;
+export const encryptingPeersMax = 4096;
 /** How many peers the server lets into one room. Each costs every other one a name of 34 bytes. */
 export const roomPeersMax = 256;
 /**
@@ -307,7 +307,7 @@ export const locksMax = 4096;
  */
 export const resourcesMax = 1024;
 export const placesMax = 65_536;
-export const wishesMax = 65_536;
+export const bookingRequestsMax = 65_536;
 /**
  * The most time that one log entry lets pass. A leader that slept longer was not there to keep the
  * time.
@@ -402,17 +402,17 @@ export const incarnationsAheadMax = 1000;
 // ── Locks ───────────────────────────────────────────────────────────────────────────────────────────────────
 
 /** Devices on a lock's list. With the two limits below, a whole lock fits into one note. */
-export const lockDevicesMax = 512;
+export const accessListDevicesMax = 512;
 /** Storage keys of earlier secrets in a lock: a new lock every week for five years. */
 export const olderKeysMax = 256;
 /** The name of a lock's signer. */
-export const lockNameBytesMax = 256;
+export const accessListNameBytesMax = 256;
 /** Locks in force at once: one, or two from a founder's profile that was brought back from a copy. */
-export const locksAtOnceMax = 16;
+export const concurrentAccessListsMax = 16;
 /** The locks in one note. In base64url twice over, they stay below `signalBytesMax`. */
 export const noteBytesMax = 35_000;
 /** Records that are held although they do not count so far. Those dropped come with the next link. */
-export const lockRecordsMax = 1024;
+export const accessRecordsMax = 1024;
 /**
  * Batches that do not count so far, and their bytes. It is as much as a removed device may have
  * written in one run for a late device to bring along: some hours of typing, or a hundred pictures.

@@ -56,9 +56,9 @@ describe('keys', () => {
   test('slot and incarnation do not run into each other', () => {
     const { spaceId } = spaceKeysOf(nobleCrypto, secret);
     const key = new Uint8Array(32);
-    const places = [0, 1, 11, 111].flatMap(slot => [0, 1, 11, 111].map(n => [slot, n] as const));
-    const ids = places.map(([slot, incarnation]) =>
-      replicaIdOf(nobleCrypto, key, spaceId, slot, incarnation),
+    const places = [0, 1, 11, 111].flatMap(tabIndex => [0, 1, 11, 111].map(n => [tabIndex, n] as const));
+    const ids = places.map(([tabIndex, incarnation]) =>
+      replicaIdOf(nobleCrypto, key, spaceId, tabIndex, incarnation),
     );
     expect(new Set(ids).size).toBe(places.length);
   });

@@ -76,7 +76,7 @@ export const linkKinds = { edit: 1, read: 2, keep: 3 } as const;
 const seedBytes = 16;
 
 /** What a link of version 2 carries beside its secret. */
-export interface LockedLink {
+export interface RestrictedLink {
   /** Under a lock it no longer follows from the secret. */
   readonly spaceId: SpaceId;
   /** Only an editing link has one. */
@@ -89,7 +89,7 @@ export interface LockedLink {
 const erasedFlag = 16;
 
 /** What follows `#` in an invitation: docs/protocols/link.md. */
-export function encodeLinkFragment(secret: Uint8Array, locked?: LockedLink): string {
+export function encodeLinkFragment(secret: Uint8Array, locked?: RestrictedLink): string {
   if (locked === undefined) return toBase64Url(concatBytes(Uint8Array.of(1, linkKinds.edit), secret));
   const { spaceId, seed, generation } = locked;
   const head = Uint8Array.of(2, (seed ? linkKinds.edit : linkKinds.read) + (generation ? erasedFlag : 0));
@@ -110,7 +110,7 @@ export function drawLinkSeed(draw: () => Uint8Array): Uint8Array {
 
 export interface SpaceLink {
   readonly secret: Uint8Array<ArrayBuffer>;
-  readonly locked?: LockedLink;
+  readonly locked?: RestrictedLink;
 }
 
 const linkVersionMax = 15;

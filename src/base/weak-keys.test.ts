@@ -1,7 +1,7 @@
 import { createPrivateKey, diffieHellman, createPublicKey } from 'node:crypto';
 import { expect, test } from 'vitest';
 import { fromHex, toBase64Url } from './bytes.ts';
-import { isWeakSealingKey } from './weak-keys.ts';
+import { isWeakEncryptionKey } from './weak-keys.ts';
 
 const order = {
   zero: '00'.repeat(32),
@@ -20,7 +20,7 @@ const notCanonical = {
 test.each(Object.entries({ ...order, ...notCanonical }))(
   '[NET103] the X25519 key %s is refused',
   (_, key) => {
-    expect(isWeakSealingKey(fromHex(key))).toBe(true);
+    expect(isWeakEncryptionKey(fromHex(key))).toBe(true);
   },
 );
 
@@ -46,6 +46,6 @@ test('[NET103] they are weak in truth: Node will not agree on a secret with one 
 test.each([`09${'00'.repeat(31)}`, `02${'00'.repeat(31)}`, `eb${'ff'.repeat(30)}7f`, 'ab'.repeat(31) + '12'])(
   '[NET103] the X25519 key %s is none of them',
   key => {
-    expect(isWeakSealingKey(fromHex(key))).toBe(false);
+    expect(isWeakEncryptionKey(fromHex(key))).toBe(false);
   },
 );

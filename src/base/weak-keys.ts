@@ -43,7 +43,7 @@ export function isWeakKey(key: Uint8Array): boolean {
  * Diffie-Hellman speed records", section 3), and those that RFC 7748 reads as a different one: with
  * the highest bit set, or with u ≥ p.
  */
-export function isWeakSealingKey(key: Uint8Array): boolean {
+export function isWeakEncryptionKey(key: Uint8Array): boolean {
   if (((key[31] ?? 0) & 0x80) !== 0 || isAboveField(key)) return true;
   return isTiny(key) || isMinusOne(key) || montgomeryOrderEight.some(weak => equalBytes(weak, key));
 }

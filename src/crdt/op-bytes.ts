@@ -51,7 +51,7 @@ export class OpWriter {
   }
 
   /** The three bits for `place` in the header of the operation with the author's counter `from`. */
-  placeBits({ parent, side }: InsertPosition, from: number): number {
+  positionBits({ parent, side }: InsertPosition, from: number): number {
     if (parent === null) return PARENT_ROOT;
     const left = side === 'left' ? LEFT : 0;
     if (this.isForeign(parent)) return PARENT_FOREIGN | left;
@@ -59,8 +59,8 @@ export class OpWriter {
   }
 
   /** Writes what those bits leave open. */
-  place(place: InsertPosition, from: number): this {
-    const kind = this.placeBits(place, from) & 3;
+  position(place: InsertPosition, from: number): this {
+    const kind = this.positionBits(place, from) & 3;
     if (place.parent !== null && kind !== PARENT_PREVIOUS) this.reference(place.parent, from);
     return this;
   }
@@ -102,7 +102,7 @@ export class OpReader {
     return { replicaId: this.#author, counter: from - back };
   }
 
-  place(bits: number, from: number): InsertPosition {
+  position(bits: number, from: number): InsertPosition {
     const kind = bits & 3;
     const side = (bits & LEFT) === 0 ? 'right' : 'left';
     // Each has one form: the previous id on the right has its own kind, and the root has no left

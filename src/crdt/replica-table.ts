@@ -28,12 +28,12 @@ export function writeReplicaTable(writer: Writer, table: ReadonlyMap<ReplicaId, 
  * `replicaIds`, all different, in their order, each with its place. Canonical encodings name
  * replicas by these.
  */
-export function placesOf(replicaIds: Iterable<ReplicaId>): ReadonlyMap<ReplicaId, number> {
+export function indexesOf(replicaIds: Iterable<ReplicaId>): ReadonlyMap<ReplicaId, number> {
   return new Map([...replicaIds].sort().map((replicaId, place) => [replicaId, place]));
 }
 
 /** Reads what `writeReplicaTable` wrote for `placesOf`. */
-export function readPlaces(reader: Reader): readonly ReplicaId[] {
+export function readReplicaIds(reader: Reader): readonly ReplicaId[] {
   const size = reader.varUint(clockEntriesMax);
   if (size * idBytes > reader.left) reader.fail('short');
   const replicaIds: ReplicaId[] = [];

@@ -33,8 +33,8 @@ import { RequestQueue } from '../services/guest-links/queue.ts';
 import {
   fitsInbox,
   openAnswer,
-  sealAnswer,
-  sealingSecretOf,
+  encryptAnswer,
+  encryptionSecretOf,
 } from '../services/guest-links/encrypted-answer.ts';
 import {
   isClosed,
@@ -322,7 +322,7 @@ export class GuestClient {
       if (part === undefined) person.sent = undefined;
       if (part?.bytes === undefined) continue;
       const signed = await openAnswer(this.#ports, this.#link, part.bytes, () =>
-        curves.agree(sealingSecretOf(person.seed, this.#link), fromHex(inboxKey)),
+        curves.agree(encryptionSecretOf(person.seed, this.#link), fromHex(inboxKey)),
       );
       person.sent = signed?.id === person.id ? { part: part.id, answer: signed.answer } : undefined;
       if (person.sent !== undefined && person.sent.answer.revision >= person.own.revision)
@@ -336,7 +336,7 @@ export class GuestClient {
     const waiting = requests.filter(({ state }) => state === 'unsent' || state === 'sent');
     // First, so that whoever finds the answer also finds its places in line.
     await this.#queue.update(person, waiting);
-    const bytes = await sealAnswer(this.#ports, this.#link, seed, fromHex(view.inboxKey), answer);
+    const bytes = await encryptAnswer(this.#ports, this.#link, seed, fromHex(view.inboxKey), answer);
     const put = signPut(this.#ports.curves, ownerSecret, inboxTokenOf(this.#link), bytes);
     await store(this.#ports.host, put);
     person.sent = { part: idOf(put), answer };

@@ -1,7 +1,7 @@
 /** Guest links on whole runtimes in virtual time. The stand-in cipher hides nothing; formats.test.ts has the real one. */
 import { expect, test, vi } from 'vitest';
 import { firstPageIdOf, type DocumentId } from '../base/ids.ts';
-import { addBookable, addWish, readBookings, sheetTree } from '../services/bookings/booking-sheet.ts';
+import { addSlotNode, addRequest, readBookings, sheetTree } from '../services/bookings/booking-sheet.ts';
 import { diskOf, mailboxesOf } from '../sim/year/erasures.ts';
 import { itemsOf, openAsGuest } from '../sim/year/guest.ts';
 import { addGuestDocuments, pollId, shiftsId } from '../sim/year/guests.ts';
@@ -167,7 +167,7 @@ test('[GUEST6] a request for a slot that has moved, or beyond the limit, is refu
     for (const at of [0, 1, 2]) await book(pia, at);
     valuesOf(ana, shiftsId).transact(document => {
       document.root.set('limit', 1);
-      document.tree(sheetTree).set(readBookings(document, shiftsId).bookables[0]!.id, 'when', later);
+      document.tree(sheetTree).set(readBookings(document, shiftsId).slots[0]!.id, 'when', later);
     });
     await settle();
     expect(statesOf(pia)).toEqual(['refused', 'confirmed', 'refused']);
@@ -206,7 +206,7 @@ test('[GUEST10] a removed answer frees its place and stays out, and its guest ca
     await bo.visit();
     await settle();
     expect(pia.delivery).toBe('removed');
-    expect(readBookings(valuesOf(bo, shiftsId).document, shiftsId).wishes).toMatchObject([
+    expect(readBookings(valuesOf(bo, shiftsId).document, shiftsId).requests).toMatchObject([
       { who: 'A guest', isWithdrawn: true },
     ]);
     await book(pia, 0);
@@ -585,7 +585,7 @@ test(
         for (let day = 2; day < 22; day++) {
           const startMs = Date.UTC(2030, 0, day, 9);
           const when = { startMs, endMs: startMs + 3_600_000, zone: 'UTC', isAllDay: false, label: 'Court' };
-          addBookable(document, { title: datedTitle(when), kind: 'slot', places: 1, when });
+          addSlotNode(document, { title: datedTitle(when), kind: 'slot', places: 1, when });
         }
       });
       await settle();
@@ -612,8 +612,8 @@ test('[GUEST18] a member’s request counts as a rival, and a later guest spoils
     await bo.visit();
     await world.sleep(2000);
     valuesOf(bo, shiftsId).transact(document => {
-      const bookable = readBookings(document, shiftsId).bookables[2]!;
-      addWish(document, { ...selfOf(bo), who: 'Bo', bookable, place: 0, random: new Uint8Array(8) });
+      const slot = readBookings(document, shiftsId).slots[2]!;
+      addRequest(document, { ...selfOf(bo), who: 'Bo', slot, place: 0, random: new Uint8Array(8) });
     });
     await world.sleep(5000);
     await bo.runtime.close();
@@ -649,7 +649,7 @@ test(
             document
               .map('wishes')
               .keys()
-              .map(wish => replyOf(document, wish)),
+              .map(requestId => replyOf(document, requestId)),
           ).toEqual(expected);
           await pia.reply('Pia', {});
         }

@@ -6,9 +6,9 @@
  */
 import { expect, onTestFinished, test } from 'vitest';
 import { firstPageIdOf, type DocumentId } from '../base/ids.ts';
-import { mailboxPartsMax, resourcesMax, wishesMax } from '../base/limits.ts';
+import { mailboxPartsMax, resourcesMax, bookingRequestsMax } from '../base/limits.ts';
 import { fileBytesMax } from '../services/files/layout.ts';
-import { addBookable, placesMax, readBookings } from '../services/bookings/booking-sheet.ts';
+import { addSlotNode, placesMax, readBookings } from '../services/bookings/booking-sheet.ts';
 import { slotEdits } from '../services/bookings/dated-slots.ts';
 import { Bookings } from '../consensus/machine/bookings.ts';
 import { admit } from '../services/mailbox/admission.ts';
@@ -78,8 +78,8 @@ async function expectCancellable({ ana, pia, settle }: Club, count: number): Pro
   expect(confirmed).toHaveLength(count);
   for (const request of confirmed) expect(await pia.cancel('Pia', request)).toBe(true);
   await settle();
-  const owners = ana.runtime.replica.group?.machine?.confirmed().map(({ wish }) => wish);
-  expect(owners?.filter(wish => wish.startsWith(pia.person.id))).toEqual([]);
+  const owners = ana.runtime.replica.group?.machine?.confirmed().map(({ wish: requestId }) => requestId);
+  expect(owners?.filter(requestId => requestId.startsWith(pia.person.id))).toEqual([]);
 }
 
 /** Two requests reach the sheet's limit, and another guest's arrives too late to be stopped by its page. */
@@ -289,13 +289,13 @@ const limits: Record<string, () => Promise<unknown>> = {
       );
       if (n % 32 === 0) await world.sleep(300);
     }
-    edit(document => addBookable(document, { title: 'Late', kind: 'slot', places: 1 }));
+    edit(document => addSlotNode(document, { title: 'Late', kind: 'slot', places: 1 }));
     await settle();
     const late = sheetIn(pia).items.find(({ label }) => label === 'Late');
     await pia.book('Pia', late!.id);
     await settle();
     expect(statesOf(pia)).toEqual(['confirmed', 'refused']);
-    expect(readBookings(ana.runtime.replica.document(shiftsId), shiftsId).bookables).toHaveLength(4);
+    expect(readBookings(ana.runtime.replica.document(shiftsId), shiftsId).slots).toHaveLength(4);
     await expectCancellable(club, 1);
   }),
 
@@ -332,11 +332,10 @@ const limits: Record<string, () => Promise<unknown>> = {
   'requests in a space’s life': () => {
     const bookings = new Bookings();
     bookings.offer('boat', 1);
-    for (let n = 0; n < wishesMax; n++) bookings.want(String(n), 'boat', 1);
-    expect([bookings.decision(String(wishesMax - 1))?.state.type, bookings.hasRoom('boat')]).toEqual([
-      'taken',
-      false,
-    ]);
+    for (let n = 0; n < bookingRequestsMax; n++) bookings.want(String(n), 'boat', 1);
+    expect([bookings.decision(String(bookingRequestsMax - 1))?.state.type, bookings.hasRoom('boat')]).toEqual(
+      ['taken', false],
+    );
     expect(bookings.want('more', 'boat', 1)).toMatchObject({ reason: 'full' });
     expect(bookings.confirmed()).toHaveLength(1);
     bookings.cancel('0');

@@ -186,7 +186,7 @@ test('[GUEST19] a request for a deleted slot causes no further visit, and is dec
   withBoat(4, async ({ ana, bo, world, open, settle }) => {
     for (const edit of slotEdits(boatTimes(4, 1), 1, false))
       ana.runtime.documents.valuesOf(boatId).transact(edit);
-    const { id } = readBookings(ana.runtime.replica.document(boatId), boatId).bookables.at(-1)!;
+    const { id } = readBookings(ana.runtime.replica.document(boatId), boatId).slots.at(-1)!;
     await settle();
     await ana.runtime.close();
     const pia = await open();

@@ -100,11 +100,11 @@ export class Accusations {
   }
 
   /** It lives, so we tell it what others say about it. */
-  heard(peer: ReplicaId): void {
+  received(peer: ReplicaId): void {
     const member = this.#context.table.get(peer);
     if (member?.state !== 'suspect') return;
     const { replicaId, incarnation } = member;
-    this.#context.outbox.tell(peer, { type: 'suspect', replicaId, incarnation, accuser: this.#context.self });
+    this.#context.outbox.send(peer, { type: 'suspect', replicaId, incarnation, accuser: this.#context.self });
   }
 
   suspect(rumour: SuspectRumour, from: ReplicaId): void {
@@ -114,11 +114,11 @@ export class Accusations {
     const member = table.get(replicaId);
     // If the member has gone, nobody needs a warning.
     if (member === undefined || !table.isPresent(replicaId)) return;
-    if (incarnation < member.incarnation) outbox.tell(from, recordRumour(member));
+    if (incarnation < member.incarnation) outbox.send(from, recordRumour(member));
     else if (incarnation > member.incarnation) this.#context.refuse('suspect: of a later incarnation', from);
     else if (accuser === replicaId || !table.isPresent(accuser))
       this.#context.refuse('suspect: by nobody', from);
-    else if (monitor.hears(replicaId)) outbox.tell(replicaId, rumour);
+    else if (monitor.isReceiving(replicaId)) outbox.send(replicaId, rumour);
     else this.#take(member, rumour, from);
   }
 
@@ -138,8 +138,8 @@ export class Accusations {
     else if (goneAt !== undefined) {
       if (incarnation > goneAt) table.die(replicaId, incarnation, diedMs, nowMs);
     } else if (member !== undefined && incarnation < member.incarnation)
-      outbox.tell(from, recordRumour(member));
-    else if (monitor.hears(replicaId)) outbox.tell(replicaId, rumour);
+      outbox.send(from, recordRumour(member));
+    else if (monitor.isReceiving(replicaId)) outbox.send(replicaId, rumour);
     else this.#bury(replicaId, rumour, diedMs, from);
   }
 
@@ -204,10 +204,10 @@ export class Accusations {
       return;
     }
     const waitsMs = suspicion.accuses(self) ? 0 : bystanderWaitsMs;
-    if (suspicion.remainingMs(nowMs, health.stretch) + waitsMs > 0) return;
-    if (monitor.hears(replicaId) || nowMs - suspicion.sinceMs < this.#refutationMs(replicaId)) return;
+    if (suspicion.remainingMs(nowMs, health.multiplier) + waitsMs > 0) return;
+    if (monitor.isReceiving(replicaId) || nowMs - suspicion.sinceMs < this.#refutationMs(replicaId)) return;
     const { incarnation } = member;
-    const tired = nowMs - suspicion.sinceMs >= witnessPatience * suspicionMaxMs * health.stretch;
+    const tired = nowMs - suspicion.sinceMs >= witnessPatience * suspicionMaxMs * health.multiplier;
     if (suspicion.confirmations === 0 && !tired && this.#hasSilentWitness(member, suspicion)) {
       // An accusation that we made while we were cut off has reached nobody, and cannot be refuted.
       if (suspicion.accuses(self) && !this.#repeated.has(suspicion))

@@ -13,7 +13,7 @@ import {
   tablePartsMax,
   tombstoneAgeSMax,
 } from '../base/limits.ts';
-import { neighbourWords, type Gossip, type GossipMessage, type Rumour } from './messages.ts';
+import { neighbourRequests, type Gossip, type GossipMessage, type Rumour } from './messages.ts';
 import { readRecordHead } from './record.ts';
 
 /**
@@ -46,32 +46,32 @@ export function encodeGossip(
   switch (message.type) {
     case 'heartbeat':
       writer.varUint(message.sequence).bytes(message.stateHash);
-      writeWord(writer, message.tableHash);
+      writeRequest(writer, message.tableHash);
       writer.varUint(message.echo).varUint(message.heldMs);
       break;
     case 'probe':
-      writeWord(writer, message.nonce);
+      writeRequest(writer, message.nonce);
       break;
     case 'probe-request':
-      writeWord(writer, message.nonce);
+      writeRequest(writer, message.nonce);
       writer.id(message.target).byte(message.hops);
       break;
     case 'ack':
-      writeWord(writer, message.nonce);
+      writeRequest(writer, message.nonce);
       writer.byte(Number(message.heard));
       break;
     case 'gossip':
       break;
     case 'compare':
       writer.byte(Math.log2(message.sums.length));
-      for (const sum of message.sums) writeWord(writer, sum);
+      for (const sum of message.sums) writeRequest(writer, sum);
       break;
     case 'share':
       writer.byte(Math.log2(message.parts)).varUint(message.of.length);
       for (const part of message.of) writer.varUint(part);
       break;
     case 'neighbour':
-      writer.byte(neighbourWords.indexOf(message.word));
+      writer.byte(neighbourRequests.indexOf(message.request));
       break;
     default:
       assertNever(message);
@@ -91,10 +91,10 @@ export function decodeGossip(bytes: Uint8Array): Decoded<Gossip> {
 }
 
 /** Four bytes, little end first. */
-function writeWord(writer: Writer, word: number): void {
-  for (let shift = 0; shift < 32; shift += 8) writer.byte((word >>> shift) & 255);
+function writeRequest(writer: Writer, request: number): void {
+  for (let shift = 0; shift < 32; shift += 8) writer.byte((request >>> shift) & 255);
 }
-function readWord(reader: Reader): number {
+function readRequest(reader: Reader): number {
   const [a, b, c, d] = [reader.byte(), reader.byte(), reader.byte(), reader.byte()];
   return (a | (b << 8) | (c << 16) | (d << 24)) >>> 0;
 }
@@ -107,26 +107,26 @@ function readMessage(reader: Reader): GossipMessage {
         type: 'heartbeat',
         sequence,
         stateHash: reader.bytes(stateHashBytes),
-        tableHash: readWord(reader),
+        tableHash: readRequest(reader),
         echo: reader.varUint(counterMax),
         heldMs: reader.varUint(counterMax),
       };
     }
     case codes.probe:
-      return { type: 'probe', nonce: readWord(reader) };
+      return { type: 'probe', nonce: readRequest(reader) };
     case codes['probe-request']: {
-      const [nonce, target, hops] = [readWord(reader), reader.id(idBytes) as ReplicaId, reader.byte()];
+      const [nonce, target, hops] = [readRequest(reader), reader.id(idBytes) as ReplicaId, reader.byte()];
       if (hops > probeHopsMax) reader.fail('too many hops');
       return { type: 'probe-request', nonce, target, hops };
     }
     case codes.ack:
-      return { type: 'ack', nonce: readWord(reader), heard: readFlag(reader) };
+      return { type: 'ack', nonce: readRequest(reader), heard: readFlag(reader) };
     case codes.gossip:
       return { type: 'gossip' };
     case codes.compare: {
       const parts = readParts(reader);
       if (4 * parts > reader.left) reader.fail('short');
-      return { type: 'compare', sums: Array.from({ length: parts }, () => readWord(reader)) };
+      return { type: 'compare', sums: Array.from({ length: parts }, () => readRequest(reader)) };
     }
     case codes.share: {
       const parts = readParts(reader);
@@ -139,7 +139,7 @@ function readMessage(reader: Reader): GossipMessage {
       return { type: 'share', parts, of };
     }
     case codes.neighbour:
-      return { type: 'neighbour', word: neighbourWords[reader.byte()] ?? reader.fail('unknown word') };
+      return { type: 'neighbour', request: neighbourRequests[reader.byte()] ?? reader.fail('unknown word') };
     default:
       return reader.fail('unknown message');
   }

@@ -144,9 +144,9 @@ test('[MEM20] where nobody can confirm, the time is fixed', () => {
 test('[MEM10] a slow member gives others more time, and less again once it is healthy', () => {
   const health = new LocalHealth();
   for (let n = 0; n < 50; n++) health.ticked(1000);
-  expect(health.stretch).toBe(3);
+  expect(health.multiplier).toBe(3);
   for (let n = 0; n < 20; n++) health.worse();
-  expect(health.stretch).toBe(9);
+  expect(health.multiplier).toBe(9);
   for (let n = 0; n < 4 * 8; n++) health.ticked(250);
-  expect(health.stretch).toBe(1);
+  expect(health.multiplier).toBe(1);
 });

@@ -111,13 +111,13 @@ export class HeartbeatMonitor {
 
   /** Undefined if there is no active link. */
   phi(peer: ReplicaId): number | undefined {
-    return this.#watches.get(peer)?.phi.phi(this.#context.nowMs(), this.#context.health.stretch);
+    return this.#watches.get(peer)?.phi.phi(this.#context.nowMs(), this.#context.health.multiplier);
   }
   /**
    * Whether we hear it ourselves, so that we need not believe any accusation. What others say about
    * it does not count here.
    */
-  hears(peer: ReplicaId): boolean {
+  isReceiving(peer: ReplicaId): boolean {
     // This makes no allowance for our own slowness: a slow member is the last that should
     // contradict others.
     const phi = this.#watches.get(peer)?.phi.phi(this.#context.nowMs());
@@ -154,7 +154,7 @@ export class HeartbeatMonitor {
   }
 
   #tickWatch(peer: ReplicaId, watch: Watch, nowMs: number): void {
-    const phi = watch.phi.phi(nowMs, this.#context.health.stretch);
+    const phi = watch.phi.phi(nowMs, this.#context.health.multiplier);
     if (phi < phiDoubt) {
       watch.doubtedMs = undefined;
       return;

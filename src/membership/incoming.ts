@@ -21,7 +21,7 @@ export interface IncomingContext {
    * A peer that believes in a member which has gone is told so. That is how a long partition heals
    * without ghosts.
    */
-  readonly tellGone: (to: ReplicaId, replicaId: ReplicaId, incarnation: number) => void;
+  readonly notifyGone: (to: ReplicaId, replicaId: ReplicaId, incarnation: number) => void;
 }
 
 export interface Incoming {
@@ -52,7 +52,7 @@ export class IncomingRecords {
     if (!this.supersedes(replicaId, incarnation, bytes)) {
       const goneAt = table.goneAt(replicaId);
       if (present && goneAt !== undefined && incarnation <= goneAt)
-        this.#context.tellGone(from, replicaId, goneAt);
+        this.#context.notifyGone(from, replicaId, goneAt);
       return;
     }
     const hash = hashOf(bytes);

@@ -22,7 +22,7 @@ export class LocalHealth {
     return this.#score;
   }
   /** The factor for all timeouts. */
-  get stretch(): number {
+  get multiplier(): number {
     return 1 + this.#score;
   }
 

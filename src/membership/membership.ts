@@ -101,7 +101,7 @@ export class Membership {
     });
     this.#overlay = new Overlay({
       ...own,
-      say: (peer, word) => send(peer, { type: 'neighbour', word }, 'data'),
+      send: (peer, request) => send(peer, { type: 'neighbour', request }, 'data'),
       dial: session => emit({ type: 'dial', session }),
       reaches: session => config.reaches?.(session) ?? true,
       drop: (peer, reason) => this.#dropLink(peer, reason),
@@ -131,8 +131,8 @@ export class Membership {
       newToken,
       emit,
       refuse,
-      tellGone: (to, replicaId, incarnation) => {
-        this.#tellGone(to, replicaId, incarnation);
+      notifyGone: (to, replicaId, incarnation) => {
+        this.#notifyGone(to, replicaId, incarnation);
       },
     });
     this.#accusations = new Accusations({
@@ -184,7 +184,7 @@ export class Membership {
     const phi = this.#monitor.phi(peer);
     if (phi === undefined) return undefined;
     if (phi >= phiSuspect) return true;
-    return this.#table.get(peer)?.state === 'suspect' && !this.#monitor.hears(peer);
+    return this.#table.get(peer)?.state === 'suspect' && !this.#monitor.isReceiving(peer);
   }
   get phiThreshold(): number {
     return phiSuspect;
@@ -224,7 +224,7 @@ export class Membership {
   /** Says who we are. Call it once, first. */
   open(): readonly MembershipEffect[] {
     this.#own.setProfile(this.#config.profile, this.#nowMs);
-    return this.#takeEffects();
+    return this.#drainEffects();
   }
 
   step(input: MembershipInput): readonly MembershipEffect[] {
@@ -253,7 +253,7 @@ export class Membership {
         this.#monitor.alive(input.peer);
         break;
       case 'met':
-        if (input.session !== this.#config.session) this.#overlay.met(input.session);
+        if (input.session !== this.#config.session) this.#overlay.discovered(input.session);
         break;
       case 'unmet':
         this.#overlay.unmet(input.session);
@@ -267,8 +267,8 @@ export class Membership {
       default:
         assertNever(input);
     }
-    this.#sayUrgently();
-    return this.#takeEffects();
+    this.#sendUrgently();
+    return this.#drainEffects();
   }
 
   // ── Links ─────────────────────────────────────────────────────────────────────────────────────────────────
@@ -279,10 +279,10 @@ export class Membership {
     this.#overlay.linkUp(peer, session);
     this.#roundTrips.forget(peer);
     const own = this.#table.get(this.#self);
-    if (own !== undefined) this.#outbox.tell(peer, recordRumour(own));
+    if (own !== undefined) this.#outbox.send(peer, recordRumour(own));
     // A member that we believed gone hears so at once, and answers.
     const goneAt = this.#table.goneAt(peer);
-    if (goneAt !== undefined) this.#tellGone(peer, peer, goneAt);
+    if (goneAt !== undefined) this.#notifyGone(peer, peer, goneAt);
     this.#comparing.linkUp(peer);
   }
 
@@ -358,7 +358,7 @@ export class Membership {
       case 'heartbeat':
         this.#monitor.heartbeat(peer, message.sequence);
         this.#roundTrips.came(peer, message, this.#nowMs);
-        this.#accusations.heard(peer);
+        this.#accusations.received(peer);
         this.#comparing.heartbeat(peer, message.tableHash);
         this.#emit({ type: 'state-hash', peer, hash: message.stateHash.slice() });
         break;
@@ -378,10 +378,10 @@ export class Membership {
         break;
       case 'share':
         for (const rumour of this.#comparing.shared(message.parts, message.of, rumours))
-          this.#outbox.tell(peer, rumour);
+          this.#outbox.send(peer, rumour);
         break;
       case 'neighbour':
-        this.#overlay.heard(peer, message.word);
+        this.#overlay.received(peer, message.request);
         break;
       default:
         assertNever(message);
@@ -393,7 +393,7 @@ export class Membership {
    * news.
    */
   #rumour(rumour: Rumour, from: ReplicaId, asked: boolean): void {
-    this.#outbox.heardFrom(from, rumour);
+    this.#outbox.receivedFrom(from, rumour);
     switch (rumour.type) {
       case 'record':
         this.#incoming.rumour(rumour, from);
@@ -461,10 +461,10 @@ export class Membership {
     return this.#config.clock.monotonicMs();
   }
 
-  #tellGone(peer: ReplicaId, replicaId: ReplicaId, incarnation: number): void {
+  #notifyGone(peer: ReplicaId, replicaId: ReplicaId, incarnation: number): void {
     const left = this.#table.get(replicaId);
-    if (left?.state === 'left') this.#outbox.tell(peer, recordRumour(left));
-    else this.#outbox.tell(peer, this.#deadRumour(replicaId, incarnation));
+    if (left?.state === 'left') this.#outbox.send(peer, recordRumour(left));
+    else this.#outbox.send(peer, this.#deadRumour(replicaId, incarnation));
   }
   #deadRumour(replicaId: ReplicaId, incarnation: number): Rumour {
     const diedMs = this.#table.diedMs(replicaId) ?? this.#nowMs;
@@ -476,12 +476,12 @@ export class Membership {
     return this.#deadRumour(member.replicaId, member.incarnation);
   }
 
-  #sayUrgently(): void {
+  #sendUrgently(): void {
     for (const peer of this.#outbox.hasten(this.#nowMs)) this.#send(peer, { type: 'gossip' });
   }
   #send(peer: ReplicaId, message: GossipMessage, lane: 'control' | 'data' = 'control'): void {
     if (!this.#links.has(peer)) return;
-    const rumours = message.type === 'share' ? this.#comparing.shareOf(message) : this.#outbox.take(peer);
+    const rumours = message.type === 'share' ? this.#comparing.shareOf(message) : this.#outbox.drain(peer);
     this.#emit({ type: 'send', peer, lane, bytes: encodeGossip(message, rumours) });
   }
   #emit(effect: MembershipEffect): void {
@@ -494,7 +494,7 @@ export class Membership {
     this.refusals.add(reason);
     this.#trace(from === undefined ? { type: 'refused', reason } : { type: 'refused', reason, from });
   }
-  #takeEffects(): readonly MembershipEffect[] {
+  #drainEffects(): readonly MembershipEffect[] {
     const effects = this.#effects;
     this.#effects = [];
     return effects;

@@ -76,10 +76,10 @@ export type GossipMessage =
    * The sender wants to be a neighbour, accepts one, refuses one, or parts with one. `urgent`: it
    * has too few.
    */
-  | { readonly type: 'neighbour'; readonly word: NeighbourWord };
+  | { readonly type: 'neighbour'; readonly request: NeighbourRequest };
 
-export const neighbourWords = ['ask', 'ask-urgently', 'accept', 'refuse', 'part'] as const;
-export type NeighbourWord = (typeof neighbourWords)[number];
+export const neighbourRequests = ['ask', 'ask-urgently', 'accept', 'refuse', 'part'] as const;
+export type NeighbourRequest = (typeof neighbourRequests)[number];
 
 export interface Gossip {
   readonly message: GossipMessage;

@@ -19,7 +19,7 @@ test('[MEM25] an accusation goes at once; those that come in the same breath sha
   const messages: number[] = [];
   for (let ms = 0; ms < 100; ms++) {
     outbox.spread(suspect(ms), { urgent: true });
-    for (const to of outbox.hasten(ms)) messages.push(outbox.take(to).length);
+    for (const to of outbox.hasten(ms)) messages.push(outbox.drain(to).length);
   }
   expect(messages[0]).toBe(1);
   expect(messages).toHaveLength(100 / urgentGapMs);

@@ -44,12 +44,12 @@ export class Outbox {
     for (const [peer, queue] of this.#queues) if (peer !== except) put(queue, rumour, urgent);
   }
   /** Tells one neighbour, at once. */
-  tell(peer: ReplicaId, rumour: Rumour): void {
+  send(peer: ReplicaId, rumour: Rumour): void {
     const queue = this.#queues.get(peer);
     if (queue !== undefined) put(queue, rumour, true);
   }
   /** `peer` knows it. */
-  heardFrom(peer: ReplicaId, rumour: Rumour): void {
+  receivedFrom(peer: ReplicaId, rumour: Rumour): void {
     const queued = this.#queues.get(peer)?.rumours;
     if (queued === undefined || queued.size === 0) return;
     const key = keyOf(rumour);
@@ -77,7 +77,7 @@ export class Outbox {
   }
 
   /** The rumours that go behind the message that `peer` gets now. */
-  take(peer: ReplicaId): Rumour[] {
+  drain(peer: ReplicaId): Rumour[] {
     const queue = this.#queues.get(peer);
     if (queue === undefined) return [];
     queue.urgent = false;

@@ -25,7 +25,7 @@ function lone(self = 0, seed = 'overlay') {
     random: new SeededRandom(seed),
     table,
     nowMs: () => clock.nowMs,
-    say: (_peer, word) => said.push(word),
+    send: (_peer, request) => said.push(request),
     dial: session => dials.push({ atMs: clock.nowMs, session }),
     reaches: () => true,
     drop: () => undefined,
@@ -50,7 +50,7 @@ test('[MEM32] one that comes up is enough to dial as before, and so is one who i
     until(70_000);
     const last = dials.at(-1)?.session ?? '';
     if (way === 'up') overlay.linkUp(idOf(Number.parseInt(last, 16) - 100), last);
-    else overlay.met(last);
+    else overlay.discovered(last);
     dials.length = 0;
     until(70_250);
     // Otherwise it would have waited for 18 s more, and dialled one.
@@ -65,7 +65,7 @@ test('[MEM33] a newcomer in a crowd asks on each link that comes up, since the o
   ] as const) {
     // The lesser id asks, and the newcomer has the greater.
     const { overlay, said } = lone(19);
-    for (let n = 0; n < others; n++) overlay.met(idOf(100 + n));
+    for (let n = 0; n < others; n++) overlay.discovered(idOf(100 + n));
     overlay.linkUp(idOf(3), idOf(103));
     expect(said).toEqual(expected);
   }
@@ -76,12 +76,12 @@ test('[MEM34] a crowd does not dial a newcomer all at once, and none of it forge
   const firstDials = Array.from({ length: 20 }, (_, self) => {
     const { overlay, dials, until } = lone(self, `member ${String(self)}`);
     const others = Array.from({ length: 19 }, (_, n) => (self + 1 + n) % 20);
-    for (const n of others) overlay.met(idOf(100 + n));
+    for (const n of others) overlay.discovered(idOf(100 + n));
     for (const n of others.slice(0, activeMin)) {
       overlay.linkUp(idOf(n), idOf(100 + n));
-      overlay.heard(idOf(n), 'accept');
+      overlay.received(idOf(n), 'accept');
     }
-    overlay.met(newcomer);
+    overlay.discovered(newcomer);
     until(15_000);
     return dials.find(({ session }) => session === newcomer)?.atMs ?? Infinity;
   });

@@ -25,7 +25,7 @@ import {
   strangerAfterMs,
   strangerTurnMs,
 } from './config.ts';
-import type { NeighbourWord } from './messages.ts';
+import type { NeighbourRequest } from './messages.ts';
 import type { Table } from './table.ts';
 
 export interface OverlayContext {
@@ -33,7 +33,7 @@ export interface OverlayContext {
   readonly random: Random;
   readonly table: Table;
   nowMs(): number;
-  say(peer: ReplicaId, word: NeighbourWord): void;
+  send(peer: ReplicaId, request: NeighbourRequest): void;
   dial(session: string): void;
   /** Whether a dial can reach this session at all. */
   reaches(session: string): boolean;
@@ -73,7 +73,7 @@ export class Overlay {
     return this.#passive;
   }
 
-  met(session: string): void {
+  discovered(session: string): void {
     // If we were cut off, we no longer are: earlier failures mean nothing.
     this.#failures = 0;
     if (this.#met.size < knownPeersMax) this.#met.set(session, this.#turnMs());
@@ -101,7 +101,7 @@ export class Overlay {
     if (dialled) this.#failures = 0;
     const isOurTurn = this.#context.self < peer && this.#active.size < activeMax;
     if (dialled || isOurTurn || this.#isLonely)
-      this.#context.say(peer, this.#active.size < activeMin ? 'ask-urgently' : 'ask');
+      this.#context.send(peer, this.#active.size < activeMin ? 'ask-urgently' : 'ask');
   }
 
   /**
@@ -124,16 +124,16 @@ export class Overlay {
     if (this.#active.has(peer) || this.#pending.has(peer)) this.#part(peer, 'gone');
   }
 
-  heard(peer: ReplicaId, word: NeighbourWord): void {
-    switch (word) {
+  received(peer: ReplicaId, request: NeighbourRequest): void {
+    switch (request) {
       case 'ask':
       case 'ask-urgently':
-        if (this.#active.has(peer)) this.#context.say(peer, 'accept');
+        if (this.#active.has(peer)) this.#context.send(peer, 'accept');
         else if (!this.#pending.has(peer)) return;
-        else if (this.#active.size < activeMax || (word === 'ask-urgently' && this.#makeRoom())) {
+        else if (this.#active.size < activeMax || (request === 'ask-urgently' && this.#makeRoom())) {
           this.#activate(peer);
-          this.#context.say(peer, 'accept');
-        } else this.#context.say(peer, 'refuse');
+          this.#context.send(peer, 'accept');
+        } else this.#context.send(peer, 'refuse');
         return;
       case 'accept':
         if (!this.#pending.has(peer)) return;
@@ -151,7 +151,7 @@ export class Overlay {
         }
         return;
       default:
-        assertNever(word);
+        assertNever(request);
     }
   }
 
@@ -276,7 +276,7 @@ export class Overlay {
   }
 
   #part(peer: ReplicaId, reason: string): void {
-    this.#context.say(peer, 'part');
+    this.#context.send(peer, 'part');
     this.linkDown(peer);
     this.#avoid(peer);
     this.#context.drop(peer, reason);

@@ -10,7 +10,13 @@
 import { concatBytes, utf8 } from '../base/bytes.ts';
 import { decode, Writer, type Decoded, type Reader } from '../base/codec.ts';
 import { idBytes, replicaIdOf, type ReplicaId, type SpaceId } from '../base/ids.ts';
-import { counterMax, linkVersionsMax, memberNameBytesMax, neighboursMax, slotMax } from '../base/limits.ts';
+import {
+  counterMax,
+  linkVersionsMax,
+  memberNameBytesMax,
+  neighboursMax,
+  tabIndexMax,
+} from '../base/limits.ts';
 import type { Crypto } from '../base/ports.ts';
 
 const version = 1;
@@ -123,7 +129,7 @@ function readRecord(reader: Reader): MemberRecord {
   const flags = reader.byte();
   const role = roles[flags >> 2] ?? reader.fail('unknown role');
   const deviceKey = reader.bytes(deviceKeyBytes);
-  const slot = reader.varUint(slotMax);
+  const tabIndex = reader.varUint(tabIndexMax);
   const logIncarnation = reader.varUint(counterMax);
   const session = reader.id(idBytes);
   const name = reader.varString(memberNameBytesMax);
@@ -138,7 +144,7 @@ function readRecord(reader: Reader): MemberRecord {
     visible: (flags & 2) !== 0,
     role,
     deviceKey,
-    slot,
+    slot: tabIndex,
     logIncarnation,
     session,
     name,

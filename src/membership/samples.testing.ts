@@ -50,5 +50,5 @@ export const samples: readonly Gossip[] = [
     message: { type: 'share', parts: 4, of: [0, 3] },
     rumours: [{ type: 'dead', replicaId: other, incarnation: 128, ageS: 90 }],
   },
-  { message: { type: 'neighbour', word: 'ask-urgently' }, rumours: [] },
+  { message: { type: 'neighbour', request: 'ask-urgently' }, rumours: [] },
 ];

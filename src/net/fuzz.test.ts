@@ -115,7 +115,7 @@ function identityOf(name: number): SpaceIdentity {
     authentication,
     deviceKey,
     sealingKey,
-    slot: 0,
+    tabIndex: 0,
     incarnation: 0,
   };
 }

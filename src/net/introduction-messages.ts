@@ -12,7 +12,7 @@ import { idBytes } from '../base/ids.ts';
 import { linksMax, signalBytesMax } from '../base/limits.ts';
 import type { LinkId } from './transport.ts';
 
-export type IntroductionWord =
+export type IntroductionMessage =
   /** The sessions that the sender now has links with, except the receiver's. */
   | { readonly type: 'peers'; readonly peers: readonly LinkId[] }
   /** Pass `body`, a sealed signal, on to one of your peers. */
@@ -23,11 +23,11 @@ export type IntroductionWord =
 const codes = { peers: 0xb1, relay: 0xb2, relayed: 0xb3 } as const;
 
 /** Whether a message is for the mesh itself and not for the replica above it. */
-export function isIntroductionWord(bytes: Uint8Array): boolean {
+export function isIntroductionMessage(bytes: Uint8Array): boolean {
   return ((bytes[0] ?? 0) & 0xf0) === 0xb0;
 }
 
-export function encodeIntroductionWord(word: IntroductionWord): Uint8Array<ArrayBuffer> {
+export function encodeIntroductionMessage(word: IntroductionMessage): Uint8Array<ArrayBuffer> {
   const writer = new Writer().byte(codes[word.type]);
   switch (word.type) {
     case 'peers':
@@ -46,7 +46,7 @@ export function encodeIntroductionWord(word: IntroductionWord): Uint8Array<Array
   return writer.finish();
 }
 
-export function decodeIntroductionWord(bytes: Uint8Array): Decoded<IntroductionWord> {
+export function decodeIntroductionMessage(bytes: Uint8Array): Decoded<IntroductionMessage> {
   return decode(bytes, reader => {
     const code = reader.byte();
     if (code === codes.peers) {

@@ -9,10 +9,10 @@ import {
 } from '../base/limits.ts';
 import { SeededRandom } from '../base/random.ts';
 import {
-  decodeIntroductionWord,
-  encodeIntroductionWord,
-  isIntroductionWord,
-  type IntroductionWord,
+  decodeIntroductionMessage,
+  encodeIntroductionMessage,
+  isIntroductionMessage,
+  type IntroductionMessage,
 } from './introduction-messages.ts';
 import { Introductions, listEveryMs, needlessListEveryMs, type IntroductionEffect } from './introductions.ts';
 import type { LinkId } from './transport.ts';
@@ -20,7 +20,7 @@ import type { LinkId } from './transport.ts';
 const id = (digit: string): LinkId => digit.repeat(32);
 const [ana, bo, cy, dan] = [id('a'), id('b'), id('c'), id('d')] as const;
 
-const words: readonly IntroductionWord[] = [
+const words: readonly IntroductionMessage[] = [
   { type: 'peers', peers: [] },
   { type: 'peers', peers: [ana, bo] },
   { type: 'relay', to: cy, body: 'AbC-_9' },
@@ -29,17 +29,17 @@ const words: readonly IntroductionWord[] = [
 
 test('[NET120] every word decodes to itself, and none can be taken for a message of replicas', () => {
   for (const word of words) {
-    const bytes = encodeIntroductionWord(word);
-    expect(decodeIntroductionWord(bytes)).toEqual({ ok: true, value: word });
-    expect(isIntroductionWord(bytes)).toBe(true);
+    const bytes = encodeIntroductionMessage(word);
+    expect(decodeIntroductionMessage(bytes)).toEqual({ ok: true, value: word });
+    expect(isIntroductionMessage(bytes)).toBe(true);
   }
-  for (let code = 0; code < 0xb0; code++) expect(isIntroductionWord(Uint8Array.of(code))).toBe(false);
+  for (let code = 0; code < 0xb0; code++) expect(isIntroductionMessage(Uint8Array.of(code))).toBe(false);
 });
 
 /** Peers and the links between them; what they send arrives at once. */
 class Mesh {
   readonly peers = new Map<LinkId, Introductions>();
-  readonly heard: (IntroductionEffect & { readonly at: LinkId })[] = [];
+  readonly received: (IntroductionEffect & { readonly at: LinkId })[] = [];
   nowMs = 0;
 
   constructor(...ids: readonly LinkId[]) {
@@ -66,11 +66,11 @@ class Mesh {
     for (const effect of effects) {
       if (effect.type === 'send')
         this.take(effect.linkId, this.at(effect.linkId).received(at, effect.bytes, this.nowMs));
-      else this.heard.push({ ...effect, at });
+      else this.received.push({ ...effect, at });
     }
   }
   of(type: IntroductionEffect['type'], at: LinkId): IntroductionEffect[] {
-    return this.heard.filter(effect => effect.type === type && effect.at === at);
+    return this.received.filter(effect => effect.type === type && effect.at === at);
   }
 }
 
@@ -117,7 +117,7 @@ describe('introductions', () => {
   test('[NET121] a neighbour that has all those links gets the list less often, until it loses one', () => {
     const core = new Introductions(ana, new SeededRandom(1));
     const says = (from: typeof bo, peers: (typeof bo)[]) =>
-      core.received(from, encodeIntroductionWord({ type: 'peers', peers }), 0);
+      core.received(from, encodeIntroductionMessage({ type: 'peers', peers }), 0);
     core.linkUp(bo, 0);
     core.linkUp(cy, 0);
     core.tick(0);
@@ -132,11 +132,11 @@ describe('introductions', () => {
   test('[NET122] what was relayed is relayed no further, and only to whom one has a link', () => {
     const mesh = new Mesh(ana, bo);
     mesh.link(ana, bo);
-    const relayed = encodeIntroductionWord({ type: 'relayed', from: cy, body: 'x' });
+    const relayed = encodeIntroductionMessage({ type: 'relayed', from: cy, body: 'x' });
     expect(mesh.at(ana).received(bo, relayed, 0)).toEqual([{ type: 'signal', from: cy, body: 'x' }]);
-    const ask = encodeIntroductionWord({ type: 'relay', to: dan, body: 'x' });
+    const ask = encodeIntroductionMessage({ type: 'relay', to: dan, body: 'x' });
     expect(mesh.at(ana).received(bo, ask, 0)).toEqual([{ type: 'refuse', reason: 'not-linked' }]);
-    const own = encodeIntroductionWord({ type: 'relayed', from: ana, body: 'x' });
+    const own = encodeIntroductionMessage({ type: 'relayed', from: ana, body: 'x' });
     expect(mesh.at(ana).received(bo, own, 0)).toEqual([{ type: 'refuse', reason: 'ourselves' }]);
     // Peers without a link are not heard.
     expect(mesh.at(ana).received(cy, ask, 0)).toEqual([]);
@@ -146,7 +146,7 @@ describe('introductions', () => {
     const mesh = new Mesh(ana, bo, cy);
     mesh.link(ana, bo);
     mesh.link(ana, cy);
-    const word = encodeIntroductionWord({ type: 'relay', to: cy, body: 'x'.repeat(signalBytesMax) });
+    const word = encodeIntroductionMessage({ type: 'relay', to: cy, body: 'x'.repeat(signalBytesMax) });
     let carried = 0;
     const floodFor = (ms: number): void => {
       for (let sent = 0; sent < 100; sent++) {
@@ -163,7 +163,7 @@ describe('introductions', () => {
     expect(carried).toBeLessThanOrEqual(11 * introductionBytesPerSecond);
     // Another peer's share is not affected.
     expect(
-      mesh.at(ana).received(cy, encodeIntroductionWord({ type: 'relay', to: bo, body: 'x' }), 0)[0]?.type,
+      mesh.at(ana).received(cy, encodeIntroductionMessage({ type: 'relay', to: bo, body: 'x' }), 0)[0]?.type,
     ).toBe('send');
 
     const crowd = (from: number): LinkId[] =>
@@ -171,7 +171,11 @@ describe('introductions', () => {
     const core = new Introductions(ana, new SeededRandom(1));
     core.linkUp(bo, 0);
     for (let round = 0; round < 50; round++)
-      core.received(bo, encodeIntroductionWord({ type: 'peers', peers: crowd(100 * round) }), round * 1000);
+      core.received(
+        bo,
+        encodeIntroductionMessage({ type: 'peers', peers: crowd(100 * round) }),
+        round * 1000,
+      );
     expect([...core.known()].length).toBe(linksMax);
     for (const effect of core.linkDown(bo)) expect(effect.type).toBe('forgotten');
     expect([...core.known()]).toEqual([]);
@@ -180,7 +184,7 @@ describe('introductions', () => {
     for (let n = 0; n < 20; n++) {
       const neighbour = `f${n.toString(16).padStart(31, '0')}`;
       core.linkUp(neighbour, 0);
-      const word = encodeIntroductionWord({ type: 'peers', peers: crowd(100 * n) });
+      const word = encodeIntroductionMessage({ type: 'peers', peers: crowd(100 * n) });
       for (const effect of core.received(neighbour, word, 0))
         if (effect.type === 'refuse' && effect.reason === 'crowd') crowds++;
     }
@@ -197,7 +201,7 @@ describe('introductions', () => {
         fc.uint8Array({ maxLength: 60 }),
         fc.nat(60),
         (word, noise, at) => {
-          const bytes = encodeIntroductionWord(word).slice(0, 80);
+          const bytes = encodeIntroductionMessage(word).slice(0, 80);
           bytes.set(noise.subarray(0, Math.max(0, bytes.length - at)), Math.min(at, bytes.length));
           for (const effect of core.received(bo, bytes, 1e6 * noise.length))
             expect(effect.type).toBeDefined();

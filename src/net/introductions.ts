@@ -12,7 +12,7 @@
  */
 import { introductionBytesMax, introductionBytesPerSecond, knownPeersMax, linksMax } from '../base/limits.ts';
 import type { Random } from '../base/ports.ts';
-import { decodeIntroductionWord, encodeIntroductionWord } from './introduction-messages.ts';
+import { decodeIntroductionMessage, encodeIntroductionMessage } from './introduction-messages.ts';
 import type { LinkId } from './transport.ts';
 
 export const listEveryMs = 10_000;
@@ -65,7 +65,7 @@ export class Introductions {
   }
 
   /** The peers that this neighbour last said it has links with. It need not name us. */
-  wordOf(linkId: LinkId): ReadonlySet<LinkId> {
+  messageOf(linkId: LinkId): ReadonlySet<LinkId> {
     return this.#neighbours.get(linkId)?.peers ?? new Set();
   }
 
@@ -100,7 +100,7 @@ export class Introductions {
       const isNeedless = isRepeat && peers.every(peer => neighbour.peers.has(peer));
       if (isNeedless && nowMs - neighbour.listedMs < needlessListEveryMs) return [];
       neighbour.listedMs = nowMs;
-      return { type: 'send', linkId, bytes: encodeIntroductionWord({ type: 'peers', peers }) };
+      return { type: 'send', linkId, bytes: encodeIntroductionMessage({ type: 'peers', peers }) };
     });
   }
 
@@ -108,7 +108,7 @@ export class Introductions {
   signal(to: LinkId, body: string): IntroductionEffect[] {
     const linkId = this.#routeTo(to);
     if (linkId === undefined) return [];
-    return [{ type: 'send', linkId, bytes: encodeIntroductionWord({ type: 'relay', to, body }) }];
+    return [{ type: 'send', linkId, bytes: encodeIntroductionMessage({ type: 'relay', to, body }) }];
   }
 
   /** An attempt is over: the next one may take another way. */
@@ -119,7 +119,7 @@ export class Introductions {
   received(linkId: LinkId, bytes: Uint8Array, nowMs: number): IntroductionEffect[] {
     const neighbour = this.#neighbours.get(linkId);
     if (neighbour === undefined) return [];
-    const decoded = decodeIntroductionWord(bytes);
+    const decoded = decodeIntroductionMessage(bytes);
     if (!decoded.ok) return [refuse(decoded.reason)];
     const word = decoded.value;
     if (!this.#spend(neighbour, bytes.length, nowMs)) return [refuse('too-fast')];
@@ -138,7 +138,7 @@ export class Introductions {
       }
       case 'relay': {
         if (!this.#neighbours.has(word.to)) return [refuse('not-linked')];
-        const relayed = encodeIntroductionWord({ type: 'relayed', from: linkId, body: word.body });
+        const relayed = encodeIntroductionMessage({ type: 'relayed', from: linkId, body: word.body });
         return [{ type: 'send', linkId: word.to, bytes: relayed }];
       }
       case 'relayed':

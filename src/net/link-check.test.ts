@@ -4,8 +4,8 @@ import { LinkCheck } from './link-check.ts';
 test('[NET45] a link fails if it misses a heartbeat after the change, whatever had waited from before', () => {
   const check = new LinkCheck();
   check.begin(['alive', 'stale', 'silent', 'ended'], 10_000);
-  check.heard('stale', 10_010);
-  check.heard('alive', 11_100);
+  check.received('stale', 10_010);
+  check.received('alive', 11_100);
   check.forget('ended');
   expect(check.failed(11_400)).toEqual([]);
   expect(check.failed(11_500)).toEqual(['stale', 'silent']);

@@ -32,7 +32,7 @@ export class LinkCheck {
     this.#unheard = new Set(linkIds);
     this.#beganMs = nowMs;
   }
-  heard(linkId: LinkId, nowMs: number): void {
+  received(linkId: LinkId, nowMs: number): void {
     if (nowMs - this.#beganMs >= staleMs) this.#unheard.delete(linkId);
   }
   /** The link has ended. */

@@ -112,7 +112,7 @@ test(
       keyId: new Uint8Array(16).fill(1),
       sequence: 300,
       iv: new Uint8Array(12).fill(2),
-      sealed: new Uint8Array(40).fill(3),
+      encrypted: new Uint8Array(40).fill(3),
     };
     const body = encodeEnvelope(envelope);
     expect(decodeEnvelope(body)).toEqual({ ok: true, value: envelope });

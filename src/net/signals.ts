@@ -101,7 +101,7 @@ export function decodeSignal(text: string): Signal | undefined {
 
 // ── Outside of it ───────────────────────────────────────────────────────────────────────────────────────────────
 
-export const sealVersion = 2;
+export const encryptionVersion = 2;
 /** SHA-256 over a label and the key, cut short. It names the key, so we never have to try one. */
 export const keyIdBytes = 16;
 export const ivBytes = 12;
@@ -113,30 +113,30 @@ export interface Envelope {
   readonly sequence: number;
   readonly iv: Uint8Array<ArrayBuffer>;
   /** Ciphertext and tag. */
-  readonly sealed: Uint8Array<ArrayBuffer>;
+  readonly encrypted: Uint8Array<ArrayBuffer>;
 }
 
 /** In base64url, for the server and for people who paste it. */
-export function encodeEnvelope({ keyId, sequence, iv, sealed }: Envelope): string {
-  const writer = new Writer().byte(sealVersion).bytes(keyId).varUint(sequence).bytes(iv);
-  return toBase64Url(writer.bytes(sealed).finish());
+export function encodeEnvelope({ keyId, sequence, iv, encrypted }: Envelope): string {
+  const writer = new Writer().byte(encryptionVersion).bytes(keyId).varUint(sequence).bytes(iv);
+  return toBase64Url(writer.bytes(encrypted).finish());
 }
 
 export function decodeEnvelope(body: string): Decoded<Envelope> {
   const bytes = body.length > signalBytesMax ? undefined : fromBase64Url(body);
   if (bytes === undefined) return { ok: false, reason: 'malformed' };
   return decode(bytes, reader => {
-    if (reader.byte() !== sealVersion) reader.fail('version');
+    if (reader.byte() !== encryptionVersion) reader.fail('version');
     const keyId = reader.bytes(keyIdBytes).slice();
     const sequence = reader.varUint(counterMax);
     const iv = reader.bytes(ivBytes).slice();
     if (reader.left <= tagBytes) reader.fail('short');
-    return { keyId, sequence, iv, sealed: reader.bytes(reader.left).slice() };
+    return { keyId, sequence, iv, encrypted: reader.bytes(reader.left).slice() };
   });
 }
 
 /** Everything that is not sealed, bound to what is sealed: JSON with its fields in this order. */
-export function sealedWith(
+export function encryptedWith(
   clear: Pick<Envelope, 'keyId' | 'sequence'> & {
     readonly topic: string;
     readonly from: string;
@@ -144,7 +144,7 @@ export function sealedWith(
   },
 ): Uint8Array<ArrayBuffer> {
   const { keyId, topic, from, to, sequence } = clear;
-  return utf8(JSON.stringify({ v: sealVersion, key: toHex(keyId), topic, from, to, sequence }));
+  return utf8(JSON.stringify({ v: encryptionVersion, key: toHex(keyId), topic, from, to, sequence }));
 }
 
 // ── Before a connection ─────────────────────────────────────────────────────────────────────────────────────────

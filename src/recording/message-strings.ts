@@ -1,12 +1,12 @@
 /** What a message is about, and what it says, in the words of its protocol. */
 import { decodeMessage } from '../consensus/raft/codec.ts';
 import { decodeGossip, isGossip } from '../membership/codec.ts';
-import { decodeGroupMessage, type GroupMessage } from '../replica/raft-group/messages.ts';
-import { isOfGroup } from '../replica/joined-raft-group.ts';
+import { decodeRaftGroupMessage, type RaftGroupMessage } from '../replica/raft-group/messages.ts';
+import { isRaftGroupMessage } from '../replica/joined-raft-group.ts';
 import { unbundled } from '../sync/bundle.ts';
 import type { MerkleItem } from '../sync/merkle-messages.ts';
 import { decodeSyncMessage, type SyncMessage } from '../sync/messages.ts';
-import { raftWords, type Said } from './raft-strings.ts';
+import { raftStrings, type Said } from './raft-strings.ts';
 
 const unread: Said = { kind: 'members', words: 'unknown' };
 
@@ -17,8 +17,8 @@ export function saidIn(bytes: Uint8Array): Said {
     const said = parts.map(saidIn).reverse();
     return { kind: said[0]?.kind ?? 'members', words: said.map(({ words }) => words).join(' + ') };
   }
-  if (isOfGroup(bytes)) {
-    const decoded = decodeGroupMessage(bytes);
+  if (isRaftGroupMessage(bytes)) {
+    const decoded = decodeRaftGroupMessage(bytes);
     return decoded.ok ? ofGroup(decoded.value) : unread;
   }
   if (isGossip(bytes)) {
@@ -31,23 +31,23 @@ export function saidIn(bytes: Uint8Array): Said {
   if (!decoded.ok) return unread;
   const { value } = decoded;
   const kind = value.type === 'hello' || value.type === 'presence' ? 'members' : 'text';
-  return { kind, words: syncWords(value) };
+  return { kind, words: syncText(value) };
 }
 
-function syncWords(message: SyncMessage): string {
+function syncText(message: SyncMessage): string {
   switch (message.type) {
     case 'batches':
       return `batches ${message.batches.length}`;
     case 'want':
       return `want ${message.keys.length}`;
     case 'merkle':
-      return `merkle: ${message.items.map(itemWords).join(', ') || 'nothing more'}`;
+      return `merkle: ${message.items.map(itemText).join(', ') || 'nothing more'}`;
     default:
       return message.type;
   }
 }
 /** One step of a walk down two trees. */
-function itemWords(item: MerkleItem): string {
+function itemText(item: MerkleItem): string {
   switch (item.type) {
     case 'hash':
       return 'a hash';
@@ -60,7 +60,7 @@ function itemWords(item: MerkleItem): string {
   }
 }
 
-function ofGroup(message: GroupMessage): Said {
+function ofGroup(message: RaftGroupMessage): Said {
   switch (message.type) {
     case 'standing':
     case 'charter':
@@ -73,7 +73,7 @@ function ofGroup(message: GroupMessage): Said {
       // After the epoch: 0 is a message of Raft, anything else a piece of a snapshot.
       if (message.bytes[1] !== 0) return { kind: 'log', words: 'snapshot' };
       const decoded = decodeMessage(message.bytes.subarray(2));
-      return decoded.ok ? raftWords(decoded.value) : unread;
+      return decoded.ok ? raftStrings(decoded.value) : unread;
     }
   }
 }

@@ -9,7 +9,7 @@ export interface Said {
   readonly candidateTerm?: number;
 }
 
-export function raftWords(message: Message): Said {
+export function raftStrings(message: Message): Said {
   const { type, term } = message;
   switch (type) {
     case 'heartbeat':

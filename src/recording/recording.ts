@@ -137,10 +137,10 @@ export interface Knowledge {
     readonly leaves: readonly string[];
   };
   /** Of a group alone: in the words of its engine. */
-  readonly own?: OwnWords;
+  readonly own?: OwnText;
 }
 
-export interface OwnWords {
+export interface OwnText {
   /** Behind the device's name: `leads with ballot 3.Ana`. */
   readonly is: string;
   readonly lines: readonly OwnLine[];

@@ -13,7 +13,7 @@ export interface ReplicaConfig {
   readonly gate?: Gate | undefined;
   readonly replicaId: ReplicaId;
   readonly incarnation: number;
-  readonly slot: number;
+  readonly tabIndex: number;
   /** Public halves, 32 bytes each. Whatever answers `sign` keeps the private ones. */
   readonly device: { readonly deviceKey: Uint8Array; readonly sealingKey: Uint8Array };
   readonly crypto: Crypto;

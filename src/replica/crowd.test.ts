@@ -6,8 +6,8 @@ import { expect, test } from 'vitest';
 import { SeededRandom } from '../base/random.ts';
 import { activeMax } from '../membership/config.ts';
 import { decodeSyncMessage } from '../sync/messages.ts';
-import { groupTuningDefault } from './raft-group/config.ts';
-import { Group } from './raft-group/raft-group.ts';
+import { raftGroupTuningDefault } from './raft-group/config.ts';
+import { RaftGroup } from './raft-group/raft-group.ts';
 import { Scene } from '../sim/sync/scene.testing.ts';
 
 function gathered(replicas: number): Scene {
@@ -79,8 +79,8 @@ test(
   { tags: 'slow' },
   () => {
     const scene = gathered(12);
-    const bounds = { ...groupTuningDefault.bounds, stableMs: 3000 };
-    const tuning = { ...groupTuningDefault, bounds };
+    const bounds = { ...raftGroupTuningDefault.bounds, stableMs: 3000 };
+    const tuning = { ...raftGroupTuningDefault, bounds };
     const traits = {
       isAlwaysOn: false,
       isVisible: true,
@@ -92,9 +92,9 @@ test(
       process.join(host => {
         const random = new SeededRandom(replicaId);
         const stored = { agreement: [], damaged: [] };
-        return new Group(host, { stored, seat: 0, isFounder: index === 5, traits, random, tuning });
+        return new RaftGroup(host, { stored, tabIndex: 0, isFounder: index === 5, traits, random, tuning });
       });
-    const groupOf = (index: number): Group => scene.peer(index).replica.group!;
+    const groupOf = (index: number): RaftGroup => scene.peer(index).replica.group!;
     const grown = (): boolean =>
       scene.running().every(({ index }) => {
         const { state, decides, voters, learners } = groupOf(index).view();
@@ -108,16 +108,18 @@ test(
     const far = scene.running().find(({ index, replicaId }) => {
       return index !== leader.index && !linksOf(leader.index).includes(replicaId);
     })!;
-    const everywhere = (isSo: (group: Group) => boolean) => () =>
+    const everywhere = (isSo: (group: RaftGroup) => boolean) => () =>
       scene.running().every(({ index }) => isSo(groupOf(index)));
-    far.process.withGroup(group => group.request({ type: 'offer', resource: 'boat', places: 1 }, 1));
+    far.process.withRaftGroup(group => group.request({ type: 'offer', resource: 'boat', places: 1 }, 1));
     expect(
       scene.runUntil(
         everywhere(group => group.machine?.places('boat') === 1),
         5000,
       ),
     ).toBeDefined();
-    far.process.withGroup(group => group.request({ type: 'book', wish: 'w', resource: 'boat', place: 1 }, 2));
+    far.process.withRaftGroup(group =>
+      group.request({ type: 'book', wish: 'w', resource: 'boat', place: 1 }, 2),
+    );
     expect(
       scene.runUntil(
         everywhere(group => group.machine?.wish('w')?.type === 'confirmed'),

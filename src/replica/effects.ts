@@ -5,7 +5,7 @@ import type { DocumentChange } from '../crdt/document/messages.ts';
 import type { TextChange } from '../crdt/text/messages.ts';
 import type { Lane, LinkId, SignalingState } from '../net/transport.ts';
 import type { BatchKey, CommitResult, ScrubStep, StoreTransaction } from '../storage/store.ts';
-import type { GroupTold } from './raft-group/config.ts';
+import type { RaftGroupEvent } from './raft-group/config.ts';
 
 /** Names one question to the outside; its answer carries the same token. */
 export type Token = number;
@@ -111,7 +111,7 @@ export type Effect =
   | { readonly type: 'snapshot-refuted' }
   /** What the space's group writes, beside what `commit` does. The answer is `rows-kept`. */
   | { readonly type: 'keep-rows'; readonly token: Token; readonly transaction: StoreTransaction }
-  | { readonly type: 'group'; readonly told: GroupTold }
+  | { readonly type: 'group'; readonly told: RaftGroupEvent }
   | {
       readonly type: 'send';
       readonly linkId: LinkId;

@@ -1,7 +1,7 @@
 /** All that erasing history (src/space/erasure) needs of a replica beyond its ordinary commands. */
 import type { BatchId } from '../base/ids.ts';
 import type { Documents } from './documents/documents.ts';
-import type { Parts } from './wiring.ts';
+import type { Wiring } from './wiring.ts';
 import type { Section } from '../sync/batch.ts';
 import type { Carried } from '../sync/access/carried.ts';
 
@@ -16,7 +16,7 @@ export interface ErasurePort {
   carry(operations: Carried, encoded: Section): void;
 }
 
-export function erasurePortOf({ delivery, log, writeQueue }: Parts): ErasurePort {
+export function erasurePortOf({ delivery, log, writeQueue }: Wiring): ErasurePort {
   const { documents } = delivery;
   return {
     documents,

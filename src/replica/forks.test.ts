@@ -25,7 +25,7 @@ function pushedBy(lone: Lone): Batch[] {
 /** A replica that has met `author`, has these batches, and has lost the link again. */
 function readerOf(device: number, author: Author, ...batches: Batch[]): Lone {
   const lone = new Lone({ device });
-  lone.meet('link', author.replicaId);
+  lone.attachNetwork('link', author.replicaId);
   lone.batches('link', ...batches);
   lone.step({ type: 'link-down', linkId: 'link', reason: 'closed' });
   return lone;
@@ -43,7 +43,7 @@ describe('a log that two have written', () => {
     ];
     const states = orders.map(order => {
       const lone = new Lone();
-      lone.meet('link', one.replicaId);
+      lone.attachNetwork('link', one.replicaId);
       for (const batch of [certificate, ...order]) lone.batches('link', batch);
       expect([...lone.replica.refusals.entries()]).toEqual([]);
       expect(lone.replica.status().peers[0]?.forked).toBe(true);
@@ -62,7 +62,7 @@ describe('a log that two have written', () => {
     const { certificate, one, other } = copied();
     const [left, right] = [one.write('abc'), other.write('xyz')];
     const reader = new Lone({ device: 2 });
-    reader.meet('link', one.replicaId);
+    reader.attachNetwork('link', one.replicaId);
     reader.batches('link', certificate, left);
     reader.edit([
       { from: 1, to: 2, insert: '' },
@@ -72,7 +72,7 @@ describe('a log that two have written', () => {
     const ofReader = pushedBy(reader).at(-1) as Batch;
     reader.batches('link', right);
     const after = new Lone({ device: 3 });
-    after.meet('link', one.replicaId);
+    after.attachNetwork('link', one.replicaId);
     after.batches('link', certificate, right, reader.certificate(), left, ofReader);
     expect([...after.replica.refusals.entries()]).toEqual([]);
     expect(after.text()).toContain('a-c');
@@ -90,7 +90,7 @@ describe('a log that two have written', () => {
     const { certificate, one, other } = copied();
     const lone = new Lone();
     const timelineOf = () => new TextTimeline(lone.replica.text(page), page, lone.replica);
-    lone.meet('link', one.replicaId);
+    lone.attachNetwork('link', one.replicaId);
     lone.batches('link', certificate, one.write('left '), one.write('more '));
     const before = timelineOf();
     expect(before.textAt(2)).toBe('more left ');
@@ -108,7 +108,7 @@ describe('a log that two have written', () => {
     const theirs = [other.write('right '), other.write('yet ')] as const;
     const reader = readerOf(2, one, certificate, ...mine);
     const half = new Map(reader.replica.clock);
-    reader.meet('again', one.replicaId);
+    reader.attachNetwork('again', one.replicaId);
     reader.batches('again', ...theirs);
     reader.pass(1000);
     const idsBeyond = (clock: ReadonlyMap<Batch['replicaId'], number>) =>
@@ -168,7 +168,7 @@ describe('a log that two have written', () => {
   test('[SYNC54] who acknowledged a number may have the other branch: the outbox has ours back until they have that', () => {
     const [lone, copy] = [new Lone({ device: 1 }), new Lone({ device: 1 })];
     const peer = new Author(2);
-    lone.meet('link', peer.replicaId);
+    lone.attachNetwork('link', peer.replicaId);
     lone.batches('link', peer.certificate());
     const own = lone.replica.replicaId;
     lone.edit([{ from: 0, to: 0, insert: 'ours' }]);
@@ -193,7 +193,7 @@ describe('a log that two have written', () => {
     const lone = new Lone({ device: 1 });
     const copy = new Author(1);
     copy.goOn(lone.certificate());
-    lone.meet('link', new Author(2).replicaId);
+    lone.attachNetwork('link', new Author(2).replicaId);
     lone.edit([{ from: 0, to: 0, insert: 'ours' }]);
     lone.pass(200);
     lone.disk = { ok: false, reason: 'full' };

@@ -97,13 +97,14 @@ test(
     const traffic = recorded();
     const random = new SeededRandom('damage');
     const meetAll = (lone: Lone) => {
-      for (const [from, author] of traffic.authors.entries()) lone.meet(`from ${String(from)}`, author);
+      for (const [from, author] of traffic.authors.entries())
+        lone.attachNetwork(`from ${String(from)}`, author);
     };
     // One replica has everything already, so nothing may change its text. Others begin with nothing,
     // again and again.
     const full = new Lone({ device: 50 });
     meetAll(full);
-    for (const { from, bytes } of traffic.messages) full.hearBytes(`from ${String(from)}`, bytes.slice());
+    for (const { from, bytes } of traffic.messages) full.receiveBytes(`from ${String(from)}`, bytes.slice());
     full.pass(100);
     const text = full.text();
     expect(text).toBe(traffic.text);
@@ -111,7 +112,7 @@ test(
     const empty = () => {
       const lone = new Lone({ device: 51 });
       meetAll(lone);
-      lone.hearBytes('from 0', traffic.messages[0]!.bytes.slice());
+      lone.receiveBytes('from 0', traffic.messages[0]!.bytes.slice());
       return lone;
     };
     let fresh = empty();
@@ -123,11 +124,11 @@ test(
       const damaged = mutated(bytes, other, random);
       for (const lone of n % 4 === 0 ? [full, fresh] : [full]) {
         const linkId = `from ${String(from)}`;
-        lone.hearBytes(linkId, damaged.slice());
+        lone.receiveBytes(linkId, damaged.slice());
         lone.nowMs += 1;
         if (n % 50 === 0) lone.pass(gatherMs / 5);
         for (const drop of lone.drops.splice(0))
-          lone.meet(drop.linkId, traffic.authors[Number(drop.linkId.slice(5))]!);
+          lone.attachNetwork(drop.linkId, traffic.authors[Number(drop.linkId.slice(5))]!);
       }
       if (full.text() !== text) expect.fail(`message ${String(n)} changed the text`);
       if (n % 1000 === 0) {

@@ -12,7 +12,7 @@ import { Author, keys, Lone, page, sign, signUnknown } from './lone.testing.ts';
 function acquainted(): { lone: Lone; author: Author } {
   const lone = new Lone();
   const author = new Author(1);
-  lone.meet('link', author.replicaId);
+  lone.attachNetwork('link', author.replicaId);
   lone.batches('link', author.certificate(), author.write('honest'));
   expect(lone.text()).toBe('honest');
   return { lone, author };
@@ -94,7 +94,7 @@ describe('batches nobody may bring', () => {
     const bad = [
       sign({ ...stranger.header(), replicaId: new Author(4).replicaId }, body, key),
       sign({ ...stranger.header(), incarnation: 1 }, body, key),
-      sign(stranger.header(), { ...body, slot: 1 }, key),
+      sign(stranger.header(), { ...body, tabIndex: 1 }, key),
       sign(stranger.header(), { ...body, proof: new Uint8Array(32) }, key),
       sign(stranger.header(), { ...body, sealingKey: new Uint8Array(32).fill(9) }, key),
     ];
@@ -162,8 +162,8 @@ describe('batches nobody may bring', () => {
 describe('what later versions bring', () => {
   function passedOn(lone: Lone, batch: Batch): boolean {
     lone.sent.length = 0;
-    lone.meet('guest', new Author(9).replicaId);
-    lone.hear('guest', { type: 'request', goesOn: false, clock: new Map() });
+    lone.attachNetwork('guest', new Author(9).replicaId);
+    lone.receive('guest', { type: 'request', goesOn: false, clock: new Map() });
     const sent = lone.sentOf('batches', 'guest').flatMap(({ batches }) => batches);
     return sent.some(bytes => {
       const decoded = decodeBatch(nobleCrypto, bytes);
@@ -259,7 +259,7 @@ describe('messages', () => {
       [6, 2],
       [7, 9],
     ];
-    for (const bytes of malformed) lone.hearBytes('link', Uint8Array.from(bytes));
+    for (const bytes of malformed) lone.receiveBytes('link', Uint8Array.from(bytes));
     const counted = [...lone.replica.refusals.entries()].reduce((sum, [, count]) => sum + count, 0);
     expect(counted).toBe(malformed.length);
     expect(lone.drops).toEqual([]);
@@ -269,7 +269,7 @@ describe('messages', () => {
 
   test('[SYNC9] a message on a link that is gone is nothing', () => {
     const { lone } = acquainted();
-    lone.hearBytes('nowhere', Uint8Array.of(6, 0));
+    lone.receiveBytes('nowhere', Uint8Array.of(6, 0));
     expect([...lone.replica.refusals.entries()]).toEqual([]);
   });
 
@@ -279,7 +279,7 @@ describe('messages', () => {
     for (let device = 100; device < 200; device++) {
       const stranger = new Author(device);
       stranger.certificate();
-      lone.hear('link', { type: 'batches', batches: [stranger.write(filler).bytes] });
+      lone.receive('link', { type: 'batches', batches: [stranger.write(filler).bytes] });
     }
     expect(lone.refused('batch: overflow')).toBeGreaterThan(0);
     lone.batches('link', author.write('still '));
@@ -289,13 +289,13 @@ describe('messages', () => {
     lone.sent.length = 0;
     lone.clockOf('link', author.clock());
     lone.pass(graceMs + 100);
-    lone.hear('link', { type: 'end', more: true });
+    lone.receive('link', { type: 'end', more: true });
     expect(lone.sentOf('request').map(({ goesOn }) => goesOn)).toEqual([false, true]);
   });
 
   test('[SYNC20] a peer that drips junk instead of an answer does not keep us from asking another', () => {
     const { lone, author } = acquainted();
-    lone.meet('other', new Author(2).replicaId);
+    lone.attachNetwork('other', new Author(2).replicaId);
     author.write('unheard ');
     for (const link of ['link', 'other']) lone.clockOf(link, author.clock());
     lone.pass(graceMs + 100);
@@ -303,7 +303,7 @@ describe('messages', () => {
       lone.sent.filter(({ message }) => message.type === 'request').map(({ linkId }) => linkId);
     const [first = ''] = asked();
     for (let n = 0; n < 40; n++) {
-      lone.hear(first, { type: 'batches', batches: [new Uint8Array(200).fill(n)] });
+      lone.receive(first, { type: 'batches', batches: [new Uint8Array(200).fill(n)] });
       lone.pass(200);
     }
     expect(new Set(asked())).toEqual(new Set(['link', 'other']));

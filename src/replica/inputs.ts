@@ -1,19 +1,19 @@
 /** Routes each input of a replica to the part that handles it. */
 import { assertNever } from '../base/assert.ts';
 import type { Input } from './effects.ts';
-import type { Parts } from './wiring.ts';
+import type { Wiring } from './wiring.ts';
 import type { ReplicaView } from './replica-view.ts';
 
-export function handleInput(parts: Parts, view: ReplicaView, input: Input): void {
-  const { output, peerNetwork, own, commits, loader, connection } = parts;
+export function handleInput(wiring: Wiring, view: ReplicaView, input: Input): void {
+  const { output, peerNetwork, ownLog, commits, loader, connection } = wiring;
   switch (input.type) {
     case 'tick':
-      tick(parts, view);
+      tick(wiring, view);
       break;
     case 'closing':
-      if (parts.history !== undefined) parts.history.tick(true);
-      else if (!loader.isReading && !loader.isRefuted && !parts.delivery.isOutdated)
-        commits.snapshot(parts.delivery.documents, true);
+      if (wiring.history !== undefined) wiring.history.tick(true);
+      else if (!loader.isReading && !loader.isRefuted && !wiring.delivery.isOutdated)
+        commits.snapshot(wiring.delivery.documents, true);
       break;
     case 'history-progressed':
       output.emit({ type: 'status-changed' });
@@ -22,17 +22,17 @@ export function handleInput(parts: Parts, view: ReplicaView, input: Input): void
       loader.snapshotProof?.idle(input.token);
       break;
     case 'rows-kept':
-      view.group?.rowsKept(input.token, input.result);
+      view.group?.rowsStored(input.token, input.result);
       break;
     case 'scrubbed':
       if (loader.snapshotProof?.answered(input.token, input.step) === true) break;
-      if (parts.history === undefined)
-        commits.scrubber.answered(input.token, input.step, parts.config.clock.monotonicMs());
+      if (wiring.history === undefined)
+        commits.scrubber.answered(input.token, input.step, wiring.config.clock.monotonicMs());
       output.emit({ type: 'status-changed' });
       break;
     case 'verified':
       if (view.group?.verified(input.token, input.holds) === true) break;
-      parts.verified(input.token, input.holds);
+      wiring.verified(input.token, input.holds);
       break;
     case 'signed':
       if (view.group?.signed(input.token, input.signature) === true) break;
@@ -48,13 +48,13 @@ export function handleInput(parts: Parts, view: ReplicaView, input: Input): void
       output.emit({ type: 'status-changed' });
       break;
     case 'committed':
-      parts.committed(input);
+      wiring.committed(input);
       break;
     case 'link-up':
-      parts.linkUp(input.linkId, input.replicaId);
+      wiring.linkUp(input.linkId, input.replicaId);
       break;
     case 'link-down':
-      parts.linkDown(input.linkId, input.reason);
+      wiring.linkDown(input.linkId, input.reason);
       break;
     case 'message':
       peerNetwork?.exchange.message(input.linkId, input.bytes);
@@ -71,7 +71,7 @@ export function handleInput(parts: Parts, view: ReplicaView, input: Input): void
       // The peers' carets are stale now.
       if (peerNetwork !== undefined) output.emit({ type: 'presence-changed' });
       if (input.online) peerNetwork?.exchange.linkTable.resync();
-      else own.recovery.nobodyThere();
+      else ownLog.recovery.nobodyThere();
       output.emit({ type: 'status-changed' });
       break;
     case 'link-switched':
@@ -83,16 +83,16 @@ export function handleInput(parts: Parts, view: ReplicaView, input: Input): void
   commits.commit();
 }
 
-function tick(parts: Parts, view: ReplicaView): void {
-  const { peerNetwork, own, delivery, commits, loader } = parts;
-  parts.fresh.tick(parts.config.clock.monotonicMs());
+function tick(wiring: Wiring, view: ReplicaView): void {
+  const { peerNetwork, ownLog, delivery, commits, loader } = wiring;
+  wiring.freshBatches.tick(wiring.config.clock.monotonicMs());
   peerNetwork?.exchange.tick();
   loader.snapshotProof?.begin();
   peerNetwork?.members.tick();
-  if (view.isBatching) own.grow();
-  if (parts.history !== undefined) parts.history.tick();
+  if (view.isBatching) ownLog.appendPending();
+  if (wiring.history !== undefined) wiring.history.tick();
   else if (!loader.isReading) commits.scrub();
-  if (parts.history === undefined && view.verification.type === 'verified' && !delivery.isOutdated)
+  if (wiring.history === undefined && view.verification.type === 'verified' && !delivery.isOutdated)
     commits.snapshot(delivery.documents);
   view.group?.tick();
 }

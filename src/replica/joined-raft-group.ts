@@ -4,32 +4,33 @@
  * senders say them again. A reader's replica has no member.
  */
 import type { ReplicaId } from '../base/ids.ts';
-import type { GroupHost } from './raft-group/config.ts';
-import type { Group } from './raft-group/raft-group.ts';
-import type { Parts } from './wiring.ts';
+import type { RaftGroupHost } from './raft-group/config.ts';
+import type { RaftGroup } from './raft-group/raft-group.ts';
+import type { Wiring } from './wiring.ts';
 
 /**
  * First bytes of the group's messages. `raft-group/messages.ts` defines them, but is loaded only with
  * the group.
  */
 const codes = { first: 0xd1, last: 0xd4 };
-export const isOfGroup = ([code = 0]: Uint8Array): boolean => code >= codes.first && code <= codes.last;
+export const isRaftGroupMessage = ([code = 0]: Uint8Array): boolean =>
+  code >= codes.first && code <= codes.last;
 
-export class JoinedGroup {
-  readonly #parts: Parts;
-  #group: Group | undefined;
+export class JoinedRaftGroup {
+  readonly #wiring: Wiring;
+  #group: RaftGroup | undefined;
   #isPaused = false;
 
-  constructor(parts: Parts) {
-    this.#parts = parts;
+  constructor(wiring: Wiring) {
+    this.#wiring = wiring;
   }
 
-  get group(): Group | undefined {
+  get group(): RaftGroup | undefined {
     return this.#group;
   }
 
-  join(begin: (host: GroupHost) => Group): Group | undefined {
-    const { config, connection, devices, output } = this.#parts;
+  join(begin: (host: RaftGroupHost) => RaftGroup): RaftGroup | undefined {
+    const { config, connection, devices, output } = this.#wiring;
     if (config.gate?.isReader === true) return undefined;
     this.#group?.close();
     this.#group = undefined;
@@ -44,7 +45,7 @@ export class JoinedGroup {
       coalesces: config.coalesces,
       deviceOf: peer => devices.owners.get(peer),
       keyOf: peer => devices.keyOf(peer),
-      reached: () => (connection.isOnline ? (this.#parts.peerNetwork?.reached() ?? []) : []),
+      reached: () => (connection.isOnline ? (this.#wiring.peerNetwork?.reached() ?? []) : []),
       ...output,
     });
     if (this.#isPaused) this.#group.setPaused(true);
@@ -59,7 +60,7 @@ export class JoinedGroup {
 
   /** False if it was not a message of the group's. */
   message(peer: ReplicaId, bytes: Uint8Array): boolean {
-    if (!isOfGroup(bytes)) return false;
+    if (!isRaftGroupMessage(bytes)) return false;
     this.#group?.message(peer, bytes);
     return true;
   }

@@ -9,7 +9,7 @@ import { SeededRandom } from '../base/random.ts';
 import { spaceKeysOf } from '../base/space-keys.ts';
 import { epochMs } from '../sim/device-clock.ts';
 import { EventHeap } from '../base/event-heap.ts';
-import { sealingKeyOf } from '../sim/node.ts';
+import { encryptionKeyOf } from '../sim/node.ts';
 import { isSignedBy, signatureOf } from '../sim/signer.ts';
 import { nobleCrypto } from '../base/crypto.ts';
 import { decodeSyncMessage, type SyncMessage } from '../sync/messages.ts';
@@ -40,14 +40,14 @@ export class End {
 
   constructor(line: Medium, number: number, incarnation = 0) {
     const deviceKey = nobleCrypto.sha256(utf8(`device ${String(number)}`));
-    const sealingKey = sealingKeyOf(nobleCrypto.sha256(utf8(`sealing ${String(number)}`)));
+    const sealingKey = encryptionKeyOf(nobleCrypto.sha256(utf8(`sealing ${String(number)}`)));
     const clock = { monotonicMs: () => line.nowMs, wallMs: () => epochMs + line.nowMs };
     this.replica = new Replica(
       {
         keys,
         replicaId: replicaIdOf(nobleCrypto, deviceKey, keys.spaceId, 0, incarnation),
         incarnation,
-        slot: 0,
+        tabIndex: 0,
         device: { deviceKey, sealingKey },
         crypto: nobleCrypto,
         documents: documentEngine,
@@ -69,14 +69,14 @@ export class End {
         });
       },
       isClear: () => false,
-      keep: (commit, answer) => {
+      commit: (commit, answer) => {
         const signature = commit.sign && signatureOf(deviceKey, commit.sign.message);
         if (signature !== undefined) fillIn(commit, signature);
         soon(() => {
           answer({ result: { ok: true }, signature, sent: [] });
         });
       },
-      keepRows: (_, answer) => {
+      storeRows: (_, answer) => {
         soon(() => {
           answer({ ok: true });
         });
@@ -101,7 +101,7 @@ export class End {
       },
       shown: effect => this.onShown?.(effect),
     });
-    this.driver.meet(PeerNetwork);
+    this.driver.attachNetwork(PeerNetwork);
     this.driver.open({ name: `End ${String(number)}`, colour: 1 });
   }
 

@@ -13,7 +13,7 @@ import type { Document } from '../crdt/document/document.ts';
 import type { TextChange } from '../crdt/text/messages.ts';
 import type { LinkId } from '../net/transport.ts';
 import { epochMs } from '../sim/device-clock.ts';
-import { sealingKeyOf, type DeviceKeys } from '../sim/node.ts';
+import { encryptionKeyOf, type DeviceKeys } from '../sim/node.ts';
 import { signatureOf } from '../sim/signer.ts';
 import type { BatchKey, CommitResult, ScrubStep, StoredSpace, StoreTransaction } from '../storage/store.ts';
 import {
@@ -61,7 +61,7 @@ export const page = firstPageIdOf(nobleCrypto, keys.spaceId);
 function deviceOf(device: number): DeviceKeys {
   return {
     deviceKey: nobleCrypto.sha256(utf8(`device ${String(device)}`)),
-    sealingKey: sealingKeyOf(nobleCrypto.sha256(utf8(`sealing ${String(device)}`))),
+    sealingKey: encryptionKeyOf(nobleCrypto.sha256(utf8(`sealing ${String(device)}`))),
   };
 }
 
@@ -111,15 +111,15 @@ export class Lone {
   #busy = false;
 
   /** `isAlone`: until the test calls `peerNetwork`. */
-  constructor({ device = 0, slot = 0, stored = nothing, isAlone = false } = {}) {
+  constructor({ device = 0, tabIndex = 0, stored = nothing, isAlone = false } = {}) {
     const { deviceKey, sealingKey } = deviceOf(device);
     this.#deviceKey = deviceKey;
     this.replica = new Replica(
       {
         keys,
-        replicaId: replicaIdOf(nobleCrypto, deviceKey, keys.spaceId, slot, 0),
+        replicaId: replicaIdOf(nobleCrypto, deviceKey, keys.spaceId, tabIndex, 0),
         incarnation: 0,
-        slot,
+        tabIndex,
         device: { deviceKey, sealingKey },
         crypto: nobleCrypto,
         documents: documentEngine,
@@ -137,7 +137,7 @@ export class Lone {
 
   /** From here on there may be others. */
   peerNetwork(): void {
-    this.#take(this.replica.meet(PeerNetwork));
+    this.#take(this.replica.attachNetwork(PeerNetwork));
   }
 
   /** The first batch of its log, as its disk has it. */
@@ -161,7 +161,7 @@ export class Lone {
   }
   /** Batches come in a file. */
   read(batches: Iterable<Uint8Array>): void {
-    this.#take(this.replica.take([...batches]));
+    this.#take(this.replica.ingest([...batches]));
   }
   /** The rows on its disk. */
   outbox(): string[] {
@@ -188,37 +188,37 @@ export class Lone {
       this.step({ type: 'tick' });
     }
   }
-  hear(linkId: LinkId, ...messages: readonly SyncMessage[]): void {
-    for (const message of messages) this.hearBytes(linkId, encodeSyncMessage(message));
+  receive(linkId: LinkId, ...messages: readonly SyncMessage[]): void {
+    for (const message of messages) this.receiveBytes(linkId, encodeSyncMessage(message));
   }
-  hearBytes(linkId: LinkId, bytes: Uint8Array): void {
+  receiveBytes(linkId: LinkId, bytes: Uint8Array): void {
     this.step({ type: 'message', linkId, lane: 'data', bytes });
   }
   /** A link comes up and its peer says its name. */
-  meet(linkId: LinkId, replicaId: ReplicaId): void {
+  attachNetwork(linkId: LinkId, replicaId: ReplicaId): void {
     this.step({ type: 'link-up', linkId });
-    this.hear(linkId, { type: 'hello', version: protocolVersion, replicaId, heard: true });
+    this.receive(linkId, { type: 'hello', version: protocolVersion, replicaId, heard: true });
     this.neighbour(linkId);
   }
   /** A peer that has met us asks to be a neighbour, and becomes one. */
   neighbour(linkId: LinkId): void {
-    this.hearBytes(linkId, encodeGossip({ type: 'neighbour', word: 'ask' }));
+    this.receiveBytes(linkId, encodeGossip({ type: 'neighbour', request: 'ask' }));
   }
   /** A heartbeat of the peer, who holds what the hash says. */
   heartbeat(linkId: LinkId, stateHash: Uint8Array, { echo, heldMs } = { echo: 0, heldMs: 0 }): void {
     const said = { sequence: this.#beats++, tableHash: 0, echo, heldMs };
-    this.hearBytes(linkId, encodeGossip({ type: 'heartbeat', stateHash, ...said }));
+    this.receiveBytes(linkId, encodeGossip({ type: 'heartbeat', stateHash, ...said }));
   }
   /** The peer sends batches, and the disk has time to take them. */
   batches(linkId: LinkId, ...batches: readonly (Batch | Uint8Array)[]): void {
-    this.hear(linkId, {
+    this.receive(linkId, {
       type: 'batches',
       batches: batches.map(batch => ('bytes' in batch ? batch.bytes : batch)),
     });
     this.pass(gatherMs + 20);
   }
   clockOf(linkId: LinkId, clock: ReadonlyVectorClock, root = new Uint8Array(rootBytes)): void {
-    this.hear(linkId, { type: 'clock', partial: false, asks: false, clock, root });
+    this.receive(linkId, { type: 'clock', partial: false, asks: false, clock, root });
   }
   sentOf<T extends SyncMessage['type']>(type: T, linkId?: LinkId): Extract<SyncMessage, { type: T }>[] {
     return this.sent
@@ -332,8 +332,8 @@ export function talk(a: Lone, b: Lone, forMs: number): void {
     ] as const) {
       const said = from.sent.splice(0).filter(({ linkId }) => linkId === 'each other');
       const gossip = from.gossip.splice(0);
-      to.hear('each other', ...said.map(({ message }) => message));
-      for (const { bytes } of gossip) to.hearBytes('each other', bytes);
+      to.receive('each other', ...said.map(({ message }) => message));
+      for (const { bytes } of gossip) to.receiveBytes('each other', bytes);
       to.pass(20);
     }
   }
@@ -343,16 +343,16 @@ export function talk(a: Lone, b: Lone, forMs: number): void {
 export class Author {
   readonly replicaId: ReplicaId;
   readonly device: { deviceKey: Uint8Array; sealingKey: Uint8Array };
-  readonly slot: number;
+  readonly tabIndex: number;
   sequence = 0;
   previous: BatchId | undefined;
   stampMs = epochMs;
   readonly #documents: Documents;
 
-  constructor(device: number, slot = 0) {
+  constructor(device: number, tabIndex = 0) {
     this.device = deviceOf(device);
-    this.slot = slot;
-    this.replicaId = replicaIdOf(nobleCrypto, this.device.deviceKey, keys.spaceId, slot, 0);
+    this.tabIndex = tabIndex;
+    this.replicaId = replicaIdOf(nobleCrypto, this.device.deviceKey, keys.spaceId, tabIndex, 0);
     this.#documents = documentsOf(this.replicaId);
   }
 
@@ -368,7 +368,7 @@ export class Author {
     };
   }
   certificateBody(): Certificate {
-    return certificateFor(nobleCrypto, keys, this.replicaId, this.device, this.slot);
+    return certificateFor(nobleCrypto, keys, this.replicaId, this.device, this.tabIndex);
   }
   certificate(): Batch {
     return this.goOn(sign(this.header(), this.certificateBody(), this.device.deviceKey));
@@ -376,7 +376,7 @@ export class Author {
   /** Operations that insert `insert` at the start of the page as this author knows it. */
   operations(insert: string, documentId: DocumentId = page): Operations {
     this.#documents.edit(documentId, [{ from: 0, to: 0, insert }], 0);
-    return this.#documents.takePending();
+    return this.#documents.drainPending();
   }
   write(insert: string, dependencies: readonly BatchId[] = []): Batch {
     return this.goOn(sign(this.header(dependencies), this.operations(insert), this.device.deviceKey));

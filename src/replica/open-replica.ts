@@ -21,11 +21,11 @@ export function openReplica(
   incarnationMin = 0,
   restore?: Restore,
 ): Replica {
-  const { crypto, device, keys, slot, gate } = config;
+  const { crypto, device, keys, tabIndex, gate } = config;
   let takenBack = 0;
   let goesOnFrom: ReplicaId | undefined;
   for (let incarnation = gate?.incarnationOf(incarnationMin) ?? incarnationMin; ;) {
-    const replicaId = replicaIdOf(crypto, device.deviceKey, keys.spaceId, slot, incarnation);
+    const replicaId = replicaIdOf(crypto, device.deviceKey, keys.spaceId, tabIndex, incarnation);
     // The record of where its log ended can no longer be read.
     if (stored.damaged.some(record => record.kind === 'head' && record.replicaId === replicaId)) {
       incarnation++;
@@ -53,7 +53,7 @@ export function openWithHistory(
   incarnationMin: number | undefined,
   restore: (port: HistoryPort) => void,
 ): Replica {
-  return openReplica(config, stored, incarnationMin, parts => restore(parts.historyPort));
+  return openReplica(config, stored, incarnationMin, wiring => restore(wiring.historyPort));
 }
 
 /**

@@ -18,7 +18,7 @@ export interface Output {
   /** Changes that one author makes to a text in one step count as one change. */
   readonly textChanged: (documentId: DocumentId, changes: readonly TextChange[], author: ReplicaId) => void;
   /** The step is over. */
-  readonly take: () => readonly Effect[];
+  readonly drain: () => readonly Effect[];
 }
 
 /** `pack` has the last word on the effects of each step. */
@@ -53,7 +53,7 @@ export function outputOf(traced: boolean, pack: (effects: readonly Effect[]) => 
       told.set(documentId, effect);
       emit(effect);
     },
-    take: () => {
+    drain: () => {
       const taken = effects;
       effects = [];
       told.clear();

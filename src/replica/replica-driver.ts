@@ -23,8 +23,8 @@ import type { BatchKey, CommitResult, ScrubStep, StoreTransaction } from '../sto
 import { fillSignature, type RecordBody } from '../sync/batch.ts';
 import type { Seam } from './documents/seams.ts';
 import type { Effect, Input, Signing } from './effects.ts';
-import type { GroupHost } from './raft-group/config.ts';
-import type { Group } from './raft-group/raft-group.ts';
+import type { RaftGroupHost } from './raft-group/config.ts';
+import type { RaftGroup } from './raft-group/raft-group.ts';
 import type { PeerNetwork } from './peers/peer-network.ts';
 import type { Profile } from './peers/profile.ts';
 import type { Replica } from './replica.ts';
@@ -56,7 +56,7 @@ export interface Committed {
   readonly sent: readonly LinkId[];
 }
 
-export interface Keep {
+export interface CommitRequest {
   readonly transaction: StoreTransaction;
   readonly sign: Signing | undefined;
   readonly linkIds: readonly LinkId[];
@@ -70,7 +70,10 @@ export interface Keep {
  * Used by the port that keeps: puts the signature into the batch and the frame, which must be its
  * own copies.
  */
-export function fillIn(keep: Pick<Keep, 'transaction' | 'sign' | 'frame'>, signature: Uint8Array): void {
+export function fillIn(
+  keep: Pick<CommitRequest, 'transaction' | 'sign' | 'frame'>,
+  signature: Uint8Array,
+): void {
   const own = keep.sign && keep.transaction.batches?.[keep.sign.batch];
   assert(own !== undefined, 'what is signed is in the transaction');
   fillSignature(own.bytes, signature);
@@ -86,9 +89,9 @@ export interface ReplicaPorts {
    * Signs, keeps, then sends `frame` on each of `linkIds`. The answer comes before the next call,
    * unless the replica `pipelines`. Then the port needs a `CommitQueue`.
    */
-  keep(commit: Keep, answer: (committed: Committed) => void): void;
+  commit(commit: CommitRequest, answer: (committed: Committed) => void): void;
   /** Like the store's `commit`, beside whatever `keep` is doing. */
-  keepRows(transaction: StoreTransaction, answer: (result: CommitResult) => void): void;
+  storeRows(transaction: StoreTransaction, answer: (result: CommitResult) => void): void;
   /** Like the store's `scrub`. */
   scrub(after: BatchKey | undefined, recordsMax: number, answer: (step: ScrubStep) => void): void;
   /** Answers when there is time for a few milliseconds of work. */
@@ -173,8 +176,8 @@ export class ReplicaDriver {
   open(profile: Profile): void {
     this.run(this.replica.open(profile));
   }
-  meet(Others: typeof PeerNetwork): void {
-    this.run(this.replica.meet(Others));
+  attachNetwork(Others: typeof PeerNetwork): void {
+    this.run(this.replica.attachNetwork(Others));
   }
   leave(): void {
     this.run(this.replica.leave());
@@ -199,12 +202,12 @@ export class ReplicaDriver {
     this.run(effects);
     return changes;
   }
-  takeBack(
+  revertEdit(
     documentId: DocumentId,
     edit: TextEdit,
     isUndoable: boolean,
   ): { readonly back: TextEdit; readonly changes: readonly TextChange[] } | undefined {
-    const taken = this.replica.takeBack(documentId, edit, isUndoable);
+    const taken = this.replica.revertEdit(documentId, edit, isUndoable);
     if (taken === undefined) return undefined;
     this.run(taken.effects);
     return { back: taken.back, changes: taken.changes };
@@ -219,8 +222,8 @@ export class ReplicaDriver {
   record(body: RecordBody): void {
     this.run(this.replica.record(body));
   }
-  takeRecords(batches: readonly Uint8Array[]): void {
-    this.run(this.replica.takeRecords(batches));
+  ingestRecords(batches: readonly Uint8Array[]): void {
+    this.run(this.replica.ingestRecords(batches));
   }
 
   setProfile(profile: Profile): void {
@@ -239,16 +242,16 @@ export class ReplicaDriver {
     this.run(this.replica.select(place));
   }
 
-  join(begin: (host: GroupHost) => Group): void {
+  join(begin: (host: RaftGroupHost) => RaftGroup): void {
     this.run(this.replica.join(begin));
   }
-  pauseGroup(isPaused: boolean): void {
-    this.run(this.replica.pauseGroup(isPaused));
+  pauseRaftGroup(isPaused: boolean): void {
+    this.run(this.replica.pauseRaftGroup(isPaused));
   }
   /** Undefined if no group has been joined. */
-  withGroup<Value>(call: (group: Group) => Value): Value | undefined {
+  withRaftGroup<Value>(call: (group: RaftGroup) => Value): Value | undefined {
     let value: Value | undefined;
-    this.run(this.replica.withGroup(group => (value = call(group))));
+    this.run(this.replica.withRaftGroup(group => (value = call(group))));
     return value;
   }
 
@@ -286,7 +289,7 @@ export class ReplicaDriver {
         });
         break;
       case 'keep-rows':
-        this.#ports.keepRows(effect.transaction, result => {
+        this.#ports.storeRows(effect.transaction, result => {
           this.#answer(asker, { type: 'rows-kept', token: effect.token, result });
         });
         break;
@@ -305,16 +308,19 @@ export class ReplicaDriver {
     const { linkIds, message } = push;
     const frame = message && singleFrame(message);
     const clear = frame === undefined ? [] : linkIds.filter(linkId => this.#ports.isClear(linkId));
-    this.#ports.keep({ transaction, sign, linkIds: clear, frame, follows }, ({ result, signature, sent }) => {
-      if (this.#closed) return;
-      if (result.ok && message !== undefined && signature !== undefined) {
-        fillSignature(message, signature);
-        for (const linkId of linkIds) {
-          if (!sent.includes(linkId)) this.#ports.send(linkId, 'data', message);
+    this.#ports.commit(
+      { transaction, sign, linkIds: clear, frame, follows },
+      ({ result, signature, sent }) => {
+        if (this.#closed) return;
+        if (result.ok && message !== undefined && signature !== undefined) {
+          fillSignature(message, signature);
+          for (const linkId of linkIds) {
+            if (!sent.includes(linkId)) this.#ports.send(linkId, 'data', message);
+          }
         }
-      }
-      this.step({ type: 'committed', token, result, signature });
-    });
+        this.step({ type: 'committed', token, result, signature });
+      },
+    );
   }
 
   #schedule(): void {

@@ -10,7 +10,7 @@ import type { LinkId } from '../net/transport.ts';
 import type { Batch } from '../sync/batch.ts';
 import type { Deliveries } from '../sync/delivery-order.ts';
 import type { Reading } from '../sync/pasts.ts';
-import type { Group } from './raft-group/raft-group.ts';
+import type { RaftGroup } from './raft-group/raft-group.ts';
 import type { Copies } from './peers/devices.ts';
 import { fingerprintOf } from './log/fingerprint.ts';
 import type { OwnLogState } from './log/own-log.ts';
@@ -20,7 +20,7 @@ import type { Verification } from './disk/snapshot-proof.ts';
 import type { History } from './history/history.ts';
 import type { InboxUsage } from './log/inbox.ts';
 import type { Gate } from './access/gate.ts';
-import type { Parts } from './wiring.ts';
+import type { Wiring } from './wiring.ts';
 import type { Member } from './peers/members.ts';
 import { deriveStatus, type SyncStatus } from './status.ts';
 import { statusFactsOf } from './status-facts.ts';
@@ -28,61 +28,61 @@ import { statusFactsOf } from './status-facts.ts';
 export class ReplicaView {
   readonly replicaId: ReplicaId;
   readonly incarnation: number;
-  readonly #parts: Parts;
+  readonly #wiring: Wiring;
 
-  constructor(parts: Parts) {
-    this.replicaId = parts.config.replicaId;
-    this.incarnation = parts.config.incarnation;
-    this.#parts = parts;
+  constructor(wiring: Wiring) {
+    this.replicaId = wiring.config.replicaId;
+    this.incarnation = wiring.config.incarnation;
+    this.#wiring = wiring;
   }
 
   /** What was refused or dropped, by reason. */
   get refusals(): Counters {
-    return this.#parts.output.refusals;
+    return this.#wiring.output.refusals;
   }
   get deviceId(): DeviceId {
-    return this.#parts.devices.ownId;
+    return this.#wiring.devices.ownId;
   }
   /** The device that owns a log, or a branch of a forked log. */
   deviceOf(name: ReplicaId): DeviceId | undefined {
-    return this.#parts.devices.owners.get(name);
+    return this.#wiring.devices.owners.get(name);
   }
   /** The key that signs this log. */
   keyOf(replicaId: ReplicaId): Uint8Array | undefined {
-    return this.#parts.devices.keyOf(replicaId);
+    return this.#wiring.devices.keyOf(replicaId);
   }
   /** Undefined if the space has no lock. */
   get gate(): Gate | undefined {
-    return this.#parts.config.gate;
+    return this.#wiring.config.gate;
   }
   get isAlwaysOn(): boolean {
-    return this.#parts.config.role === 'always-on';
+    return this.#wiring.config.role === 'always-on';
   }
   /** Other devices whose batches are in the log, and that may no longer write. */
   get removedDevices(): readonly DeviceId[] {
-    return this.#parts.devices.out;
+    return this.#wiring.devices.out;
   }
   /** This device joined by a reading link: it has no log, and its edits are ignored. */
   get isReader(): boolean {
     return this.gate?.isReader === true;
   }
   text(documentId: DocumentId): Text {
-    return this.#parts.delivery.documents.text(documentId);
+    return this.#wiring.delivery.documents.text(documentId);
   }
   /**
    * A document of named values: a board, a poll, what the space holds. Edit it through `transact`
    * only.
    */
   document(documentId: DocumentId): Document {
-    return this.#parts.delivery.documents.document(documentId);
+    return this.#wiring.delivery.documents.document(documentId);
   }
   /** The log in delivery order, for history. Undefined entries are on disk only. */
   get delivered(): Deliveries {
-    return this.#parts.log.delivered;
+    return this.#wiring.log.delivered;
   }
   /** The delivered batches that no other batch builds on. */
   get frontier(): Iterable<BatchId> {
-    return this.#parts.log.frontier;
+    return this.#wiring.log.frontier;
   }
   /**
    * For a search backwards through recent changes: doubles the end of `delivered` that is in memory, up to a
@@ -90,104 +90,104 @@ export class ReplicaView {
    */
   readFurther(): boolean {
     if (this.verification.type === 'reading') return true;
-    return this.#parts.history?.readFurther() === true;
+    return this.#wiring.history?.readFurther() === true;
   }
   /** The clock name of a delivered batch's log. After a fork, that is not its author. */
   nameOf(batch: Named): ReplicaId {
-    return this.#parts.log.nameOf(batch);
+    return this.#wiring.log.nameOf(batch);
   }
   /** The sequence number with which this branch of a forked log begins; 0 for any other log. */
   baseOf(name: ReplicaId): number {
-    return this.#parts.log.branchNamed(name)?.base ?? 0;
+    return this.#wiring.log.branchNamed(name)?.base ?? 0;
   }
   /** Undefined while the log is short. */
   get history(): History | undefined {
-    return this.#parts.history;
+    return this.#wiring.history;
   }
   /** As `History.loadIndex`. */
   loadIndex(): Promise<void> | undefined {
-    return this.#parts.history?.loadIndex();
+    return this.#wiring.history?.loadIndex();
   }
   /** The other members that are present or left recently. */
   members(): Iterable<Member> {
-    return this.#parts.peerNetwork?.members.list() ?? [];
+    return this.#wiring.peerNetwork?.members.list() ?? [];
   }
   /** How ids in a batch are renamed because of forks; undefined if no log has forked. */
   readingOf(batch: Batch): Reading | undefined {
-    return this.#parts.log.readingOf(batch);
+    return this.#wiring.log.readingOf(batch);
   }
   get isOnline(): boolean {
-    return this.#parts.connection.isOnline;
+    return this.#wiring.connection.isOnline;
   }
   /** The links on which a peer has said hello. */
   get links(): Iterable<Link> {
-    return this.#parts.peerNetwork?.exchange.linkTable.upByPeer.values() ?? [];
+    return this.#wiring.peerNetwork?.exchange.linkTable.upByPeer.values() ?? [];
   }
   /** The link to a peer that we have met, up or down. */
   linkOf(peer: ReplicaId): LinkId | undefined {
-    return this.#parts.peerNetwork?.exchange.linkTable.peers.get(peer)?.linkId;
+    return this.#wiring.peerNetwork?.exchange.linkTable.peers.get(peer)?.linkId;
   }
   /**
    * The peers that we have or had a link with, and every other member that is there, in no order.
    */
   peerIds(): Iterable<ReplicaId> {
-    return this.#parts.peerNetwork?.peerIds() ?? [];
+    return this.#wiring.peerNetwork?.peerIds() ?? [];
   }
   /** Our caret, as sent to peers. */
   get selection(): PresenceState['selection'] {
-    return this.#parts.carets.own.selection;
+    return this.#wiring.carets.own.selection;
   }
   presenceOf(peer: ReplicaId): PresenceState | undefined {
-    return this.#parts.peerNetwork?.presence.of(peer);
+    return this.#wiring.peerNetwork?.presence.of(peer);
   }
   /** A field that the peer gave to `setPresenceField`. It is untrusted JSON: validate it. */
   presenceFieldOf(peer: ReplicaId, name: string): unknown {
-    return this.#parts.peerNetwork?.presence.fieldOf(peer, name);
+    return this.#wiring.peerNetwork?.presence.fieldOf(peer, name);
   }
   /** Our member of the space's group, once it has joined. Change it through `withGroup` only. */
-  get group(): Group | undefined {
-    return this.#parts.joined.group;
+  get group(): RaftGroup | undefined {
+    return this.#wiring.joinedRaftGroup.group;
   }
   get clock(): ReadonlyMap<ReplicaId, number> {
-    return this.#parts.loader.ends.clock;
+    return this.#wiring.loader.ends.clock;
   }
   /**
    * How far what a snapshot shows has been compared with the log. While it is `reading`,
    * `delivered` is not complete.
    */
   get verification(): Verification {
-    const { history, loader } = this.#parts;
-    return history?.promised?.verification ?? loader.snapshotProof?.verification ?? { type: 'verified' };
+    const { history, loader } = this.#wiring;
+    return history?.unverified?.verification ?? loader.snapshotProof?.verification ?? { type: 'verified' };
   }
 
   /** How many batches `clock` has that we lack. */
   lacks(clock: ReadonlyVectorClock): number {
-    return this.#parts.log.countLacked(clock);
+    return this.#wiring.log.countLacked(clock);
   }
   /** Whether this batch is part of the documents here. */
   has(id: BatchId, batch?: Numbered): boolean {
-    return this.#parts.loader.ends.has(id, batch);
+    return this.#wiring.loader.ends.has(id, batch);
   }
   /** For reading only. History and erasure change a replica through their ports. */
-  inspect<Value>(read: (parts: Parts) => Value): Value {
-    return read(this.#parts);
+  inspect<Value>(read: (wiring: Wiring) => Value): Value {
+    return read(this.#wiring);
   }
   /** How many batches were delivered before this opening, and now wait for one that the disk lacks. */
   get undeliveredCount(): number {
-    return this.#parts.loader.undeliveredCount;
+    return this.#wiring.loader.undeliveredCount;
   }
   /** What this replica's disk holds. */
   get durableClock(): ReadonlyMap<ReplicaId, number> {
-    return this.#parts.writeQueue.durable;
+    return this.#wiring.writeQueue.durable;
   }
 
   /** The Merkle root over the ids of what the disk holds: equal roots, equal batches. */
   get durableRoot(): Uint8Array {
-    return this.#parts.history?.summary.root() ?? this.durableTree.hash();
+    return this.#wiring.history?.summary.root() ?? this.durableTree.hash();
   }
   /** Not maintained for a long log. */
   get durableTree(): Subtree {
-    return this.#parts.writeQueue.held.root;
+    return this.#wiring.writeQueue.held.root;
   }
 
   /**
@@ -195,14 +195,14 @@ export class ReplicaView {
    * one of the two.
    */
   get hasCopy(): boolean {
-    return this.#parts.connection.copies.size > 0;
+    return this.#wiring.connection.copies.size > 0;
   }
 
   /** Devices that have signed two batches with one number, and ours while we meet a copy of it. */
   get forkedDevices(): ReadonlySet<DeviceId> {
     const devices = new Set<DeviceId>();
-    for (const author of this.#parts.log.forked.keys()) {
-      const device = this.#parts.devices.owners.get(author);
+    for (const author of this.#wiring.log.forked.keys()) {
+      const device = this.#wiring.devices.owners.get(author);
       if (device !== undefined) devices.add(device);
     }
     if (this.hasCopy) devices.add(this.deviceId);
@@ -215,30 +215,30 @@ export class ReplicaView {
    * the part written here.
    */
   ownLog(head: BatchId | undefined): OwnLogState {
-    return this.#parts.own.stateAt(head);
+    return this.#wiring.ownLog.stateAt(head);
   }
 
   /** Equal on two replicas if and only if both have the same changes. */
   fingerprint(): Uint8Array {
-    return fingerprintOf(this.#parts.config.crypto, this.#parts.loader.ends);
+    return fingerprintOf(this.#wiring.config.crypto, this.#wiring.loader.ends);
   }
   /** How many devices have acknowledged a batch since we opened; undefined if it is not in the log. */
   copiesOf(id: BatchId): Copies | undefined {
-    const batch = this.#parts.log.find(id);
+    const batch = this.#wiring.log.find(id);
     if (batch === undefined) return undefined;
-    return this.#parts.devices.copiesOf(
-      this.#parts.log.nameOf(batch),
+    return this.#wiring.devices.copiesOf(
+      this.#wiring.log.nameOf(batch),
       batch.sequence,
-      this.#parts.writeQueue.has(id),
+      this.#wiring.writeQueue.has(id),
     );
   }
   /** The clock that a device has acknowledged since we opened. */
   ackedBy(device: DeviceId): ReadonlyVectorClock | undefined {
-    return this.#parts.devices.ackedByDevice.get(device);
+    return this.#wiring.devices.ackedByDevice.get(device);
   }
   /** What each peer's disk holds, as it last said; an empty clock until then. */
   *peerClocks(): Iterable<readonly [ReplicaId, ReadonlyVectorClock]> {
-    for (const { replicaId, acknowledged } of this.#parts.peerNetwork?.exchange.linkTable.peers.values() ??
+    for (const { replicaId, acknowledged } of this.#wiring.peerNetwork?.exchange.linkTable.peers.values() ??
       [])
       yield [replicaId, acknowledged];
   }
@@ -248,10 +248,10 @@ export class ReplicaView {
    * covers only what is in memory, which is all of a short log.
    */
   *storedBeyond(clock: ReadonlyVectorClock): Iterable<Batch> {
-    for (const batch of this.#parts.log.delivered.inMemory()) {
+    for (const batch of this.#wiring.log.delivered.inMemory()) {
       // Each branch of a forked log has its own name in clocks.
-      const name = this.#parts.log.nameOf(batch);
-      const durable = batch.sequence < (this.#parts.writeQueue.durable.get(name) ?? 0);
+      const name = this.#wiring.log.nameOf(batch);
+      const durable = batch.sequence < (this.#wiring.writeQueue.durable.get(name) ?? 0);
       if (durable && batch.sequence >= (clock.get(name) ?? 0)) yield batch;
     }
   }
@@ -261,7 +261,7 @@ export class ReplicaView {
   }
   /** The last batch written here. Record it at a clean shutdown to detect a lost tail later. */
   get ownEnd(): BatchId | undefined {
-    return this.#parts.own.end;
+    return this.#wiring.ownLog.end;
   }
 
   /**
@@ -269,31 +269,31 @@ export class ReplicaView {
    * edit meanwhile (`disk/recovery.ts`).
    */
   get isRecovering(): boolean {
-    return this.#parts.own.recovery.isRecovering;
+    return this.#wiring.ownLog.recovery.isRecovering;
   }
 
   /** Whether there are local edits or records that no batch of the log holds yet. */
   get isBatching(): boolean {
-    return this.#parts.delivery.documents.hasPending || this.#parts.own.records.length > 0;
+    return this.#wiring.delivery.documents.hasPending || this.#wiring.ownLog.records.length > 0;
   }
 
   /** How much received data is buffered, for checks of the limits. */
   get held(): InboxUsage {
-    const { verifyingBytes, uncertifiedBytes } = this.#parts.inbox;
-    const { waitingCount: waitingBatches, waitingBytes } = this.#parts.log;
+    const { verifyingBytes, uncertifiedBytes } = this.#wiring.inbox;
+    const { waitingCount: waitingBatches, waitingBytes } = this.#wiring.log;
     return { verifyingBytes, uncertifiedBytes, waitingBatches, waitingBytes };
   }
 
   status(): SyncStatus {
     const { forkedDevices: forked, verification, isBatching } = this;
-    const { isOnline: online, signaling } = this.#parts.connection;
-    return deriveStatus(statusFactsOf(this.#parts, { online, signaling, forked, verification, isBatching }));
+    const { isOnline: online, signaling } = this.#wiring.connection;
+    return deriveStatus(statusFactsOf(this.#wiring, { online, signaling, forked, verification, isBatching }));
   }
 
   /** False if two ticks a second will do: no peer is overdue, and no election waits for our vote. */
   get needsQuickTicks(): boolean {
     return (
-      this.#parts.peerNetwork?.exchange.linkTable.isAnyOverdue === true ||
+      this.#wiring.peerNetwork?.exchange.linkTable.isAnyOverdue === true ||
       this.group?.votesWithOthers === true
     );
   }
@@ -301,8 +301,8 @@ export class ReplicaView {
   /** When it next needs a `tick`, in monotonic milliseconds. */
   nextDueMs(): number | undefined {
     const dueMs = Math.min(
-      this.#parts.writeQueue.nextDueMs() ?? Infinity,
-      this.#parts.peerNetwork?.exchange.nextDueMs() ?? Infinity,
+      this.#wiring.writeQueue.nextDueMs() ?? Infinity,
+      this.#wiring.peerNetwork?.exchange.nextDueMs() ?? Infinity,
       this.group?.nextDueMs() ?? Infinity,
     );
     return dueMs === Infinity ? undefined : dueMs;

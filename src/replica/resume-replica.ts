@@ -7,7 +7,7 @@ import { ResumedLog } from './disk/resumed-log.ts';
 import { SnapshotProof } from './disk/snapshot-proof.ts';
 import type { SpaceState } from './disk/snapshot.ts';
 import { decodeStored } from './disk/stored-batches.ts';
-import type { Parts } from './wiring.ts';
+import type { Wiring } from './wiring.ts';
 import { Replica } from './replica.ts';
 
 /** Records in one read: about five milliseconds to read and hash. */
@@ -23,7 +23,7 @@ export function resumeReplica(
   stored: StoredSpace,
   incarnationMin = 0,
 ): Replica | undefined {
-  const { crypto, device, keys, slot, gate } = config;
+  const { crypto, device, keys, tabIndex, gate } = config;
   const { snapshot } = stored;
   if (snapshot === undefined || stored.damaged.length > 0) return undefined;
   const state = decodeSpaceState(snapshot.state);
@@ -35,7 +35,7 @@ export function resumeReplica(
   const resumed = ResumedLog.of(state.value, snapshot, counting);
   if (resumed === undefined) return undefined;
   const idOf = (incarnation: number) =>
-    replicaIdOf(crypto, device.deviceKey, keys.spaceId, slot, incarnation);
+    replicaIdOf(crypto, device.deviceKey, keys.spaceId, tabIndex, incarnation);
   // The writer of the snapshot knew which of this slot's logs may continue.
   const { writer, incarnation: last } = state.value;
   const least = gate?.incarnationOf(incarnationMin) ?? incarnationMin;
@@ -44,8 +44,8 @@ export function resumeReplica(
   const replicaId = idOf(incarnation);
   const head = stored.heads.find(row => row.replicaId === replicaId);
   if (head?.batchId !== resumed.tailOf(replicaId)?.id) return undefined;
-  const replica = new Replica({ ...config, replicaId, incarnation }, stored, parts =>
-    restore(parts, stored, state.value, resumed),
+  const replica = new Replica({ ...config, replicaId, incarnation }, stored, wiring =>
+    restore(wiring, stored, state.value, resumed),
   );
   return replica.inspect(({ loader }) => loader.snapshotProof) && replica;
 }
@@ -67,39 +67,39 @@ function lastBegun(from: number, isBegun: (incarnation: number) => boolean): num
  * The batches in `stored` come on top of the snapshot. No proof begins if the saved documents
  * cannot be read.
  */
-function restore(parts: Parts, stored: StoredSpace, state: SpaceState, resumed: ResumedLog): void {
-  const { config, output, own, devices, writeQueue, stamps, delivery, commits } = parts;
+function restore(wiring: Wiring, stored: StoredSpace, state: SpaceState, resumed: ResumedLog): void {
+  const { config, output, ownLog, devices, writeQueue, hybridClock, delivery, commits } = wiring;
   const { documents } = delivery;
-  parts.loader.resumed = resumed;
+  wiring.loader.resumed = resumed;
   if (documents.restore(state.documents) !== undefined) return;
   for (const { replicaId, deviceKey } of state.logs) devices.certify(replicaId, deviceKey);
-  stamps.observe(state.stamp, config.clock.wallMs());
-  own.load(stored.heads);
+  hybridClock.observe(state.stamp, config.clock.wallMs());
+  ownLog.load(stored.heads);
   for (const batch of resumed.since) delivery.loaded(batch);
   documents.goOnAt(resumed.tailOf(config.replicaId)?.nextCounter ?? 0);
   writeQueue.holdsAll(resumed.covered);
   devices.load(resumed.clock, stored.outbox);
   commits.scrubber.found(stored.damaged);
-  parts.loader.snapshotProof = new SnapshotProof(
+  wiring.loader.snapshotProof = new SnapshotProof(
     {
       newToken: output.newToken,
       rest: token => output.emit({ type: 'rest', token }),
       ask: (token, after) => output.emit({ type: 'scrub', token, after, recordsMax: readRecords }),
-      load: (batches, damaged) => reread(parts, batches, damaged, resumed),
-      read: () => finishReading(parts, resumed),
-      delivered: () => parts.log.delivered,
+      load: (batches, damaged) => reread(wiring, batches, damaged, resumed),
+      read: () => finishReading(wiring, resumed),
+      delivered: () => wiring.log.delivered,
       newDocuments: () => delivery.newDocuments(),
       refuted: () => {
         output.refusals.add('snapshot refuted');
         commits.snapshots.drop(config.clock.monotonicMs());
-        parts.askToReopen();
+        wiring.askToReopen();
       },
       proven: () => output.emit({ type: 'status-changed' }),
     },
     resumed.snapshot,
     state.documents,
   );
-  output.take();
+  output.drain();
 }
 
 /**
@@ -107,14 +107,14 @@ function restore(parts: Parts, stored: StoredSpace, state: SpaceState, resumed: 
  * author or the next opening brings that.
  */
 function reread(
-  parts: Parts,
+  wiring: Wiring,
   stored: readonly StoredBatch[],
   damaged: readonly DamagedRecord[],
   resumed: ResumedLog,
 ): void {
-  const { config, output, log, writeQueue } = parts;
+  const { config, output, log, writeQueue } = wiring;
   const { gate } = config;
-  const batches = parts.loader.decode(stored).filter(batch => {
+  const batches = wiring.loader.decode(stored).filter(batch => {
     const isCovered = batch.sequence < (resumed.covered.get(batch.replicaId) ?? 0);
     if (gate === undefined || !isCovered) return isCovered;
     // A removed device may have another batch under a number that counts.
@@ -129,13 +129,13 @@ function reread(
 }
 
 /** The log has everything that was on the disk. False if it contradicts the snapshot. */
-function finishReading(parts: Parts, resumed: ResumedLog): boolean {
-  const { output, log, delivery, commits } = parts;
+function finishReading(wiring: Wiring, resumed: ResumedLog): boolean {
+  const { output, log, delivery, commits } = wiring;
   if (delivery.isOutdated || !resumed.isBorneOutBy(log)) return false;
-  parts.loader.resumed = undefined;
+  wiring.loader.resumed = undefined;
   for (const batch of resumed.own) log.append(batch, () => undefined);
   commits.snapshots.resumed(resumed.snapshot);
-  parts.logRead();
+  wiring.logRead();
   output.emit({ type: 'status-changed' });
   return true;
 }

@@ -17,7 +17,7 @@ import { Delivery } from './log/delivery.ts';
 import { Devices } from './peers/devices.ts';
 import type { Input, Token } from './effects.ts';
 import { FreshBatches } from './full-copies.ts';
-import { JoinedGroup } from './joined-raft-group.ts';
+import { JoinedRaftGroup } from './joined-raft-group.ts';
 import { WriteQueue } from './disk/write-queue.ts';
 import { Loader } from './disk/loader.ts';
 import { outputOf, type Output } from './output.ts';
@@ -36,25 +36,25 @@ interface Connection {
 }
 
 /** Fills a new replica from a snapshot or from packs, in place of `Loader.load`. */
-export type Restore = (parts: Parts) => void;
+export type Restore = (wiring: Wiring) => void;
 
-export class Parts {
+export class Wiring {
   readonly config: ReplicaConfig;
   readonly output: Output;
   readonly log: BatchLog;
   readonly devices: Devices;
   readonly writeQueue: WriteQueue;
-  readonly stamps = new HybridLogicalClock();
+  readonly hybridClock = new HybridLogicalClock();
   readonly carets: Carets;
   readonly inbox: Inbox;
-  readonly own: OwnLog;
+  readonly ownLog: OwnLog;
   readonly delivery: Delivery;
   readonly admission: Admission;
   readonly commits: Commits;
   readonly loader: Loader;
-  readonly fresh: FreshBatches;
+  readonly freshBatches: FreshBatches;
   readonly historyPort: HistoryPort;
-  readonly joined: JoinedGroup = new JoinedGroup(this);
+  readonly joinedRaftGroup: JoinedRaftGroup = new JoinedRaftGroup(this);
   readonly connection: Connection = { isOnline: true, signaling: 'connecting', copies: new Set() };
   /** Once the log is long. It replaces the scrub and the Merkle tree of the write queue. */
   history: History | undefined;
@@ -78,19 +78,19 @@ export class Parts {
     );
     this.log = new BatchLog(crypto, {
       split: split => this.delivery.split(split),
-      holdsBack: (batch, forkPlace) => this.own.holdsBack(batch, forkPlace),
+      holdsBack: (batch, forkIndex) => this.ownLog.holdsBack(batch, forkIndex),
       isRoot: batch => gate?.isRoot(batch),
     });
-    this.fresh = new FreshBatches(this.log);
+    this.freshBatches = new FreshBatches(this.log);
     this.devices = new Devices(
       crypto,
       device.deviceKey,
       this.log,
-      name => this.own.isWrittenHere(name),
+      name => this.ownLog.isWrittenHere(name),
       deviceKey => gate?.mayWrite(deviceKey) !== false,
     );
     this.writeQueue = new WriteQueue(replicaId, new MerkleTree(crypto), {
-      isOwn: batch => this.own.has(batch),
+      isOwn: batch => this.ownLog.has(batch),
       nameOf: batch => this.log.nameOf(batch),
       history: () => this.history,
       coalesces: config.coalesces,
@@ -106,35 +106,43 @@ export class Parts {
       forged: ({ batch, from: peer }) => this.#peerNetwork?.exchange.forged(batch, peer),
       ...output,
     });
-    const { stamps } = this;
-    const shared = { config, output, log, devices, writeQueue, stamps, peerNetwork: () => this.#peerNetwork };
-    this.own = new OwnLog({
+    const { hybridClock } = this;
+    const shared = {
+      config,
+      output,
+      log,
+      devices,
+      writeQueue,
+      hybridClock,
+      peerNetwork: () => this.#peerNetwork,
+    };
+    this.ownLog = new OwnLog({
       ...shared,
       documents: () => this.delivery.documents,
       resumed: () => this.loader.resumed,
       certify: batch => this.delivery.certify(batch),
-      prepareFork: place => this.history?.prepareFork(place) ?? true,
+      prepareFork: logIndex => this.history?.prepareFork(logIndex) ?? true,
     });
-    const { own } = this;
+    const { ownLog } = this;
     this.delivery = new Delivery({
       ...shared,
-      own,
+      ownLog,
       carets,
       isReading: () => this.loader.isReading,
       forkPrefix: () => this.history?.forkPrefix,
       certified: author => this.inbox.certified(author),
-      parted: () => {
+      forked: () => {
         this.loader.snapshotProof?.stop();
         if (this.#isOpen) this.commits.snapshots.drop(clock.monotonicMs());
       },
     });
-    this.commits = new Commits({ ...shared, own });
+    this.commits = new Commits({ ...shared, ownLog });
     const { delivery, commits } = this;
     this.admission = new Admission({ ...shared, delivery, inbox: this.inbox });
     this.loader = new Loader({
       found: batch => this.admission.found(batch),
       ...shared,
-      own,
+      ownLog,
       delivery,
       commits,
     });
@@ -142,14 +150,14 @@ export class Parts {
     if (restore === undefined) this.loader.load(stored);
     else restore(this);
     const isKnown = (this.loader.ends.clock.get(replicaId) ?? 0) > 0 && devices.known > 1;
-    if (config.uncleanStop === true && isKnown && !log.forked.has(replicaId)) own.recovery.ask();
+    if (config.uncleanStop === true && isKnown && !log.forked.has(replicaId)) ownLog.recovery.ask();
   }
 
   get peerNetwork(): PeerNetwork | undefined {
     return this.#peerNetwork;
   }
   /** Called once. `agreed`: as `ExchangeContext` has it. */
-  meet(Others: typeof PeerNetwork, agreed: PeerNetworkHost['agreed']): void {
+  attachNetwork(Others: typeof PeerNetwork, agreed: PeerNetworkHost['agreed']): void {
     assert(this.#peerNetwork === undefined, 'the peer network is attached only once');
     this.#peerNetwork = new Others({
       config: this.config,
@@ -157,7 +165,7 @@ export class Parts {
       writeQueue: this.writeQueue,
       received: (batches, from) => this.inbox.receive(batches, from),
       records: () => this.config.gate?.records ?? [],
-      recordsCame: batches => this.takeRecords(batches),
+      recordsCame: batches => this.ingestRecords(batches),
       acknowledged: (peer, clock) => this.delivery.acknowledged(peer, clock),
       agreed,
       history: () => this.history,
@@ -167,9 +175,9 @@ export class Parts {
       textOf: documentId => (this.config.gate ? undefined : this.delivery.documents.said(documentId)),
       ...this.output,
     });
-    if (this.#isOpen) this.#sayWhoWeAre();
+    if (this.#isOpen) this.#announcePresence();
   }
-  #sayWhoWeAre(): void {
+  #announcePresence(): void {
     if (this.#peerNetwork === undefined) return;
     this.carets.shareOn(this.#peerNetwork.presence);
     this.#peerNetwork.open(this.carets.own);
@@ -181,17 +189,17 @@ export class Parts {
     this.#isOpen = true;
     this.carets.setProfile(profile);
     this.loader.snapshotProof?.begin();
-    this.#sayWhoWeAre();
-    this.admission.tell();
-    this.own.records.push(...(this.config.gate?.due() ?? []));
-    this.own.grow();
+    this.#announcePresence();
+    this.admission.notify();
+    this.ownLog.records.push(...(this.config.gate?.due() ?? []));
+    this.ownLog.appendPending();
     this.commits.commit();
   }
 
   edited(): void {
     const nowMs = this.config.clock.monotonicMs();
     this.commits.snapshots.edited(nowMs);
-    this.own.grow();
+    this.ownLog.appendPending();
     this.writeQueue.hurry(nowMs);
     this.commits.commit();
     this.output.emit({ type: 'status-changed' });
@@ -206,12 +214,12 @@ export class Parts {
   linkDown(linkId: LinkId, reason: string): void {
     if (!this.#early.delete(linkId)) this.#peerNetwork?.exchange.linkTable.down(linkId, reason);
   }
-  take(batches: readonly Uint8Array[]): void {
+  ingest(batches: readonly Uint8Array[]): void {
     if (this.loader.isReading) this.#earlyBatches.push(...batches);
     else this.inbox.receive(batches, this.config.replicaId);
   }
-  takeRecords(batches: readonly Uint8Array[]): void {
-    if (this.config.gate?.hear(batches) === true && !this.loader.isReading) this.admission.release();
+  ingestRecords(batches: readonly Uint8Array[]): void {
+    if (this.config.gate?.receive(batches) === true && !this.loader.isReading) this.admission.release();
   }
   /** The log behind a snapshot is here: what waited for it goes on. */
   logRead(): void {
@@ -240,7 +248,7 @@ export class Parts {
     const own = this.writeQueue.ownInFlight;
     if (!this.commits.committed(input)) return;
     if (own !== undefined) this.admission.signed(own);
-    this.own.grow();
+    this.ownLog.appendPending();
     this.delivery.release();
     this.askToReopen();
     this.output.emit({ type: 'status-changed' });
@@ -252,9 +260,9 @@ export class Parts {
    * has a name of its own.
    */
   askToReopen(): void {
-    const { loader, delivery, writeQueue, own } = this;
-    if (this.#askedToReopen || delivery.documents.hasPending || writeQueue.ownUnkept > 0) return;
-    if (loader.isRefuted ? writeQueue.isDroppingSnapshot : !own.isElsewhere) return;
+    const { loader, delivery, writeQueue, ownLog } = this;
+    if (this.#askedToReopen || delivery.documents.hasPending || writeQueue.ownUnstored > 0) return;
+    if (loader.isRefuted ? writeQueue.isDroppingSnapshot : !ownLog.isElsewhere) return;
     this.#askedToReopen = true;
     this.output.emit({ type: loader.isRefuted ? 'snapshot-refuted' : 'own-log-elsewhere' });
   }

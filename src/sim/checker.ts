@@ -8,7 +8,7 @@ import type { DocumentId, ReplicaId } from '../base/ids.ts';
 import type { TraceEvent } from '../base/trace.ts';
 import type { TextChange } from '../crdt/text/messages.ts';
 import type { LinkId, TransportEvent } from '../net/transport.ts';
-import type { GroupTold } from '../replica/raft-group/config.ts';
+import type { RaftGroupEvent } from '../replica/raft-group/config.ts';
 import type { CommitResult, StoreTransaction } from '../storage/store.ts';
 import type { ReplicaProcess } from './sync/replica-process.ts';
 
@@ -38,7 +38,7 @@ export interface SyncChecker<P = ReplicaProcess> extends Checker<P> {
   /** Something has come to it, which it has not acted on yet. */
   heard?(process: P, event: TransportEvent): void;
   /** Its group has news for the app. */
-  told?(process: P, told: GroupTold): void;
+  told?(process: P, told: RaftGroupEvent): void;
   /** Handed to the disk. */
   keeping?(process: P, transaction: StoreTransaction): void;
   /** The disk has done it, and says so if the process is still there. */

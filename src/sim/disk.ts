@@ -18,7 +18,7 @@ import {
   readRowKey,
   recordKinds,
   rowKeyBytes,
-  sealRecord,
+  checksumRecord,
   snapshotKeyBytes,
   type RecordKind,
 } from '../storage/records.ts';
@@ -46,7 +46,7 @@ const noRows = (): Rows => ({
 function writesOf(transaction: StoreTransaction): Writes {
   const { batches, heads, outbox, settled, agreement, forgotten, snapshot } = transaction;
   const put = (kind: Kind, key: Uint8Array, value?: Uint8Array) =>
-    [toHex(key), { key, record: sealRecord(kind, key, value) }] as const;
+    [toHex(key), { key, record: checksumRecord(kind, key, value) }] as const;
   return {
     batch: new Map(batches?.map(batch => put('batch', batchKeyBytes(batch), batch.bytes))),
     head: new Map(heads?.map(head => put('head', headKeyBytes(head.replicaId), encodeHead(head)))),

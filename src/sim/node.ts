@@ -26,7 +26,7 @@ export interface DeviceKeys {
 }
 
 /** Looks like an X25519 key: a number below 2^255. */
-export function sealingKeyOf(hash: Uint8Array): Uint8Array {
+export function encryptionKeyOf(hash: Uint8Array): Uint8Array {
   const key = hash.slice();
   key[31] = (key[31] ?? 0) & 0x7f;
   return key;
@@ -79,7 +79,7 @@ export class Device {
     const name = `${String(this.index)}.${String(this.#generation++)}`;
     return {
       deviceKey: this.#crypto.sha256(utf8(`device ${name}`)),
-      sealingKey: sealingKeyOf(this.#crypto.sha256(utf8(`sealing ${name}`))),
+      sealingKey: encryptionKeyOf(this.#crypto.sha256(utf8(`sealing ${name}`))),
     };
   }
 
@@ -97,7 +97,7 @@ export type Machine = Pick<Device, 'index' | 'clock' | 'sleeps' | 'epoch' | 'dam
 export class Node<D extends Machine = Device, P extends Pick<Process, 'setOnline'> = Process> {
   readonly index: number;
   readonly device: D;
-  readonly slot: number;
+  readonly tabIndex: number;
   readonly random: SeededRandom;
   process: P | undefined;
   /** Counts starts. */
@@ -113,10 +113,10 @@ export class Node<D extends Machine = Device, P extends Pick<Process, 'setOnline
   downs = 0;
   readonly #inbox: (() => void)[] = [];
 
-  constructor(index: number, device: D, slot: number, random: SeededRandom) {
+  constructor(index: number, device: D, tabIndex: number, random: SeededRandom) {
     this.index = index;
     this.device = device;
-    this.slot = slot;
+    this.tabIndex = tabIndex;
     this.random = random;
   }
 

@@ -8,7 +8,7 @@ import type { Clock } from '../base/ports.ts';
 import type { Document } from '../crdt/document/document.ts';
 import type { DocumentChange } from '../crdt/document/messages.ts';
 import type { IdRange, RelativePosition, TextChange } from '../crdt/text/messages.ts';
-import { shownPlaces } from '../crdt/text/shown-positions.ts';
+import { shownPositions } from '../crdt/text/shown-positions.ts';
 import type { TextTransaction } from '../crdt/undo/text-transaction.ts';
 import type { TextEdit } from '../crdt/undo/text-edit.ts';
 import { changesBetween } from '../replica/documents/changes-between.ts';
@@ -126,8 +126,8 @@ export class TextSession {
     return changes;
   }
   /** Like the replica's method; subscribers are told. */
-  takeBack(edit: TextEdit, isUndoable: boolean): TextEdit | undefined {
-    const taken = this.#driver.takeBack(this.documentId, edit, isUndoable);
+  revertEdit(edit: TextEdit, isUndoable: boolean): TextEdit | undefined {
+    const taken = this.#driver.revertEdit(this.documentId, edit, isUndoable);
     if (taken === undefined) return undefined;
     this.tell(taken.changes, undefined);
     this.#wrote(taken.changes);
@@ -146,14 +146,14 @@ export class TextSession {
   }
 
   /** Where those of these characters are that are currently shown. */
-  shownPlaces(ids: readonly IdRange[]): ReturnType<typeof shownPlaces> {
-    return shownPlaces(this.#text, ids);
+  shownPositions(ids: readonly IdRange[]): ReturnType<typeof shownPositions> {
+    return shownPositions(this.#text, ids);
   }
   /** The characters from `from` up to but not including `to`, at least one. */
   anchorOf(from: number, to: number): { readonly start: RelativePosition; readonly end: RelativePosition } {
     return { start: this.#text.relativePosition(from, 1), end: this.#text.relativePosition(to, -1) };
   }
-  placeOf({
+  positionOf({
     start,
     end,
   }: ReturnType<TextSession['anchorOf']>): { readonly from: number; readonly to: number } | undefined {

@@ -137,7 +137,7 @@ export class Space {
     try {
       // A device that has a member always joins: it may be the decider, for whom the others wait. Other
       // pages need not load Raft and the store, which are a fifth of the library.
-      const joins = store || runtime.seat.stored.agreement.length > 0;
+      const joins = store || runtime.memberStorage.stored.agreement.length > 0;
       const [connectionCode, storeCode, mailboxCode] = await Promise.all([
         joins && import('./store/connection.ts'),
         store && import('./store/store.ts'),

@@ -11,7 +11,7 @@ import {
   readHeadKey,
   readRowKey,
   rowKeyBytes,
-  sealRecord,
+  checksumRecord,
   snapshotKeyBytes,
   type AnyRecordKind,
 } from './records.ts';
@@ -120,7 +120,7 @@ export class MemoryStore implements PackReader, Store, PackReader {
   }
 
   #put(kind: AnyRecordKind, key: Uint8Array, value?: Uint8Array): void {
-    this.rows[kind].set(toHex(key), { key, record: sealRecord(kind, key, value) });
+    this.rows[kind].set(toHex(key), { key, record: checksumRecord(kind, key, value) });
   }
 
   close(): void {

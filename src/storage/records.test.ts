@@ -1,22 +1,29 @@
 import { expect, test } from 'vitest';
 import { toHex } from '../base/bytes.ts';
 import type { BatchId, ReplicaId } from '../base/ids.ts';
-import { batchKeyBytes, openRecord, readBatchKey, readRowKey, rowKeyBytes, sealRecord } from './records.ts';
+import {
+  batchKeyBytes,
+  openRecord,
+  readBatchKey,
+  readRowKey,
+  rowKeyBytes,
+  checksumRecord,
+} from './records.ts';
 
 const replicaId = 'a'.repeat(32) as ReplicaId;
 
 test('[STORE8] golden bytes of version 1', () => {
   const key = rowKeyBytes({ replicaId, sequence: 258 });
   expect(toHex(key)).toBe(`${replicaId}0000000000000102`);
-  expect(toHex(sealRecord('outbox', key))).toBe('0100000000e497c170');
-  const record = sealRecord('batch', new Uint8Array(56).fill(1), Uint8Array.of(1, 2, 3));
+  expect(toHex(checksumRecord('outbox', key))).toBe('0100000000e497c170');
+  const record = checksumRecord('batch', new Uint8Array(56).fill(1), Uint8Array.of(1, 2, 3));
   expect(toHex(record)).toBe('010000000392cd9905010203');
   expect(openRecord('batch', new Uint8Array(56).fill(1), record)).toMatchObject({ ok: true });
 });
 
 test('[STORE8] a record is one of its kind and its key alone, and each refusal says why', () => {
   const key = rowKeyBytes({ replicaId, sequence: 1 });
-  const record = sealRecord('outbox', key, Uint8Array.of(5));
+  const record = checksumRecord('outbox', key, Uint8Array.of(5));
   const other = rowKeyBytes({ replicaId, sequence: 2 });
   expect(openRecord('outbox', other, record)).toEqual({ ok: false, reason: 'checksum' });
   expect(openRecord('head', key, record)).toEqual({ ok: false, reason: 'checksum' });

@@ -79,7 +79,7 @@ function sumOf(kind: AnyRecordKind, key: Uint8Array, record: Uint8Array): number
 }
 
 /** `value` in the form that is stored under `key`, in newly allocated bytes. */
-export function sealRecord(
+export function checksumRecord(
   kind: AnyRecordKind,
   key: Uint8Array,
   value: Uint8Array = new Uint8Array(),

@@ -102,23 +102,23 @@ export function encodeFileHeader(
   return concatBytes(magic, Uint8Array.of(hasPacks ? 2 : 1), keyIdOf(crypto, storageKey), salt);
 }
 
-export interface SealedChunk {
+export interface EncryptedChunk {
   readonly nonce: Uint8Array<ArrayBuffer>;
   readonly bytes: Uint8Array;
 }
 
-export interface SealedFile {
+export interface EncryptedFile {
   /** The chunks' additional data. */
   readonly header: Uint8Array;
   readonly salt: Uint8Array;
-  readonly chunks: readonly SealedChunk[];
+  readonly chunks: readonly EncryptedChunk[];
 }
 
 /** `another-space`: sealed with a key that is not this space's. */
 export type FileRefusal = 'not-a-backup' | 'newer-version' | 'another-space' | 'short';
 
 export type DecodedFile =
-  | { readonly ok: true; readonly value: SealedFile }
+  | { readonly ok: true; readonly value: EncryptedFile }
   | { readonly ok: false; readonly reason: FileRefusal };
 
 export function decodeFile(crypto: Crypto, storageKey: Uint8Array, file: Uint8Array): DecodedFile {
@@ -129,10 +129,10 @@ export function decodeFile(crypto: Crypto, storageKey: Uint8Array, file: Uint8Ar
   if (keyId.some((byte, at) => file[magic.length + 1 + at] !== byte))
     return { ok: false, reason: 'another-space' };
   const header = file.subarray(0, headerBytes);
-  const sealed = chunkBytes + tagBytes;
-  const count = Math.ceil((file.length - headerBytes) / sealed);
-  const chunks = Array.from({ length: count }, (_, n): SealedChunk => {
-    const bytes = file.subarray(headerBytes + n * sealed, headerBytes + (n + 1) * sealed);
+  const encrypted = chunkBytes + tagBytes;
+  const count = Math.ceil((file.length - headerBytes) / encrypted);
+  const chunks = Array.from({ length: count }, (_, n): EncryptedChunk => {
+    const bytes = file.subarray(headerBytes + n * encrypted, headerBytes + (n + 1) * encrypted);
     return { nonce: chunkNonce(n, n === count - 1), bytes };
   });
   return { ok: true, value: { header, salt: file.subarray(headerBytes - saltBytes, headerBytes), chunks } };
@@ -147,7 +147,7 @@ export function chunkNonce(n: number, last: boolean): Uint8Array<ArrayBuffer> {
 }
 
 /** Plain chunks with their nonces. There is at least one, and the last may be empty. */
-export function chunksOf(plain: Uint8Array): SealedChunk[] {
+export function chunksOf(plain: Uint8Array): EncryptedChunk[] {
   const count = Math.max(1, Math.ceil(plain.length / chunkBytes));
   return Array.from({ length: count }, (_, n) => {
     return {

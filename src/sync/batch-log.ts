@@ -20,7 +20,7 @@ import { Branches, countOf, endOf, type Branch, type LogTail, type Numbered } fr
 import { DeliveryOrder, type Delivered, type Known } from './delivery-order.ts';
 import { HeldClock } from './held-clock.ts';
 import { Pasts, type Reading } from './pasts.ts';
-import { Seals } from './closed-logs.ts';
+import { ClosedLogs } from './closed-logs.ts';
 import { counterAfter, countersOf, spotOf, type Spot } from './spot.ts';
 import { Waiting } from './waiting.ts';
 
@@ -56,7 +56,7 @@ export interface BatchLogHooks {
    * Asked before a batch of others is delivered. If true, the batch waits until `release`.
    * `forkPlace`: a log would part before the batch at this place, and all from there on would be renamed.
    */
-  readonly holdsBack?: (batch: Batch, forkPlace: number | undefined) => boolean;
+  readonly holdsBack?: (batch: Batch, forkIndex: number | undefined) => boolean;
   /** What this batch builds on was erased, so it waits for nothing. */
   readonly isRoot?: (batch: Batch) => boolean | undefined;
 }
@@ -64,7 +64,7 @@ export interface BatchLogHooks {
 const nobody: readonly ReplicaId[] = [];
 
 export class BatchLog {
-  readonly seals: Seals;
+  readonly closedLogs: ClosedLogs;
   readonly #hooks: BatchLogHooks;
   /** Replaying them in this order meets every dependency. */
   readonly delivered: DeliveryOrder;
@@ -78,10 +78,14 @@ export class BatchLog {
 
   constructor(crypto: Crypto, hooks: BatchLogHooks = {}) {
     this.#hooks = hooks;
-    this.#branches = new Branches(crypto, batch => this.delivered.placeOf(batch.id, batch));
+    this.#branches = new Branches(crypto, batch => this.delivered.logIndexOf(batch.id, batch));
     this.delivered = new DeliveryOrder();
-    this.pasts = new Pasts(this.#branches, this.delivered, place => this.branchAt(place));
-    this.seals = new Seals({ crypto, find: id => this.find(id), nameOf: batch => this.nameOf(batch) });
+    this.pasts = new Pasts(this.#branches, this.delivered, logIndex => this.branchAt(logIndex));
+    this.closedLogs = new ClosedLogs({
+      crypto,
+      find: id => this.find(id),
+      nameOf: batch => this.nameOf(batch),
+    });
   }
 
   get clock(): ReadonlyVectorClock {
@@ -99,10 +103,10 @@ export class BatchLog {
     return this.#branches.allOf(author);
   }
   /** The branch of the batch at this place, which must exist. */
-  branchAt(place: number): Branch {
-    const { replicaId, sequence } = this.at(place);
+  branchAt(logIndex: number): Branch {
+    const { replicaId, sequence } = this.at(logIndex);
     return this.branchesOf(replicaId).find(
-      ({ base, places }) => places.at(sequence - base) === place,
+      ({ base, logIndexes }) => logIndexes.at(sequence - base) === logIndex,
     ) as Branch;
   }
   get waitingCount(): number {
@@ -121,14 +125,14 @@ export class BatchLog {
   }
   /** `batch`: as in `DeliveryOrder.placeOf`. */
   has(id: BatchId, batch?: Numbered): boolean {
-    return !this.#waiting.has(id) && this.delivered.placeOf(id, batch) !== undefined;
+    return !this.#waiting.has(id) && this.delivered.logIndexOf(id, batch) !== undefined;
   }
   isWaiting(id: BatchId): boolean {
     return this.#waiting.has(id);
   }
   /** Where a delivered batch stands in the order of delivery. */
-  placeOf(id: BatchId): number | undefined {
-    return this.delivered.placeOf(id);
+  logIndexOf(id: BatchId): number | undefined {
+    return this.delivered.logIndexOf(id);
   }
   /** A delivered batch, if memory has it. */
   get(id: BatchId): Batch | undefined {
@@ -139,13 +143,13 @@ export class BatchLog {
     return this.delivered.find(id);
   }
   /** The same by its place, which must exist. */
-  at(place: number): Delivered {
-    return this.delivered.known(place);
+  at(logIndex: number): Delivered {
+    return this.delivered.known(logIndex);
   }
   /** The clock name of the log of the batch at this place. */
-  nameAt(place: number): ReplicaId {
-    const { replicaId } = this.at(place);
-    return this.forked.has(replicaId) ? this.branchAt(place).name : replicaId;
+  nameAt(logIndex: number): ReplicaId {
+    const { replicaId } = this.at(logIndex);
+    return this.forked.has(replicaId) ? this.branchAt(logIndex).name : replicaId;
   }
   /** The end of the log or branch with this clock name. */
   tailOf(name: ReplicaId): LogTail | undefined {
@@ -186,7 +190,7 @@ export class BatchLog {
   isTip(id: BatchId): boolean {
     const batch = this.find(id);
     const branch = batch && this.#branches.of(batch);
-    return branch?.places.at(-1) === this.placeOf(id) && branch?.children.length === 0;
+    return branch?.logIndexes.at(-1) === this.logIndexOf(id) && branch?.children.length === 0;
   }
   /**
    * For each replica that forked, two signed batches with one number. Anyone who has them can check
@@ -196,7 +200,9 @@ export class BatchLog {
     const proofs: (readonly [Batch, Batch])[] = [];
     if (this.forked.size === 0) return proofs;
     for (const { children } of this.#branches.all()) {
-      const [first, second] = children.map(({ places }) => this.delivered.at(places.at(0) ?? Infinity));
+      const [first, second] = children.map(({ logIndexes }) =>
+        this.delivered.at(logIndexes.at(0) ?? Infinity),
+      );
       if (first !== undefined && second !== undefined) proofs.push([first, second]);
     }
     return proofs;
@@ -214,9 +220,9 @@ export class BatchLog {
    * The place in the order of delivery of batch `number` under this clock name. If there is none,
    * the length of the order.
    */
-  placeIn(name: ReplicaId, number: number): number {
+  logIndexIn(name: ReplicaId, number: number): number {
     const branch = this.#branches.named(name);
-    return branch?.places.at(Math.max(0, number - branch.base)) ?? this.delivered.length;
+    return branch?.logIndexes.at(Math.max(0, number - branch.base)) ?? this.delivered.length;
   }
 
   /**
@@ -225,8 +231,8 @@ export class BatchLog {
    */
   firstBeyond(clock: ReadonlyVectorClock): number {
     let first = this.delivered.length;
-    for (const { name, base, places } of this.#branches.all())
-      first = Math.min(first, places.at(Math.max(0, (clock.get(name) ?? 0) - base)) ?? first);
+    for (const { name, base, logIndexes } of this.#branches.all())
+      first = Math.min(first, logIndexes.at(Math.max(0, (clock.get(name) ?? 0) - base)) ?? first);
     return first;
   }
 
@@ -263,7 +269,7 @@ export class BatchLog {
   }
 
   /** Whether it builds on another batch of its own log than the one that we have there. */
-  isParted({ replicaId, sequence, previous }: Batch): boolean {
+  isForked({ replicaId, sequence, previous }: Batch): boolean {
     if (previous === undefined || this.has(previous)) return false;
     const stem = this.#branches.stemOf(replicaId);
     if (stem === undefined) return false;
@@ -312,7 +318,7 @@ export class BatchLog {
         const batch = this.#waiting.get(id);
         if (batch === undefined) continue;
         // A checkpoint has brought it.
-        if (this.delivered.placeOf(id, batch) !== undefined) this.#waiting.delete(batch);
+        if (this.delivered.logIndexOf(id, batch) !== undefined) this.#waiting.delete(batch);
         else this.#waiting.goOn(batch, this.#missing(batch));
       }
   }
@@ -341,16 +347,21 @@ export class BatchLog {
   }
 
   /** Adds or extends a log as a checkpoint has it, or a branch after its `parent`. */
-  resume(name: ReplicaId, places: Branch['places'], tail: LogTail | undefined, parent?: ReplicaId): void {
+  resume(
+    name: ReplicaId,
+    logIndexes: Branch['logIndexes'],
+    tail: LogTail | undefined,
+    parent?: ReplicaId,
+  ): void {
     const branch = this.branchNamed(name) ?? this.#branches.resume(name, parent && this.branchNamed(parent));
-    Object.assign(branch, { places, tail });
-    if (places.length > 0) this.#clock.set(name, countOf(branch));
+    Object.assign(branch, { logIndexes, tail });
+    if (logIndexes.length > 0) this.#clock.set(name, countOf(branch));
   }
 
   #holdsBack(batch: Batch, spot: Spot): boolean {
     if (this.#loading) return spot.type === 'split' && !this.delivered.isWhole;
-    const forkPlace = spot.type === 'split' ? this.placeIn(spot.branch.name, spot.at) : undefined;
-    return this.#hooks.holdsBack?.(batch, forkPlace) === true;
+    const forkIndex = spot.type === 'split' ? this.logIndexIn(spot.branch.name, spot.at) : undefined;
+    return this.#hooks.holdsBack?.(batch, forkIndex) === true;
   }
 
   #judge(batch: Batch): Spot | Exclude<Admission, 'delivered' | 'overflow'> {
@@ -418,13 +429,13 @@ export class BatchLog {
   #append(batch: Batch, spot: Spot): void {
     const branch = this.#branchFor(batch, spot);
     branch.tail = { id: batch.id, nextCounter: endOf(branch) + countersOf(batch) };
-    branch.places.push(this.delivered.length);
+    branch.logIndexes.push(this.delivered.length);
     this.delivered.push(batch);
     this.#clock.set(branch.name, countOf(branch));
     if (batch.previous !== undefined) this.#frontier.delete(batch.previous);
     for (const dependency of batch.dependencies) this.#frontier.delete(dependency);
     this.#frontier.add(batch.id);
-    this.seals.note(batch);
+    this.closedLogs.note(batch);
   }
 
   #branchFor(batch: Batch, spot: Spot): Branch {
@@ -432,11 +443,11 @@ export class BatchLog {
     if (spot.type === 'split' || spot.parent !== undefined) this.#splits++;
     if (spot.type === 'begin') return this.#branches.begin(batch, spot.parent);
     const { branch, at } = spot;
-    const place = this.placeIn(branch.name, at);
-    assert(this.delivered.heldFrom <= place, 'memory has all batches whose names change');
-    const { id, previous } = this.delivered.at(place) as Batch;
+    const logIndex = this.logIndexIn(branch.name, at);
+    assert(this.delivered.heldFrom <= logIndex, 'memory has all batches whose names change');
+    const { id, previous } = this.delivered.at(logIndex) as Batch;
     const tail = previous && { id: previous, nextCounter: counterAfter(previous, this.delivered) as number };
-    this.pasts.forgetFrom(place);
+    this.pasts.forgetFrom(logIndex);
     const rest = this.#branches.split(branch, at, id, tail);
 
     this.#clock.set(rest.name, countOf(rest));

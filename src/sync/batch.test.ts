@@ -70,7 +70,7 @@ const certificates: fc.Arbitrary<Certificate> = fc.record({
   type: fc.constant('certificate'),
   deviceKey: key,
   sealingKey: key,
-  slot: fc.nat(0xffff),
+  tabIndex: fc.nat(0xffff),
   proof: key,
 });
 const operations: fc.Arbitrary<Operations> = fc.record({
@@ -182,10 +182,11 @@ describe('laws', () => {
     fc.assert(
       fc.property(batches, fc.nat(), fc.nat(7), (batch, at, bit) => {
         const flipped = batch.bytes.slice();
-        const place = at % flipped.length;
-        flipped[place] = (flipped[place] ?? 0) ^ (1 << bit);
+        const logIndex = at % flipped.length;
+        flipped[logIndex] = (flipped[logIndex] ?? 0) ^ (1 << bit);
         const decoded = decodeBatch(nobleCrypto, flipped);
-        if (decoded.ok) expect(decoded.value.id === batch.id).toBe(place >= flipped.length - signatureBytes);
+        if (decoded.ok)
+          expect(decoded.value.id === batch.id).toBe(logIndex >= flipped.length - signatureBytes);
       }),
     );
   });

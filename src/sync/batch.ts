@@ -18,7 +18,13 @@ import {
   type ReplicaId,
   type SpaceId,
 } from '../base/ids.ts';
-import { batchBodyBytesMax, clockEntriesMax, batchSectionsMax, counterMax, slotMax } from '../base/limits.ts';
+import {
+  batchBodyBytesMax,
+  clockEntriesMax,
+  batchSectionsMax,
+  counterMax,
+  tabIndexMax,
+} from '../base/limits.ts';
 import type { Crypto } from '../base/ports.ts';
 import type { HybridTime } from '../clocks/hybrid-logical-clock.ts';
 
@@ -67,14 +73,14 @@ export interface Certificate {
   readonly deviceKey: Uint8Array;
   /** X25519, 32 bytes: locks seal their keys to it. */
   readonly sealingKey: Uint8Array;
-  readonly slot: number;
+  readonly tabIndex: number;
   /** HMAC under the space's membership key: the writer knew the secret. */
   readonly proof: Uint8Array;
   /**
    * The last batch of the slot's previous log, which is over, if there was one (`closed-logs.ts`). It is
    * one of the dependencies.
    */
-  readonly seals?: BatchId;
+  readonly closes?: BatchId;
 }
 
 /** The operations of one document within a batch, still encoded. */
@@ -133,8 +139,8 @@ const bodyKinds = { certificate: 0, operations: 1 } as const;
 function encodeBody(body: Certificate | Operations): Uint8Array {
   const writer = new Writer();
   if (body.type === 'certificate') {
-    writer.bytes(body.deviceKey).bytes(body.sealingKey).varUint(body.slot).bytes(body.proof);
-    return body.seals === undefined ? writer.finish() : writer.id(body.seals).finish();
+    writer.bytes(body.deviceKey).bytes(body.sealingKey).varUint(body.tabIndex).bytes(body.proof);
+    return body.closes === undefined ? writer.finish() : writer.id(body.closes).finish();
   }
   writer.varUint(body.firstCounter).varUint(body.sections.length);
   for (const section of body.sections) {
@@ -152,9 +158,9 @@ function readBody(kind: number, reader: Reader): Body {
       type: 'certificate',
       deviceKey,
       sealingKey,
-      slot: reader.varUint(slotMax),
+      tabIndex: reader.varUint(tabIndexMax),
       proof: reader.bytes(32),
-      ...(reader.left > 0 ? { seals: reader.id(batchIdBytes) as BatchId } : {}),
+      ...(reader.left > 0 ? { closes: reader.id(batchIdBytes) as BatchId } : {}),
     };
   }
   if (kind === bodyKinds.operations) {
@@ -248,7 +254,7 @@ export function decodeBatch(crypto: Crypto, bytes: Uint8Array): Decoded<Batch> {
     const length = reader.varUint(batchBodyBytesMax);
     if (length !== reader.left) reader.fail(length > reader.left ? 'short' : 'trailing bytes');
     const body = readBody(kind, reader);
-    if (body.type === 'certificate' && body.seals !== undefined && !dependencies.includes(body.seals))
+    if (body.type === 'certificate' && body.closes !== undefined && !dependencies.includes(body.closes))
       reader.fail('seal out of place');
     return {
       spaceId,

@@ -107,8 +107,8 @@ describe('forks', () => {
           expect(log.waitingCount).toBe(0);
           for (const batch of batches) expect(log.nameOf(batch)).toBe(names.get(batch.id));
           expect(new Map(log.clock)).toEqual(clock);
-          for (const [place, batch] of [...log.delivered].entries())
-            expect(log.placeOf(batch?.id as BatchId)).toBe(place);
+          for (const [logIndex, batch] of [...log.delivered].entries())
+            expect(log.logIndexOf(batch?.id as BatchId)).toBe(logIndex);
           for (const [one, other] of log.proofsOfForks()) {
             expect([one.replicaId, one.sequence, one.previous]).toEqual([
               other.replicaId,
@@ -171,7 +171,7 @@ describe('forks', () => {
     for (const batch of [first, mine]) log.admit(batch, () => undefined);
     expect(log.longestWaiting).toBeUndefined();
     expect(log.admit(next, () => undefined)).toBe('waiting');
-    expect(log.isParted(next)).toBe(true);
+    expect(log.isForked(next)).toBe(true);
     expect(log.longestWaiting).toBe(next.id);
     log.admit(theirs, () => undefined);
     expect([...log.delivered]).toEqual([first, mine, theirs, next]);
@@ -202,7 +202,7 @@ describe('forks', () => {
 
   test('[SYNC56] a fork waits while it is held back, and is taken when it is not', () => {
     let isHeld = true;
-    const log = new BatchLog(nobleCrypto, { holdsBack: (_, forkPlace) => forkPlace !== undefined && isHeld });
+    const log = new BatchLog(nobleCrypto, { holdsBack: (_, forkIndex) => forkIndex !== undefined && isHeld });
     const first = after(0, undefined);
     const [one, other] = [after(0, first), after(0, first)];
     const next = after(0, other);

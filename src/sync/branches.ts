@@ -37,7 +37,7 @@ export interface Branch {
   /** Where it ends, if it has any batches. */
   tail: LogTail | undefined;
   /** The place of each of its batches in the order of delivery. */
-  places: Numbers;
+  logIndexes: Numbers;
   /** If there are any, the branch is closed, and each of them continues from its end. */
   readonly children: Branch[];
 }
@@ -56,8 +56,8 @@ export function endOf(branch: Branch): number {
   return branch.tail?.nextCounter ?? startOf(branch);
 }
 /** How many batches a log has up to its end. Clocks say this number. */
-export function countOf({ base, places }: Branch): number {
-  return base + places.length;
+export function countOf({ base, logIndexes }: Branch): number {
+  return base + logIndexes.length;
 }
 
 export type Numbered = Pick<Batch, 'replicaId' | 'sequence'>;
@@ -65,7 +65,7 @@ export type Named = Numbered & Pick<Batch, 'id'>;
 
 export class Branches {
   readonly #crypto: Crypto;
-  readonly #placeOf: (batch: Named) => number | undefined;
+  readonly #logIndexOf: (batch: Named) => number | undefined;
   /** By author, its log up to where it first parts. */
   readonly #stems = new Map<ReplicaId, Branch>();
   readonly #byName = new Map<ReplicaId, Branch>();
@@ -75,7 +75,7 @@ export class Branches {
   /** `placeOf`: where a delivered batch stands in the order of delivery. */
   constructor(crypto: Crypto, placeOf: (batch: Named) => number | undefined) {
     this.#crypto = crypto;
-    this.#placeOf = placeOf;
+    this.#logIndexOf = placeOf;
   }
 
   /** Authors whose log parts somewhere. */
@@ -95,8 +95,8 @@ export class Branches {
   /** The branch that holds this batch. */
   of(batch: Named): Branch | undefined {
     const stem = this.#stems.get(batch.replicaId);
-    const place = stem && this.#placeOf(batch);
-    return place === undefined ? undefined : find(stem, batch.sequence, place);
+    const logIndex = stem && this.#logIndexOf(batch);
+    return logIndex === undefined ? undefined : find(stem, batch.sequence, logIndex);
   }
 
   /** The stem of a log and all its branches, each after its parent. */
@@ -133,7 +133,7 @@ export class Branches {
     const rest = this.#open({ name, author, parent: branch, base: at }, branch);
     rest.tail = branch.tail;
     branch.tail = tail;
-    rest.places = branch.places.cut(at - branch.base);
+    rest.logIndexes = branch.logIndexes.cut(at - branch.base);
     for (const child of grandchildren) {
       child.parent = rest;
       rest.children.push(child);
@@ -142,7 +142,7 @@ export class Branches {
   }
 
   #open(of: Pick<Branch, 'name' | 'author' | 'parent' | 'base'>, parent: Branch | undefined): Branch {
-    const branch: Branch = { ...of, tail: undefined, places: new Numbers(), children: [] };
+    const branch: Branch = { ...of, tail: undefined, logIndexes: new Numbers(), children: [] };
     this.#byName.set(of.name, branch);
     if (parent === undefined) this.#stems.set(of.author, branch);
     else {
@@ -153,12 +153,12 @@ export class Branches {
   }
 }
 
-function find(branch: Branch | undefined, sequence: number, place: number): Branch | undefined {
+function find(branch: Branch | undefined, sequence: number, logIndex: number): Branch | undefined {
   if (branch === undefined) return undefined;
   const at = sequence - branch.base;
-  if (at < branch.places.length) return branch.places.at(at) === place ? branch : undefined;
+  if (at < branch.logIndexes.length) return branch.logIndexes.at(at) === logIndex ? branch : undefined;
   for (const child of branch.children) {
-    const found = find(child, sequence, place);
+    const found = find(child, sequence, logIndex);
     if (found !== undefined) return found;
   }
   return undefined;

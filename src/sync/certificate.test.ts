@@ -61,9 +61,9 @@ describe('keys under which a signature proves nothing', () => {
 describe('a certificate', () => {
   const keys = spaceKeysOf(nobleCrypto, new Uint8Array(32).fill(1));
   const device = { deviceKey: new Uint8Array(32).fill(3), sealingKey: new Uint8Array(32).fill(4) };
-  const header = (slot: number, incarnation: number): BatchHeader => ({
+  const header = (tabIndex: number, incarnation: number): BatchHeader => ({
     spaceId: keys.spaceId,
-    replicaId: replicaIdOf(nobleCrypto, device.deviceKey, keys.spaceId, slot, incarnation),
+    replicaId: replicaIdOf(nobleCrypto, device.deviceKey, keys.spaceId, tabIndex, incarnation),
     incarnation,
     sequence: 0,
     previous: undefined,
@@ -82,13 +82,13 @@ describe('a certificate', () => {
         fc.nat(100),
         fc.nat(31),
         fc.integer({ min: 1, max: 255 }),
-        (slot, incarnation, at, xor) => {
-          const good = header(slot, incarnation);
-          const body = certificateFor(nobleCrypto, keys, good.replicaId, device, slot);
+        (tabIndex, incarnation, at, xor) => {
+          const good = header(tabIndex, incarnation);
+          const body = certificateFor(nobleCrypto, keys, good.replicaId, device, tabIndex);
           expect(holds(good, body)).toBe(true);
           const changed = (bytes: Uint8Array) => bytes.map((byte, i) => (i === at ? byte ^ xor : byte));
           expect(holds({ ...good, incarnation: incarnation + 1 }, body)).toBe(false);
-          expect(holds(good, { ...body, slot: slot + 1 })).toBe(false);
+          expect(holds(good, { ...body, tabIndex: tabIndex + 1 })).toBe(false);
           for (const field of ['deviceKey', 'sealingKey', 'proof'] as const) {
             expect(holds(good, { ...body, [field]: changed(body[field]) })).toBe(false);
           }

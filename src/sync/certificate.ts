@@ -3,7 +3,7 @@ import { equalBytes, fromHex, utf8, concatBytes } from '../base/bytes.ts';
 import { replicaIdOf, type ReplicaId } from '../base/ids.ts';
 import type { Crypto } from '../base/ports.ts';
 import type { SpaceKeys } from '../base/space-keys.ts';
-import { isWeakKey, isWeakSealingKey } from '../base/weak-keys.ts';
+import { isWeakKey, isWeakEncryptionKey } from '../base/weak-keys.ts';
 import type { Batch, Certificate } from './batch.ts';
 
 function proofOf(
@@ -22,10 +22,10 @@ export function certificateFor(
   keys: SpaceKeys,
   replicaId: ReplicaId,
   device: { readonly deviceKey: Uint8Array; readonly sealingKey: Uint8Array },
-  slot: number,
+  tabIndex: number,
 ): Certificate {
   const proof = proofOf(crypto, keys, replicaId, device.deviceKey, device.sealingKey);
-  return { type: 'certificate', deviceKey: device.deviceKey, sealingKey: device.sealingKey, slot, proof };
+  return { type: 'certificate', deviceKey: device.deviceKey, sealingKey: device.sealingKey, tabIndex, proof };
 }
 
 /**
@@ -37,9 +37,9 @@ export function certificateFor(
  */
 export function certificateHolds(crypto: Crypto, keys: SpaceKeys, batch: Batch, isLocked = false): boolean {
   if (batch.body.type !== 'certificate') return false;
-  const { deviceKey, sealingKey, slot, proof } = batch.body;
-  if (isWeakKey(deviceKey) || isWeakSealingKey(sealingKey)) return false;
-  const named = replicaIdOf(crypto, deviceKey, batch.spaceId, slot, batch.incarnation);
+  const { deviceKey, sealingKey, tabIndex, proof } = batch.body;
+  if (isWeakKey(deviceKey) || isWeakEncryptionKey(sealingKey)) return false;
+  const named = replicaIdOf(crypto, deviceKey, batch.spaceId, tabIndex, batch.incarnation);
   return (
     named === batch.replicaId &&
     (isLocked || equalBytes(proof, proofOf(crypto, keys, batch.replicaId, deviceKey, sealingKey)))

@@ -21,8 +21,8 @@ function logOf(
   device: string,
   incarnation: number,
   count: number,
-  seals?: BatchId,
-  dependencies: readonly BatchId[] = seals === undefined ? [] : [seals],
+  closes?: BatchId,
+  dependencies: readonly BatchId[] = closes === undefined ? [] : [closes],
 ): { readonly name: ReplicaId; readonly batches: readonly Batch[]; readonly end: BatchId } {
   const { deviceKey } = deviceOf(device);
   const name = replicaIdOf(nobleCrypto, deviceKey, keys.spaceId, 0, incarnation);
@@ -40,7 +40,7 @@ function logOf(
     const certificate = certificateFor(nobleCrypto, keys, name, deviceOf(device), 0);
     const body =
       sequence === 0
-        ? { ...certificate, ...(seals === undefined ? {} : { seals }) }
+        ? { ...certificate, ...(closes === undefined ? {} : { closes }) }
         : ({ type: 'operations', firstCounter: 0, sections: [] } as const);
     const { id, unsigned } = encodeUnsigned(nobleCrypto, header, body);
     batches.push(unsignedBatch(id, header, body, unsigned));
@@ -73,7 +73,7 @@ describe('seals', () => {
     for (const pretender of [logOf('ana', 2, 1, other.end), logOf('ana', 0, 1, old.end)]) {
       const log = new BatchLog(nobleCrypto);
       take(log, [...old.batches, ...other.batches, ...pretender.batches]);
-      expect(log.seals.size).toBe(0);
+      expect(log.closedLogs.size).toBe(0);
       expect(foldClock(log, log.clock, heardOf(log))).toEqual(log.clock);
     }
   });

@@ -18,26 +18,26 @@ import type { Crypto } from '../base/ports.ts';
 import type { Batch } from './batch.ts';
 import type { Known } from './delivery-order.ts';
 
-export interface SealsContext {
+export interface ClosedLogsContext {
   readonly crypto: Crypto;
   readonly find: (id: BatchId) => Known | undefined;
   /** The clock name of a delivered batch's log. It changes when the log parts. */
   readonly nameOf: (batch: Known) => ReplicaId;
 }
 
-interface Seal {
+interface LogClosure {
   /** The first batch of the new log. */
-  readonly sealing: Known;
+  readonly closing: Known;
   /** The last batch of the log before it. */
   readonly last: Known;
 }
 
-export class Seals {
-  readonly #context: SealsContext;
+export class ClosedLogs {
+  readonly #context: ClosedLogsContext;
   /** In the order of delivery: a sealing batch comes after what it seals. */
-  readonly all: Seal[] = [];
+  readonly all: LogClosure[] = [];
 
-  constructor(context: SealsContext) {
+  constructor(context: ClosedLogsContext) {
     this.#context = context;
   }
 
@@ -51,18 +51,18 @@ export class Seals {
    */
   note(batch: Batch): boolean {
     const { body, spaceId, incarnation } = batch;
-    if (body.type !== 'certificate' || body.seals === undefined) return false;
-    const [sealing, last] = [this.#context.find(batch.id), this.#context.find(body.seals)];
-    if (sealing === undefined || last === undefined || last.incarnation >= incarnation) return false;
+    if (body.type !== 'certificate' || body.closes === undefined) return false;
+    const [closing, last] = [this.#context.find(batch.id), this.#context.find(body.closes)];
+    if (closing === undefined || last === undefined || last.incarnation >= incarnation) return false;
     const { crypto } = this.#context;
-    if (replicaIdOf(crypto, body.deviceKey, spaceId, body.slot, last.incarnation) !== last.replicaId)
+    if (replicaIdOf(crypto, body.deviceKey, spaceId, body.tabIndex, last.incarnation) !== last.replicaId)
       return false;
-    this.all.push({ sealing, last });
+    this.all.push({ closing, last });
     return true;
   }
 
   /** Whether the log with this clock name is sealed. */
-  isSealed(name: ReplicaId): boolean {
+  isClosed(name: ReplicaId): boolean {
     return this.all.some(({ last }) => this.#context.nameOf(last) === name);
   }
 }

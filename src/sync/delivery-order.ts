@@ -21,10 +21,10 @@ export interface Delivered {
 export type Known = Delivered & { readonly id: BatchId };
 
 /** The index of a long log. It covers the first `size` batches, which the disk has. */
-export interface Shelf {
+export interface StoredIndex {
   readonly size: number;
-  at(place: number): Delivered;
-  placeOf(id: BatchId, batch?: Numbered): number | undefined;
+  at(logIndex: number): Delivered;
+  logIndexOf(id: BatchId, batch?: Numbered): number | undefined;
 }
 
 /** Batches in the order of delivery, read like an array. Undefined entries are on the disk only. */
@@ -32,61 +32,61 @@ export interface Deliveries extends Iterable<Batch | undefined> {
   readonly length: number;
   /** As in `DeliveryOrder`. */
   readonly heldFrom?: number;
-  at(place: number): Batch | undefined;
+  at(logIndex: number): Batch | undefined;
   inMemory?(): readonly Batch[];
 }
 
 export class DeliveryOrder implements Deliveries {
-  #shelf: Shelf | undefined;
+  #storedIndex: StoredIndex | undefined;
   /** The batches in memory, by place. */
   readonly #batches = new Map<number, Batch>();
   /** The places of those. */
-  readonly #places = new Map<BatchId, number>();
+  readonly #logIndexes = new Map<BatchId, number>();
   #length = 0;
   #heldFrom = 0;
 
   get length(): number {
     return this.#length;
   }
-  at(place: number): Batch | undefined {
-    return this.#batches.get(place < 0 ? this.#length + place : place);
+  at(logIndex: number): Batch | undefined {
+    return this.#batches.get(logIndex < 0 ? this.#length + logIndex : logIndex);
   }
   *[Symbol.iterator](): Iterator<Batch | undefined> {
-    for (let place = 0; place < this.#length; place++) yield this.#batches.get(place);
+    for (let logIndex = 0; logIndex < this.#length; logIndex++) yield this.#batches.get(logIndex);
   }
 
   /** In the order of delivery. Unlike iterating, this costs nothing for what is only on the disk. */
   inMemory(): Batch[] {
     return Array.from(
       Uint32Array.from(this.#batches.keys()).sort(),
-      place => this.#batches.get(place) as Batch,
+      logIndex => this.#batches.get(logIndex) as Batch,
     );
   }
 
   push(batch: Batch): void {
-    this.#places.set(batch.id, this.#length);
+    this.#logIndexes.set(batch.id, this.#length);
     this.#batches.set(this.#length++, batch);
   }
   /** `batch`: the one with this id, if it is at hand. In a long log that saves a search. */
-  placeOf(id: BatchId, batch?: Numbered): number | undefined {
-    return this.#places.get(id) ?? (this.isWhole ? undefined : this.#shelf?.placeOf(id, batch));
+  logIndexOf(id: BatchId, batch?: Numbered): number | undefined {
+    return this.#logIndexes.get(id) ?? (this.isWhole ? undefined : this.#storedIndex?.logIndexOf(id, batch));
   }
   /** Undefined if memory does not have it. */
   get(id: BatchId): Batch | undefined {
-    const place = this.#places.get(id);
-    return place === undefined ? undefined : this.#batches.get(place);
+    const logIndex = this.#logIndexes.get(id);
+    return logIndex === undefined ? undefined : this.#batches.get(logIndex);
   }
   /** What is known of a batch, by its id, wherever it is. */
   find(id: BatchId): Known | undefined {
-    const place = this.placeOf(id);
-    if (place === undefined) return undefined;
-    const { replicaId, incarnation, sequence, length } = this.known(place);
+    const logIndex = this.logIndexOf(id);
+    if (logIndex === undefined) return undefined;
+    const { replicaId, incarnation, sequence, length } = this.known(logIndex);
     return { replicaId, incarnation, sequence, length, id };
   }
   /** The same by its place, which must exist. */
-  known(place: number): Delivered {
-    const batch = this.#batches.get(place);
-    if (batch === undefined) return (this.#shelf as Shelf).at(place);
+  known(logIndex: number): Delivered {
+    const batch = this.#batches.get(logIndex);
+    if (batch === undefined) return (this.#storedIndex as StoredIndex).at(logIndex);
     const { replicaId, incarnation, sequence, bytes } = batch;
     return { replicaId, incarnation, sequence, length: bytes.length };
   }
@@ -94,15 +94,15 @@ export class DeliveryOrder implements Deliveries {
   // ── What only the disk has ────────────────────────────────────────────────────────────────────
 
   /** Only before anything was dropped. A shelf that is not empty becomes the beginning of an empty log. */
-  useShelf(shelf: Shelf): void {
-    this.#shelf = shelf;
-    this.#heldFrom = shelf.size;
-    this.#length += shelf.size;
+  useStoredIndex(storedIndex: StoredIndex): void {
+    this.#storedIndex = storedIndex;
+    this.#heldFrom = storedIndex.size;
+    this.#length += storedIndex.size;
   }
 
   /** The shelf has grown beyond the log's end, by batches that memory has never had. */
-  extendToShelf(): void {
-    this.#length = this.#heldFrom = (this.#shelf as Shelf).size;
+  extendToStoredIndex(): void {
+    this.#length = this.#heldFrom = (this.#storedIndex as StoredIndex).size;
   }
 
   /** From this place on, everything is in memory. */
@@ -119,7 +119,7 @@ export class DeliveryOrder implements Deliveries {
       const batch = this.#batches.get(this.#heldFrom);
       if (batch === undefined) continue;
       if (stays?.(batch) === true) continue;
-      this.#places.delete(batch.id);
+      this.#logIndexes.delete(batch.id);
       this.#batches.delete(this.#heldFrom);
     }
   }
@@ -127,10 +127,10 @@ export class DeliveryOrder implements Deliveries {
   /** What was dropped is here again, in any order. */
   putBack(batches: readonly Batch[]): void {
     for (const batch of batches) {
-      const place = this.placeOf(batch.id, batch);
-      if (place === undefined || this.#batches.has(place)) continue;
-      this.#batches.set(place, batch);
-      this.#places.set(batch.id, place);
+      const logIndex = this.logIndexOf(batch.id, batch);
+      if (logIndex === undefined || this.#batches.has(logIndex)) continue;
+      this.#batches.set(logIndex, batch);
+      this.#logIndexes.set(batch.id, logIndex);
     }
     while (this.#heldFrom > 0 && this.#batches.has(this.#heldFrom - 1)) this.#heldFrom--;
   }

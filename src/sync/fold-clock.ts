@@ -12,9 +12,9 @@ export function foldClock(
   clock: ReadonlyVectorClock,
   heard: ReadonlyVectorClock,
 ): ReadonlyVectorClock {
-  if (log.seals.size === 0) return clock;
+  if (log.closedLogs.size === 0) return clock;
   const folded = new Map(clock);
-  for (const { sealing, last } of log.seals.all) {
+  for (const { closing: sealing, last } of log.closedLogs.all) {
     const [by, name] = [log.nameOf(sealing), log.nameOf(last)];
     const isKnown = (clock.get(by) ?? 0) > 0 && (heard.get(by) ?? 0) > 0;
     if (isKnown && clock.get(name) === last.sequence + 1) folded.delete(name);
@@ -24,7 +24,7 @@ export function foldClock(
 
 /** Puts back what was folded. */
 export function unfoldClock(log: BatchLog, clock: VectorClock): void {
-  for (const { sealing, last } of log.seals.all.toReversed()) {
+  for (const { closing: sealing, last } of log.closedLogs.all.toReversed()) {
     if ((clock.get(log.nameOf(sealing)) ?? 0) === 0) continue;
     const name = log.nameOf(last);
     if ((clock.get(name) ?? 0) <= last.sequence) clock.set(name, last.sequence + 1);

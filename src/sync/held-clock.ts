@@ -85,13 +85,13 @@ export class HeldClock implements ReadonlyVectorClock {
   #moreIn(name: ReplicaId, count: number): number {
     const branch = this.#log.branchNamed(name);
     if (branch === undefined) return 0;
-    return Math.max(0, Math.min(count - branch.base, branch.places.length) - this.#firstOf(branch));
+    return Math.max(0, Math.min(count - branch.base, branch.logIndexes.length) - this.#firstOf(branch));
   }
   /** How many batches of a branch are among the first ones. */
-  #firstOf({ places }: Branch): number {
-    return this.#first === 0 || (places.at(0) ?? Infinity) >= this.#first
+  #firstOf({ logIndexes }: Branch): number {
+    return this.#first === 0 || (logIndexes.at(0) ?? Infinity) >= this.#first
       ? 0
-      : places.countBelow(this.#first);
+      : logIndexes.countBelow(this.#first);
   }
 
   /** What we have delivered meanwhile is no news to a peer that said it has it. */

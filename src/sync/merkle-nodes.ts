@@ -81,7 +81,7 @@ export class Packed implements Subtree {
   children(): readonly (Packed | undefined)[] {
     assert(this.count > bucketKeysMax, 'a bucket has no children');
     const ends = new Array<number>(fanOut).fill(0);
-    for (let place = 0; place < this.count; place++) ends[this.#digitOf(place)] = place + 1;
+    for (let logIndex = 0; logIndex < this.count; logIndex++) ends[this.#digitOf(logIndex)] = logIndex + 1;
     let from = 0;
     return ends.map(end => {
       if (end === 0) return undefined;
@@ -108,50 +108,50 @@ export class Packed implements Subtree {
     return bytes;
   }
   has(key: Key): boolean {
-    return this.#compare(this.#placeOf(key), key) === 0;
+    return this.#compare(this.#logIndexOf(key), key) === 0;
   }
   numberOf(key: Key): number | undefined {
-    const place = this.#placeOf(key);
-    return this.#compare(place, key) === 0 ? this.#numberAt(place) : undefined;
+    const logIndex = this.#logIndexOf(key);
+    return this.#compare(logIndex, key) === 0 ? this.#numberAt(logIndex) : undefined;
   }
   number(key: Key, number: number): void {
-    const place = this.#placeOf(key);
-    assert(this.#compare(place, key) === 0, 'only a key that is here has a number');
-    this.#replace(place, place + 1, entryOf(key, number));
+    const logIndex = this.#logIndexOf(key);
+    assert(this.#compare(logIndex, key) === 0, 'only a key that is here has a number');
+    this.#replace(logIndex, logIndex + 1, entryOf(key, number));
   }
   keyOf(number: number): Key | undefined {
-    for (let place = 0; place < this.count; place++)
-      if (this.#numberAt(place) === number) return this.keys()[place];
+    for (let logIndex = 0; logIndex < this.count; logIndex++)
+      if (this.#numberAt(logIndex) === number) return this.keys()[logIndex];
     return undefined;
   }
-  #numberAt(place: number): number {
+  #numberAt(logIndex: number): number {
     let number = 0;
     for (let n = keyBytes; n < entryBytes; n++)
-      number = number * 256 + this.#packed.charCodeAt(place * entryBytes + n);
+      number = number * 256 + this.#packed.charCodeAt(logIndex * entryBytes + n);
     return number;
   }
   add(key: Key): boolean {
-    const place = this.#placeOf(key);
-    if (this.#compare(place, key) === 0) return false;
-    this.#replace(place, place, entryOf(key, 0));
+    const logIndex = this.#logIndexOf(key);
+    if (this.#compare(logIndex, key) === 0) return false;
+    this.#replace(logIndex, logIndex, entryOf(key, 0));
     this.#hash = undefined;
     return true;
   }
   delete(key: Key): boolean {
-    const place = this.#placeOf(key);
-    if (this.#compare(place, key) !== 0) return false;
-    this.#replace(place, place + 1, new Uint8Array());
+    const logIndex = this.#logIndexOf(key);
+    if (this.#compare(logIndex, key) !== 0) return false;
+    this.#replace(logIndex, logIndex + 1, new Uint8Array());
     this.#hash = undefined;
     return true;
   }
 
   /** The digit of the key at `place` that says in which child it is. */
-  #digitOf(place: number): number {
-    const byte = this.#packed.charCodeAt(place * entryBytes + (this.#depth >> 1));
+  #digitOf(logIndex: number): number {
+    const byte = this.#packed.charCodeAt(logIndex * entryBytes + (this.#depth >> 1));
     return this.#depth % 2 === 0 ? byte >> 4 : byte & 15;
   }
   /** The place of `key`, or the place where it would stand. */
-  #placeOf(key: Key): number {
+  #logIndexOf(key: Key): number {
     let [low, high] = [0, this.count];
     while (low < high) {
       const middle = (low + high) >> 1;
@@ -161,10 +161,10 @@ export class Packed implements Subtree {
     return low;
   }
   /** Negative if the key at `place` comes before `key`; positive past the end. */
-  #compare(place: number, key: Key): number {
-    if (place >= this.count) return 1;
+  #compare(logIndex: number, key: Key): number {
+    if (logIndex >= this.count) return 1;
     for (let n = 0; n < keyBytes; n++) {
-      const difference = this.#packed.charCodeAt(place * entryBytes + n) - hexByte(key, n);
+      const difference = this.#packed.charCodeAt(logIndex * entryBytes + n) - hexByte(key, n);
       if (difference !== 0) return difference;
     }
     return 0;

@@ -53,32 +53,32 @@ const nothing: Past = new Set();
 
 /** From this place on, the batches of one branch have these branches of forked logs in their past, their own included. */
 export interface PastStep {
-  readonly place: number;
+  readonly logIndex: number;
   readonly past: Past;
 }
 
 export class Pasts {
   readonly #branches: Branches;
   readonly #delivered: DeliveryOrder;
-  readonly #branchAt: (place: number) => Branch;
+  readonly #branchAt: (logIndex: number) => Branch;
   /** By ascending place. A past only grows along a log, so each has at most one step for each forked branch. */
   readonly #steps = new Map<Branch, PastStep[]>();
   /** The steps cover the places below this. Infinite until a log forks. Memory has all later batches. */
   #known = Infinity;
 
-  constructor(branches: Branches, delivered: DeliveryOrder, branchAt: (place: number) => Branch) {
+  constructor(branches: Branches, delivered: DeliveryOrder, branchAt: (logIndex: number) => Branch) {
     this.#branches = branches;
     this.#delivered = delivered;
     this.#branchAt = branchAt;
   }
 
   /** A log is about to part, so the batches from `place` on get other branches in their past. */
-  forgetFrom(place: number): void {
-    this.#known = Math.min(this.#known, place);
+  forgetFrom(logIndex: number): void {
+    this.#known = Math.min(this.#known, logIndex);
     for (const [branch, steps] of this.#steps)
       this.#steps.set(
         branch,
-        steps.filter(step => step.place < place),
+        steps.filter(step => step.logIndex < logIndex),
       );
   }
 
@@ -100,7 +100,7 @@ export class Pasts {
   /** How to read a delivered batch. */
   readingOf(batch: Batch): Reading {
     this.update();
-    const past = this.#pastAt(this.#delivered.placeOf(batch.id, batch));
+    const past = this.#pastAt(this.#delivered.logIndexOf(batch.id, batch));
     const branches = this.#branches;
     const namesBy = (counting: Counting): Names => ({
       meaningOf: (replicaId, counter) => {
@@ -116,24 +116,26 @@ export class Pasts {
     };
   }
 
-  #pastAt(place: number | undefined): Past {
-    if (place === undefined) return nothing;
-    return this.#steps.get(this.#branchAt(place))?.findLast(step => step.place <= place)?.past ?? nothing;
+  #pastAt(logIndex: number | undefined): Past {
+    if (logIndex === undefined) return nothing;
+    return (
+      this.#steps.get(this.#branchAt(logIndex))?.findLast(step => step.logIndex <= logIndex)?.past ?? nothing
+    );
   }
 
-  #note(place: number): void {
-    const { dependencies } = this.#delivered.at(place) as Batch;
-    const branch = this.#branchAt(place);
-    const before = this.#pastAt(place);
+  #note(logIndex: number): void {
+    const { dependencies } = this.#delivered.at(logIndex) as Batch;
+    const branch = this.#branchAt(logIndex);
+    const before = this.#pastAt(logIndex);
     let past = before;
     if (branch.parent !== undefined && !past.has(branch))
-      past = new Set([...this.#pastAt(branch.parent.places.at(-1)), branch]);
-    for (const id of dependencies) past = union(past, this.#pastAt(this.#delivered.placeOf(id)));
-    if (past !== before) this.#add({ place, past });
+      past = new Set([...this.#pastAt(branch.parent.logIndexes.at(-1)), branch]);
+    for (const id of dependencies) past = union(past, this.#pastAt(this.#delivered.logIndexOf(id)));
+    if (past !== before) this.#add({ logIndex, past });
   }
 
   #add(step: PastStep): void {
-    const branch = this.#branchAt(step.place);
+    const branch = this.#branchAt(step.logIndex);
     this.#steps.set(branch, [...(this.#steps.get(branch) ?? []), step]);
   }
 }

@@ -21,7 +21,7 @@ export function spotOf(
   const stem = branches.stemOf(replicaId);
   if (previous === undefined) {
     if (stem === undefined) return { type: 'begin', parent: undefined };
-    return stem.places.length === 0
+    return stem.logIndexes.length === 0
       ? { type: 'begin', parent: stem }
       : { type: 'split', branch: stem, at: 0 };
   }
@@ -29,7 +29,7 @@ export function spotOf(
   const branch = before && branches.of(before);
   if (before?.replicaId !== replicaId || before.sequence + 1 !== sequence || branch === undefined)
     return 'broken-chain';
-  const isLast = before.sequence + 1 - branch.base === branch.places.length;
+  const isLast = before.sequence + 1 - branch.base === branch.logIndexes.length;
   const counter = isLast ? endOf(branch) : counterAfter(previous, delivered);
   // If memory lacks the answer, it is read back before the log parts, and this is judged
   // again.

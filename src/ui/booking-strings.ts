@@ -5,14 +5,14 @@
 import { resourcesMax } from '../base/limits.ts';
 import type { DeviceId } from '../base/ids.ts';
 import type { WishState } from '../replica/raft-group/client.ts';
-import type { GroupView, RecoveryRefusal } from '../replica/raft-group/view.ts';
-import type { Wish } from '../services/bookings/booking-sheet.ts';
+import type { RaftGroupView, RecoveryRefusal } from '../replica/raft-group/view.ts';
+import type { BookingRequest } from '../services/bookings/booking-sheet.ts';
 import { nameOf } from './names.ts';
 import type { Tone } from './pill-strings.ts';
 import { t } from './messages.ts';
 import { numberOf, wholeListOf } from './format.ts';
 
-export interface WishWords {
+export interface RequestStrings {
   readonly tone: Tone;
   readonly words: string;
   /** For people who want to know how certain it is. */
@@ -29,10 +29,10 @@ const isDecided = (state: WishState): boolean => state.type === 'confirmed';
  * `agreed`: voters known to have it. `owner`: who has the place, if it is known. `heldUntil`: until
  * when, for people. `hasRoom`: it can be decided.
  */
-export function wishWords(
-  { isWithdrawn, isHeld, isWanted, place }: Wish,
+export function requestStrings(
+  { isWithdrawn, isHeld, isWanted, place }: BookingRequest,
   state: WishState | undefined,
-  group: GroupView | undefined,
+  group: RaftGroupView | undefined,
   {
     agreed,
     owner,
@@ -51,7 +51,7 @@ export function wishWords(
     readonly isNumbered?: boolean;
     readonly awaited?: Awaited;
   },
-): WishWords {
+): RequestStrings {
   const { who, names, needed } = awaited;
   if (state !== undefined && isDecided(state) && !isWithdrawn && 'place' in state) {
     const which = place === 0 && isNumbered ? `${seatNumber(state.place)} ` : '';
@@ -142,14 +142,14 @@ export function wishWords(
 }
 
 /** What stands above a sheet while the space keeps no more things that are booked. */
-export const noRoomWords = t(
+export const noRoomStrings = t(
   'booking.limitReached',
   'This space has reached its limit of {most} different things to book. You can still book what has been booked before. For anything new, start another space.',
   { most: numberOf(resourcesMax) },
 );
 
 /** Enough are there, though they may still be finding out who leads. */
-const canDecide = (group: GroupView | undefined): boolean =>
+const canDecide = (group: RaftGroupView | undefined): boolean =>
   group?.decides === true ||
   (group?.state === 'member' &&
     group.isPaused !== true &&
@@ -165,7 +165,7 @@ export interface Awaited {
 
 /** `founder`: the name of the person who started the space. */
 export function awaitedOf(
-  group: GroupView | undefined,
+  group: RaftGroupView | undefined,
   nameOfDevice: (deviceId: DeviceId) => string | undefined,
   founder?: string,
 ): Awaited {
@@ -185,22 +185,22 @@ export function awaitedOf(
  * Whether a copy that is always on would change anything: some of those who decide are at times
  * away.
  */
-export const wouldCopyHelp = (group: GroupView | undefined): boolean =>
+export const wouldCopyHelp = (group: RaftGroupView | undefined): boolean =>
   group !== undefined && group.voters.length > 0 && !group.voters.some(({ isAlwaysOn }) => isAlwaysOn);
 
-export interface DecidingWords {
+export interface DecidingStrings {
   readonly tone: Tone;
   readonly sentence: string;
   readonly detail: string;
 }
 
 /** `nameOfDevice`: of another one; undefined where nobody has said. */
-export function decidingWords(
-  group: GroupView | undefined,
+export function decidingStrings(
+  group: RaftGroupView | undefined,
   nameOfDevice: (deviceId: DeviceId) => string | undefined,
   needsLink: (deviceId: DeviceId) => boolean = () => false,
   founder?: string,
-): DecidingWords {
+): DecidingStrings {
   const name = (deviceId: DeviceId | undefined): string => nameOf((deviceId && nameOfDevice(deviceId)) ?? '');
   if (group === undefined)
     return { tone: 'calm', sentence: t('booking.connecting', 'Connecting…'), detail: '' };
@@ -234,7 +234,7 @@ export function decidingWords(
       detail: '',
     };
   const missing = voters.filter(({ isReachable }) => !isReachable).map(({ deviceId }) => name(deviceId));
-  if (reachable < majority) return waitingWords(missing, majority - reachable);
+  if (reachable < majority) return waitingStrings(missing, majority - reachable);
   const offline =
     missing.length === 0
       ? ''
@@ -314,7 +314,7 @@ function togetherSentence(others: readonly string[], isVoter: boolean, devices: 
 }
 
 /** `needed`: so many of the missing ones have to come. */
-function waitingWords(missing: readonly string[], needed: number): DecidingWords {
+function waitingStrings(missing: readonly string[], needed: number): DecidingStrings {
   const count = new Set(missing).size;
   const names = wholeListOf([...new Set(missing)]);
   const whenBack =
@@ -340,7 +340,7 @@ function waitingWords(missing: readonly string[], needed: number): DecidingWords
 }
 
 /** Why this device cannot take over. `nameOfPeer`: of the one who knows more. */
-export function refusalWords(refusal: RecoveryRefusal, further: string | undefined): string {
+export function refusalText(refusal: RecoveryRefusal, further: string | undefined): string {
   switch (refusal.reason) {
     case 'not-needed':
       return t('booking.refusal.notNeeded', 'Enough of them are online. Nothing is lost.');

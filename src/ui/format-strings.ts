@@ -1,7 +1,7 @@
 /** The words within dates, times, sizes and lists. */
 import { t } from './messages.ts';
 
-export const words = {
+export const strings = {
   today: () => t('format.today', 'today'),
   yesterday: () => t('format.yesterday', 'yesterday'),
   onWeekday: (weekday: string) => t('format.onWeekday', 'on {weekday}', { weekday }),

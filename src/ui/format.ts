@@ -5,7 +5,7 @@
  * said only if it can have been today, and a time ahead of our own clock is shown with its whole date.
  */
 import { clockDriftMaxMs } from '../base/limits.ts';
-import { words } from './format-strings.ts';
+import { strings } from './format-strings.ts';
 import { cachedIntl, dateFormat, numberFormat } from './intl-cache.ts';
 
 export const numberOf = (value: number, decimals = 0): string =>
@@ -13,27 +13,27 @@ export const numberOf = (value: number, decimals = 0): string =>
 
 /** `40 ms`, `0.4 s`, `12 s`, `3 min`, `2 h`, `5 days`, `25 years`. */
 export function duration(ms: number): string {
-  if (ms < 99.5) return words.milliseconds(numberOf(Math.max(1, ms)));
+  if (ms < 99.5) return strings.milliseconds(numberOf(Math.max(1, ms)));
   const seconds = ms / 1000;
-  if (seconds < 89.5) return words.seconds(numberOf(seconds, seconds < 9.95 ? 1 : 0));
+  if (seconds < 89.5) return strings.seconds(numberOf(seconds, seconds < 9.95 ? 1 : 0));
   const minutes = Math.round(seconds / 60);
-  if (minutes < 90) return words.minutes(numberOf(minutes));
+  if (minutes < 90) return strings.minutes(numberOf(minutes));
   const hours = Math.round(minutes / 60);
-  if (hours < 48) return words.hours(numberOf(hours));
+  if (hours < 48) return strings.hours(numberOf(hours));
   const days = Math.round(hours / 24);
-  return days < 730 ? words.days(days) : words.years(Math.round(days / 365.25));
+  return days < 730 ? strings.days(days) : strings.years(Math.round(days / 365.25));
 }
 
 /** The same without tenths, for things that last. */
 export const wholeDuration = (ms: number): string =>
-  ms < 9950 ? words.seconds(numberOf(Math.max(1, ms / 1000))) : duration(ms);
+  ms < 9950 ? strings.seconds(numberOf(Math.max(1, ms / 1000))) : duration(ms);
 
 const byteUnits = ['kilobyte', 'megabyte', 'gigabyte', 'terabyte'];
 
 /** `512 bytes`, `1.5 kB`, `20 MB`. */
 export function bytesOf(bytes: number): string {
   const power = byteUnits.filter((_, at) => bytes >= 1000 ** (at + 1)).length;
-  if (power === 0) return words.bytes(Math.round(bytes));
+  if (power === 0) return strings.bytes(Math.round(bytes));
   const size = bytes / 1000 ** power;
   const decimals = size < 10 ? 1 : 0;
   return numberFormat({
@@ -55,7 +55,7 @@ export const wholeListOf = (items: readonly string[], joint: 'and' | 'or' | 'com
 
 /** The same up to three names, and then `Ana, Bo and 3 others`. */
 export const listOf = (names: readonly string[], joint: 'and' | 'or' = 'and'): string =>
-  wholeListOf(names.length > 3 ? [...names.slice(0, 2), words.others(names.length - 2)] : names, joint);
+  wholeListOf(names.length > 3 ? [...names.slice(0, 2), strings.others(names.length - 2)] : names, joint);
 
 const dayMs = 24 * 60 * 60 * 1000;
 
@@ -82,7 +82,7 @@ export const agoOf = (count: number, unit: Intl.RelativeTimeFormatUnit): string 
 export const clockOf = (at: Date | number): string => formatDate(at, { timeStyle: 'short' });
 /** `3 November 2026`. */
 export const dateOf = (at: Date | number): string => formatDate(at, { dateStyle: 'long' });
-const dateAndTime = (at: Date): string => words.dateAndTime(dateOf(at), clockOf(at));
+const dateAndTime = (at: Date): string => strings.dateAndTime(dateOf(at), clockOf(at));
 
 /** How many midnights lie between the two times; negative if `atMs` is ahead of now. */
 function daysBetween(atMs: number, nowMs: number): number {
@@ -96,9 +96,9 @@ function daysBetween(atMs: number, nowMs: number): number {
 function dayName(atMs: number, nowMs: number): string | undefined {
   const days = daysBetween(atMs, nowMs);
   const [at, now] = [new Date(atMs), new Date(nowMs)];
-  if (days === 0) return words.today();
+  if (days === 0) return strings.today();
   if (days < 0 || days > 6 || at.getFullYear() !== now.getFullYear()) return undefined;
-  return days === 1 ? words.yesterday() : formatDate(at, { weekday: 'long' });
+  return days === 1 ? strings.yesterday() : formatDate(at, { weekday: 'long' });
 }
 
 /** `today`, `Tuesday`, `3 November 2026`. */
@@ -109,8 +109,8 @@ export function dayOf(atMs: number, nowMs = Date.now()): string {
 /** `today`, `on Tuesday`, `on 3 November 2026`. */
 export function onDay(atMs: number, nowMs = Date.now()): string {
   const name = dayName(atMs, nowMs);
-  if (name === undefined) return words.onDate(dateOf(atMs));
-  return daysBetween(atMs, nowMs) > 1 ? words.onWeekday(name) : name;
+  if (name === undefined) return strings.onDate(dateOf(atMs));
+  return daysBetween(atMs, nowMs) > 1 ? strings.onWeekday(name) : name;
 }
 
 /**
@@ -120,7 +120,7 @@ export function onDay(atMs: number, nowMs = Date.now()): string {
 export function whenOf(atMs: number, nowMs: number): string {
   const at = new Date(atMs);
   const name = dayName(atMs, nowMs);
-  if (name !== undefined) return words.dayAndTime(name, clockOf(at));
+  if (name !== undefined) return strings.dayAndTime(name, clockOf(at));
   return daysBetween(atMs, nowMs) > 6 ? dateOf(at) : dateAndTime(at);
 }
 

@@ -1,7 +1,7 @@
 /** What is printed on the keys. */
 import { t } from './messages.ts';
 
-export const words = {
+export const strings = {
   control: t('keys.control', 'Ctrl'),
   alt: t('keys.alt', 'Alt'),
   shift: t('keys.shift', 'Shift'),

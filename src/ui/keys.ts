@@ -6,23 +6,23 @@
  * shortcut is the key at the same place, as it is in operating systems.
  */
 import type { Press } from './letter-key.ts';
-import { words } from './key-strings.ts';
+import { strings } from './key-strings.ts';
 export const isApple = /Mac|iPhone|iPad/.test(navigator.userAgent);
 
 const names: Readonly<Record<string, string>> = {
-  $mod: isApple ? '⌘' : words.control,
-  Alt: isApple ? '⌥' : words.alt,
-  Shift: isApple ? '⇧' : words.shift,
+  $mod: isApple ? '⌘' : strings.control,
+  Alt: isApple ? '⌥' : strings.alt,
+  Shift: isApple ? '⇧' : strings.shift,
   ArrowUp: '↑',
   ArrowDown: '↓',
   ArrowLeft: '←',
   ArrowRight: '→',
-  Escape: words.escape,
-  Enter: words.enter,
-  Tab: words.tab,
-  Space: words.space,
-  Delete: words.delete,
-  Click: words.click,
+  Escape: strings.escape,
+  Enter: strings.enter,
+  Tab: strings.tab,
+  Space: strings.space,
+  Delete: strings.delete,
+  Click: strings.click,
 };
 
 /** The words on the keys: for each press, its keys. */

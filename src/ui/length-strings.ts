@@ -2,7 +2,7 @@
 import { numberOf } from './format.ts';
 import { t } from './messages.ts';
 
-export const tooLongWords = (most: number): string =>
+export const tooLongText = (most: number): string =>
   t('field.tooLong', 'This field takes {most} characters, and the rest was left out. Shorten the text.', {
     most: numberOf(most),
   });

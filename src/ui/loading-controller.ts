@@ -6,7 +6,7 @@ import {
   type ReactiveControllerHost,
   type TemplateResult,
 } from 'lit';
-import { words } from './loading-strings.ts';
+import { strings } from './loading-strings.ts';
 
 export class LoadingController implements ReactiveController {
   readonly #host: ReactiveControllerHost;
@@ -31,8 +31,8 @@ export class LoadingController implements ReactiveController {
     if (!this.#loaded.has(load)) this.#ask(load);
     if (!this.#failed.has(load)) return nothing;
     return html`<div class="unknown">
-      <p>${words.partAppDid}</p>
-      <button type="button" class="button" @click=${() => this.#ask(load)}>${words.tryAgain}</button>
+      <p>${strings.partAppDid}</p>
+      <button type="button" class="button" @click=${() => this.#ask(load)}>${strings.tryAgain}</button>
     </div>`;
   }
 

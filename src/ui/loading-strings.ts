@@ -1,7 +1,7 @@
 /** Shown in place of a part whose code did not load. */
 import { t } from './messages.ts';
 
-export const words = {
+export const strings = {
   partAppDid: t(
     'loading.partAppDid',
     'This part of the app did not load. What is in the document is safe on this device.',

@@ -1,7 +1,7 @@
 /** The headings of long menus, and the values beside their items. */
 import { t } from './messages.ts';
 
-export const menuWords = {
+export const menuStrings = {
   signUp: t('menu.signUp', 'Sign-up'),
   output: t('menu.output', 'Print and download'),
   advanced: t('menu.advanced', 'Advanced'),

@@ -1,7 +1,7 @@
 /** Placeholders that are stored in English, or not at all, and translated when they are drawn. */
 import { t } from './messages.ts';
 
-export const nameWords = {
+export const nameStrings = {
   someone: t('names.someone', 'Someone'),
   untitled: t('names.untitled', 'Untitled'),
   alwaysOn: t('names.alwaysOn', 'Always on'),

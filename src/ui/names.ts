@@ -1,16 +1,16 @@
 /** What people are called. */
 import { englishName, isNumberedName } from '../base/stored-names.ts';
-import { nameWords } from './name-strings.ts';
+import { nameStrings } from './name-strings.ts';
 
 /** A stored name as it is drawn, with placeholders in the page's language. Never store or compare the result. */
 export function nameOf(stored: string): string {
   const name = englishName(stored);
-  if (name === 'Someone') return nameWords.someone;
-  if (name === 'Always on') return nameWords.alwaysOn;
-  if (name === 'A guest') return nameWords.aGuest;
-  if (isNumberedName(name)) return nameWords.member(name.slice(-3));
+  if (name === 'Someone') return nameStrings.someone;
+  if (name === 'Always on') return nameStrings.alwaysOn;
+  if (name === 'A guest') return nameStrings.aGuest;
+  if (isNumberedName(name)) return nameStrings.member(name.slice(-3));
   const [, guest] = /^(.+) \(guest\)$/.exec(name) ?? [];
-  return guest === undefined ? name : nameWords.guest(guest);
+  return guest === undefined ? name : nameStrings.guest(guest);
 }
 
 /** The first letter of two words and `more` of the second, or the first letters of one word. */

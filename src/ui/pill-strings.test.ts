@@ -2,10 +2,10 @@ import { describe, expect, test } from 'vitest';
 import type { Pill } from '../replica/status.ts';
 import { peer, status } from '../app/testing/plain-status.ts';
 import { isDip } from '../app/session/dip.ts';
-import { pillWords } from './pill-strings.ts';
+import { pillStrings } from './pill-strings.ts';
 
 const sentence = (pill: Pill, joining = false): string => {
-  const { word, detail } = pillWords(status(pill), joining);
+  const { word, detail } = pillStrings(status(pill), joining);
   return detail === '' ? word : `${word} · ${detail}`;
 };
 const signaling = 'connected';
@@ -35,7 +35,7 @@ describe('the pill', () => {
     const looking = {
       verification: { type: 'promised', signer: peer(1).deviceId!, done: 0, of: 2000, isStalled: false },
     } as const;
-    const words = (pill: Pill) => pillWords({ ...status(pill), ...looking });
+    const words = (pill: Pill) => pillStrings({ ...status(pill), ...looking });
     const together = words({ type: 'together', holding: 1, known: 2, keeping: false, signaling });
     expect([together.word, together.detail]).toEqual(['Not yet verified', 'getting history']);
     expect(words({ type: 'not-kept', reason: 'full', changes: 1 }).word).toBe('Not saved: this disk is full');

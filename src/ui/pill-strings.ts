@@ -13,7 +13,7 @@ import { t } from './messages.ts';
 /** The hue of a state. `calm` is ink: there is nothing to worry about, and nothing to promise. */
 export type Tone = 'safe' | 'waiting' | 'broken' | 'calm';
 
-export interface PillWords {
+export interface PillStrings {
   readonly icon: IconName;
   readonly tone: Tone;
   readonly word: string;
@@ -24,13 +24,13 @@ export interface PillWords {
 }
 
 /** What the pill reads of `LockState` (src/space/access/api.ts), which lies above this folder. */
-interface LockStanding {
+interface AccessStatus {
   readonly leftOut: object | undefined;
   readonly leftBehind: { readonly name: string; readonly acceptedBy: string | undefined } | undefined;
 }
 interface Standing {
   readonly isReader?: boolean;
-  readonly lock?: LockStanding | undefined;
+  readonly lock?: AccessStatus | undefined;
 }
 
 export function onDevices({ holding, known }: Copies): string {
@@ -43,7 +43,11 @@ export function onDevices({ holding, known }: Copies): string {
 /**
  * `joining`: the space was opened by an invitation, nothing is here yet, and nobody is reached yet.
  */
-export function pillWords(status: SyncStatus, joining = false, { isReader, lock }: Standing = {}): PillWords {
+export function pillStrings(
+  status: SyncStatus,
+  joining = false,
+  { isReader, lock }: Standing = {},
+): PillStrings {
   const { pill } = status;
   const idle =
     isReader === true
@@ -87,7 +91,7 @@ export function pillWords(status: SyncStatus, joining = false, { isReader, lock 
   const isUnproven = verification.type === 'reading' || verification.type === 'refuted';
   if (isUnproven && (pill.type === 'only-here' || pill.type === 'alone')) {
     return status.keeping.type === 'keeping'
-      ? keepingWords
+      ? keepingStrings
       : {
           icon: 'keeping',
           tone: 'calm',
@@ -126,7 +130,7 @@ export function pillWords(status: SyncStatus, joining = false, { isReader, lock 
             detail: '',
           };
     case 'only-here':
-      if (pill.keeping) return keepingWords;
+      if (pill.keeping) return keepingStrings;
       return {
         icon: 'single',
         tone: 'safe',
@@ -134,7 +138,7 @@ export function pillWords(status: SyncStatus, joining = false, { isReader, lock 
         detail: '',
       };
     case 'alone':
-      if (status.keeping.type === 'keeping') return keepingWords;
+      if (status.keeping.type === 'keeping') return keepingStrings;
       return pill.changes === 0
         ? {
             icon: 'alone',
@@ -155,7 +159,7 @@ export function pillWords(status: SyncStatus, joining = false, { isReader, lock 
             ),
           };
     case 'together':
-      if (pill.keeping) return keepingWords;
+      if (pill.keeping) return keepingStrings;
       return {
         icon: 'kept',
         tone: 'safe',
@@ -167,7 +171,7 @@ export function pillWords(status: SyncStatus, joining = false, { isReader, lock 
   }
 }
 
-const keepingWords: PillWords = {
+const keepingStrings: PillStrings = {
   icon: 'keeping',
   tone: 'calm',
   word: t('pill.keeping.word', 'Saving…'),

@@ -1,7 +1,7 @@
 /** The words within spans of time. */
 import { t } from './messages.ts';
 
-export const spanWords = {
+export const spanStrings = {
   allDay: () => t('format.allDay', 'All day'),
   until: (day: string) => t('format.until', 'Until {day}', { day }),
   fromTo: (from: string, to: string) => t('format.fromTo', '{from} to {to}', { from, to }),

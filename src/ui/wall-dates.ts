@@ -1,7 +1,7 @@
 /** Dates and times that have no zone, in the page's locale. */
 import { monthNames, wallTime } from '../base/time-span.ts';
 import { pageLanguage } from './language.ts';
-import { spanWords } from './span-strings.ts';
+import { spanStrings } from './span-strings.ts';
 import { formatDate } from './format.ts';
 
 export const wholeDay = { weekday: 'short', day: 'numeric', month: 'short', year: 'numeric' } as const;
@@ -60,6 +60,6 @@ function localMoment(stored: string): string {
 export function withLocalDates(stored: string): string {
   if (showsStoredForm()) return stored;
   return stored.replace(storedSpan, (_, from: string, to?: string) =>
-    to === undefined ? localMoment(from) : spanWords.fromTo(localMoment(from), localMoment(to)),
+    to === undefined ? localMoment(from) : spanStrings.fromTo(localMoment(from), localMoment(to)),
   );
 }

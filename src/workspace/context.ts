@@ -6,7 +6,7 @@
  */
 import { catalogueIdOf, firstPageIdOf, type DocumentId } from '../base/ids.ts';
 import { KnownDecisions } from '../services/bookings/known-decisions.ts';
-import { DecidedWishes } from '../services/bookings/decided-requests.ts';
+import { DecidedRequests } from '../services/bookings/decided-requests.ts';
 import { DecisionRecord } from '../replica/raft-group/decision-record.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { TextSession, ValuesSession } from '../space/documents.ts';
@@ -49,9 +49,9 @@ export class WorkspaceContext {
     this.recordId = record.documentId;
     this.decisions = new KnownDecisions({
       group: member,
-      decided: new DecidedWishes(member, invalidate),
+      decided: new DecidedRequests(member, invalidate),
       record: () => record,
-      desk: () => bookings?.desk,
+      submitter: () => bookings?.submitter,
     });
     group?.subscribe(invalidate);
     runtime.use({ tick: () => this.#tick() });

@@ -4,7 +4,7 @@ import type { Locks } from '../../space/access/api.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { Following } from '../../ui/following.ts';
 
-export class LocksController {
+export class AccessController {
   readonly #host: ReactiveControllerHost;
   readonly #following: Following<Locks>;
   #session: SpaceSession | undefined;
@@ -12,7 +12,7 @@ export class LocksController {
 
   constructor(host: ReactiveControllerHost) {
     this.#host = host;
-    this.#following = new Following(host, locks => locks.subscribe(() => host.requestUpdate()));
+    this.#following = new Following(host, access => access.subscribe(() => host.requestUpdate()));
   }
 
   /** Undefined until they are loaded. */
@@ -28,7 +28,7 @@ export class LocksController {
     void session
       .locks()
       .then(
-        locks => this.#following.follow(locks),
+        access => this.#following.follow(access),
         (error: unknown) => {
           console.error(error);
           this.hasFailed = true;

@@ -7,7 +7,7 @@ import type { LockInForce, LockState } from '../../space/access/api.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
 
-export interface LockNews {
+export interface AccessNews {
   /** Which lock this is about. */
   readonly lock: string;
   /** Known devices that it does not list. */
@@ -24,8 +24,8 @@ const idOf = ({ deviceId, wallMs }: LockInForce): string => `${deviceId} ${Strin
 export function newsOf(
   session: SpaceSession,
   { lock, links, role, removed }: LockState,
-  before: LockNews | undefined,
-): LockNews | undefined {
+  before: AccessNews | undefined,
+): AccessNews | undefined {
   if (lock === undefined) return undefined;
   const kept = before?.lock === idOf(lock) ? before : keptNews(session);
   if (kept?.lock === idOf(lock)) {
@@ -44,12 +44,12 @@ export function newsOf(
   return keepNews(session, { lock: idOf(lock), out, went, isRead: cameAfter });
 }
 
-export function keepNews(session: SpaceSession, news: LockNews): LockNews {
+export function keepNews(session: SpaceSession, news: AccessNews): AccessNews {
   keepChoice(keyOf(session), JSON.stringify(news));
   return news;
 }
 
-function keptNews(session: SpaceSession): LockNews | undefined {
+function keptNews(session: SpaceSession): AccessNews | undefined {
   const ids = (value: unknown): DeviceId[] =>
     Array.isArray(value) ? value.filter((one): one is DeviceId => typeof one === 'string' && isId(one)) : [];
   try {

@@ -3,7 +3,7 @@ import type { LockState } from '../../space/access/api.ts';
 import { ask } from '../../ui/ask.ts';
 import { tell } from '../../ui/tell.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 
 export interface AdminQuestion {
   readonly type: 'admin';
@@ -20,9 +20,9 @@ export async function askToMakeAdmin(
   session: SpaceSession,
   { device, name }: AdminQuestion,
 ): Promise<void> {
-  const { title, about, yes, done, refused } = words.admin;
-  if (!(await ask({ title: title(name), text: about(name), yes, no: words.cancel }))) return;
-  const locks = await session.locks();
-  const added = await Promise.all(session.devicesOfPerson(device).map(one => locks.addAdmin(one)));
+  const { title, about, yes, done, refused } = strings.admin;
+  if (!(await ask({ title: title(name), text: about(name), yes, no: strings.cancel }))) return;
+  const access = await session.locks();
+  const added = await Promise.all(session.devicesOfPerson(device).map(one => access.addAdmin(one)));
   tell(host, 'remark-made', added.includes(true) ? done(name) : refused);
 }

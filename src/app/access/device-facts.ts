@@ -9,7 +9,7 @@ import { isAlwaysOn } from '../session/devices.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { storedName, knownName } from './names.ts';
 import type { Listed } from './staying.ts';
-import { words, type EditedPlace } from './rotation-strings.ts';
+import { strings, type EditedLocation } from './rotation-strings.ts';
 import { whenOf } from '../../ui/format.ts';
 
 export function listedOf(session: SpaceSession, candidate: Candidate, isLate: boolean): Listed {
@@ -36,20 +36,20 @@ export function factsOf(session: SpaceSession, one: Listed, nowMs: number): read
   const when = whenOf(one.firstMs, nowMs);
   const byLinkOf = (deviceId: DeviceId): string =>
     deviceId === session.deviceId
-      ? words.came.byYourLink(when)
-      : words.came.byLinkOf(when, knownName(session, deviceId));
+      ? strings.came.byYourLink(when)
+      : strings.came.byLinkOf(when, knownName(session, deviceId));
   const came = [
-    link === undefined ? words.came.byFirstLink(when) : byLinkOf(link.deviceId),
-    one.isMet ? words.lastSeen(one.lastMs, nowMs) : words.neverMet,
-    ...(one.isOurs ? [words.yours] : []),
-    ...(one.isAlwaysOn ? [words.alwaysOn] : []),
+    link === undefined ? strings.came.byFirstLink(when) : byLinkOf(link.deviceId),
+    one.isMet ? strings.lastSeen(one.lastMs, nowMs) : strings.neverMet,
+    ...(one.isOurs ? [strings.yours] : []),
+    ...(one.isAlwaysOn ? [strings.alwaysOn] : []),
   ];
   const wrote =
-    lastEdit && words.wrote(lastEdit.text, placeOf(session, lastEdit), whenOf(lastEdit.wallMs, nowMs));
-  return [came.join(' · '), wrote ?? words.wroteNothing];
+    lastEdit && strings.wrote(lastEdit.text, placeOf(session, lastEdit), whenOf(lastEdit.wallMs, nowMs));
+  return [came.join(' · '), wrote ?? strings.wroteNothing];
 }
 
-function placeOf(session: SpaceSession, { documentId }: NonNullable<Candidate['lastEdit']>): EditedPlace {
+function placeOf(session: SpaceSession, { documentId }: NonNullable<Candidate['lastEdit']>): EditedLocation {
   if (documentId === catalogueIdOf(nobleCrypto, session.spaceId)) return { place: 'list', title: '' };
   const { documents, removed } = readCatalogue(session.catalogue.document, session.firstPage);
   const entry = [...documents, ...removed].find(one => one.documentId === documentId);

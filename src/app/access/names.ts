@@ -5,7 +5,7 @@ import type { LockSigner } from '../../space/access/api.ts';
 import { deviceLabel } from '../people/device-name.ts';
 import { Naming } from '../session/naming.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import { nameOf } from '../../ui/names.ts';
 import { englishName } from '../../base/stored-names.ts';
 
@@ -36,9 +36,9 @@ export function namesOf(session: SpaceSession, devices: readonly DeviceId[]): re
   const counts = new Map<string, number>();
   for (const name of names) counts.set(name, (counts.get(name) ?? 0) + 1);
   return [
-    ...[...counts].map(([name, count]) => words.named(name, count)),
-    ...(others.length < devices.length ? [words.you] : []),
-    ...(unmet > 0 ? [words.unmetAmong(unmet)] : []),
+    ...[...counts].map(([name, count]) => strings.named(name, count)),
+    ...(others.length < devices.length ? [strings.you] : []),
+    ...(unmet > 0 ? [strings.unmetAmong(unmet)] : []),
   ];
 }
 
@@ -56,7 +56,7 @@ export function namesOfRemoved(
     if (name !== undefined && stayingNames.includes(name))
       labels.set(
         deviceId,
-        words.deviceOf(name, deviceLabel(statements && kindIn(statements, deviceId), deviceId)),
+        strings.deviceOf(name, deviceLabel(statements && kindIn(statements, deviceId), deviceId)),
       );
   }
   return [

@@ -262,7 +262,7 @@ export const notices = {
 /** More names do not fit a button or a title. */
 const namesMax = 2;
 
-export const words = {
+export const strings = {
   label: t('lockNotice.label', 'Access to this space'),
   paused: t(
     'lockNotice.paused',

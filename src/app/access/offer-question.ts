@@ -7,8 +7,8 @@ import { adminsOf } from '../session/naming.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { NoticeText } from '../status/notice-text.ts';
 import { knownName, namesOf, namesOfRemoved, signerOf } from './names.ts';
-import { notices, words } from './notice-strings.ts';
-import { words as all } from './strings.ts';
+import { notices, strings } from './notice-strings.ts';
+import { strings as all } from './strings.ts';
 import { deviceLabel } from '../people/device-name.ts';
 import { kindName } from '../people/kind-strings.ts';
 
@@ -32,9 +32,9 @@ function adviceOn(
   lastWrites: LastWrites,
 ): { readonly about: string; readonly isDoubtful: boolean } | undefined {
   const admins = adminsOf(session);
-  if (offer.isByFounder === true) return { about: words.takeover.byFounder, isDoubtful: false };
+  if (offer.isByFounder === true) return { about: strings.takeover.byFounder, isDoubtful: false };
   if (admins.includes(offer.deviceId)) return undefined;
-  if (admins.includes(session.deviceId)) return { about: words.takeover.fromYou, isDoubtful: true };
+  if (admins.includes(session.deviceId)) return { about: strings.takeover.fromYou, isDoubtful: true };
   const nowMs = Date.now();
   const { peers } = session.status();
   const activeMsOf = (admin: DeviceId): number =>
@@ -47,8 +47,8 @@ function adviceOn(
   const name = nameOf(knownName(session, admin) ?? '');
   const isRecent = nowMs - activeMs < weekMs;
   if (!isRecent && (lastWrites === undefined || activeMs === 0))
-    return { about: words.takeover.unknown(name), isDoubtful: true };
-  return { about: words.takeover.lastActive(name, whenOf(activeMs, nowMs)), isDoubtful: isRecent };
+    return { about: strings.takeover.unknown(name), isDoubtful: true };
+  return { about: strings.takeover.lastActive(name, whenOf(activeMs, nowMs)), isDoubtful: isRecent };
 }
 
 export function offerQuestion(session: SpaceSession, offer: Offer, lastWrites: LastWrites): OfferQuestion {
@@ -68,30 +68,30 @@ export function offerQuestion(session: SpaceSession, offer: Offer, lastWrites: L
   ];
   const count = lost.length + others.length;
   const labels = lost.map(({ kind, deviceId }) =>
-    words.lastMet(deviceLabel(kind, deviceId), session.met().get(deviceId)?.metMs),
+    strings.lastMet(deviceLabel(kind, deviceId), session.met().get(deviceId)?.metMs),
   );
 
   const [title, about, caution] = isByAdmin ? notices.adminOffer(who) : notices.memberOffer(who);
   const titled = (first: string): NoticeText => [
     first,
     advice?.about ?? about,
-    words.staying(namesOf(session, staying)),
-    count === 0 ? '' : words.leaving(out),
-    lost.length === 0 ? '' : words.lostDevices(labels, deviceLabel(offer.kind, offer.deviceId)),
+    strings.staying(namesOf(session, staying)),
+    count === 0 ? '' : strings.leaving(out),
+    lost.length === 0 ? '' : strings.lostDevices(labels, deviceLabel(offer.kind, offer.deviceId)),
     caution,
   ];
   if (!isByAdmin)
     return {
-      text: titled(count === 0 ? title : words.takesOverWithout(who, out, count)),
-      no: words.keepAccess,
-      yes: words.makeAdmin(who),
+      text: titled(count === 0 ? title : strings.takesOverWithout(who, out, count)),
+      no: strings.keepAccess,
+      yes: strings.makeAdmin(who),
       isDoubtful: advice?.isDoubtful === true,
     };
-  if (count === 0) return { text: titled(title), no: words.keepAccess, yes: words.changeAccess };
+  if (count === 0) return { text: titled(title), no: strings.keepAccess, yes: strings.changeAccess };
   const [first] = lost;
   return {
-    text: titled(first === undefined ? title : words.lost(who, first.kind, ownerOf(first))),
-    no: words.keep(out, count),
-    yes: words.remove(out, count),
+    text: titled(first === undefined ? title : strings.lost(who, first.kind, ownerOf(first))),
+    no: strings.keep(out, count),
+    yes: strings.remove(out, count),
   };
 }

@@ -4,7 +4,7 @@ import { page, userEvent } from 'vitest/browser';
 import type { DocumentId } from '../../base/ids.ts';
 import { beginThread } from '../comments/comments.ts';
 import { addCard, addColumn } from '../../workspace/model/board.ts';
-import { addBookable, addWish, readBookings } from '../../services/bookings/booking-sheet.ts';
+import { addSlotNode, addRequest, readBookings } from '../../services/bookings/booking-sheet.ts';
 import { asMarkdown, asTables } from '../documents/bookings/content.ts';
 import { addDocument, removeDocument } from '../../workspace/model/catalogue.ts';
 import { beginPoll, readPoll } from '../../workspace/model/poll.ts';
@@ -21,7 +21,7 @@ const id = 'e'.repeat(32) as DocumentId;
 
 beforeEach(() => {
   session = new PlainSession('# Plan\n\n- [ ] Book the boat');
-  session.plainLocks.show({ role: 'reader', isFounder: false });
+  session.plainAccess.show({ role: 'reader', isFounder: false });
   const pill = { type: 'together', holding: 2, known: 2, keeping: false, signaling: 'connected' } as const;
   session.show(status(pill, { peers: [peer(1)] }), ['Ana']);
 });
@@ -103,7 +103,7 @@ test('Share gives the reading link alone', { tags: 'rest' }, async () => {
   await expect.element(page.getByText('Anyone with the link can read everything')).toBeVisible();
   await expect
     .element(page.getByRole('textbox', { name: 'Invitation link' }))
-    .toHaveValue(session.plainLocks.readingLink);
+    .toHaveValue(session.plainAccess.readingLink);
   await expect.element(page.getByRole('radio')).not.toBeInTheDocument();
   await expect.element(page.getByText('Manage links')).not.toBeInTheDocument();
 });
@@ -128,13 +128,13 @@ test.each(['votes', 'tally'] as const)('a poll by %s shows its counts and takes 
 
 test('a booking sheet shows requests, and who has booked what', { tags: 'slow' }, async () => {
   session.valuesOf(id).transact(sheet => {
-    addBookable(sheet, { title: 'Dinghy', kind: 'seats', places: 4 });
-    for (const bookable of readBookings(sheet, id).bookables)
-      addWish(sheet, {
+    addSlotNode(sheet, { title: 'Dinghy', kind: 'seats', places: 4 });
+    for (const slot of readBookings(sheet, id).slots)
+      addRequest(sheet, {
         deviceId: device(1),
         who: 'Ana',
         colour: 2,
-        bookable,
+        slot,
         place: 3,
         random: new Uint8Array(8),
       });
@@ -145,9 +145,9 @@ test('a booking sheet shows requests, and who has booked what', { tags: 'slow' }
   expect(asMarkdown(session, id, 'Saturday')).toContain('- Dinghy: Seat 3: Ana asked');
   const rowsOf = (name: string) => asTables(session, id).find(table => table.name === name)?.rows;
   expect(rowsOf('Requests')).toEqual([['Dinghy', 3, 'Ana', undefined]]);
-  const [wish] = readBookings(session.valuesOf(id).document, id).wishes;
-  session.group.wishes.set(wish!.name, { type: 'confirmed', place: 3 });
-  session.group.placesOf.set(wish!.resource, new Map([[3, wish!.name]]));
+  const [request] = readBookings(session.valuesOf(id).document, id).requests;
+  session.group.requests.set(request!.name, { type: 'confirmed', place: 3 });
+  session.group.placesOf.set(request!.resource, new Map([[3, request!.name]]));
   await expect.element(page.getByText('Seat 3: Ana, confirmed')).toBeVisible();
   await expect.element(page.getByText('3 of 4 free')).toBeVisible();
   expect(rowsOf('Requests')).toEqual([]);

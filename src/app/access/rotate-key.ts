@@ -3,21 +3,21 @@ import type { LockRefusal, Locks, NewLock } from '../../space/access/api.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 
 /** Resolves with undefined once the tab works under the new key. */
-export async function makeLock(
+export async function rotateKey(
   session: SpaceSession,
-  locks: Locks,
+  access: Locks,
   wanted: Omit<NewLock, 'name'>,
 ): Promise<LockRefusal | 'unconfirmed' | undefined> {
   try {
-    const made = await locks.lock({ ...wanted, name: session.profile().name });
+    const made = await access.lock({ ...wanted, name: session.profile().name });
     if (!made.ok) return made.isSigned ? 'unconfirmed' : made.reason;
   } catch (error) {
     console.error(error);
     return 'not-kept';
   }
-  while (locks.state.isMoving)
+  while (access.state.isMoving)
     await new Promise<void>(resolve => {
-      const unsubscribe = locks.subscribe(() => {
+      const unsubscribe = access.subscribe(() => {
         unsubscribe();
         resolve();
       });

@@ -4,12 +4,12 @@ import type { Reason } from './staying.ts';
 import { t } from '../../ui/messages.ts';
 import { dayOf } from '../../ui/format.ts';
 
-export interface EditedPlace {
+export interface EditedLocation {
   readonly place: 'list' | 'unknown' | 'document';
   readonly title: string;
 }
 
-export const words = {
+export const strings = {
   remove: {
     title: (name: string): string => t('locks.newLock.remove.title', 'Remove {name}?', { name }),
     about: (name: string): string =>
@@ -87,7 +87,7 @@ export const words = {
   lastSeen: (wallMs: number, nowMs: number): string =>
     t('locks.newLock.lastSeen', 'last seen {day}', { day: dayOf(wallMs, nowMs) }),
   neverMet: t('locks.newLock.neverMet', 'never online with you'),
-  wrote: (text: string, { place, title }: EditedPlace, when: string): string =>
+  wrote: (text: string, { place, title }: EditedLocation, when: string): string =>
     text === ''
       ? t(
           'locks.newLock.lastChanged',

@@ -6,7 +6,7 @@ import { rich, t } from '../../ui/messages.ts';
 
 type Pair = readonly [strong: string, rest: string];
 
-export const words = {
+export const strings = {
   close: t('locks.close', 'Close'),
   cancel: t('locks.cancel', 'Cancel'),
   you: t('locks.you', 'you'),

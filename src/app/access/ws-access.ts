@@ -7,19 +7,19 @@ import { customElement, property, state } from 'lit/decorators.js';
 import { live } from 'lit/directives/live.js';
 import type { Locks } from '../../space/access/api.ts';
 import { nameOf } from '../../ui/names.ts';
-import { words as sharing } from '../sharing/strings.ts';
+import { strings as sharing } from '../sharing/strings.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
 import type { SessionView } from '../session/session-controller.ts';
-import { LocksController } from './access-controller.ts';
+import { AccessController } from './access-controller.ts';
 import { knownName } from './names.ts';
-import { makeLock } from './rotate-key.ts';
-import { words as all } from './strings.ts';
+import { rotateKey } from './rotate-key.ts';
+import { strings as all } from './strings.ts';
 import { styles } from './ws-access.styles.ts';
 import { isAdmin } from './admins.ts';
 import { errorText } from '../status/error-strings.ts';
-import { words as newLock } from './rotation-strings.ts';
+import { strings as newLock } from './rotation-strings.ts';
 
 const words = all.access;
 
@@ -38,23 +38,23 @@ export class WsAccess extends LitElement {
   @state() private kind: LinkKind = 'edit';
   @state() private isLocking = false;
   @state() private failure: TemplateResult | string = '';
-  readonly #locks = new LocksController(this);
+  readonly #access = new AccessController(this);
   /** Empty: there is none of this kind. */
   #link = '';
 
   protected override willUpdate(changed: PropertyValues<this>): void {
     const { session } = this;
     if (session === undefined) return;
-    this.#locks.follow(session, changed.has('opened'));
+    this.#access.follow(session, changed.has('opened'));
     if (changed.has('opened')) {
       this.kind = session.isReader ? 'read' : 'edit';
       this.failure = '';
     }
-    const { locks } = this.#locks;
+    const { locks: access } = this.#access;
     const isOwn = this.kind === (session.isReader ? 'read' : 'edit');
     if (this.#isUnchosen) this.#link = '';
     else
-      this.#link = locks === undefined ? (isOwn ? session.shareLink() : '') : (locks.link(this.kind) ?? '');
+      this.#link = access === undefined ? (isOwn ? session.shareLink() : '') : (access.link(this.kind) ?? '');
   }
   get #isUnchosen(): boolean {
     return this.kind === 'edit' && this.session?.lockState()?.hasEditLink === false;
@@ -63,7 +63,7 @@ export class WsAccess extends LitElement {
     this.kind = kind;
     tell(this, 'access-pressed');
     if (!this.#isUnchosen) return;
-    (this.#locks.locks ?? (await session.locks())).link('edit');
+    (this.#access.locks ?? (await session.locks())).link('edit');
     this.requestUpdate();
   }
   protected override updated(): void {
@@ -71,13 +71,13 @@ export class WsAccess extends LitElement {
     tell(this, 'link-chosen', { link: this.#link, kind: this.kind, meaning });
   }
 
-  async #allowReading(session: SpaceSession, locks: Locks): Promise<void> {
+  async #allowReading(session: SpaceSession, access: Locks): Promise<void> {
     if (this.isLocking) return;
     this.isLocking = true;
     this.failure = '';
     try {
-      const stay = (await locks.candidates()).map(({ deviceId }) => deviceId);
-      const refusal = await makeLock(session, locks, { stay, keepsLink: true });
+      const stay = (await access.candidates()).map(({ deviceId }) => deviceId);
+      const refusal = await rotateKey(session, access, { stay, keepsLink: true });
       if (refusal !== undefined) this.failure = all.refused[refusal];
     } catch (error) {
       console.error(error);
@@ -87,11 +87,11 @@ export class WsAccess extends LitElement {
   }
 
   #why(session: SpaceSession): TemplateResult | typeof nothing {
-    const { locks, hasFailed } = this.#locks;
+    const { locks: access, hasFailed } = this.#access;
     const says = (text: string): TemplateResult => html`<p>${text}</p>`;
-    if (locks === undefined) return hasFailed && this.#link === '' ? says(all.failed) : nothing;
-    const { leftOut, lock, founder, role } = locks.state;
-    const mayLock = isAdmin(session, locks.state);
+    if (access === undefined) return hasFailed && this.#link === '' ? says(all.failed) : nothing;
+    const { leftOut, lock, founder, role } = access.state;
+    const mayLock = isAdmin(session, access.state);
     if (leftOut !== undefined) return says(words.leftOut(nameOf(leftOut.name)));
     if (this.#link !== '') return nothing;
     if (lock?.isSeveral === true) return says(words.several);
@@ -99,7 +99,7 @@ export class WsAccess extends LitElement {
     if (this.#isUnchosen) return says(words.choose);
     if (!mayLock && founder !== undefined) return says(words.ask(knownName(session, founder)));
     const allow = (): void => {
-      if (mayLock) void this.#allowReading(session, locks);
+      if (mayLock) void this.#allowReading(session, access);
       else tell(this, 'lock-asked', { type: 'reading' });
     };
     return html`${says(words.needsLock)}

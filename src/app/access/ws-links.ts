@@ -6,13 +6,13 @@ import type { SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
 import type { SessionView } from '../session/session-controller.ts';
-import { LocksController } from './access-controller.ts';
+import { AccessController } from './access-controller.ts';
 import { namesOf } from './names.ts';
-import { words as all } from './strings.ts';
+import { strings as all } from './strings.ts';
 import { styles } from './ws-links.styles.ts';
 
 import { nameOf } from '../../ui/names.ts';
-import { notices, words as noticeWords } from './notice-strings.ts';
+import { notices, strings as noticeWords } from './notice-strings.ts';
 
 const words = all.links;
 /** A space without a lock has one link, and no record of who used it. */
@@ -24,10 +24,10 @@ export class WsLinks extends LitElement {
 
   @property({ attribute: false }) session: SpaceSession | undefined;
   @property({ attribute: false }) view: SessionView | undefined;
-  readonly #locks = new LocksController(this);
+  readonly #access = new AccessController(this);
 
   protected override willUpdate(): void {
-    this.#locks.follow(this.session);
+    this.#access.follow(this.session);
   }
 
   #link(session: SpaceSession, { deviceId, wallMs, entered }: EditingLink): TemplateResult {
@@ -43,7 +43,7 @@ export class WsLinks extends LitElement {
 
   override render(): TemplateResult | typeof nothing {
     const { session } = this;
-    const state = this.#locks.locks?.state;
+    const state = this.#access.locks?.state;
     if (session === undefined || state?.role !== 'writer') return nothing;
     if (state.leftOut !== undefined || session.awaitedSince !== undefined) return nothing;
     const { lock, links } = state;
@@ -57,7 +57,7 @@ export class WsLinks extends LitElement {
         state.declined?.canAccept === true
           ? html`<p class="renew">
               ${notices.declined(nameOf(state.declined.name), false)[0]}
-              <button type="button" class="button" @click=${() => this.#locks.locks?.answer(true)}>
+              <button type="button" class="button" @click=${() => this.#access.locks?.answer(true)}>
                 ${noticeWords.acceptLate(nameOf(state.declined.name))}
               </button>
             </p>`

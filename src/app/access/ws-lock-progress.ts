@@ -6,7 +6,7 @@ import { base } from '../../ui/base.styles.ts';
 import type { SessionView } from '../session/session-controller.ts';
 import { needsLink } from '../session/devices.ts';
 import { namesOf } from './names.ts';
-import { words as all } from './strings.ts';
+import { strings as all } from './strings.ts';
 import { styles } from './ws-lock-progress.styles.ts';
 
 const words = all.progress;

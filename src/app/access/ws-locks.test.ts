@@ -7,7 +7,7 @@ import { readCatalogue } from '../../workspace/model/catalogue.ts';
 import { setRestored } from '../session/restored.ts';
 import { showSpace } from '../shell.ts';
 import { accessibilityFaults, faultsInTheme } from '../testing/axe.ts';
-import type { PlainLocks } from '../testing/plain-access.ts';
+import type { PlainAccess } from '../testing/plain-access.ts';
 import { PlainSession } from '../testing/plain-session.ts';
 import { device, peer, status } from '../testing/plain-status.ts';
 import { screenForEach } from '../testing/screen.ts';
@@ -16,7 +16,7 @@ import { notices } from './notice-strings.ts';
 
 const root = screenForEach();
 let session: PlainSession;
-let locks: PlainLocks;
+let locks: PlainAccess;
 
 const together = { type: 'together', holding: 4, known: 4, keeping: false, signaling: 'connected' } as const;
 const signed = { deviceId: device(1), name: 'Ana', wallMs: Date.now() };
@@ -30,7 +30,7 @@ const anas: Partial<LockState> = { isFounder: false, founder: device(1) };
 
 beforeEach(() => {
   session = new PlainSession('# Plan');
-  locks = session.plainLocks;
+  locks = session.plainAccess;
   localStorage.removeItem(`peerloom-lock-${session.spaceId}`);
   localStorage.removeItem(`peerloom-offer-${session.spaceId}`);
   setRestored(session.spaceId, false);
@@ -511,7 +511,7 @@ describe('notices', () => {
     session.awaitedSince = 'now';
     open();
     await expect.element(page.getByRole('textbox', { name: 'Page' })).toBeVisible();
-    session.plainLocks.show({ leftOut: signed });
+    session.plainAccess.show({ leftOut: signed });
     await expect.element(page.getByRole('heading', { name: 'This link no longer works' })).toBeVisible();
     await expect.element(page.getByText('Ask Ana, or')).toBeVisible();
     await expect.element(notice()).not.toBeInTheDocument();

@@ -14,18 +14,18 @@ import { base } from '../../ui/base.styles.ts';
 import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
 import type { SessionView } from '../session/session-controller.ts';
 import { lockIcon } from './icons.ts';
-import { keepNews, newsOf, type LockNews } from './access-news.ts';
+import { keepNews, newsOf, type AccessNews } from './access-news.ts';
 import { namesOf, namesOfRemoved, knownName, signerOf } from './names.ts';
 import { isOlderCopy } from './older-copy.ts';
-import { words as all } from './strings.ts';
+import { strings as all } from './strings.ts';
 import { styles } from './ws-locks.styles.ts';
 import './ws-new-lock.ts';
 import './ws-unshared.ts';
-import type { LockQuestion, WsNewLock } from './ws-new-lock.ts';
+import type { RotationQuestion, WsNewLock } from './ws-new-lock.ts';
 import { askToMakeAdmin, type AdminQuestion, isAdmin } from './admins.ts';
 import { ExpiryController } from '../status/expiry-controller.ts';
 import { setUrgency, type Urgency } from '../status/urgency.ts';
-import { notices, words, type EarlierLinks } from './notice-strings.ts';
+import { notices, strings, type EarlierLinks } from './notice-strings.ts';
 import { offerQuestion, type LastWrites } from './offer-question.ts';
 import { noticeText, type NoticeText } from '../status/notice-text.ts';
 import { deviceLabel } from '../people/device-name.ts';
@@ -49,7 +49,7 @@ export class WsLocks extends LitElement {
   @property({ attribute: false }) view: SessionView | undefined;
   /** A guest's screen is shown in place of the page, and says why nothing comes. */
   @property({ type: Boolean }) waiting = false;
-  @state() private news: LockNews | undefined;
+  @state() private news: AccessNews | undefined;
   @state() private hasLasted = false;
   /** The time of an offer without this device whose notice was closed. */
   @state() private closedMs: number | undefined;
@@ -70,7 +70,7 @@ export class WsLocks extends LitElement {
         ended = new AbortController();
         const { signal } = ended;
         // Listening here costs the first page nothing.
-        const asked = (event: Event): void => void this.#ask((event as CustomEvent<LockQuestion>).detail);
+        const asked = (event: Event): void => void this.#ask((event as CustomEvent<RotationQuestion>).detail);
         this.getRootNode().addEventListener('lock-asked', asked, { signal });
         const timer = setTimeout(() => (this.hasLasted = true), enteringMs);
         signal.addEventListener('abort', () => clearTimeout(timer));
@@ -79,7 +79,7 @@ export class WsLocks extends LitElement {
     });
   }
 
-  async #ask(question: LockQuestion | AdminQuestion): Promise<void> {
+  async #ask(question: RotationQuestion | AdminQuestion): Promise<void> {
     if (question.type === 'admin') return this.session && askToMakeAdmin(this, this.session, question);
     await this.updateComplete;
     await this.dialog.ask(question);
@@ -158,7 +158,7 @@ export class WsLocks extends LitElement {
           : nameOf(lock.name);
     const went = news.went.filter(id => !lock.devices.some(({ deviceId }) => deviceId === id));
     const isOffer = lock.offeredMs === lock.wallMs && went.length > 0;
-    const { isLockHandedOver = true, hasLeftovers = false } = this.view?.mailbox ?? {};
+    const { isAccessListHandedOver = true, hasLeftovers = false } = this.view?.mailbox ?? {};
     const isErasure = lock.erasure?.isNew === true && went.length === 0;
     const links = earlierLinksOf(this.view?.mailbox, lock.offeredMs !== undefined);
     const out = namesOfRemoved(
@@ -170,12 +170,12 @@ export class WsLocks extends LitElement {
     const said = line(
       isErasure ? notices.erased(who, links) : text,
       this.#button(all.close, () => this.#markRead()),
-      isOffer ? words.leftMayConfirm : '',
-      hasLeftovers && !lock.keepsLink ? words.leftovers : '',
+      isOffer ? strings.leftMayConfirm : '',
+      hasLeftovers && !lock.keepsLink ? strings.leftovers : '',
     );
     if (lock.keepsLink && !isErasure) return { ...said, urgency: 'news', expires: who === undefined };
     const isDelivered =
-      isLockHandedOver && (who !== undefined || lock.devices.every(({ hasLock }) => hasLock));
+      isAccessListHandedOver && (who !== undefined || lock.devices.every(({ hasLock }) => hasLock));
     return isDelivered ? { ...said, urgency: 'news' } : said;
   }
 
@@ -201,14 +201,14 @@ export class WsLocks extends LitElement {
     if (declined?.isByAdmin !== true || close === undefined) return undefined;
     const name = nameOf(declined.name);
     const accept = this.#button(
-      words.acceptLate(name),
-      () => void session.locks().then(locks => locks.answer(true)),
+      strings.acceptLate(name),
+      () => void session.locks().then(access => access.answer(true)),
       'primary',
     );
     return line(
       notices.declined(name, declined.lost !== undefined),
       html`${close} ${declined.canAccept ? accept : nothing}`,
-      declined.canAccept ? '' : words.cannotAccept(name),
+      declined.canAccept ? '' : strings.cannotAccept(name),
     );
   }
 
@@ -225,11 +225,11 @@ export class WsLocks extends LitElement {
       void this.#ask({ type: 'remove', device: deviceId, name: owner, isLost: true });
     return line(
       [
-        words.lost(name, kind, owner === name ? undefined : owner),
-        ...words.reported(deviceLabel(kind, deviceId), owner),
+        strings.lost(name, kind, owner === name ? undefined : owner),
+        ...strings.reported(deviceLabel(kind, deviceId), owner),
       ],
-      html`${this.#button(words.keep(device, 1), keep)}
-      ${this.#button(`${words.remove(device, 1)}…`, remove, 'primary')}`,
+      html`${this.#button(strings.keep(device, 1), keep)}
+      ${this.#button(`${strings.remove(device, 1)}…`, remove, 'primary')}`,
     );
   }
 
@@ -240,7 +240,7 @@ export class WsLocks extends LitElement {
     return keepsEarlier && lacksRoom
       ? line(
           notices.noRoom(),
-          this.#button(words.deleteOldCopy, () => void mailbox?.withdrawEarlier(), 'primary'),
+          this.#button(strings.deleteOldCopy, () => void mailbox?.withdrawEarlier(), 'primary'),
         )
       : undefined;
   }
@@ -267,7 +267,7 @@ export class WsLocks extends LitElement {
     if (!admins.includes(session.deviceId) || admins.includes(asker.deviceId)) return undefined;
     const name = signerOf(session, asker);
     return this.#button(
-      words.removeAsker(name),
+      strings.removeAsker(name),
       () => void this.#ask({ type: 'remove', device: asker.deviceId, name }),
       'primary',
     );
@@ -278,14 +278,14 @@ export class WsLocks extends LitElement {
     const facts = [signerOf(session, leftBehind), leftBehind.wallMs, other] as const;
     if (session.isReader) return line(notices.takenOver(...facts));
     const separately = this.#button(
-      words.separately,
-      () => void session.locks().then(locks => locks.goOnSeparately()),
+      strings.separately,
+      () => void session.locks().then(access => access.goOnSeparately()),
       'action',
     );
     const remove = this.#removeAsker(session, leftBehind);
     return remove === undefined
-      ? line(notices.takenOver(...facts), separately, words.paused)
-      : line(notices.takeoverAccepted(...facts), html`${separately} ${remove}`, words.pausedAdmin);
+      ? line(notices.takenOver(...facts), separately, strings.paused)
+      : line(notices.takeoverAccepted(...facts), html`${separately} ${remove}`, strings.pausedAdmin);
   }
 
   #offer(session: SpaceSession, offer: Offer): Line {
@@ -294,7 +294,7 @@ export class WsLocks extends LitElement {
     const answer = (label: string, accepts: boolean): TemplateResult =>
       this.#button(
         label,
-        () => void session.locks().then(locks => locks.answer(accepts)),
+        () => void session.locks().then(access => access.answer(accepts)),
         accepts === isDoubtful ? '' : 'primary',
       );
     return line(text, html`${answer(no, false)} ${answer(yes, true)}`);
@@ -332,13 +332,13 @@ export class WsLocks extends LitElement {
 function earlierLinksOf(mailbox: SessionView['mailbox'], isOffer: boolean): EarlierLinks {
   if (mailbox === undefined) return 'ended';
   if (mailbox.keepsEarlier && !mailbox.isLockPending) return 'openOldCopy';
-  if (!mailbox.isLockHandedOver) return 'unconfirmed';
+  if (!mailbox.isAccessListHandedOver) return 'unconfirmed';
   return mailbox.hasLeftovers && isOffer ? 'openLeftovers' : 'ended';
 }
 
 const line = (text: NoticeText, buttons?: TemplateResult, ...details: string[]): Line => ({
   urgency: 'urgent',
-  content: html`<section aria-label=${words.label}>
+  content: html`<section aria-label=${strings.label}>
     ${lockIcon}
     <div class="says">${noticeText([...text, ...details])}</div>
     ${buttons === undefined ? nothing : html`<div class="buttons">${buttons}</div>`}

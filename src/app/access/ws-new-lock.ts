@@ -11,7 +11,7 @@ import { kindIn } from '../../space/access/device-kind.ts';
 import { deviceOf, type PublicKey } from '../../space/access/access-state.ts';
 import type { Locks } from '../../space/access/api.ts';
 import { type CodeAtStake, type Pairing, codesAtStake, pairingsOf } from '../../space/access/removal.ts';
-import type { SpaceLocks } from '../../space/access/space-access.ts';
+import type { SpaceAccess } from '../../space/access/space-access.ts';
 import { ownDevicesIn } from '../../space/recovery/lost-device.ts';
 import { Naming } from '../session/naming.ts';
 import { lostHref } from '../session/route.ts';
@@ -25,7 +25,7 @@ import { load, whenLoaded } from '../chunks.ts';
 import { knownName, namesOf } from './names.ts';
 import { isOlderCopy } from './older-copy.ts';
 import { factsOf, listedOf } from './device-facts.ts';
-import { makeLock } from './rotate-key.ts';
+import { rotateKey } from './rotate-key.ts';
 import {
   proposalFor,
   withChoice,
@@ -34,7 +34,7 @@ import {
   type Proposal,
   type Together,
 } from './staying.ts';
-import { words as all } from './strings.ts';
+import { strings as all } from './strings.ts';
 import { styles } from './ws-new-lock.styles.ts';
 import { showModal } from '../../ui/back.ts';
 import { isAdmin, type AdminQuestion } from './admins.ts';
@@ -42,9 +42,9 @@ import { guestLinksWarning } from '../documents/guest-links.ts';
 import { deviceLabel } from '../people/device-name.ts';
 import { errorText } from '../status/error-strings.ts';
 import { wholeListOf } from '../../ui/format.ts';
-import { words } from './rotation-strings.ts';
+import { strings } from './rotation-strings.ts';
 
-export type LockQuestion =
+export type RotationQuestion =
   /** `isLost`: only this device goes, and its person's others stay. */
   | { readonly type: 'remove'; readonly device: DeviceId; readonly name: string; readonly isLost?: boolean }
   | { readonly type: 'renew' }
@@ -54,7 +54,7 @@ export type LockQuestion =
 interface Asked {
   readonly session: SpaceSession;
   readonly locks: Locks;
-  readonly question: LockQuestion;
+  readonly question: RotationQuestion;
 }
 
 type Row = Listed & Proposal;
@@ -87,7 +87,7 @@ export class WsNewLock extends LitElement {
     asked => asked?.session.subscribe(() => void this.#read(asked)) ?? (() => undefined),
   );
 
-  async ask(question: LockQuestion): Promise<void> {
+  async ask(question: RotationQuestion): Promise<void> {
     const { session } = this;
     const locks = await session?.locks().catch((error: unknown) => {
       console.error(error);
@@ -196,7 +196,7 @@ export class WsNewLock extends LitElement {
     return rows?.map(({ deviceId }) => deviceId) ?? [];
   }
 
-  get #parts(): SpaceLocks | undefined {
+  get #parts(): SpaceAccess | undefined {
     return this.session?.runtime?.locks.loaded;
   }
 
@@ -218,7 +218,7 @@ export class WsNewLock extends LitElement {
   }
 
   async #lock(asked: Asked): Promise<void> {
-    const { session, locks, question } = asked;
+    const { session, locks: access, question } = asked;
     this.step = 'locking';
     this.failure = '';
     this.dialog.focus();
@@ -231,7 +231,7 @@ export class WsNewLock extends LitElement {
       this.undoes && question.type === 'remove'
         ? this.#together(question.device).filter(one => this.#those(false).includes(one))
         : [];
-    const refusal = await makeLock(session, locks, {
+    const refusal = await rotateKey(session, access, {
       ...(lost.length > 0 && this.#parts && { lost }),
       ...(codes.length > 0 && {
         keepCodes: codes.flatMap(({ fingerprint, isKept }) => (isKept ? fingerprint : [])),
@@ -248,7 +248,7 @@ export class WsNewLock extends LitElement {
       return;
     }
     // Share is open behind this dialog, and shows it.
-    if (question.type === 'renew') locks.link('edit');
+    if (question.type === 'renew') access.link('edit');
     this.dialog.close();
     if (undone.length > 0) (await whenLoaded('changes')).offerUndo(session, undone);
   }
@@ -266,12 +266,12 @@ export class WsNewLock extends LitElement {
   }
 
   #notFounder(asked: Asked): TemplateResult {
-    const { session, locks } = asked;
+    const { session, locks: access } = asked;
     const said = all.notFounder;
-    const { founder } = locks.state;
+    const { founder } = access.state;
     const name = knownName(session, founder);
     const isOld = founder === undefined;
-    const admins = locks.state.admins && wholeListOf(namesOf(session, locks.state.admins), 'or');
+    const admins = access.state.admins && wholeListOf(namesOf(session, access.state.admins), 'or');
     const takeOver = (): void => {
       void this.#choose(asked);
       this.dialog.focus();
@@ -288,12 +288,12 @@ export class WsNewLock extends LitElement {
   }
 
   #choice(asked: Asked): TemplateResult {
-    const { session, locks, question } = asked;
+    const { session, locks: access, question } = asked;
     const { rows } = this;
     const naming = new Naming(session);
     const [staying, open] = [this.#those(true), this.#those(undefined)];
-    const removesAdmin = this.#those(false).some(one => locks.state.admins?.includes(one));
-    const isFollowed = locks.state.isFounder || (isAdmin(session, locks.state) && !removesAdmin);
+    const removesAdmin = this.#those(false).some(one => access.state.admins?.includes(one));
+    const isFollowed = access.state.isFounder || (isAdmin(session, access.state) && !removesAdmin);
     const lost = lostFounder(asked);
     const [title, about, yes] = wordsOf(question);
     const isLocking = this.step === 'locking';
@@ -301,13 +301,13 @@ export class WsNewLock extends LitElement {
     // A dialog that says "Remove Eli" must not keep Eli.
     const keepsRemoved = removed !== undefined && staying.includes(removed.device);
     const count =
-      rows === undefined ? words.reads : words.count(staying.length + 1, rows.length + 1, open.length);
+      rows === undefined ? strings.reads : strings.count(staying.length + 1, rows.length + 1, open.length);
     const hasCopy = rows?.some(row => row.isAlwaysOn && staying.includes(row.deviceId)) === true;
     const mailbox = session.mailbox?.view;
     const mayMissGuests =
       rows !== undefined && question.type !== 'reading' && mailbox?.areGuestsKnown === false;
     const warning =
-      `${mayMissGuests ? words.unseenGuests(mailbox) : ''} ${this.warningFor(this.#those(false))}`.trim();
+      `${mayMissGuests ? strings.unseenGuests(mailbox) : ''} ${this.warningFor(this.#those(false))}`.trim();
     const endsGuestLinks = question.type === 'reading' ? '' : guestLinksWarning(session);
     const keepOpen = (): void => {
       this.chosen = new Map([...this.chosen, ...open.map(deviceId => [deviceId, true] as const)]);
@@ -315,11 +315,11 @@ export class WsNewLock extends LitElement {
     };
     return html`<h2 id="title">${lost === undefined ? title : all.takeOver.title}</h2>
       <p id="about">${lost === undefined ? nothing : all.takeOver.about} ${about}</p>
-      ${this.#own.length > 0 ? html`<p>${words.otherSpaces}</p>` : nothing}
-      ${isFollowed ? nothing : html`<p>${isAdmin(session, locks.state) ? words.adminOffer : `${words.offer} ${hasCopy ? words.offerCopy : ''}`}</p>`}
+      ${this.#own.length > 0 ? html`<p>${strings.otherSpaces}</p>` : nothing}
+      ${isFollowed ? nothing : html`<p>${isAdmin(session, access.state) ? strings.adminOffer : `${strings.offer} ${hasCopy ? strings.offerCopy : ''}`}</p>`}
       ${endsGuestLinks && html`<p>${endsGuestLinks}</p>`}
       <fieldset ?disabled=${isLocking}>
-        <legend>${words.stays}</legend>
+        <legend>${strings.stays}</legend>
         <div class="devices">
           ${repeat(
             rows ?? [],
@@ -328,18 +328,18 @@ export class WsNewLock extends LitElement {
           )}
           <label class="device">
             <input type="checkbox" checked disabled />
-            <span class="name">${words.own}</span><span class="line">${words.ownLine}</span>
+            <span class="name">${strings.own}</span><span class="line">${strings.ownLine}</span>
           </label>
         </div>
-        ${open.length < 2 ? nothing : html`<button type="button" class="button quiet" @click=${keepOpen}>${words.keepOpen(open.length)}</button>`}
+        ${open.length < 2 ? nothing : html`<button type="button" class="button quiet" @click=${keepOpen}>${strings.keepOpen(open.length)}</button>`}
       </fieldset>
-      ${question.type === 'reading' ? nothing : html`<p class="quiet">${words.secondBrowser(removed?.name)}</p>`}
+      ${question.type === 'reading' ? nothing : html`<p class="quiet">${strings.secondBrowser(removed?.name)}</p>`}
       ${removed && isFollowed ? this.#undoChoice(isLocking) : nothing}
       ${question.type === 'reading' ? nothing : this.#terms(session, isLocking)}
       ${warning === '' ? nothing : html`<p class="failure" role="alert">${warning}</p>`}
       <p class="failure" role="alert">${this.failure}</p>
       <div class="choices">
-        <p class="count" role="status">${isLocking ? words.busy : count}</p>
+        <p class="count" role="status">${isLocking ? strings.busy : count}</p>
         <button type="button" class="button" ?disabled=${isLocking} @click=${() => this.dialog.close()}>
           ${all.cancel}
         </button>
@@ -349,7 +349,7 @@ export class WsNewLock extends LitElement {
           ?disabled=${isLocking || rows === undefined || keepsRemoved || open.length > 0}
           @click=${() => void this.#lock(asked)}
         >
-          <span>${isFollowed ? yes : words.offerYes}</span>
+          <span>${isFollowed ? yes : strings.offerYes}</span>
         </button>
       </div>`;
   }
@@ -362,13 +362,13 @@ export class WsNewLock extends LitElement {
         .checked=${live(this.undoes)}
         @change=${() => (this.undoes = !this.undoes)}
       />
-      <span class="name">${words.undo[0]}</span> <span class="line">${words.undo[1]}</span>
+      <span class="name">${strings.undo[0]}</span> <span class="line">${strings.undo[1]}</span>
     </label>`;
   }
 
   /** The recovery codes that the lock would end, and what becomes of the old mailbox. */
   #terms(session: SpaceSession, isLocking: boolean): TemplateResult {
-    const said = words.codes;
+    const said = strings.codes;
     const codes = this.#codes.map(
       ({ fingerprint, deviceId, reason, isKept }) =>
         html`<label class="device">
@@ -389,7 +389,7 @@ export class WsNewLock extends LitElement {
         .checked=${live(this.withdrawsAtOnce)}
         @change=${() => (this.withdrawsAtOnce = !this.withdrawsAtOnce)}
       />
-      <span class="name">${words.atOnce[0]}</span> <span class="line">${words.atOnce[1]}</span>
+      <span class="name">${strings.atOnce[0]}</span> <span class="line">${strings.atOnce[1]}</span>
     </label>`;
     const list = html`<fieldset ?disabled=${isLocking}>
       <legend>${said.legend}</legend>
@@ -418,8 +418,8 @@ export class WsNewLock extends LitElement {
     const facts = html`<span class="name">${name}</span>
       <span class="line">${isAmbiguous ? label : nothing}${notes}${came}</span>
       <span class="line">${wrote}</span>
-      ${pairing && html`<span class="line reason">${words.pairing(pairing.fingerprint)}</span>`}
-      ${reason === undefined ? nothing : html`<span class="line reason">${words.reasons[reason]}</span>`}`;
+      ${pairing && html`<span class="line reason">${strings.pairing(pairing.fingerprint)}</span>`}
+      ${reason === undefined ? nothing : html`<span class="line reason">${strings.reasons[reason]}</span>`}`;
     if (row.stays !== undefined)
       return html`<label class="device">
         <input type="checkbox" .checked=${live(stays === true)} @change=${() => choose(stays !== true)} />
@@ -428,7 +428,7 @@ export class WsNewLock extends LitElement {
     const option = (to: boolean): TemplateResult =>
       html`<label>
         <input type="radio" name=${deviceId} .checked=${live(stays === to)} @change=${() => choose(to)} />
-        ${to ? words.keep : words.leave}
+        ${to ? strings.keep : strings.leave}
       </label>`;
     return html`<div class="device" role="radiogroup" aria-label=${name} aria-describedby="of-${deviceId}">
       <span class="mark" aria-hidden="true">${stays === undefined ? '?' : ''}</span>
@@ -459,12 +459,12 @@ function lostFounder({ session, locks: { state } }: Asked): DeviceId | undefined
   return isAdmin(session, state) ? undefined : state.founder;
 }
 
-function wordsOf(question: LockQuestion): readonly [title: string, about: string, yes: string] {
-  const { remove, renew, reading } = words;
+function wordsOf(question: RotationQuestion): readonly [title: string, about: string, yes: string] {
+  const { remove, renew, reading } = strings;
   switch (question.type) {
     case 'remove':
       if (question.isLost === true)
-        return [words.lost.title(question.name), words.lost.about, words.lost.yes];
+        return [strings.lost.title(question.name), strings.lost.about, strings.lost.yes];
       return [remove.title(question.name), remove.about(question.name), remove.yes(question.name)];
     case 'renew':
       return [renew.title, renew.about, renew.yes];
@@ -479,6 +479,6 @@ declare global {
   }
   interface HTMLElementEventMap {
     /** Load the locks' screens before telling it. */
-    'lock-asked': CustomEvent<LockQuestion | AdminQuestion>;
+    'lock-asked': CustomEvent<RotationQuestion | AdminQuestion>;
   }
 }

@@ -5,7 +5,7 @@ import type { LockSigner } from '../../space/access/api.ts';
 import { nameOf } from '../../ui/names.ts';
 import { styles } from '../sharing/ws-waiting.styles.ts';
 import { base } from '../../ui/base.styles.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 
 @customElement('ws-old-link')
 export class WsOldLink extends LitElement {
@@ -20,7 +20,7 @@ export class WsOldLink extends LitElement {
 
   override render(): TemplateResult | typeof nothing {
     if (this.leftOut === undefined) return nothing;
-    const { title, about, ask } = words.oldLink;
+    const { title, about, ask } = strings.oldLink;
     const name = nameOf(this.leftOut.name);
     return html`<section aria-labelledby="title">
       <h2 id="title" tabindex="-1">${title}</h2>

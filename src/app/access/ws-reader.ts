@@ -4,7 +4,7 @@ import { customElement } from 'lit/decorators.js';
 import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
 import { eyeIcon } from './icons.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import { styles } from './ws-reader.styles.ts';
 
 @customElement('ws-reader')
@@ -12,7 +12,7 @@ export class WsReader extends LitElement {
   static override styles = [base, styles];
 
   override render(): TemplateResult {
-    const { mark, about } = words.reader;
+    const { mark, about } = strings.reader;
     return html`<button type="button" title=${about} @click=${() => tell(this, 'remark-made', about)}>
       <span>${eyeIcon}${mark}</span>
     </button>`;

@@ -5,9 +5,9 @@ import { showModal } from '../../ui/back.ts';
 import { base } from '../../ui/base.styles.ts';
 import { dialogStyles } from '../../ui/dialog.styles.ts';
 import { saveFile } from '../../ui/save-file.ts';
-import type { SpaceSession, UnsharedWords } from '../session/space-session.ts';
+import type { SpaceSession, UnsharedText } from '../session/space-session.ts';
 import { eyeIcon } from './icons.ts';
-import { words as all } from './strings.ts';
+import { strings as all } from './strings.ts';
 import { styles } from './ws-locks.styles.ts';
 import { setUrgency } from '../status/urgency.ts';
 
@@ -39,12 +39,12 @@ export class WsUnshared extends LitElement {
   ];
 
   @property({ attribute: false }) session: SpaceSession | undefined;
-  @state() private documents: readonly UnsharedWords[] = [];
+  @state() private documents: readonly UnsharedText[] = [];
   @query('dialog') private dialog!: HTMLDialogElement;
 
   protected override willUpdate(changed: PropertyValues<this>): void {
     if (changed.has('session'))
-      this.session?.unsharedWords().then(documents => (this.documents = documents), console.error);
+      this.session?.unsharedText().then(documents => (this.documents = documents), console.error);
     setUrgency(this, this.documents.length > 0 ? 'urgent' : undefined);
   }
 

@@ -4,7 +4,7 @@ import type { PageSession } from '../session/document-session.ts';
 import { additionsOf } from './additions.ts';
 import { sessionAround } from './open-files.ts';
 
-export interface AttachPlace {
+export interface AttachTarget {
   /** Any element of the screen that asks. */
   readonly from: Element;
   readonly page: PageSession;
@@ -15,7 +15,7 @@ export interface AttachPlace {
 /** The links are written even if the editor has been closed meanwhile. Each has a line of its own.
  * Resolves with where the last one ends. */
 export async function attach(
-  { from, page, after }: AttachPlace,
+  { from, page, after }: AttachTarget,
   chosen: readonly File[],
 ): Promise<number | undefined> {
   const session = sessionAround(from);
@@ -29,11 +29,11 @@ export async function attach(
     const file = await added;
     if (file === undefined) continue;
     const text = page.text();
-    const at = anchor === undefined ? 0 : (page.placeOf(anchor)?.to ?? text.length);
+    const at = anchor === undefined ? 0 : (page.positionOf(anchor)?.to ?? text.length);
     const before = at === 0 || text[at - 1] === '\n' ? '' : '\n';
     const link = before + fileLinkOf(file.name, file.id);
     page.replace(at, at, text[at] === '\n' ? link : `${link}\n`);
     anchor = page.anchorOf(at, at + link.length);
   }
-  return anchor === after ? undefined : anchor && page.placeOf(anchor)?.to;
+  return anchor === after ? undefined : anchor && page.positionOf(anchor)?.to;
 }

@@ -6,7 +6,7 @@ import type { MenuItem } from '../../ui/ws-menu.ts';
 import { rowsOf } from '../../workspace/model/folders.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { fileListOf, listedFiles, moveFile } from './listed-files.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 
 export function organiseItems(session: SpaceSession, id: string): MenuItem[] {
   const file = listedFiles(session).find(one => one.id === id);
@@ -15,13 +15,13 @@ export function organiseItems(session: SpaceSession, id: string): MenuItem[] {
   const rename = async (): Promise<void> => {
     const form = await askFor(
       {
-        title: words.organise.renameTitle,
-        text: words.organise.renameHelp,
-        no: words.cancel,
-        yes: words.organise.rename,
+        title: strings.organise.renameTitle,
+        text: strings.organise.renameHelp,
+        no: strings.cancel,
+        yes: strings.organise.rename,
       },
       html`<label
-        >${words.organise.name}<input name="name" required pattern=".*\\S.*" value=${file.name}
+        >${strings.organise.name}<input name="name" required pattern=".*\\S.*" value=${file.name}
       /></label>`,
     );
     if (form === undefined) return;
@@ -32,10 +32,10 @@ export function organiseItems(session: SpaceSession, id: string): MenuItem[] {
   };
   const move = async (): Promise<void> => {
     const form = await askFor(
-      { title: words.organise.moveTitle, text: file.name, no: words.cancel, yes: words.organise.move },
+      { title: strings.organise.moveTitle, text: file.name, no: strings.cancel, yes: strings.organise.move },
       html`<label
-        >${words.organise.folder}<select name="folder">
-          <option value="">${words.organise.noFolder}</option>
+        >${strings.organise.folder}<select name="folder">
+          <option value="">${strings.organise.noFolder}</option>
           ${folders.map(({ folder, depth }) => html`<option value=${folder?.key ?? ''} ?selected=${folder?.key === file.folder}>${'\u2003'.repeat(depth)}${folder?.title}</option>`)}
         </select></label
       >`,
@@ -43,7 +43,7 @@ export function organiseItems(session: SpaceSession, id: string): MenuItem[] {
     if (form !== undefined) moveFile(session, id, (form.get('folder') as string) || undefined);
   };
   return [
-    { label: words.organise.renameMenu, run: () => void rename() },
-    { label: words.organise.moveMenu, disabled: folders.length === 0, run: () => void move() },
+    { label: strings.organise.renameMenu, run: () => void rename() },
+    { label: strings.organise.moveMenu, disabled: folders.length === 0, run: () => void move() },
   ];
 }

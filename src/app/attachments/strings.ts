@@ -9,7 +9,7 @@ import { t } from '../../ui/messages.ts';
 import { quoted } from '../../ui/quote-strings.ts';
 import { nameOf } from '../../ui/names.ts';
 
-export const words = {
+export const strings = {
   title: t('files.title', 'Files'),
   close: t('files.close', 'Close'),
   add: t('files.add', 'Add files…'),
@@ -150,7 +150,7 @@ export function transferSentence({ size }: SpaceFile, status: FileStatus): strin
   });
   if (local === 'waiting')
     return `${damage}${holders.some(({ isReachable }) => isReachable) ? t('files.transfer.queued', 'Waiting for its turn') : t('files.transfer.noHolder', 'Waiting for a device that has it')}${receivedBytes > 0 ? `, ${done}` : ''}`;
-  const left = secondsLeft === undefined ? '' : `, ${words.left(secondsLeft)}`;
+  const left = secondsLeft === undefined ? '' : `, ${strings.left(secondsLeft)}`;
   return `${damage}${done}${left}${isRelayed ? `. ${t('files.transfer.relayed', 'Slow, because it goes through the server')}` : ''}`;
 }
 

@@ -5,7 +5,7 @@ import { base } from '../../ui/base.styles.ts';
 import { Following } from '../../ui/following.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { additionsOf, type Addition } from './additions.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 
 const shownMax = 4;
 
@@ -63,10 +63,10 @@ export class WsAdding extends LitElement {
 
   #progress({ name, share, startedMs = Infinity }: Addition): TemplateResult {
     const seconds = (performance.now() - startedMs) / 1000;
-    const left = seconds > 1 && share > 0 ? `, ${words.left((seconds * (1 - share)) / share)}` : '';
+    const left = seconds > 1 && share > 0 ? `, ${strings.left((seconds * (1 - share)) / share)}` : '';
     return html`<div>
-      <p>${words.adding(name)}${left}</p>
-      <progress aria-label=${words.adding(name)} value=${share}></progress>
+      <p>${strings.adding(name)}${left}</p>
+      <progress aria-label=${strings.adding(name)} value=${share}></progress>
     </div>`;
   }
 
@@ -81,7 +81,7 @@ export class WsAdding extends LitElement {
           html`<li>
             ${addition.failure === undefined ? this.#progress(addition) : html`<p role="alert">${addition.failure}</p>`}
             <button type="button" class="button quiet" @click=${() => additions.dismiss(addition)}>
-              ${addition.failure === undefined ? words.cancel : words.dismiss}
+              ${addition.failure === undefined ? strings.cancel : strings.dismiss}
             </button>
           </li>`,
       )}

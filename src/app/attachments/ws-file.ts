@@ -17,7 +17,7 @@ import {
   failureSentence,
   releaseSentence,
   transferSentence,
-  words,
+  strings,
 } from './strings.ts';
 import { styles } from './ws-file.styles.ts';
 import { organiseItems } from './organise.ts';
@@ -105,18 +105,18 @@ export class WsFile extends LitElement {
   #menu(file: SpaceFile): MenuItem[] {
     const free = async (): Promise<string> => releaseSentence(await file.freeUpSpace());
     const copy = (): Promise<string> =>
-      navigator.clipboard.writeText(fileLinkOf(file.name, file.id)).then(() => words.copied);
+      navigator.clipboard.writeText(fileLinkOf(file.name, file.id)).then(() => strings.copied);
     const items: MenuItem[] = [
       file.status.local === 'here'
-        ? { label: words.free, run: () => void this.#say(file, words.asking, free) }
-        : { label: words.keep, run: () => void this.#withContent(file, () => undefined) },
+        ? { label: strings.free, run: () => void this.#say(file, strings.asking, free) }
+        : { label: strings.keep, run: () => void this.#withContent(file, () => undefined) },
     ];
     if (this.#files.session?.isReader === true) return items;
     return [
       ...items,
       ...(this.#files.session ? organiseItems(this.#files.session, file.id) : []),
-      { label: words.copyLink, run: () => void this.#say(file, '', copy) },
-      { label: words.delete, removes: true, run: () => file.delete() },
+      { label: strings.copyLink, run: () => void this.#say(file, '', copy) },
+      { label: strings.delete, removes: true, run: () => file.delete() },
     ];
   }
 
@@ -124,7 +124,7 @@ export class WsFile extends LitElement {
     return html`<button
       type="button"
       class="button quiet"
-      aria-label=${words.actionOn(label, file.name)}
+      aria-label=${strings.actionOn(label, file.name)}
       @click=${run}
     >
       ${label}
@@ -134,7 +134,7 @@ export class WsFile extends LitElement {
     if (file.isDeleted) {
       const canRestore =
         this.#files.session?.isReader === false && (file.restorableUntilMs ?? 0) > Date.now();
-      return canRestore ? this.#button(words.restore, file, () => file.restore()) : nothing;
+      return canRestore ? this.#button(strings.restore, file, () => file.restore()) : nothing;
     }
     const kind = mediaOf(file)?.kind;
     const cancel = (): void => {
@@ -143,10 +143,10 @@ export class WsFile extends LitElement {
     };
     const download = (): void => void this.#withContent(file, blob => saveFile(file.name, typed(blob)));
     const isMoving = (local === 'fetching' || local === 'waiting') && !isRepairing;
-    return html`${isMoving ? this.#button(words.cancel, file, cancel) : nothing}
-      ${kind === undefined || this.url !== undefined ? nothing : this.#button(words.show[kind], file, () => this.#show(file, true))}
-      ${this.#button(words.download, file, download)}
-      <ws-menu label=${words.moreFor(file.name)} .items=${() => this.#menu(file)}>${icons.more}</ws-menu>`;
+    return html`${isMoving ? this.#button(strings.cancel, file, cancel) : nothing}
+      ${kind === undefined || this.url !== undefined ? nothing : this.#button(strings.show[kind], file, () => this.#show(file, true))}
+      ${this.#button(strings.download, file, download)}
+      <ws-menu label=${strings.moreFor(file.name)} .items=${() => this.#menu(file)}>${icons.more}</ws-menu>`;
   }
 
   #player(file: SpaceFile): unknown {
@@ -155,7 +155,7 @@ export class WsFile extends LitElement {
     const failed = (): void => {
       this.#hide();
       this.#wasShown = true;
-      this.remark = words.cannotPlay;
+      this.remark = strings.cannotPlay;
     };
     const kind = mediaOf(file)?.kind;
     if (kind === 'image') return html`<img src=${url} alt=${file.name} draggable="false" @error=${failed} />`;
@@ -171,13 +171,13 @@ export class WsFile extends LitElement {
       return html`<div class="file">
         <div class="facts">
           <bdi class="name"><slot></slot></bdi>
-          <p>${words.unlisted}</p>
+          <p>${strings.unlisted}</p>
         </div>
       </div>`;
     const { status } = file;
     const tone = status.isSafe ? 'safe' : status.holders.length === 0 ? 'broken' : 'waiting';
     const isChecking = this.waiting !== undefined && status.local === 'here' && this.url === undefined;
-    const transfer = isChecking ? words.checking : transferSentence(file, status);
+    const transfer = isChecking ? strings.checking : transferSentence(file, status);
     return html`<div class="file" role="group" aria-label=${file.name}>
       ${this.#player(file)}
       <div class="facts">

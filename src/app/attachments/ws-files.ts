@@ -13,7 +13,7 @@ import type { SpaceSession } from '../session/space-session.ts';
 import { additionsOf } from './additions.ts';
 import { chooseFiles } from './entrance.ts';
 import { FilesController } from './files-controller.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 
 const pageLength = 50;
 const searchFrom = 10;
@@ -91,7 +91,7 @@ class WsFiles extends LitElement {
           ({ id }) => html`<li><ws-file listed file=${id}></ws-file></li>`,
         )}
       </ul>
-      ${more > 0 ? html`<button type="button" class="button quiet" @click=${() => (this.shownMax += pageLength)}>${words.more(more)}</button>` : nothing}`;
+      ${more > 0 ? html`<button type="button" class="button quiet" @click=${() => (this.shownMax += pageLength)}>${strings.more(more)}</button>` : nothing}`;
   }
 
   #choice<Key extends keyof FilePolicy>(
@@ -104,7 +104,7 @@ class WsFiles extends LitElement {
       this.requestUpdate();
     };
     return html`<label>
-      ${words[key]}
+      ${strings[key]}
       <select ?disabled=${this.session.isReader} @change=${chosen}>
         ${options.map(([value, label]) => html`<option .selected=${live(files.policy[key] === value)}>${label}</option>`)}
       </select>
@@ -116,38 +116,38 @@ class WsFiles extends LitElement {
     const [all, deleted] = [files.list(), files.list({ deleted: true })];
     const bytes = (some: readonly SpaceFile[]): number => some.reduce((sum, { size }) => sum + size, 0);
     const here = [...all, ...deleted].filter(({ status }) => status.local === 'here');
-    const none = isReader ? words.noneToRead : words.none;
+    const none = isReader ? strings.noneToRead : strings.none;
     const seek = ({ currentTarget }: Event): void => {
       this.sought = (currentTarget as HTMLInputElement).value;
     };
     return html`<div class="bar">
-        <p>${all.length === 0 ? none : words.summary(all.length, bytes(all), bytes(here))}</p>
+        <p>${all.length === 0 ? none : strings.summary(all.length, bytes(all), bytes(here))}</p>
         <button type="button" class="button" ?hidden=${isReader} @click=${() => chooseFiles(this.#add)}>
-          ${icons.upload}${words.add}
+          ${icons.upload}${strings.add}
         </button>
       </div>
       <ws-adding .session=${this.session}></ws-adding>
       <input
         type="search"
-        aria-label=${words.find}
-        placeholder=${words.find}
+        aria-label=${strings.find}
+        placeholder=${strings.find}
         ?hidden=${all.length < searchFrom && this.sought === ''}
         .value=${this.sought}
         @input=${seek}
       />
       ${this.#list(all)}
       <details ?hidden=${deleted.length === 0}>
-        <summary>${words.deletedTitle(deleted.length)}</summary>
+        <summary>${strings.deletedTitle(deleted.length)}</summary>
         ${this.#list(deleted)}
       </details>
       <details>
-        <summary>${words.advanced}</summary>
-        <h3>${words.setting}</h3>
-        ${this.#choice(files, 'copies', words.copiesOptions)}
-        ${this.#choice(files, 'safe', words.safeOptions)}
-        <p class="quiet">${words.aboutSafe[files.policy.safe]}</p>
+        <summary>${strings.advanced}</summary>
+        <h3>${strings.setting}</h3>
+        ${this.#choice(files, 'copies', strings.copiesOptions)}
+        ${this.#choice(files, 'safe', strings.safeOptions)}
+        <p class="quiet">${strings.aboutSafe[files.policy.safe]}</p>
       </details>
-      <p class="quiet">${words.notInBackups}</p>`;
+      <p class="quiet">${strings.notInBackups}</p>`;
   }
 
   override render(): TemplateResult {
@@ -160,9 +160,9 @@ class WsFiles extends LitElement {
       @close=${() => this.remove()}
     >
       <div class="head">
-        <h2 id="title">${words.title}</h2>
+        <h2 id="title">${strings.title}</h2>
         <button type="button" class="close" @click=${() => this.renderRoot.querySelector('dialog')?.close()}>
-          ${icons.close}<span class="sr-only">${words.close}</span>
+          ${icons.close}<span class="sr-only">${strings.close}</span>
         </button>
       </div>
       ${files === undefined ? nothing : this.#content(files)}

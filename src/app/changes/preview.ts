@@ -2,7 +2,7 @@
 import { isEdit, type UndoStep } from '../../workspace/changes/plan-undo.ts';
 import type { Subject } from '../../workspace/changes/space-layout.ts';
 import { shownExcerpt } from '../../workspace/text/shown-text.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import { recordedTitle } from '../documents/dates/local-dates.ts';
 
 const excerptLetters = 120;
@@ -29,17 +29,17 @@ export function stepsIn(section: Section, steps: readonly UndoStep[]): UndoStep[
 }
 
 function sentencesOf({ effect, title = '', text, earlier = '' }: UndoStep): string[] {
-  if (effect === 'renamed' && title === '') return [words.unnamed];
+  if (effect === 'renamed' && title === '') return [strings.unnamed];
   const removed = excerptOf(text?.removed ?? '');
   const restored = excerptOf(text?.restored ?? '');
-  const quotes = [removed && words.textRemoved(removed), restored && words.textRestored(restored)].filter(
+  const quotes = [removed && strings.textRemoved(removed), restored && strings.textRestored(restored)].filter(
     Boolean,
   );
   if (effect === 'text' && quotes.length > 0) return quotes;
   const isComment = effect === 'comment-deleted' || effect === 'comment-kept';
-  const sentence = words.effects[effect](isComment ? excerptOf(title) : recordedTitle(title));
+  const sentence = strings.effects[effect](isComment ? excerptOf(title) : recordedTitle(title));
   // In full, since people copy from it what they want back.
-  return [earlier.trim() === '' ? sentence : `${sentence}\n${words.before(earlier.trim())}`];
+  return [earlier.trim() === '' ? sentence : `${sentence}\n${strings.before(earlier.trim())}`];
 }
 
 export function previewOf(steps: readonly UndoStep[]): Map<Subject, Set<string>> {

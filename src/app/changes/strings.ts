@@ -3,7 +3,7 @@ import type { Action } from '../../workspace/changes/list-changes.ts';
 import type { Effect } from '../../workspace/changes/plan-undo.ts';
 import { t } from '../../ui/messages.ts';
 
-export const words = {
+export const strings = {
   listTitle: (name: string): string => t('changes.listTitle', 'Changes by {name}', { name }),
   undoTitle: (name: string): string => t('changes.undoTitle', 'Undo changes by {name}', { name }),
   reading: t('changes.reading', 'Reading the history…'),

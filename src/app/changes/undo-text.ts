@@ -16,7 +16,7 @@ export function undoText(
 ): () => void {
   const page = session.pageOf(textId);
   const text = page.crdt();
-  const going = page.shownPlaces(edit.inserted);
+  const going = page.shownPositions(edit.inserted);
   const contested = openConflicts(session, textId).flatMap(({ key, from, to, versions }) => {
     const others = versions.filter(({ author }) => !devices.some(device => device === author));
     if (
@@ -32,7 +32,7 @@ export function undoText(
   takeBack(page, edit, true);
   return () => {
     for (const { value, ...anchor } of contested) {
-      const { from = 0, to = 0 } = page.placeOf(anchor) ?? {};
+      const { from = 0, to = 0 } = page.positionOf(anchor) ?? {};
       // More than the rest of the value may have come back here.
       if (/\s/.test(text.slice(from, to))) page.replace(from, from, `${value} `);
       else page.replace(from, to, value);

@@ -22,7 +22,7 @@ import { undosInForce } from '../session/undos.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { losesMore, previewOf, stepsIn, type Section } from './preview.ts';
 import { undoText } from './undo-text.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import { styles } from './ws-changes.styles.ts';
 
 type Stage = 'list' | 'preview' | 'done';
@@ -149,13 +149,13 @@ class WsChanges extends LitElement {
   }
 
   #titleOf(subject: Subject): string {
-    if (subject === 'catalogue') return words.subjects.catalogue;
-    if (subject === 'files') return words.subjects.files;
+    if (subject === 'catalogue') return strings.subjects.catalogue;
+    if (subject === 'files') return strings.subjects.files;
     const entry = this.#entries.get(subject);
-    return entry === undefined ? words.untitled : shownTitleOf(this.session, entry);
+    return entry === undefined ? strings.untitled : shownTitleOf(this.session, entry);
   }
   #sentenceOf({ action, subject }: ListedChange): string {
-    return words.actions[action](this.#titleOf(subject));
+    return strings.actions[action](this.#titleOf(subject));
   }
 
   /** An undo without edits still counts when the next person is undone, unless an earlier one covers the same. */
@@ -175,17 +175,17 @@ class WsChanges extends LitElement {
   get #heading(): string {
     const naming = new Naming(this.session);
     const name = listOf(this.people.map(([device]) => naming.label(device as DeviceId, undefined, 'full')));
-    if (this.takingBack) return words.takeBackTitle(name);
-    return this.stage === 'list' ? words.listTitle(name) : words.undoTitle(name);
+    if (this.takingBack) return strings.takeBackTitle(name);
+    return this.stage === 'list' ? strings.listTitle(name) : strings.undoTitle(name);
   }
 
   get #status(): string {
-    if (this.work !== 'idle') return words[this.work];
-    if (this.stage === 'done') return this.takingBack ? words.takenBack : words.done;
-    if (this.isOutdated) return words.previewChanged;
+    if (this.work !== 'idle') return strings[this.work];
+    if (this.stage === 'done') return this.takingBack ? strings.takenBack : strings.done;
+    if (this.isOutdated) return strings.previewChanged;
     if (this.takingBack) return '';
-    if (this.list.changes.length === 0) return words.none;
-    return this.stage === 'preview' && !this.#hasEffect ? words.nothingToUndo : '';
+    if (this.list.changes.length === 0) return strings.none;
+    return this.stage === 'preview' && !this.#hasEffect ? strings.nothingToUndo : '';
   }
 
   #changes(): TemplateResult {
@@ -200,8 +200,8 @@ class WsChanges extends LitElement {
       this.#isTimeChosen = true;
       this.#run(() => this.#plan());
     };
-    return html`<p>${words.about}</p>
-      <label for="since">${words.since}</label>
+    return html`<p>${strings.about}</p>
+      <label for="since">${strings.since}</label>
       <select id="since" @change=${choose}>
         ${this.list.changes.map(change => html`<option value=${change.fromMs} .selected=${change.fromMs === this.sinceMs}>${whenOf(change.fromMs, Date.now())} · ${this.#sentenceOf(change)}</option>`)}
       </select>
@@ -228,14 +228,14 @@ class WsChanges extends LitElement {
     };
     if (others.length === 0) return nothing;
     return html`<details>
-      <summary>${words.others}</summary>
+      <summary>${strings.others}</summary>
       ${others.map(checkboxOf)}
     </details>`;
   }
 
   #commentsChoice(): TemplateResult | typeof nothing {
     if (!this.keepsComments && !this.steps.some(({ effect }) => effect === 'comment-deleted')) return nothing;
-    return this.#checkbox(words.keepComments, this.keepsComments, () => {
+    return this.#checkbox(strings.keepComments, this.keepsComments, () => {
       this.keepsComments = !this.keepsComments;
       this.#run(() => this.#plan());
     });
@@ -244,8 +244,8 @@ class WsChanges extends LitElement {
   #nothingYet(): TemplateResult | typeof nothing {
     const isPlanned = this.stage === 'preview' && this.work === 'idle' && this.list.changes.length > 0;
     if (!isPlanned || this.takingBack || this.steps.some(isEdit) || !this.#hasEffect) return nothing;
-    return html`<h3>${words.willDo}</h3>
-      <p class="note">${words.nothingYet}</p>`;
+    return html`<h3>${strings.willDo}</h3>
+      <p class="note">${strings.nothingYet}</p>`;
   }
 
   #link(subject: Subject): TemplateResult | string {
@@ -287,18 +287,18 @@ class WsChanges extends LitElement {
   #mainButton(): TemplateResult | typeof nothing {
     if (!mayManage(this.session)) return nothing;
     if (this.takingBack)
-      return this.stage === 'done' ? nothing : this.#button(words.takeBack, 'primary', () => this.#undo());
+      return this.stage === 'done' ? nothing : this.#button(strings.takeBack, 'primary', () => this.#undo());
     if (this.list.changes.length === 0) return nothing;
     if (this.stage === 'done')
-      return this.#button(words.offerTakeBack, '', () => {
+      return this.#button(strings.offerTakeBack, '', () => {
         this.takingBack = undosInForce(this.session).find(({ id }) => id === this.#undoId);
         this.stage = 'preview';
         this.steps = [];
         return this.#plan();
       });
     if (this.stage === 'preview')
-      return this.#hasEffect ? this.#button(words.undo, 'primary', () => this.#undo()) : nothing;
-    return this.#button(words.offer, 'primary', () => {
+      return this.#hasEffect ? this.#button(strings.undo, 'primary', () => this.#undo()) : nothing;
+    return this.#button(strings.offer, 'primary', () => {
       this.stage = 'preview';
       return this.#plan();
     });
@@ -310,16 +310,16 @@ class WsChanges extends LitElement {
     return html`<dialog aria-labelledby="title" tabindex="-1" @close=${() => this.remove()}>
       <h2 id="title">${this.#heading}</h2>
       ${stage === 'list' ? this.#changes() : nothing}
-      ${stage === 'preview' && takingBack ? html`<p>${words.aboutTakeBack}</p>` : nothing}
+      ${stage === 'preview' && takingBack ? html`<p>${strings.aboutTakeBack}</p>` : nothing}
       ${stage === 'preview' && !takingBack && list.changes.length > 0 ? this.#since() : nothing}
-      ${stage !== 'done' && !takingBack && list.hasEarlier ? this.#button(words.earlier, 'quiet', () => this.#readList()) : nothing}
-      ${reachesErasure ? html`<p class="note">${words.erased}</p>` : nothing}
+      ${stage !== 'done' && !takingBack && list.hasEarlier ? this.#button(strings.earlier, 'quiet', () => this.#readList()) : nothing}
+      ${reachesErasure ? html`<p class="note">${strings.erased}</p>` : nothing}
       <p role="status">${this.#status}</p>
-      ${this.#nothingYet()} ${this.#preview(takingBack ? words.willChange : words.willDo, 'changes')}
-      ${this.#preview(words.forGood, 'forGood')} ${this.#preview(words.willStay, 'stays')}
+      ${this.#nothingYet()} ${this.#preview(takingBack ? strings.willChange : strings.willDo, 'changes')}
+      ${this.#preview(strings.forGood, 'forGood')} ${this.#preview(strings.willStay, 'stays')}
       <div class="choices">
         <button type="button" class="button" @click=${() => this.dialog.close()}>
-          ${stage === 'preview' ? words.cancel : words.close}
+          ${stage === 'preview' ? strings.cancel : strings.close}
         </button>
         ${this.#mainButton()}
       </div>

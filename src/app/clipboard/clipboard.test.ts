@@ -5,7 +5,7 @@ import { userEvent } from 'vitest/browser';
 import '../../ui/tokens.css';
 import { openEditor } from '../editor/editor.ts';
 import { shownPictures } from '../editor/preview/images.ts';
-import { ImageShelf, preview } from '../editor/preview/preview.ts';
+import { ImageStore, preview } from '../editor/preview/preview.ts';
 import { markdownType } from '../editor/transfer/copy.ts';
 import { imageIdOf } from '../images/image-store.ts';
 import { eventually } from '../testing/eventually.ts';
@@ -20,7 +20,7 @@ afterEach(() => {
 });
 
 /** `text`: what is between `[[` and `]]` is selected; `¦` is the caret. */
-function open(text = '', shelf = new ImageShelf(new PlainSession())) {
+function open(text = '', imageStore = new ImageStore(new PlainSession())) {
   const anchor = Math.max(0, text.indexOf('[['), text.indexOf('¦'));
   const head = text.includes('[[') ? text.indexOf(']]') - 2 : anchor;
   const page = new PlainPage(text.replace(/\[\[|\]\]|¦/g, ''));
@@ -34,7 +34,7 @@ function open(text = '', shelf = new ImageShelf(new PlainSession())) {
     values: new PlainValues(),
     onComment: () => undefined,
     onTitle: () => undefined,
-    extensions: [shownPictures(shelf), clipboard({ shelf, say: words => said.push(words) })],
+    extensions: [shownPictures(imageStore), clipboard({ imageStore, say: words => said.push(words) })],
     preview,
   });
   const { view } = editor;
@@ -42,7 +42,7 @@ function open(text = '', shelf = new ImageShelf(new PlainSession())) {
   view.dispatch({ selection: { anchor, head } });
   ends.push(() => {
     editor.close();
-    shelf.close();
+    imageStore.close();
     parent.remove();
   });
   const becomes = (expected: string | RegExp) =>
@@ -51,7 +51,7 @@ function open(text = '', shelf = new ImageShelf(new PlainSession())) {
         ? expect(page.text()).toBe(expected)
         : expect(page.text()).toMatch(expected),
     );
-  return { page, parent, view, said, shelf, becomes };
+  return { page, parent, view, said, shelf: imageStore, becomes };
 }
 
 type Data = Readonly<Record<string, string>>;

@@ -5,12 +5,12 @@ import type { PictureTaker } from '../images/store-picture.ts';
 import { copies } from './copy.ts';
 import { pastes } from './paste.ts';
 import { pictureFiles, pictureTaker } from './pictures.ts';
-import { places } from './text-anchors.ts';
+import { pasteTargets } from './text-anchors.ts';
 
 export const clipboard = (taker: PictureTaker): Extension => [
   roomOnPage(taker.say),
   pictureTaker.of(taker),
-  places,
+  pasteTargets,
   pictureFiles,
   pastes,
   copies,

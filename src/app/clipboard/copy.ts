@@ -5,7 +5,7 @@
 import type { Extension } from '@codemirror/state';
 import { ViewPlugin, type EditorView } from '@codemirror/view';
 import { fragmentOf } from '../page/as-html.ts';
-import type { ImageShelf } from '../images/image-store.ts';
+import type { ImageStore } from '../images/image-store.ts';
 import { encodeMarkdown, markdownAttribute, markdownType } from '../editor/transfer/copy.ts';
 import { pictureTaker } from './pictures.ts';
 import { isInCode } from '../editor/transfer/surroundings.ts';
@@ -14,8 +14,8 @@ import { isInCode } from '../editor/transfer/surroundings.ts';
 const unitsMax = 400_000;
 
 /** Undefined: nothing in it is more than its words. */
-function htmlOf(text: string, shown: string, shelf: ImageShelf): string | undefined {
-  const fragment = fragmentOf(text, shelf);
+function htmlOf(text: string, shown: string, imageStore: ImageStore): string | undefined {
+  const fragment = fragmentOf(text, imageStore);
   if (text === shown && fragment.querySelector(':not(p, br)') === null) return undefined;
   const box = document.createElement('div');
   box.setAttribute(markdownAttribute, encodeMarkdown(text));
@@ -42,10 +42,10 @@ class Copies {
   #copied({ clipboardData, defaultPrevented }: ClipboardEvent): void {
     const { state } = this.#view;
     const text = clipboardData?.getData(markdownType) ?? '';
-    const shelf = state.facet(pictureTaker)?.shelf;
-    if (clipboardData === null || !defaultPrevented || shelf === undefined) return;
+    const imageStore = state.facet(pictureTaker)?.imageStore;
+    if (clipboardData === null || !defaultPrevented || imageStore === undefined) return;
     if (text === '' || text.length > unitsMax || isInCode(state)) return;
-    const html = htmlOf(text, clipboardData.getData('text/plain'), shelf);
+    const html = htmlOf(text, clipboardData.getData('text/plain'), imageStore);
     if (html !== undefined) clipboardData.setData('text/html', html);
   }
 }

@@ -5,7 +5,7 @@
 import { literalText } from '../../workspace/text/stored-text.ts';
 import { cleanText } from '../documents/markdown-files.ts';
 import { pictureInUrl } from '../images/data-url.ts';
-import { shelved, wordsOf, type PictureTaker } from '../images/store-picture.ts';
+import { storePicture, wordsOf, type PictureTaker } from '../images/store-picture.ts';
 import { isBeside } from '../documents/file-names.ts';
 import { tableOf } from './cells.ts';
 import { holdsPictures, type Clip } from './clip.ts';
@@ -13,7 +13,7 @@ import { codeOf, isCode } from './editor-code.ts';
 import { markdownFromHtml, type FromHtml, type NamedPicture } from './html-to-markdown.ts';
 import { withPictures } from './pictures-in-text.ts';
 import { picturesInRtf } from './rtf-pictures.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 
 /** Undefined: the plain text may be Markdown. */
 export async function formatted(clip: Clip, taker: PictureTaker): Promise<string | undefined> {
@@ -23,10 +23,10 @@ export async function formatted(clip: Clip, taker: PictureTaker): Promise<string
   const local = localPictures(clip);
   const take = async ({ source, words }: NamedPicture): Promise<readonly string[] | undefined> => {
     const picture = pictureInUrl(source) ?? (isLocal.test(source) ? local.shift() : undefined);
-    return picture && shelved(picture, wordsOf(words), taker);
+    return picture && storePicture(picture, wordsOf(words), taker);
   };
   const { markdown, isPlain, linked, missing } = await markdownFromHtml(clip.html, take);
-  const remarks = [linked > 0 && words.linked(linked), missing > 0 && words.missing(missing)];
+  const remarks = [linked > 0 && strings.linked(linked), missing > 0 && strings.missing(missing)];
   const said = remarks.filter(remark => remark !== false).join(' ');
   if (said !== '') taker.say(said);
   const hasText = clip.text.trim() !== '';

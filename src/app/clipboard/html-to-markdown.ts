@@ -11,7 +11,7 @@ import { safeHref } from '../../workspace/export/safe-href.ts';
 import { groupsOf, isTypewritten, shape } from './foreign-tree.ts';
 import { styleOf, treeOf } from './html-tree.ts';
 import { writeMarkdown, type Image, type Node } from './write-markdown.ts';
-import { words as pasteWords } from './strings.ts';
+import { strings as pasteWords } from './strings.ts';
 
 /** A picture as the HTML names it: `data:`, `https:`, `file:`, or a path beside the file. */
 export interface NamedPicture {

@@ -9,9 +9,9 @@ import { isPlainAsked, typedMarkdown } from '../editor/transfer/paste.ts';
 import { imageIdOf } from '../images/image-store.ts';
 import { clipOf, holdsPictures, isFormatted, isPictures, type Clip } from './clip.ts';
 import { insertPictures, pictureTaker } from './pictures.ts';
-import { openPlace } from './text-anchors.ts';
+import { openPasteTarget } from './text-anchors.ts';
 import { isInCode } from '../editor/transfer/surroundings.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 
 const load = () => import('./formatted.ts');
 
@@ -51,8 +51,8 @@ const isCells = (text: string): boolean =>
 async function insertFormatted(view: EditorView, clip: Clip): Promise<void> {
   const taker = view.state.facet(pictureTaker);
   if (taker === undefined) return;
-  const place = openPlace(view);
-  place.say(words.reading);
+  const place = openPasteTarget(view);
+  place.say(strings.reading);
   let markdown: string | undefined;
   try {
     markdown = await (await load()).formatted(clip, taker);
@@ -67,10 +67,10 @@ async function insertFormatted(view: EditorView, clip: Clip): Promise<void> {
  * A page names its pictures, and another space does not have them. The copied HTML does.
  */
 async function bringPictures(view: EditorView, { text, html }: Clip): Promise<void> {
-  const shelf = view.state.facet(pictureTaker)?.shelf;
+  const imageStore = view.state.facet(pictureTaker)?.imageStore;
   const ids = [...text.matchAll(/peerloom:[0-9a-f]{32}/g)].flatMap(([address]) => imageIdOf(address) ?? []);
-  if (shelf === undefined || ids.every(id => shelf.get(id) !== undefined)) return;
-  for (const picture of await (await load()).picturesIn(html)) shelf.put(picture);
+  if (imageStore === undefined || ids.every(id => imageStore.get(id) !== undefined)) return;
+  for (const picture of await (await load()).picturesIn(html)) imageStore.put(picture);
 }
 
 export const pastes: Extension = EditorView.domEventHandlers({

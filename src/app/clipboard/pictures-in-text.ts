@@ -4,14 +4,14 @@
  */
 import { pictureInUrl } from '../images/data-url.ts';
 import { pictureAddress } from './clip.ts';
-import { linesOf, shelved, wordsOf, type PictureTaker } from '../images/store-picture.ts';
+import { linesOf, storePicture, wordsOf, type PictureTaker } from '../images/store-picture.ts';
 
 export async function withPictures(text: string, taker: PictureTaker): Promise<string> {
   const taken = new Map<string, readonly string[] | undefined>();
   for (const [source] of text.matchAll(pictureAddress)) {
     if (taken.has(source)) continue;
     const picture = pictureInUrl(source);
-    taken.set(source, picture && (await shelved(picture, '', taker)));
+    taken.set(source, picture && (await storePicture(picture, '', taker)));
   }
   /** By the label that the text gives them at its end. */
   const labelled = new Map<string, readonly string[]>();

@@ -3,10 +3,10 @@ import { Facet, type Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { attachFiles } from '../editor/attaching.ts';
 import { chooseImage } from '../editor/choose-image.ts';
-import { linesOf, shelved, wordsOf, type PictureTaker } from '../images/store-picture.ts';
+import { linesOf, storePicture, wordsOf, type PictureTaker } from '../images/store-picture.ts';
 import { picturesOf } from './clip.ts';
-import { openPlace } from './text-anchors.ts';
-import { words } from './strings.ts';
+import { openPasteTarget } from './text-anchors.ts';
+import { strings } from './strings.ts';
 
 export const pictureTaker = Facet.define<PictureTaker, PictureTaker | undefined>({
   combine: values => values[0],
@@ -16,19 +16,19 @@ export const pictureTaker = Facet.define<PictureTaker, PictureTaker | undefined>
 export async function insertPictures(view: EditorView, files: readonly File[]): Promise<void> {
   const taker = view.state.facet(pictureTaker);
   if (taker === undefined || files.length === 0) return;
-  const place = openPlace(view);
+  const place = openPasteTarget(view);
   // One that cannot be made small enough becomes a file.
   const attach = view.state.facet(attachFiles);
   const lines: string[] = [];
   try {
     for (const [n, file] of files.entries()) {
-      place.say(words.picture(n + 1, files.length));
-      const addresses = await shelved(file, file.name, taker, attach && (() => attach(view, [file])));
+      place.say(strings.picture(n + 1, files.length));
+      const addresses = await storePicture(file, file.name, taker, attach && (() => attach(view, [file])));
       if (addresses !== undefined) lines.push(linesOf(wordsOf(file.name), addresses));
     }
   } catch (error) {
     console.error(error);
-    taker.say(words.failed);
+    taker.say(strings.failed);
   } finally {
     place.fill(lines.length === 0 ? undefined : lines.join('\n'));
   }

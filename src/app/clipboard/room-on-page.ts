@@ -6,7 +6,7 @@ import { Prec, type Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { holdsPictures, pictureAddress } from './clip.ts';
 import { pageLengthMax } from '../documents/markdown-files.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import { numberOf } from '../../ui/format.ts';
 
 /** People can still write on a page that is already longer: this much counts as typing. */
@@ -29,7 +29,7 @@ export function roomOnPage(say: (message: string) => void): Extension {
     const length = lengthOf(data);
     const all = state.doc.length + length;
     if (length <= typedMax || all <= pageLengthMax) return false;
-    say(words.tooLong(millions(all), millions(pageLengthMax)));
+    say(strings.tooLong(millions(all), millions(pageLengthMax)));
     return true;
   };
   return Prec.highest(

@@ -1,7 +1,7 @@
 /** What is said when people paste. */
 import { t } from '../../ui/messages.ts';
 
-export const words = {
+export const strings = {
   reading: t('clipboard.reading', 'Pasting…'),
   picture: (at: number, count: number): string =>
     t('clipboard.picture', '{count, plural, one {Adding the picture…} other {Adding picture {at} of #…}}', {

@@ -8,7 +8,7 @@ import { Decoration, EditorView, WidgetType, type DecorationSet } from '@codemir
 import { fitted, fittedInTable } from '../editor/transfer/fitted.ts';
 import { isWithin } from '../editor/transfer/surroundings.ts';
 
-interface Stretch {
+interface Range {
   readonly id: number;
   readonly from: number;
   readonly to: number;
@@ -16,12 +16,12 @@ interface Stretch {
   readonly words: string;
 }
 
-const opened = StateEffect.define<Stretch>();
-const said = StateEffect.define<Pick<Stretch, 'id' | 'words'>>();
+const opened = StateEffect.define<Range>();
+const said = StateEffect.define<Pick<Range, 'id' | 'words'>>();
 const closed = StateEffect.define<number>();
 const filled = Annotation.define<number>();
 
-const waiting = StateField.define<readonly Stretch[]>({
+const waiting = StateField.define<readonly Range[]>({
   create: () => [],
   update: (before, transaction) => {
     const { changes, docChanged, effects } = transaction;
@@ -68,8 +68,8 @@ class Words extends WidgetType {
   }
 }
 
-function drawn(stretches: readonly Stretch[]): DecorationSet {
-  const shown = stretches.filter(({ words }) => words !== '');
+function drawn(ranges: readonly Range[]): DecorationSet {
+  const shown = ranges.filter(({ words }) => words !== '');
   return Decoration.set(
     shown.map(({ to, words }) => Decoration.widget({ widget: new Words(words), side: 1 }).range(to)),
     true,
@@ -87,7 +87,7 @@ const look = EditorView.theme({
   },
 });
 
-export const places: Extension = [waiting, look];
+export const pasteTargets: Extension = [waiting, look];
 
 /** People see nothing of what is quicker than this. */
 const patienceMs = 300;
@@ -101,7 +101,7 @@ export interface PasteTarget {
 let lastId = 0;
 
 /** At the selection. The caret goes to its end, so that people write on behind it. */
-export function openPlace(view: EditorView): PasteTarget {
+export function openPasteTarget(view: EditorView): PasteTarget {
   const { from, to } = view.state.selection.main;
   const id = ++lastId;
   const isSince = performance.now();

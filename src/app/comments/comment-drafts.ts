@@ -19,7 +19,7 @@ const placeId = (page: DocumentId | undefined): string => `${page ?? ''}/comment
 export const hasCommentDrafts = (page: DocumentId | undefined): boolean =>
   hasDrafts(commentDraftId(page, ''));
 
-export function storeDraftPlace(page: DocumentId | undefined, { anchor, quote }: Draft): void {
+export function storeDraftPosition(page: DocumentId | undefined, { anchor, quote }: Draft): void {
   storeDraft(placeId(page), JSON.stringify({ anchor, quote: quote.slice(0, quoteStoredMax) }));
 }
 
@@ -33,5 +33,5 @@ export function storedDraft(page: DocumentId | undefined): Draft | undefined {
 export function forgetDeletedQuote(page: DocumentId, text: () => string): void {
   const draft = storedDraft(page);
   if (draft === undefined) storeDraft(placeId(page), '');
-  else if (!text().includes(draft.quote)) storeDraftPlace(page, { ...draft, quote: '' });
+  else if (!text().includes(draft.quote)) storeDraftPosition(page, { ...draft, quote: '' });
 }

@@ -1,7 +1,7 @@
 /** What is said around comments. */
 import { type Tag, t, rich } from '../../ui/messages.ts';
 
-export const words = {
+export const strings = {
   yours: t('comments.yours', 'Your comment'),
   comment: t('comments.comment', 'Comment'),
   reply: t('comments.reply', 'Reply'),

@@ -4,7 +4,7 @@ import { Text } from '../../crdt/text/text.ts';
 import { replicaId } from '../../crdt/text/text.model.ts';
 import type { TextAnchor } from '../session/document-session.ts';
 import { beginThread, readThreads } from './comments.ts';
-import { contextOf, placeOfThread } from './thread-position.ts';
+import { contextOf, positionOfThread } from './thread-position.ts';
 
 /** A page with a comment on what stands in brackets. */
 function commented(marked: string, { hasContext = true } = {}) {
@@ -16,7 +16,7 @@ function commented(marked: string, { hasContext = true } = {}) {
       start: text.relativePosition(from, 1),
       end: text.relativePosition(to, -1),
     }),
-    placeOf: ({ start, end }: TextAnchor) => {
+    positionOf: ({ start, end }: TextAnchor) => {
       const from = text.indexOf(start) ?? 0;
       return { from, to: Math.max(from, text.indexOf(end) ?? 0) };
     },
@@ -31,7 +31,7 @@ function commented(marked: string, { hasContext = true } = {}) {
     cut: (cut = draft.quote, at = from) => void text.localDelete(at, cut.length),
     append: (more: string) => void text.localInsert(text.length, more),
     shown: () => {
-      const [place] = readThreads(document).map(thread => placeOfThread(page, thread));
+      const [place] = readThreads(document).map(thread => positionOfThread(page, thread));
       const now = page.text();
       return place && `${now.slice(0, place.from)}[${now.slice(place.from, place.to)}]${now.slice(place.to)}`;
     },

@@ -7,7 +7,7 @@
 import type { PageSession } from '../session/document-session.ts';
 import { quoteOf, type CommentThread, type QuoteContext } from './comments.ts';
 
-type Page = Pick<PageSession, 'text' | 'placeOf' | 'anchorOf'>;
+type Page = Pick<PageSession, 'text' | 'positionOf' | 'anchorOf'>;
 type Quoted = Pick<CommentThread, 'anchor' | 'quote'>;
 
 /** UTF-16 units that are stored of the text on each side of a quote. */
@@ -35,7 +35,7 @@ function occurrences(text: string, quote: string): number[] {
 
 /** What to store with a new thread, so that its words can be told from equal ones later. */
 export function contextOf(page: Page, { anchor, quote: whole }: Quoted): QuoteContext | undefined {
-  const from = page.placeOf(anchor)?.from;
+  const from = page.positionOf(anchor)?.from;
   if (from === undefined) return undefined;
   const [text, quote] = [page.text(), quoteOf(whole)];
   const to = from + quote.length;
@@ -48,16 +48,16 @@ export function contextOf(page: Page, { anchor, quote: whole }: Quoted): QuoteCo
 }
 
 /** Undefined: its words are not on the page. */
-export function placeOfThread(
+export function positionOfThread(
   page: Page,
   { anchor, quote, context }: Quoted & Pick<CommentThread, 'context'>,
 ): { readonly from: number; readonly to: number } | undefined {
-  const anchored = page.placeOf(anchor);
+  const anchored = page.positionOf(anchor);
   if (anchored === undefined || anchored.from < anchored.to) return anchored;
   const text = page.text();
   const { before = '', after = '', twins = [] } = context ?? {};
   // Equal words that were there all along are not the ones that were commented on.
-  const taken = new Set(twins.map(twin => page.placeOf(twin)).map(at => at && at.from < at.to && at.from));
+  const taken = new Set(twins.map(twin => page.positionOf(twin)).map(at => at && at.from < at.to && at.from));
   const splitsWord = (at: number): boolean => at > 0 && insideWord.test(text.slice(at - 1, at + 1));
   let best: { readonly from: number; readonly to: number; readonly score: number } | undefined;
   for (const from of occurrences(text, quote)) {

@@ -9,7 +9,7 @@ import type { Document } from '../../crdt/document/document.ts';
 import { keepFocus } from '../../ui/keep-focus.ts';
 import { shownExcerpt } from '../../workspace/text/shown-text.ts';
 import { ValuesController } from '../documents/values-controller.ts';
-import { namingWords } from '../session/naming-strings.ts';
+import { namingStrings } from '../session/naming-strings.ts';
 import { isErasedLog } from '../session/naming.ts';
 import {
   beginThread,
@@ -33,9 +33,9 @@ import { panelStyles } from '../../ui/panel.styles.ts';
 import { whenOf } from '../../ui/format.ts';
 import { keyNames } from '../../ui/keys.ts';
 import { withMentions } from '../../ui/mentions.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import { styles } from './ws-comments.styles.ts';
-import { contextOf, placeOfThread } from './thread-position.ts';
+import { contextOf, positionOfThread } from './thread-position.ts';
 import type { DocumentId } from '../../base/ids.ts';
 import { draftOf, storeDraft } from '../../ui/drafts.ts';
 import { draftField, submitDraft } from '../../ui/field.ts';
@@ -123,7 +123,7 @@ export class WsComments extends LitElement {
     const { page, values } = this;
     if (page === undefined || values === undefined) return [];
     const placed = readThreads(values.document, id => this.#hasDraft(id)).map((thread): Placed => {
-      return { ...thread, at: placeOfThread(page, thread)?.from };
+      return { ...thread, at: positionOfThread(page, thread)?.from };
     });
     const first = ({ comments }: Placed): number => comments[0]?.wallMs ?? 0;
     return placed.sort((a, b) => (a.at ?? Infinity) - (b.at ?? Infinity) || first(a) - first(b));
@@ -161,7 +161,8 @@ export class WsComments extends LitElement {
   /** The field for a reply to `thread`, or for a new comment. Escape keeps its text, Cancel drops it. */
   #box(thread: string | undefined, send: (text: string) => void, close: () => void): TemplateResult {
     const id = commentDraftId(this.documentId, thread);
-    const [label, action] = thread === undefined ? [words.yours, words.comment] : [words.reply, words.send];
+    const [label, action] =
+      thread === undefined ? [strings.yours, strings.comment] : [strings.reply, strings.send];
     const submit = (form: HTMLFormElement): void => submitDraft(form.querySelector('textarea'), send);
     const cancel = (): void => {
       storeDraft(id, '');
@@ -187,14 +188,14 @@ export class WsComments extends LitElement {
     >
       ${draftField(id, {
         label,
-        placeholder: thread === undefined ? label : words.replyHere,
+        placeholder: thread === undefined ? label : strings.replyHere,
         lengthMax: commentLengthMax,
         isMultiline: true,
       })}
       <ws-mentions .session=${this.session}></ws-mentions>
       <div class="actions">
         <button type="submit" class="button primary">${action}</button>
-        <button type="button" class="button quiet" @click=${cancel}>${words.cancel}</button>
+        <button type="button" class="button quiet" @click=${cancel}>${strings.cancel}</button>
       </div>
     </form>`;
   }
@@ -202,8 +203,10 @@ export class WsComments extends LitElement {
   #comment(thread: CommentThread, comment: Comment, nowMs: number): TemplateResult {
     const known = this.session?.writerOf(comment.author);
     const { name, colour } = known?.profile ?? comment.profile;
-    const signer = known?.self === true ? words.you : nameOf(name);
-    const who = isErasedLog(this.session?.replica, comment.author) ? namingWords.unverified(signer) : signer;
+    const signer = known?.self === true ? strings.you : nameOf(name);
+    const who = isErasedLog(this.session?.replica, comment.author)
+      ? namingStrings.unverified(signer)
+      : signer;
     return html`<li class="comment">
       <ws-avatar name=${name} colour=${colour}></ws-avatar>
       <p class="who"><b>${who}</b> <span class="when">${whenOf(comment.wallMs, nowMs)}</span></p>
@@ -212,8 +215,8 @@ export class WsComments extends LitElement {
           ? html`<button
               type="button"
               class="away"
-              title=${words.delete}
-              aria-label=${words.deleteYours}
+              title=${strings.delete}
+              aria-label=${strings.deleteYours}
               @click=${() => this.#transact(document => deleteComment(document, thread.id, comment.id))}
             >
               ${icons.close}
@@ -237,11 +240,11 @@ export class WsComments extends LitElement {
     const quote = this.#shownQuote(thread.quote, at);
     const isRead = id === this.thread;
     const text = quote.length > quoteShown ? `${quote.slice(0, quoteShown).trimEnd()}…` : quote;
-    const turn = resolved ? words.reopen : words.resolve;
+    const turn = resolved ? strings.reopen : strings.resolve;
     return html`<li class="thread ${resolved ? 'resolved' : ''}" aria-current=${isRead ? 'true' : 'false'}>
       <div class="top">
         <button type="button" class="quote" @click=${() => this.#read(isRead ? undefined : id)}>
-          ${words.on(html`<q>${text}</q>`, label => html`<span class="sr-only">${label}</span>`)}${at === undefined ? html` <em>${words.textGone}</em>` : nothing}
+          ${strings.on(html`<q>${text}</q>`, label => html`<span class="sr-only">${label}</span>`)}${at === undefined ? html` <em>${strings.textGone}</em>` : nothing}
         </button>
         <button
           type="button"
@@ -274,7 +277,7 @@ export class WsComments extends LitElement {
               ?hidden=${this.#isReader}
               @click=${() => void this.#answer(id)}
             >
-              ${words.replyHere}
+              ${strings.replyHere}
             </button>`
       }
     </li>`;
@@ -312,7 +315,7 @@ export class WsComments extends LitElement {
         : html`<div class="draft">
             <p class="quote">
               <q
-                >${this.#shownQuote(this.draft.quote, this.page?.placeOf(this.draft.anchor)?.from).slice(0, quoteShown)}</q
+                >${this.#shownQuote(this.draft.quote, this.page?.positionOf(this.draft.anchor)?.from).slice(0, quoteShown)}</q
               >
             </p>
             ${this.#box(
@@ -325,8 +328,8 @@ export class WsComments extends LitElement {
     ${
       open.length === 0 && this.draft === undefined
         ? html`<p class="empty">
-            ${resolved.length === 0 ? words.none : words.allResolved}
-            ${this.#isReader ? nothing : words.howTo(html`${keys.map(key => html`<kbd>${key}</kbd> `)}`)}
+            ${resolved.length === 0 ? strings.none : strings.allResolved}
+            ${this.#isReader ? nothing : strings.howTo(html`${keys.map(key => html`<kbd>${key}</kbd> `)}`)}
           </p>`
         : list(open)
     }
@@ -337,7 +340,7 @@ export class WsComments extends LitElement {
             .open=${this.resolvedShown}
             @toggle=${(event: Event) => (this.resolvedShown = (event.currentTarget as HTMLDetailsElement).open)}
           >
-            <summary>${words.resolved(resolved.length)}</summary>
+            <summary>${strings.resolved(resolved.length)}</summary>
             ${list(resolved)}
           </details>`
     }`;

@@ -1,7 +1,7 @@
 /** What is shown if a document was removed while someone was reading it. */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { DocumentsView } from './documents-controller.ts';
-import { kindWords } from './kind-strings.ts';
+import { kindStrings } from './kind-strings.ts';
 
 /** Whether there is something to read and to write on. */
 export function isReadable({ absence }: DocumentsView): boolean {
@@ -16,6 +16,6 @@ export function removedLine(
   if (absence?.type !== 'removed' || !absence.isRead || atHome || atSettings) return nothing;
   return html`<p class="following" role="status">
     ${absence.deletion}
-    <button type="button" ?hidden=${!restore} @click=${restore}>${kindWords.restore}</button>
+    <button type="button" ?hidden=${!restore} @click=${restore}>${kindStrings.restore}</button>
   </p>`;
 }

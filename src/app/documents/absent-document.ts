@@ -3,7 +3,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { DocumentsView } from './documents-controller.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { isErased } from './deleted-documents.ts';
-import { words } from './absent-strings.ts';
+import { strings } from './absent-strings.ts';
 
 /** `restore`: puts it back into the list. A reader has none. */
 export function absentDocument(
@@ -14,27 +14,29 @@ export function absentDocument(
   const { absence, current, documents } = view;
   const [first] = documents;
   const other =
-    first === undefined ? nothing : html`<a class="button" href=${first.href}>${words.goTo(first.shown)}</a>`;
+    first === undefined
+      ? nothing
+      : html`<a class="button" href=${first.href}>${strings.goTo(first.shown)}</a>`;
   if (absence?.type === 'removed' && isErased(session, current))
     return html`<div class="unknown">
-      <h2>${words.erased}</h2>
-      <p>${absence.deletion} ${words.nothingLeft}</p>
+      <h2>${strings.erased}</h2>
+      <p>${absence.deletion} ${strings.nothingLeft}</p>
       <p class="ways">${other}</p>
     </div>`;
   if (absence?.type === 'removed')
     return html`<div class="unknown">
-      <h2>${words.deleted(current.shown)}</h2>
-      <p>${absence.deletion} ${words.restorable}</p>
+      <h2>${strings.deleted(current.shown)}</h2>
+      <p>${absence.deletion} ${strings.restorable}</p>
       <p class="ways">
         <button type="button" class="button primary" ?hidden=${!restore} @click=${restore}>
-          ${words.restore}
+          ${strings.restore}
         </button>
         ${other}
       </p>
     </div>`;
   return html`<div class="unknown" role="status">
-    <h2>${words.notHere}</h2>
-    <p>${words.notHereHelp}</p>
+    <h2>${strings.notHere}</h2>
+    <p>${strings.notHereHelp}</p>
     <p class="ways">${other}</p>
   </div>`;
 }

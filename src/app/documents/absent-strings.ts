@@ -1,7 +1,7 @@
 /** What is shown in place of a document that is in no list. */
 import { t } from '../../ui/messages.ts';
 
-export const words = {
+export const strings = {
   erased: t('absent.erased', 'This document was deleted'),
   nothingLeft: t('absent.nothingLeft', 'The space holds nothing of it any more.'),
   goTo: (title: string) => t('absent.goTo', 'Go to {title}', { title }),

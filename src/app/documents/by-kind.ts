@@ -3,11 +3,11 @@ import { knownKinds, type DocumentKind } from '../../base/document-kinds.ts';
 import type { IconName } from '../../ui/all-icons.ts';
 import type { Content, Kind } from './kind.ts';
 import * as all from './kinds.ts';
-import { kindWords } from './kind-strings.ts';
+import { kindStrings } from './kind-strings.ts';
 
 export const kinds: Readonly<Record<DocumentKind, Kind>> = all;
 /** In the order of menus. */
-export const documentKinds = knownKinds.toSorted((a, b) => kinds[a].place - kinds[b].place);
+export const documentKinds = knownKinds.toSorted((a, b) => kinds[a].order - kinds[b].order);
 
 export const iconOf = (kind: DocumentKind | 'unknown'): IconName =>
   kind === 'unknown' ? 'unknown' : kinds[kind].icon;
@@ -18,7 +18,7 @@ export const contentOf = async (kind: DocumentKind | 'unknown'): Promise<Content
 
 /** What a document is called until it has a name of its own. */
 export const untitledOf = (kind: DocumentKind | 'unknown'): string =>
-  kind === 'unknown' ? kindWords.unknown : kinds[kind].untitled;
+  kind === 'unknown' ? kindStrings.unknown : kinds[kind].untitled;
 
 /** A listed document's title for exports and storage. */
 export const storedTitleOf = (listed: { readonly shown: string; readonly placeholder?: string }): string =>

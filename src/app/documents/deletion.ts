@@ -1,6 +1,6 @@
 import { dayOf } from '../../ui/format.ts';
 import type { RemovedEntry } from '../../workspace/model/catalogue.ts';
-import { namingWords } from '../session/naming-strings.ts';
+import { namingStrings } from '../session/naming-strings.ts';
 import { isErasedLog, Naming } from '../session/naming.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 
@@ -8,6 +8,6 @@ import type { SpaceSession } from '../session/space-session.ts';
 export function deletionOf(session: SpaceSession, { documentId, remover }: RemovedEntry): string {
   const { write } = session.catalogue.document.map('documents').map(documentId).register('removed');
   if (write === undefined || isErasedLog(session.replica, write.replicaId))
-    return namingWords.deletedBeforeErasure;
-  return namingWords.deleted(new Naming(session).authorOf(write, 'full'), remover && dayOf(remover.wallMs));
+    return namingStrings.deletedBeforeErasure;
+  return namingStrings.deleted(new Naming(session).authorOf(write, 'full'), remover && dayOf(remover.wallMs));
 }

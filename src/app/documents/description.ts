@@ -5,7 +5,7 @@ import { withAddresses } from '../../workspace/export/bare-address.ts';
 import { descriptionLengthMax, descriptionOf } from '../../workspace/model/description.ts';
 import { setValue } from '../../workspace/model/edits.ts';
 import { addToReview } from '../../workspace/model/review.ts';
-import { words } from './editing-strings.ts';
+import { strings } from './editing-strings.ts';
 import type { Editing } from './editing.ts';
 
 export function descriptionField(editing: Editing, isEditable: boolean): unknown {
@@ -28,9 +28,9 @@ export function descriptionField(editing: Editing, isEditable: boolean): unknown
       write: (typed, typing) => editing.apply(setValue(undefined, 'description', typed), typing),
     },
     {
-      label: words.description,
+      label: strings.description,
       className: 'description',
-      placeholder: words.describe,
+      placeholder: strings.describe,
       lengthMax: descriptionLengthMax,
       isReadOnly: !isEditable,
     },

@@ -17,7 +17,7 @@ import { cleanTitle, keyOf } from '../../base/values.ts';
 import { DirectoryController } from '../people/directory.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { Viewer } from './rename-traces.ts';
-import { words } from './editing-strings.ts';
+import { strings } from './editing-strings.ts';
 import { editingOf, type Editing } from './editing.ts';
 import { trashOf, deleterOf } from '../../workspace/model/edits.ts';
 import type { DocumentElement, Items } from './kind.ts';
@@ -121,7 +121,7 @@ export abstract class DocumentScreen extends LitElement implements DocumentEleme
         keepChoice(this.#editKey, this.wantsToEdit ? 'on' : '');
       }}
     >
-      ${words.edit}
+      ${strings.edit}
     </button>`;
   }
 
@@ -144,7 +144,7 @@ export abstract class DocumentScreen extends LitElement implements DocumentEleme
     this.#revert(isRedo ? 'redo' : 'undo');
   }
   #revert(which: 'undo' | 'redo'): void {
-    this.said = this.editing.revert(which) ? words.reverted[which] : words.nothingTo[which];
+    this.said = this.editing.revert(which) ? strings.reverted[which] : strings.nothingTo[which];
     this.requestUpdate();
   }
 
@@ -153,7 +153,7 @@ export abstract class DocumentScreen extends LitElement implements DocumentEleme
     return field(this.editing.title(), {
       label,
       className: 'name',
-      placeholder: this.isReader ? words.untitled : placeholder,
+      placeholder: this.isReader ? strings.untitled : placeholder,
       isReadOnly: !this.isOrganising,
       entered: () => this.renderRoot.querySelector<HTMLElement>('.add')?.focus(),
     });
@@ -195,9 +195,11 @@ export abstract class DocumentScreen extends LitElement implements DocumentEleme
           lastDeleted === undefined
             ? html`<span class="sr-only">${this.said}</span>`
             : html`<p>
-                <span>${words.justDeleted(lastDeleted.title)}</span>
-                <button type="button" class="link" @click=${() => this.#revert('undo')}>${words.undo}</button>
-                <button type="button" aria-label=${words.dismiss} @click=${() => this.#hideNotice()}>
+                <span>${strings.justDeleted(lastDeleted.title)}</span>
+                <button type="button" class="link" @click=${() => this.#revert('undo')}>
+                  ${strings.undo}
+                </button>
+                <button type="button" aria-label=${strings.dismiss} @click=${() => this.#hideNotice()}>
                   ${icons.close}
                 </button>
               </p>`
@@ -215,7 +217,7 @@ export abstract class DocumentScreen extends LitElement implements DocumentEleme
       @toggle=${({ currentTarget }: Event) =>
         (this.deletedLimit = (currentTarget as HTMLDetailsElement).open ? deletedShown : 0)}
     >
-      <summary>${words.deletedList(count)}</summary>
+      <summary>${strings.deletedList(count)}</summary>
       <ul>
         ${shown.map(node => {
           const title = recordedTitle(cleanTitle(tree.get(node, 'title')));
@@ -224,16 +226,16 @@ export abstract class DocumentScreen extends LitElement implements DocumentEleme
             <div>
               <strong>${title}</strong>
               ${this.items.contents(this.session, this.documentId, node).map(line => html`<p>${line}</p>`)}
-              ${deleter === '' ? nothing : html`<p class="by">${words.deletedBy(deleter)}</p>`}
+              ${deleter === '' ? nothing : html`<p class="by">${strings.deletedBy(deleter)}</p>`}
             </div>
             <button
               type="button"
               class="button"
               ?hidden=${this.isReader}
-              aria-label=${words.restoreOne(title)}
+              aria-label=${strings.restoreOne(title)}
               @click=${() => this.editing.restore(node)}
             >
-              ${words.restore}
+              ${strings.restore}
             </button>
           </li>`;
         })}
@@ -241,7 +243,7 @@ export abstract class DocumentScreen extends LitElement implements DocumentEleme
       ${
         count > limit && limit > 0
           ? html`<button type="button" class="button quiet" @click=${() => (this.deletedLimit = Infinity)}>
-              ${words.showAll}
+              ${strings.showAll}
             </button>`
           : nothing
       }

@@ -10,7 +10,7 @@ import type { Document } from '../../crdt/document/document.ts';
 import { whenIdle } from '../../space/tab/when-idle.ts';
 import { addCard, addColumn, beginBoard, fillCard, readBoard } from '../../workspace/model/board.ts';
 import { addComment } from '../../workspace/model/card-comments.ts';
-import { addBookable } from '../../services/bookings/booking-sheet.ts';
+import { addSlotNode } from '../../services/bookings/booking-sheet.ts';
 import { addAnswer, beginPoll, setSeveral } from '../../workspace/model/poll.ts';
 import { keyOf } from '../../base/values.ts';
 import type { DocumentKind } from '../../base/document-kinds.ts';
@@ -157,7 +157,7 @@ export async function writeContent(
       return 'poll';
     case 'bookings':
       values.transact(document => setOfflineSignUp(document, false));
-      await addAll(values, content.bookables, (document, bookable) => addBookable(document, bookable));
+      await addAll(values, content.slots, (document, slot) => addSlotNode(document, slot));
       return 'bookings';
     default:
       return assertNever(content);

@@ -20,7 +20,7 @@ import { deletionOf } from './deletion.ts';
 import { kinds, untitledOf, storedTitleOf } from './by-kind.ts';
 import { LiveCatalogue } from '../../workspace/model/live-catalogue.ts';
 import type { Template } from './templates.ts';
-import { frameWords } from '../session/frame-strings.ts';
+import { frameStrings } from '../session/frame-strings.ts';
 import { keysFirst } from '../../ui/keys-first.ts';
 import { documentHref, parseRoute } from '../session/route.ts';
 import { whenIdle } from '../../space/tab/when-idle.ts';
@@ -161,8 +161,8 @@ export class DocumentsController {
   /** The title of what is shown. */
   get title(): string {
     const { view } = this;
-    if (view?.atHome === true) return frameWords.spaces;
-    return view?.atSettings === true ? frameWords.settings : (view?.current.shown ?? '');
+    if (view?.atHome === true) return frameStrings.spaces;
+    return view?.atSettings === true ? frameStrings.settings : (view?.current.shown ?? '');
   }
 
   follow(session: SpaceSession): void {
@@ -213,7 +213,7 @@ export class DocumentsController {
     this.#recent = this.#recentWith(view);
     if (absence === undefined) this.#readId = current.documentId;
     if (this.#currentId === undefined) whenIdle(() => this.#nameAddress());
-    session.keepPlace({
+    session.storePosition({
       lastDocument:
         absence === undefined ? current.documentId : (documents[0]?.documentId ?? session.firstPage),
       name,
@@ -281,7 +281,7 @@ export class DocumentsController {
         documentId: wanted,
         kind: 'unknown',
         title: '',
-        shown: frameWords.notHere,
+        shown: frameStrings.notHere,
         href: documentHref(session.spaceId, wanted),
       },
       absence: shown.some(isWanted) ? undefined : this.#absenceOf(session, removed, wanted),
@@ -342,7 +342,7 @@ export class DocumentsController {
   /** Makes a document, fills it with what its kind begins with, and goes there. */
   async create(kind: DocumentKind): Promise<void> {
     const content = await kinds[kind].content().catch((): undefined => {
-      tell(this.#host, 'remark-made', frameWords.unloaded);
+      tell(this.#host, 'remark-made', frameStrings.unloaded);
     });
     const session = this.#session;
     if (session === undefined || content === undefined) return;

@@ -7,7 +7,7 @@ import { t } from '../../ui/messages.ts';
 import { nameOf } from '../../ui/names.ts';
 import { recordedTitle } from './dates/local-dates.ts';
 
-export const words = {
+export const strings = {
   description: t('editing.description', 'Description'),
   describe: t('editing.describe', 'Add a description'),
   forSomeone: {

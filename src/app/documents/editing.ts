@@ -19,7 +19,7 @@ import {
   type Notice,
   type Party,
 } from '../../workspace/model/agreed.ts';
-import { words } from './editing-strings.ts';
+import { strings } from './editing-strings.ts';
 import { restoreNode, trashNode, type Edit } from '../../workspace/model/edits.ts';
 import type { Items } from './kind.ts';
 import type { Target } from '../../workspace/model/review.ts';
@@ -138,7 +138,7 @@ export class Editing {
     return this.deleteAll([node], this.#titleOf(node));
   }
   async deleteAll(nodes: readonly OpId[], title: string): Promise<void> {
-    const question = this.question(nodes, words.delete(title));
+    const question = this.question(nodes, strings.delete(title));
     if (question !== undefined && !(await ask(question))) return;
     if (this.remove(nodes)) this.lastDeleted = { title };
   }
@@ -191,7 +191,7 @@ export class Editing {
       },
       confirmation: (text, { before }) => {
         if (before === '' || cleanTitle(text) === before) return undefined;
-        const question = this.question(node, words.rename(before, cleanTitle(text)));
+        const question = this.question(node, strings.rename(before, cleanTitle(text)));
         return question && (() => ask(question));
       },
     };
@@ -245,10 +245,10 @@ export class Editing {
     const names = [...new Set(others.map(({ name }) => name))];
     if (names.length === 0 || this.items.agreed === undefined) return undefined;
     const hasLink = this.session.guestLinks?.().some(link => link.documentId === this.documentId) === true;
-    const affected = words.affected(listOf(names.map(nameOf)), names.length, this.items.agreed.verb);
+    const affected = strings.affected(listOf(names.map(nameOf)), names.length, this.items.agreed.verb);
     return {
       ...question,
-      text: `${affected} ${question.text}${others.some(({ deviceId }) => isGuestId(deviceId)) ? ` ${words.guests(hasLink)}` : ''}`,
+      text: `${affected} ${question.text}${others.some(({ deviceId }) => isGuestId(deviceId)) ? ` ${strings.guests(hasLink)}` : ''}`,
     };
   }
 

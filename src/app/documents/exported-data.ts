@@ -11,7 +11,7 @@ import { spanInJson } from './dates/json.ts';
 import { listOf, textOf, textsOf, valuesOf, type Values } from './json-values.ts';
 import { literal } from '../../workspace/export/literal.ts';
 import { readCardValues } from '../../workspace/model/card-values.ts';
-import type { Content, Flaw, IncomingCard, Seat } from './incoming.ts';
+import type { Content, Flaw, IncomingCard, IncomingSlot } from './incoming.ts';
 import { pickSlotValues } from '../../services/bookings/slot-values.ts';
 
 /** Of the format that this version writes. */
@@ -108,7 +108,7 @@ function readDocument(values: Values): readonly ExportedDocument[] {
         );
         return [textOf(one.title), who] as const;
       });
-      const content = { kind: 'bookings', bookables: bookings.map(seatIn) } as const;
+      const content = { kind: 'bookings', slots: bookings.map(slotIn) } as const;
       return withPage({ ...named, content, flaws: [] }, 'bookings', booked);
     }
     default:
@@ -141,7 +141,7 @@ function boardIn(values: Values): ExportedDocument['content'] {
   return { kind: 'board', columns };
 }
 
-function seatIn({ title, kind, places, ...rest }: Values): Seat {
+function slotIn({ title, kind, places, ...rest }: Values): IncomingSlot {
   const known = kind === 'seats' || kind === 'tickets' ? kind : 'slot';
   return {
     title: textOf(title),

@@ -30,7 +30,7 @@ const label: Readonly<Record<string, string>> = {
   'Can come': t('fields.label.canCome', 'Can come'),
 } satisfies Record<Label, string>;
 
-export const fieldWords = {
+export const fieldStrings = {
   label: (english: string): string => label[english] ?? english,
   isSet: t('fields.isSet', 'yes'),
   labelled: (field: string, text: string) => t('fields.labelled', '{field}: {text}', { field, text }),

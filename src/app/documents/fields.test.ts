@@ -1,7 +1,7 @@
 /** Walks the declared fields. A new one fails here until it has a sample that shows everywhere. */
 import { expect, test } from 'vitest';
 import type { DocumentId } from '../../base/ids.ts';
-import { addBookable, addWish, readBookings } from '../../services/bookings/booking-sheet.ts';
+import { addSlotNode, addRequest, readBookings } from '../../services/bookings/booking-sheet.ts';
 import { joinWaitingList } from '../../services/bookings/waiting-list.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
@@ -43,7 +43,7 @@ const adders = {
   board: (document: Document) => addCard(document, addColumn(document, 'Jobs'), 'Oars')!,
   poll: (document: Document) => addAnswer(document, datedTitle(at(1)), at(1)),
   bookings: (document: Document) =>
-    addBookable(document, { title: datedTitle(at(1)), when: at(1), kind: 'tickets', places: 37 }),
+    addSlotNode(document, { title: datedTitle(at(1)), when: at(1), kind: 'tickets', places: 37 }),
 };
 type Kind = keyof typeof adders;
 
@@ -90,7 +90,7 @@ const request = (document: Document, { deviceId }: SpaceSession) => ({
   wallMs: 1,
   place: 0,
   random: new Uint8Array(8),
-  bookable: readBookings(document, id).bookables[0]!,
+  slot: readBookings(document, id).slots[0]!,
 });
 const samples: Record<string, Sample> = {
   Note: card(/varnish/, { note: 'varnish' }),
@@ -116,18 +116,18 @@ const samples: Record<string, Sample> = {
   'Booked by': [
     /Boris/,
     (document, _node, bo, ana) => {
-      const name = addWish(document, request(document, bo));
+      const name = addRequest(document, request(document, bo));
       Object.assign(ana.group, {
         wish: () => ({ type: 'confirmed', place: 1 }),
         owners: () => new Map([[1, name]]),
       });
     },
   ],
-  'Requested by': [/Boris/, (document, _node, bo) => addWish(document, request(document, bo))],
+  'Requested by': [/Boris/, (document, _node, bo) => addRequest(document, request(document, bo))],
   'Waiting list': [
     /Boris/,
     (document, _node, bo) =>
-      joinWaitingList(document, request(document, bo).bookable, request(document, bo), new Uint8Array(7)),
+      joinWaitingList(document, request(document, bo).slot, request(document, bo), new Uint8Array(7)),
   ],
 };
 

@@ -5,12 +5,12 @@ import { cleanGuestName } from '../../services/guest-links/answer.ts';
 import { guestLimits } from '../../services/guest-links/limits.ts';
 import type { Answerable } from '../../guests/members/intake.ts';
 import type { Entry } from '../../guests/members/on-behalf.ts';
-import { words } from './editing-strings.ts';
+import { strings } from './editing-strings.ts';
 import type { Editing } from './editing.ts';
 
 export const theirNameField = (): TemplateResult =>
   html`<label class="whole"
-    >${words.forSomeone.name}<input
+    >${strings.forSomeone.name}<input
       name="name"
       dir="auto"
       autocomplete="off"
@@ -20,7 +20,7 @@ export const theirNameField = (): TemplateResult =>
 
 export const nameIn = (form: FormData): string => cleanGuestName(form.get('name') as string);
 export const checkName = (form: FormData): string | undefined =>
-  nameIn(form) === '' ? words.forSomeone.nameNeeded : undefined;
+  nameIn(form) === '' ? strings.forSomeone.nameNeeded : undefined;
 
 export const entryOf = ({ session }: Editing, name: string): Entry => ({
   name,

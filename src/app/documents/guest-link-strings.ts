@@ -2,7 +2,7 @@
 import { t } from '../../ui/messages.ts';
 import { listOf } from '../../ui/format.ts';
 
-export const guestLinkWords = {
+export const guestLinkStrings = {
   open: t('guestLink.open', 'Guest link…'),
   has: t('guestLink.has', 'Has a guest link'),
   ends: (titles: readonly string[]) =>

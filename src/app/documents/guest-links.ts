@@ -5,10 +5,10 @@ import { readCatalogue } from '../../workspace/model/catalogue.ts';
 import { titleOf } from '../../workspace/model/titles.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { ListedDocument } from './documents-controller.ts';
-import { guestLinkWords } from './guest-link-strings.ts';
+import { guestLinkStrings } from './guest-link-strings.ts';
 import { quoted } from '../../ui/quote-strings.ts';
 
-export { guestLinkWords };
+export { guestLinkStrings };
 
 export const canHaveGuests = (session: SpaceSession, { kind }: ListedDocument): boolean =>
   session.guests !== undefined && !session.isReader && isGuestLinkKind(kind);
@@ -35,5 +35,5 @@ export function guestLinksWarning(
   const titles = readCatalogue(session.catalogue.document, session.firstPage)
     .documents.filter(({ documentId }) => linked.has(documentId))
     .map(({ documentId, title }) => quoted(title || titleOf(session.pageOf(documentId).text().split('\n'))));
-  return guestLinkWords.ends(titles);
+  return guestLinkStrings.ends(titles);
 }

@@ -34,7 +34,7 @@ export interface Brought {
   readonly file: Blob | undefined;
 }
 
-export interface Seat extends SlotValues {
+export interface IncomingSlot extends SlotValues {
   readonly title: string;
   readonly kind: 'slot' | 'seats' | 'tickets';
   readonly places: number;
@@ -63,7 +63,7 @@ export type Content =
       readonly description?: string;
       readonly answers: readonly { readonly title: string; readonly count: number; readonly when?: Dated }[];
     }
-  | { readonly kind: 'bookings'; readonly bookables: readonly Seat[] };
+  | { readonly kind: 'bookings'; readonly slots: readonly IncomingSlot[] };
 
 export interface IncomingCard extends CardValues {
   readonly title: string;

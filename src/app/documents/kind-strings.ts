@@ -1,13 +1,13 @@
 /** What the first page says of documents. `also` lists search terms for the command. */
 import { t } from '../../ui/messages.ts';
-import { nameWords } from '../../ui/name-strings.ts';
+import { nameStrings } from '../../ui/name-strings.ts';
 
-export const kindWords = {
+export const kindStrings = {
   page: {
     name: t('kinds.page.name', 'Page'),
     command: t('kinds.page.command', 'New page'),
     also: t('kinds.page.also', 'create document'),
-    untitled: nameWords.untitled,
+    untitled: nameStrings.untitled,
   },
   board: {
     name: t('kinds.board.name', 'Board'),

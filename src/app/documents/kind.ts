@@ -14,7 +14,7 @@ import type { Table } from '../../workspace/export/tables.ts';
 
 export interface Kind {
   /** Its place in menus: the smallest comes first. */
-  readonly place: number;
+  readonly order: number;
   /** In menus: its name alone, and the words for making one. */
   readonly name: string;
   readonly command: string;

@@ -10,10 +10,10 @@ import { noteOf, type ListItem } from './list.ts';
 import { noteLengthMax } from '../../workspace/model/notes.ts';
 import { numberOf } from '../../ui/format.ts';
 import { withLocalDates } from '../../ui/wall-dates.ts';
-import { listWords } from './list-strings.ts';
+import { listStrings } from './list-strings.ts';
 
-const sentence = (cut: keyof typeof listWords.cut, max: number, texts: readonly string[]): string[] =>
-  texts.length === 0 ? [] : [listWords.cut[cut](numberOf(max), examples(texts.map(withLocalDates)))];
+const sentence = (cut: keyof typeof listStrings.cut, max: number, texts: readonly string[]): string[] =>
+  texts.length === 0 ? [] : [listStrings.cut[cut](numberOf(max), examples(texts.map(withLocalDates)))];
 const tooLong = (texts: readonly string[]): string[] =>
   [...new Set(texts)].filter(text => text.length > titleLengthMax);
 

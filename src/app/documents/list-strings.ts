@@ -2,7 +2,7 @@
 import { t } from '../../ui/messages.ts';
 import { examples } from './examples.ts';
 
-export const listWords = {
+export const listStrings = {
   roles: {
     title: t('lists.roles.title', 'Title'),
     note: t('lists.roles.note', 'Note'),

@@ -8,16 +8,16 @@ import { gfmTable, gfmTableHtml } from 'micromark-extension-gfm-table';
 import { gfmTaskListItem, gfmTaskListItemHtml } from 'micromark-extension-gfm-task-list-item';
 import { expect, test } from 'vitest';
 import { fragmentOf } from '../page/as-html.ts';
-import { ImageShelf } from '../images/image-store.ts';
+import { ImageStore } from '../images/image-store.ts';
 import { PlainSession } from '../testing/plain-session.ts';
 import { literal, literalLines } from '../../workspace/export/literal.ts';
 import { cleanTitle } from '../../base/values.ts';
 
-const shelf = new ImageShelf(new PlainSession());
+const imageStore = new ImageStore(new PlainSession());
 
 function ours(markdown: string): HTMLElement {
   const box = document.createElement('div');
-  box.append(fragmentOf(markdown, shelf));
+  box.append(fragmentOf(markdown, imageStore));
   return box;
 }
 function theirs(markdown: string): HTMLElement {

@@ -1,7 +1,7 @@
 /** Notices, which are shown below their author's name. */
 import { t } from '../../ui/messages.ts';
 
-export const words = {
+export const strings = {
   renamed: (isBooked: boolean, from: string, to: string) =>
     t(
       'news.notice.renamed',

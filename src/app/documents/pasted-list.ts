@@ -4,7 +4,7 @@ import { textOfRow, type List } from './list.ts';
 import { readerFor } from './table-readers.ts';
 import type { ParsedRows } from './table-rows.ts';
 import { previewCells } from './ws-paste-preview.ts';
-import { listWords } from './list-strings.ts';
+import { listStrings } from './list-strings.ts';
 
 export { addCards } from './document-writer.ts';
 export { fitItems } from './list-limits.ts';
@@ -22,7 +22,7 @@ export async function listOfCells(
   const guess = reader.guess(rows);
   if (reader.isEvident(rows, guess)) {
     const list = reader.read(table, guess);
-    return { ...list, remarks: [listWords.header(textOfRow(rows[0])), ...list.remarks] };
+    return { ...list, remarks: [listStrings.header(textOfRow(rows[0])), ...list.remarks] };
   }
   const layout = await previewCells(field, { rows, reader, guess });
   return layout && reader.read(table, layout);

@@ -5,7 +5,7 @@ import type { Document } from '../../crdt/document/document.ts';
 import type { Value } from '../../crdt/value.ts';
 import { cleanTitle } from '../../base/values.ts';
 import type { Directory } from '../../workspace/model/people.ts';
-import { words } from './editing-strings.ts';
+import { strings } from './editing-strings.ts';
 import { subjectOf, type Party } from '../../workspace/model/agreed.ts';
 import { type Verb } from './kind.ts';
 import { nameOf } from '../../ui/names.ts';
@@ -39,7 +39,7 @@ export function tracesOf(
   const [to, by] = Array.isArray(renamed) ? (renamed as readonly Value[]) : [];
   const renamer = to === title ? directory.authorOf(write, by) : '';
   return [...byTitle].map(([former, { others, hasSelf }]) => {
-    const trace = (hasSelf ? words.traceWithYou : words.trace)([...others], verb, former);
-    return renamer ? `${trace} ${words.renamedBy(renamer)}` : trace;
+    const trace = (hasSelf ? strings.traceWithYou : strings.trace)([...others], verb, former);
+    return renamer ? `${trace} ${strings.renamedBy(renamer)}` : trace;
   });
 }

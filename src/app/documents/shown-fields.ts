@@ -1,6 +1,6 @@
 /** An item's fields in the page's language. */
 import type { Fields } from '../../workspace/model/fields.ts';
-import { fieldWords } from './field-strings.ts';
+import { fieldStrings } from './field-strings.ts';
 import { wholeListOf } from '../../ui/format.ts';
 import { nameOf } from '../../ui/names.ts';
 import { cardValues } from '../../workspace/model/card-values.ts';
@@ -11,7 +11,7 @@ const nameLists = new Set(['People', 'Yes', 'If need be', 'No', 'Booked by', 'Re
 /** `label`: the field's English one. */
 export function shownCell(label: string, text: string): string {
   if (text === '') return '';
-  if (flags.has(label)) return fieldWords.isSet;
+  if (flags.has(label)) return fieldStrings.isSet;
   return nameLists.has(label) ? wholeListOf(text.split(', ').map(nameOf), 'comma') : text;
 }
 
@@ -19,7 +19,7 @@ export function shownCell(label: string, text: string): string {
 export const shownFields = <Item>(fields: Fields<Item>): Fields<Item> =>
   Object.fromEntries(
     Object.entries(fields).map(([label, read]) => [
-      fieldWords.label(label),
+      fieldStrings.label(label),
       flags.has(label) ? read : (item: Item) => shownCell(label, read(item)),
     ]),
   );
@@ -27,5 +27,5 @@ export const shownFields = <Item>(fields: Fields<Item>): Fields<Item> =>
 /** `Label: text` for each field that the item has. */
 export const describeShown = <Item>(fields: Fields<Item>, item: Item): string[] =>
   Object.entries(fields).flatMap(([label, read]) =>
-    read(item) === '' ? [] : fieldWords.labelled(fieldWords.label(label), shownCell(label, read(item))),
+    read(item) === '' ? [] : fieldStrings.labelled(fieldStrings.label(label), shownCell(label, read(item))),
   );

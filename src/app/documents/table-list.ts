@@ -4,7 +4,7 @@ import { cellReader, type CellReader } from './cell-values.ts';
 import { guessLayout, type Layout, type Role } from './table-layout.ts';
 import type { ParsedRows } from './table-rows.ts';
 import { textOfRow, type List, type ListItem } from './list.ts';
-import { listWords } from './list-strings.ts';
+import { listStrings } from './list-strings.ts';
 
 /** What a table has beside its items. */
 export function frameOf(
@@ -12,8 +12,8 @@ export function frameOf(
   { header, skipped }: Layout,
 ): { title: string; remarks: string[] } {
   const remarks = [];
-  if (skipped.length > 0) remarks.push(listWords.rowsLeftOut(skipped.map(at => textOfRow(rows[at]))));
-  if (strayQuotes.length > 0) remarks.push(listWords.strayQuotes(strayQuotes));
+  if (skipped.length > 0) remarks.push(listStrings.rowsLeftOut(skipped.map(at => textOfRow(rows[at]))));
+  if (strayQuotes.length > 0) remarks.push(listStrings.strayQuotes(strayQuotes));
   return { title: rows.slice(0, Math.max(0, header)).map(textOfRow).join(' '), remarks };
 }
 
@@ -37,7 +37,7 @@ export function listOfRows(table: ParsedRows, layout = guessLayout(table.rows)):
     const cells = body.map(row => row[at] ?? '').filter(Boolean);
     const read = cellReader(type, cells);
     const unread = cells.filter(cell => read(cell) === undefined);
-    if (unread.length > 0) remarks.push(listWords.unclear[key](unread));
+    if (unread.length > 0) remarks.push(listStrings.unclear[key](unread));
     readers.set(at, read);
   }
   const readRow = (row: readonly string[]): ListItem => itemOf(row, names, layout, readers);

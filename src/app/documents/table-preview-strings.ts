@@ -1,7 +1,7 @@
 /** The text of a table's preview. */
 import { t } from '../../ui/messages.ts';
 
-export const words = {
+export const strings = {
   question: (name: string) => t('tablePreview.question', 'Is “{name}” read correctly?', { name }),
   result: t('tablePreview.result', 'Result'),
   first: (title: string) => t('tablePreview.first', 'The first one will be “{title}”.', { title }),

@@ -2,7 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { headerRowMax, type Layout, type Role } from './table-layout.ts';
-import { words } from './table-preview-strings.ts';
+import { strings } from './table-preview-strings.ts';
 import type { Question, TablePreview } from './table-reader.ts';
 import { fullTitle } from './dates/local-dates.ts';
 
@@ -30,9 +30,9 @@ function roleChoice({ table, layout, change }: Props, at: number): TemplateResul
     );
     change({ ...layout, roles: roles.with(at, role) });
   };
-  const name = (table.rows[layout.header]?.[at] ?? '') || words.column(at + 1);
+  const name = (table.rows[layout.header]?.[at] ?? '') || strings.column(at + 1);
   return html`<th scope="col">
-    <select aria-label=${words.meaning(name)} @change=${(event: Event) => choose(valueOf(event) as Role)}>
+    <select aria-label=${strings.meaning(name)} @change=${(event: Event) => choose(valueOf(event) as Role)}>
       ${Object.entries(table.reader.roles).map(
         ([role, text]) =>
           html`<option value=${role} .selected=${live(role === layout.roles[at])}>${text}</option>`,
@@ -49,8 +49,8 @@ function row({ table, layout, change }: Props, at: number): TemplateResult {
   return html`<tr class=${at === header ? 'header' : ''}>
     <td>
       <label class="choice">
-        ${at > header ? html`<input type="checkbox" aria-label=${words.addRow(at + 1)} .checked=${live(!isSkipped)} @change=${toggle} />` : nothing}
-        <span class="quiet">${at > header ? at + 1 : at === header ? words.header : words.title}</span>
+        ${at > header ? html`<input type="checkbox" aria-label=${strings.addRow(at + 1)} .checked=${live(!isSkipped)} @change=${toggle} />` : nothing}
+        <span class="quiet">${at > header ? at + 1 : at === header ? strings.header : strings.title}</span>
       </label>
     </td>
     ${roles.map(
@@ -86,7 +86,7 @@ export function tablePreview(props: Props): TemplateResult {
   };
   const notes =
     review && !isUndecided
-      ? [...review.items.slice(0, 1).map(item => words.first(fullTitle(item))), ...review.remarks]
+      ? [...review.items.slice(0, 1).map(item => strings.first(fullTitle(item))), ...review.remarks]
       : [];
   const { header, roles, skipped } = layout;
   const flagged = new Set([...table.guess.skipped.slice(0, skippedMax), ...skipped.slice(0, skippedMax)]);
@@ -94,23 +94,23 @@ export function tablePreview(props: Props): TemplateResult {
     at => at <= header + firstRows || at >= rows.length - 2 || flagged.has(at),
   );
   const headers = [
-    words.noHeader,
+    strings.noHeader,
     ...rows
       .slice(0, headerRowMax)
       .map((cells, at) => `${String(at + 1)}: ${cells.filter(Boolean).join(', ').slice(0, 40)}`),
   ];
-  return html`<p class="said" role="status">${words.question(table.name)}</p>
+  return html`<p class="said" role="status">${strings.question(table.name)}</p>
     <label class="choice">
-      ${words.headerRow}
+      ${strings.headerRow}
       <select @change=${(event: Event) => change(reader.guess(rows, Number(valueOf(event))))}>
         ${headers.map((text, n) => html`<option value=${n - 1} .selected=${live(n - 1 === header)}>${text}</option>`)}
       </select>
     </label>
-    <div class="results" tabindex="0" role="group" aria-label=${words.preview}>
+    <div class="results" tabindex="0" role="group" aria-label=${strings.preview}>
       <table>
         <thead>
           <tr>
-            <th scope="col">${words.row}</th>
+            <th scope="col">${strings.row}</th>
             ${roles.map((_, at) => roleChoice(props, at))}
           </tr>
         </thead>
@@ -120,14 +120,14 @@ export function tablePreview(props: Props): TemplateResult {
       </table>
     </div>
     ${review?.questions.map(one => question(props, one))}
-    ${notes.length > 0 ? html`<div class="notes" tabindex="0" role="group" aria-label=${words.result} aria-live="polite">${notes.map(note => html`<p>${note}</p>`)}</div>` : nothing}
+    ${notes.length > 0 ? html`<div class="notes" tabindex="0" role="group" aria-label=${strings.result} aria-live="polite">${notes.map(note => html`<p>${note}</p>`)}</div>` : nothing}
     <div class="actions">
-      <button type="button" class="button quiet" @click=${stop}>${words.stop}</button>
-      ${table.canBePage === true && roles.some(role => role !== 'skip') ? html`<button type="button" class="button" @click=${() => accept({ ...layout, isPage: true }, false)}>${words.makePage}</button>` : nothing}
-      ${hasMore && review ? html`<button type="button" class="button" @click=${() => accept({ ...layout, skipped: [...rows.keys()].slice(header + 1) }, false)}>${words.skip}</button>` : nothing}
-      ${hasMore ? html`<button type="button" class="button" aria-disabled=${isBlocked} @click=${add(true)}>${words.addAll}</button>` : nothing}
+      <button type="button" class="button quiet" @click=${stop}>${strings.stop}</button>
+      ${table.canBePage === true && roles.some(role => role !== 'skip') ? html`<button type="button" class="button" @click=${() => accept({ ...layout, isPage: true }, false)}>${strings.makePage}</button>` : nothing}
+      ${hasMore && review ? html`<button type="button" class="button" @click=${() => accept({ ...layout, skipped: [...rows.keys()].slice(header + 1) }, false)}>${strings.skip}</button>` : nothing}
+      ${hasMore ? html`<button type="button" class="button" aria-disabled=${isBlocked} @click=${add(true)}>${strings.addAll}</button>` : nothing}
       <button type="button" class="button primary" aria-disabled=${isBlocked} @click=${add(false)}>
-        ${words.add(count)}
+        ${strings.add(count)}
       </button>
     </div>`;
 }

@@ -3,8 +3,8 @@ import { cardValues, mapCardValues } from '../../workspace/model/card-values.ts'
 import type { List } from './list.ts';
 import { guessLayout, isEvident, type Layout, type Role, type Rows } from './table-layout.ts';
 import type { ParsedRows } from './table-rows.ts';
-import { listWords } from './list-strings.ts';
-import { fieldWords } from './field-strings.ts';
+import { listStrings } from './list-strings.ts';
+import { fieldStrings } from './field-strings.ts';
 import { listOfRows } from './table-list.ts';
 
 /** Something that the cells leave open. */
@@ -41,15 +41,15 @@ export interface TablePreview {
 
 export const cardReader: TableReader = {
   roles: {
-    title: listWords.roles.title,
-    note: listWords.roles.note,
-    field: listWords.roles.field,
-    group: listWords.roles.group,
-    tags: listWords.roles.tags,
-    people: listWords.roles.people,
-    ...mapCardValues('key', ({ label }) => fieldWords.label(label)),
-    places: listWords.roles.places,
-    skip: listWords.roles.skip,
+    title: listStrings.roles.title,
+    note: listStrings.roles.note,
+    field: listStrings.roles.field,
+    group: listStrings.roles.group,
+    tags: listStrings.roles.tags,
+    people: listStrings.roles.people,
+    ...mapCardValues('key', ({ label }) => fieldStrings.label(label)),
+    places: listStrings.roles.places,
+    skip: listStrings.roles.skip,
   },
   singleRoles: ['title', 'group', 'places', ...cardValues.map(({ key }) => key)],
   spareRole: 'field',

@@ -6,7 +6,7 @@ import type { ListKind } from '../../base/document-kinds.ts';
 import type { ListItem } from './list.ts';
 import type {} from '../status/remark-controller.ts';
 import { tell } from '../../ui/tell.ts';
-import { words } from './editing-strings.ts';
+import { strings } from './editing-strings.ts';
 
 const load = () => import('./pasted-list.ts');
 type Lists = Awaited<ReturnType<typeof load>>;
@@ -27,7 +27,7 @@ export const takesLists =
       .then(async lists => {
         const pasted = lists.readText(text);
         if (('rows' in pasted ? pasted.rows.length - 1 : pasted.items.length) > lists.rowsMax) {
-          tell(field, 'remark-made', words.listTooLong);
+          tell(field, 'remark-made', strings.listTooLong);
           return;
         }
         const list = 'rows' in pasted ? await lists.listOfCells(field, kind, pasted) : pasted;
@@ -39,6 +39,6 @@ export const takesLists =
       })
       .catch((error: unknown) => {
         console.error(error);
-        tell(field, 'remark-made', words.listFailed);
+        tell(field, 'remark-made', strings.listFailed);
       });
   };

@@ -1,7 +1,7 @@
 /** Templates are content, stored in their author's language. `doneColumn` must match each translation of "Done". */
 import { t } from '../../ui/messages.ts';
 
-export const words = {
+export const strings = {
   meeting: {
     text: (date: string) =>
       t(

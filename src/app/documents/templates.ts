@@ -5,7 +5,7 @@ import { addCard, beginBoard, readBoard } from '../../workspace/model/board.ts';
 import { beginPoll, setSeveral, addAnswer } from '../../workspace/model/poll.ts';
 import { spanText, viewerZone } from '../../base/time-span.ts';
 import type { DocumentKind } from '../../base/document-kinds.ts';
-import { words } from './template-strings.ts';
+import { strings } from './template-strings.ts';
 import { dateOf } from '../../ui/format.ts';
 
 export interface Template {
@@ -37,42 +37,42 @@ export function nextWeekendDays(now: Date, count: number): Date[] {
 export const templates: readonly Template[] = [
   {
     id: 'meeting',
-    label: words.meeting.label,
-    about: words.meeting.about,
+    label: strings.meeting.label,
+    about: strings.meeting.about,
     kind: 'page',
-    begin: page(now => words.meeting.text(dateOf(now))),
+    begin: page(now => strings.meeting.text(dateOf(now))),
   },
   {
     id: 'packing',
-    label: words.packing.label,
-    about: words.packing.about,
+    label: strings.packing.label,
+    about: strings.packing.about,
     kind: 'page',
-    begin: page(() => words.packing.text),
+    begin: page(() => strings.packing.text),
   },
   {
     id: 'sprint',
-    label: words.sprint.label,
-    about: words.sprint.about,
+    label: strings.sprint.label,
+    about: strings.sprint.about,
     kind: 'board',
     begin: (session, documentId) => {
       session.valuesOf(documentId).transact(document => {
         beginBoard(document, [
-          words.sprint.ideas,
-          words.sprint.next,
-          words.sprint.doing,
-          words.sprint.review,
-          words.sprint.done,
+          strings.sprint.ideas,
+          strings.sprint.next,
+          strings.sprint.doing,
+          strings.sprint.review,
+          strings.sprint.done,
         ]);
         const [ideas] = readBoard(document).columns;
-        if (ideas !== undefined) addCard(document, ideas.id, words.sprint.firstCard);
+        if (ideas !== undefined) addCard(document, ideas.id, strings.sprint.firstCard);
       });
-      return words.sprint.title;
+      return strings.sprint.title;
     },
   },
   {
     id: 'dates',
-    label: words.dates.label,
-    about: words.dates.about,
+    label: strings.dates.label,
+    about: strings.dates.about,
     kind: 'poll',
     begin: (session, documentId, now) => {
       session.valuesOf(documentId).transact(document => {
@@ -88,7 +88,7 @@ export const templates: readonly Template[] = [
         }
         setSeveral(document, true);
       });
-      return words.dates.title;
+      return strings.dates.title;
     },
   },
 ];

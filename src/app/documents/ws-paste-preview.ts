@@ -6,7 +6,7 @@ import type { Layout } from './table-layout.ts';
 import type { TablePreview } from './table-reader.ts';
 import { tablePreview } from './table-preview.ts';
 import { styles } from './import-panel.styles.ts';
-import { words } from './table-preview-strings.ts';
+import { strings } from './table-preview-strings.ts';
 
 @customElement('ws-paste-preview')
 class WsPastePreview extends LitElement {
@@ -39,7 +39,7 @@ export function previewCells(
 ): Promise<Layout | undefined> {
   document.querySelector<WsPastePreview>('ws-paste-preview')?.answered();
   const element = Object.assign(new WsPastePreview(), {
-    table: { name: words.pasted, ...table },
+    table: { name: strings.pasted, ...table },
     layout: table.guess,
   });
   document.body.append(element);

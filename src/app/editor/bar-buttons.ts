@@ -15,7 +15,7 @@ import { revert } from './preview/cell-editor.ts';
 import { caretCell } from './preview/tables.ts';
 import { insertMenu, styleMenu } from './slash-menu.ts';
 import { columnMenu, rowMenu } from './table-menu.ts';
-import { barWords, labels, type ActionId } from './strings.ts';
+import { barStrings, labels, type ActionId } from './strings.ts';
 
 const withKey = (name: string, keys: string): string =>
   `${name} (${keyNames(keys)
@@ -75,7 +75,7 @@ export function barButtons(view: EditorView, isDocked: boolean): TemplateResult[
     isDocked && !isCell && main.empty ? menu('insert', icons.insert) : [],
     isCell
       ? [menu('row'), menu('column')]
-      : menu('textStyle', isDocked ? style : `${style} ▾`, barWords.currentStyle(style)),
+      : menu('textStyle', isDocked ? style : `${style} ▾`, barStrings.currentStyle(style)),
     isDocked && isListStyle(lineStyleOf(state))
       ? [button('outdent', icons.outdent, tab(false)), button('indent', icons.indent, tab(true))]
       : [],

@@ -11,7 +11,7 @@ import { pointBefore, positionOf, previousPoint } from '../../crdt/text/points.t
 import { ROOT } from '../../crdt/text/runs.ts';
 import type { Text } from '../../crdt/text/text.ts';
 import { changesForPage, heldOf } from '../../space/codemirror/held-changes.ts';
-import { placeOfCharacter } from '../../space/tables/labels.ts';
+import { positionOfCharacter } from '../../space/tables/labels.ts';
 import type { PageSession } from '../session/document-session.ts';
 import { rejoinLineEnd } from './line-ends.ts';
 import { keepTyping } from './markup/typing-state.ts';
@@ -60,7 +60,7 @@ export class CaretAnchor {
       .filter(({ replicaId, counter }) => replicaId === page.replicaId && counter >= lastTyped);
     const candidates = [lineEndBefore(page.crdt(), change) ?? [], ownVersions, anchor ?? []].flat();
     const tombstone = candidates.find(id => {
-      const place = placeOfCharacter(page.crdt(), id);
+      const place = positionOfCharacter(page.crdt(), id);
       return place?.isShown === false && place.at === change.from;
     });
     if (tombstone === undefined) return false;
@@ -100,7 +100,7 @@ export class CaretAnchor {
     for (const id of this.#lineBreaks.splice(0).flatMap(at => text.relativePosition(at, 1).id ?? []))
       rejoinLineEnd(page, id);
     const id = this.#anchor;
-    if (id === undefined || placeOfCharacter(text, id)?.isShown !== false) return;
+    if (id === undefined || positionOfCharacter(text, id)?.isShown !== false) return;
     const { state } = view;
     const anchor = text.indexOf({ id, assoc: -1 });
     if (

@@ -120,4 +120,4 @@ const withItsWords = EditorState.transactionFilter.of(transaction => {
   return [transaction, { selection: { anchor: transaction.changes.mapPos(head, 1) }, sequential: true }];
 });
 
-export const caretPlace = (page: PageSession): Extension => [placedOn(page), withItsWords];
+export const caretPosition = (page: PageSession): Extension => [placedOn(page), withItsWords];

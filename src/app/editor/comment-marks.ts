@@ -25,9 +25,9 @@ import { readThreads, type CommentThread } from '../comments/comments.ts';
 import { isFormer } from '../../ui/keys.ts';
 import type { PageSession, ValuesSession } from '../session/document-session.ts';
 import { showHeld } from '../../space/codemirror/binding.ts';
-import { shownStretch } from '../../space/codemirror/held-changes.ts';
+import { shownRange } from '../../space/codemirror/held-changes.ts';
 import { cellMarks } from './preview/cell-marks.ts';
-import { placeOfThread } from '../comments/thread-position.ts';
+import { positionOfThread } from '../comments/thread-position.ts';
 
 export type Commenting =
   /**
@@ -109,7 +109,7 @@ function threadAt(state: EditorState, place: number): string | undefined {
 }
 
 /** The selection; if nothing is selected, the word at the caret, or else its line. */
-function stretchOf(state: EditorState): { readonly from: number; readonly to: number } | undefined {
+function rangeOf(state: EditorState): { readonly from: number; readonly to: number } | undefined {
   const { main } = state.selection;
   const line = state.doc.lineAt(main.head);
   const { from, to } = main.empty ? (state.wordAt(main.head) ?? line) : main;
@@ -132,8 +132,8 @@ export function commentMarks(
 ): Extension {
   const placed = (state: EditorState, threads: readonly CommentThread[]): Mark[] =>
     threads.flatMap(thread => {
-      const known = placeOfThread(page, thread);
-      const place = known && shownStretch(state, known);
+      const known = positionOfThread(page, thread);
+      const place = known && shownRange(state, known);
       const isShown = place !== undefined && place.from < place.to && place.to <= state.doc.length;
       return isShown ? [{ thread: thread.id, ...place }] : [];
     });
@@ -178,9 +178,9 @@ export function commentMarks(
     showHeld(view);
     const { main } = view.state.selection;
     const thread = main.empty ? threadAt(view.state, main.head) : undefined;
-    const stretch = stretchOf(view.state);
+    const range = rangeOf(view.state);
     if (thread !== undefined) ask({ type: 'open', thread, keyed: true });
-    else if (stretch !== undefined) ask({ type: 'begin', ...stretch });
+    else if (range !== undefined) ask({ type: 'begin', ...range });
     return true;
   };
 

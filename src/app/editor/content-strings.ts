@@ -1,7 +1,7 @@
 /** What the editor draws within a page. The menus load later, with strings.ts. */
 import { t } from '../../ui/messages.ts';
 
-export const contentWords = {
+export const contentStrings = {
   page: t('editor.page', 'Page'),
   placeholder: t('editor.placeholder', 'Start writing…'),
   leave: t('editor.leave', 'Press Escape, then Tab, to leave the text.'),

@@ -14,10 +14,10 @@ import { wordsFrom } from './block-marks.ts';
 import { boundTo, showFrom, showHeld } from '../../space/codemirror/binding.ts';
 import { attaching } from './attaching.ts';
 import { restingCaret } from './caret.ts';
-import { caretPlace } from './caret-position.ts';
+import { caretPosition } from './caret-position.ts';
 import { commentMarks, reading, type Commenting } from './comment-marks.ts';
 import { freshText, markedPage } from './fresh-text.ts';
-import { heldOf, pagePlace, shownPlace } from '../../space/codemirror/held-changes.ts';
+import { heldOf, pagePosition, shownPosition } from '../../space/codemirror/held-changes.ts';
 import { markdownKeys } from './markdown-keys.ts';
 import { markdown } from './markdown.ts';
 import { caretNames, remoteCursors } from '../../space/codemirror/remote-cursors.ts';
@@ -145,7 +145,7 @@ export function openEditor(options: PageEditorOptions): PageEditor {
         caretNames.of(nameOf),
         freshText,
         markedPage.of(page),
-        caretPlace(page),
+        caretPosition(page),
         boundTo(page),
         tablesOf(page),
         attaching(page),
@@ -221,7 +221,7 @@ export function openEditor(options: PageEditorOptions): PageEditor {
     keepInSight: at =>
       view.dispatch({
         effects: EditorView.scrollIntoView(
-          Math.min(shownPlace(heldOf(view.state), at), view.state.doc.length),
+          Math.min(shownPosition(heldOf(view.state), at), view.state.doc.length),
           {
             y: 'nearest',
             yMargin: 120,
@@ -263,7 +263,7 @@ export function openEditor(options: PageEditorOptions): PageEditor {
       const box = at === null ? null : view.coordsAtPos(at, -1);
       if (at === null || box === null) return undefined;
       // A place is between two characters. This takes the character that the point is over.
-      return pagePlace(view.state, x < box.left && at > 0 ? at - 1 : at);
+      return pagePosition(view.state, x < box.left && at > 0 ? at - 1 : at);
     },
     close: () => {
       isClosed = true;

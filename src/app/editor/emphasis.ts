@@ -6,7 +6,7 @@ import { syntaxTree } from '@codemirror/language';
 import { EditorSelection, type EditorState, type TransactionSpec } from '@codemirror/state';
 import type { Command } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
-import type { Stretch } from '../../space/codemirror/composition.ts';
+import type { TextSpan } from '../../space/codemirror/composition.ts';
 import { completeEdit } from './markup/complete-edit.ts';
 import { isComplete } from './markup/filter.ts';
 import { setTyping, typing } from './markup/typing-state.ts';
@@ -21,7 +21,7 @@ const kinds = {
 export type Emphasis = keyof typeof kinds;
 
 /** The outermost emphasis of this kind around the stretch. */
-function around(state: EditorState, { from, to }: Stretch, kind: Emphasis): SyntaxNode | undefined {
+function around(state: EditorState, { from, to }: TextSpan, kind: Emphasis): SyntaxNode | undefined {
   let found: SyntaxNode | undefined;
   for (
     let node: SyntaxNode | null = syntaxTree(state).resolveInner(from, from === to ? 0 : 1);
@@ -32,18 +32,18 @@ function around(state: EditorState, { from, to }: Stretch, kind: Emphasis): Synt
   return found;
 }
 
-export const hasEmphasis = (state: EditorState, stretch: Stretch, kind: Emphasis): boolean =>
-  around(state, stretch, kind) !== undefined;
+export const hasEmphasis = (state: EditorState, range: TextSpan, kind: Emphasis): boolean =>
+  around(state, range, kind) !== undefined;
 
-export function isEmphasized(state: EditorState, stretch: Stretch, kind: Emphasis): boolean {
+export function isEmphasized(state: EditorState, range: TextSpan, kind: Emphasis): boolean {
   const next = state.field(typing, false)?.styles[kinds[kind].name];
-  return next === undefined ? hasEmphasis(state, stretch, kind) : next !== '';
+  return next === undefined ? hasEmphasis(state, range, kind) : next !== '';
 }
 
-function toggle(state: EditorState, stretch: Stretch, kind: Emphasis): TransactionSpec {
+function toggle(state: EditorState, range: TextSpan, kind: Emphasis): TransactionSpec {
   const { name, mark } = kinds[kind];
   const { main } = state.selection;
-  const pieces = wordsIn(state, stretch);
+  const pieces = wordsIn(state, range);
   if (pieces.length === 0) return {};
   const styles = { [name]: pieces.every(piece => around(state, piece, kind)) ? '' : mark };
   const restyled = pieces.map(piece => ({ ...piece, styles }));

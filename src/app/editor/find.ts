@@ -15,7 +15,7 @@ import {
   type Panel,
   type ViewUpdate,
 } from '@codemirror/view';
-import type { Stretch } from '../../space/codemirror/composition.ts';
+import type { TextSpan } from '../../space/codemirror/composition.ts';
 import { icons } from '../../ui/all-icons.ts';
 import { wholeListOf } from '../../ui/format.ts';
 import { quoted } from '../../ui/quote-strings.ts';
@@ -24,7 +24,7 @@ import { isReplaceable, matchesIn, replacing, type Match, type Query } from './m
 import { focusCaret } from './preview/cell-editor.ts';
 import { cellMarks } from './preview/cell-marks.ts';
 import { shownIn } from './shown.ts';
-import { findWords } from './strings.ts';
+import { findStrings } from './strings.ts';
 
 /** Nobody counts further, and counting takes time on a long page. */
 const countMax = 1000;
@@ -41,9 +41,9 @@ interface Search extends Query {
 
 const setSearch = StateEffect.define<Partial<Omit<Search, 'matches'>>>();
 
-const isSelected = ({ selection: { main } }: EditorState, { from, to }: Stretch): boolean =>
+const isSelected = ({ selection: { main } }: EditorState, { from, to }: TextSpan): boolean =>
   from === main.from && to === main.to;
-const classOf = (state: EditorState, match: Stretch): string =>
+const classOf = (state: EditorState, match: TextSpan): string =>
   `cm-searchMatch${isSelected(state, match) ? ' cm-searchMatch-selected' : ''}`;
 const createPanel = (view: EditorView): Panel => new FindPanel(view);
 
@@ -93,11 +93,11 @@ const search: StateField<Search> = StateField.define<Search>({
 /** `3 of 12`; which one is selected, if one is. */
 function countIn(state: EditorState): string {
   const { text, matches } = state.field(search);
-  if (matches.length === 0) return text === '' ? '' : findWords.none;
+  if (matches.length === 0) return text === '' ? '' : findStrings.none;
   const selected = matches.findIndex(match => isSelected(state, match)) + 1;
   if (matches.length > countMax)
-    return selected === 0 ? findWords.many(countMax) : findWords.positionOfMany(selected, countMax);
-  return selected === 0 ? String(matches.length) : findWords.position(selected, matches.length);
+    return selected === 0 ? findStrings.many(countMax) : findStrings.positionOfMany(selected, countMax);
+  return selected === 0 ? String(matches.length) : findStrings.position(selected, matches.length);
 }
 
 const step =
@@ -150,7 +150,7 @@ class FindPanel implements Panel {
     this.#view = view;
     this.dom.className = 'cm-find';
     this.dom.role = 'search';
-    this.dom.ariaLabel = findWords.title;
+    this.dom.ariaLabel = findStrings.title;
     this.dom.addEventListener('submit', event => event.preventDefault());
     this.dom.addEventListener('keydown', event => this.#key(event));
     this.#draw();
@@ -222,19 +222,19 @@ class FindPanel implements Panel {
           <input
             type="text"
             main-field
-            aria-label=${findWords.find}
-            placeholder=${findWords.find}
+            aria-label=${findStrings.find}
+            placeholder=${findStrings.find}
             autocomplete="off"
             spellcheck="false"
             .value=${live(query.text)}
             @input=${(event: Event) => this.#ask({ text: valueOf(event) })}
           />
           <span role="status">${countIn(view.state)}</span>
-          ${button(findWords.previous, '↑', findPrevious)} ${button(findWords.next, '↓', findNext)}
+          ${button(findStrings.previous, '↑', findPrevious)} ${button(findStrings.next, '↓', findNext)}
           <button
             type="button"
-            title=${findWords.matchCase}
-            aria-label=${findWords.matchCase}
+            title=${findStrings.matchCase}
+            aria-label=${findStrings.matchCase}
             aria-pressed=${query.matchesCase}
             @click=${() => this.#ask({ matchesCase: !query.matchesCase })}
           >
@@ -251,30 +251,30 @@ class FindPanel implements Panel {
                     this.#draw();
                   }}
                 >
-                  ${findWords.replace}
+                  ${findStrings.replace}
                 </button>`
           }
-          ${button(findWords.close, icons.close, closeFind)}
+          ${button(findStrings.close, icons.close, closeFind)}
         </div>
         ${
           this.#isReplacing
             ? html`<div>
                   <input
                     type="text"
-                    aria-label=${findWords.replaceWith}
-                    placeholder=${findWords.replaceWith}
+                    aria-label=${findStrings.replaceWith}
+                    placeholder=${findStrings.replaceWith}
                     autocomplete="off"
                     .value=${this.#replacement}
                     @input=${(event: Event) => (this.#replacement = valueOf(event))}
                   />
-                  ${button(findWords.replaceOne, findWords.replace, this.#replaceNext)}
-                  ${button(findWords.replaceAll, findWords.all, this.#replaceAll([undefined]))}
+                  ${button(findStrings.replaceOne, findStrings.replace, this.#replaceNext)}
+                  ${button(findStrings.replaceAll, findStrings.all, this.#replaceAll([undefined]))}
                 </div>
                 ${
                   variants.length > 0
                     ? html`<div aria-live="polite">
-                        ${findWords.variants(wholeListOf(variants.map(quoted), 'comma'))}
-                        ${button(findWords.replaceVariants, findWords.replaceVariants, this.#replaceAll(variants))}
+                        ${findStrings.variants(wholeListOf(variants.map(quoted), 'comma'))}
+                        ${button(findStrings.replaceVariants, findStrings.replaceVariants, this.#replaceAll(variants))}
                       </div>`
                     : nothing
                 }`

@@ -4,7 +4,7 @@ import { EditorView, ViewPlugin } from '@codemirror/view';
 import { toggleMenu } from './caret-menu.ts';
 import { insertMenu } from './slash-menu.ts';
 import { side } from './theme.ts';
-import { barWords } from './strings.ts';
+import { barStrings } from './strings.ts';
 
 const plugin = ViewPlugin.define(view => {
   const button = document.createElement('button');
@@ -13,9 +13,9 @@ const plugin = ViewPlugin.define(view => {
     className: 'cm-insert',
     tabIndex: -1,
     hidden: true,
-    ariaLabel: barWords.insertHere,
+    ariaLabel: barStrings.insertHere,
     ariaHasPopup: 'listbox',
-    title: barWords.insertHelp,
+    title: barStrings.insertHelp,
   });
   button.addEventListener('mousedown', event => event.preventDefault());
   button.addEventListener('click', () => toggleMenu(view, insertMenu));

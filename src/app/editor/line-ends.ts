@@ -8,9 +8,9 @@ import type { OpId } from '../../crdt/context.ts';
 import type { RunTree } from '../../crdt/text/run-tree.ts';
 import { CHAIN, LEFT, ROOT } from '../../crdt/text/runs.ts';
 import type { PageSession } from '../session/document-session.ts';
-import type { Stretch } from '../../space/codemirror/composition.ts';
+import type { TextSpan } from '../../space/codemirror/composition.ts';
 import { isRow } from './markup/layout.ts';
-import { placeOfCharacter } from '../../space/tables/labels.ts';
+import { positionOfCharacter } from '../../space/tables/labels.ts';
 
 /** How far back a line is searched. */
 const lineUnitsMax = 2000;
@@ -22,7 +22,7 @@ function parentOf(tree: RunTree, run: number): number {
   return agent === 0 ? ROOT : tree.agents.at(agent).find(parentCounter[run] ?? 0);
 }
 
-interface Sibling extends Stretch {
+interface Sibling extends TextSpan {
   /** Where it would be if it sorted first. */
   readonly fork: number;
   /** What it was typed in front of is deleted, as the line's own break is when the next line moves away. */
@@ -62,7 +62,7 @@ function* laterSiblingsOf(tree: RunTree, run: number, lineStart: number): Genera
 export function rejoinLineEnd(page: PageSession, lineBreak: OpId): void {
   const text = page.crdt();
   const { tree } = text;
-  const place = placeOfCharacter(text, lineBreak);
+  const place = positionOfCharacter(text, lineBreak);
   if (place?.isShown !== true || lineBreak.replicaId === page.replicaId) return;
   const lead =
     text

@@ -3,7 +3,7 @@ import type { EditorView } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
 import { letGo } from './preview/touch.ts';
 import type { EditorState } from '@codemirror/state';
-import type { Stretch } from '../../space/codemirror/composition.ts';
+import type { TextSpan } from '../../space/codemirror/composition.ts';
 import { wordsFrom } from './block-marks.ts';
 import { completeEdit, nodeAround } from './markup/complete-edit.ts';
 import { isComplete } from './markup/filter.ts';
@@ -18,7 +18,7 @@ export function linkAt({ state }: Pick<EditorView, 'state'>): SyntaxNode | undef
 }
 
 /** The words of the link around the selection, or else the selected words of its first line or cell. */
-export function linkWords(state: EditorState): Stretch {
+export function linkWords(state: EditorState): TextSpan {
   const [open, close] = linkAt({ state })?.getChildren('LinkMark') ?? [];
   if (open && close) return { from: open.to, to: close.from };
   const { main } = state.selection;

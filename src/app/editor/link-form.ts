@@ -7,7 +7,7 @@ import { safeHref } from '../../workspace/export/safe-href.ts';
 import { shownExcerpt } from '../../workspace/text/shown-text.ts';
 import { linkAt, linkTo, linkWords } from './link-edits.ts';
 import { addressAround } from './links.ts';
-import { linkFormWords } from './strings.ts';
+import { linkFormStrings } from './strings.ts';
 
 export const linkFormAsked = StateEffect.define();
 export const askForLink = (view: EditorView): void => view.dispatch({ effects: linkFormAsked.of(null) });
@@ -34,7 +34,7 @@ export function linkForm(view: EditorView, close: () => void): TemplateResult {
     const href = typed === '' || typed === address ? typed : hrefOf(typed);
     if (href === undefined) {
       form.querySelector('input')?.setAttribute('aria-invalid', 'true');
-      form.querySelector('[role=alert]')?.replaceChildren(linkFormWords.invalid);
+      form.querySelector('[role=alert]')?.replaceChildren(linkFormStrings.invalid);
     } else write(href, text !== '' && text === words.trim() ? undefined : escapeWords(text || typed));
   };
   const key = (event: KeyboardEvent): void => {
@@ -45,29 +45,29 @@ export function linkForm(view: EditorView, close: () => void): TemplateResult {
   };
   return html`<form @submit=${submit} @keydown=${key}>
     <label
-      >${linkFormWords.address}<input
+      >${linkFormStrings.address}<input
         type="text"
         inputmode="url"
-        aria-label=${linkFormWords.addressLabel}
-        placeholder=${linkFormWords.paste}
+        aria-label=${linkFormStrings.addressLabel}
+        placeholder=${linkFormStrings.paste}
         autocomplete="off"
         autocapitalize="off"
         spellcheck="false"
         .defaultValue=${address}
     /></label>
     <label
-      >${linkFormWords.text}<input
+      >${linkFormStrings.text}<input
         type="text"
         dir="auto"
-        aria-label=${linkFormWords.textLabel}
+        aria-label=${linkFormStrings.textLabel}
         autocomplete="off"
         .defaultValue=${words}
     /></label>
     <div role="alert"></div>
     <p>
-      ${address ? html`<button type="button" @click=${() => write('')}>${linkFormWords.remove}</button>` : nothing}
-      <button type="button" @click=${close}>${linkFormWords.cancel}</button>
-      <button type="submit">${address ? linkFormWords.save : linkFormWords.create}</button>
+      ${address ? html`<button type="button" @click=${() => write('')}>${linkFormStrings.remove}</button>` : nothing}
+      <button type="button" @click=${close}>${linkFormStrings.cancel}</button>
+      <button type="submit">${address ? linkFormStrings.save : linkFormStrings.create}</button>
     </p>
   </form>`;
 }

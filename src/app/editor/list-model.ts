@@ -7,7 +7,7 @@
  * with a wrong number or indentation, so that those can be put right.
  */
 import type { ChangeSpec, Line, Text } from '@codemirror/state';
-import type { Stretch } from '../../space/codemirror/composition.ts';
+import type { TextSpan } from '../../space/codemirror/composition.ts';
 import { marksOf, type LineMarks } from '../../workspace/text/line-marks.ts';
 import { fenceOf, isRow, isRule } from './markup/layout.ts';
 
@@ -73,7 +73,7 @@ function edgeOf(doc: Text, at: number, step: 1 | -1): number {
 }
 
 /** The items of the lists in and around a stretch that begins outside code, in the order of their lines. */
-export function listItemsAround(doc: Text, { from, to }: Stretch): ListItem[] {
+export function listItemsAround(doc: Text, { from, to }: TextSpan): ListItem[] {
   const items: ListItem[] = [];
   /** The last item and its ancestors, outermost first. */
   let open: ListItem[] = [];

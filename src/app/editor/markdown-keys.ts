@@ -14,7 +14,7 @@ import { linkKeys } from './links.ts';
 import { nested } from './list-nesting.ts';
 import { besideCell } from './table-cells.ts';
 import { taskKeys } from './tasks.ts';
-import { contentWords } from './content-strings.ts';
+import { contentStrings } from './content-strings.ts';
 
 /**
  * The block of one of these kinds around `at`. `side`: which block to take if one ends and another
@@ -68,7 +68,7 @@ export function tab(forward: boolean): Command {
     // A selection of whole lines extends to the beginning of the next line.
     const lastNumber = !empty && to === last.from ? last.number - 1 : last.number;
     const changes = nested(doc, doc.lineAt(from).number, lastNumber, forward);
-    if (changes === undefined) view.dispatch({ effects: EditorView.announce.of(contentWords.leave) });
+    if (changes === undefined) view.dispatch({ effects: EditorView.announce.of(contentStrings.leave) });
     else if (changes.length > 0) view.dispatch({ changes, scrollIntoView: true, userEvent: 'input.indent' });
     return true;
   };

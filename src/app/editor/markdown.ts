@@ -36,7 +36,7 @@ import { listDepthMax, pageParser } from '../../workspace/text/syntax/parser.ts'
 import { markupFilter } from './markup/filter.ts';
 import { markupKeys } from './markup/keys.ts';
 import { boxOf } from './tasks.ts';
-import { sharedPlace } from './shared-position.ts';
+import { sharedPosition } from './shared-position.ts';
 import { marksOf } from '../../workspace/text/line-marks.ts';
 
 const languageData = defineLanguageFacet();
@@ -205,7 +205,7 @@ export const markdown: Extension = [
   hasRightToLeft,
   shape,
   markupFilter,
-  sharedPlace,
+  sharedPosition,
   markupKeys,
   markdownKeys,
 ];

@@ -2,7 +2,7 @@
 import { SearchCursor } from '@codemirror/search';
 import type { ChangeSpec, EditorState, TransactionSpec } from '@codemirror/state';
 import { fold, foldAccents } from '../../base/text-match.ts';
-import type { Stretch } from '../../space/codemirror/composition.ts';
+import type { TextSpan } from '../../space/codemirror/composition.ts';
 import type { Piece } from '../../workspace/text/positions.ts';
 import { literalText } from '../../workspace/text/stored-text.ts';
 import { nodeAround } from './markup/complete-edit.ts';
@@ -15,7 +15,7 @@ export interface Query {
   readonly matchesCase: boolean;
 }
 
-export interface Match extends Stretch {
+export interface Match extends TextSpan {
   readonly pieces: readonly Piece[];
   /** False if it ends inside a character, as "Fus" does in "Fuß". */
   readonly isWhole: boolean;
@@ -65,7 +65,7 @@ function changesOf(state: EditorState, { pieces }: Match, text: string): ChangeS
 }
 
 /** Markup is kept whole in stretches of about this length, since that work is limited for each edit. */
-const stretchUnits = 20_000;
+const rangeUnits = 20_000;
 
 /** One edit, so that one undo takes it back. */
 export function replacing(start: EditorState, matches: readonly Match[], text: string): TransactionSpec {
@@ -75,7 +75,7 @@ export function replacing(start: EditorState, matches: readonly Match[], text: s
   const { state: parsed } = start.update();
   let state = parsed;
   let changes = state.changes();
-  for (const some of runsOf(lastFirst, (_, next, [first = next]) => first.to - next.from < stretchUnits)) {
+  for (const some of runsOf(lastFirst, (_, next, [first = next]) => first.to - next.from < rangeUnits)) {
     const edit = parsed.changes(some.toReversed().map(match => changesOf(parsed, match, text)));
     const step = state.update({ changes: edit.map(changes), userEvent });
     changes = changes.compose(step.changes);

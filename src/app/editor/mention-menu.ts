@@ -3,13 +3,13 @@ import type { Extension } from '@codemirror/state';
 import { escapeWords } from '../../space/pages/escape.ts';
 import type { MentionChoice } from '../people/mention-choices.ts';
 import { menuSource } from './caret-menu.ts';
-import { barWords } from './strings.ts';
+import { barStrings } from './strings.ts';
 
 export const mentionMenu = (people: (typed: string) => readonly MentionChoice[]): Extension =>
   menuSource.of({
     opening: '@',
     opensAfter: line => !/[\p{L}\p{N}]@$/u.test(line),
-    name: barWords.people,
+    name: barStrings.people,
     choices: (_state, typed) =>
       people(typed).map(choice => ({ ...choice, insert: escapeWords(choice.insert) })),
   });

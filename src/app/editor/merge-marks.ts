@@ -6,8 +6,8 @@
 import { StateEffect, StateField, type Extension, type Range } from '@codemirror/state';
 import { Decoration, EditorView, type DecorationSet } from '@codemirror/view';
 import { hueClass } from '../../base/hue-class.ts';
-import { shownStretch } from '../../space/codemirror/held-changes.ts';
-import { contentWords } from './content-strings.ts';
+import { shownRange } from '../../space/codemirror/held-changes.ts';
+import { contentStrings } from './content-strings.ts';
 
 const tintedForMs = 10_000;
 
@@ -57,7 +57,7 @@ const marks = StateField.define<DecorationSet>({
             .map(({ key, from, to }): Range<Decoration> =>
               Decoration.mark({
                 class: 'cm-both',
-                attributes: { 'data-both': key, title: contentWords.bothSides },
+                attributes: { 'data-both': key, title: contentStrings.bothSides },
               }).range(from, to),
             ),
           true,
@@ -97,8 +97,8 @@ export function showMerge(
   const { state } = view;
   view.dispatch({
     effects: [
-      tint.of(tinted.map(one => shownStretch(state, one))),
-      mark.of(both.map(one => shownStretch(state, one))),
+      tint.of(tinted.map(one => shownRange(state, one))),
+      mark.of(both.map(one => shownRange(state, one))),
     ],
   });
   if (tinted.length > 0)
@@ -110,5 +110,5 @@ export function showMerge(
 
 /** Places that nobody has looked at yet. */
 export function markBoth(view: EditorView, both: readonly Both[]): void {
-  if (extended.has(view)) view.dispatch({ effects: mark.of(both.map(one => shownStretch(view.state, one))) });
+  if (extended.has(view)) view.dispatch({ effects: mark.of(both.map(one => shownRange(view.state, one))) });
 }

@@ -11,7 +11,7 @@ import { escapeWords } from '../../space/pages/escape.ts';
 import { addressOf } from '../images/image-store.ts';
 import { menuSource, type Choice } from './caret-menu.ts';
 import { side } from './theme.ts';
-import { contentWords } from './content-strings.ts';
+import { contentStrings } from './content-strings.ts';
 
 export interface LinkedDocument {
   readonly documentId: DocumentId;
@@ -55,8 +55,8 @@ class LinkedFrom extends WidgetType {
   override toDOM(): HTMLElement {
     const box = document.createElement('nav');
     box.className = 'cm-linked-from';
-    box.ariaLabel = contentWords.linkedFrom;
-    box.append(contentWords.linkedFrom);
+    box.ariaLabel = contentStrings.linkedFrom;
+    box.append(contentStrings.linkedFrom);
     for (const { href, shown } of this.#pages) {
       const link = document.createElement('a');
       Object.assign(link, { href, textContent: shown });
@@ -104,7 +104,7 @@ const look = EditorView.theme({
 
 export const pageLinks = (list: () => readonly LinkedDocument[]): Extension => [
   documents.of(list),
-  menuSource.of({ opening: '[[', opensAfter: () => true, name: contentWords.linkToDocument, choices }),
+  menuSource.of({ opening: '[[', opensAfter: () => true, name: contentStrings.linkToDocument, choices }),
   linkedFrom,
   look,
 ];

@@ -9,7 +9,7 @@ import { linkAt } from './link-edits.ts';
 import { linkForm, linkFormAsked } from './link-form.ts';
 import { focusCaret } from './preview/cell-editor.ts';
 import { caretCell, elementOfCell } from './preview/tables.ts';
-import { barWords } from './strings.ts';
+import { barStrings } from './strings.ts';
 
 const touchScreen = matchMedia('(pointer: coarse)');
 
@@ -81,7 +81,9 @@ class Bar {
     const isShown = this.#isShown;
     if (!isShown) this.#isLinking = false;
     if (!isShown && this.#dom.hidden) return;
-    this.#dom.ariaLabel = this.#view.state.selection.main.empty ? barWords.formatting : barWords.selectedText;
+    this.#dom.ariaLabel = this.#view.state.selection.main.empty
+      ? barStrings.formatting
+      : barStrings.selectedText;
     this.#dom.classList.toggle('cm-docked', touchScreen.matches);
     if (!this.#isLinking) render(isShown ? barButtons(this.#view, touchScreen.matches) : nothing, this.#dom);
     if (isShown) this.#place();

@@ -11,7 +11,7 @@ import { caret } from './caret.ts';
 import { links } from './links.ts';
 import { markdown } from './markdown.ts';
 import { theme } from './theme.ts';
-import { contentWords } from './content-strings.ts';
+import { contentStrings } from './content-strings.ts';
 
 const loneSurrogate = /[\ud800-\udbff](?![\udc00-\udfff])|(?<![\ud800-\udbff])[\udc00-\udfff]/g;
 const replacementCharacter = '\ufffd';
@@ -50,7 +50,7 @@ const typesCharacter = /(?:^| |Mod-|Shift-)Alt-\S(?: |$)/;
 export const spaceAbove = 48;
 
 /** `look`: how the text is shown, and the keys for that. */
-export function editorExtensions(look: Extension = markdown, label = contentWords.page): Extension {
+export function editorExtensions(look: Extension = markdown, label = contentStrings.page): Extension {
   return [
     // A `\r` that someone else's device wrote is a character like any other, so places stay equal
     // on both sides.
@@ -67,7 +67,7 @@ export function editorExtensions(look: Extension = markdown, label = contentWord
     EditorView.domEventObservers({ input: () => undefined }),
     caret,
     EditorView.lineWrapping,
-    placeholder(contentWords.placeholder),
+    placeholder(contentStrings.placeholder),
     EditorView.contentAttributes.of({
       'aria-label': label,
       spellcheck: 'true',

@@ -7,7 +7,7 @@ import { keymap, type Command } from '@codemirror/view';
 import { beginsLine } from './markup/layout.ts';
 import { keepTyping } from './markup/typing-state.ts';
 
-interface SharedPlace {
+interface SharedPosition {
   /** The text from the caret up to here has come from others. */
   readonly arrivedTo: number;
   /** Where the selection began, if others have deleted all of it and the person has pressed no key since. */
@@ -25,7 +25,7 @@ function deletesSelection({ changes, startState }: Transaction): boolean {
   return isDeleted;
 }
 
-const place = StateField.define<SharedPlace>({
+const place = StateField.define<SharedPosition>({
   create: ({ selection }) => ({ arrivedTo: selection.main.to }),
   update(before, transaction) {
     const { changes, docChanged, newSelection, startState } = transaction;
@@ -82,7 +82,7 @@ const pastArrivedWords: Command = view => {
   return false;
 };
 
-export const sharedPlace: Extension = [
+export const sharedPosition: Extension = [
   place,
   collapseDeletedSelection,
   separateFirstLetter,

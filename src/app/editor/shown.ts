@@ -2,14 +2,14 @@
 import { ensureSyntaxTree } from '@codemirror/language';
 import { Facet, type EditorState, type Transaction } from '@codemirror/state';
 import { Tree } from '@lezer/common';
-import type { Stretch } from '../../space/codemirror/composition.ts';
+import type { TextSpan } from '../../space/codemirror/composition.ts';
 import type { Conflict } from '../../space/pages/conflicts.ts';
 import type { ShownText } from '../../workspace/text/positions.ts';
 import { shownText } from '../../workspace/text/shown-text.ts';
 import { ordersField } from './preview/tables.ts';
 
 /** A competing value that the editor draws. */
-export interface DrawnVersions extends Stretch, Pick<Conflict, 'keys' | 'typed'> {
+export interface DrawnVersions extends TextSpan, Pick<Conflict, 'keys' | 'typed'> {
   /** What is drawn behind the stored version. */
   readonly markdown: string;
 }
@@ -19,10 +19,10 @@ export const drawnVersions = Facet.define<readonly DrawnVersions[], readonly Dra
 });
 
 /** Those that are drawn in the range, or directly behind it. */
-export const versionsIn = (state: EditorState, { from, to }: Stretch): DrawnVersions[] =>
+export const versionsIn = (state: EditorState, { from, to }: TextSpan): DrawnVersions[] =>
   state.facet(drawnVersions).filter(one => from < one.to && one.to <= to);
 
-export function shownIn(state: EditorState, within: Stretch = { from: 0, to: state.doc.length }): ShownText {
+export function shownIn(state: EditorState, within: TextSpan = { from: 0, to: state.doc.length }): ShownText {
   return shownText(state.doc.toString(), {
     // Without a language the editor shows its source.
     tree: ensureSyntaxTree(state, state.doc.length, Infinity) ?? Tree.empty,

@@ -60,7 +60,7 @@ export const synonyms = {
   line: t('editor.synonyms.line', 'divider separator horizontal rule hr'),
 };
 
-export const barWords = {
+export const barStrings = {
   formatting: t('editor.bar.formatting', 'Formatting'),
   selectedText: t('editor.bar.selectedText', 'Selected text'),
   currentStyle: (style: string): string => t('editor.bar.currentStyle', 'Text style: {style}', { style }),
@@ -69,7 +69,7 @@ export const barWords = {
   people: t('editor.bar.people', 'People'),
 };
 
-export const linkFormWords = {
+export const linkFormStrings = {
   address: t('editor.link.address', 'Address'),
   addressLabel: t('editor.link.addressLabel', 'Address of the link'),
   paste: t('editor.link.paste', 'Paste an address'),
@@ -82,7 +82,7 @@ export const linkFormWords = {
   create: t('editor.link.create', 'Link'),
 };
 
-export const findWords = {
+export const findStrings = {
   title: t('editor.find.title', 'Find on this page'),
   find: t('editor.find.find', 'Find'),
   none: t('editor.find.none', 'None'),

@@ -3,11 +3,11 @@ import { Transaction, type EditorState, type Extension } from '@codemirror/state
 import type { EditorView } from '@codemirror/view';
 import { opKey, type OpId } from '../../crdt/context.ts';
 import { reportTo } from '../../space/codemirror/binding.ts';
-import { changesForPage, heldOf, pagePlace, shownPlace } from '../../space/codemirror/held-changes.ts';
+import { changesForPage, heldOf, pagePosition, shownPosition } from '../../space/codemirror/held-changes.ts';
 import { widgetMoved } from '../../space/codemirror/remote-cursors.ts';
 import { undoOf } from '../../space/codemirror/undo.ts';
 import { markOverwritten } from '../../space/pages/conflicts.ts';
-import { cellKey, labelsOf, pipesOf, placeOfCharacter } from '../../space/tables/labels.ts';
+import { cellKey, labelsOf, pipesOf, positionOfCharacter } from '../../space/tables/labels.ts';
 import { tableOrders, type TableOrder } from '../../space/tables/order.ts';
 import type { PageSession } from '../session/document-session.ts';
 import { editMarkdown, editTable, mayTouchTable, renumbersList } from '../tables/editing.ts';
@@ -41,7 +41,7 @@ export function writeStructure(page: PageSession, transaction: Transaction): boo
     if (command === undefined) editMarkdown(edit, changes);
     else {
       const { from, placement } = command;
-      const shift = pagePlace(transaction.startState, from + 1) - from - 1;
+      const shift = pagePosition(transaction.startState, from + 1) - from - 1;
       editTable(
         edit,
         from + shift,
@@ -57,7 +57,7 @@ export function writeStructure(page: PageSession, transaction: Transaction): boo
 }
 
 const ordersOf = (page: PageSession, state: EditorState): TableOrder[] =>
-  tableOrders(page.crdt()).map(order => ({ ...order, from: shownPlace(heldOf(state), order.from) }));
+  tableOrders(page.crdt()).map(order => ({ ...order, from: shownPosition(heldOf(state), order.from) }));
 
 /**
  * One's own edit may if it inserts or deletes a pipe or a line break. Any remote edit may, since the page was
@@ -84,7 +84,7 @@ function homeOf(page: PageSession, state: EditorState): CaretHome | undefined {
   const start = cell && textOfCell(state.doc, cell)?.start;
   if (cell === undefined || start === undefined) return undefined;
   const text = page.crdt();
-  const { id } = text.relativePosition(Math.min(pagePlace(state, start), text.length), -1);
+  const { id } = text.relativePosition(Math.min(pagePosition(state, start), text.length), -1);
   return id === null ? undefined : { pipe: id, cell, isBlankRow: isBlankRow(state.doc, cell) };
 }
 
@@ -96,12 +96,12 @@ function followCell(page: PageSession, view: EditorView, home: CaretHome): void 
   const { state } = view;
   const text = page.crdt();
   const here = caretCell(state);
-  if (placeOfCharacter(text, home.pipe)?.isShown !== false) return;
+  if (positionOfCharacter(text, home.pipe)?.isShown !== false) return;
   const label = labelsOf(text).byId.get(opKey(home.pipe));
   const copy = label && pipesOf(text).find(pipe => pipe.isShown && cellKey(pipe) === cellKey(label));
   const isClaimed = home.isBlankRow && here !== undefined && here.table.rows >= home.cell.table.rows;
   const cell = copy
-    ? cellAt(state, shownPlace(heldOf(state), copy.at + 1))
+    ? cellAt(state, shownPosition(heldOf(state), copy.at + 1))
     : isClaimed && { ...home.cell, table: here.table };
   const anchor = cell ? textOfCell(state.doc, cell)?.to : undefined;
   if (anchor !== undefined) view.dispatch({ selection: { anchor } });

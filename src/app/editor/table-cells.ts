@@ -1,12 +1,12 @@
 /** Where the cells of a table are in its Markdown. */
 import type { EditorState, Line, Text } from '@codemirror/state';
-import type { Stretch } from '../../space/codemirror/composition.ts';
+import type { TextSpan } from '../../space/codemirror/composition.ts';
 import type { TableOrder } from '../../space/tables/order.ts';
 import { cellsIn, isDelimiterRow, pipesIn, textsIn, type CellText } from '../../space/tables/syntax.ts';
 
 export { cellsIn, isDelimiterRow, pipesIn, textsIn, type CellText };
 
-export interface Table extends Stretch {
+export interface Table extends TextSpan {
   /** With the head, and without the line of dashes. */
   readonly rows: number;
   /** Of its widest row: Markdown would hide the cells that have no heading. */
@@ -22,7 +22,7 @@ export interface Cell {
   readonly column: number;
 }
 
-export function tableIn(doc: Text, { from, to }: Stretch, order?: TableOrder): Table {
+export function tableIn(doc: Text, { from, to }: TextSpan, order?: TableOrder): Table {
   const lines = doc.sliceString(from, to).split('\n');
   const rows = lines.length - 1;
   const columns = lines.reduce((most, line) => Math.max(most, cellsIn(line).length), 0);
@@ -77,7 +77,7 @@ export function cellsBetween(a: Cell, b: Cell): Cell[][] {
 /** In a table that is shown as Markdown: the end of the next or previous cell, or `at` if there is none. */
 export function besideCell(
   { doc }: EditorState,
-  { from, to }: Stretch,
+  { from, to }: TextSpan,
   at: number,
   forward: boolean,
 ): number {

@@ -6,7 +6,7 @@
 import { WidgetType, type Command, type EditorView } from '@codemirror/view';
 import { shownInline } from '../../workspace/text/shown-text.ts';
 import { isBox, marksOf } from '../../workspace/text/line-marks.ts';
-import { contentWords } from './content-strings.ts';
+import { contentStrings } from './content-strings.ts';
 
 class Box extends WidgetType {
   readonly checked: boolean;
@@ -24,7 +24,7 @@ class Box extends WidgetType {
 
   override updateDOM(box: HTMLInputElement): boolean {
     box.checked = this.checked;
-    box.ariaLabel = shownInline(this.words).text.trim() || contentWords.emptyTask;
+    box.ariaLabel = shownInline(this.words).text.trim() || contentStrings.emptyTask;
     return true;
   }
   override toDOM(view: EditorView): HTMLElement {

@@ -9,7 +9,7 @@ import '../../ui/tokens.css';
 import { LinkedPage } from '../testing/linked-page.ts';
 import { PlainSession, PlainValues } from '../testing/plain-session.ts';
 import { openEditor } from './editor.ts';
-import { ImageShelf, preview, intake } from './preview/preview.ts';
+import { ImageStore, preview, intake } from './preview/preview.ts';
 
 const links = fc.constantFrom(
   '[a link](https://example.org/a?b=c "its title")',
@@ -116,7 +116,7 @@ function openWriter(number: number) {
   const parent = document.createElement('div');
   parent.style.cssText = 'height: 300px; width: 500px';
   document.body.append(parent);
-  const shelf = new ImageShelf(new PlainSession());
+  const imageStore = new ImageStore(new PlainSession());
   const onPlain = vi.fn();
   const editor = openEditor({
     parent,
@@ -124,7 +124,7 @@ function openWriter(number: number) {
     values: new PlainValues(),
     onComment: () => undefined,
     onTitle: () => undefined,
-    extensions: intake({ shelf, say: () => undefined }),
+    extensions: intake({ imageStore, say: () => undefined }),
     preview,
     onPlain,
   });
@@ -139,7 +139,7 @@ function openWriter(number: number) {
     take: (step: Step) => take(step, editor.view),
     close(): void {
       editor.close();
-      shelf.close();
+      imageStore.close();
       parent.remove();
     },
   };

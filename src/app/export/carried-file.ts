@@ -5,13 +5,13 @@
  */
 import { decodeLinkFragment, spaceKeysOf } from '../../base/space-keys.ts';
 import { fromHex, toHex } from '../../base/bytes.ts';
-import { isSealedWith } from '../../space/backup/encrypted-backup.ts';
+import { isEncryptedWith } from '../../space/backup/encrypted-backup.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { linkOf } from '../session/page-servers.ts';
 import type { CarriedFile, TakenFile } from '../session/storage-session.ts';
 import { carriedKey } from './carried-key.ts';
 import { takeFile, type SpaceFiles } from './space-files.ts';
-import { decodeBackupWithLocks } from '../../space/backup/backup-with-access.ts';
+import { decodeBackupWithAccess } from '../../space/backup/backup-with-access.ts';
 
 const cacheName = 'peerloom-carried';
 const address = '/carried.peerloom';
@@ -22,7 +22,7 @@ const keyHeader = 'x-storage-key';
 
 /** `text` has the link of the space somewhere. Goes there if the file may open there. */
 export async function carryFile(
-  { keys, replica, shelf }: SpaceFiles,
+  { keys, replica, imageStore }: SpaceFiles,
   file: Blob,
   text: string,
 ): Promise<CarriedFile> {
@@ -30,12 +30,12 @@ export async function carryFile(
   const link = decodeLinkFragment(fragment);
   if (!link.ok) return 'no-link';
   const { storage, spaceId } = { ...spaceKeysOf(nobleCrypto, link.secret), ...link.locked };
-  const start = decodeBackupWithLocks(new Uint8Array(await file.slice(0, headerBytes).arrayBuffer())).backup;
+  const start = decodeBackupWithAccess(new Uint8Array(await file.slice(0, headerBytes).arrayBuffer())).backup;
   const isOpen = spaceId === keys.spaceId;
   // If this device has that space, it also has the older keys. Those of the open one were tried.
-  const mayHaveKey = !isOpen && (await shelf.spaces()).some(space => space.spaceId === spaceId);
-  if (!mayHaveKey && !isSealedWith(nobleCrypto, storage, start)) return 'other-link';
-  if (isOpen && link.locked === undefined && replica.gate?.access.locks.length === 0)
+  const mayHaveKey = !isOpen && (await imageStore.spaces()).some(space => space.spaceId === spaceId);
+  if (!mayHaveKey && !isEncryptedWith(nobleCrypto, storage, start)) return 'other-link';
+  if (isOpen && link.locked === undefined && replica.gate?.access.accessLists.length === 0)
     return 'newer-link-open';
   const cache = await caches.open(cacheName);
   await cache.put(address, new Response(file, { headers: { [keyHeader]: toHex(storage) } }));

@@ -10,7 +10,7 @@ import type { Content } from '../documents/kind.ts';
 import type { Table } from '../../workspace/export/tables.ts';
 import { manifestName, manifestOf } from '../documents/manifest.ts';
 import { fileNameOf } from '../documents/markdown-files.ts';
-import { ImageShelf, type ShelvedImage } from '../images/image-store.ts';
+import { ImageStore, type StoredImage } from '../images/image-store.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { dataUrlOf, htmlFile } from '../page/as-html.ts';
 import { pathsOf, relativePath, type ExportPaths } from './export-paths.ts';
@@ -39,13 +39,13 @@ const types: Readonly<Record<Format, string>> = {
   csv: 'text/csv',
 };
 const pictureNames = /peerloom:([0-9a-f]{32})/g;
-const extension = (image: ShelvedImage): string =>
+const extension = (image: StoredImage): string =>
   image.info.type.replace(/^image\//, '').replace('jpeg', 'jpg');
 
-function picturesOf(text: string, shelf: ImageShelf): Map<string, ShelvedImage> {
-  const found = new Map<string, ShelvedImage>();
+function picturesOf(text: string, imageStore: ImageStore): Map<string, StoredImage> {
+  const found = new Map<string, StoredImage>();
   for (const [, id = ''] of text.matchAll(pictureNames)) {
-    const image = shelf.get(id as DocumentId);
+    const image = imageStore.get(id as DocumentId);
     if (image !== undefined) found.set(id, image);
   }
   return found;
@@ -57,7 +57,7 @@ function picturesOf(text: string, shelf: ImageShelf): Map<string, ShelvedImage> 
  */
 function besidePictures(
   text: string,
-  pictures: ReadonlyMap<string, ShelvedImage>,
+  pictures: ReadonlyMap<string, StoredImage>,
   files: ReadonlyMap<string, string> = new Map(),
   from = '',
 ): string {
@@ -85,14 +85,14 @@ function addManifest(files: Zippable, { folders, documents }: ExportPaths): void
   );
 }
 
-function addPictures(files: Zippable, pictures: ReadonlyMap<string, ShelvedImage>): void {
+function addPictures(files: Zippable, pictures: ReadonlyMap<string, StoredImage>): void {
   // Pictures do not compress any further.
   for (const [id, image] of pictures)
     files[`pictures/${id}.${extension(image)}`] = [image.bytes, { level: 0 }];
 }
 
 const json = (value: unknown): string => `${JSON.stringify(value, null, 2)}\n`;
-const dataUrls = (pictures: ReadonlyMap<string, ShelvedImage>): Record<string, string> =>
+const dataUrls = (pictures: ReadonlyMap<string, StoredImage>): Record<string, string> =>
   Object.fromEntries([...pictures].map(([id, image]) => [id, dataUrlOf(image)]));
 
 /**
@@ -104,14 +104,14 @@ export async function exportDocument(
   document: ListedDocument,
   format: Format,
 ): Promise<ExportedFile | undefined> {
-  const shelf = new ImageShelf(session);
+  const imageStore = new ImageStore(session);
   const { kind, documentId } = document;
   const title = storedTitleOf(document);
   const content = await contentOf(kind);
   if (content === undefined) return undefined;
   if (format === 'xlsx' || format === 'csv') return asRows(session, document, content, format);
   const markdown = content.asMarkdown(session, documentId, title);
-  const pictures = picturesOf(markdown, shelf);
+  const pictures = picturesOf(markdown, imageStore);
   const name = fileNameOf(storedTitleOf(document), ends[format]);
   if (format === 'markdown' && pictures.size > 0) {
     const files: Zippable = { [name]: bytesOf(besidePictures(markdown, pictures)) };
@@ -122,7 +122,7 @@ export async function exportDocument(
     format === 'markdown'
       ? markdown
       : format === 'html'
-        ? htmlFile(storedTitleOf(document), markdown, shelf)
+        ? htmlFile(storedTitleOf(document), markdown, imageStore)
         : json({
             peerloom: 'document',
             version: jsonVersion,
@@ -185,9 +185,9 @@ export async function exportSpace(
   format: Format,
 ): Promise<ExportedFile> {
   if (format === 'xlsx' || format === 'csv') return spaceAsRows(session, name, documents, format);
-  const shelf = new ImageShelf(session);
+  const imageStore = new ImageStore(session);
   const files: Zippable = {};
-  const pictures = new Map<string, ShelvedImage>();
+  const pictures = new Map<string, StoredImage>();
   const written: Readonly<Record<string, unknown>>[] = [];
   const paths = pathsOf(session, documents, ends[format]);
   const fileOf = new Map([...paths.documents].map(([id, { path }]) => [id, path]));
@@ -204,7 +204,7 @@ export async function exportSpace(
     const file = fileOf.get(documentId);
     if (content === undefined || file === undefined) continue;
     const markdown = content.asMarkdown(session, documentId, title);
-    const own = picturesOf(markdown, shelf);
+    const own = picturesOf(markdown, imageStore);
     for (const [id, image] of own) pictures.set(id, image);
     const folder = file.slice(0, Math.max(0, file.lastIndexOf('/')));
     if (format === 'json')
@@ -216,7 +216,7 @@ export async function exportSpace(
         ...content.asJson(session, documentId),
       });
     if (format === 'markdown') files[file] = bytesOf(besidePictures(markdown, own, fileOf, file));
-    else if (format === 'html') files[file] = bytesOf(htmlFile(title, markdown, shelf, hrefFrom(file)));
+    else if (format === 'html') files[file] = bytesOf(htmlFile(title, markdown, imageStore, hrefFrom(file)));
   }
   if (format === 'json') {
     const space = {

@@ -3,9 +3,9 @@ import { describe, expect, test } from 'vitest';
 import type { DocumentId } from '../../base/ids.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
 import { addCard, beginBoard, readBoard, fillCard } from '../../workspace/model/board.ts';
-import { addBookable, addWish, readBookings } from '../../services/bookings/booking-sheet.ts';
+import { addSlotNode, addRequest, readBookings } from '../../services/bookings/booking-sheet.ts';
 import { beginPoll, readPoll, vote } from '../../workspace/model/poll.ts';
-import { ImageShelf } from '../images/image-store.ts';
+import { ImageStore } from '../images/image-store.ts';
 import { PlainSession } from '../testing/plain-session.ts';
 import { device } from '../testing/plain-status.ts';
 import { fragmentOf, htmlFile } from '../page/as-html.ts';
@@ -30,7 +30,7 @@ async function picture(): Promise<Uint8Array> {
 
 async function furnished() {
   const session = new PlainSession();
-  const address = new ImageShelf(session).put(await picture());
+  const address = new ImageStore(session).put(await picture());
   session.pageOf(id(1)).edit([
     {
       from: 0,
@@ -48,21 +48,21 @@ async function furnished() {
     vote({ deviceId: device(1), name: 'Ana', colour: 2 }, readPoll(document).answers[0]!.key)(document);
   });
   session.valuesOf(id(4)).transact(document => {
-    addBookable(document, { title: 'Van', kind: 'seats', places: 3 });
-    const bookable = readBookings(document, id(4)).bookables[0]!;
-    const wish = (who: string, place: number): string =>
-      addWish(document, {
+    addSlotNode(document, { title: 'Van', kind: 'seats', places: 3 });
+    const slot = readBookings(document, id(4)).slots[0]!;
+    const request = (who: string, place: number): string =>
+      addRequest(document, {
         deviceId: device(1),
         who,
         colour: 2,
-        bookable,
+        slot,
         place,
         random: new Uint8Array(8).fill(place),
       });
-    const hers = wish('Ana', 2);
-    session.group.placesOf.set(bookable.resource, new Map([[2, hers]]));
-    session.group.wishes.set(hers, { type: 'confirmed', place: 2 });
-    wish('Bo', 3);
+    const hers = request('Ana', 2);
+    session.group.placesOf.set(slot.resource, new Map([[2, hers]]));
+    session.group.requests.set(hers, { type: 'confirmed', place: 2 });
+    request('Bo', 3);
   });
   const documents = [
     listed(id(1), 'page', 'Plan'),
@@ -104,7 +104,7 @@ describe('a space as files', () => {
   test('Hebrew and Arabic run from the right in the HTML, each paragraph for itself', () => {
     const text = 'שלום, זה מבחן.\n\nThis is English.';
     const box = document.createElement('div');
-    box.append(fragmentOf(text, new ImageShelf(new PlainSession())));
+    box.append(fragmentOf(text, new ImageStore(new PlainSession())));
     document.body.append(box);
     expect([...box.querySelectorAll('p')].map(one => getComputedStyle(one).direction)).toEqual([
       'rtl',
@@ -189,7 +189,7 @@ describe('a space as files', () => {
 });
 
 describe('what a page says cannot act', () => {
-  const shelf = new ImageShelf(new PlainSession());
+  const imageStore = new ImageStore(new PlainSession());
   const hostile = `<img src=x onerror="harmed=1"> <script>harmed=2</script>
 
 <svg onload="harmed=3"><a xlink:href="javascript:harmed=4">x</a></svg>
@@ -203,7 +203,7 @@ describe('what a page says cannot act', () => {
 | <form action=//example.org><input name=a></form> | <style>*{background:url(//example.org)}</style> |
 `;
   test('elements, attributes and addresses are those of a list', () => {
-    const fragment = fragmentOf(hostile, shelf);
+    const fragment = fragmentOf(hostile, imageStore);
     const elements = [...fragment.querySelectorAll('*')];
     expect(elements.length).toBeGreaterThan(5);
     for (const element of elements) {
@@ -222,11 +222,11 @@ describe('what a page says cannot act', () => {
       `${'>'.repeat(50_000)} deep`,
       '|a'.repeat(100).concat('|\n').repeat(1000),
     ]) {
-      const fragment = fragmentOf(text, shelf);
+      const fragment = fragmentOf(text, imageStore);
       expect(fragment.textContent.length).toBeGreaterThan(0);
       expect(fragment.querySelectorAll('img, script, a').length).toBe(0);
     }
-    const file = htmlFile('</title><script>harmed=1</script>', 'x', shelf);
+    const file = htmlFile('</title><script>harmed=1</script>', 'x', imageStore);
     expect(new DOMParser().parseFromString(file, 'text/html').querySelector('script')).toBeNull();
   });
 });

@@ -14,7 +14,7 @@ import { afterEach, expect, test } from 'vitest';
 import '../../ui/tokens.css';
 import { openEditor } from '../editor/editor.ts';
 import { preview } from '../editor/preview/preview.ts';
-import { ImageShelf } from '../images/image-store.ts';
+import { ImageStore } from '../images/image-store.ts';
 import { eventually } from '../testing/eventually.ts';
 import { PlainPage } from '../testing/plain-page.ts';
 import { PlainSession, PlainValues } from '../testing/plain-session.ts';
@@ -159,7 +159,7 @@ function plain(box: HTMLElement): string {
 }
 function ofText(text: string): HTMLElement {
   const box = document.createElement('div');
-  box.innerHTML = htmlOf(text, new ImageShelf(new PlainSession()));
+  box.innerHTML = htmlOf(text, new ImageStore(new PlainSession()));
   return box;
 }
 

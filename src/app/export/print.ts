@@ -6,7 +6,7 @@
  * without waiting for anything.
  */
 import type { Content, PagesBy } from '../documents/kind.ts';
-import { ImageShelf } from '../images/image-store.ts';
+import { ImageStore } from '../images/image-store.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
 import { fragmentOf } from '../page/as-html.ts';
@@ -29,7 +29,7 @@ export function layOut(
     content.asMarkdown(session, documentId, shown);
   sheet = document.createElement('article');
   sheet.className = 'asPaper' in content ? 'print-sheet grid' : 'print-sheet';
-  sheet.append(fragmentOf(markdown, new ImageShelf(session)));
+  sheet.append(fragmentOf(markdown, new ImageStore(session)));
   page?.mark(sheet);
   if (page?.legend)
     sheet.append(Object.assign(document.createElement('small'), { textContent: page.legend }));

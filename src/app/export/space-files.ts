@@ -3,22 +3,22 @@
  * docs/protocols/backup.md. A separate chunk, loaded only when somebody asks for it.
  */
 import type { SpaceKeys } from '../../base/space-keys.ts';
-import { sealLog } from '../../space/backup/copy-log.ts';
-import { openBackup, sealBackup } from '../../space/backup/encrypted-backup.ts';
-import { locksIn, takeBackup, type Backup } from '../../space/backup/ingest-backup.ts';
+import { encryptLog } from '../../space/backup/copy-log.ts';
+import { openBackup, encryptBackup } from '../../space/backup/encrypted-backup.ts';
+import { accessRecordsIn, ingestBackup, type Backup } from '../../space/backup/ingest-backup.ts';
 import type { Effect } from '../../replica/effects.ts';
 import type { Replica } from '../../replica/replica.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
-import type { SpaceShelf } from '../session/space-list-session.ts';
-import type { SealedCopy, TakenFile, OnProgress } from '../session/storage-session.ts';
+import type { SpaceList } from '../session/space-list-session.ts';
+import type { EncryptedCopy, TakenFile, OnProgress } from '../session/storage-session.ts';
 import type { Locks } from '../../space/access/api.ts';
 import { until, type Watched } from '../../space/until.ts';
 import { fromBase64Url, toHex } from '../../base/bytes.ts';
 import type { DeviceId } from '../../base/ids.ts';
 import {
   encodePointers,
-  decodeBackupWithLocks,
-  encodeBackupWithLocks,
+  decodeBackupWithAccess,
+  encodeBackupWithAccess,
 } from '../../space/backup/backup-with-access.ts';
 
 /** After this long without progress, the rest is not going to be delivered. */
@@ -35,7 +35,7 @@ export interface SpaceFiles {
   readonly pointers?: () => Iterable<string> | undefined;
   /** A file has brought the whole space. */
   readonly restored: () => void;
-  readonly shelf: Pick<SpaceShelf, 'spaces'>;
+  readonly imageStore: Pick<SpaceList, 'spaces'>;
 }
 
 /** What `device` lacks. If that includes the current key, the file also has the locks that lead to it. */
@@ -43,23 +43,23 @@ export async function toFileFor(
   files: SpaceFiles,
   device: DeviceId,
   progress?: OnProgress,
-): Promise<SealedCopy> {
+): Promise<EncryptedCopy> {
   const { replica, keys } = files;
   const { gate } = replica;
-  const { file, missing } = await sealLog(files, new Map(replica.ackedBy(device) ?? []), progress);
+  const { file, missing } = await encryptLog(files, new Map(replica.ackedBy(device) ?? []), progress);
   const listed =
     gate && (await files.locks()).state.lock?.devices.find(({ deviceId }) => deviceId === device);
   if (gate === undefined || listed?.hasLock !== false) return { file, missing };
   const batches = gate.records.flatMap(({ type, batch }) => (type === 'lock' ? [batch.bytes] : []));
   const locks: Backup = { spaceId: keys.spaceId, since: new Map(), clock: new Map(), batches };
   const earlier = new Map(gate.olderKeys().map(key => [toHex(key), key])).values();
-  const lockFiles = await Promise.all([...earlier].map(key => sealBackup(nobleCrypto, key, locks)));
-  const head = encodeBackupWithLocks({ lockFiles, backup: new Uint8Array() });
+  const accessFiles = await Promise.all([...earlier].map(key => encryptBackup(nobleCrypto, key, locks)));
+  const head = encodeBackupWithAccess({ accessFiles, backup: new Uint8Array() });
   return { file: new Blob([head, file], { type: file.type }), missing };
 }
 
 /** The whole space, with what a device needs to go on from it. */
-export async function toBackup(files: SpaceFiles, progress?: OnProgress): Promise<SealedCopy> {
+export async function toBackup(files: SpaceFiles, progress?: OnProgress): Promise<EncryptedCopy> {
   const { replica } = files;
   // Under a lock, the link that is saved with the file lets a device write only if the file has its record.
   if (replica.gate !== undefined) (await files.locks()).link('edit');
@@ -71,7 +71,7 @@ export async function toBackup(files: SpaceFiles, progress?: OnProgress): Promis
   );
   // A disk that refuses is on the screen already, and what it holds is worth saving all the more.
   if (!isSettled) throw new Error('the latest changes are still being saved, so the backup would lack them');
-  const { file, missing } = await sealLog(files, new Map(), progress);
+  const { file, missing } = await encryptLog(files, new Map(), progress);
   if (pointers.length === 0) return { file, missing };
   return { file: new Blob([encodePointers(pointers), file], { type: file.type }), missing };
 }
@@ -86,14 +86,14 @@ export async function takeFile(
   linkKey?: Uint8Array,
 ): Promise<TakenFile> {
   await until(files().driver, () => files().replica.verification.type !== 'reading');
-  const { lockFiles, backup: bytes } = decodeBackupWithLocks(new Uint8Array(await file.arrayBuffer()));
-  for (const lockFile of lockFiles) {
+  const { accessFiles, backup: bytes } = decodeBackupWithAccess(new Uint8Array(await file.arrayBuffer()));
+  for (const lockFile of accessFiles) {
     const locks = await openBackup(nobleCrypto, files().keys.storage, lockFile);
     if (locks.ok) await follow(files, locks.backup);
   }
   const { driver, replica, keys, run, restored } = files();
   let opened: Backup | undefined;
-  const taken = await takeBackup(nobleCrypto, keys, bytes, {
+  const taken = await ingestBackup(nobleCrypto, keys, bytes, {
     replica,
     driver,
     run,
@@ -104,7 +104,7 @@ export async function takeFile(
   const isRestore = taken.added > 0 || linkKey !== undefined;
   // A vault's lock file, which is news only to a device without a lock.
   if (opened?.clock.size === 0 && replica.gate === undefined) await follow(files, opened);
-  else if (opened?.since.size === 0 && isRestore && lockFiles.length === 0) restored();
+  else if (opened?.since.size === 0 && isRestore && accessFiles.length === 0) restored();
   if (opened !== undefined || linkKey === undefined) return taken;
   // Only its locks for now: under the old key, the rest could reach a device that they remove.
   const newer = await openBackup(nobleCrypto, linkKey, bytes);
@@ -115,11 +115,11 @@ export async function takeFile(
 /** Hands the locks in a file to the device. Resolves with whether it has another key by them. */
 async function follow(files: () => SpaceFiles, backup: Backup): Promise<boolean> {
   const { keys, run } = files();
-  const locks = await files().locks();
-  for (const bytes of locksIn(nobleCrypto, backup)) run([{ type: 'lock-came', bytes }]);
+  const access = await files().locks();
+  for (const bytes of accessRecordsIn(nobleCrypto, backup)) run([{ type: 'lock-came', bytes }]);
   // The locks act on what they have heard in a later task.
   await new Promise(resolve => setTimeout(resolve, 10));
   // An offer waits for the person's answer.
-  await until(files().driver, () => !locks.state.isMoving && locks.state.offer === undefined);
+  await until(files().driver, () => !access.state.isMoving && access.state.offer === undefined);
   return files().keys !== keys;
 }

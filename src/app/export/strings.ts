@@ -2,7 +2,7 @@
 import { listOf } from '../../ui/format.ts';
 import { t } from '../../ui/messages.ts';
 
-export const words = {
+export const strings = {
   title: t('export.title', 'Export'),
   close: t('export.close', 'Close'),
   what: t('export.what', 'What'),

@@ -11,11 +11,11 @@ import { saveFile } from '../../ui/save-file.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
 import { dialogStyles } from '../../ui/dialog.styles.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import { styles } from './ws-export.styles.ts';
 import { showModal } from '../../ui/back.ts';
 
-const formats = Object.entries(words.formats) as [Format, readonly [string, string]][];
+const formats = Object.entries(strings.formats) as [Format, readonly [string, string]][];
 const isForRows = (format: Format): boolean => format === 'xlsx' || format === 'csv';
 
 @customElement('ws-export')
@@ -61,23 +61,23 @@ export class WsExport extends LitElement {
     const document = this.#document;
     if (session === undefined || view === undefined || this.saving !== undefined) return;
     const { signal } = (this.saving = new AbortController());
-    this.said = words.saving;
+    this.said = strings.saving;
     try {
-      const { attachedTo, exportDocument, exportSpace, withAttachments } = await load.files();
+      const { attachedTo, exportDocument, exportSpace, withAttachments } = await load.exportFiles();
       const name = view.name || (view.documents[0]?.shown ?? 'space');
       const file =
         this.whole || document === undefined
           ? await exportSpace(session, name, view.documents, format)
           : await exportDocument(session, document, format);
       const attached = await attachedTo(session, this.whole ? undefined : document, format);
-      const progress = (done: number): void => void (this.said = words.adding(done, attached.length));
+      const progress = (done: number): void => void (this.said = strings.adding(done, attached.length));
       const saved = file && (await withAttachments(file, attached, signal, progress));
       if (saved !== undefined) saveFile(saved.name, saved.blob);
-      if (saved !== undefined && saved.missing.length > 0) this.said = words.missing(saved.missing);
+      if (saved !== undefined && saved.missing.length > 0) this.said = strings.missing(saved.missing);
       else this.dialog.close();
     } catch (error) {
       if (!signal.aborted) console.error(error);
-      this.said = signal.aborted ? '' : words.failed;
+      this.said = signal.aborted ? '' : strings.failed;
     }
     this.saving = undefined;
   }
@@ -97,18 +97,18 @@ export class WsExport extends LitElement {
       </label>`;
     return html`<dialog closedby="any" aria-labelledby="title" @close=${() => this.saving?.abort()}>
       <div class="head">
-        <h2 id="title">${words.title}</h2>
+        <h2 id="title">${strings.title}</h2>
         <button type="button" class="close" @click=${() => this.dialog.close()}>
-          ${icons.close}<span class="sr-only">${words.close}</span>
+          ${icons.close}<span class="sr-only">${strings.close}</span>
         </button>
       </div>
       <fieldset>
-        <legend>${words.what}</legend>
-        ${what(false, words.document, document?.shown ?? words.noDocument, document === undefined)}
-        ${what(true, words.space, words.documents(this.view?.documents.length ?? 0))}
+        <legend>${strings.what}</legend>
+        ${what(false, strings.document, document?.shown ?? strings.noDocument, document === undefined)}
+        ${what(true, strings.space, strings.documents(this.view?.documents.length ?? 0))}
       </fieldset>
       <fieldset>
-        <legend>${words.as}</legend>
+        <legend>${strings.as}</legend>
         ${formats.map(([format, [label, about]]) => {
           const isIdle = isForRows(format) && !this.#hasRows;
           return html`<label class=${isIdle ? 'disabled' : ''}>
@@ -119,15 +119,15 @@ export class WsExport extends LitElement {
               .checked=${this.#format === format}
               @change=${() => (this.format = format)}
             />
-            <span>${label}<small>${isIdle ? words.noRows : about}</small></span>
+            <span>${label}<small>${isIdle ? strings.noRows : about}</small></span>
           </label>`;
         })}
       </fieldset>
-      <p class="quiet">${words.about}</p>
+      <p class="quiet">${strings.about}</p>
       <div class="choices">
         <p role="status">${this.said}</p>
         <button type="button" class="button primary" @click=${() => void this.#save()}>
-          ${icons.download}${words.save}
+          ${icons.download}${strings.save}
         </button>
       </div>
     </dialog>`;

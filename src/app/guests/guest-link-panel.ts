@@ -15,14 +15,14 @@ import { hasRequests, wordsFor } from '../documents/guest-strings.ts';
 import '../news/ws-notify-switch.ts';
 import { hasCode } from '../people/has-code.ts';
 import { appRoot } from '../session/app-root.ts';
-import { frameWords } from '../session/frame-strings.ts';
+import { frameStrings } from '../session/frame-strings.ts';
 import { forOthers, isLocalOnly } from '../session/public-root.ts';
 import { settingsHref } from '../session/route.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { limitNotes } from './limit-notes.ts';
 import { copyPage, isOutdated } from './page-copy.ts';
 import { sharedNamesNote } from './shared-names.ts';
-import { statusWords, words } from './strings.ts';
+import { statusText, strings } from './strings.ts';
 
 /** What the panel needs of the dialog that draws it. */
 export interface PanelHost {
@@ -105,7 +105,7 @@ export class GuestLinkPanel {
   get #line(): string {
     const { name } = this.#session.profile();
     const isUnsigned = this.#document.kind === 'page' || isNumberedName(name);
-    return this.#editedLine ?? (isUnsigned ? '' : words.invitation.line(name));
+    return this.#editedLine ?? (isUnsigned ? '' : strings.invitation.line(name));
   }
 
   /** Empty while there is no link. */
@@ -126,10 +126,10 @@ export class GuestLinkPanel {
   /** Makes a link or, with `link`, publishes its page again. */
   #publish(link?: GuestLink): Promise<void> {
     this.#publishing ??= this.#write(link)
-      .then(outcome => (typeof outcome === 'string' ? statusWords(outcome, this.#document) : ''))
+      .then(outcome => (typeof outcome === 'string' ? statusText(outcome, this.#document) : ''))
       .catch((error: unknown) => {
         console.error(error);
-        return frameWords.unloaded;
+        return frameStrings.unloaded;
       })
       .then(problem => {
         this.#problem = problem;
@@ -150,12 +150,12 @@ export class GuestLinkPanel {
     });
   }
   async #end(link: GuestLink): Promise<void> {
-    if (!(await ask(words.endQuestion))) return;
+    if (!(await ask(strings.endQuestion))) return;
     this.#service.end(link);
     this.#host.refocus();
   }
   async #remove(): Promise<void> {
-    if (!(await ask(words.removeQuestion(this.#selected.length)))) return;
+    if (!(await ask(strings.removeQuestion(this.#selected.length)))) return;
     this.#service.removeAnswers(this.#document.documentId, this.#selected);
     this.#selected = [];
     this.#host.refocus();
@@ -173,15 +173,15 @@ export class GuestLinkPanel {
       link => this.#isOwn(link) && link.secret,
     );
     return html`${links[0] === undefined ? this.#offer() : this.#status(links[0])}
-      <p role="status">${stored.length > links.length ? words.ending : ''}</p>
+      <p role="status">${stored.length > links.length ? strings.ending : ''}</p>
       <p role="alert">${this.#problem}</p>`;
   }
 
   #offer(): TemplateResult {
-    if (!this.isPossible) return html`<p><b>${statusWords('not-offered', this.#document)}</b></p>`;
+    if (!this.isPossible) return html`<p><b>${statusText('not-offered', this.#document)}</b></p>`;
     const invitation = html`<div class="fields">
       <label
-        >${words.invitation.field}<input
+        >${strings.invitation.field}<input
           dir="auto"
           autocomplete="off"
           maxlength=${guestLimits.invitationLength}
@@ -190,7 +190,7 @@ export class GuestLinkPanel {
       /></label>
     </div>`;
     return html`${this.#document.kind === 'page' ? nothing : invitation}
-    ${this.#session.mailbox?.status.isOn === true ? nothing : html`<p>${words.mailbox}</p>`}`;
+    ${this.#session.mailbox?.status.isOn === true ? nothing : html`<p>${strings.mailbox}</p>`}`;
   }
 
   #status(link: GuestLink): TemplateResult {
@@ -200,10 +200,10 @@ export class GuestLinkPanel {
       this.#host.refocus();
     };
     return html`<p role="status">
-        <b>${hasChanges ? words.outdated : statusWords(this.#service.statusOf(link), this.#document)}</b>
+        <b>${hasChanges ? strings.outdated : statusText(this.#service.statusOf(link), this.#document)}</b>
         ${limitNotes(this.#session, this.#service, link)}
       </p>
-      ${hasChanges ? html`<p>${button(words.update, update)}</p>` : nothing}`;
+      ${hasChanges ? html`<p>${button(strings.update, update)}</p>` : nothing}`;
   }
 
   options(): TemplateResult {
@@ -224,8 +224,8 @@ export class GuestLinkPanel {
       this.#showsNames = !this.#showsNames;
       this.#host.update();
     };
-    return html`${tick(words.showNames, this.#showsNames, toggle)}
-    ${this.#showsNames && hasGuests ? html`<p>${words.earlierNames}</p>` : nothing}`;
+    return html`${tick(strings.showNames, this.#showsNames, toggle)}
+    ${this.#showsNames && hasGuests ? html`<p>${strings.earlierNames}</p>` : nothing}`;
   }
 
   /** The dialog itself shows the first link. */
@@ -233,23 +233,23 @@ export class GuestLinkPanel {
     const document = this.#document;
     const href = this.#hrefOf(link);
     const further = html`<div class="fields">
-        <label>${words.link}<input readonly .value=${href} /></label>
+        <label>${strings.link}<input readonly .value=${href} /></label>
       </div>
       ${this.#status(link)}`;
     return html`${isFirst ? nothing : further}
       <p>
-        ${document.kind === 'page' ? nothing : words.names(link.showsNames)}
-        ${words.expires(this.#service.keptDays)}
+        ${document.kind === 'page' ? nothing : strings.names(link.showsNames)}
+        ${strings.expires(this.#service.keptDays)}
       </p>
-      ${isLocalOnly(href) ? html`<p>${words.localOnly}</p>` : nothing}
+      ${isLocalOnly(href) ? html`<p>${strings.localOnly}</p>` : nothing}
       <div class="actions">
-        ${button(words.copyReminder, () => this.#host.copy(words.reminder(document, href)))}
-        ${button(words.end, () => this.#end(link))}
+        ${button(strings.copyReminder, () => this.#host.copy(strings.reminder(document, href)))}
+        ${button(strings.end, () => this.#end(link))}
       </div>`;
   }
 
   #codeOffer(): TemplateResult {
-    const { title, about, yes } = words.recovery;
+    const { title, about, yes } = strings.recovery;
     const open = (): void => {
       this.#host.close();
       location.hash = settingsHref;
@@ -267,15 +267,15 @@ export class GuestLinkPanel {
       tick(
         html`<bdi>${name}</bdi>
           <small
-            >${whenOf(receivedMs, Date.now())} ${withdrawn.includes(id) ? words.withdrawn : nothing}</small
+            >${whenOf(receivedMs, Date.now())} ${withdrawn.includes(id) ? strings.withdrawn : nothing}</small
           >`,
         selected.includes(id),
         () =>
           this.#select(selected.includes(id) ? selected.filter(other => other !== id) : [...selected, id]),
       );
-    return html`<h3>${words.answered(guests.length - withdrawn.length)}</h3>
+    return html`<h3>${strings.answered(guests.length - withdrawn.length)}</h3>
       <p>${sharedNamesNote(this.#session, this.#document.documentId)}</p>
-      ${tick(words.all, hasAll, () => this.#select(hasAll ? [] : guests.map(({ id }) => id)))}
+      ${tick(strings.all, hasAll, () => this.#select(hasAll ? [] : guests.map(({ id }) => id)))}
       <ul class="guests">
         ${guests.map(guest => html`<li>${line(guest)}</li>`)}
       </ul>
@@ -286,7 +286,7 @@ export class GuestLinkPanel {
           ?disabled=${selected.length === 0}
           @click=${() => this.#remove()}
         >
-          ${words.remove}
+          ${strings.remove}
         </button>
       </div>`;
   }

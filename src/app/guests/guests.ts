@@ -2,7 +2,7 @@
 import { serveGuests } from '../../guests/members/serve.ts';
 import { ask } from '../../ui/ask.ts';
 import { guardClosing } from '../../ui/close-guards.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import './ws-guest-bar.ts';
 
 export { GuestLinkPanel } from './guest-link-panel.ts';
@@ -18,4 +18,4 @@ export const serveGuestsInTab: typeof serveGuests = (runtime, names, sources) =>
   return service;
 };
 
-export const confirmDeleting = (title: string): Promise<boolean> => ask(words.deleteQuestion(title));
+export const confirmDeleting = (title: string): Promise<boolean> => ask(strings.deleteQuestion(title));

@@ -8,9 +8,9 @@ import { GuestClient } from '../../guests/client.ts';
 import { viewTokenOf } from '../../services/guest-links/keys.ts';
 import { startingLanguage } from '../../guests/page/language.ts';
 import { GuestScreen } from '../../guests/page/screen.ts';
-import { words as pageWords } from '../../guests/page/strings.ts';
+import { strings as pageWords } from '../../guests/page/strings.ts';
 import { idOf, signPut, type Host } from '../../services/guest-links/parts.ts';
-import { endingOf, receiptKeyOf, sealView } from '../../services/guest-links/view.ts';
+import { endingOf, receiptKeyOf, encryptView } from '../../services/guest-links/view.ts';
 import type {
   PollContent,
   Receipt,
@@ -76,7 +76,7 @@ class Scene {
   }
   async publish(content: View['content'], receipt?: Partial<Receipt>, more: Partial<View> = {}) {
     const receipts = receipt ? { [receiptKeyOf(this.guest.person.id)]: { revision: 1, ...receipt } } : {};
-    const inboxKey = toHex(tools.curves.sealingKeyOf(key));
+    const inboxKey = toHex(tools.curves.encryptionKeyOf(key));
     const view = {
       sequence: 1,
       atMs: 0,
@@ -90,7 +90,7 @@ class Scene {
       receipts,
       ...more,
     };
-    await this.put(await sealView(tools, link, key, view));
+    await this.put(await encryptView(tools, link, key, view));
   }
   async voted(failure?: MailboxFailure) {
     await this.publish(poll);

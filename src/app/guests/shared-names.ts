@@ -2,7 +2,7 @@ import type { DocumentId } from '../../base/ids.ts';
 import { readGuests, sharedNames } from '../../services/guest-links/records.ts';
 import { directoryOf } from '../people/directory.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 
 /** Empty if every guest's name is their own. */
 export function sharedNamesNote(session: SpaceSession, documentId: DocumentId): string {
@@ -12,5 +12,5 @@ export function sharedNamesNote(session: SpaceSession, documentId: DocumentId): 
     guests,
     members.map(({ name }) => name),
   );
-  return names.length === 0 ? '' : words.sharedNames(names);
+  return names.length === 0 ? '' : strings.sharedNames(names);
 }

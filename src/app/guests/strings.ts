@@ -5,7 +5,7 @@ import { listOf, numberOf } from '../../ui/format.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
 import { wordsFor } from '../documents/guest-strings.ts';
 import { t } from '../../ui/messages.ts';
-import { nameWords } from '../../ui/name-strings.ts';
+import { nameStrings } from '../../ui/name-strings.ts';
 import { quoted } from '../../ui/quote-strings.ts';
 
 const statuses: Partial<Record<LinkStatus | LinkRefusal, string>> = {
@@ -34,7 +34,7 @@ const statuses: Partial<Record<LinkStatus | LinkRefusal, string>> = {
   ),
 };
 
-export function statusWords(status: LinkStatus | LinkRefusal, document: ListedDocument): string {
+export function statusText(status: LinkStatus | LinkRefusal, document: ListedDocument): string {
   const title = document.shown;
   if (status === 'too-large')
     return `${t('guestLink.statuses.tooLarge', '“{title}” is too large for a guest link.', { title })} ${wordsFor(document).size}`;
@@ -55,7 +55,7 @@ export function statusWords(status: LinkStatus | LinkRefusal, document: ListedDo
   );
 }
 
-export const words = {
+export const strings = {
   showNames: t('guestLink.showNames', 'Show everyone’s names to guests'),
   earlierNames: t('guestLink.earlierNames', 'That includes the guests who have answered already.'),
   names: (areShown: boolean) =>
@@ -85,7 +85,7 @@ export const words = {
   },
   deleteQuestion: (title: string) => ({
     title: t('guestLink.deleteQuestion.title', 'Delete “{title}” and end its guest link?', {
-      title: title || nameWords.untitled,
+      title: title || nameStrings.untitled,
     }),
     text: t(
       'guestLink.deleteQuestion.text',

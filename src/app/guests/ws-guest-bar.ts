@@ -5,11 +5,11 @@ import type { GuestService } from '../../guests/members/service.ts';
 import { base } from '../../ui/base.styles.ts';
 import { Following } from '../../ui/following.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
-import { guestLinkWords, openGuestLink } from '../documents/guest-links.ts';
+import { guestLinkStrings, openGuestLink } from '../documents/guest-links.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { limitNotes } from './limit-notes.ts';
 import { isOutdated } from './page-copy.ts';
-import { statusWords, words } from './strings.ts';
+import { statusText, strings } from './strings.ts';
 import { sharedNamesNote } from './shared-names.ts';
 
 @customElement('ws-guest-bar')
@@ -52,14 +52,14 @@ export class WsGuestBar extends LitElement {
     const { service, session, document } = this;
     const link = service?.links.find(({ documentId }) => documentId === document?.documentId);
     if (!service || !document || !link || session.isReader) return nothing;
-    return html`<section aria-label=${words.shared}>
+    return html`<section aria-label=${strings.shared}>
       <p>
-        <b>${words.shared}</b>
-        ${isOutdated(session, link) ? words.outdated : statusWords(service.statusOf(link), document)}
+        <b>${strings.shared}</b>
+        ${isOutdated(session, link) ? strings.outdated : statusText(service.statusOf(link), document)}
         ${limitNotes(session, service, link)} ${sharedNamesNote(session, link.documentId)}
       </p>
       <button type="button" class="button quiet" @click=${() => openGuestLink(this, document)}>
-        ${guestLinkWords.open}
+        ${guestLinkStrings.open}
       </button>
     </section>`;
   }

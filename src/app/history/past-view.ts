@@ -10,9 +10,9 @@ import { shownPictures } from '../editor/preview/images.ts';
 import type { TableOrder } from '../../space/tables/order.ts';
 import { ordersField } from '../editor/preview/tables.ts';
 import { theme } from '../editor/theme.ts';
-import type { ImageShelf } from '../images/image-store.ts';
+import type { ImageStore } from '../images/image-store.ts';
 import type { PastPiece } from './periods.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 
 /** Of a longer text only the beginning is shown: it was there, and is gone. */
 const removedMax = 200;
@@ -60,7 +60,7 @@ const look = EditorView.theme({
 export function pastView(
   root: ShadowRoot,
   pieces: readonly PastPiece[],
-  shelf: ImageShelf | undefined,
+  imageStore: ImageStore | undefined,
   orders: readonly TableOrder[] = [],
 ): EditorView {
   const doc = pieces.flatMap(({ type, text }) => (type === 'removed' ? [] : [text])).join('');
@@ -77,12 +77,12 @@ export function pastView(
         EditorView.editable.of(false),
         EditorView.lineWrapping,
         EditorView.contentAttributes.of({
-          'aria-label': words.text,
+          'aria-label': strings.text,
           tabindex: '0',
           lang: navigator.language,
         }),
         markdown,
-        shelf === undefined ? [] : shownPictures(shelf),
+        imageStore === undefined ? [] : shownPictures(imageStore),
         preview,
         ordersField.init(() => orders),
         theme,

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { countsOf, piecesOf, stretchesOf } from './periods.ts';
+import { countsOf, piecesOf, periodsOf } from './periods.ts';
 import { pauseMs } from './written.ts';
 import { applyChanges } from '../testing/plain-page.ts';
 import { replica } from '../testing/plain-status.ts';
@@ -20,14 +20,14 @@ test('a pause and another author end a stretch, and every moment is in one', () 
     moment(1, 7000),
     moment(1, 7000 + pauseMs),
   ];
-  const stretches = stretchesOf(moments);
-  expect(stretches.map(({ from, to }) => [from, to])).toEqual([
+  const periods = periodsOf(moments);
+  expect(periods.map(({ from, to }) => [from, to])).toEqual([
     [0, 2],
     [2, 3],
     [3, 4],
     [4, 5],
   ]);
-  expect(stretches.map(({ last }) => last)).toEqual([moments[1], moments[2], moments[3], moments[4]]);
+  expect(periods.map(({ last }) => last)).toEqual([moments[1], moments[2], moments[3], moments[4]]);
 });
 
 test('pieces without the removed ones are the text after, and without the added ones the text before', () => {

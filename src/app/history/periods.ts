@@ -5,7 +5,7 @@
 import type { PastMoment } from '../session/document-session.ts';
 import { pauseMs } from './written.ts';
 
-export interface Stretch {
+export interface Period {
   /** Its moments run from number `from` up to, but not including, number `to`. */
   readonly from: number;
   readonly to: number;
@@ -13,20 +13,20 @@ export interface Stretch {
 }
 
 /** Oldest first. */
-export function stretchesOf(moments: readonly PastMoment[]): readonly Stretch[] {
-  const stretches: Stretch[] = [];
+export function periodsOf(moments: readonly PastMoment[]): readonly Period[] {
+  const periods: Period[] = [];
   let before: PastMoment | undefined;
   for (const [at, last] of moments.entries()) {
     const goesOn =
       before?.replicaId === last.replicaId &&
       before.origin === last.origin &&
       Math.abs(last.wallMs - before.wallMs) < pauseMs;
-    const open = stretches.at(-1);
-    if (goesOn && open !== undefined) stretches[stretches.length - 1] = { from: open.from, to: at + 1, last };
-    else stretches.push({ from: at, to: at + 1, last });
+    const open = periods.at(-1);
+    if (goesOn && open !== undefined) periods[periods.length - 1] = { from: open.from, to: at + 1, last };
+    else periods.push({ from: at, to: at + 1, last });
     before = last;
   }
-  return stretches;
+  return periods;
 }
 
 /** A piece of an old text: it was there already, or this stretch added it, or took it away. */

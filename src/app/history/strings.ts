@@ -8,7 +8,7 @@ const origins = {
   erased: t('history.origins.erased', 'Before history was erased'),
 } as const;
 
-export const words = {
+export const strings = {
   unknownAuthor: t(
     'history.unknownAuthor',
     'Written before history was erased, so its author can’t be verified',
@@ -61,7 +61,7 @@ export const words = {
   reading: t('history.reading', 'Reading the history…'),
   empty: t('history.empty', 'Nothing has been written on this page yet.'),
   now: t('history.now', 'Now'),
-  stretches: t('history.stretches', 'What was written'),
+  periods: t('history.stretches', 'What was written'),
   earlier: t('history.earlier', 'Show earlier'),
   past: t('history.past', 'The page as it was'),
   stillWriting: t('history.stillWriting', 'This disk is still writing; try again in a moment.'),

@@ -10,7 +10,7 @@ import type { PastMoment } from '../session/document-session.ts';
 import { base, hues } from '../../ui/base.styles.ts';
 import { onDevices } from '../../ui/pill-strings.ts';
 import { whenOf } from '../../ui/format.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import { styles } from './ws-author.styles.ts';
 
 @customElement('ws-author')
@@ -31,8 +31,8 @@ export class WsAuthor extends LitElement {
     const { moment } = this;
     if (moment === undefined) return nothing;
     if (moment.origin === 'erased')
-      return html`<p role="tooltip" aria-label=${words.unknownAuthor}>${words.unknownAuthor}</p>`;
-    const who = words.authorOf(moment);
+      return html`<p role="tooltip" aria-label=${strings.unknownAuthor}>${strings.unknownAuthor}</p>`;
+    const who = strings.authorOf(moment);
     const when = whenOf(moment.wallMs, Date.now());
     const where = moment.copies === undefined ? '' : `, ${onDevices(moment.copies)}`;
     return html`<p role="tooltip" aria-label=${`${who}, ${when}${where}`}>

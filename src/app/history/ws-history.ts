@@ -13,13 +13,13 @@ import { ValuesController } from '../documents/values-controller.ts';
 import { icons } from '../../ui/all-icons.ts';
 import type { Copies } from '../../replica/peers/devices.ts';
 import type { PageHistory, PastMoment, ValuesSession } from '../session/document-session.ts';
-import { countsOf, stretchesOf, type Stretch } from './periods.ts';
+import { countsOf, periodsOf, type Period } from './periods.ts';
 import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
 import { panelStyles } from '../../ui/panel.styles.ts';
 import { onDevices } from '../../ui/pill-strings.ts';
 import { whenOf } from '../../ui/format.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import { styles } from './ws-history.styles.ts';
 import type { DocumentId } from '../../base/ids.ts';
 import { draftField, submitDraft } from '../../ui/field.ts';
@@ -27,7 +27,7 @@ import '../people/ws-avatar.ts';
 import './ws-past.ts';
 
 /** More are shown on request: each is compared with the one before it. */
-const stretchesShown = 40;
+const periodsShown = 40;
 /** While someone looks at the history, new moments appear this soon. */
 const readEveryMs = 1000;
 
@@ -44,7 +44,7 @@ export class WsHistory extends LitElement {
   @state() private naming = false;
   @state() private moments: readonly PastMoment[] = [];
   @state() private copies: Copies | undefined;
-  @state() private shown = stretchesShown;
+  @state() private shown = periodsShown;
   @state() private isReading = false;
   @state() private failure = '';
   /** Of the history, when `moments` were taken. */
@@ -82,7 +82,7 @@ export class WsHistory extends LitElement {
 
   async #showEarlier(isRead: boolean): Promise<void> {
     if (!isRead) await this.#whileReading(this.history?.read('more'));
-    this.shown += stretchesShown;
+    this.shown += periodsShown;
   }
 
   async #showNamed(version: NamedVersion): Promise<void> {
@@ -165,8 +165,8 @@ export class WsHistory extends LitElement {
                 void this.#endNaming();
               }}
             >
-              ${draftField(this.#draftId, { label: words.versionName, placeholder: words.versionExample })}
-              <button type="submit" class="button primary">${words.saveName}</button>
+              ${draftField(this.#draftId, { label: strings.versionName, placeholder: strings.versionExample })}
+              <button type="submit" class="button primary">${strings.saveName}</button>
             </form>`
           : html`<button
               type="button"
@@ -174,13 +174,13 @@ export class WsHistory extends LitElement {
               ?hidden=${this.isReader}
               @click=${() => void this.#startNaming()}
             >
-              ${words.nameVersion}
+              ${strings.nameVersion}
             </button>`
       }
       ${
         named.length === 0
           ? nothing
-          : html`<ol aria-label=${words.named}>
+          : html`<ol aria-label=${strings.named}>
               ${repeat(
                 named,
                 ({ id }) => id,
@@ -199,8 +199,8 @@ export class WsHistory extends LitElement {
                       type="button"
                       class="away"
                       ?hidden=${this.isReader}
-                      title=${words.unnameShort}
-                      aria-label=${words.unname(version.name)}
+                      title=${strings.unnameShort}
+                      aria-label=${strings.unname(version.name)}
                       @click=${() => this.values?.transact(document => forgetVersion(document, version.id))}
                     >
                       ${icons.close}
@@ -213,7 +213,7 @@ export class WsHistory extends LitElement {
   }
 
   /** The counts of a finished stretch never change. */
-  #countsOf({ from, to }: Stretch): ReturnType<typeof countsOf> {
+  #countsOf({ from, to }: Period): ReturnType<typeof countsOf> {
     const key = `${String(from)} ${String(to)}`;
     let counts = this.#counts.get(key);
     if (counts === undefined)
@@ -221,11 +221,11 @@ export class WsHistory extends LitElement {
     return counts;
   }
 
-  #stretch(stretch: Stretch, nowMs: number): TemplateResult {
-    const { last, from, to } = stretch;
-    const { added, removed } = this.#countsOf(stretch);
+  #period(period: Period, nowMs: number): TemplateResult {
+    const { last, from, to } = period;
+    const { added, removed } = this.#countsOf(period);
     const past = this.#count;
-    const name = words.authorOf(last);
+    const name = strings.authorOf(last);
     return html`<li>
       <button
         type="button"
@@ -239,8 +239,8 @@ export class WsHistory extends LitElement {
         ></ws-avatar>
         <span class="name">${name}</span>
         <span class="counts">
-          ${added > 0 ? html`<span class="added" title=${words.written(added)}><span class="sr-only">${words.written(added)}, </span><span aria-hidden="true">+${added}</span></span>` : nothing}
-          ${removed > 0 ? html`<span class="removed" title=${words.deleted(removed)}><span class="sr-only">${words.deleted(removed)}, </span><span aria-hidden="true">−${removed}</span></span>` : nothing}
+          ${added > 0 ? html`<span class="added" title=${strings.written(added)}><span class="sr-only">${strings.written(added)}, </span><span aria-hidden="true">+${added}</span></span>` : nothing}
+          ${removed > 0 ? html`<span class="removed" title=${strings.deleted(removed)}><span class="sr-only">${strings.deleted(removed)}, </span><span aria-hidden="true">−${removed}</span></span>` : nothing}
         </span>
         <span class="when">${whenOf(last.wallMs, nowMs)}</span>
       </button>
@@ -249,28 +249,28 @@ export class WsHistory extends LitElement {
 
   override render(): TemplateResult {
     const { moments } = this;
-    if (this.history === undefined) return html`<p class="empty">${words.onlyPages}</p>`;
-    const note = this.failure === '' ? words.reading : words.failed;
+    if (this.history === undefined) return html`<p class="empty">${strings.onlyPages}</p>`;
+    const note = this.failure === '' ? strings.reading : strings.failed;
     const details =
       this.failure === ''
         ? nothing
         : html`<details class="empty">
-            <summary>${words.details}</summary>
+            <summary>${strings.details}</summary>
             ${this.failure}
           </details>`;
     if (moments.length === 0)
-      return html`<p class="empty">${this.history.isRead ? words.empty : note}</p>
+      return html`<p class="empty">${this.history.isRead ? strings.empty : note}</p>
         ${details}`;
     const nowMs = Date.now();
     const past = this.#count;
     const at = moments[past - 1];
-    const who = at === undefined ? '' : words.authorOf(at);
+    const who = at === undefined ? '' : strings.authorOf(at);
     const { copies } = this;
-    const stretches = stretchesOf(moments);
-    const newest = stretches.slice(-this.shown).reverse();
+    const periods = periodsOf(moments);
+    const newest = periods.slice(-this.shown).reverse();
     return html`<div class="scrub">
         <label for="moment"
-          >${past === moments.length ? words.now : `${who}, ${whenOf(at?.wallMs ?? nowMs, nowMs)}`}</label
+          >${past === moments.length ? strings.now : `${who}, ${whenOf(at?.wallMs ?? nowMs, nowMs)}`}</label
         >
         <span class="place">${copies === undefined ? nothing : onDevices(copies)}</span>
         <input
@@ -279,16 +279,16 @@ export class WsHistory extends LitElement {
           min="1"
           max=${moments.length}
           .value=${live(String(past))}
-          aria-valuetext=${words.position(who, whenOf(at?.wallMs ?? nowMs, nowMs), past, moments.length)}
+          aria-valuetext=${strings.position(who, whenOf(at?.wallMs ?? nowMs, nowMs), past, moments.length)}
           @input=${(event: Event) => this.#ask(Number((event.currentTarget as HTMLInputElement).value))}
         />
       </div>
       ${this.#named(nowMs)}
-      <ol aria-label=${words.stretches}>
+      <ol aria-label=${strings.periods}>
         ${repeat(
           newest,
           ({ from }) => from,
-          stretch => this.#stretch(stretch, nowMs),
+          period => this.#period(period, nowMs),
         )}
       </ol>
       ${
@@ -298,13 +298,13 @@ export class WsHistory extends LitElement {
           : nothing
       }
       ${
-        stretches.length > newest.length || this.#start > 0
+        periods.length > newest.length || this.#start > 0
           ? html`<button
               type="button"
               class="button more"
-              @click=${() => void this.#showEarlier(stretches.length > newest.length)}
+              @click=${() => void this.#showEarlier(periods.length > newest.length)}
             >
-              ${words.earlier}
+              ${strings.earlier}
             </button>`
           : nothing
       }`;

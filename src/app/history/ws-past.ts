@@ -6,16 +6,16 @@ import { LitElement, html, nothing, type PropertyValues, type TemplateResult } f
 import { customElement, property, state } from 'lit/decorators.js';
 import type { EditorView } from '@codemirror/view';
 import { hueClass } from '../../base/hue-class.ts';
-import { ImageShelf } from '../images/image-store.ts';
+import { ImageStore } from '../images/image-store.ts';
 import type { PageHistory } from '../session/document-session.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { pastView } from './past-view.ts';
-import { piecesOf, stretchesOf, type PastPiece } from './periods.ts';
+import { piecesOf, periodsOf, type PastPiece } from './periods.ts';
 import { base, hues } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
 import type { Past } from './named-versions.ts';
 import { whenOf } from '../../ui/format.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import { styles } from './ws-past.styles.ts';
 
 @customElement('ws-past')
@@ -32,7 +32,7 @@ export class WsPast extends LitElement {
   @state() private refused = false;
   #pieces: readonly PastPiece[] = [];
   #view: EditorView | undefined;
-  #shelf: ImageShelf | undefined;
+  #imageStore: ImageStore | undefined;
 
   constructor() {
     super();
@@ -41,8 +41,8 @@ export class WsPast extends LitElement {
   #close(): void {
     this.#view?.destroy();
     this.#view = undefined;
-    this.#shelf?.close();
-    this.#shelf = undefined;
+    this.#imageStore?.close();
+    this.#imageStore = undefined;
   }
 
   protected override willUpdate(changed: PropertyValues<this>): void {
@@ -53,7 +53,7 @@ export class WsPast extends LitElement {
       this.#pieces = [{ type: 'kept', text: history.versionText(past.version) ?? '' }];
       return;
     }
-    const { from } = this.#stretch(history) ?? { from: past - 1 };
+    const { from } = this.#period(history) ?? { from: past - 1 };
     // All of the first version is new, which needs no marks.
     this.#pieces =
       from === 0 && history.start === 0
@@ -65,17 +65,17 @@ export class WsPast extends LitElement {
     if (box === null || !(changed.has('history') || changed.has('past'))) return;
     const { scrollTop = 0 } = this.#view?.scrollDOM ?? {};
     this.#view?.destroy();
-    this.#shelf ??= this.session && new ImageShelf(this.session);
+    this.#imageStore ??= this.session && new ImageStore(this.session);
     const { history, past } = this;
     const orders = history?.tableOrdersAt(typeof past === 'object' ? past.version : past);
-    this.#view = pastView(this.renderRoot as ShadowRoot, this.#pieces, this.#shelf, orders);
+    this.#view = pastView(this.renderRoot as ShadowRoot, this.#pieces, this.#imageStore, orders);
     box.append(this.#view.dom);
     this.#view.scrollDOM.scrollTop = scrollTop;
   }
 
-  #stretch(history: PageHistory) {
+  #period(history: PageHistory) {
     const count = typeof this.past === 'number' ? this.past : undefined;
-    return stretchesOf(history.moments().slice(0, count)).at(-1);
+    return periodsOf(history.moments().slice(0, count)).at(-1);
   }
 
   #restore(history: PageHistory): void {
@@ -87,27 +87,27 @@ export class WsPast extends LitElement {
 
   override render(): TemplateResult | typeof nothing {
     const { history } = this;
-    const last = history && this.#stretch(history)?.last;
+    const last = history && this.#period(history)?.last;
     if (history === undefined || last === undefined) return nothing;
     const bold = (text: unknown[]) => html`<b>${text}</b>`;
-    return html`<section aria-label=${words.past}>
+    return html`<section aria-label=${strings.past}>
       <header>
         <p>
           ${
             typeof this.past === 'object'
-              ? words.namedVersion(this.past.name, bold)
-              : words.version(last, whenOf(last.wallMs, Date.now()), bold)
+              ? strings.namedVersion(this.past.name, bold)
+              : strings.version(last, whenOf(last.wallMs, Date.now()), bold)
           }
-          ${this.refused ? html`<span role="alert">${words.stillWriting}</span>` : nothing}
+          ${this.refused ? html`<span role="alert">${strings.stillWriting}</span>` : nothing}
         </p>
-        <button type="button" class="button" @click=${() => tell(this, 'past-left')}>${words.close}</button>
+        <button type="button" class="button" @click=${() => tell(this, 'past-left')}>${strings.close}</button>
         <button
           type="button"
           class="button primary"
           ?hidden=${this.session?.isReader}
           @click=${() => this.#restore(history)}
         >
-          ${words.restore}
+          ${strings.restore}
         </button>
       </header>
       <div class="text ${hueClass(last.profile.colour)}"></div>

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { DocumentId } from '../../base/ids.ts';
 import { imagesAwaitedMax } from '../../base/limits.ts';
 import { PlainValues } from '../testing/plain-session.ts';
-import { ImageShelf, imageIdFor } from './image-store.ts';
+import { ImageStore, imageIdFor } from './image-store.ts';
 
 /** Only the head of a picture: the tests here read nothing more. */
 function picture(n: number): Uint8Array {
@@ -37,19 +37,19 @@ const many = Array.from({ length: 2 * imagesAwaitedMax }, (_, n) => picture(n));
 
 test('a page shows all its pictures, however many', () => {
   const documents = new Documents();
-  const shelf = new ImageShelf(documents);
-  for (const bytes of many) shelf.put(bytes);
-  expect(many.filter(bytes => shelf.get(imageIdFor(bytes)) === undefined)).toEqual([]);
+  const imageStore = new ImageStore(documents);
+  for (const bytes of many) imageStore.put(bytes);
+  expect(many.filter(bytes => imageStore.get(imageIdFor(bytes)) === undefined)).toEqual([]);
 });
 
 test('names of missing pictures create few documents, and each picture is shown once it arrives', () => {
   const documents = new Documents();
-  const shelf = new ImageShelf(documents);
+  const imageStore = new ImageStore(documents);
   const told: DocumentId[] = [];
-  shelf.subscribe(id => told.push(id));
-  for (const bytes of many) expect(shelf.get(imageIdFor(bytes))).toBeUndefined();
+  imageStore.subscribe(id => told.push(id));
+  for (const bytes of many) expect(imageStore.get(imageIdFor(bytes))).toBeUndefined();
   expect(documents.kept.size).toBe(imagesAwaitedMax);
   for (const bytes of many.toReversed()) documents.bring(bytes);
   expect(new Set(told)).toEqual(new Set(many.map(imageIdFor)));
-  expect(many.filter(bytes => shelf.get(imageIdFor(bytes)) === undefined)).toEqual([]);
+  expect(many.filter(bytes => imageStore.get(imageIdFor(bytes)) === undefined)).toEqual([]);
 });

@@ -27,14 +27,14 @@ export function imageIdFor(bytes: Uint8Array): DocumentId {
   return toHex(nobleCrypto.hashParts('peerloom image', [bytes]).subarray(0, 16)) as DocumentId;
 }
 
-export interface ShelvedImage {
+export interface StoredImage {
   readonly bytes: Uint8Array<ArrayBuffer>;
   readonly info: ImageInfo;
 }
 
 type Documents = Pick<SpaceSession, 'valuesOf' | 'subscribeDocuments'>;
 
-export class ImageShelf {
+export class ImageStore {
   readonly #session: Documents;
   readonly #urls = new Map<DocumentId, string>();
   /** Asked for and not here yet: each is an empty document until it arrives. */
@@ -64,7 +64,7 @@ export class ImageShelf {
   /**
    * Undefined: the picture is not here yet, does not match its name, or is nothing that we show.
    */
-  get(id: DocumentId): ShelvedImage | undefined {
+  get(id: DocumentId): StoredImage | undefined {
     if (!this.#awaited.has(id) && this.#awaited.size >= imagesAwaitedMax) {
       this.#later.add(id);
       return undefined;

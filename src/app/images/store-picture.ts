@@ -1,20 +1,20 @@
 /** Takes a picture's file into the space, in the form that pages hold, and says what went wrong. */
 import { assertNever } from '../../base/assert.ts';
-import type { ImageShelf } from './image-store.ts';
+import type { ImageStore } from './image-store.ts';
 import { shrink, type Shrunk } from './shrink.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 
 export interface PictureTaker {
-  readonly shelf: ImageShelf;
+  readonly imageStore: ImageStore;
   /** Tells the person why a picture was not accepted. */
   readonly say: (words: string) => void;
 }
 
 /** The addresses of its parts, from the top; undefined: it was not accepted. */
-export async function shelved(
+export async function storePicture(
   file: Blob,
   name: string,
-  { shelf, say }: PictureTaker,
+  { imageStore, say }: PictureTaker,
   tooLarge?: () => void,
 ): Promise<readonly string[] | undefined> {
   const shrunk = await shrink(file);
@@ -24,20 +24,22 @@ export async function shelved(
   }
   const problem = problemOf(name, file.type, shrunk);
   if (problem !== undefined) say(problem);
-  return shrunk.ok ? shrunk.parts.map(part => shelf.put(part)) : undefined;
+  return shrunk.ok ? shrunk.parts.map(part => imageStore.put(part)) : undefined;
 }
 
 /** What the person who added it should know. */
 function problemOf(name: string, type: string, shrunk: Shrunk): string | undefined {
-  const it = name || words.unnamed;
-  if (shrunk.ok) return shrunk.isStilled ? words.stilled(it) : undefined;
+  const it = name || strings.unnamed;
+  if (shrunk.ok) return shrunk.isStilled ? strings.stilled(it) : undefined;
   switch (shrunk.reason) {
     case 'unreadable':
-      return /^image\/hei[cf]/.test(type) || /\.hei[cf]$/i.test(name) ? words.heic(it) : words.unreadable(it);
+      return /^image\/hei[cf]/.test(type) || /\.hei[cf]$/i.test(name)
+        ? strings.heic(it)
+        : strings.unreadable(it);
     case 'blocked':
-      return words.blocked(it);
+      return strings.blocked(it);
     case 'too-large':
-      return words.tooLarge(it);
+      return strings.tooLarge(it);
     default:
       return assertNever(shrunk.reason);
   }
@@ -49,14 +51,14 @@ export function wordsOf(name: string): string {
     .replace(/\.[a-z0-9]{1,5}$/i, '')
     .replace(/[^\p{L}\p{M}\p{N}\p{Join_Control} ._-]+/gu, ' ')
     .trim();
-  return /^(image|img[_-]?\d*|unnamed|screenshot)?$/i.test(stem) ? words.description : stem.slice(0, 80);
+  return /^(image|img[_-]?\d*|unnamed|screenshot)?$/i.test(stem) ? strings.description : stem.slice(0, 80);
 }
 
 /** A picture in Markdown, one line for each of its parts. */
 export const linesOf = (description: string, addresses: readonly string[]): string =>
   addresses
     .map((address, n, { length }) => {
-      const label = length === 1 ? description : words.part(description, n + 1, length);
+      const label = length === 1 ? description : strings.part(description, n + 1, length);
       return `![${label}](${address})`;
     })
     .join('\n');

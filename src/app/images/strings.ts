@@ -1,7 +1,7 @@
 /** What went wrong with a picture, and its description in a page. */
 import { t } from '../../ui/messages.ts';
 
-export const words = {
+export const strings = {
   stilled: (name: string) =>
     t('images.stilled', '{name} is too large to keep moving here, so it stands still.', { name }),
   heic: (name: string) =>

@@ -155,7 +155,7 @@ test(
     const { document } = session.valuesOf(documentId);
     expect(readBoard(document).columns[0]?.cards.map(({ title }) => title)).toEqual(['Ana', 'Bo']);
     expect(readPoll(document).answers.map(({ title }) => title)).toEqual(['Ana', 'Bo']);
-    expect(readBookings(document, documentId).bookables.map(({ title }) => title)).toEqual(['Ana', 'Bo']);
+    expect(readBookings(document, documentId).slots.map(({ title }) => title)).toEqual(['Ana', 'Bo']);
     expect(readCatalogue(session.catalogue.document, session.firstPage).documents).toHaveLength(1);
   },
 );

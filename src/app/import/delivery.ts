@@ -17,7 +17,7 @@ import { readerFor } from '../documents/table-readers.ts';
 import { keyOf, titleLengthMax } from '../../base/values.ts';
 import type { DocumentKind, ListKind } from '../../base/document-kinds.ts';
 import { titleOf } from '../../workspace/model/titles.ts';
-import { ImageShelf } from '../images/image-store.ts';
+import { ImageStore } from '../images/image-store.ts';
 import { linesOf } from '../images/store-picture.ts';
 import { shrink } from '../images/shrink.ts';
 import { FileFailure } from '../../space/files/failure.ts';
@@ -43,7 +43,7 @@ import { pageTitle } from './page-title.ts';
 import { tablePage } from '../documents/table-page.ts';
 import { pageLengthMax } from '../documents/markdown-files.ts';
 import { labels } from './label-strings.ts';
-import { listWords } from '../documents/list-strings.ts';
+import { listStrings } from '../documents/list-strings.ts';
 
 /** An open document that takes lists. */
 export interface OpenList {
@@ -114,7 +114,7 @@ type Answer = Exclude<FromWorker, { readonly type: 'read' | 'unsure' | 'html' }>
 export class Delivery {
   readonly #options: DeliveryOptions;
   readonly #worker = new Worker(scriptUrl(workerUrl), { type: 'module' });
-  readonly #shelf: ImageShelf;
+  readonly #imageStore: ImageStore;
   /** The addresses that pictures got; none: nobody could read it. */
   readonly #stored = new Map<string, readonly string[]>();
   readonly #became: ImportedDocument[] = [];
@@ -132,7 +132,7 @@ export class Delivery {
 
   constructor(options: DeliveryOptions) {
     this.#options = options;
-    this.#shelf = new ImageShelf(options.session);
+    this.#imageStore = new ImageStore(options.session);
     this.#worker.addEventListener('message', ({ data }: MessageEvent<FromWorker>) => this.#hear(data));
     this.#worker.addEventListener('error', event => {
       event.preventDefault();
@@ -225,7 +225,7 @@ export class Delivery {
     }
     this.#list();
     this.#worker.terminate();
-    this.#shelf.close();
+    this.#imageStore.close();
     const missing = Math.max(0, all - this.#became.length);
     const end = this.#ended === undefined ? 'whole' : this.#ended instanceof Stopped ? 'stopped' : 'failed';
     const isAttached = ({ path }: LeftOut): boolean => 'address' in (this.#attached.get(path) ?? {});
@@ -298,7 +298,9 @@ export class Delivery {
       const list = reader.read(content, layout);
       const isNamedByText = content.isUnnamed && list.title !== '' && list.title.length <= titleLengthMax;
       const above =
-        list.title === '' || (isNamedByText && into === undefined) ? [] : [listWords.aboveHeader(list.title)];
+        list.title === '' || (isNamedByText && into === undefined)
+          ? []
+          : [listStrings.aboveHeader(list.title)];
       return this.#writeValues(
         {
           ...incoming,
@@ -396,7 +398,7 @@ export class Delivery {
     const shrunk = file && (await shrink(file));
     const addresses: string[] = [];
     for (const part of shrunk?.ok === true ? shrunk.parts : []) {
-      addresses.push(this.#shelf.put(part));
+      addresses.push(this.#imageStore.put(part));
       await pause();
     }
     this.#stored.set(source, addresses);

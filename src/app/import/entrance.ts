@@ -76,7 +76,7 @@ export class EntranceController implements ReactiveController {
     if (event.dataTransfer?.types.includes('Files') !== true) return;
     event.preventDefault();
     event.dataTransfer.dropEffect = 'copy';
-    preload('intake');
+    preload('importFiles');
   };
 
   readonly #take = (event: DragEvent | ClipboardEvent): void => {

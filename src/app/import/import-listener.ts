@@ -2,16 +2,16 @@
 import type { LitElement } from 'lit';
 import { load } from '../chunks.ts';
 import { tell } from '../../ui/tell.ts';
-import { frameWords } from '../session/frame-strings.ts';
+import { frameStrings } from '../session/frame-strings.ts';
 
 export function listenForFiles(space: LitElement): void {
   space.addEventListener('files-brought', ({ detail }) => {
     load
-      .intake()
+      .importFiles()
       .then(() => space.renderRoot.querySelector('ws-intake')?.take(detail))
       .catch((error: unknown) => {
         console.error(error);
-        tell(space, 'remark-made', frameWords.unloaded);
+        tell(space, 'remark-made', frameStrings.unloaded);
       });
   });
 }

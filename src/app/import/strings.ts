@@ -7,7 +7,7 @@ import { t } from '../../ui/messages.ts';
 import { examples } from '../documents/examples.ts';
 import { itemsAdded } from '../documents/import-strings.ts';
 
-export const words = {
+export const strings = {
   label: t('intake.label', 'Files'),
   drop: t('intake.drop', 'Drop files or folders to add them to this space'),
   looking: t('intake.looking', 'Looking at the files…'),

@@ -198,7 +198,7 @@ test.each(['bookings', 'poll'] as const)(
     const field = page.getByRole('textbox', { name: /^Add (an answer|what can)/ });
     await expect.element(field).toBeVisible();
     const { document: values } = session.valuesOf(id);
-    const items = () => (kind === 'poll' ? readPoll(values).answers : readBookings(values, id).bookables);
+    const items = () => (kind === 'poll' ? readPoll(values).answers : readBookings(values, id).slots);
     const head = ['Shift', 'Date', 'Start', 'End', 'Places', 'Phone'];
     const rows = [['Cake', '3/4/2038', '14:00', '16:00', 3, '07700 900111']];
     drop(

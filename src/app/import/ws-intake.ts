@@ -25,7 +25,7 @@ import { kindOfFile } from './file-kinds.ts';
 import { extensionOf } from '../documents/file-names.ts';
 import { filesIn } from './folders.ts';
 import type { Brought, LeftOut, Reason } from '../documents/incoming.ts';
-import { flawSentence, outcomeSentence, reasons, words } from './strings.ts';
+import { flawSentence, outcomeSentence, reasons, strings } from './strings.ts';
 import type { Layout } from '../documents/table-layout.ts';
 import type { TablePreview } from '../documents/table-reader.ts';
 import { tablePreview } from '../documents/table-preview.ts';
@@ -109,7 +109,7 @@ export class WsIntake extends LitElement {
   /** Takes files in, after those that are still coming in. */
   take(brought: BroughtFiles): Promise<void> {
     if (this.session?.isReader === true) {
-      tell(this, 'remark-made', words.onlyReads);
+      tell(this, 'remark-made', strings.onlyReads);
       return Promise.resolve();
     }
     const open = this.#openList(brought);
@@ -192,22 +192,22 @@ export class WsIntake extends LitElement {
   // ── What is shown ──────────────────────────────────────────────────────────────────────────────
 
   #working(said: string, done?: number, all?: number): TemplateResult {
-    return html`<p class="said" role="status">${all === undefined ? said : words.looking}</p>
+    return html`<p class="said" role="status">${all === undefined ? said : strings.looking}</p>
       ${
         all === undefined || done === undefined
           ? html`<progress aria-label=${said}></progress>`
           : html`<progress aria-label=${said} max=${all} value=${done}></progress>
               <p>${said}</p>`
       }
-      <p class="quiet">${words.meanwhile}</p>
+      <p class="quiet">${strings.meanwhile}</p>
       <div class="actions">
-        <button type="button" class="button" @click=${() => this.#delivery?.stop()}>${words.stop}</button>
+        <button type="button" class="button" @click=${() => this.#delivery?.stop()}>${strings.stop}</button>
       </div>`;
   }
 
   #question({ path, readings }: Extract<Stage, { readonly type: 'asking' }>): TemplateResult {
-    return html`<p class="said" role="status">${words.unsure(path)}</p>
-      <p class="quiet">${words.aboutUnsure}</p>
+    return html`<p class="said" role="status">${strings.unsure(path)}</p>
+      <p class="quiet">${strings.aboutUnsure}</p>
       <div class="results">
         ${readings.map(
           ({ encoding, sample }) =>
@@ -218,7 +218,7 @@ export class WsIntake extends LitElement {
       </div>
       <div class="actions">
         <button type="button" class="button" @click=${() => this.#answer(undefined)}>
-          ${words.noReading}
+          ${strings.noReading}
         </button>
       </div>`;
   }
@@ -239,7 +239,7 @@ export class WsIntake extends LitElement {
         html`<li>
           <span class="path"
             >${paths.slice(0, pathsMax).join(', ')}${
-              paths.length > pathsMax ? ` ${words.more(paths.length - pathsMax)}` : ''
+              paths.length > pathsMax ? ` ${strings.more(paths.length - pathsMax)}` : ''
             }</span
           >
           <small>${hintFor(reason)}</small>
@@ -251,7 +251,7 @@ export class WsIntake extends LitElement {
     const { became, leftOut, attached, restored } = outcome;
     const hintFor = (reason: Reason): string =>
       reason === 'word-processor' || reason === 'spreadsheet'
-        ? words.toImport(reasons[reason])
+        ? strings.toImport(reasons[reason])
         : /^(?:other-program|unused-picture|attachment)$/.test(reason)
           ? ''
           : reasons[reason];
@@ -263,14 +263,14 @@ export class WsIntake extends LitElement {
     return html`<p class="said" role="status">
         ${[outcomeSentence(outcome), ...restored.map(takenSentence)].filter(Boolean).join(' ')}
       </p>
-      <div class="results" tabindex="0" role="group" aria-label=${words.label}>
+      <div class="results" tabindex="0" role="group" aria-label=${strings.label}>
         <ul>
           ${sorted.slice(0, linesMax).map(one => this.#line(session, one))}
-          ${sorted.length > linesMax ? html`<li>${words.more(sorted.length - linesMax)}</li>` : nothing}
+          ${sorted.length > linesMax ? html`<li>${strings.more(sorted.length - linesMax)}</li>` : nothing}
         </ul>
         ${
           attached &&
-          html`<h2>${words.attached}</h2>
+          html`<h2>${strings.attached}</h2>
             <ul>
               ${this.#leftOut(attached, hintFor)}
             </ul>`
@@ -278,7 +278,7 @@ export class WsIntake extends LitElement {
         ${
           leftOut.length === 0
             ? nothing
-            : html`<h2>${words.leftOut(leftOut.length)}</h2>
+            : html`<h2>${strings.leftOut(leftOut.length)}</h2>
                 <ul>
                   ${this.#leftOut(leftOut)}
                 </ul>`
@@ -296,7 +296,7 @@ export class WsIntake extends LitElement {
                   this.shown = { type: 'taken-back', count: made.length };
                 }}
               >
-                ${words.takeBack(made.length)}
+                ${strings.takeBack(made.length)}
               </button>`
         }
         ${this.#close()}
@@ -304,7 +304,7 @@ export class WsIntake extends LitElement {
   }
   #close(): TemplateResult {
     return html`<button type="button" class="button" @click=${() => (this.shown = { type: 'nothing' })}>
-      ${words.close}
+      ${strings.close}
     </button>`;
   }
 
@@ -314,17 +314,17 @@ export class WsIntake extends LitElement {
       case 'nothing':
         return nothing;
       case 'looking':
-        return this.#working(words.looking);
+        return this.#working(strings.looking);
       case 'reading':
-        return this.#working(words.reading(shown.done + 1, shown.all), shown.done, shown.all);
+        return this.#working(strings.reading(shown.done + 1, shown.all), shown.done, shown.all);
       case 'writing':
         return shown.done < shown.all
-          ? this.#working(words.writing(shown.done + 1, shown.all), shown.done, shown.all)
-          : this.#working(words.looking);
+          ? this.#working(strings.writing(shown.done + 1, shown.all), shown.done, shown.all)
+          : this.#working(strings.looking);
       case 'attaching':
-        return this.#working(words.attaching(shown.done + 1, shown.all), shown.done, shown.all);
+        return this.#working(strings.attaching(shown.done + 1, shown.all), shown.done, shown.all);
       case 'rows':
-        return this.#working(words.rows(shown.done, shown.all), shown.done, shown.all);
+        return this.#working(strings.rows(shown.done, shown.all), shown.done, shown.all);
       case 'preview':
         return tablePreview({
           ...shown,
@@ -336,7 +336,7 @@ export class WsIntake extends LitElement {
       case 'done':
         return this.#summary(session, shown.outcome);
       case 'taken-back':
-        return html`<p class="said" role="status">${words.tookBack(shown.count)}</p>
+        return html`<p class="said" role="status">${strings.tookBack(shown.count)}</p>
           <div class="actions">${this.#close()}</div>`;
       default:
         return assertNever(shown);
@@ -347,8 +347,8 @@ export class WsIntake extends LitElement {
     const { session } = this;
     if (session === undefined) return nothing;
     const content = this.#content(session);
-    return html`${this.over ? html`<p class="over"><span>${words.drop}</span></p>` : nothing}
-    ${content === nothing ? nothing : html`<section class=${this.shown.type} aria-label=${words.label}>${content}</section>`}`;
+    return html`${this.over ? html`<p class="over"><span>${strings.drop}</span></p>` : nothing}
+    ${content === nothing ? nothing : html`<section class=${this.shown.type} aria-label=${strings.label}>${content}</section>`}`;
   }
 }
 

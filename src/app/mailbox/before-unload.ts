@@ -1,5 +1,5 @@
 /** Asks before the tab closes while changes are about to reach the mailbox, or a removal has reached nobody. */
-import { isLockUnsent } from '../../space/mailbox/promises.ts';
+import { isAccessListUnsent } from '../../space/mailbox/promises.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import type { MailboxService } from '../../space/services/mailbox.ts';
 import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
@@ -12,7 +12,7 @@ export function askWhileSending(mailbox: MailboxService, runtime: SpaceRuntime):
   const isRemovalUnsent = (): boolean => {
     const { lock, isMoving } = runtime.locks.state;
     if (isMoving || lock === undefined || keptChoice(sentKey) === String(lock.wallMs)) return isMoving;
-    if (isLockUnsent(runtime, mailbox.latestStatus)) return true;
+    if (isAccessListUnsent(runtime, mailbox.latestStatus)) return true;
     keepChoice(sentKey, String(lock.wallMs));
     return false;
   };

@@ -5,12 +5,12 @@ import { MailboxService } from '../../space/services/mailbox.ts';
 import type { NamesService } from '../../space/services/names.ts';
 import { endsWithin } from '../../space/until.ts';
 import type { MailboxSession, MailboxView } from '../session/mailbox-session.ts';
-import type { SpaceShelf } from '../session/space-list-session.ts';
+import type { SpaceList } from '../session/space-list-session.ts';
 import { pageServers } from '../session/page-servers.ts';
 import { markNews } from '../session/space-news.ts';
 import { askWhileSending } from './before-unload.ts';
 import { setVisitMark, visitMarkOf } from './visit-marks.ts';
-import { mailboxWords, withMailbox, paused } from './strings.ts';
+import { mailboxStrings, withMailbox, paused } from './strings.ts';
 import './ws-delivery.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { Jobs, RecurringJob } from '../../space/runtime/jobs.ts';
@@ -29,7 +29,7 @@ export class LocalMailbox extends MailboxService implements MailboxSession {
   readonly #runtime: SpaceRuntime;
   readonly #names: NamesService;
   readonly #catalogue: SpaceSession['catalogue'];
-  readonly #shelf: SpaceShelf;
+  readonly #spaceList: SpaceList;
   readonly #isCutOff: () => boolean;
 
   constructor(
@@ -44,7 +44,7 @@ export class LocalMailbox extends MailboxService implements MailboxSession {
     this.#runtime = runtime;
     this.#names = names;
     this.#isCutOff = isCutOff;
-    this.#shelf = session.shelf;
+    this.#spaceList = session.spaceList;
     this.#catalogue = session.catalogue;
     names.mailbox = this;
     askWhileSending(this, runtime);
@@ -76,7 +76,7 @@ export class LocalMailbox extends MailboxService implements MailboxSession {
     const jobs = new Jobs(this.#runtime.platform, this.#runtime.stopped);
     const visits = new RecurringJob(jobs, 'visiting other spaces', async signal => {
       const isWanted = (): boolean => this.#runtime.replica.isOnline && !signal.aborted;
-      const others = isWanted() ? (await this.#shelf.spaces()).filter(({ isOpen }) => !isOpen) : [];
+      const others = isWanted() ? (await this.#spaceList.spaces()).filter(({ isOpen }) => !isOpen) : [];
       if (others.some(({ spaceId }) => this.status.isOffered === true || visitMarkOf(spaceId) !== undefined))
         await (await import('./other-spaces.ts')).visitOtherSpaces(jobs, isWanted);
       visits.runIn(othersMs.every);
@@ -96,7 +96,7 @@ export class LocalMailbox extends MailboxService implements MailboxSession {
   get view(): MailboxView {
     const status = { ...this.status, isCutOff: this.#isCutOff() };
     const isPaused = this.#runtime.locks.loaded?.isPaused === true;
-    const { tone, strong, rest } = mailboxWords(status, this.#runtime.replica.isReader);
+    const { tone, strong, rest } = mailboxStrings(status, this.#runtime.replica.isReader);
     return {
       ...status,
       ...promisesOf(status),

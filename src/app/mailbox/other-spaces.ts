@@ -10,7 +10,7 @@ import type { Network } from '../../space/runtime/platform.ts';
 import { RenewableMesh } from '../../space/runtime/renewable-mesh.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { MailboxService } from '../../space/services/mailbox.ts';
-import { claimSlot, slotLockOf } from '../../space/runtime/tab-locks.ts';
+import { claimTabIndex, tabLockOf } from '../../space/runtime/tab-locks.ts';
 import { readSpace } from '../../space/tab/tab-platform.ts';
 import { until, within } from '../../space/until.ts';
 import { requestOf } from '../../space/web/mailbox-http.ts';
@@ -33,7 +33,7 @@ import { listAnswerable } from '../documents/answerable.ts';
 /** A visit that is still changing keys after this long gives up, and the next tries again. */
 const rekeyWithinMs = 10_000;
 /** Each lock leads to another mailbox. */
-const locksFollowedMax = 3;
+const rotationsFollowedMax = 3;
 
 /** What a visit has dealt with. */
 interface Seen {
@@ -70,7 +70,7 @@ export async function visitOtherSpaces(jobs: Jobs, isWanted: () => boolean): Pro
 
 async function visitIfDue(profiles: ProfileStore, record: SpaceRecord): Promise<void> {
   const { spaceId, openedMs } = record;
-  const holder = await holderOf(webLocks, slotLockOf(spaceId, 0));
+  const holder = await holderOf(webLocks, tabLockOf(spaceId, 0));
   if (holder === 'running' || holder === 'unfenced') return;
   const markOf = ({ partIds, inboxes, hasWindow }: Seen): string =>
     [
@@ -84,25 +84,25 @@ async function visitIfDue(profiles: ProfileStore, record: SpaceRecord): Promise<
       ?.match(/[0-9a-f]{64}/g)
       ?.slice(1)
       .map(fromHex) ?? [];
-  const { token } = mailboxKeysOf(nobleCrypto, (await load.spaceLocks()).keysOf(record).storage);
+  const { token } = mailboxKeysOf(nobleCrypto, (await load.spaceAccess()).keysOf(record).storage);
   const partIds = await partIdsIn([token, ...inboxes]);
   const isSeen = [false, true].some(hasWindow => mark === markOf({ partIds, inboxes, hasWindow }));
   // Most spaces have no mailbox.
   if (isSeen || (mark === undefined && partIds.length === 0)) return;
-  const slot = await claimSlot(webLocks, spaceId);
+  const tabClaim = await claimTabIndex(webLocks, spaceId);
   try {
-    if (slot === undefined) return;
+    if (tabClaim === undefined) return;
     const stored = await readSpace(spaceId, 'resume');
     // A copy that the browser has lost is for its person to see.
     if (isEmpty(stored)) return;
     const runtime = await openUnseen(
-      { profiles, record: (await profiles.space(spaceId)) ?? record, slot, stored },
+      { profiles, record: (await profiles.space(spaceId)) ?? record, tabClaim, stored },
       noNetwork,
     );
     const seen = await exchange(runtime).finally(() => runtime.close());
     if (seen !== undefined && runtime.replica.status().whole) setVisitMark(spaceId, markOf(seen));
   } finally {
-    slot?.release();
+    tabClaim?.release();
   }
 }
 
@@ -136,7 +136,7 @@ async function exchange(runtime: SpaceRuntime): Promise<Seen | undefined> {
   runtime.use({ detach: noteNews, attach: () => (before = runtime.replica.delivered.length) });
   const mailbox = new MailboxService(runtime, { servers: pageServers(), isUnattended: true });
   try {
-    for (let followed = 0; followed <= locksFollowedMax; followed++) {
+    for (let followed = 0; followed <= rotationsFollowedMax; followed++) {
       const { replica } = runtime;
       const { failure } = await mailbox.sync();
       noteNews();

@@ -2,11 +2,11 @@
 import type { SyncStatus } from '../../replica/status.ts';
 import type { FileLeftOut, MailboxFailure, MailboxStatus } from '../../space/mailbox/mailbox.ts';
 import { promisesOf } from '../../space/mailbox/promises.ts';
-import { type PillWords, type Tone } from '../../ui/pill-strings.ts';
+import { type PillStrings, type Tone } from '../../ui/pill-strings.ts';
 import { listOf } from '../../ui/format.ts';
 import { t } from '../../ui/messages.ts';
 
-export const words = {
+export const strings = {
   label: t('mailbox.label', 'Keep an encrypted copy on the server'),
   proposed: t('mailbox.proposed', 'Copying turns this on, so the link opens while you’re away.'),
   leaveOff: t('mailbox.leaveOff', 'Leave it off'),
@@ -131,7 +131,7 @@ function troubleOf({
   return failure === undefined ? ['', ''] : failures[failure];
 }
 
-export interface MailboxWords {
+export interface MailboxStrings {
   readonly tone: Tone;
   readonly strong: string;
   readonly rest: string;
@@ -164,7 +164,7 @@ function filesSentence(files: readonly FileLeftOut[]): string {
 }
 
 /** Of a mailbox that is on. */
-export function mailboxWords(status: ShownStatus, isReader: boolean): MailboxWords {
+export function mailboxStrings(status: ShownStatus, isReader: boolean): MailboxStrings {
   const { isCurrent, isIncomplete, failure, filesLeftOut: files } = status;
   const [, trouble] = troubleOf(status);
   if (isCurrent && isIncomplete)
@@ -212,7 +212,11 @@ export function mailboxWords(status: ShownStatus, isReader: boolean): MailboxWor
 }
 
 /** The pill's words, with what the mailbox adds. It is no device, so the count of devices stays. */
-export function withMailbox(said: PillWords, { pill, copies }: SyncStatus, status: ShownStatus): PillWords {
+export function withMailbox(
+  said: PillStrings,
+  { pill, copies }: SyncStatus,
+  status: ShownStatus,
+): PillStrings {
   const { isOn, isCurrent, isIncomplete, failure } = status;
   const isAtRest = ['kept', 'single'].includes(said.icon) || said.isAlone === true;
   if (!isOn || !isAtRest) return said;

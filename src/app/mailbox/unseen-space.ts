@@ -1,7 +1,7 @@
 /** Opens a space of this device that no screen shows. */
 import type { Network } from '../../space/runtime/platform.ts';
 import { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
-import { Courier } from '../../space/tab/commit-worker-client.ts';
+import { CommitWorkerClient } from '../../space/tab/commit-worker-client.ts';
 import workerUrl from '../../space/tab/commit.worker.ts?worker&url';
 import { openTabPlatform, type TabStorage } from '../../space/tab/tab-platform.ts';
 import { publicKeysOf } from '../../storage/indexeddb/device-keys.ts';
@@ -12,7 +12,7 @@ import { firstProfile } from '../people/first-profile.ts';
 /** The runtime has not started yet. */
 export async function openUnseen(
   storage: Omit<TabStorage, 'keys' | 'device'>,
-  networkOf: (courier: Courier) => Network,
+  networkOf: (commitWorker: CommitWorkerClient) => Network,
 ): Promise<SpaceRuntime> {
   const { profiles } = storage;
   const [{ documentEngine }, keys, profile = firstProfile()] = await Promise.all([
@@ -21,12 +21,12 @@ export async function openUnseen(
     profiles.profile(),
   ]);
   const device = await publicKeysOf(keys);
-  const courier = new Courier(() => new Worker(scriptUrl(workerUrl), { type: 'module' }));
-  courier.begin();
+  const commitWorker = new CommitWorkerClient(() => new Worker(scriptUrl(workerUrl), { type: 'module' }));
+  commitWorker.begin();
   return SpaceRuntime.open(
     await openTabPlatform(
       { ...storage, keys, device },
-      { courier, network: networkOf(courier), load: adapters },
+      { commitWorker, network: networkOf(commitWorker), load: adapters },
     ),
     { profile, replica: { documents: documentEngine }, reopensInPlace: reason => reason === 'key-changed' },
   );

@@ -11,7 +11,7 @@ import type { WsSwitch } from '../../ui/ws-switch.ts';
 import type { DeviceView } from '../session/devices.ts';
 import type { MailboxSession } from '../session/mailbox-session.ts';
 import type { SessionView } from '../session/session-controller.ts';
-import { mailboxWords, words, type MailboxWords } from './strings.ts';
+import { mailboxStrings, strings, type MailboxStrings } from './strings.ts';
 import { wholeListOf } from '../../ui/format.ts';
 import { errorDetails } from '../status/error-details.ts';
 
@@ -44,14 +44,14 @@ const namesOf = (devices: readonly DeviceView[]): string =>
   wholeListOf(devices.map(({ profile }) => nameOf(profile.name)));
 
 /** Only of devices that have said so: this tab does not know what the others hold. */
-function copiesWords({ devices }: SessionView): string {
+function copiesText({ devices }: SessionView): string {
   const isLinked = ({ best }: DeviceView): boolean => best?.state === 'connected';
   const whole = devices.others.filter(one => one.lacks === 0 || (isLinked(one) && one.best?.behind === 0));
   const coming = devices.others.filter(one => isLinked(one) && !whole.includes(one));
-  if (devices.others.length === 0) return words.noCopy;
+  if (devices.others.length === 0) return strings.noCopy;
   return [
-    whole.length === 0 ? '' : words.hasCopy(namesOf(whole), whole.length),
-    coming.length === 0 ? '' : words.gettingCopy(namesOf(coming), coming.length),
+    whole.length === 0 ? '' : strings.hasCopy(namesOf(whole), whole.length),
+    coming.length === 0 ? '' : strings.gettingCopy(namesOf(coming), coming.length),
   ].join(' ');
 }
 
@@ -98,12 +98,13 @@ export class WsDelivery extends LitElement {
     const { isOn, isOffered } = mailbox.status;
     const lever = html`<ws-switch
       labelled
-      label=${words.label}
+      label=${strings.label}
       .checked=${live(isOn)}
       @change=${(event: Event) => this.#choose((event.currentTarget as WsSwitch).checked)}
     ></ws-switch>`;
     const proposal = html`<p>
-      ${words.proposed} <button type="button" @click=${() => this.#choose(false)}>${words.leaveOff}</button>
+      ${strings.proposed}
+      <button type="button" @click=${() => this.#choose(false)}>${strings.leaveOff}</button>
     </p>`;
     return html`${!view.isReader && (isOn || isOffered === true) ? lever : nothing}
       <div class="state" role="status">${this.#isProposed ? proposal : stateOf(mailbox, view)}</div>`;
@@ -111,14 +112,14 @@ export class WsDelivery extends LitElement {
 }
 
 function stateOf({ view: status }: MailboxSession, view: SessionView): TemplateResult {
-  const { tone, strong, rest }: MailboxWords = status.isOn
-    ? mailboxWords(status, view.isReader)
-    : { tone: 'calm', strong: words.onlyWhileOpen, rest: copiesWords(view) };
+  const { tone, strong, rest }: MailboxStrings = status.isOn
+    ? mailboxStrings(status, view.isReader)
+    : { tone: 'calm', strong: strings.onlyWhileOpen, rest: copiesText(view) };
   const calm = status.isOn ? icons.keeping : icons.alone;
   const icon = { safe: icons.kept, waiting: icons.warning, broken: icons.warning, calm }[tone];
   return html`<span class=${tone}>${icon}</span>
     <div>
-      <p><b>${strong}</b> ${rest} ${status.isLockRefused ? words.lockRefused : ''}</p>
+      <p><b>${strong}</b> ${rest} ${status.isLockRefused ? strings.lockRefused : ''}</p>
       ${errorDetails(status.localError)}
     </div>`;
 }

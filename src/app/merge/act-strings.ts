@@ -3,7 +3,7 @@ import { t } from '../../ui/messages.ts';
 
 export type Thing = 'sentence' | 'words' | 'change' | 'deletion';
 
-export const words = {
+export const strings = {
   undo: t('merge.act.undo', 'Undo'),
   kept: t('merge.act.kept', 'Kept.'),
   bothKept: t('merge.act.bothKept', 'Both kept.'),

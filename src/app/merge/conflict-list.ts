@@ -7,8 +7,8 @@ import { nameOfDevice } from '../people/device-name.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { Conflict, ConflictVersion } from './conflicts.ts';
 import { versionInPlace } from './formatted.ts';
-import { words as acts } from './act-strings.ts';
-import { conflictWords as words } from './conflict-strings.ts';
+import { strings as acts } from './act-strings.ts';
+import { conflictStrings as words } from './conflict-strings.ts';
 
 export function conflictItem(
   session: SpaceSession,

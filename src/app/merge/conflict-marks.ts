@@ -1,7 +1,7 @@
 /** Shows competing versions on the page: the stored one, and the others behind it. A press opens Review. */
 import { StateEffect, StateField, type EditorState, type Range } from '@codemirror/state';
 import { Decoration, EditorView, WidgetType } from '@codemirror/view';
-import { shownStretch } from '../../space/codemirror/held-changes.ts';
+import { shownRange } from '../../space/codemirror/held-changes.ts';
 import { isDrawable, deletedVersion, versionsBehind } from '../../space/pages/conflicts.ts';
 import { cellMarks, type CellMark } from '../editor/preview/cell-marks.ts';
 import { cellAt } from '../editor/preview/tables.ts';
@@ -10,13 +10,13 @@ import { replaceText } from '../editor/replacements.ts';
 import { drawnVersions } from '../editor/shown.ts';
 import { versionTexts, type Conflict } from './conflicts.ts';
 import { inlineOf } from './formatted.ts';
-import { conflictWords } from './conflict-strings.ts';
+import { conflictStrings } from './conflict-strings.ts';
 
 type Mark = Conflict & { readonly open: () => void };
 
 /** A button that replaces more text than this would not wrap with its line. */
 const unitsMax = 80;
-const attributes = { class: 'cm-both cm-conflict', title: conflictWords.mark };
+const attributes = { class: 'cm-both cm-conflict', title: conflictStrings.mark };
 
 /** `skipped`: how many versions the text before it shows. */
 function buttonOf(mark: Mark, skipped: 0 | 1): HTMLElement {
@@ -124,7 +124,7 @@ export function markConflicts(
 ): void {
   const known = view.state.field(marks, false);
   const next = conflicts
-    .map(one => ({ ...shownStretch(view.state, one), open: () => open(one.key) }))
+    .map(one => ({ ...shownRange(view.state, one), open: () => open(one.key) }))
     .filter(
       one =>
         one.to <= view.state.doc.length &&

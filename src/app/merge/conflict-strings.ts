@@ -1,7 +1,7 @@
 /** Competing versions, on a page and in Review. */
 import { t } from '../../ui/messages.ts';
 
-export const conflictWords = {
+export const conflictStrings = {
   mark: t('merge.conflict.mark', 'Changed by several people at once. Pick a version in Review.'),
   legend: t(
     'merge.conflict.legend',

@@ -1,7 +1,7 @@
 /** Records and settles competing versions (src/space/pages/conflicts.ts). */
 import type { DeviceId, DocumentId, ReplicaId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
-import { placeOfCharacter } from '../../space/tables/labels.ts';
+import { positionOfCharacter } from '../../space/tables/labels.ts';
 import { keyOf } from '../../base/values.ts';
 import {
   conflictType,
@@ -75,7 +75,7 @@ export function storeVersions(
     transaction.untracked(() => {
       const { text } = transaction;
       for (const { id } of dropped) {
-        const { at = 0, isShown } = placeOfCharacter(text, id) ?? {};
+        const { at = 0, isShown } = positionOfCharacter(text, id) ?? {};
         if (isShown === true)
           transaction.replace(at, at + (/[\ud800-\udbff]/.test(text.slice(at, at + 1)) ? 2 : 1));
       }

@@ -8,7 +8,7 @@ import { opKey, type OpId } from '../../crdt/context.ts';
 import type { KnownText } from '../../crdt/text/deleted-text.ts';
 import type { Text } from '../../crdt/text/text.ts';
 import type { TextTransaction } from '../../crdt/undo/text-transaction.ts';
-import { placeOfCharacter } from '../../space/tables/labels.ts';
+import { positionOfCharacter } from '../../space/tables/labels.ts';
 import { automatically } from '../../workspace/model/session.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { recordRestores } from '../tables/duplicates.ts';
@@ -16,7 +16,7 @@ import { openConflicts, resolveConflict, type Conflict } from './conflicts.ts';
 import { pointToRivals } from './rivals.ts';
 
 const currentOf = (text: Text, id: OpId): OpId => text.extras?.restores.current(id) ?? id;
-const isShown = (text: Text, id: OpId): boolean => placeOfCharacter(text, id)?.isShown === true;
+const isShown = (text: Text, id: OpId): boolean => positionOfCharacter(text, id)?.isShown === true;
 
 /** Whether an undo or a repair wrote it, and no key. */
 const isRestored = (text: Text, { replicaId, counter }: OpId): boolean =>
@@ -83,7 +83,7 @@ export class ContinuedValues {
       )
         continue;
       this.#separators.delete(separator);
-      const place = placeOfCharacter(text, space);
+      const place = positionOfCharacter(text, space);
       if (place?.isShown) page.transact(edit => edit.untracked(() => edit.replace(place.at, place.at + 1)));
     }
   }
@@ -106,11 +106,11 @@ export class ContinuedValues {
   #writeBack(edit: TextTransaction, documentId: DocumentId, version: readonly KnownText[]): void {
     const { text } = edit;
     const missing = version.filter(
-      ({ id }) => placeOfCharacter(text, currentOf(text, id))?.isShown === false,
+      ({ id }) => positionOfCharacter(text, currentOf(text, id))?.isShown === false,
     );
     const original = missing[0]?.id;
     if (original === undefined) return;
-    const at = placeOfCharacter(text, original)?.at ?? 0;
+    const at = positionOfCharacter(text, original)?.at ?? 0;
     const isFirst = missing[0] === version[0];
     if (isFirst) edit.insertBefore(at, ' ', original);
     edit.restore(missing);

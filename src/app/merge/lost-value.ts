@@ -8,7 +8,7 @@ import type { ReviewEntry } from '../../workspace/model/review.ts';
 import type { Editing } from '../documents/editing.ts';
 import { storedTitle } from '../documents/stored-title.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 
 function parsed(text: string): readonly Value[] {
   try {
@@ -32,9 +32,9 @@ export function lostValueOf(
     const id = key === 'winner' ? nodeOf(one) : undefined;
     if (id) return storedTitle(session, { documentId, node: { tree: pollTree, id } }).read();
     return one === true
-      ? words.entries.yes
+      ? strings.entries.yes
       : typeof one === 'object' || !one
-        ? words.entries.none
+        ? strings.entries.none
         : String(one);
   };
   const present = valueOf(session.valuesOf(documentId).document, node, key);

@@ -3,8 +3,8 @@
  * whose text stays and whose goes.
  */
 import { nameOf } from '../../ui/names.ts';
-import { words, type Thing } from './act-strings.ts';
-import { stands, type MergePlace, type MergeSide, type PageNow, type SideEdit } from './merges.ts';
+import { strings, type Thing } from './act-strings.ts';
+import { stands, type MergeSite, type MergeSide, type PageNow, type SideEdit } from './merges.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
 
 export interface MergeAct {
@@ -19,7 +19,7 @@ export interface MergeAct {
 
 /** `other`: as `otherName` returns it. `isKept`: someone here has said that it is to stay. */
 export function actsOf(
-  { sides }: MergePlace,
+  { sides }: MergeSite,
   page: PageNow,
   other: string | undefined,
   isKept: boolean,
@@ -28,27 +28,27 @@ export function actsOf(
   const gone = [...sides].filter(([, edit]) => !stands(edit, page));
   if (gone.length > 0)
     return gone.map(([side, edit]) => ({
-      said: aboutEdit(words.takenBack, side, edit, other),
-      label: words.undo,
+      said: aboutEdit(strings.takenBack, side, edit, other),
+      label: strings.undo,
       press: turn(side),
     }));
   if (isKept)
     return [
       {
-        said: sides.size > 1 ? words.bothKept : words.kept,
-        label: words.chooseAgain,
+        said: sides.size > 1 ? strings.bothKept : strings.kept,
+        label: strings.chooseAgain,
         press: { type: 'ask-again' },
       },
     ];
   if (sides.size > 1)
     return [
-      { label: words.keepBoth, press: { type: 'keep' } },
-      { label: words.keepMine, press: turn('theirs') },
-      { label: other === undefined ? words.keepTheirs : words.keepNamed(other), press: turn('mine') },
+      { label: strings.keepBoth, press: { type: 'keep' } },
+      { label: strings.keepMine, press: turn('theirs') },
+      { label: other === undefined ? strings.keepTheirs : strings.keepNamed(other), press: turn('mine') },
     ];
   return [...sides].flatMap(([side, edit]): MergeAct[] => [
-    { label: edit.inserted.length > 0 ? words.keep : words.keepDeleted, press: { type: 'keep' } },
-    { label: aboutEdit(words.takeBack, side, edit, other), press: turn(side) },
+    { label: edit.inserted.length > 0 ? strings.keep : strings.keepDeleted, press: { type: 'keep' } },
+    { label: aboutEdit(strings.takeBack, side, edit, other), press: turn(side) },
   ]);
 }
 
@@ -74,7 +74,7 @@ function thingOf({ inserted, deleted }: SideEdit): Thing {
 
 /** Picks the message that names whose edit it is. */
 function aboutEdit(
-  messages: typeof words.takeBack,
+  messages: typeof strings.takeBack,
   side: MergeSide,
   edit: SideEdit,
   other: string | undefined,

@@ -5,23 +5,23 @@ import {
   doing,
   isWhole,
   piecesOf,
-  placesOf,
+  sitesOf,
   stands,
   undoing,
-  type MergePlace,
+  type MergeSite,
   type MergeSide,
 } from './merges.ts';
 import { writtenApart, type ApartEdit } from '../testing/apart.ts';
 import type { PlainPage } from '../testing/plain-page.ts';
 
 const add = (at: number, insert: string): ApartEdit => ({ at, remove: 0, insert });
-const labels = (place: MergePlace, page: PlainPage): string[] =>
+const labels = (place: MergeSite, page: PlainPage): string[] =>
   actsOf(place, page, 'Ana', false).map(({ said, label }) => [said, label].join(' ').trim());
 
 /** The only place, the page, and functions that take back or bring back one side there. */
 function onePlace(before: string, ...edits: readonly (readonly ApartEdit[])[]) {
   const { page, text } = writtenApart(before, ...edits);
-  const [place, ...more] = placesOf(text);
+  const [place, ...more] = sitesOf(text);
   expect(more).toEqual([]);
   const editOf = (side: MergeSide) => place!.sides.get(side)!;
   return { page, place: place!, editOf };
@@ -43,7 +43,7 @@ describe('places', () => {
       [add(26, ' before nine')],
       [{ at: 10, remove: 5, insert: 'half past seven' }],
     );
-    expect(placesOf(text).map(place => labels(place, page))).toEqual([
+    expect(sitesOf(text).map(place => labels(place, page))).toEqual([
       ['Keep', 'Remove Ana’s change'],
       ['Keep', 'Remove my words'],
     ]);
@@ -56,10 +56,10 @@ describe('places', () => {
     const both = onePlace('one two three', cut, cut);
     expect(labels(both.place, both.page)).toEqual(['Keep it deleted', 'Bring back what you both deleted']);
     expect(piecesOf(both.place, both.page, true)).toContainEqual({ type: 'removed', text: ' two' });
-    both.page.takeBack(doing(both.editOf('together')), true);
+    both.page.revertEdit(doing(both.editOf('together')), true);
     expect(both.page.text()).toBe('one two three');
     expect(labels(both.place, both.page)).toEqual(['What you both deleted is back. Undo']);
-    both.page.takeBack(undoing(both.editOf('together')), true);
+    both.page.revertEdit(undoing(both.editOf('together')), true);
     expect(both.page.text()).toBe('one three');
   });
 
@@ -80,8 +80,8 @@ describe('places', () => {
     );
     const { page: everyone } = writtenApart('x', [], [add(1, '1')], [add(1, '2')]);
     expect(everyone.text()).toHaveLength(3);
-    expect(placesOf(text).map(({ writers }) => writers.length)).toEqual([0, 1, 1]);
-    expect(placesOf(text)[1]?.writers).not.toEqual(placesOf(text)[2]?.writers);
+    expect(sitesOf(text).map(({ writers }) => writers.length)).toEqual([0, 1, 1]);
+    expect(sitesOf(text)[1]?.writers).not.toEqual(sitesOf(text)[2]?.writers);
   });
 });
 
@@ -98,7 +98,7 @@ describe('one side alone', () => {
     const gone = page.text().indexOf(' brings the GREEN');
     page.receive([{ from: gone, to: gone + 7, insert: '' }]);
     const whole = page.text();
-    const back = page.takeBack(doing(editOf('theirs')), true)!;
+    const back = page.revertEdit(doing(editOf('theirs')), true)!;
     expect(page.text()).toContain('Yoko brings the table.');
     expect(page.text()).toContain('GREEN');
     expect(page.text()).not.toMatch(/Ana|lanterns/);
@@ -112,22 +112,22 @@ describe('one side alone', () => {
     ).toBe(page.text());
     const end = page.text().length;
     page.receive([{ from: end, to: end, insert: ' More.' }]);
-    page.takeBack(back, false);
+    page.revertEdit(back, false);
     expect(page.text()).toBe(`${whole} More.`);
   });
 
   test('when each side took out the other, both are said to be gone, and both come back', () => {
     const { page, place, editOf } = onePlace(before, mine, theirs);
     const whole = page.text();
-    for (const side of ['theirs', 'mine'] as const) page.takeBack(doing(editOf(side)), true);
+    for (const side of ['theirs', 'mine'] as const) page.revertEdit(doing(editOf(side)), true);
     expect(page.text()).toBe(before);
     expect(labels(place, page).toSorted()).toEqual([
       'Ana’s sentence removed. Undo',
       'Your sentence removed. Undo',
     ]);
-    for (const side of ['theirs', 'mine'] as const) page.takeBack(undoing(editOf(side)), true);
+    for (const side of ['theirs', 'mine'] as const) page.revertEdit(undoing(editOf(side)), true);
     // Doing it twice changes nothing more.
-    page.takeBack(undoing(editOf('mine')), true);
+    page.revertEdit(undoing(editOf('mine')), true);
     expect(page.text()).toBe(whole);
     expect(isWhole(editOf('mine'), page) && isWhole(editOf('theirs'), page)).toBe(true);
   });
@@ -136,11 +136,11 @@ describe('one side alone', () => {
     const { page, editOf } = onePlace(before, mine, theirs);
     const whole = page.text();
     page.edit([{ from: 0, to: 0, insert: '!' }]);
-    page.takeBack(doing(editOf('theirs')), true);
+    page.revertEdit(doing(editOf('theirs')), true);
     page.revert('undo');
     expect(page.text()).toBe(`!${whole}`);
-    const back = page.takeBack(doing(editOf('theirs')), true)!;
-    page.takeBack(back, false);
+    const back = page.revertEdit(doing(editOf('theirs')), true)!;
+    page.revertEdit(back, false);
     page.revert('undo');
     expect(page.text()).toBe(whole);
   });
@@ -168,14 +168,14 @@ test(
         (before, mine, ana, bo) => {
           const { page, text, alone } = writtenApart(before, mine, ana, bo);
           const joined = page.text();
-          const places = placesOf(text);
+          const places = sitesOf(text);
           const backs = places.flatMap(({ sides }) =>
             [...sides].flatMap(([side, edit]) =>
-              side === 'theirs' ? (page.takeBack(doing(edit), true) ?? []) : [],
+              side === 'theirs' ? (page.revertEdit(doing(edit), true) ?? []) : [],
             ),
           );
           expect(page.text()).toBe(alone[0]);
-          for (const back of backs.reverse()) page.takeBack(back, false);
+          for (const back of backs.reverse()) page.revertEdit(back, false);
           expect(page.text()).toBe(joined);
         },
       ),

@@ -11,7 +11,7 @@ import type { ReplicaId } from '../../base/ids.ts';
 import type { KnownText } from '../../crdt/text/deleted-text.ts';
 import type { IdRange } from '../../crdt/text/messages.ts';
 import type { TextEdit } from '../../crdt/undo/text-edit.ts';
-import type { ApartStretch } from '../../replica/documents/text-timeline.ts';
+import type { ApartRange } from '../../replica/documents/text-timeline.ts';
 import type { PageSession, TextAnchor } from '../session/document-session.ts';
 
 /** `together`: both sides did the same, which can only be a deletion. */
@@ -23,10 +23,10 @@ export interface SideEdit {
   readonly deleted: readonly KnownText[];
 }
 
-export interface MergePlace {
+export interface MergeSite {
   /** From its first to its last character, wherever they are now. */
   readonly anchor: TextAnchor;
-  readonly stretches: readonly ApartStretch[];
+  readonly ranges: readonly ApartRange[];
   /**
    * For each side that did something here, what it did alone; `together` only if neither side did
    * more.
@@ -42,7 +42,7 @@ export interface MergePiece {
 }
 
 /** The text as it is now. */
-export type PageNow = Pick<PageSession, 'shownPlaces' | 'placeOf' | 'text'>;
+export type PageNow = Pick<PageSession, 'shownPositions' | 'positionOf' | 'text'>;
 
 /** Two edits with no more than this between them are one place. */
 const apartMin = 1;
@@ -50,50 +50,50 @@ const apartMin = 1;
 const aroundMax = 40;
 
 /** Who added or removed the characters; undefined: nobody. */
-function sideOf({ before, mine, theirs }: ApartStretch): MergeSide | undefined {
+function sideOf({ before, mine, theirs }: ApartRange): MergeSide | undefined {
   if (mine === before && theirs === before) return undefined;
   return mine === theirs ? 'together' : mine === before ? 'theirs' : 'mine';
 }
 
-export function placesOf(text: readonly ApartStretch[]): readonly MergePlace[] {
-  const places: ApartStretch[][] = [];
+export function sitesOf(text: readonly ApartRange[]): readonly MergeSite[] {
+  const places: ApartRange[][] = [];
   /** The untouched text since the last edit. */
-  let between: ApartStretch[] = [];
+  let between: ApartRange[] = [];
   let length = Infinity;
-  for (const stretch of text) {
-    if (sideOf(stretch) === undefined) {
-      between.push(stretch);
-      length += stretch.text.length;
+  for (const range of text) {
+    if (sideOf(range) === undefined) {
+      between.push(range);
+      length += range.text.length;
       continue;
     }
     const place = places.at(-1);
-    if (place === undefined || length > apartMin) places.push([stretch]);
-    else place.push(...between, stretch);
+    if (place === undefined || length > apartMin) places.push([range]);
+    else place.push(...between, range);
     between = [];
     length = 0;
   }
-  return places.map(placeOf);
+  return places.map(siteOf);
 }
 
-function placeOf(stretches: readonly ApartStretch[]): MergePlace {
+function siteOf(ranges: readonly ApartRange[]): MergeSite {
   const sides = new Map<MergeSide, { inserted: KnownText[]; deleted: KnownText[] }>();
-  for (const stretch of stretches) {
-    const side = sideOf(stretch);
+  for (const range of ranges) {
+    const side = sideOf(range);
     if (side === undefined) continue;
     const edit = sides.get(side) ?? { inserted: [], deleted: [] };
-    (stretch.before ? edit.deleted : edit.inserted).push(stretch);
+    (range.before ? edit.deleted : edit.inserted).push(range);
     sides.set(side, edit);
   }
   if (sides.size > 1) sides.delete('together');
-  const [first, last] = [stretches[0], stretches.at(-1)];
+  const [first, last] = [ranges[0], ranges.at(-1)];
   return {
     anchor: {
       start: { id: first?.id ?? null, assoc: 1 },
       end: { id: last === undefined ? null : lastOf(last), assoc: -1 },
     },
-    stretches,
+    ranges,
     sides,
-    writers: [...new Set(stretches.flatMap(({ writers }) => writers))],
+    writers: [...new Set(ranges.flatMap(({ writers }) => writers))],
   };
 }
 
@@ -101,11 +101,11 @@ function placeOf(stretches: readonly ApartStretch[]): MergePlace {
  * Whether taking back one side would only break the page: the place is one cell of a whole column, or
  * both sides changed nothing but marks, or made the same replacement. text/merge-texts.ts merges those.
  */
-export function isStructural({ sides, stretches }: MergePlace): boolean {
+export function isStructural({ sides, ranges }: MergeSite): boolean {
   const textOf = (texts: readonly KnownText[]): string => texts.map(({ text }) => text).join('');
   const edits = [...sides.values()].map(({ inserted, deleted }) => textOf([...deleted, ...inserted]));
   if (edits.some(text => /^\|[^\n]*$/.test(text))) return true;
-  const isSame = new Set(edits).size === 1 && stretches.some(one => sideOf(one) === 'together');
+  const isSame = new Set(edits).size === 1 && ranges.some(one => sideOf(one) === 'together');
   return (
     edits.length > 1 && (isSame || edits.every(text => /^(?:[ *_~#>[\]-]|\d\. |\]\(\S*\))+$/.test(text)))
   );
@@ -135,26 +135,26 @@ export const undoing = ({ inserted, deleted }: SideEdit): TextEdit =>
  */
 export function stands({ inserted, deleted }: SideEdit, page: PageNow): boolean {
   return inserted.length > 0
-    ? page.shownPlaces(idsOf(inserted)).length > 0
+    ? page.shownPositions(idsOf(inserted)).length > 0
     : !isWhole({ inserted: deleted, deleted: [] }, page);
 }
 
 /** Whether everything that a side wrote is there. */
 export function isWhole({ inserted }: SideEdit, page: PageNow): boolean {
   const length = inserted.reduce((sum, { text }) => sum + text.length, 0);
-  return lengthOf(page.shownPlaces(idsOf(inserted))) === length;
+  return lengthOf(page.shownPositions(idsOf(inserted))) === length;
 }
 
 /**
  * What a place says now, with a little of the text around it; `withDeleted`: also what the sides
  * deleted there.
  */
-export function piecesOf(place: MergePlace, page: PageNow, withDeleted: boolean): readonly MergePiece[] {
-  const now = page.placeOf(place.anchor);
+export function piecesOf(place: MergeSite, page: PageNow, withDeleted: boolean): readonly MergePiece[] {
+  const now = page.positionOf(place.anchor);
   if (now === undefined) return [];
   const text = page.text();
-  const marks = place.stretches
-    .flatMap(stretch => marksOf(stretch, page, withDeleted))
+  const marks = place.ranges
+    .flatMap(range => marksOf(range, page, withDeleted))
     .sort((a, b) => a.from - b.from);
   const pieces: MergePiece[] = [{ type: 'kept', text: lead(text.slice(0, now.from)) }];
   const push = (type: MergePiece['type'], part: string): void => {
@@ -193,16 +193,16 @@ interface Mark {
   readonly gone?: string;
 }
 
-function marksOf(stretch: ApartStretch, page: PageNow, withDeleted: boolean): readonly Mark[] {
-  const side = sideOf(stretch);
-  const shown = page.shownPlaces(idsOf([stretch]));
-  if (!stretch.before) {
+function marksOf(range: ApartRange, page: PageNow, withDeleted: boolean): readonly Mark[] {
+  const side = sideOf(range);
+  const shown = page.shownPositions(idsOf([range]));
+  if (!range.before) {
     const type = side === 'mine' ? 'mine' : 'theirs';
     return shown.map(({ from, to }) => ({ type, from, to }));
   }
   if (side === undefined || !withDeleted || shown.length > 0) return [];
-  const at = page.placeOf({ start: { id: stretch.id, assoc: 1 }, end: { id: stretch.id, assoc: 1 } });
-  return at === undefined ? [] : [{ type: 'removed', from: at.from, to: at.from, gone: stretch.text }];
+  const at = page.positionOf({ start: { id: range.id, assoc: 1 }, end: { id: range.id, assoc: 1 } });
+  return at === undefined ? [] : [{ type: 'removed', from: at.from, to: at.from, gone: range.text }];
 }
 
 /** The last line of `text`, or its end. */

@@ -5,7 +5,7 @@
 import type { DocumentId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
 import { parseOpId } from '../../crdt/parse-op-id.ts';
-import { placeOfCharacter } from '../../space/tables/labels.ts';
+import { positionOfCharacter } from '../../space/tables/labels.ts';
 import { lineAt } from '../../space/tables/syntax.ts';
 import { keyOf } from '../../base/values.ts';
 import { addToReview, type ReviewEntry } from '../../workspace/model/review.ts';
@@ -34,7 +34,7 @@ export function quoteRivals(
     const character = parseOpId(entry.key.split(' ')[2]);
     if (documentId === undefined || character === undefined) continue;
     const page = session.pageOf(documentId);
-    const place = placeOfCharacter(page.crdt(), character);
+    const place = positionOfCharacter(page.crdt(), character);
     if (place?.isShown !== true) continue;
     const line = lineAt(page.text(), place.at);
     const key = `${documentId} ${String(line.from)}`;

@@ -10,7 +10,7 @@ const unspacedWordLengthMax = 4;
 const wordsOf = (text: string): string[] => text.toLowerCase().match(/\p{L}+/gu) ?? [];
 
 /** The names of months and weekdays, in the languages in which the app reads dates. */
-function readDateWords(): Set<string> {
+function readDateText(): Set<string> {
   const days = Array.from({ length: 12 }, (_, month) => new Date(2027, month, 1));
   const formats = ['en', 'de', 'fr', 'es'].flatMap(language =>
     (['long', 'short'] as const).map(
@@ -21,12 +21,12 @@ function readDateWords(): Set<string> {
     wordsOf(`am pm st nd rd th de ${formats.flatMap(format => days.map(day => format.format(day))).join()}`),
   );
 }
-let dateWords: Set<string> | undefined;
+let dateText: Set<string> | undefined;
 
 export function isShortValue(text: string): boolean {
   if (text.length > valueLengthMax) return false;
   if (!/\s/.test(text.trim())) return text.split(unspacedLetter).length - 1 <= unspacedWordLengthMax;
   if (!/\p{N}/u.test(text)) return false;
-  dateWords ??= readDateWords();
-  return wordsOf(text).every(word => dateWords?.has(word));
+  dateText ??= readDateText();
+  return wordsOf(text).every(word => dateText?.has(word));
 }

@@ -1,7 +1,7 @@
 /** What Review says after a time apart. */
 import { t } from '../../ui/messages.ts';
 
-export const words = {
+export const strings = {
   back: t('merge.back', 'Back online. Your changes and theirs are merged.'),
   backWith: (names: string): string =>
     t('merge.backWith', 'Back online. Your changes and {names}’s are merged.', { names }),

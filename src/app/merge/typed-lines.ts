@@ -3,7 +3,7 @@ import type { DocumentId } from '../../base/ids.ts';
 import { idAt } from '../../crdt/text/id-range.ts';
 import { textOpsIn, textsIn, type Batches } from '../../replica/documents/text-ops.ts';
 import type { Replica } from '../../replica/replica.ts';
-import { placeOfCharacter } from '../../space/tables/labels.ts';
+import { positionOfCharacter } from '../../space/tables/labels.ts';
 import { lineAt } from '../../space/tables/syntax.ts';
 
 /** A line counts as typed in for this long after an edit of it has arrived. Others' clocks are not trusted. */
@@ -53,7 +53,7 @@ export class TypedLines {
     for (const batch of this.#batchesSince(this.#growth[0]?.from)) {
       for (const op of textOpsIn(batch, replica).get(documentId) ?? []) {
         if (op.type !== 'insert' && op.type !== 'delete') continue;
-        const place = placeOfCharacter(
+        const place = positionOfCharacter(
           text,
           op.type === 'delete' ? op.target : idAt(op.id, op.text.length - 1),
         );

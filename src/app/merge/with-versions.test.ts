@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { DocumentId } from '../../base/ids.ts';
-import { ImageShelf } from '../images/image-store.ts';
+import { ImageStore } from '../images/image-store.ts';
 import { fragmentOf } from '../page/as-html.ts';
 import { twoDevices } from '../testing/two-devices.ts';
 import { keyOf } from '../../base/values.ts';
@@ -39,7 +39,7 @@ test.each([
     ana.catalogue.transact(catalogue => void catalogue.map('review').set(`${pageId} 1`, entry));
     const { text, mark, toStored } = withVersions(ana, page);
     const box = document.createElement('div');
-    box.append(fragmentOf(text, new ImageShelf(ana)));
+    box.append(fragmentOf(text, new ImageStore(ana)));
     mark(box);
     expect(box.textContent).toBe(`${shown}End`);
     expect([...box.querySelectorAll('mark')].map(one => one.textContent)).toEqual(marked);

@@ -3,7 +3,7 @@ import type { PageSession } from '../session/document-session.ts';
 import { shownMarkdown, type ShownMarkdown } from '../../space/pages/shown-markdown.ts';
 import { openConflicts } from '../../space/pages/conflicts.ts';
 import { highlight, highlighted } from './highlight.ts';
-import { conflictWords } from './conflict-strings.ts';
+import { conflictStrings } from './conflict-strings.ts';
 import { prefixOf } from '../../workspace/text/line-marks.ts';
 
 export interface VersionedText extends ShownMarkdown {
@@ -20,7 +20,7 @@ export function withVersions(session: Parameters<typeof openConflicts>[0], page:
     version.replace(/.+/g, line => prefixOf(line) + highlighted(line.slice(prefixOf(line).length)));
   return {
     ...shownMarkdown(page.crdt(), conflicts, decorate),
-    legend: conflicts.length > 0 ? conflictWords.legend : undefined,
+    legend: conflicts.length > 0 ? conflictStrings.legend : undefined,
     mark: root => {
       if (conflicts.length > 0) highlight(root, 'mark');
     },

@@ -8,17 +8,17 @@ import type { Merge } from '../session/merge-session.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
 import { clockOf } from '../../ui/format.ts';
 import { nameOf } from '../../ui/names.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 
 /** In units of the picture, which is 400 wide. */
 const beadWidth = 5;
 
 /** How long the stretch was. */
-export function apartWords(ms: number): string {
+export function apartText(ms: number): string {
   const minutes = Math.round(ms / 60_000);
-  if (minutes < 1) return words.apart.seconds(Math.max(1, Math.round(ms / 1000)));
-  if (minutes < 90) return words.apart.minutes(minutes);
-  return words.apart.hours(Math.round(minutes / 60));
+  if (minutes < 1) return strings.apart.seconds(Math.max(1, Math.round(ms / 1000)));
+  if (minutes < 90) return strings.apart.minutes(minutes);
+  return strings.apart.hours(Math.round(minutes / 60));
 }
 
 export function lanes({ beads, partedMs, joinedMs }: Merge, self: Profile): TemplateResult {
@@ -26,7 +26,7 @@ export function lanes({ beads, partedMs, joinedMs }: Merge, self: Profile): Temp
   const at = (ms: number): number => 112 + 176 * Math.min(1, Math.max(0, (ms - partedMs) / span));
   const counts = new Map<string, number>();
   for (const bead of beads) {
-    const who = bead.self ? words.you : nameOf(bead.profile.name);
+    const who = bead.self ? strings.you : nameOf(bead.profile.name);
     counts.set(who, (counts.get(who) ?? 0) + 1);
   }
   const others = new Set(beads.flatMap(bead => (bead.self ? [] : nameOf(bead.profile.name))));
@@ -44,8 +44,8 @@ export function lanes({ beads, partedMs, joinedMs }: Merge, self: Profile): Temp
       ${apart(circles).map(
         ({ colour, x, y }) => svg`<circle class=${hueClass(colour)} cx=${x} cy=${y} r="3.5" />`,
       )}
-      <text class="who" x="200" y="10">${words.you}</text>
-      <text class="who" x="200" y="82">${others.size === 1 ? short(others) : words.others}</text>
+      <text class="who" x="200" y="10">${strings.you}</text>
+      <text class="who" x="200" y="82">${others.size === 1 ? short(others) : strings.others}</text>
       <text x="36" y="32">${clockOf(new Date(partedMs))}</text>
       <text x="364" y="32">${clockOf(new Date(joinedMs))}</text>
     </svg>

@@ -22,11 +22,11 @@ import {
   isStructural,
   isWhole,
   piecesOf,
-  placesOf,
+  sitesOf,
   stands,
   undoing,
   type MergePiece,
-  type MergePlace,
+  type MergeSite,
   type MergeSide,
 } from './merges.ts';
 import type { Merge } from '../session/merge-session.ts';
@@ -34,8 +34,8 @@ import type { SpaceSession } from '../session/space-session.ts';
 import { base, hues } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
 import { listOf, timeOf } from '../../ui/format.ts';
-import { apartWords, lanes } from './ws-merged-lanes.ts';
-import { words } from './strings.ts';
+import { apartText, lanes } from './ws-merged-lanes.ts';
+import { strings } from './strings.ts';
 import { styles } from './ws-merged.styles.ts';
 import { closeOnBack } from '../../ui/back.ts';
 import type { DocumentsView } from '../documents/documents-controller.ts';
@@ -55,7 +55,7 @@ import { ExpiryController } from '../status/expiry-controller.ts';
 /** The editor of a page that was just opened appears a moment after the page. */
 const editorAfterMs = 300;
 
-interface Place extends MergePlace {
+interface Place extends MergeSite {
   readonly key: string;
   readonly documentId: DocumentId;
   /** The name of the others who wrote here, if it is one name. */
@@ -133,7 +133,7 @@ export class WsMerged extends LitElement {
     const known = this.#inConflict.size;
     for (const { documentId, from, to } of this.#conflicts)
       for (const { key, anchor } of this.pages.find(page => page.documentId === documentId)?.places ?? []) {
-        const place = session.pageOf(documentId).placeOf(anchor);
+        const place = session.pageOf(documentId).positionOf(anchor);
         if (place !== undefined && place.from <= to && from <= place.to) this.#inConflict.add(key);
       }
     const view = this.editor();
@@ -171,14 +171,14 @@ export class WsMerged extends LitElement {
   #titleOf(id: DocumentId): string {
     const { documents = [] } = this.documents ?? {};
     const holder = documents.find(({ documentId }) => isNoteOf(id, documentId));
-    if (holder !== undefined) return words.noteIn(holder.shown);
+    if (holder !== undefined) return strings.noteIn(holder.shown);
     return documents.find(({ documentId }) => documentId === id)?.shown ?? '';
   }
 
   async #read(): Promise<void> {
     const { session } = this;
     if (session === undefined) return;
-    const nameOfOthers = (place: MergePlace): string | undefined =>
+    const nameOfOthers = (place: MergeSite): string | undefined =>
       otherName(
         place.writers.map(writer => session.writerOf(writer).profile),
         session.profile(),
@@ -188,7 +188,7 @@ export class WsMerged extends LitElement {
     if (merge !== session.merge()) return;
     this.pages = pages.map(({ documentId, text }) => ({
       documentId,
-      places: placesOf(text)
+      places: sitesOf(text)
         .filter(place => !isStructural(place))
         .map((place, n) => ({
           ...place,
@@ -215,7 +215,7 @@ export class WsMerged extends LitElement {
       .filter(({ sides, key }) => sides.size > 1 && !this.kept.has(key) && !this.#inConflict.has(key))
       .filter(({ sides }) => [...sides.values()].every(edit => stands(edit, page)))
       .flatMap(({ key, anchor }) => {
-        const place = page.placeOf(anchor);
+        const place = page.positionOf(anchor);
         return place === undefined ? [] : [{ key, ...place }];
       });
   }
@@ -227,7 +227,7 @@ export class WsMerged extends LitElement {
     const colours = { mine: session.profile().colour, theirs, together: theirs };
     return this.#shownPlaces.flatMap(({ sides }) =>
       [...sides].flatMap(([side, edit]) =>
-        page.shownPlaces(doing(edit).inserted).map(at => ({ ...at, colour: colours[side] })),
+        page.shownPositions(doing(edit).inserted).map(at => ({ ...at, colour: colours[side] })),
       ),
     );
   }
@@ -322,7 +322,7 @@ export class WsMerged extends LitElement {
     const isTold = !this.#isMergeUnseen || merge === this.expired;
     const back = merge === undefined || isTold ? '' : this.#backWords(merge);
     if (session === undefined || !this.#hasUnseenEntries) return back;
-    return `${back} ${words.open(this.#undecided.length)}`.trim();
+    return `${back} ${strings.open(this.#undecided.length)}`.trim();
   }
 
   override render(): TemplateResult | typeof nothing {
@@ -332,13 +332,13 @@ export class WsMerged extends LitElement {
     return html`<div class="line">
       <p role="status">
         ${line}
-        <button type="button" class="link" @click=${() => void this.#show(true)}>${words.review}</button>
+        <button type="button" class="link" @click=${() => void this.#show(true)}>${strings.review}</button>
       </p>
       <button
         type="button"
         class="close"
-        aria-label=${words.dismiss}
-        title=${words.dismiss}
+        aria-label=${strings.dismiss}
+        title=${strings.dismiss}
         @click=${() => this.#dismiss()}
       >
         ${icons.close}
@@ -349,14 +349,14 @@ export class WsMerged extends LitElement {
   /** Who wrote meanwhile, each once. */
   #backWords({ beads }: Merge): string {
     const names = beads.filter(({ self }) => !self).map(({ profile }) => nameOf(profile.name));
-    return names.length === 0 ? words.back : words.backWith(listOf([...new Set(names)]));
+    return names.length === 0 ? strings.back : strings.backWith(listOf([...new Set(names)]));
   }
 
   #over(merge: Merge | undefined): TemplateResult {
     const { session } = this;
     const close = (): void => void this.#show(false);
     return html`<section
-      aria-label=${words.title}
+      aria-label=${strings.title}
       @keydown=${(event: KeyboardEvent) => {
         if (event.key !== 'Escape') return;
         event.stopPropagation();
@@ -367,17 +367,17 @@ export class WsMerged extends LitElement {
         <header>
           <div>
             <h2 tabindex="-1">
-              ${merge === undefined ? words.openHeading : words.heading(timeOf(merge.joinedMs, Date.now()))}
+              ${merge === undefined ? strings.openHeading : strings.heading(timeOf(merge.joinedMs, Date.now()))}
             </h2>
             <p class="sum">${this.#summary(merge)}</p>
           </div>
-          <button type="button" class="button" @click=${close}>${words.close}</button>
+          <button type="button" class="button" @click=${close}>${strings.close}</button>
         </header>
         ${this.#list(merge !== undefined)} ${this.#pagesWritten.map(page => this.#page(page))}
         ${
           merge === undefined || merge.others === 0 || this.#undecided.length > 0
             ? nothing
-            : html`<p class="sum">${words.elsewhere(merge.others)}</p>`
+            : html`<p class="sum">${strings.elsewhere(merge.others)}</p>`
         }
         ${merge && session && lanes(merge, session.profile())}
       </div>
@@ -386,16 +386,16 @@ export class WsMerged extends LitElement {
 
   #summary(merge: Merge | undefined): string {
     const { length } = this.#undecided;
-    if (merge === undefined) return length === 0 ? words.nothingOpen : words.open(length);
-    const sum = `${apartWords(merge.joinedMs - merge.partedMs)} ${words.sum(merge.mine, merge.theirs)}`;
-    return `${sum} ${length === 0 ? this.#lossWords(merge) : words.open(length)}`;
+    if (merge === undefined) return length === 0 ? strings.nothingOpen : strings.open(length);
+    const sum = `${apartText(merge.joinedMs - merge.partedMs)} ${strings.sum(merge.mine, merge.theirs)}`;
+    return `${sum} ${length === 0 ? this.#lossWords(merge) : strings.open(length)}`;
   }
 
   #list(hasHeading: boolean): TemplateResult | typeof nothing {
     if (this.#undecided.length === 0) return nothing;
     const { documents = [], removed = [] } = this.documents ?? {};
     const all = [...documents, ...removed];
-    return html`${hasHeading ? html`<h3>${words.openHeading}</h3>` : nothing}
+    return html`${hasHeading ? html`<h3>${strings.openHeading}</h3>` : nothing}
       ${
         this.#conflicts.length === 0
           ? nothing
@@ -439,8 +439,8 @@ export class WsMerged extends LitElement {
           places.every(({ sides }) => [...sides.values()].every(edit => isWhole(edit, page)))
         );
       });
-    if (!isAllThere) return words.someRemoved;
-    return others === 0 ? words.nothingLost : words.pagesWhole;
+    if (!isAllThere) return strings.someRemoved;
+    return others === 0 ? strings.nothingLost : strings.pagesWhole;
   }
 
   get #pagesWritten(): readonly Page[] {
@@ -451,7 +451,7 @@ export class WsMerged extends LitElement {
 
   #page({ documentId, places }: Page): TemplateResult {
     const title = this.#titleOf(documentId);
-    return html`<h3>${title === '' ? words.deletedPage : title}</h3>
+    return html`<h3>${title === '' ? strings.deletedPage : title}</h3>
       <ul>
         ${places.map(place => this.#place(place, title === ''))}
       </ul>`;
@@ -464,7 +464,7 @@ export class WsMerged extends LitElement {
     const isOpen = !isKept && [...place.sides.values()].every(edit => stands(edit, page));
     const pieces = shownPieces(piecesOf(place, page, isOpen));
     const text = pieces.every(({ text }) => text.trim() === '')
-      ? html`<em>${words.nothingHere}</em>`
+      ? html`<em>${strings.nothingHere}</em>`
       : pieces.map(piece => this.#piece(piece, place));
     return html`<li data-key=${place.key} tabindex="-1">
       <p class="words">${text}</p>
@@ -489,14 +489,14 @@ export class WsMerged extends LitElement {
       case 'removed':
         return html`<del>${text}</del>`;
       case 'mine':
-        return html`<ins class=${hueClass(session?.profile().colour ?? 1)} title=${words.yours}
+        return html`<ins class=${hueClass(session?.profile().colour ?? 1)} title=${strings.yours}
           >${text}</ins
         >`;
       case 'theirs': {
         const colour = merge?.beads.find(({ self }) => !self)?.profile.colour ?? 2;
         return html`<ins
           class=${hueClass(colour)}
-          title=${other === undefined ? words.theirs : words.whose(other)}
+          title=${other === undefined ? strings.theirs : strings.whose(other)}
           >${text}</ins
         >`;
       }

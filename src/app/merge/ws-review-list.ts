@@ -16,7 +16,7 @@ import { storedTitle } from '../documents/stored-title.ts';
 import { nameOfDevice } from '../people/device-name.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { noteOf } from './open-entries.ts';
-import { words as all } from './strings.ts';
+import { strings as all } from './strings.ts';
 import { styles } from './ws-merged.styles.ts';
 import { restoreDisplaced } from '../tables/restore-cells.ts';
 import { inlineOf } from './formatted.ts';

@@ -341,12 +341,12 @@ export function absentStep(
   };
 }
 
-export const words = {
+export const strings = {
   title: t('doctor.title', 'Connection doctor'),
   again: t('doctor.again', 'Check again'),
 };
 
-export const stateWords: Readonly<Record<Step['state'], string>> = {
+export const stateStrings: Readonly<Record<Step['state'], string>> = {
   checking: t('doctor.state.checking', 'checking'),
   ok: t('doctor.state.ok', 'works'),
   warning: t('doctor.state.warning', 'may be missing'),

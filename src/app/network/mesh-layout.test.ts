@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { between, mapOf, placesOf, strokeOf } from './mesh-layout.ts';
+import { between, mapOf, positionsOf, strokeOf } from './mesh-layout.ts';
 
 test('places are inside the map, apart from each other, and ours is on the left', () => {
   for (let count = 1; count <= 12; count++) {
-    const places = placesOf(count);
+    const places = positionsOf(count);
     const { width, height, radius } = mapOf(count);
     expect(places).toHaveLength(count);
     for (const [index, { x, y }] of places.entries()) {
@@ -21,7 +21,7 @@ test('places are inside the map, apart from each other, and ours is on the left'
 test('the longest names cover neither each other nor a peer, and none is cut off', () => {
   for (let count = 7; count <= 14; count++) {
     const { width, height, radius, lettersMax } = mapOf(count);
-    const places = placesOf(count);
+    const places = positionsOf(count);
     const boxes = places.map(({ x, y, name }) => {
       // Letters of 11 px, as wide as most are.
       const long = lettersMax * 6;

@@ -52,7 +52,7 @@ const fewMax = 6;
 export const mapOf = (count: number): MeshMap => (count > fewMax ? many : few);
 
 /** `count` places, the first on the left: names are wide, and so are pictures. */
-export function placesOf(count: number): readonly PlacedPeer[] {
+export function positionsOf(count: number): readonly PlacedPeer[] {
   const { width, height, radius, margin, isRing } = mapOf(count);
   const centre = { x: width / 2, y: (margin.top + height - margin.bottom) / 2 };
   const below = { x: 0, y: radius + 18, anchor: 'middle' } as const;

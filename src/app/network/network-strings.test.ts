@@ -1,21 +1,21 @@
 import { expect, test } from 'vitest';
-import { bytesOf, copyWords, linkWords, meshSentence } from './network-strings.ts';
+import { bytesOf, copyText, linkStrings, meshSentence } from './network-strings.ts';
 import { peer } from '../testing/plain-status.ts';
 
 test('a link is named by what stops it first: the tab, our cut, then what was heard', () => {
   const silent = peer(1, { state: 'silent', silentMs: 6100 });
-  expect(linkWords(peer(1), true)).toMatchObject({ state: 'connected', words: 'Connected' });
-  expect(linkWords(silent, true)).toMatchObject({ state: 'silent', words: 'Silent 6 s' });
-  expect(linkWords({ ...silent, linkOn: false }, true)).toMatchObject({ state: 'cut' });
-  expect(linkWords({ ...silent, linkOn: false }, false)).toMatchObject({ state: 'off' });
-  expect(linkWords(peer(1, { state: 'gone', silentMs: Infinity }), true).words).toBe('No link');
+  expect(linkStrings(peer(1), true)).toMatchObject({ state: 'connected', words: 'Connected' });
+  expect(linkStrings(silent, true)).toMatchObject({ state: 'silent', words: 'Silent 6 s' });
+  expect(linkStrings({ ...silent, linkOn: false }, true)).toMatchObject({ state: 'cut' });
+  expect(linkStrings({ ...silent, linkOn: false }, false)).toMatchObject({ state: 'off' });
+  expect(linkStrings(peer(1, { state: 'gone', silentMs: Infinity }), true).words).toBe('No link');
 });
 
 test('a copy is compared in both directions', () => {
-  expect(copyWords({ state: 'connected', ahead: 0, behind: 0 })).toBe('Same as here');
-  expect(copyWords({ state: 'connected', ahead: 0, behind: 1 })).toBe('Lacks 1 change');
-  expect(copyWords({ state: 'connected', ahead: 2, behind: 0 })).toBe('Has 2 changes more');
-  expect(copyWords({ state: 'connected', ahead: 2, behind: 5 })).toBe('Lacks 5, has 2 more');
+  expect(copyText({ state: 'connected', ahead: 0, behind: 0 })).toBe('Same as here');
+  expect(copyText({ state: 'connected', ahead: 0, behind: 1 })).toBe('Lacks 1 change');
+  expect(copyText({ state: 'connected', ahead: 2, behind: 0 })).toBe('Has 2 changes more');
+  expect(copyText({ state: 'connected', ahead: 2, behind: 5 })).toBe('Lacks 5, has 2 more');
 });
 
 test('bytes have at most three digits', () => {
@@ -42,10 +42,10 @@ test('the picture in a sentence counts the links that pass something', () => {
 });
 
 test('a link through the server is said to be relayed, while it is connected', () => {
-  expect(linkWords(peer(1), true, 'relayed')).toMatchObject({ tone: 'safe', words: 'Relayed' });
-  expect(linkWords(peer(1), true, 'slowed')).toMatchObject({ tone: 'waiting', words: 'Relayed, slowed' });
+  expect(linkStrings(peer(1), true, 'relayed')).toMatchObject({ tone: 'safe', words: 'Relayed' });
+  expect(linkStrings(peer(1), true, 'slowed')).toMatchObject({ tone: 'waiting', words: 'Relayed, slowed' });
   const cut = peer(2, { linkOn: false });
-  expect(linkWords(cut, true, 'relayed').words).toBe('Cut here');
+  expect(linkStrings(cut, true, 'relayed').words).toBe('Cut here');
   expect(meshSentence([peer(1), cut], true, () => true)).toBe(
     '1 of 2 links connected, 1 relayed by the server.',
   );

@@ -1,6 +1,6 @@
 /** What the network view says about a link and about a copy, and in which hue. Pure. */
 import { assertNever } from '../../base/assert.ts';
-import type { GroupStanding, GroupView } from '../../replica/raft-group/view.ts';
+import type { KnownMemberStatus, RaftGroupView } from '../../replica/raft-group/view.ts';
 import type { PeerStatus } from '../../replica/status.ts';
 import type { Relayed } from '../session/network-session.ts';
 import type { Tone } from '../../ui/pill-strings.ts';
@@ -16,13 +16,13 @@ export function stateOf(peer: PeerStatus, online: boolean): LinkState {
   return peer.state === 'through' ? 'gone' : peer.state;
 }
 
-export interface LinkWords {
+export interface LinkStrings {
   readonly state: LinkState;
   readonly tone: Tone;
   readonly words: string;
 }
 
-export function linkWords(peer: PeerStatus, online: boolean, relayed?: Relayed): LinkWords {
+export function linkStrings(peer: PeerStatus, online: boolean, relayed?: Relayed): LinkStrings {
   const state = stateOf(peer, online);
   switch (state) {
     case 'connected':
@@ -77,7 +77,7 @@ export function mapLabel(peer: PeerStatus): string {
 }
 
 /** A peer's copy compared with ours, as the peer last reported it. */
-export function copyWords({ ahead, behind, state }: Pick<PeerStatus, 'ahead' | 'behind' | 'state'>): string {
+export function copyText({ ahead, behind, state }: Pick<PeerStatus, 'ahead' | 'behind' | 'state'>): string {
   // Peers report what they hold only on direct links.
   if (state === 'through') return t('network.copy.notSaidHere', 'Not said here');
   if (ahead === 0)
@@ -136,7 +136,7 @@ export function bytesOf(bytes: number): string {
 }
 
 /** What a tab does in Raft. A learner has the log but no vote. */
-export function roleWords({ role, votes }: Pick<GroupStanding, 'role' | 'votes'>): string {
+export function roleText({ role, votes }: Pick<KnownMemberStatus, 'role' | 'votes'>): string {
   switch (role) {
     case 'leader':
       return t('network.role.leader', 'Leads');
@@ -154,7 +154,7 @@ export function roleWords({ role, votes }: Pick<GroupStanding, 'role' | 'votes'>
 }
 
 /** Stands beside the heading: how many vote, and whether that is enough now. */
-export function groupSentence(group: GroupView | undefined): string {
+export function groupSentence(group: RaftGroupView | undefined): string {
   if (group === undefined || group.voters.length === 0) return '';
   const { voters, reachable, majority } = group;
   return reachable >= majority

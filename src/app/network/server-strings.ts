@@ -13,15 +13,15 @@ export interface CheckedServer {
   readonly found: number | ServerFault;
 }
 
-type Words = Required<Pick<Step, 'title' | 'detail' | 'action'>>;
+type Strings = Required<Pick<Step, 'title' | 'detail' | 'action'>>;
 
 /** `isNamed`: the page has several servers, so titles say which. `origin`: the page's. */
-function faultWords(
+function faultStrings(
   { url, isOwn }: CheckedServer,
   fault: ServerFault,
   origin: string,
   isNamed: boolean,
-): Words {
+): Strings {
   const { host } = new URL(url);
   const address = url.replace(/^ws/, 'http');
   if (fault === 'host' && isOwn)
@@ -218,7 +218,7 @@ export function serverSteps(
     return {
       key,
       state: signaling === 'connected' ? 'warning' : 'failed',
-      ...faultWords(one, found, origin, isNamed),
+      ...faultStrings(one, found, origin, isNamed),
     };
   });
 }

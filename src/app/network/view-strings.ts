@@ -1,7 +1,7 @@
 /** The labels of the network view and its panes. */
 import { t } from '../../ui/messages.ts';
 
-export const words = {
+export const strings = {
   you: t('networkView.you', 'You'),
   youLead: (term: number): string => t('networkView.youLead', 'lead, term {term}', { term }),
   leads: (term: number): string => t('networkView.leads', 'leads, term {term}', { term }),

@@ -8,12 +8,12 @@ import type { ReplicaId } from '../../base/ids.ts';
 import { isTurnUrl } from '../../net/ice.ts';
 import { probeIce } from '../../net/webrtc/probe.ts';
 import { probeRelay, type RelayProbe } from '../../net/webrtc/relay/probe.ts';
-import { sayingFirst } from '../../net/webrtc/send-first.ts';
+import { sendingFirst } from '../../net/webrtc/send-first.ts';
 import { questionDeadlineMs } from '../../net/webrtc/server-round-trips.ts';
 import { pageServers } from '../session/page-servers.ts';
 import {
-  stateWords,
-  words,
+  stateStrings,
+  strings,
   absentStep,
   networkStep,
   peerStep,
@@ -123,10 +123,10 @@ export class WsDoctor extends LitElement {
   override render(): TemplateResult | typeof nothing {
     const { session } = this;
     if (session === undefined) return nothing;
-    return html`<section aria-label=${words.title}>
+    return html`<section aria-label=${strings.title}>
       <div class="head">
-        <h4>${words.title}</h4>
-        <button type="button" class="button" @click=${() => this.#askAgain()}>${words.again}</button>
+        <h4>${strings.title}</h4>
+        <button type="button" class="button" @click=${() => this.#askAgain()}>${strings.again}</button>
       </div>
       <ol>
         ${this.#steps(session).map(
@@ -135,7 +135,7 @@ export class WsDoctor extends LitElement {
               <span class="mark"
                 >${state === 'ok' ? icons.check : state === 'failed' ? icons.close : state === 'warning' ? icons.warning : nothing}</span
               >
-              <p class="title">${title}<span class="sr-only">: ${stateWords[state]}</span></p>
+              <p class="title">${title}<span class="sr-only">: ${stateStrings[state]}</span></p>
               <p class="detail">${detail}</p>
               ${action === undefined || state === 'ok' ? nothing : html`<p class="action">${action}</p>`}
             </li>`,
@@ -148,7 +148,7 @@ export class WsDoctor extends LitElement {
 /** The best that one of them says. */
 async function serversRelay(urls: readonly string[], asking: AbortSignal): Promise<RelayProbe> {
   const signal = AbortSignal.any([asking, AbortSignal.timeout(timeoutMs())]);
-  const openSocket = (url: string, first: string): WebSocket => sayingFirst(new WebSocket(url), first);
+  const openSocket = (url: string, first: string): WebSocket => sendingFirst(new WebSocket(url), first);
   const found = await Promise.all(urls.map(url => probeRelay({ url, openSocket, signal })));
   return (['on', 'off'] as const).find(one => found.includes(one)) ?? 'unreachable';
 }

@@ -11,12 +11,12 @@ import type { ReplicaId } from '../../base/ids.ts';
 import type { NetworkSession } from '../session/network-session.ts';
 import { Following } from '../../ui/following.ts';
 import { hueClass } from '../../base/hue-class.ts';
-import { between, mapOf, placesOf, strokeOf, type PlacedPeer, type Point } from './mesh-layout.ts';
+import { between, mapOf, positionsOf, strokeOf, type PlacedPeer, type Point } from './mesh-layout.ts';
 import type { LinkState } from './network-strings.ts';
 import { base, hues } from '../../ui/base.styles.ts';
 import { initialsAmong } from '../../ui/names.ts';
 import { styles } from './ws-mesh.styles.ts';
-import { words } from './view-strings.ts';
+import { strings } from './view-strings.ts';
 
 export interface MeshNode {
   readonly id: string;
@@ -63,7 +63,7 @@ export class WsMesh extends LitElement {
   protected override willUpdate(changed: PropertyValues<this>): void {
     if (this.network !== undefined) this.#batches.follow(this.network);
     if (!changed.has('nodes')) return;
-    const places = placesOf(this.nodes.length);
+    const places = positionsOf(this.nodes.length);
     this.#places = new Map(
       this.nodes.flatMap(({ id }, index) => places.slice(index, index + 1).map(place => [id, place])),
     );
@@ -146,8 +146,8 @@ export class WsMesh extends LitElement {
       ${link === undefined ? svg`<circle class="ring" r=${radius + 4}/>` : nothing}
       <circle class="disc" r=${radius}/>
       <text class="initials" y="4.5">${initials}</text>
-      <text class="name ${place.name.anchor}" x=${place.name.x} y=${place.name.y}>${link === undefined ? words.you : shortened(name, lettersMax)}</text>
-      ${leads === undefined || isRing ? nothing : svg`<text class="name" y=${place.name.y + 13}>${link === undefined ? words.youLead(leads) : words.leads(leads)}</text>`}
+      <text class="name ${place.name.anchor}" x=${place.name.x} y=${place.name.y}>${link === undefined ? strings.you : shortened(name, lettersMax)}</text>
+      ${leads === undefined || isRing ? nothing : svg`<text class="name" y=${place.name.y + 13}>${link === undefined ? strings.youLead(leads) : strings.leads(leads)}</text>`}
     </g>`;
   }
 

@@ -17,10 +17,10 @@ import type { Pane, Watched } from './panes/pane.ts';
 import * as all from './panes/panes.ts';
 import { styles } from './ws-network.styles.ts';
 import { wholeListOf } from '../../ui/format.ts';
-import { words } from './view-strings.ts';
+import { strings } from './view-strings.ts';
 
 const panes: readonly (readonly [string, Pane])[] = Object.entries<Pane>(all).sort(
-  ([, a], [, b]) => a.place - b.place,
+  ([, a], [, b]) => a.order - b.order,
 );
 
 /** In percent of the window. */
@@ -55,7 +55,7 @@ export class WsNetwork extends LitElement {
       class="grip"
       role="separator"
       tabindex="0"
-      aria-label=${words.heightNetworkView}
+      aria-label=${strings.heightNetworkView}
       aria-valuemin=${heightMin}
       aria-valuemax=${heightMax}
       aria-valuenow=${this.heightPercent}
@@ -96,9 +96,9 @@ export class WsNetwork extends LitElement {
     const { sample } = this.#network;
     if (view === undefined || session === undefined || sample === undefined) return nothing;
     const watched: Watched = { view, session, sample, read: () => this.#network.read() };
-    return html`<section aria-label=${words.networkView}>
+    return html`<section aria-label=${strings.networkView}>
       <button type="button" class="close" @click=${() => tell(this, 'network-view-closed')}>
-        ${icons.close}<span class="sr-only">${words.closeNetworkView}</span>
+        ${icons.close}<span class="sr-only">${strings.closeNetworkView}</span>
       </button>
       ${this.#column(0, watched)} ${this.#column(1, watched)} ${this.#column(2, watched)} ${this.#grip()}
     </section>`;

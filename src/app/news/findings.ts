@@ -264,16 +264,19 @@ export class Finder {
       .map('wishes')
       .keys()
       .filter(name => name.startsWith(deviceId) && !isKnown(name))
-      .filter(name => ['confirmed', 'taken', 'expired'].includes(group.wish(name)?.type ?? ''));
+      .filter(name => ['confirmed', 'taken', 'expired'].includes(group.decisionOf(name)?.type ?? ''));
     if (answered.length === 0) return [];
-    const { bookables, deleted, wishes } = readBookings(document, documentId);
-    return wishes.flatMap(({ name, resource, wallMs = 0, isWithdrawn, parts }) => {
+    const { slots, deleted, requests } = readBookings(document, documentId);
+    return requests.flatMap(({ name, resource, wallMs = 0, isWithdrawn, parts }) => {
       if (!answered.includes(name) || isWithdrawn) return [];
-      const [isConfirmed, isFromList] = [group.wish(name)?.type === 'confirmed', isPromoted(document, name)];
+      const [isConfirmed, isFromList] = [
+        group.decisionOf(name)?.type === 'confirmed',
+        isPromoted(document, name),
+      ];
       // A lost attempt leaves the person on the waiting list, and half a joint booking is no answer yet.
-      if (isConfirmed ? parts.some(part => group.wish(part)?.type !== 'confirmed') : isFromList) return [];
-      const { key = '', title = '' } =
-        [...bookables, ...deleted].find(one => one.resource === resource) ?? {};
+      if (isConfirmed ? parts.some(part => group.decisionOf(part)?.type !== 'confirmed') : isFromList)
+        return [];
+      const { key = '', title = '' } = [...slots, ...deleted].find(one => one.resource === resource) ?? {};
       const type = isFromList ? 'moved-up' : isConfirmed ? 'confirmed' : 'refused';
       return [{ id: name, type, documentId, key, text: title, wallMs: Date.now(), askedMs: wallMs } as const];
     });

@@ -1,15 +1,15 @@
 /** News about guests on a sheet. An entry names requests, never people, so removing a guest leaves no name here. */
 import type { DocumentId } from '../../base/ids.ts';
-import { readBookings, type Bookable } from '../../services/bookings/booking-sheet.ts';
+import { readBookings, type SheetSlot } from '../../services/bookings/booking-sheet.ts';
 import { nodeHashOf } from '../../services/guest-links/answer.ts';
-import { guestOf, isStored, wishNameOf } from '../../guests/members/guest-requests.ts';
+import { guestOf, isStored, requestIdOf } from '../../guests/members/guest-requests.ts';
 import { itemIdsOf } from '../../guests/members/items.ts';
 import { profileOf, readGuests } from '../../services/guest-links/records.ts';
 import { isPast } from '../../workspace/model/sheet.ts';
 import { shownTitle } from '../documents/dates/local-dates.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { NewsEntry } from './findings.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 
 /** What guests have done in answers that `known` lacks. It adds those answers to `known`. */
 export function guestBookingsIn(
@@ -24,31 +24,35 @@ export function guestBookingsIn(
       !known.has(`${id} ${String(revision)}`) && receivedMs >= sinceMs && enteredBy === undefined,
   );
   if (guests.length === 0) return [];
-  const { bookables, deleted, wishes } = readBookings(document, documentId);
-  const slots = [...bookables, ...deleted];
+  const { slots: sheetSlots, deleted, requests } = readBookings(document, documentId);
+  const slots = [...sheetSlots, ...deleted];
   const byNode = new Map(slots.flatMap(slot => itemIdsOf(slot).map(id => [nodeHashOf(id), slot] as const)));
   return guests.flatMap(guest => {
     known.add(`${guest.id} ${String(guest.revision)}`);
-    const entry = (did: 'asked' | 'cancelled', wish: string, slot: Bookable | undefined): NewsEntry | [] =>
+    const entry = (
+      did: 'asked' | 'cancelled',
+      requestId: string,
+      slot: SheetSlot | undefined,
+    ): NewsEntry | [] =>
       slot === undefined || (did === 'cancelled' && guest.kept === undefined && isPast(slot))
         ? []
         : {
-            id: `${wish} ${did}`,
+            id: `${requestId} ${did}`,
             type: 'guests',
             documentId,
             key: slot.key,
             text: shownTitle(slot),
             wallMs: guest.receivedMs,
-            request: { wish, did },
+            request: { wish: requestId, did },
           };
-    const asked = new Map(guest.requests.map(request => [wishNameOf(guest, request), request]));
-    const cancelled = wishes.filter(
+    const asked = new Map(guest.requests.map(request => [requestIdOf(guest, request), request]));
+    const cancelled = requests.filter(
       ({ name, deviceId, release }) =>
         deviceId === guest.id &&
         !asked.has(name) &&
         guest.kept?.includes(name) !== true &&
         release === undefined &&
-        session.group.wish(name)?.type !== 'taken',
+        session.group.decisionOf(name)?.type !== 'taken',
     );
     return [
       ...cancelled.flatMap(({ name, resource }) =>
@@ -81,8 +85,8 @@ export function guestSentence(session: SpaceSession, { documentId, request }: Ne
   const guest = request && guestOf(document, request.wish);
   if (request === undefined || guest === undefined || guest.isRemoved) return undefined;
   const { who } = profileOf(guest);
-  const state = session.group.wish(request.wish)?.type;
-  if (state === 'taken' || !isStored(document, request.wish)) return words.guest.noPlace(who);
-  if (!document.map('wishes').has(request.wish)) return words.guest.waits(who);
-  return words.guest[request.did === 'asked' && state !== undefined ? 'booked' : request.did](who);
+  const state = session.group.decisionOf(request.wish)?.type;
+  if (state === 'taken' || !isStored(document, request.wish)) return strings.guest.noPlace(who);
+  if (!document.map('wishes').has(request.wish)) return strings.guest.waits(who);
+  return strings.guest[request.did === 'asked' && state !== undefined ? 'booked' : request.did](who);
 }

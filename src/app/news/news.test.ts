@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { guestIdPrefix, type DeviceId, type DocumentId } from '../../base/ids.ts';
-import { addBookable, addWish, readBookings } from '../../services/bookings/booking-sheet.ts';
+import { addSlotNode, addRequest, readBookings } from '../../services/bookings/booking-sheet.ts';
 import { reconcile } from '../../guests/members/intake.ts';
 import { itemOf } from '../../guests/members/items.ts';
 import { addGuestLink } from '../../services/guest-links/links.ts';
@@ -95,19 +95,19 @@ test('the answer to a booking is news, unless the person watched it come', () =>
   bo.catalogue.transact(catalogue => addDocument(catalogue, sheetId, 'bookings', 'Boats'));
   const ask = (title: string, type: 'confirmed' | 'taken') =>
     bo.valuesOf(sheetId).transact(document => {
-      addBookable(document, { title, kind: 'slot', places: 1 });
-      const bookable = readBookings(document, sheetId).bookables.at(-1)!;
+      addSlotNode(document, { title, kind: 'slot', places: 1 });
+      const slot = readBookings(document, sheetId).slots.at(-1)!;
       const random = crypto.getRandomValues(new Uint8Array(8));
-      const name = addWish(document, {
+      const name = addRequest(document, {
         deviceId: bo.deviceId,
         who: 'Bo',
         colour: 1,
-        bookable,
+        slot,
         place: 1,
         wallMs: 5,
         random,
       });
-      (bo as PlainSession).group.wishes.set(name, { type, place: 1 });
+      (bo as PlainSession).group.requests.set(name, { type, place: 1 });
     });
   news.show(sheetId);
   ask('Kayak', 'confirmed');
@@ -147,8 +147,8 @@ test('news says which slot a guest asked for, changed and cancelled, and forgets
     addGuestLink(catalogue, { ...link, ending: new Uint8Array(), secret: undefined, endedMs: 1 });
   });
   for (const title of ['Grill', 'Cakes'])
-    sheet.transact(() => addBookable(document, { title, kind: 'slot', places: 1 }));
-  const items = readBookings(document, sheetId).bookables.map(slot => itemOf(slot).id);
+    sheet.transact(() => addSlotNode(document, { title, kind: 'slot', places: 1 }));
+  const items = readBookings(document, sheetId).slots.map(slot => itemOf(slot).id);
   for (const revision of [1, 2, 3]) {
     const requests = items.slice(revision - 1, revision).map(item => ({ item, place: 0, since: revision }));
     const answer = { revision, name: 'Pia', replies: {}, requests };

@@ -3,7 +3,7 @@ import type { NewsEntry } from './findings.ts';
 import { t } from '../../ui/messages.ts';
 import { nameOf } from '../../ui/names.ts';
 
-export const words = {
+export const strings = {
   title: t('news.title', 'What’s new'),
   close: t('news.close', 'Close'),
   comingUp: t('news.comingUp', 'Coming up'),

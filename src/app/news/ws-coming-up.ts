@@ -9,7 +9,7 @@ import { contentOf } from '../documents/by-kind.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
 import type { Upcoming } from '../documents/kind.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import { styles } from './ws-news.styles.ts';
 
 type Entry = Upcoming & { readonly document: ListedDocument };
@@ -31,14 +31,14 @@ class WsComingUp extends LitElement {
   }
 
   override render(): TemplateResult {
-    return html`<dialog aria-label=${words.comingUp} @close=${() => this.closed(this.#chosen)}>
+    return html`<dialog aria-label=${strings.comingUp} @close=${() => this.closed(this.#chosen)}>
       <div class="head">
-        <h2>${words.comingUp}</h2>
-        <button type="button" class="close" aria-label=${words.close} @click=${() => this.#close()}>
+        <h2>${strings.comingUp}</h2>
+        <button type="button" class="close" aria-label=${strings.close} @click=${() => this.#close()}>
           ${icons.close}
         </button>
       </div>
-      ${this.entries.length === 0 ? html`<p>${words.nothingComing}</p>` : nothing}
+      ${this.entries.length === 0 ? html`<p>${strings.nothingComing}</p>` : nothing}
       <ul>
         ${this.entries.map(
           entry =>

@@ -18,10 +18,10 @@ import { guestSentence } from './guest-bookings.ts';
 import { newsOf, type News } from './news.ts';
 import { notify } from './notifications.ts';
 import './ws-notify-switch.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import { styles } from './ws-news.styles.ts';
 import { showComingUp } from './ws-coming-up.ts';
-import { frameWords } from '../session/frame-strings.ts';
+import { frameStrings } from '../session/frame-strings.ts';
 import { documentHref } from '../session/route.ts';
 import { isWithdrawn, readGuests } from '../../services/guest-links/records.ts';
 import { examples } from '../documents/examples.ts';
@@ -87,7 +87,7 @@ export class WsNews extends LitElement {
   }
 
   #sentence({ type, by }: NewsEntry): string {
-    return words.sentence(type, nameOf((by && nameOfDevice(this.session, by)) ?? ''));
+    return strings.sentence(type, nameOf((by && nameOfDevice(this.session, by)) ?? ''));
   }
   #documentOf({ documentId }: NewsEntry): ListedDocument | undefined {
     return this.view.documents.find(one => one.documentId === documentId);
@@ -104,7 +104,7 @@ export class WsNews extends LitElement {
     return examples(
       guests
         .filter(one => !one.isRemoved && one.receivedMs >= wallMs)
-        .map(one => (isWithdrawn(one) ? words.withdrew(one.name) : one.name)),
+        .map(one => (isWithdrawn(one) ? strings.withdrew(one.name) : one.name)),
     );
   }
 
@@ -123,7 +123,7 @@ export class WsNews extends LitElement {
   #showComingUp(): void {
     showComingUp(this.session, this.view.documents).then(
       chosen => chosen && this.#leave(chosen.document, chosen.key),
-      () => tell(this, 'remark-made', frameWords.unloaded),
+      () => tell(this, 'remark-made', frameStrings.unloaded),
     );
   }
 
@@ -148,7 +148,7 @@ export class WsNews extends LitElement {
         ?hidden=${!hasNews && !this.isOpen}
         @click=${() => void this.#open()}
       >
-        ${words.title} <span>${entries.length || nothing}</span>
+        ${strings.title} <span>${entries.length || nothing}</span>
       </button>
       <button
         type="button"
@@ -156,9 +156,9 @@ export class WsNews extends LitElement {
         ?hidden=${this.view.documents.every(({ kind }) => kind === 'page')}
         @click=${() => this.#showComingUp()}
       >
-        ${icons.bookings}${words.comingUp}
+        ${icons.bookings}${strings.comingUp}
       </button>
-      <dialog aria-label=${words.title} @close=${() => (this.isOpen = this.dialog.open)}>
+      <dialog aria-label=${strings.title} @close=${() => (this.isOpen = this.dialog.open)}>
         ${this.isOpen ? this.#list(entries, changed) : nothing}
       </dialog>`;
   }
@@ -170,12 +170,12 @@ export class WsNews extends LitElement {
       this.dialog.close();
     };
     return html`<div class="head">
-        <h2>${words.title}</h2>
-        <button type="button" class="close" aria-label=${words.close} @click=${() => this.dialog.close()}>
+        <h2>${strings.title}</h2>
+        <button type="button" class="close" aria-label=${strings.close} @click=${() => this.dialog.close()}>
           ${icons.close}
         </button>
       </div>
-      ${entries.length + others.length === 0 ? html`<p>${words.nothing}</p>` : nothing}
+      ${entries.length + others.length === 0 ? html`<p>${strings.nothing}</p>` : nothing}
       <ul>
         ${entries.map(
           entry =>
@@ -190,13 +190,13 @@ export class WsNews extends LitElement {
             </li>`,
         )}
       </ul>
-      ${others.length === 0 ? nothing : html`<h3>${words.changed}</h3>`}
+      ${others.length === 0 ? nothing : html`<h3>${strings.changed}</h3>`}
       <ul>
         ${others.map(one => html`<li><button type="button" @click=${() => this.#leave(one)}>${one.shown}</button></li>`)}
       </ul>
       <ws-notify-switch></ws-notify-switch>
       <div class="choices">
-        <button type="button" class="button" @click=${allSeen}>${words.allSeen}</button>
+        <button type="button" class="button" @click=${allSeen}>${strings.allSeen}</button>
       </div>`;
   }
 }

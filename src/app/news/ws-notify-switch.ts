@@ -9,8 +9,8 @@ import { formStyles } from '../../ui/form.styles.ts';
 import { pageServers } from '../session/page-servers.ts';
 import { canNotify, notifies, setNotifying } from './notifications.ts';
 import { pushRefusal, setPushRefusal, wantsPush } from './push/refusal.ts';
-import { words as pushWords } from './push/strings.ts';
-import { words } from './strings.ts';
+import { strings as pushWords } from './push/strings.ts';
+import { strings } from './strings.ts';
 
 const styles = css`
   label.tick {
@@ -78,7 +78,7 @@ export class WsNotifySwitch extends LitElement {
     const changed = ({ currentTarget }: Event): void =>
       void this.#set(kind, (currentTarget as HTMLInputElement).checked);
     return html`<label class="tick"
-      ><input type="checkbox" .checked=${live(isOn)} @change=${changed} />${words[kind]}</label
+      ><input type="checkbox" .checked=${live(isOn)} @change=${changed} />${strings[kind]}</label
     >`;
   }
 
@@ -89,7 +89,7 @@ export class WsNotifySwitch extends LitElement {
     const status = refusal ? pushWords.refusal[refusal] : this.test && pushWords.test[this.test];
     return html`${server === undefined ? this.#tick('notify', notifies()) : this.#tick('push', wantsPush())}
       ${server !== undefined && wantsPush() ? html`<button type="button" class="button" @click=${() => void this.#sendTest(server)}>${pushWords.sendTest}</button>` : nothing}
-      <p role="status">${this.isBlocked ? words.blocked : (status ?? nothing)}</p>
+      <p role="status">${this.isBlocked ? strings.blocked : (status ?? nothing)}</p>
       ${refusal && !this.forPush ? this.#tick('notify', notifies()) : nothing}`;
   }
 }

@@ -6,7 +6,7 @@
 import type { DocumentId } from '../../base/ids.ts';
 import { blocksOf } from './page-elements.ts';
 import { rightToLeft } from '../editor/right-to-left.ts';
-import type { ImageShelf, ShelvedImage } from '../images/image-store.ts';
+import type { ImageStore, StoredImage } from '../images/image-store.ts';
 
 /** Longer than a book, and the browser lays it all out at once: such a text stays plain. */
 const textUnitsMax = 4 * 1024 * 1024;
@@ -14,7 +14,7 @@ const textUnitsMax = 4 * 1024 * 1024;
 /** `hrefOf`: where another document is; undefined: its name alone is shown. */
 type HrefOf = (id: DocumentId) => string | undefined;
 
-export function fragmentOf(text: string, shelf: ImageShelf, hrefOf?: HrefOf): DocumentFragment {
+export function fragmentOf(text: string, imageStore: ImageStore, hrefOf?: HrefOf): DocumentFragment {
   const fragment = document.createDocumentFragment();
   if (text.length > textUnitsMax) {
     const plain = document.createElement('pre');
@@ -23,7 +23,7 @@ export function fragmentOf(text: string, shelf: ImageShelf, hrefOf?: HrefOf): Do
     return fragment;
   }
   const picture = (id: DocumentId, words: string): HTMLElement | undefined => {
-    const image = shelf.get(id);
+    const image = imageStore.get(id);
     if (image === undefined) return undefined;
     return Object.assign(document.createElement('img'), { src: dataUrlOf(image), alt: words });
   };
@@ -34,9 +34,9 @@ export function fragmentOf(text: string, shelf: ImageShelf, hrefOf?: HrefOf): Do
 }
 
 /** Markdown in, HTML out. */
-export function htmlOf(text: string, shelf: ImageShelf, hrefOf?: HrefOf): string {
+export function htmlOf(text: string, imageStore: ImageStore, hrefOf?: HrefOf): string {
   const box = document.createElement('div');
-  box.append(fragmentOf(text, shelf, hrefOf));
+  box.append(fragmentOf(text, imageStore, hrefOf));
   return box.innerHTML;
 }
 
@@ -65,7 +65,7 @@ function makePlain(fragment: DocumentFragment, hasDirections: boolean): void {
 }
 
 /** An address that holds the picture itself. */
-export function dataUrlOf({ bytes, info }: ShelvedImage): string {
+export function dataUrlOf({ bytes, info }: StoredImage): string {
   let binary = '';
   for (let at = 0; at < bytes.length; at += 8192)
     binary += String.fromCharCode(...bytes.subarray(at, at + 8192));
@@ -78,7 +78,7 @@ table{border-collapse:collapse}th,td{padding:.35em .9em;border-bottom:1px solid 
 blockquote{margin-inline:0;padding-inline-start:1.2em;border-inline-start:3px solid #8886}li:has(>input){list-style:none}li>input{margin:0;margin-inline:-1.4em .5em}sup{line-height:0}`;
 
 /** A whole file. Its own policy lets nothing run and nothing load, no matter who opens it. */
-export function htmlFile(title: string, text: string, shelf: ImageShelf, hrefOf?: HrefOf): string {
+export function htmlFile(title: string, text: string, imageStore: ImageStore, hrefOf?: HrefOf): string {
   const page = document.implementation.createHTMLDocument(title);
   const meta = (attributes: Readonly<Record<string, string>>): void => {
     const element = page.createElement('meta');
@@ -91,7 +91,7 @@ export function htmlFile(title: string, text: string, shelf: ImageShelf, hrefOf?
     content: "default-src 'none'; img-src data:; style-src 'unsafe-inline'",
   });
   meta({ charset: 'utf-8' });
-  page.body.append(fragmentOf(text, shelf, hrefOf));
+  page.body.append(fragmentOf(text, imageStore, hrefOf));
   // The style is written into the text: the app's own policy refuses a style in an element, even in
   // a document that is never shown.
   const html = page.documentElement.outerHTML.replace('</head>', () => `<style>${style}</style></head>`);

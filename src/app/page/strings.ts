@@ -1,7 +1,7 @@
 /** The text around a page. */
 import { t } from '../../ui/messages.ts';
 
-export const pageWords = {
+export const pageStrings = {
   read: t('page.read', 'Read'),
   write: t('page.write', 'Write'),
   opening: t('page.opening', 'Opening the page…'),

@@ -14,7 +14,7 @@ import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
 import type { EditorView } from '@codemirror/view';
 import type { PageEditor } from '../editor/editor.ts';
-import type { ImageShelf } from '../images/image-store.ts';
+import type { ImageStore } from '../images/image-store.ts';
 import type { PageSession, ValuesSession } from '../session/document-session.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
 import type { PageNotes } from './page-notes.ts';
@@ -22,7 +22,7 @@ import { writtenBy } from './written-by.ts';
 import { styles } from './ws-page.styles.ts';
 import type { WsReading } from './ws-reading.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import { pageWords } from './strings.ts';
+import { pageStrings } from './strings.ts';
 
 @customElement('ws-page')
 export class WsPage extends LitElement {
@@ -39,7 +39,7 @@ export class WsPage extends LitElement {
   /** The page is shown to be read. `from`: the place in the text at its top. */
   @state() private reading: { readonly from: number } | undefined;
   #open: PageEditor | undefined;
-  #shelf: ImageShelf | undefined;
+  #imageStore: ImageStore | undefined;
   #wantsFocus = false;
   #wantsPlace: readonly [from: number, to: number] | undefined;
   /** Counts openings, so a chunk that arrives too late opens nothing. */
@@ -85,7 +85,7 @@ export class WsPage extends LitElement {
   /** Shows the page to be read, or to be written on again, at the same place. */
   async read(): Promise<void> {
     if (this.reading !== undefined) {
-      const place = this.#reader?.place ?? 0;
+      const place = this.#reader?.position ?? 0;
       const hasMoved = place !== this.reading.from;
       this.reading = undefined;
       await this.updateComplete;
@@ -105,8 +105,8 @@ export class WsPage extends LitElement {
   copyMarkdown(): void {
     if (this.#open === undefined) return;
     navigator.clipboard.writeText(this.#open.markdown()).then(
-      () => tell(this, 'remark-made', pageWords.copied),
-      () => tell(this, 'remark-made', pageWords.notCopied),
+      () => tell(this, 'remark-made', pageStrings.copied),
+      () => tell(this, 'remark-made', pageStrings.notCopied),
     );
   }
 
@@ -153,10 +153,10 @@ export class WsPage extends LitElement {
         this.editor = 'none';
         return;
       }
-      const { openEditor, preview, intake, titleLine, ImageShelf } = await load.editor();
+      const { openEditor, preview, intake, titleLine, ImageStore } = await load.editor();
       if (opening !== this.#opening) return;
       const { session } = this;
-      this.#shelf = session && new ImageShelf(session);
+      this.#imageStore = session && new ImageStore(session);
       this.#showWriters(writtenBy(page));
       const say = (words: string): void => tell(this, 'remark-made', words);
       this.#open = openEditor({
@@ -164,9 +164,9 @@ export class WsPage extends LitElement {
         page,
         values,
         onComment: commenting => tell(this, 'comment-opened', commenting),
-        extensions: this.#shelf === undefined ? [] : intake({ shelf: this.#shelf, say }),
+        extensions: this.#imageStore === undefined ? [] : intake({ imageStore: this.#imageStore, say }),
         preview: [preview, titleLine],
-        onPlain: reason => say(reason === 'long' ? pageWords.tooLong : pageWords.noPreview),
+        onPlain: reason => say(reason === 'long' ? pageStrings.tooLong : pageStrings.noPreview),
         onTitle: () => {
           // An empty page has nothing to read.
           this.requestUpdate();
@@ -221,8 +221,8 @@ export class WsPage extends LitElement {
     this.reading = undefined;
     this.#open?.close();
     this.#open = undefined;
-    this.#shelf?.close();
-    this.#shelf = undefined;
+    this.#imageStore?.close();
+    this.#imageStore = undefined;
   }
 
   override render(): TemplateResult {
@@ -234,7 +234,7 @@ export class WsPage extends LitElement {
               class=${reading === undefined ? 'button quiet read' : 'button read leaves'}
               @click=${() => void this.read()}
             >
-              ${reading === undefined ? pageWords.read : pageWords.write}
+              ${reading === undefined ? pageStrings.read : pageStrings.write}
             </button>`
           : nothing
       }
@@ -250,13 +250,13 @@ export class WsPage extends LitElement {
               .from=${reading.from}
             ></ws-reading>`
       }
-      ${this.editor === 'loading' ? html`<p class="wait">${pageWords.opening}</p>` : nothing}
+      ${this.editor === 'loading' ? html`<p class="wait">${pageStrings.opening}</p>` : nothing}
       ${
         this.editor === 'failed'
           ? html`<div class="wait failed">
-              <p>${pageWords.failed}</p>
+              <p>${pageStrings.failed}</p>
               <button type="button" class="button" @click=${() => void this.#openEditor()}>
-                ${pageWords.retry}
+                ${pageStrings.retry}
               </button>
             </div>`
           : nothing

@@ -10,7 +10,7 @@ import { LitElement, html, nothing, type PropertyValues, type TemplateResult } f
 import { customElement, property, state } from 'lit/decorators.js';
 import { repeat } from 'lit/directives/repeat.js';
 import { fileElement } from '../attachments/entrance.ts';
-import { ImageShelf } from '../images/image-store.ts';
+import { ImageStore } from '../images/image-store.ts';
 import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
 import { readThreads } from '../comments/comments.ts';
@@ -20,12 +20,12 @@ import { blocksOf, type Block } from './page-elements.ts';
 import { hrefIn, linkedFrom, type Session } from './page-notes.ts';
 import { writtenBy } from './written-by.ts';
 import { styles } from './ws-reading.styles.ts';
-import { placeOfThread } from '../comments/thread-position.ts';
+import { positionOfThread } from '../comments/thread-position.ts';
 import { withVersions, type VersionedText } from '../merge/with-versions.ts';
 import { markTitleLine } from './title-line.ts';
 import { isBox } from '../../workspace/text/line-marks.ts';
-import { contentWords } from '../editor/content-strings.ts';
-import { pageWords } from './strings.ts';
+import { contentStrings } from '../editor/content-strings.ts';
+import { pageStrings } from './strings.ts';
 
 /** A pause in what others write. */
 const pauseMs = 1000;
@@ -47,7 +47,7 @@ export class WsReading extends LitElement {
   /** The place in the text that is at the top. */
   @property({ attribute: false }) from = 0;
   @state() private blocks: readonly Block[] = [];
-  #shelf: ImageShelf | undefined;
+  #imageStore: ImageStore | undefined;
   #ends: readonly (() => void)[] = [];
   /** What `blocks` were made from. Their offsets are in this text. */
   #shown: VersionedText | undefined;
@@ -63,13 +63,13 @@ export class WsReading extends LitElement {
     const { page, session } = this;
     if (!changed.has('page') || page === undefined || session === undefined) return;
     this.#leave();
-    const shelf = new ImageShelf(session);
-    this.#shelf = shelf;
+    const imageStore = new ImageStore(session);
+    this.#imageStore = imageStore;
     this.#ends = [
       page.subscribe(() => this.#readSoon()),
       session.catalogue.subscribe(() => this.#readSoon()),
-      shelf.subscribe(() => this.#readSoon()),
-      () => shelf.close(),
+      imageStore.subscribe(() => this.#readSoon()),
+      () => imageStore.close(),
     ];
     this.#read();
   }
@@ -105,7 +105,7 @@ export class WsReading extends LitElement {
   readThread(thread: string | undefined): void {
     const threads = this.values === undefined ? [] : readThreads(this.values.document);
     const read = threads.find(({ id }) => id === thread);
-    this.#mark(read && this.page && placeOfThread(this.page, read)?.from);
+    this.#mark(read && this.page && positionOfThread(this.page, read)?.from);
   }
   #mark(at: number | undefined): void {
     this.renderRoot.querySelector('.marked')?.classList.remove('marked');
@@ -124,7 +124,7 @@ export class WsReading extends LitElement {
     return this.renderRoot.querySelector('article');
   }
   /** Where the text begins that is at the top of the window. */
-  get place(): number {
+  get position(): number {
     const top = this.getBoundingClientRect().top;
     const block = this.blocks.find(({ element }) => element.getBoundingClientRect().bottom > top + 8);
     return this.#stored(block?.from ?? 0);
@@ -153,14 +153,14 @@ export class WsReading extends LitElement {
       for (const box of element.querySelectorAll('input')) box.disabled = true;
   }
 
-  readonly #picture = (id: Parameters<ImageShelf['url']>[0], words: string): Node => {
-    const url = this.#shelf?.url(id);
+  readonly #picture = (id: Parameters<ImageStore['url']>[0], words: string): Node => {
+    const url = this.#imageStore?.url(id);
     const shown = document.createElement(url === undefined ? 'span' : 'img');
     if (shown instanceof HTMLImageElement) Object.assign(shown, { src: url, alt: words });
     else
       Object.assign(shown, {
         className: 'missing',
-        textContent: words ? contentWords.missingNamed(words) : contentWords.missingPicture,
+        textContent: words ? contentStrings.missingNamed(words) : contentStrings.missingPicture,
       });
     return shown;
   };
@@ -198,12 +198,12 @@ export class WsReading extends LitElement {
         ({ element }, n) => (n === 0 && by !== '' ? title(element) : element),
       )}
       ${this.#shown?.legend && html`<p class="by">${this.#shown.legend}</p>`}
-      ${blocks.length === 0 ? html`<p class="by">${session.isReader ? pageWords.notHere : pageWords.empty}</p>` : nothing}
+      ${blocks.length === 0 ? html`<p class="by">${session.isReader ? pageStrings.notHere : pageStrings.empty}</p>` : nothing}
       ${
         pages.length === 0
           ? nothing
-          : html`<nav aria-label=${contentWords.linkedFrom}>
-              ${contentWords.linkedFrom}
+          : html`<nav aria-label=${contentStrings.linkedFrom}>
+              ${contentStrings.linkedFrom}
               ${pages.map(({ shown, href }) => html`<a href=${href}>${shown}</a> `)}
             </nav>`
       }

@@ -1,7 +1,7 @@
 /** What the setting for who confirms says. */
 import { t } from '../../ui/messages.ts';
 
-export const words = {
+export const strings = {
   open: t('confirmer.open', 'Who confirms…'),
   question: {
     title: t('confirmer.question.title', 'Who confirms bookings'),

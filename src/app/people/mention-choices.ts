@@ -4,7 +4,7 @@ import { handleOf } from '../../ui/mentions.ts';
 import { nameOf } from '../../ui/names.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { directoryOf } from './directory.ts';
-import { words } from './mention-strings.ts';
+import { strings } from './mention-strings.ts';
 
 export interface MentionChoice {
   readonly label: string;
@@ -32,10 +32,10 @@ export function peopleToMention(session: SpaceSession, typed: string): MentionCh
     .map(person => ({
       label: nameOf(handleOf(person, all)),
       handle: handleOf(person, all),
-      hint: person.deviceId === self ? words.you : here.includes(person.deviceId) ? words.online : '',
+      hint: person.deviceId === self ? strings.you : here.includes(person.deviceId) ? strings.online : '',
     }))
     // The English word is inserted, since versions up to 1.3 know no other.
-    .concat({ label: words.everyone, handle: 'everyone', hint: '' })
+    .concat({ label: strings.everyone, handle: 'everyone', hint: '' })
     .filter(({ label, handle }) => [label, handle].some(name => beginsWord(name, typed)));
   const [only, ...others] = found;
   if (others.length === 0 && [only?.handle, only?.label].some(name => name?.toLowerCase() === typed))

@@ -4,7 +4,7 @@ import { field } from '../../ui/field.ts';
 import { isNumberedName } from '../../base/stored-names.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { firstProfile } from './first-profile.ts';
-import { frameWords } from '../session/frame-strings.ts';
+import { frameStrings } from '../session/frame-strings.ts';
 
 /** `label`: undefined if a `<label>` is around it. */
 export function nameField(
@@ -25,7 +25,7 @@ export function nameField(
     {
       className,
       label,
-      placeholder: frameWords.yourName,
+      placeholder: frameStrings.yourName,
       lengthMax: nameLengthMax,
       isName: true,
       isRequired: true,

@@ -2,20 +2,20 @@
 import type { DeviceId } from '../../base/ids.ts';
 import { PersonBook as Model } from '../../workspace/model/person-book.ts';
 import type { PersonSession } from '../session/raft-group-session.ts';
-import { traceWords } from './release-strings.ts';
+import { traceText } from './release-strings.ts';
 
 /** Of one thing; all are kept. */
 const tracesShown = 4;
 
 export class PersonBook extends Model implements PersonSession {
   tracesOf(
-    wishes: readonly { readonly name: string; readonly who: string }[],
+    requests: readonly { readonly name: string; readonly who: string }[],
     nameOfSigner: (deviceId: DeviceId) => string,
   ): readonly string[] {
-    return wishes
+    return requests
       .flatMap(({ name, who }) => {
         const release = this.releaseOf(name);
-        return release === undefined ? [] : [traceWords(who, nameOfSigner(release.by), release.wallMs)];
+        return release === undefined ? [] : [traceText(who, nameOfSigner(release.by), release.wallMs)];
       })
       .slice(-tracesShown);
   }

@@ -20,7 +20,7 @@ export type PersonQuestion =
       readonly title: string;
       readonly bookings: readonly Releasable[];
       /** Says so in the sheet, with what shows who released it. */
-      readonly withdraw: (wish: string, release: Uint8Array | undefined) => void;
+      readonly withdraw: (requestId: string, release: Uint8Array | undefined) => void;
     };
 
 declare global {

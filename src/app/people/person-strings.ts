@@ -3,7 +3,7 @@ import { nameOf } from '../../ui/names.ts';
 import { bold } from '../../ui/bold.ts';
 import { rich, t } from '../../ui/messages.ts';
 
-export const words = {
+export const strings = {
   same: {
     title: (name: string): string => t('person.same.title', 'Is {name}’s device yours, too?', { name }),
     confirmed: t('person.same.confirmed', 'Both devices are yours now.'),

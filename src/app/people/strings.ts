@@ -1,7 +1,7 @@
 /** The words of the People panel. */
 import { t } from '../../ui/messages.ts';
 
-export const words = {
+export const strings = {
   people: t('people.people', 'People'),
   yourName: t('people.yourName', 'Your name'),
   namePrompt: {

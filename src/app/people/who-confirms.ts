@@ -6,7 +6,7 @@ import { askFor } from '../../ui/ask.ts';
 import { directoryOf } from './directory.ts';
 import { adminsOf } from '../session/naming.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import { words } from './confirmer-strings.ts';
+import { strings } from './confirmer-strings.ts';
 import { nameOf } from '../../ui/names.ts';
 import { wholeListOf } from '../../ui/format.ts';
 
@@ -27,11 +27,11 @@ function pendingSentence(session: SpaceSession, { choice, voters, pending }: Con
   const ownerOf = (deviceId: DeviceId) => nameOf(directory.resolve({ deviceId, name: '', colour: 1 }).name);
   const names = voters.length === 0 ? [nameOf('')] : [...new Set(voters.map(ownerOf))];
   const now = wholeListOf(names);
-  const first = words.confirmsNow(now, names.length);
-  if (choice === 'majority') return `${first} ${words.pendingMajority[pending](now, names.length)}`;
+  const first = strings.confirmsNow(now, names.length);
+  if (choice === 'majority') return `${first} ${strings.pendingMajority[pending](now, names.length)}`;
   return voters.every(voter => directory.isSame(voter, choice))
-    ? `${first} ${words.pendingUpdate(now, names.length)}`
-    : `${first} ${words.pendingPerson[pending](now, ownerOf(choice))}`;
+    ? `${first} ${strings.pendingUpdate(now, names.length)}`
+    : `${first} ${strings.pendingPerson[pending](now, ownerOf(choice))}`;
 }
 
 export function pendingLine(session: SpaceSession): TemplateResult | typeof nothing {
@@ -60,10 +60,10 @@ export async function askWhoConfirms(session: SpaceSession): Promise<void> {
   const tickPerson = ({ target }: Event): void =>
     (target as HTMLSelectElement).form?.querySelector<HTMLElement>('[value=person]')?.click();
   const form = await askFor(
-    mayChange ? words.question : words.readOnly,
-    html`${option('person', choice !== 'majority', words.person)}
+    mayChange ? strings.question : strings.readOnly,
+    html`${option('person', choice !== 'majority', strings.person)}
       <label class="whole">
-        <select name="person" aria-label=${words.who} ?disabled=${!mayChange} @change=${tickPerson}>
+        <select name="person" aria-label=${strings.who} ?disabled=${!mayChange} @change=${tickPerson}>
           ${people.map(
             ({ deviceId, name }) =>
               html`<option value=${deviceId} ?selected=${directory.isSame(deviceId, person)}>
@@ -72,7 +72,7 @@ export async function askWhoConfirms(session: SpaceSession): Promise<void> {
           )}
         </select>
       </label>
-      ${option('majority', choice === 'majority', words.majority)} ${pendingLine(session)}`,
+      ${option('majority', choice === 'majority', strings.majority)} ${pendingLine(session)}`,
   );
   if (form === undefined || !mayChange) return;
   session.group.confirmers?.choose(
@@ -82,5 +82,5 @@ export async function askWhoConfirms(session: SpaceSession): Promise<void> {
 
 export const whoConfirmsButton = (session: SpaceSession): TemplateResult =>
   html`<button type="button" class="button" @click=${() => void askWhoConfirms(session)}>
-    ${words.open}
+    ${strings.open}
   </button>`;

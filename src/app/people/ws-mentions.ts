@@ -3,7 +3,7 @@ import { LitElement, css, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import type { SpaceSession } from '../session/space-session.ts';
 import { peopleToMention, type MentionChoice } from './mention-choices.ts';
-import { frameWords } from '../session/frame-strings.ts';
+import { frameStrings } from '../session/frame-strings.ts';
 
 @customElement('ws-mentions')
 export class WsMentions extends LitElement {
@@ -117,7 +117,7 @@ export class WsMentions extends LitElement {
     // The field cannot point into this shadow root, so the choice is announced.
     return html`<ul
         role="listbox"
-        aria-label=${frameWords.peopleHere}
+        aria-label=${frameStrings.peopleHere}
         @mousedown=${(event: Event) => event.preventDefault()}
       >
         ${this.choices.map((choice, at) => html`<li role="option" aria-selected=${at === this.chosen} @mouseup=${() => this.#take(choice)}>${choice.label} <span>${choice.hint}</span></li>`)}

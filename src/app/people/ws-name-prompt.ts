@@ -11,10 +11,10 @@ import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
 import { nameOf } from '../../ui/names.ts';
 import { tell } from '../../ui/tell.ts';
 import { isPersonalBatch } from '../../workspace/changes/personal-batch.ts';
-import { frameWords } from '../session/frame-strings.ts';
+import { frameStrings } from '../session/frame-strings.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { isDrawnName } from './first-profile.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 
 /** A device has one name for all its spaces. */
 const skippedKey = 'peerloom-name-skipped';
@@ -126,7 +126,7 @@ export class WsNamePrompt extends LitElement {
   override render(): TemplateResult | typeof nothing {
     const { session } = this;
     if (session === undefined || !this.isShown) return nothing;
-    const { title, without, save, skip } = words.namePrompt;
+    const { title, without, save, skip } = strings.namePrompt;
     return html`<form aria-label=${title} @submit=${(event: SubmitEvent) => this.#save(event, session)}>
       <label for="name"><b>${title}</b> <small>${without(nameOf(session.profile().name))}</small></label>
       <div>
@@ -137,7 +137,7 @@ export class WsNamePrompt extends LitElement {
           dir="auto"
           autocomplete="nickname"
           maxlength=${nameLengthMax}
-          placeholder=${frameWords.yourName}
+          placeholder=${frameStrings.yourName}
         />
         <button class="button primary">${save}</button>
         <button type="button" class="button quiet" @click=${() => this.#skip()}>${skip}</button>

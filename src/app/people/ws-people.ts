@@ -16,8 +16,8 @@ import { tell } from '../../ui/tell.ts';
 import { isDrawnName } from './first-profile.ts';
 import { nameField } from './name-field.ts';
 import { initialsAmong, nameOf } from '../../ui/names.ts';
-import { clockWords, copiedWords, deviceLine } from '../session/device-strings.ts';
-import { words } from './strings.ts';
+import { clockText, copiedStrings, deviceLine } from '../session/device-strings.ts';
+import { strings } from './strings.ts';
 import { load, whenLoaded } from '../chunks.ts';
 import { reads } from './member-status.ts';
 import type { SpaceSession } from '../session/space-session.ts';
@@ -59,8 +59,8 @@ export class WsPeople extends LitElement {
     const { forked, clockNote } = status;
     const notes = [
       ...(nameNotes?.[this.session?.deviceId ?? ''] ?? []),
-      forked ? copiedWords : '',
-      clockNote === undefined ? '' : clockWords(clockNote),
+      forked ? copiedStrings : '',
+      clockNote === undefined ? '' : clockText(clockNote),
     ];
     const isUnnamed = isDrawnName(profile.name);
     return html`<li class="person self ${isUnnamed ? 'unnamed' : ''}">
@@ -69,18 +69,18 @@ export class WsPeople extends LitElement {
         class="colour"
         aria-expanded=${this.choosing ? 'true' : 'false'}
         aria-controls="hues"
-        aria-label=${words.colourOf(initials)}
-        title=${words.yourColour}
+        aria-label=${strings.colourOf(initials)}
+        title=${strings.yourColour}
         @click=${() => (this.choosing = !this.choosing)}
       >
         <ws-avatar name=${profile.name} .initials=${initials} colour=${profile.colour}></ws-avatar>
       </button>
-      ${nameField(this.session, 'name', words.yourName)}
+      ${nameField(this.session, 'name', strings.yourName)}
       <p class="line">
-        ${[words.you(devices.ownTabs.length), ...notes.filter(note => note !== '')].join(' · ')}
+        ${[strings.you(devices.ownTabs.length), ...notes.filter(note => note !== '')].join(' · ')}
       </p>
       <fieldset id="hues" ?hidden=${!this.choosing}>
-        <legend class="sr-only">${words.yourColour}</legend>
+        <legend class="sr-only">${strings.yourColour}</legend>
         ${hueNames.map((name, index) => this.#swatch(name, index + 1, profile))}
       </fieldset>
     </li>`;
@@ -105,7 +105,7 @@ export class WsPeople extends LitElement {
     return html`<li class="person ${isAnother ? 'another' : ''}">
       ${
         isAnother
-          ? html`<p class="name">${words.anotherDevice}</p>`
+          ? html`<p class="name">${strings.anotherDevice}</p>`
           : html`<ws-avatar
                 name=${profile.name}
                 .initials=${initials(profile.name)}
@@ -117,7 +117,7 @@ export class WsPeople extends LitElement {
       }
       <p class="line ${best?.state ?? 'gone'}">
         ${this.view?.nameNotes?.[device.key]?.map(note => `${note} · `)}
-        ${reads(device, this.view?.lock) ? words.standing.reads(isGone(device)) : this.#line(device)}
+        ${reads(device, this.view?.lock) ? strings.standing.reads(isGone(device)) : this.#line(device)}
       </p>
       <div class="acts">${this.#follow(device, name)} ${this.#menu(device, name)}</div>
     </li>`;
@@ -125,7 +125,7 @@ export class WsPeople extends LitElement {
 
   #line(device: DeviceView): string {
     const isCutOff = this.view?.status.pill.type === 'offline' && device.best?.state === 'gone';
-    return isCutOff ? words.unreachable : deviceLine(device, Date.now());
+    return isCutOff ? strings.unreachable : deviceLine(device, Date.now());
   }
 
   #follow({ best, tabs }: DeviceView, name: string): TemplateResult | typeof nothing {
@@ -135,10 +135,10 @@ export class WsPeople extends LitElement {
       type="button"
       class="follow"
       aria-pressed=${isFollowed ? 'true' : 'false'}
-      aria-label=${words.followOne(name)}
+      aria-label=${strings.followOne(name)}
       @click=${() => tell(this, 'follow-pressed', best.replicaId)}
     >
-      ${isFollowed ? words.following : words.follow}
+      ${isFollowed ? strings.following : strings.follow}
     </button>`;
   }
 
@@ -146,7 +146,7 @@ export class WsPeople extends LitElement {
     const { key, isOurs, canTakeOut } = device;
     if (this.view?.isReader === true) return nothing;
     const ask = async (type: 'remove' | 'admin'): Promise<void> => {
-      await load.locks();
+      await load.accessScreens();
       tell(this, 'lock-asked', { type, device: key as DeviceId, name });
     };
     const item = (label: string, type: 'same' | 'lost') => ({
@@ -161,13 +161,13 @@ export class WsPeople extends LitElement {
     const items = [
       ...(reads(device, this.view?.lock)
         ? []
-        : [{ label: words.changes, run: () => this.#showChanges(key as DeviceId) }]),
-      ...(canPromote ? [{ label: words.makeAdmin, run: () => void ask('admin') }] : []),
-      ...(isOurs || reads(device, this.view?.lock) ? [] : [item(words.isMe, 'same')]),
-      ...(canTakeOut ? [item(words.isLost, 'lost')] : []),
-      { label: words.standing.remove, removes: true, run: () => void ask('remove') },
+        : [{ label: strings.changes, run: () => this.#showChanges(key as DeviceId) }]),
+      ...(canPromote ? [{ label: strings.makeAdmin, run: () => void ask('admin') }] : []),
+      ...(isOurs || reads(device, this.view?.lock) ? [] : [item(strings.isMe, 'same')]),
+      ...(canTakeOut ? [item(strings.isLost, 'lost')] : []),
+      { label: strings.standing.remove, removes: true, run: () => void ask('remove') },
     ];
-    return html`<ws-menu label=${words.more(name)} .items=${items}>${icons.more}</ws-menu>`;
+    return html`<ws-menu label=${strings.more(name)} .items=${items}>${icons.more}</ws-menu>`;
   }
 
   override render(): TemplateResult | typeof nothing {
@@ -179,7 +179,7 @@ export class WsPeople extends LitElement {
     const initials = initialsAmong(
       [view.profile, ...others.map(({ profile }) => profile)].map(({ name }) => name),
     );
-    return html`<section aria-label=${words.people}>
+    return html`<section aria-label=${strings.people}>
       ${this.guest ? html`<ws-joining .view=${view} .network=${this.session?.network}></ws-joining>` : nothing}
       <ul>
         ${this.#self(view, initials(view.profile.name))}
@@ -193,8 +193,8 @@ export class WsPeople extends LitElement {
         visitors.length === 0
           ? nothing
           : html`<details class="visitors">
-              <summary>${words.visitors(visitors.length)}</summary>
-              <p>${words.aboutVisitors}</p>
+              <summary>${strings.visitors(visitors.length)}</summary>
+              <p>${strings.aboutVisitors}</p>
               <ul>
                 ${repeat(
                   visitors,
@@ -222,7 +222,7 @@ export class WsPeople extends LitElement {
     const naming = new Naming(session);
     const items = lock.removed.map(id => ({ label: naming.label(id), run: () => this.#showChanges(id) }));
     return html`<div class="removed">
-      ${words.removed}<ws-menu label=${words.removed} .items=${items}>${icons.more}</ws-menu>
+      ${strings.removed}<ws-menu label=${strings.removed} .items=${items}>${icons.more}</ws-menu>
     </div>`;
   }
 
@@ -240,17 +240,17 @@ export class WsPeople extends LitElement {
       };
     });
     return html`<div class="removed">
-      ${words.takeBack}<ws-menu label=${words.takeBack} .items=${items}>${icons.more}</ws-menu>
+      ${strings.takeBack}<ws-menu label=${strings.takeBack} .items=${items}>${icons.more}</ws-menu>
     </div>`;
   }
 
   #alone(): TemplateResult {
-    if (this.joining) return html`<p class="empty">${words.looking}</p>`;
-    if (this.view?.isReader === true) return html`<p class="empty">${words.standing.alone}</p>`;
+    if (this.joining) return html`<p class="empty">${strings.looking}</p>`;
+    if (this.view?.isReader === true) return html`<p class="empty">${strings.standing.alone}</p>`;
     return html`<div class="empty">
-      <p>${words.alone}</p>
+      <p>${strings.alone}</p>
       <button type="button" class="button" @click=${() => tell(this, 'share-pressed')}>
-        ${words.invite}
+        ${strings.invite}
       </button>
     </div>`;
   }

@@ -15,7 +15,7 @@ import { Following } from '../../ui/following.ts';
 import { nameOfDevice } from './device-name.ts';
 import { nameOf } from '../../ui/names.ts';
 import type { PersonQuestion } from './person-questions.ts';
-import { words } from './person-strings.ts';
+import { strings } from './person-strings.ts';
 import { styles } from './ws-person.styles.ts';
 import { showModal } from '../../ui/back.ts';
 
@@ -58,24 +58,24 @@ export class WsPerson extends LitElement {
     { bookings, withdraw }: About<'release'>,
     chosen?: FormDataEntryValue | null,
   ): Promise<void> {
-    const wish = (bookings.find(({ name }) => name === chosen) ?? bookings[0])?.name;
-    if (wish === undefined) return;
+    const requestId = (bookings.find(({ name }) => name === chosen) ?? bookings[0])?.name;
+    if (requestId === undefined) return;
     const { session } = this;
     const persons = await session?.group.loadPersons();
-    const release = await persons?.release(wish, session?.profile().name ?? '');
-    withdraw(wish, release);
+    const release = await persons?.release(requestId, session?.profile().name ?? '');
+    withdraw(requestId, release);
   }
 
   async #answer(event: SubmitEvent): Promise<void> {
     const { question, session } = this;
     event.preventDefault();
     const isMeant = (event.submitter as HTMLButtonElement | null)?.value === 'yes';
-    const wish = new FormData(event.currentTarget as HTMLFormElement).get('wish');
+    const request = new FormData(event.currentTarget as HTMLFormElement).get('wish');
     const isAsking = isMeant && question?.type === 'same';
     if (!isAsking) this.dialog?.close();
     if (!isMeant || question === undefined) return;
     if (question.type === 'release') {
-      await this.#release(question, wish);
+      await this.#release(question, request);
       return;
     }
     this.waits = isAsking;
@@ -85,7 +85,7 @@ export class WsPerson extends LitElement {
     await (isAsking ? persons?.ask(question.device) : persons?.takeOut(question.device));
   }
   async #askToRemove({ device, name }: { device: DeviceId; name: string }): Promise<void> {
-    await load.locks();
+    await load.accessScreens();
     tell(this, 'lock-asked', { type: 'remove', device, name, isLost: true });
   }
 
@@ -115,7 +115,7 @@ export class WsPerson extends LitElement {
   ): readonly [title: string, body: TemplateResult, no: string, yes: string | undefined] {
     switch (question.type) {
       case 'same': {
-        const { same } = words;
+        const { same } = strings;
         const title = same.title(question.name);
         const group = this.session?.group;
         if (group?.persons?.ours.includes(question.device) === true)
@@ -125,23 +125,23 @@ export class WsPerson extends LitElement {
       }
       case 'lost': {
         const isOurs = this.session?.group.persons?.ours.includes(question.device) === true;
-        const about = words.lost.about(isOurs ? undefined : question.name);
-        return [words.lost.title, html`<p>${about}</p>`, words.lost.keep, words.lost.yes];
+        const about = strings.lost.about(isOurs ? undefined : question.name);
+        return [strings.lost.title, html`<p>${about}</p>`, strings.lost.keep, strings.lost.yes];
       }
       case 'release':
         return [
-          words.release.title(question.title),
-          html`<p>${words.release.about}</p>
+          strings.release.title(question.title),
+          html`<p>${strings.release.about}</p>
             ${bookingsOf(question)}`,
-          words.release.keep,
-          words.release.yes,
+          strings.release.keep,
+          strings.release.yes,
         ];
     }
   }
 
   #asked(session: SpaceSession, persons: PersonSession): TemplateResult {
     const name = nameOf((persons.asker && nameOfDevice(session, persons.asker)) ?? '');
-    const { asked } = words;
+    const { asked } = strings;
     return html`<section class="asked" aria-label=${asked.label}>
       <p role="status">${asked.says(name)}</p>
       <div class="choices">
@@ -158,7 +158,7 @@ export class WsPerson extends LitElement {
 function bookingsOf({ bookings }: About<'release'>): TemplateResult | typeof nothing {
   if (bookings.length < 2) return nothing;
   return html`<fieldset>
-    <legend class="sr-only">${words.release.which}</legend>
+    <legend class="sr-only">${strings.release.which}</legend>
     ${bookings.map(
       ({ name, place, who }, n) =>
         html`<label
@@ -167,7 +167,7 @@ function bookingsOf({ bookings }: About<'release'>): TemplateResult | typeof not
             name="wish"
             value=${name}
             ?checked=${n === 0}
-          />${words.release.place(place, who)}</label
+          />${strings.release.place(place, who)}</label
         >`,
     )}
   </fieldset>`;

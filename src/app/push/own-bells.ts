@@ -1,6 +1,6 @@
 /** Keeps this browser's push subscription, and its bells in each of its spaces. */
 import { catalogueIdOf, firstPageIdOf } from '../../base/ids.ts';
-import { isLive, lockMarkOf, readGuestLinks } from '../../services/guest-links/links.ts';
+import { isLive, rotationMarkOf, readGuestLinks } from '../../services/guest-links/links.ts';
 import { pushKeysOf, type PushKeys } from '../../services/push/client.ts';
 import { TransientFailure } from '../../space/runtime/failures.ts';
 import { inOneTab } from '../../space/runtime/frozen-tabs.ts';
@@ -16,7 +16,7 @@ import { appRoot } from '../session/app-root.ts';
 import { documentHref } from '../session/route.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { pageLanguage, wantedLanguage } from '../../ui/language.ts';
-import { words } from '../news/push/strings.ts';
+import { strings } from '../news/push/strings.ts';
 
 const dayMs = 24 * 3_600_000;
 /** Each renewal adds 3 kB to a space's history. */
@@ -35,7 +35,7 @@ function audienceOf(runtime: SpaceRuntime): string {
   const { document } = catalogueOf(runtime);
   const { gate } = runtime.replica;
   const ended = readGuestLinks(document).filter(link => !isLive(link, document, gate));
-  return [lockMarkOf(gate), ended.length, runtime.locks.isRemoved].join();
+  return [rotationMarkOf(gate), ended.length, runtime.locks.isRemoved].join();
 }
 
 export class OwnBells {
@@ -94,7 +94,7 @@ export class OwnBells {
   ): Promise<PushSubscription | undefined> {
     const notes = readNotes();
     const note = notes.get(runtime.spaceId);
-    const spaces = await this.#session.shelf.spaces();
+    const spaces = await this.#session.spaceList.spaces();
     const hasLeftSpace = [...notes.keys()].some(id => !spaces.some(({ spaceId }) => spaceId === id));
     if (hasLeftSpace || (note?.isWritten === true && note.audience !== audienceOf(runtime)))
       await unsubscribe(manager);
@@ -109,7 +109,7 @@ export class OwnBells {
     const done = new AbortController();
     const spaces = new OpenSpaces(this.#session, this.#runtime, done.signal);
     try {
-      for (const { spaceId, name, isOpen } of await this.#session.shelf.spaces()) {
+      for (const { spaceId, name, isOpen } of await this.#session.spaceList.spaces()) {
         const note = readNotes().get(spaceId);
         const isOutdated =
           (isChosen && isInOtherLanguage(note, language)) ||
@@ -151,7 +151,7 @@ async function writeBells(
 ): Promise<void> {
   const { replica, spaceId } = runtime;
   const navigate = appRoot + documentHref(spaceId, firstPageIdOf(nobleCrypto, spaceId));
-  for (const [reason, title] of Object.entries(words.titles satisfies Record<BellReason, unknown>)) {
+  for (const [reason, title] of Object.entries(strings.titles satisfies Record<BellReason, unknown>)) {
     const notification = { title: title(name.slice(0, 60) || 'Peerloom'), navigate };
     const bell = await makeBell(subscription, keys, notification);
     catalogueOf(runtime).transact(

@@ -80,8 +80,11 @@ export class Ringing {
     const hasRequest = edits
       .flatMap(({ entries }) => entries.map(({ container }) => pathOf(container)))
       .some(
-        ([map, wish = '', field]) =>
-          map === 'wishes' && field === 'for' && wish.startsWith(own) && group.wish(wish) === undefined,
+        ([map, requestId = '', field]) =>
+          map === 'wishes' &&
+          field === 'for' &&
+          requestId.startsWith(own) &&
+          group.decisionOf(requestId) === undefined,
       );
     const deciders = hasRequest ? decidersOf(this.#runtime).filter(isAbsent) : [];
     return [

@@ -33,7 +33,7 @@ export type Arrival =
   | {
       readonly type: 'opening';
       readonly route: Route | undefined;
-      readonly isGuest: boolean;
+      readonly isJoiner: boolean;
       /** Opens the same space in another browser. */
       readonly link: string;
       readonly space: Promise<Gathered>;
@@ -80,7 +80,7 @@ function arrivalOf(route: Route | undefined, invitation: string | undefined): Ar
   const space = gather({ invited, named, route, blocked: block, underWay: setOff });
   // start.ts notices the failure and reports it.
   space.catch(() => undefined);
-  return { type: 'opening', route, isGuest: invited !== undefined, link, space, blocked, underWay };
+  return { type: 'opening', route, isJoiner: invited !== undefined, link, space, blocked, underWay };
 }
 
 /**

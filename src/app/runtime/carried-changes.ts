@@ -6,7 +6,7 @@
 import { fromBase64Url, toBase64Url } from '../../base/bytes.ts';
 import { signEd25519 } from '../../net/webrtc/ed25519.ts';
 import { decodeUnsaved, signingOf, unsavedOf, type Unsaved } from '../../replica/disk/unsaved.ts';
-import { tryClaimSlot } from '../../space/runtime/tab-locks.ts';
+import { tryClaimTabIndex } from '../../space/runtime/tab-locks.ts';
 import type { StoredBatch, StoredSpace, StoreTransaction } from '../../storage/store.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { appRoot } from '../session/app-root.ts';
@@ -38,8 +38,8 @@ interface Carried {
 type Decoded = Unsaved & Required<Pick<StoreTransaction, 'packs'>>;
 
 /** Reloads the page unless the store reconnects first, in which case this resolves. */
-export async function reloadToReconnect(session: LocalSession, slot: number): Promise<void> {
-  const key = carriedPrefixOf(session.spaceId) + String(slot);
+export async function reloadToReconnect(session: LocalSession, tabIndex: number): Promise<void> {
+  const key = carriedPrefixOf(session.spaceId) + String(tabIndex);
   const watching = new AbortController();
   const options = { signal: watching.signal, capture: true };
   let dueMs = Math.max(pageAgeMinMs, performance.now() + reconnectWithinMs);
@@ -98,8 +98,9 @@ export async function storeCarried(gathered: Gathered, deviceKey: Uint8Array): P
   for (const key of carriedKeys(spaceId)) {
     const number = Number(key.slice(carriedPrefixOf(spaceId).length));
     // A tab that holds another slot sees to that slot's log itself.
-    const other = number === gathered.slot.number ? undefined : await tryClaimSlot(webLocks, spaceId, number);
-    if (number !== gathered.slot.number && other === undefined) continue;
+    const other =
+      number === gathered.tabClaim.number ? undefined : await tryClaimTabIndex(webLocks, spaceId, number);
+    if (number !== gathered.tabClaim.number && other === undefined) continue;
     try {
       const batches = decodeCarried(localStorage.getItem(key), deviceKey);
       if (batches !== undefined && (await store(gathered, batches))) localStorage.removeItem(key);

@@ -19,13 +19,13 @@ export function isDisconnected(session: LocalSession): boolean {
   return keeping.type === 'not-kept' && keeping.reason === 'disconnected';
 }
 
-export function reloadIfDisconnected(session: LocalSession, slot: number): void {
+export function reloadIfDisconnected(session: LocalSession, tabIndex: number): void {
   let watching: Promise<void> | undefined;
   session.subscribe(() => {
     if (isDisconnected(session))
       watching ??= load
         .carriedChanges()
-        .then(({ reloadToReconnect }) => reloadToReconnect(session, slot))
+        .then(({ reloadToReconnect }) => reloadToReconnect(session, tabIndex))
         .catch(console.warn)
         .finally(() => (watching = undefined));
   });

@@ -39,7 +39,7 @@ afterEach(() => {
 test.each(['before', 'after'])('the first word is said once, %s the socket is open', async when => {
   const [end] = ServerEnd.all;
   if (when === 'after') end?.open();
-  early.sayFirst('join');
+  early.sendFirst('join');
   if (when === 'before') end?.open();
   expect(early.take(url, 'join')).toBe(end);
   await Promise.resolve();
@@ -48,7 +48,7 @@ test.each(['before', 'after'])('the first word is said once, %s the socket is op
 
 test('early messages reach the listener in order, and before later ones', async () => {
   const [end] = ServerEnd.all;
-  early.sayFirst('join');
+  early.sendFirst('join');
   end?.open();
   for (const data of ['welcome', 'signal']) end?.onmessage?.({ data });
   const socket = early.take(url, 'join');
@@ -61,7 +61,7 @@ test('early messages reach the listener in order, and before later ones', async 
 
 test('a socket that is lost, or floods, is not handed out', () => {
   const [end] = ServerEnd.all;
-  early.sayFirst('join');
+  early.sendFirst('join');
   end?.open();
   for (let at = 0; at < 300; at++) end?.onmessage?.({ data: 'joined' });
   expect(early.take(url, 'join')).not.toBe(end);

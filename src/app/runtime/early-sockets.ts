@@ -3,7 +3,7 @@
  * page in a hurry opens the socket first. Each socket is handed out once, with everything that it
  * has heard.
  */
-import { sayingFirst } from '../../net/webrtc/send-first.ts';
+import { sendingFirst } from '../../net/webrtc/send-first.ts';
 
 /**
  * More than a room says before a page's code is there. If somebody floods the socket, it is closed,
@@ -33,7 +33,7 @@ export class EarlySockets {
   }
 
   /** Call it in the same turn as `open` or soon after, and before any socket is taken. */
-  sayFirst(first: string): void {
+  sendFirst(first: string): void {
     for (const { socket } of this.#early.values()) {
       const say = (): void => {
         socket.send(first);
@@ -52,7 +52,7 @@ export class EarlySockets {
     const early = this.#early.get(url);
     this.#early.delete(url);
     if (early === undefined || early.socket.readyState > WebSocket.OPEN)
-      return sayingFirst(new WebSocket(url), first);
+      return sendingFirst(new WebSocket(url), first);
     const { socket, heard } = early;
     socket.onmessage = null;
     // The caller listens by then.

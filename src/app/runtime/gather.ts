@@ -13,11 +13,11 @@ import { ProfileStore, type SpaceRecord } from '../../storage/indexeddb/profile-
 import { keptAside, removedKeyOf } from '../../storage/indexeddb/spaces-aside.ts';
 import type { StoredSpace } from '../../storage/store.ts';
 import { newSecret } from '../../space/new-secret.ts';
-import { claimSlot, type Slot } from '../../space/runtime/tab-locks.ts';
+import { claimTabIndex, type TabClaim } from '../../space/runtime/tab-locks.ts';
 import { load } from '../chunks.ts';
 import { isRouteOf, type Route } from '../session/route.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
-import type { LocksChunk } from '../../space/runtime/platform.ts';
+import type { AccessChunk } from '../../space/runtime/platform.ts';
 import { mailboxKeysOf } from '../../services/mailbox/keys.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { requestOf } from '../../space/web/mailbox-http.ts';
@@ -25,13 +25,13 @@ import { EarlyMailbox } from './early-mailbox.ts';
 import { EarlySockets } from './early-sockets.ts';
 import { firstProfile } from '../people/first-profile.ts';
 import type { PeopleContext } from './local-people.ts';
-import { Meeting } from './tab-network.ts';
+import { TabNetwork } from './tab-network.ts';
 import { pageServers } from '../session/page-servers.ts';
 import { keptChoice } from '../../ui/kept-choice.ts';
 import { spaceKeysSoon } from './space-keys-soon.ts';
 import { webLocks } from '../../space/tab/web-locks.ts';
 import type { TabInTheWay } from '../../space/services/primary-tab.ts';
-import { SeatStore } from '../../storage/indexeddb/member-state-store.ts';
+import { MemberStateStore } from '../../storage/indexeddb/member-state-store.ts';
 
 /**
  * `not-here`: the address names a page in a space that this device does not have. `no-spaces`: the
@@ -62,14 +62,14 @@ interface OwnSide {
 /** Everything that open-space.ts needs to open a space. */
 export interface Gathered extends OwnSide {
   /** Loaded if the device has a keyring of the space. */
-  readonly locks: LocksChunk | undefined;
+  readonly locks: AccessChunk | undefined;
   readonly spaceKeys: SpaceKeys;
   /** The person came by an invitation. */
-  readonly isGuest: boolean;
-  readonly meeting: Meeting;
+  readonly isJoiner: boolean;
+  readonly tabNetwork: TabNetwork;
   /** For a guest who is new to the space. */
   readonly earlyMailbox: EarlyMailbox | undefined;
-  readonly slot: Slot;
+  readonly tabClaim: TabClaim;
   readonly store: IndexedDbStore;
   readonly stored: StoredSpace;
   readonly meetings: PeopleContext['meetings'];
@@ -101,9 +101,9 @@ export async function gather(options: GatherOptions): Promise<Gathered> {
 }
 
 async function gatherAll({ invited, named, route, blocked, underWay }: GatherOptions): Promise<Gathered> {
-  const isGuest = invited !== undefined;
+  const isJoiner = invited !== undefined;
   const sockets = new EarlySockets();
-  const goesAhead = isGuest && navigator.onLine;
+  const goesAhead = isJoiner && navigator.onLine;
   // What comes over the network takes longest.
   if (goesAhead) {
     load.links().catch(() => undefined);
@@ -117,7 +117,7 @@ async function gatherAll({ invited, named, route, blocked, underWay }: GatherOpt
   opening.catch(() => undefined);
   const known = invited ?? (await unlessStuck(recordOf(route, await opening), blocked));
   // A new device has no keys yet. They are made while its disk gives its first answers.
-  const made = isGuest || known === undefined ? makeDeviceKeys() : undefined;
+  const made = isJoiner || known === undefined ? makeDeviceKeys() : undefined;
   made?.catch(() => undefined);
   const openDisk = (space: Pick<SpaceRecord, 'spaceId' | 'secret'>) => {
     const opened = { ...space, openedMs: Date.now(), ...(named.length > 0 ? { named } : {}) };
@@ -133,17 +133,17 @@ async function gatherAll({ invited, named, route, blocked, underWay }: GatherOpt
   early?.catch(() => undefined);
   const { spaceKeys, locks, ...first } = await keysFor(known, opening, made);
   const earlyMailbox =
-    goesAhead && !knownIds.includes(spaceKeys.spaceId) ? lookIntoMailbox(spaceKeys) : undefined;
+    goesAhead && !knownIds.includes(spaceKeys.spaceId) ? pollMailbox(spaceKeys) : undefined;
   underWay();
   const disk = early ?? openDisk({ spaceId: spaceKeys.spaceId, ...first });
   // The disk is at work by now.
-  const meeting = new Meeting(spaceKeys, sockets, goesAhead, pageServers(named));
+  const tabNetwork = new TabNetwork(spaceKeys, sockets, goesAhead, pageServers(named));
   try {
-    const [[own, kept, meetings]] = await Promise.all([disk, goesAhead ? meeting.goAhead() : undefined]);
-    return { locks, spaceKeys, isGuest, meeting, earlyMailbox, meetings, ...own, ...kept };
+    const [[own, kept, meetings]] = await Promise.all([disk, goesAhead ? tabNetwork.goAhead() : undefined]);
+    return { locks, spaceKeys, isJoiner, tabNetwork, earlyMailbox, meetings, ...own, ...kept };
   } catch (error) {
     // Nobody is to wait for somebody who never comes.
-    meeting.close();
+    tabNetwork.close();
     throw error;
   }
 }
@@ -156,7 +156,7 @@ function unlessStuck<Value>(transaction: Promise<Value>, blocked: GatherOptions[
   return transaction.finally(() => clearTimeout(timer));
 }
 
-function lookIntoMailbox({ storage }: SpaceKeys): EarlyMailbox | undefined {
+function pollMailbox({ storage }: SpaceKeys): EarlyMailbox | undefined {
   const [server] = pageServers();
   const { token } = mailboxKeysOf(nobleCrypto, storage);
   return server === undefined ? undefined : new EarlyMailbox(server, token, requestOf);
@@ -172,7 +172,7 @@ async function keysFor(
   if (known !== undefined && 'spaceId' in known) held = known;
   else if (known?.locked !== undefined) {
     const { secret, locked } = known;
-    const [{ keyringWith }, profiles] = await Promise.all([load.spaceLocks(), opening, made]);
+    const [{ keyringWith }, profiles] = await Promise.all([load.spaceAccess(), opening, made]);
     held = await profiles.keepKeyring(locked.spaceId, space => keyringWith(space, secret, locked));
   } else {
     const secret =
@@ -187,7 +187,7 @@ async function keysFor(
   }
   const { secret, keyring } = held;
   if (secret && !keyring) return { spaceKeys: await spaceKeysSoon(secret), locks: undefined };
-  const locks = await load.spaceLocks();
+  const locks = await load.spaceAccess();
   return { spaceKeys: locks.keysOf(held), locks };
 }
 
@@ -232,11 +232,11 @@ async function profileOf(profiles: ProfileStore): Promise<Pick<OwnSide, 'profile
 async function openStore(
   spaceId: SpaceId,
   blocked: GatherOptions['blocked'],
-): Promise<Pick<Gathered, 'slot' | 'store' | 'stored'>> {
+): Promise<Pick<Gathered, 'tabClaim' | 'store' | 'stored'>> {
   const opening = IndexedDbStore.open(spaceId, { blocked: () => blocked('older-version') });
   opening.catch(() => undefined);
-  const slot = await claimSlot(webLocks, spaceId);
-  if (slot === undefined) {
+  const tabClaim = await claimTabIndex(webLocks, spaceId);
+  if (tabClaim === undefined) {
     opening.then(
       store => store.close(),
       () => undefined,
@@ -244,15 +244,15 @@ async function openStore(
     throw new OpenFailure('slots');
   }
   const store = await opening.catch((cause: unknown) => {
-    slot.release();
+    tabClaim.release();
     throw new OpenFailure('store', cause);
   });
   // The whole read may take long for other reasons.
-  if (slot.number > 0) {
-    const seats = new SeatStore(spaceId);
+  if (tabClaim.number > 0) {
+    const seats = new MemberStateStore(spaceId);
     await unlessStuck(seats.readToken(), blocked).finally(() => seats.close());
   }
-  return { slot, store, stored: await store.resume() };
+  return { tabClaim, store, stored: await store.resume() };
 }
 
 /** It is good to know who was met before, but a space opens without that too. */

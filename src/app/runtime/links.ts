@@ -4,7 +4,7 @@
 import { verifyEd25519 } from '../../net/webrtc/ed25519.ts';
 import { Mesh, type MeshConfig } from '../../net/webrtc/mesh.ts';
 import { browserPlatform } from '../../net/webrtc/platform.ts';
-import { SealedSignals } from '../../net/webrtc/encrypted-signals.ts';
+import { EncryptedSignals } from '../../net/webrtc/encrypted-signals.ts';
 import type { Room } from '../../space/runtime/platform.ts';
 import type { EarlySockets } from './early-sockets.ts';
 import { followServers, type OpenedSpace } from './space-servers.ts';
@@ -21,7 +21,7 @@ export type LinksConfig = Omit<MeshConfig, 'platform' | 'signals' | 'self' | 'id
 };
 
 export async function makeMesh({ signaling, sockets, space, room, ...config }: LinksConfig): Promise<Mesh> {
-  const signals = await SealedSignals.create(signaling, config.topic);
+  const signals = await EncryptedSignals.create(signaling, config.topic);
   const platform = {
     ...browserPlatform,
     openSocket: (url: string, first: string) => sockets.take(url, first),

@@ -6,11 +6,11 @@ import type { DocumentId, SpaceId } from '../../base/ids.ts';
 import { beginningsOf } from '../../crdt/text/beginnings.ts';
 import { textsIn, type Divergence } from '../../replica/log/divergence.ts';
 import type { Replica } from '../../replica/replica.ts';
-import type { ApartStretch } from '../../replica/documents/text-timeline.ts';
+import type { ApartRange } from '../../replica/documents/text-timeline.ts';
 import type { SpaceDocuments, TextSession } from '../../space/documents.ts';
 import type { PageSession } from '../session/document-session.ts';
 import { LocalHistory, type AuthorOf } from '../history/local-history.ts';
-import { KeptUndo } from './stored-undo.ts';
+import { StoredUndo } from './stored-undo.ts';
 import { WrittenCount } from '../history/written.ts';
 
 export class LocalDocuments {
@@ -18,10 +18,10 @@ export class LocalDocuments {
   readonly #writerOf: AuthorOf;
   readonly #pages = new Map<DocumentId, PageSession>();
   readonly #isNewcomer: boolean;
-  readonly #undo: KeptUndo;
+  readonly #undo: StoredUndo;
 
   constructor(spaceId: SpaceId, documents: SpaceDocuments, writerOf: AuthorOf) {
-    this.#undo = new KeptUndo(spaceId, documents.driver);
+    this.#undo = new StoredUndo(spaceId, documents.driver);
     this.#documents = documents;
     this.#writerOf = writerOf;
     this.#isNewcomer = this.#replica.clock.size === 0;
@@ -40,7 +40,7 @@ export class LocalDocuments {
 
   /** The tab is about to close or to reload. */
   close(): void {
-    this.#undo.keep(this.#pages.keys());
+    this.#undo.persist(this.#pages.keys());
   }
 
   #makePage(text: TextSession): PageSession {
@@ -97,10 +97,10 @@ export class LocalDocuments {
         resume();
         return text.revert(which);
       },
-      takeBack: (edit, isUndoable) => text.takeBack(edit, isUndoable),
-      shownPlaces: ids => text.shownPlaces(ids),
+      revertEdit: (edit, isUndoable) => text.revertEdit(edit, isUndoable),
+      shownPositions: ids => text.shownPositions(ids),
       anchorOf: (from, to) => text.anchorOf(from, to),
-      placeOf: anchor => text.placeOf(anchor),
+      positionOf: anchor => text.positionOf(anchor),
       subscribe: notify => text.subscribe(notify),
       select: selection => text.select(selection),
       cursors: () =>
@@ -113,7 +113,7 @@ export class LocalDocuments {
   }
 
   /** What two sides wrote on a page while they were apart. */
-  async merged(documentId: DocumentId, lanes: Divergence): Promise<readonly ApartStretch[]> {
+  async merged(documentId: DocumentId, lanes: Divergence): Promise<readonly ApartRange[]> {
     const { LogReader, readTimeline } = await import('../history/timeline.ts');
     return (await readTimeline(new LogReader(this.#replica), documentId, lanes.fork)).merge(lanes);
   }

@@ -1,24 +1,24 @@
 /** The space's group and its bookings, as the screens see them. Their code loads after the first page. */
 import type { DeviceId } from '../../base/ids.ts';
-import type { GroupClient, WishState } from '../../replica/raft-group/client.ts';
-import type { GroupView, RecoveryRefusal } from '../../replica/raft-group/view.ts';
+import type { RaftGroupClient, WishState } from '../../replica/raft-group/client.ts';
+import type { RaftGroupView, RecoveryRefusal } from '../../replica/raft-group/view.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { whenLoaded } from '../chunks.ts';
 import type { PersonBook } from '../people/person-book.ts';
 import type { ValuesSession } from '../session/document-session.ts';
-import type { GroupSession } from '../session/raft-group-session.ts';
-import type { JoinedGroup } from './raft-group-services.ts';
+import type { RaftGroupSession } from '../session/raft-group-session.ts';
+import type { RaftGroupServices } from './raft-group-services.ts';
 
 /** A busy page may never be idle. */
 const idleWaitMs = 2000;
 
-export class LocalGroup implements GroupSession {
+export class LocalRaftGroup implements RaftGroupSession {
   readonly #runtime: SpaceRuntime;
   readonly #own: readonly DeviceId[];
   readonly #subscribers = new Set<() => void>();
-  readonly #join: () => Promise<JoinedGroup>;
+  readonly #join: () => Promise<RaftGroupServices>;
   readonly #nameOf: (deviceId: DeviceId) => string;
-  #joined: JoinedGroup | undefined;
+  #joined: RaftGroupServices | undefined;
 
   constructor(
     runtime: SpaceRuntime,
@@ -30,8 +30,13 @@ export class LocalGroup implements GroupSession {
     this.#runtime = runtime;
     this.#own = [runtime.replica.deviceId];
     this.#join = async () => {
-      const code = await whenLoaded('agreement');
-      return (this.#joined ??= new code.JoinedGroup(runtime, catalogue, this.#subscribers, sessionChanged));
+      const code = await whenLoaded('raftGroup');
+      return (this.#joined ??= new code.RaftGroupServices(
+        runtime,
+        catalogue,
+        this.#subscribers,
+        sessionChanged,
+      ));
     };
   }
 
@@ -46,20 +51,20 @@ export class LocalGroup implements GroupSession {
   }
 
   /** Resolves once they are loaded. Until then `wish` knows no decision. */
-  async decisions(): Promise<JoinedGroup['known']> {
+  async decisions(): Promise<RaftGroupServices['known']> {
     return (await this.#join()).known;
   }
 
   /** The store, locks and bookings; undefined until the client is loaded. */
-  get client(): GroupClient | undefined {
+  get client(): RaftGroupClient | undefined {
     return this.#joined?.client;
   }
   /**
    * Of the group's own state, returns only what this disk has too, so that a decision that was shown
    * outlives a crash.
    */
-  wish(wish: string): WishState | undefined {
-    return this.#joined?.known.wish(wish);
+  decisionOf(requestId: string): WishState | undefined {
+    return this.#joined?.known.decisionOf(requestId);
   }
   hasRoom(resource: string): boolean {
     return this.#runtime.replica.group?.machine?.hasRoom(resource) ?? true;
@@ -67,17 +72,17 @@ export class LocalGroup implements GroupSession {
   owners(resource: string): ReadonlyMap<number, string> {
     return this.#joined?.known.owners(resource) ?? new Map();
   }
-  take(resource: string, done: (wish: string | undefined) => void): void {
+  take(resource: string, done: (requestId: string | undefined) => void): void {
     if (this.#joined?.client === undefined) done(undefined);
     else this.#joined.take(resource, done);
   }
-  heldUntilMs(wish: string): number | undefined {
-    return this.#joined?.heldUntilMs(wish);
+  heldUntilMs(requestId: string): number | undefined {
+    return this.#joined?.heldUntilMs(requestId);
   }
-  agreed(wish: string): number {
-    return this.#joined?.decided.agreed(wish) ?? 0;
+  agreed(requestId: string): number {
+    return this.#joined?.decided.agreed(requestId) ?? 0;
   }
-  view(): GroupView | undefined {
+  view(): RaftGroupView | undefined {
     return this.#runtime.replica.group?.view();
   }
   subscribe(notify: () => void): () => void {
@@ -85,10 +90,10 @@ export class LocalGroup implements GroupSession {
     return () => this.#subscribers.delete(notify);
   }
 
-  get confirmers(): GroupSession['confirmers'] {
+  get confirmers(): RaftGroupSession['confirmers'] {
     return this.#joined?.group.confirmers;
   }
-  get tabInTheWay(): GroupSession['tabInTheWay'] {
+  get tabInTheWay(): RaftGroupSession['tabInTheWay'] {
     return this.#joined?.group.tabInTheWay;
   }
   get isRestored(): boolean {
@@ -111,8 +116,8 @@ export class LocalGroup implements GroupSession {
   canRelease(device: DeviceId | undefined): boolean {
     return device !== undefined && !this.ours.includes(device) && this.#joined?.canRelease(device) === true;
   }
-  tracesOf(wishes: Parameters<GroupSession['tracesOf']>[0]): readonly string[] {
-    return this.persons?.tracesOf(wishes, this.#nameOf) ?? [];
+  tracesOf(requests: Parameters<RaftGroupSession['tracesOf']>[0]): readonly string[] {
+    return this.persons?.tracesOf(requests, this.#nameOf) ?? [];
   }
 
   get decidedMs(): number | undefined {

@@ -16,15 +16,15 @@ import type { Locks, LockState } from '../../space/access/api.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { Naming } from '../session/naming.ts';
-import type { HallSession, PastedTexts } from '../session/network-session.ts';
+import type { LectureSession, PastedTexts } from '../session/network-session.ts';
 import type { Merge, MergedPage } from '../session/merge-session.ts';
-import type { Met, Person, SpaceSession, UnsharedWords } from '../session/space-session.ts';
+import type { Met, Person, SpaceSession, UnsharedText } from '../session/space-session.ts';
 import type { PageSession, ValuesSession } from '../session/document-session.ts';
-import type { RecentDocument, SpacePlace, SpaceShelf } from '../session/space-list-session.ts';
+import type { RecentDocument, LastPosition, SpaceList } from '../session/space-list-session.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
 import type { LazyMesh } from './lazy-mesh.ts';
 import { LocalDocuments } from './local-documents.ts';
-import { LocalGroup } from './local-raft-group.ts';
+import { LocalRaftGroup } from './local-raft-group.ts';
 import { LocalStorage } from '../settings/local-storage.ts';
 import { countedInChanges } from '../history/written.ts';
 import { MergeWatch } from '../merge/merge-watch.ts';
@@ -36,7 +36,7 @@ import type { Upkeep } from './upkeep.ts';
 import type { Watched } from '../../space/until.ts';
 import { LocalPeople, type PeopleContext } from './local-people.ts';
 import { StatusUpdates } from './status-updates.ts';
-import { hallField, hallFieldsOf } from '../session/lecture-presence.ts';
+import { lectureField, lectureFieldsOf } from '../session/lecture-presence.ts';
 import { guestLinksMap, liveLinks, type GuestLink } from '../../services/guest-links/links.ts';
 import type { GuestService } from '../../guests/members/service.ts';
 import type { LocalMailbox } from '../mailbox/local-mailbox.ts';
@@ -45,9 +45,9 @@ import type { LocalMailbox } from '../mailbox/local-mailbox.ts';
 export interface SessionContext extends PeopleContext {
   readonly mesh: LazyMesh;
   /** Where the person left the space. */
-  readonly place: Partial<Pick<SpacePlace, 'lastDocument' | 'recent'>> | undefined;
-  readonly storePlace: (place: SpacePlace) => void;
-  readonly shelf: SpaceShelf;
+  readonly place: Partial<Pick<LastPosition, 'lastDocument' | 'recent'>> | undefined;
+  readonly storePosition: (place: LastPosition) => void;
+  readonly spaceList: SpaceList;
   readonly wasCleared: boolean;
   /** The space is other people's: this device neither made it nor has lost its copy. */
   readonly isInvited: boolean;
@@ -66,13 +66,13 @@ export class LocalSession implements SpaceSession {
   readonly firstPage: DocumentId;
   readonly lastDocument: DocumentId | undefined;
   readonly recent: readonly RecentDocument[];
-  readonly shelf: SpaceShelf;
+  readonly spaceList: SpaceList;
   readonly page: PageSession;
   readonly catalogue: ValuesSession;
   readonly network: NetworkLevers;
-  readonly hall: HallSession = {
-    words: () => hallFieldsOf(this.replica),
-    say: word => this.runtime.driver.setPresenceField(hallField, word),
+  readonly lecture: LectureSession = {
+    states: () => lectureFieldsOf(this.replica),
+    say: word => this.runtime.driver.setPresenceField(lectureField, word),
     keepTo: company => {
       for (const switched of this.network.keepTo(company))
         this.runtime.driver.step({ type: 'link-switched', ...switched });
@@ -80,7 +80,7 @@ export class LocalSession implements SpaceSession {
   };
   readonly pasted: PastedTexts;
   readonly storage: LocalStorage;
-  readonly group: LocalGroup;
+  readonly group: LocalRaftGroup;
   readonly mesh: LazyMesh;
   mailbox: LocalMailbox | undefined;
   #guests: GuestService | undefined;
@@ -94,7 +94,7 @@ export class LocalSession implements SpaceSession {
   #merge: Merge | undefined;
   #upkeep: Upkeep | undefined;
   #upkeepLoading: Promise<unknown> | undefined;
-  #unstoredPlace: SpacePlace | undefined;
+  #unstoredPosition: LastPosition | undefined;
   #seen: Seen;
   /** Until the next update of the status. */
   #naming: Naming | undefined;
@@ -104,14 +104,14 @@ export class LocalSession implements SpaceSession {
   /** `runtime` has not started yet. */
   constructor(runtime: SpaceRuntime, context: SessionContext) {
     const { driver, documents, locks, spaceId } = runtime;
-    const { mesh, place, shelf } = context;
+    const { mesh, place, spaceList } = context;
     const changed = this.#updates.request;
     this.runtime = runtime;
     this.#context = context;
     this.opening = { wallMs: Date.now(), clock: new Map(runtime.replica.clock) };
     this.spaceId = spaceId;
     this.mesh = mesh;
-    this.shelf = shelf;
+    this.spaceList = spaceList;
     this.firstPage = firstPageIdOf(nobleCrypto, spaceId);
     this.lastDocument = place?.lastDocument;
     this.recent = place?.recent ?? [];
@@ -121,7 +121,7 @@ export class LocalSession implements SpaceSession {
     this.#documents = runtime.use(new LocalDocuments(spaceId, documents, author => this.writerOf(author)));
     this.page = this.pageOf(this.firstPage);
     this.catalogue = this.valuesOf(catalogueIdOf(nobleCrypto, spaceId));
-    this.group = new LocalGroup(runtime, this.catalogue, changed, deviceId =>
+    this.group = new LocalRaftGroup(runtime, this.catalogue, changed, deviceId =>
       new Naming(this).label(deviceId),
     );
     this.network = new NetworkLevers(this, mesh, this.trace);
@@ -129,7 +129,7 @@ export class LocalSession implements SpaceSession {
       () => {
         const { replica, keys } = runtime;
         return {
-          ...{ replica, driver, keys, shelf },
+          ...{ replica, driver, keys, imageStore: spaceList },
           run: effects => replica === runtime.replica && driver.run(effects),
           locks: () => this.locks(),
           pointers: () => runtime.locks.loaded?.codes.pointers().keys(),
@@ -170,7 +170,7 @@ export class LocalSession implements SpaceSession {
         this.#merge = undefined;
         this.#noteMerge();
       },
-      close: () => this.#seen.keep(),
+      close: () => this.#seen.persist(),
     });
   }
 
@@ -190,8 +190,8 @@ export class LocalSession implements SpaceSession {
   #beforeUpdate(): void {
     const status = this.status();
     this.#naming = undefined;
-    this.#seen.keep();
-    this.#storePlace();
+    this.#seen.persist();
+    this.#storePosition();
     this.#people.onStatus(status);
     this.#noteMerge(status);
   }
@@ -228,15 +228,15 @@ export class LocalSession implements SpaceSession {
     return this.#context.isEmpty ? 'now' : 'earlier';
   }
 
-  keepPlace(place: SpacePlace): void {
-    this.#unstoredPlace = place;
-    this.#storePlace();
+  storePosition(place: LastPosition): void {
+    this.#unstoredPosition = place;
+    this.#storePosition();
   }
   /** Not before the disk has something of the space: a place beside an empty disk means that it was lost. */
-  #storePlace(): void {
-    if (this.#unstoredPlace === undefined || this.replica.durableClock.size === 0) return;
-    this.#context.storePlace(this.#unstoredPlace);
-    this.#unstoredPlace = undefined;
+  #storePosition(): void {
+    if (this.#unstoredPosition === undefined || this.replica.durableClock.size === 0) return;
+    this.#context.storePosition(this.#unstoredPosition);
+    this.#unstoredPosition = undefined;
   }
 
   pageOf(documentId: DocumentId): PageSession {
@@ -355,8 +355,8 @@ export class LocalSession implements SpaceSession {
     return this.runtime.locks.load().then(() => this.runtime.locks);
   }
 
-  async unsharedWords(): Promise<readonly UnsharedWords[]> {
-    return (await load.unsharedWords()).unsharedWords(this);
+  async unsharedText(): Promise<readonly UnsharedText[]> {
+    return (await load.unsharedText()).unsharedText(this);
   }
 
   async files() {

@@ -10,7 +10,7 @@ export const askEveryMs = 60 * 60_000;
 /** When somebody comes back to the tab, or the network comes back. */
 export const askAgainAfterMs = 5 * 60_000;
 /** A timer that sleeps along with the device fires that much later; the wall clock does not. */
-const lookAtClockEveryMs = 10 * 60_000;
+const pollClockEveryMs = 10 * 60_000;
 
 /** The browser reports the result through `updatefound`. */
 export function askForNewerVersions(
@@ -30,7 +30,7 @@ export function askForNewerVersions(
   const seen = (): void => {
     window.clearInterval(timer);
     if (document.hidden || signal?.aborted === true) return;
-    timer = window.setInterval(() => ask(askEveryMs), lookAtClockEveryMs);
+    timer = window.setInterval(() => ask(askEveryMs), pollClockEveryMs);
     ask(askAgainAfterMs);
   };
   const options = signal === undefined ? {} : { signal };

@@ -8,7 +8,7 @@ import { appRoot } from '../session/app-root.ts';
 import { askForNewerVersions } from './newer-version.ts';
 import { scriptUrl } from '../../ui/trusted.ts';
 import { wantedLanguage } from '../../ui/language.ts';
-import { words } from '../offline/strings.ts';
+import { strings } from '../offline/strings.ts';
 import { storeWorkerLanguage } from '../offline/worker-language.ts';
 
 /**
@@ -40,7 +40,7 @@ export async function registerServiceWorker(
     await new Promise(resolve => setTimeout(resolve, firstTimeAfterMs));
   }
   // On a full disk this fails, and updates must still be offered.
-  const storing = storeWorkerLanguage({ language: wantedLanguage(), renewPush: words.renewPush }).catch(
+  const storing = storeWorkerLanguage({ language: wantedLanguage(), renewPush: strings.renewPush }).catch(
     console.warn,
   );
   // The first installation reads it at once.

@@ -1,6 +1,6 @@
 /** Opens a space in this tab: its runtime on the tab's platform, and the session that the screens see. */
 import { firstPageIdOf } from '../../base/ids.ts';
-import { sayingFirst } from '../../net/webrtc/send-first.ts';
+import { sendingFirst } from '../../net/webrtc/send-first.ts';
 import { ignoreExpected } from '../../space/runtime/failures.ts';
 import type { Network, LazyAdapters } from '../../space/runtime/platform.ts';
 import { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
@@ -19,7 +19,7 @@ import { LocalSession } from './local-session.ts';
 import { documentHref } from '../session/route.ts';
 import { linkOf, pageServers } from '../session/page-servers.ts';
 import { nobodyAfterMs } from '../sharing/joiner-timeouts.ts';
-import { shelfOf } from './space-list.ts';
+import { spaceListOf } from './space-list.ts';
 
 /** After a reload people should see what they saw before. It arrives with the first links, or not soon. */
 const seenWithinMs = 1500;
@@ -33,8 +33,8 @@ const verifiedWithinMs = 10_000;
  * Meanwhile a guest's connection is being made, and the browser reports each of its steps between
  * two turns of the page. A hidden page gets one turn a second at most, and does without.
  */
-async function turn(isGuest: boolean): Promise<void> {
-  if (isGuest && !document.hidden) await new Promise(resolve => setTimeout(resolve));
+async function turn(isJoiner: boolean): Promise<void> {
+  if (isJoiner && !document.hidden) await new Promise(resolve => setTimeout(resolve));
 }
 
 /**
@@ -45,13 +45,13 @@ export async function openSpace(gathered: Gathered): Promise<LocalSession> {
   try {
     return await open(gathered);
   } catch (error) {
-    gathered.meeting.close();
+    gathered.tabNetwork.close();
     throw error;
   }
 }
 
 async function open(gathered: Gathered): Promise<LocalSession> {
-  const { record, locks, spaceKeys, isGuest, meeting, device, profiles } = gathered;
+  const { record, locks, spaceKeys, isJoiner, tabNetwork, device, profiles } = gathered;
   const { spaceId, place, named = [], founds: isFounder = false } = record;
   const firstShown = place?.lastDocument ?? firstPageIdOf(nobleCrypto, spaceId);
   // Another tab has followed a lock since this one chose its keys, or the copy aside had no keyring.
@@ -67,13 +67,13 @@ async function open(gathered: Gathered): Promise<LocalSession> {
   gathered.store.close();
   const storage = { ...gathered, stored };
   const runtime = await openRuntime(storage);
-  await turn(isGuest);
+  await turn(isJoiner);
   const session = new LocalSession(runtime, {
-    mesh: meeting.mesh,
-    connectNow: () => meeting.connectNow(),
+    mesh: tabNetwork.mesh,
+    connectNow: () => tabNetwork.connectNow(),
     place,
-    storePlace: now => void profiles.keepPlace(spaceId, now).catch(ignoreExpected),
-    shelf: shelfOf(profiles, spaceId, device.deviceKey),
+    storePosition: now => void profiles.storePosition(spaceId, now).catch(ignoreExpected),
+    spaceList: spaceListOf(profiles, spaceId, device.deviceKey),
     meetings: gathered.meetings,
     isNewProfile: gathered.isNewProfile,
     storeProfile: profile => void profiles.setProfile(profile).catch(console.warn),
@@ -89,19 +89,19 @@ async function open(gathered: Gathered): Promise<LocalSession> {
     },
   });
   askWhileUnsaved(session);
-  reloadIfDisconnected(session, gathered.slot.number);
-  meeting.opened({ session, changed: nextChange(session), named, isFounder });
-  meeting.mesh.subscribe(event => {
+  reloadIfDisconnected(session, gathered.tabClaim.number);
+  tabNetwork.opened({ session, changed: nextChange(session), named, isFounder });
+  tabNetwork.mesh.subscribe(event => {
     // A copy of this profile works under this tab's name. After a reload this tab has another.
     if (event.type === 'copy' && event.isThere)
       void profiles.countCopy(spaceId).then(() => reopen(session), ignoreExpected);
   });
-  const reached = isGuest && isEmpty(stored) ? meeting.reached(nobodyAfterMs) : undefined;
+  const reached = isJoiner && isEmpty(stored) ? tabNetwork.reached(nobodyAfterMs) : undefined;
   const started = session.start();
   // If it does not come, the page says that something is missing.
   const seen = within(webSystem, seenWithinMs, runtime.driver, () => session.missing() === 0);
   if (reached !== undefined) {
-    meeting.connectNow();
+    tabNetwork.connectNow();
     const { drawable, settled } = awaitFirstText(session, reached);
     postponeExtras(settled);
     await drawable;
@@ -113,9 +113,9 @@ async function open(gathered: Gathered): Promise<LocalSession> {
 }
 
 async function openRuntime(gathered: Gathered): Promise<SpaceRuntime> {
-  const { meeting, profile, isGuest } = gathered;
+  const { tabNetwork, profile, isJoiner } = gathered;
   const { named = [] } = gathered.record;
-  const { mesh, session, courier } = meeting;
+  const { mesh, session, commitWorker } = tabNetwork;
   const network: Network = {
     mesh,
     session,
@@ -123,13 +123,13 @@ async function openRuntime(gathered: Gathered): Promise<SpaceRuntime> {
     servers: {
       urls: pageServers(named),
       random: webSystem.random,
-      openSocket: (url, first) => sayingFirst(new WebSocket(url), first),
+      openSocket: (url, first) => sendingFirst(new WebSocket(url), first),
     },
     linkOf: fragment => linkOf(fragment, named),
-    enter: room => meeting.enter(room),
+    enter: room => tabNetwork.enter(room),
   };
   const { documentEngine } = await load.documentEngine();
-  await turn(isGuest);
+  await turn(isJoiner);
   const verifier: LazyAdapters['verifier'] = async setup => {
     // The page reports an editor that fails to load, and the history must be verified all the same.
     await load.editor().catch(() => undefined);
@@ -146,7 +146,7 @@ async function openRuntime(gathered: Gathered): Promise<SpaceRuntime> {
     };
   };
   const parts = {
-    courier,
+    commitWorker,
     network,
     load: { ...adapters, verifier, mailbox },
     turns: { soon: keysFirst, now: letIn },

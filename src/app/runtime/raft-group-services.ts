@@ -1,13 +1,13 @@
 /** The services behind `LocalGroup`, once their code is loaded. */
 import { toHex } from '../../base/bytes.ts';
 import type { DeviceId } from '../../base/ids.ts';
-import { DecidedWishes } from '../../services/bookings/decided-requests.ts';
+import { DecidedRequests } from '../../services/bookings/decided-requests.ts';
 import { KnownDecisions } from '../../services/bookings/known-decisions.ts';
-import type { GroupClient } from '../../replica/raft-group/client.ts';
+import type { RaftGroupClient } from '../../replica/raft-group/client.ts';
 import { personAndReleaseKeys } from '../../replica/raft-group/person-keys.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { BookingService } from '../../space/services/bookings.ts';
-import { GroupService } from '../../space/services/raft-group.ts';
+import { RaftGroupService } from '../../space/services/raft-group.ts';
 import { Takeover } from '../../space/services/takeover.ts';
 import { load } from '../chunks.ts';
 import type { PersonBook } from '../people/person-book.ts';
@@ -19,9 +19,9 @@ const takenWithinMs = 30_000;
 /** A decision is on the disk a moment later. */
 const storedSoonMs = 50;
 
-export class JoinedGroup {
-  readonly group: GroupService;
-  readonly decided: DecidedWishes;
+export class RaftGroupServices {
+  readonly group: RaftGroupService;
+  readonly decided: DecidedRequests;
   readonly known: KnownDecisions;
   readonly takeover: Takeover;
   persons: PersonBook | undefined;
@@ -45,19 +45,19 @@ export class JoinedGroup {
     this.#subscribers = subscribers;
     this.#sessionChanged = sessionChanged;
     const member = () => runtime.replica.group;
-    const group = (this.group = new GroupService(runtime));
+    const group = (this.group = new RaftGroupService(runtime));
     const [bookings, { record }] = [new BookingService(runtime, group), group.decisions];
-    this.decided = new DecidedWishes(member, () => this.#notifySoon());
+    this.decided = new DecidedRequests(member, () => this.#notifySoon());
     this.known = new KnownDecisions({
       decided: this.decided,
       group: member,
       record: () => record,
-      desk: () => bookings.desk,
+      submitter: () => bookings.submitter,
     });
     this.takeover = new Takeover(runtime, group, bookings, restoreMarkOf(runtime.spaceId));
     for (const source of [group, runtime.documents.valuesOf(record.documentId)])
       source.subscribe(() => this.#notify());
-    catalogue.subscribe(() => queueMicrotask(() => this.#lookForPersons()));
+    catalogue.subscribe(() => queueMicrotask(() => this.#refreshPersons()));
     runtime.use({
       attach: () => {
         this.persons = undefined;
@@ -68,23 +68,23 @@ export class JoinedGroup {
   }
 
   /** Undefined on a reader. */
-  get client(): GroupClient | undefined {
+  get client(): RaftGroupClient | undefined {
     return this.#runtime.replica.isReader ? undefined : this.group.client;
   }
-  take(resource: string, done: (wish: string | undefined) => void): void {
+  take(resource: string, done: (requestId: string | undefined) => void): void {
     const startedMs = performance.now();
-    this.group.client.take(resource, wish =>
-      done(performance.now() - startedMs < takenWithinMs ? wish : undefined),
+    this.group.client.claim(resource, requestId =>
+      done(performance.now() - startedMs < takenWithinMs ? requestId : undefined),
     );
   }
-  heldUntilMs(wish: string): number | undefined {
-    const written = this.client?.heldUntilMs(wish);
+  heldUntilMs(requestId: string): number | undefined {
+    const written = this.client?.heldUntilMs(requestId);
     if (written !== undefined) return written;
-    const forMs = this.#runtime.replica.group?.machine?.reservedForMs(wish);
+    const forMs = this.#runtime.replica.group?.machine?.reservedForMs(requestId);
     if (forMs === undefined) return undefined;
     // Computed once: the time left arrives in steps, but a time that people see should stand still.
-    const untilMs = this.#heldUntilMs.get(wish) ?? Date.now() + forMs;
-    this.#heldUntilMs.set(wish, untilMs);
+    const untilMs = this.#heldUntilMs.get(requestId) ?? Date.now() + forMs;
+    this.#heldUntilMs.set(requestId, untilMs);
     return untilMs;
   }
   restored(): void {
@@ -105,16 +105,16 @@ export class JoinedGroup {
     await this.persons.look(
       this.#founderKey,
       this.#runtime.replica.gate?.access.writers,
-      this.#runtime.locks.keptPersons,
+      this.#runtime.locks.storedPersons,
     );
     return this.persons;
   }
-  #lookForPersons(): void {
+  #refreshPersons(): void {
     const { gate, group } = this.#runtime.replica;
     const { root } = this.#catalogue.document;
     this.#founderKey = group?.view().founderKey;
     if (this.persons !== undefined)
-      void this.persons.look(this.#founderKey, gate?.access.writers, this.#runtime.locks.keptPersons);
+      void this.persons.look(this.#founderKey, gate?.access.writers, this.#runtime.locks.storedPersons);
     else if (
       root.has('persons') ||
       root.has('personQuestions') ||
@@ -145,7 +145,7 @@ export class JoinedGroup {
     this.#isNotifying = true;
     queueMicrotask(() => {
       this.#isNotifying = false;
-      this.#lookForPersons();
+      this.#refreshPersons();
       for (const subscriber of this.#subscribers) subscriber();
     });
   }

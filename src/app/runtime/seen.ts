@@ -42,11 +42,11 @@ export class Seen {
   /** The person goes on with what is here: a new session begins. */
   forget(): void {
     this.#before = newSession;
-    this.keep();
+    this.persist();
   }
 
   /** Of our own words, only those that are kept count: nobody could bring back the others. */
-  keep(): void {
+  persist(): void {
     const { clock, durableClock, replicaId } = this.#replica;
     const reads = new Map(clock);
     reads.delete(replicaId);

@@ -7,10 +7,10 @@ import { newSecret } from '../../space/new-secret.ts';
 import type { ProfileStore } from '../../storage/indexeddb/profile-store.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { documentHref } from '../session/route.ts';
-import type { SpaceShelf } from '../session/space-list-session.ts';
+import type { SpaceList } from '../session/space-list-session.ts';
 import { spaceKeysSoon } from './space-keys-soon.ts';
 
-export function shelfOf(profiles: ProfileStore, open: SpaceId, deviceKey: Uint8Array): SpaceShelf {
+export function spaceListOf(profiles: ProfileStore, open: SpaceId, deviceKey: Uint8Array): SpaceList {
   const hrefOf = (spaceId: SpaceId, lastDocument = firstPageIdOf(nobleCrypto, spaceId)) =>
     documentHref(spaceId, lastDocument);
   return {

@@ -13,7 +13,7 @@ const lettersMax = 500_000;
 
 type Kept = Map<string, readonly TextEdit[]>;
 
-export class KeptUndo {
+export class StoredUndo {
   readonly #key: string;
   readonly #driver: { readonly replica: Replica };
   /** What was kept before, by document, for the texts that nobody has written on since. */
@@ -33,7 +33,7 @@ export class KeptUndo {
   }
 
   /** The tab is about to close or to reload. */
-  keep(documentIds: Iterable<DocumentId>): void {
+  persist(documentIds: Iterable<DocumentId>): void {
     const kept: Kept = new Map(this.#before ?? read(this.#key));
     for (const documentId of documentIds) {
       const edits = this.#driver.replica.undoable(documentId).slice(-editsMax);

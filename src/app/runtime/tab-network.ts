@@ -13,7 +13,7 @@ import relayWorkerUrl from '../../net/webrtc/relay/relay.worker.ts?worker&url';
 import type { LinkId } from '../../net/transport.ts';
 import type { PeerNetwork } from '../../replica/peers/peer-network.ts';
 import type { Room } from '../../space/runtime/platform.ts';
-import { Courier } from '../../space/tab/commit-worker-client.ts';
+import { CommitWorkerClient } from '../../space/tab/commit-worker-client.ts';
 import workerUrl from '../../space/tab/commit.worker.ts?worker&url';
 import { webSystem } from '../../space/web/system.ts';
 import { load } from '../chunks.ts';
@@ -32,10 +32,10 @@ async function loadRelay(): Promise<Relay> {
   return (await load.relay()).makeRelay();
 }
 
-export class Meeting {
+export class TabNetwork {
   /** Our session's id: our name among those who meet. */
   readonly session: LinkId;
-  readonly courier: Courier;
+  readonly commitWorker: CommitWorkerClient;
   readonly mesh: LazyMesh;
   readonly #sockets: EarlySockets;
   readonly #loadMesh: (keys: SpaceKeys, room: Promise<Room>) => Promise<Mesh>;
@@ -56,12 +56,12 @@ export class Meeting {
     // are there already have not.
     if (isHurried) drawn[0] = 0;
     this.session = toHex(drawn);
-    sockets.sayFirst(joinOf(keys.topic, this.session));
+    sockets.sendFirst(joinOf(keys.topic, this.session));
     const firstRoom = new Promise<Room>(resolve => (this.#enterFirst = resolve));
     let opened!: (space: OpenedSpace) => void;
     const space = new Promise<OpenedSpace>(resolve => (opened = resolve));
     this.opened = opened;
-    this.courier = new Courier(() => new Worker(scriptUrl(workerUrl), { type: 'module' }));
+    this.commitWorker = new CommitWorkerClient(() => new Worker(scriptUrl(workerUrl), { type: 'module' }));
     const begun = new Promise<void>(resolve => (this.#begin = resolve));
     this.#loadMesh = async ({ topic, signaling }, room) => {
       if (!this.#isAhead) await begun;
@@ -71,7 +71,7 @@ export class Meeting {
         sockets.close();
       });
       const [{ makeMesh }] = await loading;
-      const { session: self, courier: outbox } = this;
+      const { session: self, commitWorker: outbox } = this;
       const seed = random.below(2 ** 32);
       return makeMesh({
         self,
@@ -88,7 +88,7 @@ export class Meeting {
       });
     };
     this.mesh = new LazyMesh(this.session, () => this.#loadMesh(keys, firstRoom));
-    this.courier.onTick(() => this.mesh.tick());
+    this.commitWorker.onTick(() => this.mesh.tick());
   }
 
   /**
@@ -96,7 +96,7 @@ export class Meeting {
    * page while it opens.
    */
   connectNow(): void {
-    this.courier.begin();
+    this.commitWorker.begin();
     this.#begin?.();
   }
 
@@ -125,7 +125,7 @@ export class Meeting {
       .catch(() => undefined);
     await this.#loadPeerNetwork();
     // The first text is stored before it shows. By now a connection is free for the Worker's script.
-    this.courier.begin();
+    this.commitWorker.begin();
   }
 
   async #loadPeerNetwork(): Promise<void> {
@@ -163,6 +163,6 @@ export class Meeting {
   close(): void {
     this.mesh.close();
     this.#sockets.close();
-    this.courier.close();
+    this.commitWorker.close();
   }
 }

@@ -6,7 +6,7 @@
 import { catalogueIdOf, type DocumentId } from '../../base/ids.ts';
 import type { DocumentMap } from '../../crdt/document/handles/map.ts';
 import type { IdRange } from '../../crdt/text/messages.ts';
-import { shownPlaces } from '../../crdt/text/shown-positions.ts';
+import { shownPositions } from '../../crdt/text/shown-positions.ts';
 import type { Text } from '../../crdt/text/text.ts';
 import { editsIn, type Edit } from '../../replica/documents/edits-in.ts';
 import { until } from '../../space/until.ts';
@@ -14,15 +14,15 @@ import { nobleCrypto } from '../../base/crypto.ts';
 import { readCatalogue } from '../../workspace/model/catalogue.ts';
 import { titleOf } from '../../workspace/model/titles.ts';
 import { untitledOf } from '../documents/by-kind.ts';
-import type { UnsharedWords } from '../session/space-session.ts';
+import type { UnsharedText } from '../session/space-session.ts';
 import type { LocalSession } from './local-session.ts';
 
-export async function unsharedWords(session: LocalSession): Promise<readonly UnsharedWords[]> {
+export async function unsharedText(session: LocalSession): Promise<readonly UnsharedText[]> {
   await until(session.driver, () => session.replica.verification.type !== 'reading');
   const { replica, keys, catalogue, firstPage } = session;
   const inserted = insertedBy(replica.gate?.ownAside().flatMap(editsIn) ?? []);
   if (inserted.size === 0) return [];
-  const own = await session.runtime.replayWithoutLocks();
+  const own = await session.runtime.replayWithoutAccessLists();
   const list = catalogueIdOf(nobleCrypto, keys.spaceId);
   const { documents, removed } = readCatalogue(own.document(list), firstPage);
   const sharedTitles = new Set(wordsIn(catalogue.document.root));
@@ -55,7 +55,7 @@ function insertedBy(edits: readonly Edit[]): Map<DocumentId, IdRange[]> {
 /** Neighbouring characters make one passage, in whatever order they were typed. */
 function passagesOf(text: Text, ranges: readonly IdRange[]): string[] {
   const joined: { from: number; to: number }[] = [];
-  for (const { from, to } of shownPlaces(text, ranges).toSorted((a, b) => a.from - b.from)) {
+  for (const { from, to } of shownPositions(text, ranges).toSorted((a, b) => a.from - b.from)) {
     const last = joined.at(-1);
     if (last?.to === from) last.to = to;
     else joined.push({ from, to });

@@ -16,7 +16,7 @@ import { PersonCopies } from '../../space/persons/person-copies.ts';
 import type { Replica } from '../../replica/replica.ts';
 import { Visitors } from '../people/visitors.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import type { LocalGroup } from './local-raft-group.ts';
+import type { LocalRaftGroup } from './local-raft-group.ts';
 import { cutOf } from '../../space/access/rotation-context.ts';
 import { mergeTexts } from '../merge/text/merge-texts.ts';
 import { keepTidy, tidyPage } from '../tables/tidying.ts';
@@ -35,7 +35,7 @@ const deferredBatchesMax = 2000;
 /** While history arrives in packs, the search waits for a pause this long. */
 const packsQuietMs = 3000;
 
-type Session = SpaceSession & { readonly replica: Replica; readonly group: LocalGroup };
+type Session = SpaceSession & { readonly replica: Replica; readonly group: LocalRaftGroup };
 
 /** An open editor does this as the edits arrive. Where someone types, only it knows whether a word is being composed. */
 function rejoinLineEnds(session: Session, window: Batches, typedLines: TypedLines): void {
@@ -178,9 +178,9 @@ export class Upkeep {
     const access = replica.gate?.access;
     void this.persons
       .read(
-        group.view()?.founderKey ?? access?.locks[0]?.signer,
+        group.view()?.founderKey ?? access?.accessLists[0]?.signer,
         access?.writers,
-        this.#session.runtime?.locks.keptPersons,
+        this.#session.runtime?.locks.storedPersons,
       )
       .then(isChanged => {
         if (isChanged) this.#changed();

@@ -2,7 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { cleanName } from '../../replica/peers/profile.ts';
 import { pointersIn } from '../../space/backup/backup-with-access.ts';
-import { takeBackup } from '../../space/backup/ingest-backup.ts';
+import { ingestBackup } from '../../space/backup/ingest-backup.ts';
 import { deviceOf } from '../../space/access/access-state.ts';
 import { type RecoveryCode, parseCode, recoveryCodeOf } from '../../space/recovery/code.ts';
 import { type Pointer, openPointer } from '../../space/recovery/pointer.ts';
@@ -13,7 +13,7 @@ import { ask, askFor } from '../../ui/ask.ts';
 import { setRestored } from '../session/restored.ts';
 import { type OpenSpace, applyRecord } from './open-spaces.ts';
 import { type Task, type TaskContext, addHref, appAddress, confirmOwnBrowser, joinWith } from './tasks.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import { lostHref } from '../session/route.ts';
 import { failureText, TaskFailure } from './task-failure.ts';
 
@@ -25,11 +25,12 @@ const textOf = (form: FormData): string => {
 export const bringSpaces: Task = async context => {
   const { spaces, tools, show, signal, person } = context;
   const form = await askFor(
-    words.bring.question,
+    strings.bring.question,
     html`<label
-        >${words.bring.field}<input name="code" required autocomplete="off" spellcheck="false" /></label
-      ><label class="whole">${words.bring.file}<input name="backup" type="file" /></label>`,
-    typed => (textOf(typed).includes(addHref) || parseCode(textOf(typed)) ? undefined : words.bring.mistyped),
+        >${strings.bring.field}<input name="code" required autocomplete="off" spellcheck="false" /></label
+      ><label class="whole">${strings.bring.file}<input name="backup" type="file" /></label>`,
+    typed =>
+      textOf(typed).includes(addHref) || parseCode(textOf(typed)) ? undefined : strings.bring.mistyped,
   );
   if (form === undefined) return;
   const parsed = parseCode(textOf(form));
@@ -39,8 +40,8 @@ export const bringSpaces: Task = async context => {
   if (!isOwn && !(await confirmOwnBrowser(context))) return;
 
   const notes =
-    parsed.address === '' || parsed.address === appAddress() ? [] : [words.bring.elsewhere(parsed.address)];
-  let progress: string = words.bring.searching;
+    parsed.address === '' || parsed.address === appAddress() ? [] : [strings.bring.elsewhere(parsed.address)];
+  let progress: string = strings.bring.searching;
   // The old device can be removed only from spaces that are here.
   let question: 'too-early' | 'open' | 'answered' = 'too-early';
   const keepOldDevice = (): void => {
@@ -49,7 +50,7 @@ export const bringSpaces: Task = async context => {
   };
   const draw = (): void =>
     show(
-      words.bring.question.title,
+      strings.bring.question.title,
       html`<p>${[progress, ...notes].join(' ')}</p>
         ${question === 'open' ? oldDeviceQuestion(keepOldDevice) : nothing}`,
     );
@@ -59,7 +60,7 @@ export const bringSpaces: Task = async context => {
     file instanceof File && file.name !== '' ? new Uint8Array(await file.arrayBuffer()) : undefined;
   const opened =
     backup && (await Promise.all(pointersIn(backup).map(box => openPointer(tools, code, box)))).find(Boolean);
-  if (backup !== undefined && opened === undefined) notes.push(words.bring.notForCode);
+  if (backup !== undefined && opened === undefined) notes.push(strings.bring.notForCode);
 
   const take = recoverSpaces({
     tools,
@@ -71,7 +72,7 @@ export const bringSpaces: Task = async context => {
       return space;
     },
     confirm: (first, name) =>
-      ask(words.bring.newRoot(cleanName(first.name), name || words.unnamed, first.batch.stamp.wallMs)),
+      ask(strings.bring.newRoot(cleanName(first.name), name || strings.unnamed, first.batch.stamp.wallMs)),
     report: async (pointer, state) => {
       await arrived(context, code, pointer, state);
       if (state.type === 'here' && question === 'too-early') question = 'open';
@@ -85,7 +86,8 @@ export const bringSpaces: Task = async context => {
     code,
     (pointers, servers) => {
       hasAny ||= pointers.length > 0;
-      progress = hasAny && servers !== 'unreachable' ? words.bring.searching : words.bring.nothing[servers];
+      progress =
+        hasAny && servers !== 'unreachable' ? strings.bring.searching : strings.bring.nothing[servers];
       draw();
       take(pointers);
     },
@@ -94,7 +96,7 @@ export const bringSpaces: Task = async context => {
 };
 
 function oldDeviceQuestion(keep: () => void): TemplateResult {
-  const { title, about, no, yes } = words.bring.oldDevice;
+  const { title, about, no, yes } = strings.bring.oldDevice;
   return html`<p><b>${title}</b> ${about}</p>
     <div class="actions">
       <button type="button" class="button primary" @click=${() => (location.hash = lostHref)}>${yes}</button>
@@ -111,7 +113,7 @@ async function arrived(
   if (!('space' in state)) {
     report(spaceId, {
       name,
-      state: state.type === 'failed' ? failureText(state.cause) : words.states[state.type],
+      state: state.type === 'failed' ? failureText(state.cause) : strings.states[state.type],
     });
     return;
   }
@@ -129,12 +131,12 @@ async function arrived(
   // If the lost device confirmed the bookings, this one takes over.
   if (type === 'copy' || earlier.some(({ device }) => deciders.includes(deviceOf(device))))
     setRestored(spaceId, true, restoredMs);
-  report(spaceId, { ...(await spaces.shelve(space)), state: words.states[type] });
+  report(spaceId, { ...(await spaces.shelve(space)), state: strings.states[type] });
 }
 
 async function restore({ tools }: TaskContext, { runtime }: OpenSpace, backup: Uint8Array): Promise<void> {
   const { driver, keys, replica } = runtime;
-  const taken = await takeBackup(tools.crypto, keys, backup, {
+  const taken = await ingestBackup(tools.crypto, keys, backup, {
     driver,
     replica,
     patienceMs: 5000,

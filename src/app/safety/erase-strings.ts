@@ -2,7 +2,7 @@
 import { bold } from '../../ui/bold.ts';
 import { rich, t } from '../../ui/messages.ts';
 
-export const words = {
+export const strings = {
   about: t(
     'erase.about',
     'Deleted text stays in the history, where every member and later reader can find it. An admin can erase it for everyone.',

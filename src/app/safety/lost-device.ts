@@ -4,7 +4,7 @@ import { toHex } from '../../base/bytes.ts';
 import { kindIn } from '../../space/access/device-kind.ts';
 import { deviceOf, type PublicKey } from '../../space/access/access-state.ts';
 import type { Candidate } from '../../space/access/api.ts';
-import type { SpaceLocks } from '../../space/access/space-access.ts';
+import type { SpaceAccess } from '../../space/access/space-access.ts';
 import { fingerprintOf } from '../../space/recovery/code.ts';
 import {
   type Loss,
@@ -18,29 +18,29 @@ import {
 } from '../../space/recovery/lost-device.ts';
 import { isBlank, sendRecord } from '../../space/recovery/person-sync.ts';
 import { askFor } from '../../ui/ask.ts';
-import { words as lockWords } from '../access/strings.ts';
+import { strings as lockWords } from '../access/strings.ts';
 import { type OpenSpace, applyRecord } from './open-spaces.ts';
 import type { Task, TaskContext } from './tasks.ts';
-import { words as all } from './strings.ts';
+import { strings as all } from './strings.ts';
 import { firstPageIdOf } from '../../base/ids.ts';
 import { liveLinks } from '../../services/guest-links/links.ts';
 import { guestLinksWarning } from '../documents/guest-links.ts';
 import { deviceLabel } from '../people/device-name.ts';
 import { failureText } from './task-failure.ts';
-import { words } from './lost-strings.ts';
-import { shelfTitle } from '../documents/listed-title.ts';
+import { strings } from './lost-strings.ts';
+import { listedTitle } from '../documents/listed-title.ts';
 
 /** A thief can use the lost device's links in a second browser. Devices that came this recently are shown. */
 const recentMs = 14 * 24 * 3_600_000;
 
 interface Surveyed extends OpenSpace {
   readonly name: string;
-  readonly locks: SpaceLocks;
+  readonly locks: SpaceAccess;
   readonly candidates: readonly Candidate[];
   readonly own: readonly PublicKey[];
 }
 
-const locksOf = (spaces: readonly Surveyed[]): SpaceLocks[] => spaces.map(({ locks }) => locks);
+const locksOf = (spaces: readonly Surveyed[]): SpaceAccess[] => spaces.map(({ locks: access }) => access);
 
 const tick = (name: string, label: string, isChecked: boolean, value = ''): TemplateResult =>
   html`<label class="tick whole"
@@ -55,17 +55,17 @@ const tick = (name: string, label: string, isChecked: boolean, value = ''): Temp
 
 export const reportLostDevice: Task = async context => {
   const { person, session, show, report, signal } = context;
-  show(words.title, words.looking);
+  show(strings.title, strings.looking);
   const spaces = await survey(context);
   const keys = devicesOf(person, locksOf(spaces));
   if (keys.length === 0) {
-    show(words.title, words.none);
+    show(strings.title, strings.none);
     return;
   }
   const form = await askFor(
-    words.question,
+    strings.question,
     html`${keys.map(key => tick(key, describe(context, spaces, key), person.record.lost.includes(key)))}${spaces.map(guestLinksOf)}`,
-    ticked => (keys.some(key => ticked.has(key)) ? undefined : words.chooseOne),
+    ticked => (keys.some(key => ticked.has(key)) ? undefined : strings.chooseOne),
   );
   const lost = keys.filter(key => form?.has(key));
   const checked = form && (await check(context, spaces, lost, keys));
@@ -82,24 +82,24 @@ export const reportLostDevice: Task = async context => {
   await recordLoss(person, locksOf(spaces), loss);
   void sendRecord(person, signal);
   show(
-    words.title,
-    html`<p>${words.progress}</p>
-      <p>${words.replace}</p>`,
+    strings.title,
+    html`<p>${strings.progress}</p>
+      <p>${strings.replace}</p>`,
   );
-  const shelved = (await session.shelf.spaces()).map(({ spaceId }) => spaceId);
+  const shelved = (await session.spaceList.spaces()).map(({ spaceId }) => spaceId);
   for (const spaceId of had.filter(id => !shelved.includes(id)))
-    report(spaceId, { name: words.elsewhere, state: words.states.elsewhere });
+    report(spaceId, { name: strings.elsewhere, state: strings.states.elsewhere });
   await Promise.all(
     spaces.map(space => takeOut(context, space, loss, hadUntilNow.includes(space.runtime.spaceId))),
   );
 };
 
-function guestLinksOf({ name, runtime, locks, own }: Surveyed): unknown {
+function guestLinksOf({ name, runtime, locks: access, own }: Surveyed): unknown {
   const { documents, replica, spaceId } = runtime;
-  const catalogue = documents.valuesOf(locks.admins.catalogueId);
+  const catalogue = documents.valuesOf(access.admins.catalogueId);
   const warning = guestLinksWarning({
     catalogue,
-    firstPage: firstPageIdOf(locks.ciphers.crypto, spaceId),
+    firstPage: firstPageIdOf(access.ciphers.crypto, spaceId),
     pageOf: id => documents.textOf(id),
     guestLinks: () => (own.length === 0 ? [] : liveLinks(catalogue.document, replica.gate)),
   });
@@ -107,14 +107,20 @@ function guestLinksOf({ name, runtime, locks, own }: Surveyed): unknown {
 }
 
 async function survey({ session, spaces, report }: TaskContext): Promise<Surveyed[]> {
-  const opening = (await session.shelf.spaces()).map(async ({ spaceId, name }) => {
+  const opening = (await session.spaceList.spaces()).map(async ({ spaceId, name }) => {
     try {
       const space = await spaces.open(spaceId);
-      const locks = await space.runtime.locks.load();
-      const candidates = await locks.candidates();
+      const access = await space.runtime.locks.load();
+      const candidates = await access.candidates();
       return isBlank(space.runtime)
         ? []
-        : { ...space, name: shelfTitle(name, all.unnamed), locks, candidates, own: ownDevicesIn(locks) };
+        : {
+            ...space,
+            name: listedTitle(name, all.unnamed),
+            locks: access,
+            candidates,
+            own: ownDevicesIn(access),
+          };
     } catch (error) {
       report(spaceId, { name, state: failureText(error) });
       return [];
@@ -127,12 +133,12 @@ function describe({ person }: TaskContext, spaces: readonly Surveyed[], key: Pub
   const deviceId = deviceOf(key);
   const kinds = [
     person.record.devices.find(one => one.key === key)?.kind,
-    ...spaces.map(({ locks }) => kindIn(locks.statements, deviceId)),
+    ...spaces.map(({ locks: access }) => kindIn(access.statements, deviceId)),
   ];
   const seen = spaces.flatMap(({ name, candidates }) =>
     candidates.filter(one => one.deviceId === deviceId).map(one => ({ ...one, name })),
   );
-  return words.device(
+  return strings.device(
     deviceLabel(
       kinds.find(kind => (kind ?? 'device') !== 'device'),
       deviceId,
@@ -165,16 +171,16 @@ async function check(
           ${ticks}`
       : '';
   const form = await askFor(
-    words.check,
+    strings.check,
     html`${section(
-      words.paired,
+      strings.paired,
       doubtful.map(key => tick(key, describe(context, spaces, key), false)),
     )}
     ${section(
-      words.guests,
+      strings.guests,
       [...guests].map(([key, label]) => tick(key, label, true)),
     )}
-    ${section(words.whichCode, asksCode ? [...fingerprints, words.noCode].map(one => tick('code', one, false, one)) : [])}`,
+    ${section(strings.whichCode, asksCode ? [...fingerprints, strings.noCode].map(one => tick('code', one, false, one)) : [])}`,
   );
   return (
     form && {
@@ -187,16 +193,16 @@ async function check(
 
 function recentGuests(
   { session }: TaskContext,
-  { runtime, locks, candidates, name, names }: Surveyed,
+  { runtime, locks: access, candidates, name, names }: Surveyed,
   lost: readonly PublicKey[],
 ): [PublicKey, string][] {
   const { replica } = runtime;
-  if (!locks.admins.isOwn || stillIn(runtime, lost).length === 0) return [];
+  if (!access.admins.isOwn || stillIn(runtime, lost).length === 0) return [];
   return candidates.flatMap(({ deviceId, firstMs, wasKept }) => {
     const log = [...replica.clock.keys()].find(one => replica.deviceOf(one) === deviceId);
     const key = log && replica.keyOf(log);
     if (key === undefined || wasKept || Date.now() - firstMs > recentMs) return [];
-    return [[toHex(key), words.guest((names ?? session.named()).names.get(deviceId)?.name, name, firstMs)]];
+    return [[toHex(key), strings.guest((names ?? session.named()).names.get(deviceId)?.name, name, firstMs)]];
   });
 }
 
@@ -209,12 +215,12 @@ async function takeOut(
 ): Promise<void> {
   const { spaceId, driver } = runtime;
   const say = (state: string): void => report(spaceId, { name, state });
-  say(words.states.in);
+  say(strings.states.in);
   const refusal = await applyRecord(runtime)
     .then(() => removeLost(runtime, loss, hadLink))
     .catch(() => 'not-kept' as const);
   if (refusal !== undefined) {
-    say(`${words.notYet} ${refusal === 'new-device' ? words.newDevice : lockWords.refused[refusal]}`);
+    say(`${strings.notYet} ${refusal === 'new-device' ? strings.newDevice : lockWords.refused[refusal]}`);
     return;
   }
   void mailbox?.sync();
@@ -222,7 +228,7 @@ async function takeOut(
     const { current } = person.record;
     const hasEnded = current !== undefined && runtime.locks.loaded?.codes.isEnded(current.key) === true;
     say(
-      `${words.states[lossStateOf(runtime, mailbox?.status, loss.lost)]} ${hasEnded ? words.codeEnded : ''}`,
+      `${strings.states[lossStateOf(runtime, mailbox?.status, loss.lost)]} ${hasEnded ? strings.codeEnded : ''}`,
     );
   };
   update();

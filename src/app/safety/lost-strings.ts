@@ -4,7 +4,7 @@ import { dayOf, listOf, whenOf } from '../../ui/format.ts';
 import { quoted } from '../../ui/quote-strings.ts';
 import { nameOf } from '../../ui/names.ts';
 
-export const words = {
+export const strings = {
   title: t('safety.lost.title', 'I lost a device'),
   looking: t('safety.lost.looking', 'Looking through your spaces…'),
   none: t(

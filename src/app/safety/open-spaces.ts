@@ -9,7 +9,7 @@ import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { useFiles } from '../../space/services/files.ts';
 import { MailboxService } from '../../space/services/mailbox.ts';
 import { NamesService } from '../../space/services/names.ts';
-import { claimSlot } from '../../space/runtime/tab-locks.ts';
+import { claimTabIndex } from '../../space/runtime/tab-locks.ts';
 import { readSpace } from '../../space/tab/tab-platform.ts';
 import { until } from '../../space/until.ts';
 import { webNetwork } from '../../space/web/network.ts';
@@ -99,17 +99,17 @@ export class OpenSpaces {
     const name = catalogue.name || titleOf(runtime.documents.textOf(lastDocument).start(1000).split('\n'));
     await (
       await this.#profiles
-    ).keepPlace(spaceId, { lastDocument, name, documents: catalogue.documents.length });
+    ).storePosition(spaceId, { lastDocument, name, documents: catalogue.documents.length });
     return { name, href: documentHref(spaceId, lastDocument) };
   }
 
   async #open(spaceId: SpaceId): Promise<OpenSpace> {
     const profiles = await this.#profiles;
     const record = await profiles.space(spaceId);
-    const slot = record && (await claimSlot(webLocks, spaceId));
+    const slot = record && (await claimTabIndex(webLocks, spaceId));
     if (record === undefined || slot === undefined) throw new TaskFailure('unavailable');
     const runtime = await openUnseen(
-      { profiles, record, slot, stored: await readSpace(spaceId, 'resume') },
+      { profiles, record, tabClaim: slot, stored: await readSpace(spaceId, 'resume') },
       outbox => webNetwork({ webRtc: browserPlatform, signalingUrls: pageServers(), outbox }),
     );
     const names = new NamesService(runtime);

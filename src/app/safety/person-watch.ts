@@ -12,7 +12,7 @@ import { legacyCodesKey } from '../people/person-keys.ts';
 import { lostHref } from '../session/route.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { OpenSpaces, applyAndSend, applyRecord, spacesTaskLock } from './open-spaces.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import { type Notice, noticeBeside } from './ws-notice.ts';
 import { inOneTab } from '../../space/runtime/frozen-tabs.ts';
 import { webLocks } from '../../space/tab/web-locks.ts';
@@ -32,7 +32,9 @@ export async function watchPerson(
   const signal = runtime.stopped;
   const exchange = exchangeOf(person, runtime);
   // A space that is joined right now is noted after the fetch, so it counts as later than a code that is waiting (LOCK33).
-  person.noteShelf((await session.shelf.spaces()).flatMap(({ spaceId, isOpen }) => (isOpen ? [] : spaceId)));
+  person.noteSpaceList(
+    (await session.spaceList.spaces()).flatMap(({ spaceId, isOpen }) => (isOpen ? [] : spaceId)),
+  );
   await exchange();
   await applyRecord(runtime);
   const show = noticeBeside(beside);
@@ -81,7 +83,7 @@ async function applyEverywhere(
     const done = new AbortController();
     const spaces = new OpenSpaces(session, runtime, done.signal);
     // One that fails is brought in step when it is next opened.
-    for (const { spaceId } of await session.shelf.spaces())
+    for (const { spaceId } of await session.spaceList.spaces())
       await spaces
         .open(spaceId)
         .then(space => applyAndSend(space))
@@ -102,15 +104,15 @@ function noticeOf(person: Person, runtime: SpaceRuntime): Notice | undefined {
   const [inside] = stillIn(runtime, lost);
   if (inside !== undefined && lossStateOf(runtime, undefined, lost) === 'in' && offer === undefined)
     return {
-      ...words.stillIn,
+      ...strings.stillIn,
       urgency: 'urgent',
-      title: words.stillIn.title(nameOf(inside)),
+      title: strings.stillIn.title(nameOf(inside)),
       answered: report,
     };
   if (current === undefined || person.withheld.length === 0) return undefined;
-  const { title, about } = words.newCode;
+  const { title, about } = strings.newCode;
   return {
-    ...words.newCode,
+    ...strings.newCode,
     // A thief may have made it.
     urgency: 'urgent',
     title: title(nameOf(current.by)),

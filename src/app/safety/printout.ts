@@ -2,7 +2,7 @@
 import { html, render, type TemplateResult } from 'lit';
 import '../export/print.css';
 import { saveFile } from '../../ui/save-file.ts';
-import { words as all } from './strings.ts';
+import { strings as all } from './strings.ts';
 
 const words = all.code;
 

@@ -5,7 +5,7 @@ import { quoted } from '../../ui/quote-strings.ts';
 import { nameOf } from '../../ui/names.ts';
 import { t } from '../../ui/messages.ts';
 
-export const words = {
+export const strings = {
   close: t('safety.close', 'Close'),
   unnamed: t('safety.unnamed', 'A space'),
   failures: {

@@ -1,9 +1,9 @@
 /** A failure of a task that has a sentence of its own. */
 import type { TemplateResult } from 'lit';
 import { errorText } from '../status/error-strings.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 
-type Reason = keyof typeof words.failures;
+type Reason = keyof typeof strings.failures;
 
 export class TaskFailure extends Error {
   override readonly name = 'TaskFailure';
@@ -16,4 +16,4 @@ export class TaskFailure extends Error {
 }
 
 export const failureText = (error: unknown): TemplateResult | string =>
-  error instanceof TaskFailure ? words.failures[error.reason] : errorText(error);
+  error instanceof TaskFailure ? strings.failures[error.reason] : errorText(error);

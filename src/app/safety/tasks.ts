@@ -28,9 +28,9 @@ import { settingsHref } from '../session/route.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { type OpenSpaces, type OpenSpace, applyAndSend, applyRecord } from './open-spaces.ts';
 import { printoutOf } from './printout.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import { forOthers } from '../session/public-root.ts';
-import { isUntitled, shelfTitle } from '../documents/listed-title.ts';
+import { isUntitled, listedTitle } from '../documents/listed-title.ts';
 
 export const addHref = `${settingsHref}/add/`;
 export const appAddress = (): string => forOthers(appRoot).replace(/^https?:\/\/|\/$/g, '');
@@ -62,25 +62,25 @@ const sideOf = ({ tools, runtime, signal }: TaskContext, text: string): PairingS
   tools,
   signal,
   device: runtime.platform.device,
-  confirm: number => ask({ ...words.number, title: words.number.title(number), text }),
+  confirm: number => ask({ ...strings.number, title: strings.number.title(number), text }),
 });
 
 export const addAnotherDevice: Task = async context => {
   const { session, spaces, show, report, signal, tools, person } = context;
-  const shelf = await session.shelf.spaces();
-  const all = shelf.slice(0, pairedSpacesMax);
+  const spaceList = await session.spaceList.spaces();
+  const all = spaceList.slice(0, pairedSpacesMax);
   const ticks = all.map(
     ({ spaceId, name }) =>
       html`<label class="tick"
-        ><input type="checkbox" name=${spaceId} checked />${shelfTitle(name, words.unnamed)}</label
+        ><input type="checkbox" name=${spaceId} checked />${listedTitle(name, strings.unnamed)}</label
       >`,
   );
-  const note = shelf.length > all.length ? [html`<p>${words.add.tooMany(pairedSpacesMax)}</p>`] : [];
-  const form = await askFor(words.add.choose, html`${note}${ticks}`);
+  const note = spaceList.length > all.length ? [html`<p>${strings.add.tooMany(pairedSpacesMax)}</p>`] : [];
+  const form = await askFor(strings.add.choose, html`${note}${ticks}`);
   if (form === undefined) return;
-  person.noteShelf((await session.shelf.spaces()).map(({ spaceId }) => spaceId));
+  person.noteSpaceList((await session.spaceList.spaces()).map(({ spaceId }) => spaceId));
   const chosen = all.filter(({ spaceId }) => form.has(spaceId));
-  const added = await addDevice(sideOf(context, words.add.confirm), {
+  const added = await addDevice(sideOf(context, strings.add.confirm), {
     spaceIds: chosen.map(({ spaceId }) => spaceId),
     open: async spaceId => (await spaces.open(spaceId)).runtime,
     settings: async key => ({
@@ -91,19 +91,19 @@ export const addAnotherDevice: Task = async context => {
     onSecret: secret => {
       const link = forOthers(appRoot) + addHref + secret;
       show(
-        words.add.title,
-        html`<p>${words.add.scan}</p>
-          <ws-qr .text=${link} label=${words.add.qr}></ws-qr>
-          <input class="link" readonly aria-label=${words.add.link} .value=${link} />`,
+        strings.add.title,
+        html`<p>${strings.add.scan}</p>
+          <ws-qr .text=${link} label=${strings.add.qr}></ws-qr>
+          <input class="link" readonly aria-label=${strings.add.link} .value=${link} />`,
       );
     },
   });
-  show(words.add.title, words.add.sending);
+  show(strings.add.title, strings.add.sending);
   const device = deviceIdOf(tools.crypto, added.deviceKey);
   await Promise.all(
     chosen.map(async ({ spaceId, name }) => {
       const hasLink = added.spaceIds.includes(spaceId);
-      report(spaceId, { name, state: hasLink ? words.states.sending : words.states.noLink });
+      report(spaceId, { name, state: hasLink ? strings.states.sending : strings.states.noLink });
       const { runtime } = await spaces.open(spaceId);
       await applyRecord(runtime);
       const hasAll = (): boolean =>
@@ -111,16 +111,16 @@ export const addAnotherDevice: Task = async context => {
           .status()
           .peers.some(one => one.deviceId === device && one.state === 'connected' && one.behind === 0);
       if (hasLink && (await until(runtime.driver, hasAll, signal)))
-        report(spaceId, { name, state: words.states.sent });
+        report(spaceId, { name, state: strings.states.sent });
     }),
   );
-  show(words.add.title, words.add.done);
+  show(strings.add.title, strings.add.done);
 };
 
 /** Whether the person goes on. A browser that is in use may be somebody else's (LOCK32). */
 export async function confirmOwnBrowser({ session, runtime, person, spaces }: TaskContext): Promise<boolean> {
   const used: string[] = [];
-  for (const { spaceId, name, isOpen } of await session.shelf.spaces()) {
+  for (const { spaceId, name, isOpen } of await session.spaceList.spaces()) {
     const isEmpty = isOpen
       ? isBlank(runtime)
       : isUntitled(name) &&
@@ -128,11 +128,11 @@ export async function confirmOwnBrowser({ session, runtime, person, spaces }: Ta
           space => isBlank(space.runtime),
           () => false,
         ));
-    if (!isEmpty) used.push(shelfTitle(name, words.unnamed));
+    if (!isEmpty) used.push(listedTitle(name, strings.unnamed));
   }
   if (used.length === 0 && person.record.current === undefined && person.record.devices.length === 0)
     return true;
-  return ask({ ...words.inUse, text: words.inUse.text(session.profile().name, used) });
+  return ask({ ...strings.inUse, text: strings.inUse.text(session.profile().name, used) });
 }
 
 export const joinWith =
@@ -140,8 +140,8 @@ export const joinWith =
   async context => {
     const { session, spaces, show, report, signal, person } = context;
     if (!(await confirmOwnBrowser(context))) return;
-    show(words.join.title, words.join.waiting);
-    const { links, settings, deviceKey } = await joinPerson(sideOf(context, words.join.confirm), secret);
+    show(strings.join.title, strings.join.waiting);
+    const { links, settings, deviceKey } = await joinPerson(sideOf(context, strings.join.confirm), secret);
     const { name, colour, codes, record } = { ...(settings as object) } as Record<string, unknown>;
     if (typeof name === 'string' && typeof colour === 'number')
       session.setProfile({ name: cleanName(name), colour });
@@ -149,13 +149,13 @@ export const joinWith =
     await person.merge(record);
     if (person.record.current === undefined) await adoptLegacyCodes(person, codes);
     person.confirmCode();
-    show(words.join.title, words.join.receiving);
+    show(strings.join.title, strings.join.receiving);
     await Promise.all(
       links.map(async link => {
         const space = await spaces.join(link);
         const { runtime } = space;
         space.names?.setName(session.profile().name);
-        report(runtime.spaceId, { name: '', state: words.states.arriving });
+        report(runtime.spaceId, { name: '', state: strings.states.arriving });
         // Only the other device is sure to have what it has just signed.
         const isHere = (): boolean =>
           isCaughtUp(runtime.replica) &&
@@ -163,17 +163,17 @@ export const joinWith =
           runtime.replica.status().peers.some(({ state }) => state === 'connected');
         if (!(await until(runtime.driver, isHere, signal))) return;
         await applyRecord(runtime);
-        report(runtime.spaceId, { ...(await spaces.shelve(space)), state: words.states.here });
+        report(runtime.spaceId, { ...(await spaces.shelve(space)), state: strings.states.here });
       }),
     );
-    show(words.join.title, words.join.done);
+    show(strings.join.title, strings.join.done);
   };
 
 /** What the person's code does for this space. */
 export function coverageOf({ runtime, mailbox }: OpenSpace, key: RecoveryKey): string {
-  const reach = runtime.locks.loaded?.places.reachOf(key) ?? 'nowhere';
-  if (reach === 'nowhere' && isBlank(runtime)) return words.code.blank;
-  return words.code.coverage(
+  const reach = runtime.locks.loaded?.pointerHosts.reachOf(key) ?? 'nowhere';
+  if (reach === 'nowhere' && isBlank(runtime)) return strings.code.blank;
+  return strings.code.coverage(
     reach,
     recoverableUntilMs(runtime, mailbox?.status, key),
     runtime.replica.status().devices.length > 0,
@@ -181,18 +181,18 @@ export function coverageOf({ runtime, mailbox }: OpenSpace, key: RecoveryKey): s
 }
 
 export const makeCode: Task = async ({ session, spaces, tools, show, report, person, signal }) => {
-  if (person.record.current !== undefined && !(await ask(words.code.replace))) return;
+  if (person.record.current !== undefined && !(await ask(strings.code.replace))) return;
   const secret = newCodeSecret(tools.randomBytes);
   const code = recoveryCodeOf(tools, secret, 2);
-  const all = await session.shelf.spaces();
+  const all = await session.spaceList.spaces();
   // It must outrank a code that another device has made meanwhile.
   await fetchRecord(
     person,
     AbortSignal.timeout(deadlineMs(fetchDeadline, longestRoundTripMs(pageServers()))),
   );
   await person.adopt(code);
-  show(words.code.title, printoutOf(formatCode(secret, appAddress(), 2), fingerprintOf(code.key), signal));
-  for (const { spaceId, name } of all) report(spaceId, { name, state: words.states.registering });
+  show(strings.code.title, printoutOf(formatCode(secret, appAddress(), 2), fingerprintOf(code.key), signal));
+  for (const { spaceId, name } of all) report(spaceId, { name, state: strings.states.registering });
   void sendRecord(person, signal);
   for (const { spaceId, name } of all) {
     const space = await spaces.open(spaceId);

@@ -5,7 +5,7 @@ import { icons } from '../../ui/all-icons.ts';
 import { base } from '../../ui/base.styles.ts';
 import { styles } from '../access/ws-locks.styles.ts';
 import type { StorageSession } from '../session/storage-session.ts';
-import { storageWords as words } from '../settings/strings.ts';
+import { storageStrings as words } from '../settings/strings.ts';
 import { setUrgency } from '../status/urgency.ts';
 import { noticeText } from '../status/notice-text.ts';
 import { errorText } from '../status/error-strings.ts';

@@ -8,7 +8,7 @@ import type { SpaceSession } from '../session/space-session.ts';
 import { styles } from '../settings/ws-storage.styles.ts';
 import { guestLinksWarning } from '../documents/guest-links.ts';
 import { setDeleted, unlinkedFiles } from './unlinked-files.ts';
-import { words } from './erase-strings.ts';
+import { strings } from './erase-strings.ts';
 import { errorText } from '../status/error-strings.ts';
 import { quoted } from '../../ui/quote-strings.ts';
 
@@ -25,9 +25,9 @@ export class WsErase extends LitElement {
 
   /** Resolves to the status message. After an erasure the page reloads. */
   async #erase(session: SpaceSession): Promise<string> {
-    const [locks] = await Promise.all([session.locks(), session.loadMailbox?.()]);
-    const { isFounder, admins = [] } = locks.state;
-    if (!isFounder && !admins.includes(session.deviceId)) return words.refused['not-admin'];
+    const [access] = await Promise.all([session.locks(), session.loadMailbox?.()]);
+    const { isFounder, admins = [] } = access.state;
+    if (!isFounder && !admins.includes(session.deviceId)) return strings.refused['not-admin'];
     const [{ openConflicts, versionTexts }, { entriesFor }] = await Promise.all([
       import('../merge/conflicts.ts'),
       import('../merge/open-entries.ts'),
@@ -43,34 +43,34 @@ export class WsErase extends LitElement {
       .map(text => html`<p class="whole">${quoted(text.slice(0, 100))}</p>`);
     if (
       unsettled.length > 0 &&
-      (await askFor(words.unsettled(unsettled.length), html`${quotes}`)) === undefined
+      (await askFor(strings.unsettled(unsettled.length), html`${quotes}`)) === undefined
     )
-      return words.settleFirst;
-    const facts = words.facts.map(fact => html`<p class="whole">${fact}</p>`);
+      return strings.settleFirst;
+    const facts = strings.facts.map(fact => html`<p class="whole">${fact}</p>`);
     const endsGuestLinks = guestLinksWarning(session);
     if (endsGuestLinks !== '') facts.push(html`<p class="whole">${endsGuestLinks}</p>`);
     const files = (await unlinkedFiles(session)).map(
       ({ id, name }) =>
         html`<label class="whole tick"
-          ><input type="checkbox" name="file" value=${id} />${words.eraseFile(name)}</label
+          ><input type="checkbox" name="file" value=${id} />${strings.eraseFile(name)}</label
         >`,
     );
-    if (files.length > 0) facts.push(html`<p class="whole">${words.unlinked}</p>`, ...files);
-    const form = await askFor(words.question, html`${facts}`);
+    if (files.length > 0) facts.push(html`<p class="whole">${strings.unlinked}</p>`, ...files);
+    const form = await askFor(strings.question, html`${facts}`);
     if (form === undefined) return '';
     // Erasing takes deleted files along, and never chooses any itself.
     const ticked = form.getAll('file') as string[];
     setDeleted(session, ticked, true);
-    this.said = words.busy;
+    this.said = strings.busy;
     this.isBusy = true;
     const { runtime } = session;
     const unsubscribe = runtime?.driver.subscribe(
       () => (this.progress = runtime.locks.erasure?.progress ?? 0),
     );
-    const outcome = await locks.eraseHistory(session.profile().name).finally(unsubscribe);
+    const outcome = await access.eraseHistory(session.profile().name).finally(unsubscribe);
     if (!outcome.ok && outcome.reason !== 'unfinished') setDeleted(session, ticked, false);
     this.isBusy = outcome.ok;
-    return outcome.ok ? words.busy : words.refused[outcome.reason];
+    return outcome.ok ? strings.busy : strings.refused[outcome.reason];
   }
 
   override render(): TemplateResult {
@@ -82,11 +82,11 @@ export class WsErase extends LitElement {
           return errorText(error);
         });
     };
-    return html`<p>${words.about}</p>
+    return html`<p>${strings.about}</p>
       <div class="actions">
-        <button type="button" class="button" aria-disabled=${isBusy} @click=${erase}>${words.open}</button>
+        <button type="button" class="button" aria-disabled=${isBusy} @click=${erase}>${strings.open}</button>
       </div>
-      ${isBusy ? html`<progress aria-label=${words.busy} value=${this.progress}></progress>` : ''}
+      ${isBusy ? html`<progress aria-label=${strings.busy} value=${this.progress}></progress>` : ''}
       <p class="said" role="status">${this.said}</p>`;
   }
 }

@@ -32,14 +32,14 @@ import {
   type Task,
   coverageOf,
 } from './tasks.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import { aborted } from '../../space/runtime/frozen-tabs.ts';
 import { webLocks } from '../../space/tab/web-locks.ts';
 import { findPublicRoot } from '../session/public-root.ts';
 import { deviceLabel } from '../people/device-name.ts';
 import './ws-erase.ts';
 import { failureText } from './task-failure.ts';
-import { shelfTitle } from '../documents/listed-title.ts';
+import { listedTitle } from '../documents/listed-title.ts';
 
 const styles = css`
   dl {
@@ -163,10 +163,10 @@ export class WsSafety extends LitElement {
       // The person has said no before the dialog opened.
       if (this.shown === undefined && !signal.aborted) this.#task.abort();
     } catch (error) {
-      const said = error instanceof PairingFailure ? words.pairing[error.reason] : failureText(error);
+      const said = error instanceof PairingFailure ? strings.pairing[error.reason] : failureText(error);
       // A code that is on the screen must stay there.
       show(
-        this.shown?.title ?? words.offer.title,
+        this.shown?.title ?? strings.offer.title,
         html`${task === makeCode ? this.shown?.body : nothing}
           <p role="alert">${said}</p>`,
       );
@@ -182,7 +182,7 @@ export class WsSafety extends LitElement {
   override render(): TemplateResult | typeof nothing {
     const { session } = this;
     if (session === undefined) return nothing;
-    const { facts, actions } = words;
+    const { facts, actions } = strings;
     const lost = this.person?.record.lost.map(deviceOf) ?? [];
     // The pill's status, so that the two agree.
     const status = this.view?.calm ?? session.status();
@@ -201,7 +201,7 @@ export class WsSafety extends LitElement {
       vault?.keeper === 'this' || vault?.keeper === 'other',
     ];
     const [isInMailbox, isInVault] = [mailbox?.isCurrent === true, hasVault && vault?.behind === 0];
-    const reach = (key && runtime?.locks.loaded?.places.reachOf(key)) ?? 'nowhere';
+    const reach = (key && runtime?.locks.loaded?.pointerHosts.reachOf(key)) ?? 'nowhere';
     const untilMs = key && runtime && recoverableUntilMs(runtime, mailbox, key);
     const hasWayBack =
       own.some(one => current.includes(one)) ||
@@ -241,7 +241,7 @@ export class WsSafety extends LitElement {
     const recommended =
       next &&
       html`<div class="recommended">
-        <p><b>${words.next.title}</b> ${words.next[next]}</p>
+        <p><b>${strings.next.title}</b> ${strings.next[next]}</p>
         <button type="button" class="button primary" @click=${steps[next]}>${labelOf(next)}</button>
       </div>`;
     const rows = [
@@ -260,7 +260,7 @@ export class WsSafety extends LitElement {
       ...(key ? [[facts.fingerprint, fingerprintOf(key)]] : []),
     ];
     const code = key && runtime && [[facts.code, coverageOf({ runtime, mailbox: session.mailbox }, key)]];
-    const [strong, rest] = words.verdict[verdict];
+    const [strong, rest] = strings.verdict[verdict];
     return html`<p><b class=${verdict === 'safe' ? 'safe' : 'waiting'}>${strong}</b> ${rest}</p>
       ${code && factList(code)} ${recommended}
       <ul class="steps">
@@ -282,7 +282,7 @@ export class WsSafety extends LitElement {
     };
     const lineOf = ({ name, state: said, href }: SpaceLine): TemplateResult =>
       html`<dt>
-          ${href === undefined ? shelfTitle(name, words.unnamed) : html`<a href=${href}>${shelfTitle(name, words.unnamed)}</a>`}
+          ${href === undefined ? listedTitle(name, strings.unnamed) : html`<a href=${href}>${listedTitle(name, strings.unnamed)}</a>`}
         </dt>
         <dd>${said}</dd>`;
     return html`<dialog aria-labelledby="title" @close=${closed}>
@@ -291,14 +291,14 @@ export class WsSafety extends LitElement {
         ${typeof body === 'string' ? html`<p>${body}</p>` : body}
         <dl>${[...this.lines.values()].map(lineOf)}</dl>
       </div>
-      <form method="dialog" class="choices"><button class="button">${words.close}</button></form>
+      <form method="dialog" class="choices"><button class="button">${strings.close}</button></form>
     </dialog>`;
   }
 }
 
 /** First a copy elsewhere, then a way back to it. */
 function nextStep(
-  verdict: keyof typeof words.verdict,
+  verdict: keyof typeof strings.verdict,
   canUseMailbox: boolean,
   hasCode: boolean,
 ): 'mailbox' | 'code' | 'add' | undefined {

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { device, peer } from '../testing/plain-status.ts';
 import type { DeviceView } from './devices.ts';
-import { clockWords, deviceLine, peerLine } from './device-strings.ts';
-import { behindWords, copiesWords, protectedWords } from '../status/copy-strings.ts';
+import { clockText, deviceLine, peerLine } from './device-strings.ts';
+import { behindText, copiesText, protectedText } from '../status/copy-strings.ts';
 import { onDevices } from '../../ui/pill-strings.ts';
 
 test('how many devices have everything is one sentence, of the numbers that the pill shows', () => {
   const words = (holding: number, known: number, coming = 0, missing = 0) =>
-    copiesWords({ holding, known, coming }, missing);
+    copiesText({ holding, known, coming }, missing);
   expect(words(1, 1)).toBe('Only on this device so far.');
   expect(words(2, 2)).toBe('Both devices have everything.');
   expect(words(3, 3)).toBe('All three devices have everything.');
@@ -20,18 +20,18 @@ test('how many devices have everything is one sentence, of the numbers that the 
 
 test('each device that lacks something is named, and nothing is claimed of one that has not said', () => {
   expect(
-    behindWords([
+    behindText([
       { name: 'Mika', lacks: 1 },
       { name: 'Eli', lacks: undefined },
     ]),
   ).toBe('Mika is 1 change behind. Eli hasn’t been online since you opened this tab.');
   const six = ['A', 'B', 'C', 'D', 'E', 'F'].map(name => ({ name, lacks: 2 }));
-  expect(behindWords(six)).toMatch(/^A is 2 changes behind\. .* 2 more are behind\.$/);
+  expect(behindText(six)).toMatch(/^A is 2 changes behind\. .* 2 more are behind\.$/);
 });
 
 test('only a full copy counts as a protected one', () => {
-  expect(protectedWords([{ isProtected: true, lacks: 3 }])).toBe('');
-  expect(protectedWords([{ isProtected: true, lacks: 0 }])).toBe(
+  expect(protectedText([{ isProtected: true, lacks: 3 }])).toBe('');
+  expect(protectedText([{ isProtected: true, lacks: 0 }])).toBe(
     'One other copy is protected from being cleared.',
   );
 });
@@ -78,10 +78,10 @@ test("a peer's line says whether they are here, and what they lack if not", () =
 });
 
 test('that a clock is wrong is said in words', () => {
-  expect(clockWords({ aheadMs: 2 * 3_600_000, isOurs: true })).toBe(
+  expect(clockText({ aheadMs: 2 * 3_600_000, isOurs: true })).toBe(
     'This device’s clock is 2 h fast. Set it right, then reload.',
   );
-  expect(clockWords({ aheadMs: -25 * 8766 * 3_600_000, isOurs: false })).toBe(
+  expect(clockText({ aheadMs: -25 * 8766 * 3_600_000, isOurs: false })).toBe(
     'This device’s clock is 25 years behind another device’s. Check which one is right.',
   );
 });

@@ -7,7 +7,7 @@ import type { DeviceView } from './devices.ts';
 import { t } from '../../ui/messages.ts';
 
 /** What the owner of a clock is told that is not as others' are. */
-export function clockWords({ aheadMs, isOurs }: ClockNote): string {
+export function clockText({ aheadMs, isOurs }: ClockNote): string {
   const off = duration(Math.abs(aheadMs));
   if (isOurs)
     return aheadMs > 0
@@ -27,7 +27,7 @@ export function clockWords({ aheadMs, isOurs }: ClockNote): string {
 }
 
 /** Said of a device that has signed two batches with one number. What both copies wrote is kept. */
-export const copiedWords = t('devices.copied', 'its browser profile was copied, nothing is lost');
+export const copiedStrings = t('devices.copied', 'its browser profile was copied, nothing is lost');
 
 const behind = (count: number): string =>
   count === 0
@@ -40,7 +40,7 @@ const behind = (count: number): string =>
 
 /** What a peer's line in People says. `away`: its page is hidden. */
 export function peerLine(peer: PeerStatus, away = false): string {
-  return [...stateParts(peer, away), ...(peer.forked ? [copiedWords] : [])].join(' · ');
+  return [...stateParts(peer, away), ...(peer.forked ? [copiedStrings] : [])].join(' · ');
 }
 
 function stateParts(peer: PeerStatus, away: boolean): readonly string[] {

@@ -110,15 +110,15 @@ export interface PageSession extends BoundText {
    * Reverts what is still in effect of anybody's edit, and notifies subscribers. Returns the
    * inverse edit, or undefined if nothing changed. `isUndoable` puts it on the undo stack.
    */
-  takeBack(edit: TextEdit, isUndoable: boolean): TextEdit | undefined;
+  revertEdit(edit: TextEdit, isUndoable: boolean): TextEdit | undefined;
   /** Where these characters are now, as far as they are still shown. */
-  shownPlaces(ids: readonly IdRange[]): readonly { readonly from: number; readonly to: number }[];
+  shownPositions(ids: readonly IdRange[]): readonly { readonly from: number; readonly to: number }[];
   /** From `from` up to, but not including, `to`; at least one character. */
   anchorOf(from: number, to: number): TextAnchor;
   /**
    * Where the anchor is now: empty if nothing of it is left, undefined before its text has arrived.
    */
-  placeOf(anchor: TextAnchor): { readonly from: number; readonly to: number } | undefined;
+  positionOf(anchor: TextAnchor): { readonly from: number; readonly to: number } | undefined;
 }
 
 /** A document of named values: a board, a poll, the catalogue of a space. */

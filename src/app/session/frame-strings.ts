@@ -1,7 +1,7 @@
 /** What the frame says on the first screen. These words load before all others: see strings.ts. */
 import { t } from '../../ui/messages.ts';
 
-export const frameWords = {
+export const frameStrings = {
   spaces: t('frame.spaces', 'Spaces'),
   settings: t('frame.settings', 'Settings'),
   documents: t('frame.documents', 'Documents'),

@@ -14,7 +14,7 @@ export interface Parting {
   readonly forS: number;
 }
 
-export type HallWord =
+export type LectureState =
   | { readonly type: 'lectures'; readonly parting?: Parting }
   /** `lecturer`: who may part it from others. */
   | { readonly type: 'sits'; readonly row: number; readonly lecturer: ReplicaId };
@@ -23,13 +23,13 @@ export const rowsMax = 60;
 /** Nobody is apart for longer, whatever a lecturer says: a cut must end by itself. */
 export const partedSMax = 600;
 
-export const readHallWords = (
+export const readLectureStates = (
   fields: ReadonlyMap<ReplicaId, unknown>,
-): ReadonlyMap<ReplicaId, HallWord | undefined> =>
-  new Map([...fields].map(([peer, value]) => [peer, readHallWord(value)]));
+): ReadonlyMap<ReplicaId, LectureState | undefined> =>
+  new Map([...fields].map(([peer, value]) => [peer, readLectureState(value)]));
 
 /** Undefined for whatever has another form. */
-export function readHallWord(value: unknown): HallWord | undefined {
+export function readLectureState(value: unknown): LectureState | undefined {
   if (typeof value !== 'object' || value === null) return undefined;
   const { type, row, lecturer, parting } = value as Record<string, unknown>;
   if (type === 'sits')

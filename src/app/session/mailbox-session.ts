@@ -2,14 +2,14 @@
 import type { SyncStatus } from '../../replica/status.ts';
 import type { Mailbox, MailboxStatus } from '../../space/mailbox/mailbox.ts';
 import type { Promises } from '../../space/mailbox/promises.ts';
-import type { PillWords, Tone } from '../../ui/pill-strings.ts';
+import type { PillStrings, Tone } from '../../ui/pill-strings.ts';
 
 /** With its words, so that the first page need not carry them. */
 export interface MailboxView extends MailboxStatus, Promises {
   /** A link is switched off in the network view, which also pauses the mailbox. */
   readonly isCutOff: boolean;
   readonly evidence: { readonly tone: Tone; readonly sentence: string };
-  pill(said: PillWords, status: SyncStatus): PillWords;
+  pill(said: PillStrings, status: SyncStatus): PillStrings;
 }
 
 export interface MailboxSession extends Mailbox {

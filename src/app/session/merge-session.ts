@@ -1,6 +1,6 @@
 /** What both sides wrote during a partition, for the screen that shows the merge. */
 import type { DocumentId } from '../../base/ids.ts';
-import type { ApartStretch } from '../../replica/documents/text-timeline.ts';
+import type { ApartRange } from '../../replica/documents/text-timeline.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
 
 /** A change made on either side of a partition. */
@@ -13,7 +13,7 @@ export interface Bead {
 /** `merges.ts` reads it. */
 export interface MergedPage {
   readonly documentId: DocumentId;
-  readonly text: readonly ApartStretch[];
+  readonly text: readonly ApartRange[];
 }
 
 /** What this tab wrote while it reached nobody, and what the others wrote meanwhile. */

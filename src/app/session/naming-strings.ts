@@ -1,7 +1,7 @@
 /** Labels that are added to a person's name. */
 import { t } from '../../ui/messages.ts';
 
-export const namingWords = {
+export const namingStrings = {
   /** In brackets behind a name. */
   inline: {
     admin: t('naming.inline.admin', 'admin'),

@@ -14,7 +14,7 @@ function inClass(kimsName: string, founder: number | undefined): PlainSession {
   const session = new PlainSession();
   const pill = { type: 'together', holding: 3, known: 3, keeping: false, signaling: 'connected' } as const;
   session.show(status(pill, { peers: [peer(1), peer(2)] }), ['Ms Lind', kimsName]);
-  session.plainLocks.show({
+  session.plainAccess.show({
     isFounder: founder === 0,
     founder: founder === undefined ? undefined : device(founder),
   });

@@ -9,7 +9,7 @@ import { nameOf } from '../../ui/names.ts';
 import type { StoredPerson } from '../../workspace/model/people.ts';
 import { latestName } from './devices.ts';
 import { skeletonOf } from './name-skeleton.ts';
-import { namingWords as words } from './naming-strings.ts';
+import { namingStrings as words } from './naming-strings.ts';
 import type { SpaceSession } from './space-session.ts';
 
 /** With the founder of a space without a lock. Empty in a space whose secret names no founder. */

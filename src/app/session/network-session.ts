@@ -3,7 +3,7 @@ import type { ReplicaId } from '../../base/ids.ts';
 import type { Traced } from '../../base/trace.ts';
 import type { PastedDone, PastedText } from '../../net/pasted.ts';
 import type { LinkId } from '../../net/transport.ts';
-import type { HallWord } from './lecture-state.ts';
+import type { LectureState } from './lecture-state.ts';
 import type { Taped } from './tape.ts';
 
 /** Joining without a server: people carry two texts from one to the other. */
@@ -70,9 +70,9 @@ export interface NetworkSession {
 }
 
 /** What a lecture needs: network/lecture/lecture.ts. */
-export interface HallSession {
+export interface LectureSession {
   /** As peers have sent them: see `readHallWords`. */
-  words(): ReadonlyMap<ReplicaId, unknown>;
-  say(word: HallWord | undefined): void;
+  states(): ReadonlyMap<ReplicaId, unknown>;
+  say(word: LectureState | undefined): void;
   keepTo(company: ReadonlySet<ReplicaId> | undefined): void;
 }

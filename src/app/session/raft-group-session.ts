@@ -1,7 +1,7 @@
 /** What a screen sees of the space's Raft group: bookings, recovery, and who owns which device. */
 import type { DeviceId } from '../../base/ids.ts';
 import type { Decisions } from '../../services/bookings/booking-sheet.ts';
-import type { GroupView, RecoveryRefusal } from '../../replica/raft-group/view.ts';
+import type { RaftGroupView, RecoveryRefusal } from '../../replica/raft-group/view.ts';
 import type { ConfirmerService } from '../../space/services/confirmers.ts';
 import type { TabInTheWay } from '../../space/services/primary-tab.ts';
 
@@ -20,10 +20,10 @@ export interface PersonSession {
   canTakeOut(device: DeviceId): boolean;
   takeOut(device: DeviceId): Promise<void>;
   /** Cancels another person's booking. Returns a signed record to store in the sheet. */
-  release(wish: string, who: string): Promise<Uint8Array>;
+  release(requestId: string, who: string): Promise<Uint8Array>;
   /** One sentence for each of these wishes that another device cancelled. */
   tracesOf(
-    wishes: readonly { readonly name: string; readonly who: string }[],
+    requests: readonly { readonly name: string; readonly who: string }[],
     nameOfSigner: (deviceId: DeviceId) => string,
   ): readonly string[];
 }
@@ -33,12 +33,12 @@ export interface PersonSession {
  * Undefined views: its code is still being loaded. What is asked waits until a majority can be
  * reached, for as long as that takes.
  */
-export interface GroupSession extends Decisions {
+export interface RaftGroupSession extends Decisions {
   /** Another tab of this browser has the device's vote, and cannot be made to give it up. */
   readonly tabInTheWay?: TabInTheWay | undefined;
   /** Who confirms bookings. Undefined until the group's code is loaded. */
   readonly confirmers?: Pick<ConfirmerService, 'status' | 'choose'> | undefined;
-  view(): GroupView | undefined;
+  view(): RaftGroupView | undefined;
   /** Called when the view or a decision changed. */
   subscribe(notify: () => void): () => void;
   /**
@@ -50,11 +50,11 @@ export interface GroupSession extends Decisions {
    * Calls `done` with the name for a wish that has a place already, if this device has one in hand.
    * Undefined: ask the group.
    */
-  take(resource: string, done: (wish: string | undefined) => void): void;
+  take(resource: string, done: (requestId: string | undefined) => void): void;
   /** Until when, in wall time, a place is held for a wish; undefined: no place is held. */
-  heldUntilMs(wish: string): number | undefined;
+  heldUntilMs(requestId: string): number | undefined;
   /** How many voters are known to have what was decided about a wish. */
-  agreed(wish: string): number;
+  agreed(requestId: string): number;
   /** Undefined until somebody has said whose devices are whose, or it is asked for. */
   readonly persons: PersonSession | undefined;
   /** Waits until this tab has loaded the group's code. Undefined for a reader. */
@@ -64,7 +64,7 @@ export interface GroupSession extends Decisions {
   /** Whether this device may give up what another person's has booked. */
   canRelease(device: DeviceId | undefined): boolean;
   /** One sentence for each of these wishes that another device cancelled. */
-  tracesOf(wishes: readonly { readonly name: string; readonly who: string }[]): readonly string[];
+  tracesOf(requests: readonly { readonly name: string; readonly who: string }[]): readonly string[];
   /** Whole days since the voters were last seen; undefined if they never were. */
   quietDays(): number | undefined;
   /** When the decider last recorded a decision, in milliseconds since 1970 by its clock. */

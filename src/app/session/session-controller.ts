@@ -15,7 +15,7 @@ import type { Person, SpaceSession } from './space-session.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
 import { announcement, presenceOf, type Presence } from './announcement-strings.ts';
 import { devicesOf, latestName, needsLink, type DevicesView } from './devices.ts';
-import { clockWords, deviceLine, peerLine } from './device-strings.ts';
+import { clockText, deviceLine, peerLine } from './device-strings.ts';
 import { dipMs, isDip } from './dip.ts';
 import { keysFirst } from '../../ui/keys-first.ts';
 import { Following } from '../../ui/following.ts';
@@ -76,7 +76,7 @@ export interface SessionView {
 /** Equal for views that look equal. For a peer, it uses the peer's line in People. */
 function shownOf(view: SessionView): string {
   const { pill, keeping, online, signaling, takenBack, forked, peers, clockNote } = view.status;
-  const clock = clockNote && clockWords(clockNote);
+  const clock = clockNote && clockText(clockNote);
   // The pill's counts change with each batch of others. The screens show those of `calm`.
   const status = { pill: pill.type, keeping, online, signaling, takenBack, forked, clock };
   // While changes are on their way, the screens say so, whichever disks have them by now.

@@ -2,7 +2,7 @@
 import type { DocumentId, SpaceId } from '../../base/ids.ts';
 
 /** What a device remembers about a space, beside its log. */
-export interface SpacePlace {
+export interface LastPosition {
   readonly lastDocument: DocumentId;
   /** The name of the space, or of its first document. */
   readonly name: string;
@@ -36,7 +36,7 @@ export interface ListedSpace {
 }
 
 /** All spaces of this device. */
-export interface SpaceShelf {
+export interface SpaceList {
   /** The one opened last comes first. */
   spaces(): Promise<readonly ListedSpace[]>;
   /** Makes an empty space and goes there. */

@@ -13,11 +13,11 @@ import type { SyncStatus } from '../../replica/status.ts';
 import type { MailboxSession } from './mailbox-session.ts';
 import type { VaultSession } from './vault-session.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
-import type { SpacePlace, RecentDocument, SpaceShelf } from './space-list-session.ts';
+import type { LastPosition, RecentDocument, SpaceList } from './space-list-session.ts';
 import type { PageSession, ValuesSession } from './document-session.ts';
-import type { PastedTexts, NetworkSession, HallSession } from './network-session.ts';
+import type { PastedTexts, NetworkSession, LectureSession } from './network-session.ts';
 import type { StorageSession } from './storage-session.ts';
-import type { GroupSession } from './raft-group-session.ts';
+import type { RaftGroupSession } from './raft-group-session.ts';
 import type { MergedPage, Merge } from './merge-session.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import type { GuestLink } from '../../services/guest-links/links.ts';
@@ -45,7 +45,7 @@ export interface Met {
 }
 
 /** Of one document. */
-export interface UnsharedWords {
+export interface UnsharedText {
   readonly title: string;
   readonly passages: readonly string[];
   /** The whole page with those passages in place; empty for other kinds of document. */
@@ -53,8 +53,8 @@ export interface UnsharedWords {
 }
 
 export interface SpaceSession {
-  readonly group: GroupSession;
-  readonly hall: HallSession;
+  readonly group: RaftGroupSession;
+  readonly lecture: LectureSession;
   /** The log, for what is new. Absent in a session that has none. */
   readonly replica?: Pick<
     Replica,
@@ -81,7 +81,7 @@ export interface SpaceSession {
   valuesOf(documentId: DocumentId): ValuesSession;
   /** Called when anybody changes something in a document: at once, and often. */
   subscribeDocuments(notify: (documentId: DocumentId, changed?: Changed) => void): () => void;
-  readonly shelf: SpaceShelf;
+  readonly spaceList: SpaceList;
   /** The document that was shown when the space was last open here. */
   readonly lastDocument: DocumentId | undefined;
   /**
@@ -92,7 +92,7 @@ export interface SpaceSession {
   /** The documents that were open before, by their names of that time. */
   readonly recent: readonly RecentDocument[];
   /** Kept for the next time, and for the list of spaces. */
-  keepPlace(place: SpacePlace): void;
+  storePosition(place: LastPosition): void;
   readonly network: NetworkSession;
   /** The last stretch apart in which both sides wrote; the same object until there is another. */
   merge(): Merge | undefined;
@@ -146,7 +146,7 @@ export interface SpaceSession {
   /** Loads their code. */
   locks(): Promise<Locks>;
   /** What this device wrote before it became a reader, and nobody else has. */
-  unsharedWords(): Promise<readonly UnsharedWords[]>;
+  unsharedText(): Promise<readonly UnsharedText[]>;
   readonly pasted: PastedTexts;
   readonly storage: StorageSession;
   /** Loads its code. Absent where there is no network to find a vault on. */

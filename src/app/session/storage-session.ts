@@ -12,7 +12,7 @@ export interface StorageReading {
 /** Gets the share of a long task that is done, from 0 to 1. */
 export type OnProgress = (share: number) => void;
 
-export interface SealedCopy {
+export interface EncryptedCopy {
   readonly file: Blob;
   /** How many changes this device could not read. Above 0, the file is incomplete. */
   readonly missing: number;
@@ -63,9 +63,9 @@ export interface StorageSession {
   /** The browser has lost this device's copy of the space since the last visit. */
   readonly wasCleared: boolean;
   /** Everything that this device has of the space, sealed with the space's key. */
-  wholeSpace(progress?: OnProgress): Promise<SealedCopy>;
+  wholeSpace(progress?: OnProgress): Promise<EncryptedCopy>;
   /** The part of it that `device` is not known to have. */
-  changesFor(device: DeviceId, progress?: OnProgress): Promise<SealedCopy>;
+  changesFor(device: DeviceId, progress?: OnProgress): Promise<EncryptedCopy>;
   /** Merges what a file holds; nothing is ever overwritten. */
   take(file: Blob): Promise<TakenFile>;
   /** Opens the space of a backup, whose link is in `text`, and takes the file in there. */

@@ -7,7 +7,7 @@ import type { DeviceId } from '../../base/ids.ts';
 import type {
   CarriedFile,
   Compaction,
-  SealedCopy,
+  EncryptedCopy,
   StorageReading,
   StorageSession,
   TakenFile,
@@ -67,10 +67,10 @@ export class LocalStorage implements StorageSession {
     this.#changed();
   }
 
-  async wholeSpace(progress?: OnProgress): Promise<SealedCopy> {
+  async wholeSpace(progress?: OnProgress): Promise<EncryptedCopy> {
     return (await spaceFiles()).toBackup(this.#files(), progress);
   }
-  async changesFor(device: DeviceId, progress?: OnProgress): Promise<SealedCopy> {
+  async changesFor(device: DeviceId, progress?: OnProgress): Promise<EncryptedCopy> {
     return (await spaceFiles()).toFileFor(this.#files(), device, progress);
   }
   async take(file: Blob): Promise<TakenFile> {

@@ -7,17 +7,17 @@ import type { SpaceSession } from '../session/space-session.ts';
 import { isId } from '../../base/ids.ts';
 import { withdrawClaims } from '../../space/files/withdraw-claims.ts';
 import { quoted } from '../../ui/quote-strings.ts';
-import { words } from './remove-strings.ts';
+import { strings } from './remove-strings.ts';
 
 function warningsOf(session: SpaceSession): string[] {
   const { pill, devices } = session.shownStatus?.() ?? session.status();
-  if (devices.length === 0) return [words.last];
+  if (devices.length === 0) return [strings.last];
   const changes = 'changes' in pill ? pill.changes : 0;
   return [
-    ...(changes > 0 ? [words.unsent(changes)] : []),
-    ...(pill.type === 'together' ? [] : [words.unsure]),
-    words.others,
-    ...(session.group.view()?.voters.some(({ isSelf }) => isSelf) === true ? [words.decides] : []),
+    ...(changes > 0 ? [strings.unsent(changes)] : []),
+    ...(pill.type === 'together' ? [] : [strings.unsure]),
+    strings.others,
+    ...(session.group.view()?.voters.some(({ isSelf }) => isSelf) === true ? [strings.decides] : []),
   ];
 }
 
@@ -29,18 +29,20 @@ export async function removeSpace(session: SpaceSession): Promise<string> {
   const onlyHere = files.filter(
     ({ status: { holders } }) => holders.length === 1 && holders[0]?.deviceId === session.deviceId,
   );
-  const lost = onlyHere.length === 0 ? [] : [words.files(onlyHere.map(({ name }) => quoted(name)))];
+  const lost = onlyHere.length === 0 ? [] : [strings.files(onlyHere.map(({ name }) => quoted(name)))];
   const isLast = session.status().devices.length === 0;
-  const text = [...lost, ...warningsOf(session), ...(files.length > 0 && !isLast ? [words.copies] : [])].join(
-    ' ',
-  );
-  if (!(await ask({ title: words.title, text, no: words.no, yes: words.yes }))) return '';
+  const text = [
+    ...lost,
+    ...warningsOf(session),
+    ...(files.length > 0 && !isLast ? [strings.copies] : []),
+  ].join(' ');
+  if (!(await ask({ title: strings.title, text, no: strings.no, yes: strings.yes }))) return '';
   const { held = [] } = await navigator.locks.query();
   const tabs = held.filter(({ name = '' }) => name.startsWith(`peerloom/${spaceId}/`));
-  if (new Set(tabs.map(({ clientId }) => clientId)).size > 1) return words.otherTabs;
+  if (new Set(tabs.map(({ clientId }) => clientId)).size > 1) return strings.otherTabs;
   if (isLast) {
     await session.loadMailbox?.();
-    const question = { title: words.staysTitle, text: words.stays, no: words.no, yes: words.anyway };
+    const question = { title: strings.staysTitle, text: strings.stays, no: strings.no, yes: strings.anyway };
     if ((await session.mailbox?.withdraw()) === false && !(await ask(question))) return '';
   }
   if (attached !== undefined && !isLast) await withdrawClaims(attached, session.mailbox);

@@ -2,7 +2,7 @@
 import { listOf } from '../../ui/format.ts';
 import { t } from '../../ui/messages.ts';
 
-export const words = {
+export const strings = {
   title: t('removeSpace.title', 'Remove this space from this device?'),
   last: t(
     'removeSpace.last',

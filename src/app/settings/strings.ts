@@ -4,7 +4,7 @@ import { bytesOf } from '../../ui/format.ts';
 import { boldWarning } from '../../ui/bold.ts';
 import { rich, t } from '../../ui/messages.ts';
 
-export const words = {
+export const strings = {
   title: t('settings.title', 'Settings'),
   you: t('settings.you', 'You'),
   aboutYou: t(
@@ -115,7 +115,7 @@ export const words = {
   licence: t('settings.licence', 'Free software under the Apache License 2.0. No tracking, no reports.'),
 } as const;
 
-export const storageWords = {
+export const storageStrings = {
   used: (used: number, all: number): string =>
     t('settings.storage.used', '{used} used of {all}.', { used: bytesOf(used), all: bytesOf(all) }),
 

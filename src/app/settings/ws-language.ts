@@ -6,7 +6,7 @@ import { base } from '../../ui/base.styles.ts';
 import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
 import { availableLanguages, fetchCatalogue, languageKey, pickLanguage } from '../../ui/language.ts';
 import { tell } from '../../ui/tell.ts';
-import { words as all } from './strings.ts';
+import { strings as all } from './strings.ts';
 
 const words = all.language;
 

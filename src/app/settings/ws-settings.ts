@@ -14,7 +14,7 @@ import { icons } from '../../ui/all-icons.ts';
 import { nameField } from '../people/name-field.ts';
 import { connectionHref } from '../session/route.ts';
 import { chooseTheme, chosenTheme, themes, type Theme } from '../../ui/theme.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
 import { base, hues } from '../../ui/base.styles.ts';
@@ -61,17 +61,17 @@ export class WsSettings extends LitElement {
     const choose = (colour: number): void =>
       tell(this, 'profile-changed', { ...(this.session?.profile() ?? profile), colour });
     return html`<section aria-labelledby="you">
-      <h3 id="you">${words.you}</h3>
-      <p class="quiet">${words.aboutYou}</p>
+      <h3 id="you">${strings.you}</h3>
+      <p class="quiet">${strings.aboutYou}</p>
       <div class="field">
         <ws-avatar name=${profile.name} colour=${profile.colour}></ws-avatar>
         <label>
-          <span>${words.name}</span>
+          <span>${strings.name}</span>
           ${nameField(this.session, 'text')}
         </label>
       </div>
       <fieldset class="hues">
-        <legend>${words.colour}</legend>
+        <legend>${strings.colour}</legend>
         ${hueNames.map(
           (name, index) =>
             html`<input
@@ -90,9 +90,9 @@ export class WsSettings extends LitElement {
 
   #themes(): TemplateResult {
     return html`<section aria-labelledby="appearance">
-      <h3 id="appearance">${words.appearance}</h3>
+      <h3 id="appearance">${strings.appearance}</h3>
       <fieldset class="choices">
-        <legend class="sr-only">${words.appearance}</legend>
+        <legend class="sr-only">${strings.appearance}</legend>
         ${themes.map(
           theme =>
             html`<label>
@@ -104,7 +104,7 @@ export class WsSettings extends LitElement {
                   this.theme = theme;
                   chooseTheme(theme);
                 }}
-              />${words.themes[theme]}
+              />${strings.themes[theme]}
             </label>`,
         )}
       </fieldset>
@@ -113,18 +113,18 @@ export class WsSettings extends LitElement {
 
   #network({ networkSwitch, status }: SessionView): TemplateResult {
     return html`<section aria-labelledby="network">
-      <h3 id="network">${words.network}</h3>
+      <h3 id="network">${strings.network}</h3>
       <div class="row">
-        <p>${words.aboutNetwork}</p>
+        <p>${strings.aboutNetwork}</p>
         <ws-switch
-          label=${words.networkSwitch}
+          label=${strings.networkSwitch}
           .checked=${live(networkSwitch)}
           @change=${(event: Event) =>
             tell(this, 'network-switched', (event.currentTarget as WsSwitch).checked)}
         ></ws-switch>
       </div>
       <p class="quiet">
-        ${networkSwitch ? (status.signaling === 'connected' ? words.connected : words.unreachable) : words.off}
+        ${networkSwitch ? (status.signaling === 'connected' ? strings.connected : strings.unreachable) : strings.off}
       </p>
       <ws-doctor .session=${this.session}></ws-doctor>
     </section>`;
@@ -137,8 +137,8 @@ export class WsSettings extends LitElement {
         <dd>${about}</dd>
       </div>`;
     return html`<section aria-labelledby="keys-here">
-      <h3 id="keys-here">${words.keys}</h3>
-      <dl class="facts">${fact(icons.check, words.ownKeys)} ${fact(icons.warning, words.secret)}</dl>
+      <h3 id="keys-here">${strings.keys}</h3>
+      <dl class="facts">${fact(icons.check, strings.ownKeys)} ${fact(icons.warning, strings.secret)}</dl>
     </section>`;
   }
 
@@ -146,17 +146,17 @@ export class WsSettings extends LitElement {
     const { view, session } = this;
     if (view === undefined || session === undefined) return nothing;
     return html`<div class="sheet">
-      <h2>${words.title}</h2>
+      <h2>${strings.title}</h2>
       ${this.#profile(view.profile)} ${this.#themes()}
       <section>
-        <h3>${words.language.label}</h3>
+        <h3>${strings.language.label}</h3>
         <ws-language></ws-language>
       </section>
       <section aria-labelledby="safety">
-        <h3 id="safety">${words.safety}</h3>
+        <h3 id="safety">${strings.safety}</h3>
         <ws-safety .session=${session} .view=${view}></ws-safety>
         <section aria-labelledby="backup">
-          <h4 id="backup">${words.backup}</h4>
+          <h4 id="backup">${strings.backup}</h4>
           <ws-storage .session=${session}></ws-storage>
         </section>
       </section>
@@ -164,24 +164,24 @@ export class WsSettings extends LitElement {
         .open=${this.isOpen}
         @toggle=${(event: Event) => (this.isOpen = (event.currentTarget as HTMLDetailsElement).open)}
       >
-        <summary>${words.advanced}</summary>
+        <summary>${strings.advanced}</summary>
         <section aria-labelledby="history">
-          <h3 id="history">${words.history}</h3>
+          <h3 id="history">${strings.history}</h3>
           <ws-erase .session=${session}></ws-erase>
         </section>
         ${this.#network(view)}
         <section aria-labelledby="vault">
-          <h3 id="vault">${words.vault}</h3>
+          <h3 id="vault">${strings.vault}</h3>
           <ws-vault .session=${session}></ws-vault>
         </section>
         ${this.#keys()}
         <section aria-labelledby="about">
-          <h3 id="about">${words.about}</h3>
-          <p>${words.aboutApp}</p>
+          <h3 id="about">${strings.about}</h3>
+          <p>${strings.aboutApp}</p>
           <ul class="limits">
-            ${words.limits.map(limit => html`<li>${limit}</li>`)}
+            ${strings.limits.map(limit => html`<li>${limit}</li>`)}
           </ul>
-          <p class="quiet">${words.licence}</p>
+          <p class="quiet">${strings.licence}</p>
         </section>
       </details>
       <p class="quiet version">Peerloom ${version} · ${guideLink}</p>

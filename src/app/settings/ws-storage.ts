@@ -11,7 +11,7 @@ import { saveFile } from '../../ui/save-file.ts';
 import { icons } from '../../ui/all-icons.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import {
-  type SealedCopy,
+  type EncryptedCopy,
   type StorageReading,
   type OnProgress,
   isWorthOffering,
@@ -20,7 +20,7 @@ import { base } from '../../ui/base.styles.ts';
 import { nameOf } from '../../ui/names.ts';
 import { lostSentences } from '../status/notice-strings.ts';
 import { dayOf, spaceNameOf } from './space-name.ts';
-import { storageWords as words, takenSentence } from './strings.ts';
+import { storageStrings as words, takenSentence } from './strings.ts';
 import { styles } from './ws-storage.styles.ts';
 import { isSafariTab } from '../session/safari.ts';
 import { deviceLabel, nameOfDevice } from '../people/device-name.ts';
@@ -71,7 +71,7 @@ export class WsStorage extends LitElement {
   }
 
   /** `needsLink`: the person who opens it may not have the space. */
-  #save(make: (progress: OnProgress) => Promise<SealedCopy>, nameOf: NameOf, needsLink = false): void {
+  #save(make: (progress: OnProgress) => Promise<EncryptedCopy>, nameOf: NameOf, needsLink = false): void {
     const { session } = this;
     if (session === undefined) return;
     this.foreign = undefined;

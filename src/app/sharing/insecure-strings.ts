@@ -1,7 +1,7 @@
 /** What is said on a page that came over plain http from another machine. */
 import { rich, t } from '../../ui/messages.ts';
 
-export const words = {
+export const strings = {
   title: t('insecure.title', 'This address isn’t secure enough'),
   lead: (address: object) =>
     rich(

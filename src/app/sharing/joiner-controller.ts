@@ -11,21 +11,21 @@ import type { RemarkController } from '../status/remark-controller.ts';
 import type { DocumentsController } from '../documents/documents-controller.ts';
 import { nobodyAfterMs } from './joiner-timeouts.ts';
 import { documentInvitedTo } from './invitation.ts';
-import { frameWords } from '../session/frame-strings.ts';
+import { frameStrings } from '../session/frame-strings.ts';
 
 /** For how long the screen says that everything is here. */
-const guestMs = 5000;
+const joinerMs = 5000;
 
 interface Host extends LitElement {
   readonly session: SpaceSession | undefined;
   joining: boolean;
 }
 
-export class GuestController {
+export class JoinerController {
   readonly #space: Host;
   readonly #documents: DocumentsController;
   readonly #remarks: RemarkController;
-  #isGuest = false;
+  #isJoiner = false;
   /** True until someone is reached, and only if nothing was written meanwhile. */
   #waits = false;
   #isReached = false;
@@ -46,8 +46,8 @@ export class GuestController {
     return this.#waits && page !== undefined && view?.documents.length === 1;
   }
   /** They see how far it has got. */
-  get isGuest(): boolean {
-    return this.#isGuest && !this.isWaiting;
+  get isJoiner(): boolean {
+    return this.#isJoiner && !this.isWaiting;
   }
 
   /** Call it before the space is drawn. */
@@ -71,7 +71,7 @@ export class GuestController {
   }
 
   #come(session: SpaceSession): void {
-    this.#isGuest = true;
+    this.#isJoiner = true;
     // They have waited before, and opened the page again.
     if (session.awaitedSince === 'earlier' && this.#isBlank(session)) {
       this.#waits = true;
@@ -97,7 +97,7 @@ export class GuestController {
 
   /** `joining`: nothing and nobody is here yet. */
   #note({ peers, verification }: SyncStatus, joining: boolean): void {
-    if (!this.#isGuest || this.#hasArrived || joining) return;
+    if (!this.#isJoiner || this.#hasArrived || joining) return;
     this.#isReached = true;
     this.#waits = false;
     if (verification.type !== 'promised' && this.#space.session?.mailbox?.status.isFirstFetchDone === false)
@@ -108,9 +108,9 @@ export class GuestController {
     // The text can be there before the code that shows the steps.
     void customElements.whenDefined('ws-joining').then(() => {
       window.setTimeout(() => {
-        this.#isGuest = false;
+        this.#isJoiner = false;
         this.#space.requestUpdate();
-      }, guestMs);
+      }, joinerMs);
     });
   }
 
@@ -131,7 +131,7 @@ export class GuestController {
 
   /** The space they waited for has taken the place of the waiting screen. */
   #welcome(): void {
-    this.#remarks.say(frameWords.arrived);
+    this.#remarks.say(frameStrings.arrived);
     // If they are busy elsewhere, perhaps with their name, they stay there.
     const { activeElement } = this.#space.shadowRoot ?? document;
     if (activeElement === null || activeElement.localName === 'ws-waiting')

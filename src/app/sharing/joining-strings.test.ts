@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { nobodyAfterMs } from './joiner-timeouts.ts';
-import { joiningSteps, waitingWords } from './joining-strings.ts';
+import { joiningSteps, waitingStrings } from './joining-strings.ts';
 import { onlyHere, peer, status } from '../testing/plain-status.ts';
 
 const saying = (now: ReturnType<typeof status>, have = 0, waitedMs = 0) =>
@@ -39,7 +39,7 @@ test('a step that does not come says why and what helps', () => {
 
 test('people who wait for a space read what holds it up, and never that people are missing if it is the network', () => {
   const waiting = (now: ReturnType<typeof status>, networkSwitch = true) => {
-    const { title, help, way } = waitingWords(now, networkSwitch);
+    const { title, help, way } = waitingStrings(now, networkSwitch);
     return [title, help.includes('online right now'), way];
   };
   expect(waiting(status(onlyHere))).toEqual(['Waiting for the space you were invited to', true, undefined]);

@@ -135,7 +135,7 @@ export function mailboxSteps(have: number, isDone: boolean): readonly JoiningSte
   ];
 }
 
-export const words = {
+export const strings = {
   joining: t('joining.joining', 'Joining'),
   done: t('joining.done', ': done'),
   check: t('joining.check', 'Check the connection'),
@@ -144,7 +144,7 @@ export const words = {
 } as const;
 
 /** Shown in place of a page of which nothing is here yet. */
-export interface WaitingWords {
+export interface WaitingStrings {
   readonly title: string;
   readonly help: string;
   /** What people can do here: switch the network on, or join without the server. */
@@ -154,10 +154,10 @@ export interface WaitingWords {
 /**
  * `networkSwitch`: the switch of this tab, as opposed to what the browser says about its network.
  */
-export function waitingWords(
+export function waitingStrings(
   { online, signaling }: Pick<SyncStatus, 'online' | 'signaling'>,
   networkSwitch: boolean,
-): WaitingWords {
+): WaitingStrings {
   if (!networkSwitch)
     return {
       title: t('joining.waiting.networkOffIn', 'The network is off in this tab'),

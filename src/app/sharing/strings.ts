@@ -6,7 +6,7 @@ import type { PastedRefusal } from '../../net/pasted.ts';
 import { bold } from '../../ui/bold.ts';
 import { rich, t } from '../../ui/messages.ts';
 
-export const words = {
+export const strings = {
   title: t('sharing.title', 'Share'),
   what: t('sharing.what', 'What to share'),
   document: {
@@ -79,7 +79,7 @@ export const words = {
   },
 } as const;
 
-export const refusalWords: Readonly<Record<PastedRefusal, string>> = {
+export const refusalStrings: Readonly<Record<PastedRefusal, string>> = {
   malformed: t(
     'sharing.refusal.malformed',
     'This code is incomplete. Copy all of it, from the first character to the last.',

@@ -7,7 +7,7 @@ import { LitElement, html, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { mark, wordmark } from '../../ui/icons.ts';
 import { base, brand } from '../../ui/base.styles.ts';
-import { words } from './insecure-strings.ts';
+import { strings } from './insecure-strings.ts';
 import { notice } from '../status/notice.styles.ts';
 
 @customElement('ws-insecure')
@@ -24,13 +24,13 @@ export class WsInsecure extends LitElement {
 
     return html`<header>${mark}${wordmark}</header>
       <main>
-        <h1>${words.title}</h1>
-        <p class="lead">${words.lead(html`<code translate="no">${this.address}</code>`)}</p>
-        <h2>${words.here}</h2>
-        <p>${words.open(html`<a translate="no" href=${local}>${local}</a>`)}</p>
-        <h2>${words.certificate}</h2>
+        <h1>${strings.title}</h1>
+        <p class="lead">${strings.lead(html`<code translate="no">${this.address}</code>`)}</p>
+        <h2>${strings.here}</h2>
+        <p>${strings.open(html`<a translate="no" href=${local}>${local}</a>`)}</p>
+        <h2>${strings.certificate}</h2>
         <pre translate="no">npm start -- --lan</pre>
-        <h2>${words.proxy}</h2>
+        <h2>${strings.proxy}</h2>
         <pre translate="no">
 ${hostname === '' ? 'example.org' : hostname} {
   reverse_proxy localhost:${shownPort}

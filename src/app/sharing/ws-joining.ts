@@ -3,7 +3,7 @@
  */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
-import { joiningSteps, mailboxSteps, words, type JoiningStep } from './joining-strings.ts';
+import { joiningSteps, mailboxSteps, strings, type JoiningStep } from './joining-strings.ts';
 import { load } from '../chunks.ts';
 import type { ServerChecks } from '../network/server-checks.ts';
 import { connectionHref } from '../session/route.ts';
@@ -75,17 +75,19 @@ export class WsJoining extends LitElement {
   }
 
   #list(steps: readonly JoiningStep[]): TemplateResult {
-    return html`<section aria-label=${words.joining}>
+    return html`<section aria-label=${strings.joining}>
       <ol aria-live="polite">
         ${steps.map(
           ({ state, title, help }) =>
             html`<li class=${state} aria-current=${state === 'now' ? 'step' : 'false'}>
               <span class="dot"></span>
-              <p>${title}${state === 'done' ? html`<span class="sr-only">${words.done}</span>` : nothing}</p>
+              <p>
+                ${title}${state === 'done' ? html`<span class="sr-only">${strings.done}</span>` : nothing}
+              </p>
               ${
                 help === undefined
                   ? nothing
-                  : html`<p class="help">${help} <a href=${connectionHref}>${words.check}</a></p>`
+                  : html`<p class="help">${help} <a href=${connectionHref}>${strings.check}</a></p>`
               }
             </li>`,
         )}

@@ -11,7 +11,7 @@ import { wordsOf } from '../network/fingerprint.ts';
 import { icons } from '../../ui/all-icons.ts';
 import type { PastedTexts } from '../session/network-session.ts';
 import { base } from '../../ui/base.styles.ts';
-import { refusalWords, words as all } from './strings.ts';
+import { refusalStrings, strings as all } from './strings.ts';
 import { styles } from './ws-paste.styles.ts';
 import '../../ui/ws-qr.ts';
 
@@ -43,7 +43,7 @@ export class WsPaste extends LitElement {
   async #connect(form: HTMLFormElement): Promise<void> {
     const done = await this.texts?.accept(field(form, 'answer'));
     if (done === undefined) return;
-    this.said = done.ok ? words.connecting : refusalWords[done.reason];
+    this.said = done.ok ? words.connecting : refusalStrings[done.reason];
     if (done.ok) this.offer = 'idle';
   }
 
@@ -53,7 +53,7 @@ export class WsPaste extends LitElement {
     if (made?.ok === true) this.answer = { text: made.text };
     else
       this.answer = {
-        failed: made === undefined ? words.failed : refusalWords[made.reason],
+        failed: made === undefined ? words.failed : refusalStrings[made.reason],
       };
   }
 

@@ -15,12 +15,12 @@ import { load, preload } from '../chunks.ts';
 import type { DocumentsView, ListedDocument } from '../documents/documents-controller.ts';
 import { canHaveGuests } from '../documents/guest-links.ts';
 import type { GuestLinkPanel, PanelHost } from '../guests/guest-link-panel.ts';
-import { frameWords } from '../session/frame-strings.ts';
+import { frameStrings } from '../session/frame-strings.ts';
 import { findPublicRoot, forOthers, isLocalOnly } from '../session/public-root.ts';
 import type { SessionView } from '../session/session-controller.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { copyText } from './copy-text.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import { styles } from './ws-share.styles.ts';
 
 const copiedMs = 2500;
@@ -72,9 +72,9 @@ export class WsShare extends LitElement {
     const hasLink = this.session?.guestLinks?.().some(link => link.documentId === forGuests?.documentId);
     this.showsOptions = hasLink === true || this.session?.lockState()?.lock?.isSeveral === true;
     this.access = isReader ? 'read' : 'edit';
-    this.meaning = isReader ? [] : words.meaning;
+    this.meaning = isReader ? [] : strings.meaning;
     // Most people want only the link; if the rest does not load, they still have that.
-    preload('withoutServer', 'locks');
+    preload('withoutServer', 'accessScreens');
     void this.session?.loadMailbox?.().then(() => this.requestUpdate());
     void findPublicRoot().then(() => this.requestUpdate());
     await this.updateComplete;
@@ -221,13 +221,13 @@ export class WsShare extends LitElement {
     const document = this.#forGuests;
     const isForGuests = this.#audience === 'guests';
     return html`<div class="head">
-        <h2 id="title">${words.title}</h2>
+        <h2 id="title">${strings.title}</h2>
         <button type="button" class="close" @click=${() => this.dialog.close()}>
-          ${icons.close}<span class="sr-only">${words.close}</span>
+          ${icons.close}<span class="sr-only">${strings.close}</span>
         </button>
       </div>
       <fieldset>
-        <legend class="sr-only">${words.what}</legend>
+        <legend class="sr-only">${strings.what}</legend>
         ${document && this.#guestsCard(document)} ${this.#membersCard(document !== undefined)}
       </fieldset>
       <ws-lock-progress .session=${session} .view=${view}></ws-lock-progress>
@@ -236,7 +236,7 @@ export class WsShare extends LitElement {
         .open=${live(this.showsOptions)}
         @toggle=${({ target }: Event) => (this.showsOptions = (target as HTMLDetailsElement).open)}
       >
-        <summary>${icons.settings}<span>${words.options}</span>${icons.down}</summary>
+        <summary>${icons.settings}<span>${strings.options}</span>${icons.down}</summary>
         ${isForGuests ? this.#guestPanel?.options() : this.#memberOptions()}
       </details>
       ${this.#footer()}`;
@@ -260,12 +260,12 @@ export class WsShare extends LitElement {
 
   #guestsCard(document: ListedDocument): TemplateResult {
     const kind = document.kind as GuestLinkKind;
-    const title = document.documentId === this.#shown?.documentId ? words.document[kind] : document.shown;
+    const title = document.documentId === this.#shown?.documentId ? strings.document[kind] : document.shown;
     const isChosen = this.#audience === 'guests';
     const summary =
-      this.panel === 'failed' ? html`<p role="alert">${frameWords.unloaded}</p>` : this.panel?.summary();
+      this.panel === 'failed' ? html`<p role="alert">${frameStrings.unloaded}</p>` : this.panel?.summary();
     return html`<div class="card ${isChosen ? 'chosen' : ''}">
-      ${this.#choice('guests', [icons[kind], nothing, nothing, nothing], title, words.forGuests)}
+      ${this.#choice('guests', [icons[kind], nothing, nothing, nothing], title, strings.forGuests)}
       ${isChosen ? summary : nothing}
     </div>`;
   }
@@ -274,9 +274,9 @@ export class WsShare extends LitElement {
     const { session, view, invitation } = this;
     const isChosen = this.#audience === 'members';
     const tiles = [icons.poll, icons.page, icons.board, icons.bookings];
-    const about = isChosen ? words.gives[this.access] : words.forMembers;
+    const about = isChosen ? strings.gives[this.access] : strings.forMembers;
     return html`<div class="card ${isChosen && isChoice ? 'chosen' : ''}">
-      ${this.#choice('members', tiles, words.space, about, isChoice)}
+      ${this.#choice('members', tiles, strings.space, about, isChoice)}
       <ws-access
         .session=${session}
         .view=${view}
@@ -313,7 +313,7 @@ export class WsShare extends LitElement {
           type="checkbox"
           .checked=${this.leads}
           @change=${() => (this.leads = !this.leads)}
-        />${words.leadsTo(landing.shown)}</label
+        />${strings.leadsTo(landing.shown)}</label
       >`;
     return html`${
         href === ''
@@ -329,15 +329,15 @@ export class WsShare extends LitElement {
   #otherDevices(href: string): TemplateResult {
     if (isLocalOnly(href))
       return html`<details>
-        <summary>${words.otherDevices}</summary>
-        <p>${words.localOnly}</p>
+        <summary>${strings.otherDevices}</summary>
+        <p>${strings.localOnly}</p>
       </details>`;
     // Nobody reports a scan, so showing the code counts as taking the link.
     return html`<details @toggle=${this.#linkTaken}>
-      <summary>${words.showQr}</summary>
+      <summary>${strings.showQr}</summary>
       <div class="camera">
-        <ws-qr .text=${href} label=${words.qr}></ws-qr>
-        <p>${words.scan}</p>
+        <ws-qr .text=${href} label=${strings.qr}></ws-qr>
+        <p>${strings.scan}</p>
       </div>
     </details>`;
   }
@@ -350,17 +350,17 @@ export class WsShare extends LitElement {
     const field = html`<input
       class="link"
       readonly
-      aria-label=${isForGuests ? words.guestLink : words.link}
+      aria-label=${isForGuests ? strings.guestLink : strings.link}
       spellcheck="false"
       .value=${href}
       @focus=${(event: Event) => this.#select(event.currentTarget as HTMLInputElement)}
     />`;
     const send = html`<button type="button" class="button" @click=${() => this.#send()}>
-      ${icons.share}${words.send}
+      ${icons.share}${strings.send}
     </button>`;
-    const label = isForGuests ? words.copyGuestLink : words.copyLink;
+    const label = isForGuests ? strings.copyGuestLink : strings.copyLink;
     return html`<div class="choices">
-      ${copied === 'refused' ? html`<p class="note">${words.refusedHelp}</p>` : nothing}
+      ${copied === 'refused' ? html`<p class="note">${strings.refusedHelp}</p>` : nothing}
       ${href === '' ? nothing : field} ${href !== '' && this.#canSend ? send : nothing}
       <button
         type="button"
@@ -368,10 +368,10 @@ export class WsShare extends LitElement {
         aria-disabled=${canCopy ? nothing : 'true'}
         @click=${() => canCopy && void this.#copy(this.#takeLink())}
       >
-        ${copied === 'copied' ? html`${icons.check}${words.copied}` : html`${icons.copy}${label}`}
+        ${copied === 'copied' ? html`${icons.check}${strings.copied}` : html`${icons.copy}${label}`}
       </button>
       <p class="sr-only" role="status">
-        ${copied === 'copied' ? words.linkCopied : copied === 'refused' ? words.refused : ''}
+        ${copied === 'copied' ? strings.linkCopied : copied === 'refused' ? strings.refused : ''}
       </p>
     </div>`;
   }

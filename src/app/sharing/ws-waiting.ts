@@ -6,7 +6,7 @@ import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
 import { preload } from '../chunks.ts';
 import type { SessionView } from '../session/session-controller.ts';
-import { waitingWords, words } from './joining-strings.ts';
+import { waitingStrings, strings } from './joining-strings.ts';
 import type { PastedTexts } from '../session/network-session.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
@@ -33,7 +33,7 @@ export class WsWaiting extends LitElement {
     if (view === undefined) return nothing;
     if (view.lock?.leftOut !== undefined)
       return html`<ws-old-link .leftOut=${view.lock.leftOut}></ws-old-link>`;
-    const { title, help, way } = waitingWords(view.status, view.networkSwitch);
+    const { title, help, way } = waitingStrings(view.status, view.networkSwitch);
     return html`<section aria-labelledby="title" aria-live="polite">
       <h2 id="title" tabindex="-1">${title}</h2>
       <p>${help}</p>
@@ -44,7 +44,7 @@ export class WsWaiting extends LitElement {
               class="button primary"
               @click=${() => tell(this, 'network-switched', true)}
             >
-              ${words.turnOn}
+              ${strings.turnOn}
             </button>`
           : way === 'paste'
             ? this.#paste()
@@ -62,7 +62,7 @@ export class WsWaiting extends LitElement {
         aria-expanded=${this.isReturning}
         @click=${() => (this.isReturning = !this.isReturning)}
       >
-        ${words.returning}
+        ${strings.returning}
       </button>
       ${this.isReturning ? html`<ws-vault-fetch .session=${this.session}></ws-vault-fetch>` : nothing}`;
   }

@@ -5,7 +5,7 @@ import { Jobs, RecurringJob } from '../../space/runtime/jobs.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { storageManager } from '../../storage/indexeddb/storage-manager.ts';
 import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
-import { words as pushWords } from '../news/push/strings.ts';
+import { strings as pushWords } from '../news/push/strings.ts';
 import { findRedirect, fromServerHref } from '../offline/redirects.ts';
 import { noticeBeside, type Notice } from '../safety/ws-notice.ts';
 import { pageServers } from '../session/page-servers.ts';
@@ -13,7 +13,7 @@ import { findPublicRoot } from '../session/public-root.ts';
 import { settingsHref } from '../session/route.ts';
 import { isSafariTab } from '../session/safari.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import { words } from './browser-strings.ts';
+import { strings } from './browser-strings.ts';
 
 const askServerEveryMs = 60_000;
 /** A server that restarts is back sooner. */
@@ -49,7 +49,7 @@ function watchOtherTabs({ group }: SpaceSession, runtime: SpaceRuntime, show: Sh
   runtime.use({
     tick: () =>
       show(
-        group.tabInTheWay && { ...words[group.tabInTheWay], urgency: 'urgent', answered: () => undefined },
+        group.tabInTheWay && { ...strings[group.tabInTheWay], urgency: 'urgent', answered: () => undefined },
       ),
   });
 }
@@ -70,7 +70,7 @@ function watchRedirects(session: SpaceSession, jobs: Jobs, show: Show): void {
       location.replace(redirect.href + location.hash);
     else
       show({
-        ...words[redirect.type === 'sign-in' ? 'sign-in' : 'elsewhere'],
+        ...strings[redirect.type === 'sign-in' ? 'sign-in' : 'elsewhere'],
         urgency: 'urgent',
         answered: isYes => isYes && open(fromServerHref, '_blank', 'noreferrer'),
       });
@@ -87,7 +87,9 @@ function watchLimits(session: SpaceSession, jobs: Jobs, show: Show): void {
   const job = new RecurringJob(jobs, 'asking the server for its limits', async () => {
     const faults = isUnreachable() ? await Promise.all(pageServers().map(ask)) : [];
     if (!isUnreachable()) return;
-    show(faults.includes('full') ? { ...words.full, urgency: 'news', answered: () => undefined } : undefined);
+    show(
+      faults.includes('full') ? { ...strings.full, urgency: 'news', answered: () => undefined } : undefined,
+    );
     job.runIn(askServerEveryMs);
   });
   let wasUnreachable = false;
@@ -115,7 +117,7 @@ async function warnOfSafari(show: Show): Promise<void> {
   if (!isSafariTab() || keptChoice(safariWarnedKey) !== undefined || (await storageManager().persisted()))
     return;
   show({
-    ...words.safari,
+    ...strings.safari,
     urgency: 'tip',
     answered: isYes => {
       keepChoice(safariWarnedKey, '');

@@ -1,7 +1,7 @@
 /** The notices of browser-notices.ts. */
 import { t } from '../../ui/messages.ts';
 
-export const words = {
+export const strings = {
   'older-version': {
     title: t('browser.olderVersion.title', 'Close the older Peerloom tab of this space.'),
     about: t(

@@ -1,7 +1,7 @@
 /** The names of commands, the other words that find them, and what keys do. */
 import { t } from '../../ui/messages.ts';
 
-export const words = {
+export const strings = {
   palette: t('commands.palette', 'Commands'),
   search: t('commands.search', 'Search all documents'),
   searchKeywords: t('commands.searchKeywords', 'find'),

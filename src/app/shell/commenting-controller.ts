@@ -10,7 +10,7 @@ import type { DocumentId } from '../../base/ids.ts';
 import {
   hasCommentDrafts,
   storedDraft,
-  storeDraftPlace,
+  storeDraftPosition,
   type Draft,
   forgetDeletedQuote,
 } from '../comments/comment-drafts.ts';
@@ -60,7 +60,7 @@ export class CommentingController {
     const page = this.#space.page?.page;
     if (page === undefined) return;
     this.draft = { anchor: page.anchorOf(from, to), quote: page.text().slice(from, to) };
-    storeDraftPlace(this.#space.shown, this.draft);
+    storeDraftPosition(this.#space.shown, this.draft);
     this.#space.requestUpdate();
   }
   /** `reveal`: scrolls to its place on the page. */

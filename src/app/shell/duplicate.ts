@@ -5,7 +5,7 @@ import { kinds } from '../documents/by-kind.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
 import { documentHref } from '../session/route.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 
 /** Puts a copy behind the document, in the same folder, and goes there. */
 export async function duplicate(
@@ -20,7 +20,7 @@ export async function duplicate(
   const next = documents[documents.findIndex(one => one.documentId === documentId) + 1];
   session.catalogue.transact(catalogue => {
     // A page without a title goes by its first line.
-    addDocument(catalogue, copy, kind, kind === 'page' && original.title === '' ? '' : words.copyOf(shown));
+    addDocument(catalogue, copy, kind, kind === 'page' && original.title === '' ? '' : strings.copyOf(shown));
     placeDocument(catalogue, session.firstPage, copy, next?.documentId);
     moveInto(catalogue, copy, rowsOf(catalogue, [original]).find(row => row.document)?.parent?.id);
   });

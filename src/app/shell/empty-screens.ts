@@ -9,7 +9,7 @@ import { absentDocument } from '../documents/absent-document.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { DocumentsView } from '../documents/documents-controller.ts';
 import type { SessionView } from '../session/session-controller.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import './ws-home.ts';
 
 export interface ScreenContext {
@@ -20,14 +20,15 @@ export interface ScreenContext {
   readonly restore: (() => void) | undefined;
 }
 
-export function shownPlace(place: ScreenContext): TemplateResult {
+export function emptyScreen(place: ScreenContext): TemplateResult {
   const { session, view } = place;
   if (view.atSettings) return settings(place);
-  if (view.atHome) return html`<ws-home .shelf=${session.shelf} .isReader=${session.isReader}></ws-home>`;
+  if (view.atHome)
+    return html`<ws-home .spaceList=${session.spaceList} .isReader=${session.isReader}></ws-home>`;
   if (!isReadable(view)) return absentDocument(session, view, place.restore);
   return html`<div class="unknown">
-    <h2>${words.newerKind.title}</h2>
-    <p>${words.newerKind.about}</p>
+    <h2>${strings.newerKind.title}</h2>
+    <p>${strings.newerKind.about}</p>
   </div>`;
 }
 

@@ -17,13 +17,13 @@ import { documentKinds, kinds } from '../documents/by-kind.ts';
 import { addDocument } from '../../workspace/model/catalogue.ts';
 import { documentHref } from '../session/route.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import { words } from './folder-strings.ts';
+import { strings } from './folder-strings.ts';
 
 async function askNewFolder(catalogue: ValuesSession, parent?: OpId): Promise<void> {
   const form = await askFor(
-    words.create,
+    strings.create,
     html`<label
-      >${words.name}<input name="name" required pattern=".*\\S.*" maxlength=${titleLengthMax}
+      >${strings.name}<input name="name" required pattern=".*\\S.*" maxlength=${titleLengthMax}
     /></label>`,
   );
   if (form !== undefined)
@@ -42,10 +42,10 @@ async function askToMove(
     folder && (typeof what === 'string' || tree.canMove(what, folder.id)) ? [{ ...folder, depth }] : [],
   );
   const form = await askFor(
-    words.move(title),
+    strings.move(title),
     html`<label
-      >${words.folder}<select name="folder">
-        <option value="">${words.top}</option>
+      >${strings.folder}<select name="folder">
+        <option value="">${strings.top}</option>
         ${choices.map(one => html`<option value=${one.key} ?selected=${one.key === current}>${'\u2003'.repeat(one.depth)}${one.title}</option>`)}
       </select></label
     >`,
@@ -57,17 +57,17 @@ async function askToMove(
 }
 
 async function askToEmpty(catalogue: ValuesSession, removed: readonly DocumentId[]): Promise<void> {
-  if (!(await ask(words.empty(removed.length)))) return;
+  if (!(await ask(strings.empty(removed.length)))) return;
   for (const documentId of removed) catalogue.transact(document => purge(document, documentId));
 }
 
 async function askNewHere(session: SpaceSession, folder: Folder): Promise<void> {
   const form = await askFor(
-    words.here(folder.title),
+    strings.here(folder.title),
     html`<label
-      >${words.kind}<select name="kind">
+      >${strings.kind}<select name="kind">
         ${documentKinds.map(kind => html`<option value=${kind} ?selected=${kind === documentKinds[0]}>${kinds[kind].name}</option>`)}
-        <option>${words.folder}</option>
+        <option>${strings.folder}</option>
       </select></label
     >`,
   );

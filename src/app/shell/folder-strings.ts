@@ -1,7 +1,7 @@
 /** The questions about folders and the trash. */
 import { t } from '../../ui/messages.ts';
 
-export const words = {
+export const strings = {
   create: {
     title: t('folders.create.title', 'New folder'),
     text: t('folders.create.text', 'Everyone in this space sees it.'),

@@ -19,10 +19,10 @@ import {
 } from '../../workspace/model/folders.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { folderDialogs } from './folder-dialogs.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import { listedFiles, fileListOf, moveFile } from '../attachments/listed-files.ts';
 import { tell } from '../../ui/tell.ts';
-import { frameWords } from '../session/frame-strings.ts';
+import { frameStrings } from '../session/frame-strings.ts';
 
 export type RailRow =
   | Row<ListedDocument>
@@ -123,11 +123,11 @@ export class FoldersController {
     const catalogue = this.#following.target?.catalogue;
     import('./folder-dialogs.ts')
       .then(({ folderDialogs: dialogs }) => catalogue && run(dialogs, catalogue))
-      .catch(() => tell(this.#host, 'remark-made', frameWords.unloaded));
+      .catch(() => tell(this.#host, 'remark-made', frameStrings.unloaded));
   }
   moveItem(what: DocumentId | OpId, title: string, parent: Folder | undefined): MenuItem {
     return {
-      label: words.rail.moveToFolder,
+      label: strings.rail.moveToFolder,
       run: () => this.ask(({ askToMove }, catalogue) => askToMove(catalogue, what, title, parent?.key)),
     };
   }
@@ -155,21 +155,21 @@ export class FoldersController {
         write: (text: string) => catalogue.transact(() => void tree.set(id, 'title', cleanTitle(text))),
       };
       const left = () => void this.#rename(undefined, `[data-folder="${key}"] .item`);
-      return html`${field(stored, { label: words.rail.folderName, className: 'rename', isRequired: true, isCancellable: true, left })}`;
+      return html`${field(stored, { label: strings.rail.folderName, className: 'rename', isRequired: true, isCancellable: true, left })}`;
     }
     const isOpen = !this.#closed.includes(key);
     const items = (): MenuItem[] => [
       {
-        label: words.rail.newHere,
+        label: strings.rail.newHere,
         run: () => {
           this.#setOpen(folder, true);
           this.ask(({ askNewHere }) => askNewHere(session, folder));
         },
       },
-      { label: words.rail.renameFolder, run: () => void this.#rename(key) },
+      { label: strings.rail.renameFolder, run: () => void this.#rename(key) },
       this.moveItem(id, title, row.parent),
       {
-        label: words.rail.deleteFolder,
+        label: strings.rail.deleteFolder,
         removes: true,
         run: () => {
           for (const file of listedFiles(session))
@@ -200,6 +200,6 @@ export class FoldersController {
         </svg>
         <span class="title">${title}</span>
       </button>
-      <ws-menu ?hidden=${isReader} label=${words.rail.more(title)} .items=${items}>${icons.more}</ws-menu>`;
+      <ws-menu ?hidden=${isReader} label=${strings.rail.more(title)} .items=${items}>${icons.more}</ws-menu>`;
   }
 }

@@ -9,7 +9,7 @@ import type { DocumentsController } from '../documents/documents-controller.ts';
 import type { WsSpace } from './ws-space.ts';
 import { nameOf } from '../../ui/names.ts';
 import { isNoteOf } from '../../workspace/model/note-ids.ts';
-import { frameWords } from '../session/frame-strings.ts';
+import { frameStrings } from '../session/frame-strings.ts';
 
 declare global {
   interface HTMLElementEventMap {
@@ -107,8 +107,8 @@ export class FollowController implements ReactiveController {
     if (this.replicaId === undefined || session === undefined) return nothing;
     const { name } = session.writerOf(this.replicaId).profile;
     return html`<p class="following" data-following role="status">
-      ${frameWords.following(nameOf(name))}
-      <button type="button" @click=${() => this.#end()}>${frameWords.stopFollowing}</button>
+      ${frameStrings.following(nameOf(name))}
+      <button type="button" @click=${() => this.#end()}>${frameStrings.stopFollowing}</button>
     </p>`;
   }
   /** The line goes, and the button in it. */

@@ -10,7 +10,7 @@ import { isPurged } from '../../workspace/model/folders.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { FoldersController } from './folders-controller.ts';
 import { RowsController } from './rows-controller.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 
 /** What is in the trash, or what has been emptied from it. */
 type TrashList = 'deleted' | 'emptied';
@@ -47,7 +47,7 @@ export class RailTrash {
         this.#host.requestUpdate();
       }}
     >
-      <summary>${words.rail[this.#list]} <span class="count">${removed.length}</span></summary>
+      <summary>${strings.rail[this.#list]} <span class="count">${removed.length}</span></summary>
       <ul class="removed ${this.#list}">
         ${repeat(
           rows,
@@ -67,7 +67,7 @@ export class RailTrash {
             ),
           )}
       >
-        ${words.rail.empty}
+        ${strings.rail.empty}
       </button>
     </details>`;
   }
@@ -80,10 +80,10 @@ export class RailTrash {
         type="button"
         class="restore"
         ?hidden=${isReader}
-        aria-label=${words.rail.restoreOne(one.shown)}
+        aria-label=${strings.rail.restoreOne(one.shown)}
         @click=${() => tell(this.#host, 'document-restored', one.documentId)}
       >
-        ${words.rail.restore}
+        ${strings.rail.restore}
       </button>
     </li>`;
   }

@@ -3,7 +3,7 @@ import { css, html, nothing, type TemplateResult } from 'lit';
 import { commands, localKeys, sections } from './commands.ts';
 import { keyNames } from '../../ui/keys.ts';
 import { keyStyles } from '../../ui/keys.styles.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 
 function row(keys: string, does: string): TemplateResult {
   const presses = keyNames(keys).map(
@@ -27,7 +27,7 @@ export function shortcutList(): TemplateResult {
   return html`<div class="shortcuts">
     ${sections.map(section =>
       group(
-        words.sections[section],
+        strings.sections[section],
         commands.flatMap(({ section: of, keys, label }) =>
           of === section && keys !== undefined ? [row(keys, label)] : [],
         ),

@@ -4,7 +4,7 @@
  */
 import { t } from '../../ui/messages.ts';
 
-export const words = {
+export const strings = {
   close: t('workspace.close', 'Close'),
   copyOf: (title: string): string => t('workspace.copyOf', '{title} (copy)', { title }),
 

@@ -7,16 +7,16 @@ import { Following } from '../../ui/following.ts';
 import { watchFiles } from '../attachments/entrance.ts';
 import { load } from '../chunks.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import { styles } from './ws-rail.styles.ts';
 import { tell } from '../../ui/tell.ts';
-import { frameWords } from '../session/frame-strings.ts';
+import { frameStrings } from '../session/frame-strings.ts';
 
 /** `name`: shows only files of that name. */
 export function openFiles(host: HTMLElement, session: SpaceSession, name?: string): void {
   load.attachments().then(
     ({ showFiles }) => showFiles(session, name),
-    () => tell(host, 'remark-made', frameWords.unloaded),
+    () => tell(host, 'remark-made', frameStrings.unloaded),
   );
 }
 
@@ -68,8 +68,8 @@ export class WsFilesItem extends LitElement {
       aria-haspopup="dialog"
       @click=${() => openFiles(this, session)}
     >
-      ${icons.disk}<span class="title">${words.rail.attached}</span>
-      ${unsafe === 0 ? nothing : html`<small>${words.rail.unsafe(unsafe)}</small>`}
+      ${icons.disk}<span class="title">${strings.rail.attached}</span>
+      ${unsafe === 0 ? nothing : html`<small>${strings.rail.unsafe(unsafe)}</small>`}
     </button>`;
   }
 }

@@ -5,11 +5,11 @@ import { icons } from '../../ui/all-icons.ts';
 import { base } from '../../ui/base.styles.ts';
 import { Following } from '../../ui/following.ts';
 import { badge, badgeStyles } from '../news/news-controller.ts';
-import type { ListedSpace, SpaceShelf } from '../session/space-list-session.ts';
+import type { ListedSpace, SpaceList } from '../session/space-list-session.ts';
 import { hasNews, watchNews } from '../session/space-news.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import { styles as railStyles } from './ws-rail.styles.ts';
-import { isUntitled, shelfTitle } from '../documents/listed-title.ts';
+import { isUntitled, listedTitle } from '../documents/listed-title.ts';
 
 const styles = css`
   :host {
@@ -34,11 +34,11 @@ const isUsed = ({ spaceId, name, documents }: ListedSpace): boolean =>
 export class WsOtherSpaces extends LitElement {
   static override styles = [base, railStyles, badgeStyles, styles];
 
-  @property({ attribute: false }) shelf: SpaceShelf | undefined;
+  @property({ attribute: false }) spaceList: SpaceList | undefined;
   @state() private spaces: readonly ListedSpace[] = [];
-  readonly #following = new Following<SpaceShelf>(this, shelf => {
+  readonly #following = new Following<SpaceList>(this, spaceList => {
     const ended = new AbortController();
-    const read = (): void => void shelf.spaces().then(spaces => (this.spaces = spaces), console.warn);
+    const read = (): void => void spaceList.spaces().then(spaces => (this.spaces = spaces), console.warn);
     // Spaces are added in other tabs, and in Settings.
     for (const type of ['focus', 'hashchange']) addEventListener(type, read, ended);
     ended.signal.addEventListener(
@@ -50,14 +50,14 @@ export class WsOtherSpaces extends LitElement {
   });
 
   protected override willUpdate(): void {
-    if (this.shelf !== undefined) this.#following.follow(this.shelf);
+    if (this.spaceList !== undefined) this.#following.follow(this.spaceList);
   }
 
   override render(): TemplateResult | typeof nothing {
     const others = this.spaces.filter(space => !space.isOpen && isUsed(space));
     if (others.length === 0) return nothing;
     return html`<nav aria-labelledby="title">
-      <h2 id="title">${words.rail.otherSpaces}</h2>
+      <h2 id="title">${strings.rail.otherSpaces}</h2>
       <ul>
         ${others.map(itemOf)}
       </ul>
@@ -68,8 +68,8 @@ export class WsOtherSpaces extends LitElement {
 function itemOf({ spaceId, href, name }: ListedSpace): TemplateResult {
   const isNew = hasNews(spaceId);
   return html`<li>
-    <a class="item" href=${href} aria-description=${isNew ? words.home.news : nothing}
-      >${icons.people}<span class="title">${shelfTitle(name)}</span>${isNew ? badge(0) : nothing}</a
+    <a class="item" href=${href} aria-description=${isNew ? strings.home.news : nothing}
+      >${icons.people}<span class="title">${listedTitle(name)}</span>${isNew ? badge(0) : nothing}</a
     >
   </li>`;
 }

@@ -11,7 +11,7 @@ import { icons } from '../../ui/all-icons.ts';
 import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
 import { dialogStyles } from '../../ui/dialog.styles.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import { styles } from './ws-palette.styles.ts';
 import { showModal } from '../../ui/back.ts';
 
@@ -60,7 +60,7 @@ export class WsPalette extends LitElement {
     const { typed } = this;
     const all: Item[] = [
       ...this.listed.map(document => ({
-        section: words.palette.documents,
+        section: strings.palette.documents,
         isDocument: true,
         label: document.shown,
         icon: icons[iconOf(document.kind)],
@@ -72,12 +72,12 @@ export class WsPalette extends LitElement {
           const run = this.actions[id];
           return run === undefined || id === 'palette'
             ? []
-            : [{ section: words.sections[section], label, icon: icons[icon], keys, also, run }];
+            : [{ section: strings.sections[section], label, icon: icons[icon], keys, also, run }];
         }),
       ...(this.actions['new-page'] === undefined ? [] : templates).map(template => ({
-        section: words.sections.new,
+        section: strings.sections.new,
         label: template.label,
-        also: `${words.palette.templateKeywords} ${template.about}`,
+        also: `${strings.palette.templateKeywords} ${template.about}`,
         icon: icons[iconOf(template.kind)],
         run: () => tell(this, 'template-chosen', template),
       })),
@@ -94,8 +94,8 @@ export class WsPalette extends LitElement {
     return [
       ...grouped(firstOf(found)),
       {
-        section: words.palette.everywhere,
-        label: words.palette.searchFor(typed),
+        section: strings.palette.everywhere,
+        label: strings.palette.searchFor(typed),
         icon: icons.search,
         run: () => tell(this, 'search-chosen', typed),
       },
@@ -132,17 +132,21 @@ export class WsPalette extends LitElement {
   override render(): TemplateResult {
     const items = this.open ? this.#items : [];
     let section = '';
-    return html`<dialog closedby="any" aria-label=${words.palette.label} @close=${() => (this.open = false)}>
+    return html`<dialog
+      closedby="any"
+      aria-label=${strings.palette.label}
+      @close=${() => (this.open = false)}
+    >
       <div class="field">
         ${icons.search}
         <input
           role="combobox"
-          aria-label=${words.palette.field}
+          aria-label=${strings.palette.field}
           aria-expanded="true"
           aria-controls="list"
           aria-autocomplete="list"
           aria-activedescendant=${items.length === 0 ? nothing : `item-${String(this.chosen)}`}
-          placeholder=${words.palette.placeholder}
+          placeholder=${strings.palette.placeholder}
           autocomplete="off"
           spellcheck="false"
           @input=${(event: Event) => {
@@ -152,7 +156,7 @@ export class WsPalette extends LitElement {
           @keydown=${(event: KeyboardEvent) => this.#key(event, items)}
         />
       </div>
-      <div id="list" role="listbox" aria-label=${words.palette.label} tabindex="-1">
+      <div id="list" role="listbox" aria-label=${strings.palette.label} tabindex="-1">
         ${items.map((item, index) => {
           const heading =
             item.section === section ? nothing : html`<p role="presentation">${item.section}</p>`;
@@ -177,7 +181,7 @@ export class WsPalette extends LitElement {
 function firstOf(found: readonly Item[]): readonly Item[] {
   const documents = found.filter(({ isDocument }) => isDocument === true);
   if (documents.length <= foundMax) return found;
-  const section = words.palette.firstOf(foundMax, documents.length);
+  const section = strings.palette.firstOf(foundMax, documents.length);
   const first = new Set(documents.slice(0, foundMax));
   return found
     .filter(item => item.isDocument !== true || first.has(item))

@@ -9,7 +9,7 @@ import type { PageSession, ValuesSession } from '../session/document-session.ts'
 import type { SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
-import { words } from '../people/strings.ts';
+import { strings } from '../people/strings.ts';
 import { styles } from './ws-panel.styles.ts';
 import type { DocumentId } from '../../base/ids.ts';
 import type { Draft } from '../comments/comment-drafts.ts';
@@ -18,7 +18,7 @@ import type { Past } from '../history/named-versions.ts';
 import { badge, badgeStyles, NewsController } from '../news/news-controller.ts';
 import '../people/ws-people.ts';
 
-const { tabs } = words;
+const { tabs } = strings;
 export type PanelTab = keyof typeof tabs;
 const tabNames = Object.keys(tabs) as PanelTab[];
 
@@ -139,12 +139,12 @@ export class WsPanel extends LitElement {
   }
 
   override render(): TemplateResult {
-    return html`<aside aria-label=${words.beside}>
+    return html`<aside aria-label=${strings.beside}>
       <div class="head">
         <div
           class="tabs"
           role="tablist"
-          aria-label=${words.beside}
+          aria-label=${strings.beside}
           @keydown=${(event: KeyboardEvent) => void this.#key(event)}
         >
           ${this.#tabs.map(
@@ -155,7 +155,7 @@ export class WsPanel extends LitElement {
                 id=${name}
                 aria-selected=${name === this.tab ? 'true' : 'false'}
                 aria-controls="contents"
-                title=${name === 'comments' && this.#unread > 0 ? words.unread(this.#unread) : nothing}
+                title=${name === 'comments' && this.#unread > 0 ? strings.unread(this.#unread) : nothing}
                 tabindex=${name === this.tab ? 0 : -1}
                 @click=${() => this.show(name)}
               >
@@ -164,7 +164,7 @@ export class WsPanel extends LitElement {
           )}
         </div>
         <button type="button" class="close" @click=${() => tell(this, 'people-closed')}>
-          ${icons.close}<span class="sr-only">${words.close}</span>
+          ${icons.close}<span class="sr-only">${strings.close}</span>
         </button>
       </div>
       <div id="contents" role="tabpanel" aria-labelledby=${this.tab}>${this.#contents()}</div>

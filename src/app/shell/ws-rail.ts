@@ -17,8 +17,8 @@ import { badge, badgeStyles, NewsController } from '../news/news-controller.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
-import { menuWords } from '../../ui/menu-strings.ts';
-import { words } from './strings.ts';
+import { menuStrings } from '../../ui/menu-strings.ts';
+import { strings } from './strings.ts';
 import { styles } from './ws-rail.styles.ts';
 import '../../ui/ws-menu.ts';
 import './ws-other-spaces.ts';
@@ -31,8 +31,8 @@ import { storedTitle } from '../documents/stored-title.ts';
 import { titleOf } from '../../workspace/model/titles.ts';
 import { openFiles } from './ws-files-item.ts';
 import { duplicate } from './duplicate.ts';
-import { frameWords } from '../session/frame-strings.ts';
-import { canHaveGuests, guestLinkWords, openGuestLink } from '../documents/guest-links.ts';
+import { frameStrings } from '../session/frame-strings.ts';
+import { canHaveGuests, guestLinkStrings, openGuestLink } from '../documents/guest-links.ts';
 import { Following } from '../../ui/following.ts';
 import { guideHref } from '../session/guide-link.ts';
 
@@ -41,10 +41,10 @@ const dragType = 'application/x-peerloom-document';
 
 /** The browser follows the links; everything else that people do here is a command. */
 function groupOf(id: CommandId): string {
-  if (id.startsWith('new-')) return menuWords.create;
-  if (id.startsWith('import')) return menuWords.import;
-  if (id.startsWith('move-')) return menuWords.arrange;
-  return id === 'print' || id === 'export' ? menuWords.share : menuWords.change;
+  if (id.startsWith('new-')) return menuStrings.create;
+  if (id.startsWith('import')) return menuStrings.import;
+  if (id.startsWith('move-')) return menuStrings.arrange;
+  return id === 'print' || id === 'export' ? menuStrings.share : menuStrings.change;
 }
 
 @customElement('ws-rail')
@@ -110,7 +110,7 @@ export class WsRail extends LitElement {
   duplicate(document: ListedDocument): void {
     if (this.session)
       duplicate(this.session, document, this.view?.documents ?? []).catch(() =>
-        tell(this, 'remark-made', frameWords.unloaded),
+        tell(this, 'remark-made', frameStrings.unloaded),
       );
   }
   chooseFiles(): void {
@@ -159,7 +159,7 @@ export class WsRail extends LitElement {
         write: (text, typing) => stored.write(text.trim() === firstLine ? '' : text, typing),
       },
       {
-        label: words.rail.documentName,
+        label: strings.rail.documentName,
         className: 'rename',
         isRequired: true,
         isCancellable: true,
@@ -238,8 +238,8 @@ export class WsRail extends LitElement {
   readonly #newItems = (): readonly MenuItem[] => [
     ...this.#menu(),
     {
-      label: words.rail.newFolder,
-      group: menuWords.create,
+      label: strings.rail.newFolder,
+      group: menuStrings.create,
       icon: icons.plus,
       run: () => this.#folders.ask(({ askNewFolder }, catalogue) => askNewFolder(catalogue)),
     },
@@ -249,13 +249,19 @@ export class WsRail extends LitElement {
     const { session } = this;
     const forGuests =
       session && canHaveGuests(session, document)
-        ? [{ label: guestLinkWords.open, group: menuWords.share, run: () => openGuestLink(this, document) }]
+        ? [
+            {
+              label: guestLinkStrings.open,
+              group: menuStrings.share,
+              run: () => openGuestLink(this, document),
+            },
+          ]
         : [];
     const items = this.#menu(document).toSpliced(-1, 0, ...forGuests);
     if (this.#isReader || !this.#folders.hasFolders) return items;
     return items.toSpliced(-1, 0, {
       ...this.#folders.moveItem(documentId, shown, this.#folders.rowOf(documentId)?.parent),
-      group: menuWords.arrange,
+      group: menuStrings.arrange,
     });
   }
 
@@ -369,15 +375,15 @@ export class WsRail extends LitElement {
         title=${shown}
         draggable=${this.#isReader ? 'false' : 'true'}
         aria-current=${current ? 'page' : nothing}
-        aria-description=${unseen === undefined ? nothing : words.rail.unseen(unseen)}
+        aria-description=${unseen === undefined ? nothing : strings.rail.unseen(unseen)}
         aria-keyshortcuts=${this.#isReader ? nothing : 'F2 Alt+ArrowUp Alt+ArrowDown Delete'}
         @click=${() => tell(this, 'rail-left')}
         @keydown=${(event: KeyboardEvent) => this.#key(event, document)}
         @dragstart=${(event: DragEvent) => this.#dragStart(event, document)}
         >${icons[iconOf(kind)]}<span class="title">${shown}</span
-        >${this.withGuests.includes(documentId) ? html`<span role="img" title=${guestLinkWords.has} aria-label=${guestLinkWords.has}>${icons.share}</span>` : nothing}${unseen === undefined ? nothing : badge(unseen)}</a
+        >${this.withGuests.includes(documentId) ? html`<span role="img" title=${guestLinkStrings.has} aria-label=${guestLinkStrings.has}>${icons.share}</span>` : nothing}${unseen === undefined ? nothing : badge(unseen)}</a
       >
-      <ws-menu label=${words.rail.more(shown)} .items=${() => this.#documentItems(document)}
+      <ws-menu label=${strings.rail.more(shown)} .items=${() => this.#documentItems(document)}
         >${icons.more}</ws-menu
       >
     </li>`;
@@ -391,16 +397,16 @@ export class WsRail extends LitElement {
     const { documents } = view;
     this.#shown = this.#folders.rows(session, documents);
     const [first] = documents;
-    return html`<nav aria-label=${words.rail.documents}>
+    return html`<nav aria-label=${strings.rail.documents}>
         ${
           this.#isReader && view.name === ''
             ? nothing
             : field(storedTitle(session, {}), {
-                label: words.rail.spaceName,
+                label: strings.rail.spaceName,
                 className: 'space',
                 placeholder:
                   first === undefined || storedTitleOf(first) === kinds.page.storedUntitled
-                    ? words.rail.nameSpace
+                    ? strings.rail.nameSpace
                     : first.shown,
                 isReadOnly: this.#isReader,
               })
@@ -410,7 +416,7 @@ export class WsRail extends LitElement {
           type="file"
           multiple
           hidden
-          aria-label=${words.rail.files}
+          aria-label=${strings.rail.files}
           @change=${this.#chosen}
         />
         <input
@@ -418,7 +424,7 @@ export class WsRail extends LitElement {
           type="file"
           webkitdirectory
           hidden
-          aria-label=${words.rail.folder}
+          aria-label=${strings.rail.folder}
           @change=${this.#chosen}
         />
         <ws-search
@@ -427,8 +433,8 @@ export class WsRail extends LitElement {
           @search-typed=${(event: CustomEvent<boolean>) => (this.searching = event.detail)}
         ></ws-search>
         <div class="head" ?hidden=${this.searching}>
-          <h2>${words.rail.documents}</h2>
-          <ws-menu class="new" ?hidden=${this.#isReader} label=${words.rail.create} .items=${this.#newItems}
+          <h2>${strings.rail.documents}</h2>
+          <ws-menu class="new" ?hidden=${this.#isReader} label=${strings.rail.create} .items=${this.#newItems}
             >${icons.plus}</ws-menu
           >
         </div>
@@ -443,15 +449,15 @@ export class WsRail extends LitElement {
         </ul>
         ${this.searching ? nothing : this.#trash.map(list => list.render(session, view))}
       </nav>
-      <ws-other-spaces .shelf=${session.shelf} ?hidden=${view.atHome}></ws-other-spaces>
+      <ws-other-spaces .spaceList=${session.spaceList} ?hidden=${view.atHome}></ws-other-spaces>
       <div class="foot">
         ${this.review && this.#reviewButton(this.review)}
         ${this.#news.news && html`<ws-news .session=${this.session} .view=${view}></ws-news>`}
         <ws-files-item .session=${this.session}></ws-files-item>
-        ${this.#link(homeHref, icons.home, words.rail.spaces, view.atHome)}
-        ${this.#link(settingsHref, icons.settings, words.rail.settings, view.atSettings)}
+        ${this.#link(homeHref, icons.home, strings.rail.spaces, view.atHome)}
+        ${this.#link(settingsHref, icons.settings, strings.rail.settings, view.atSettings)}
         <a class="item home" href=${guideHref} target="_blank"
-          >${icons.help}<span class="title">${words.rail.help}</span></a
+          >${icons.help}<span class="title">${strings.rail.help}</span></a
         >
       </div>`;
   }
@@ -462,7 +468,7 @@ export class WsRail extends LitElement {
       review();
     };
     return html`<button type="button" class="item home" @click=${open}>
-      ${icons.kept}<span class="title">${words.rail.review}</span>
+      ${icons.kept}<span class="title">${strings.rail.review}</span>
     </button>`;
   }
 

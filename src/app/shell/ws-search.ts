@@ -14,7 +14,7 @@ import type { SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
 import { isApple, keyNames } from '../../ui/keys.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import { styles } from './ws-search.styles.ts';
 import { listedFiles } from '../attachments/listed-files.ts';
 import { openFiles } from './ws-files-item.ts';
@@ -157,8 +157,8 @@ export class WsSearch extends LitElement {
         ${icons.search}
         <input
           type="search"
-          aria-label=${words.search.label}
-          placeholder=${words.search.placeholder}
+          aria-label=${strings.search.label}
+          placeholder=${strings.search.placeholder}
           autocomplete="off"
           spellcheck="false"
           enterkeyhint="search"
@@ -168,7 +168,7 @@ export class WsSearch extends LitElement {
           this.typed === ''
             ? nothing
             : html`<button type="button" class="clear" @click=${() => this.#clear()}>
-                ${icons.close}<span class="sr-only">${words.search.clear}</span>
+                ${icons.close}<span class="sr-only">${strings.search.clear}</span>
               </button>`
         }
       </label>
@@ -209,7 +209,7 @@ export class WsSearch extends LitElement {
     ${
       total > found.length
         ? html`<button type="button" class="button quiet" @click=${() => void this.#showMore()}>
-            ${words.search.more(total - found.length)}
+            ${strings.search.more(total - found.length)}
           </button>`
         : nothing
     }`;
@@ -229,20 +229,20 @@ export class WsSearch extends LitElement {
     return html`<button
       type="button"
       class="commands"
-      title=${words.search.commands}
+      title=${strings.search.commands}
       aria-haspopup="dialog"
       @click=${() => tell(this, 'commands-pressed')}
     >
-      <span class="sr-only">${words.search.commands}</span
+      <span class="sr-only">${strings.search.commands}</span
       ><span class="keys">${keys.join(isApple ? '' : ' ')}</span>${icons.more}
     </button>`;
   }
 
   #said(): string {
-    if (this.failed) return words.search.failed;
+    if (this.failed) return strings.search.failed;
     if (this.findings === undefined) return '';
     const total = this.findings.total + this.#files.length;
-    return total === 0 ? words.search.nothing(this.typed) : words.search.found(total);
+    return total === 0 ? strings.search.nothing(this.typed) : strings.search.found(total);
   }
 
   readonly #choose = (event: MouseEvent, { key, from, to }: Found, document: ListedDocument): void => {

@@ -6,7 +6,7 @@ import { shortcutList } from './shortcut-list.ts';
 import { base } from '../../ui/base.styles.ts';
 import { dialogStyles } from '../../ui/dialog.styles.ts';
 import { guideLink } from '../session/guide-link.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import { styles } from './ws-shortcuts.styles.ts';
 import { showModal } from '../../ui/back.ts';
 
@@ -25,9 +25,9 @@ export class WsShortcuts extends LitElement {
   override render(): TemplateResult {
     return html`<dialog closedby="any" aria-labelledby="title" tabindex="-1">
       <div class="head">
-        <h2 id="title">${words.shortcuts}</h2>
+        <h2 id="title">${strings.shortcuts}</h2>
         <button type="button" class="close" @click=${() => this.dialog.close()}>
-          ${icons.close}<span class="sr-only">${words.close}</span>
+          ${icons.close}<span class="sr-only">${strings.close}</span>
         </button>
       </div>
       <p>${guideLink}</p>

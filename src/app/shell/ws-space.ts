@@ -21,7 +21,7 @@ import type { WsNetwork } from '../network/ws-network.ts';
 import { FollowController } from './follow-controller.ts';
 import { listenForPersons } from '../people/person-listener.ts';
 import type { WsPanel } from './ws-panel.ts';
-import { GuestController } from '../sharing/joiner-controller.ts';
+import { JoinerController } from '../sharing/joiner-controller.ts';
 import type { WsShare } from '../sharing/ws-share.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { notices } from '../status/notices.ts';
@@ -32,7 +32,7 @@ import type { CommandActions, CommandId } from './commands.ts';
 import { DocumentsController, type ListedDocument } from '../documents/documents-controller.ts';
 import { ReviewController } from './review-controller.ts';
 import { PanelsController } from './panels-controller.ts';
-import { frameWords } from '../session/frame-strings.ts';
+import { frameStrings } from '../session/frame-strings.ts';
 import { SessionController, type SessionView } from '../session/session-controller.ts';
 import { actionsOf } from './space-actions.ts';
 import { loadToolsSoon } from './tools-soon.ts';
@@ -76,7 +76,7 @@ export class WsSpace extends LitElement {
   readonly #panels = new PanelsController(this);
   readonly #remarks = new RemarkController(this);
   readonly #navigation = new NavigationController(this, this.#documents, this.#panels);
-  readonly #guest = new GuestController(this, this.#documents, this.#remarks);
+  readonly #joiner = new JoinerController(this, this.#documents, this.#remarks);
   readonly #past = new PastController(this);
   readonly #author = new AuthorController(this);
   readonly #follow = new FollowController(this, this.#documents);
@@ -167,8 +167,9 @@ export class WsSpace extends LitElement {
     }
     // Notes use the editor too.
     if (!session.isReader && current?.kind !== 'page') preload('editor');
-    if (session.isReader || session.lockState() !== undefined) void lineIsFree().then(() => preload('locks'));
-    this.#guest.look(session, changed);
+    if (session.isReader || session.lockState() !== undefined)
+      void lineIsFree().then(() => preload('accessScreens'));
+    this.#joiner.look(session, changed);
     if (!isCramped && (this.joining || hasCompany(this.#status.view))) this.#panels.greet();
   }
 
@@ -192,13 +193,13 @@ export class WsSpace extends LitElement {
     const hadFocus = this.page?.matches(':focus-within') === true;
     this.#renderPage();
     // The caret disappeared with the page.
-    if (hadFocus && this.#guest.isWaiting)
+    if (hadFocus && this.#joiner.isWaiting)
       void this.updateComplete.then(() => this.renderRoot.querySelector('ws-waiting')?.focus());
     this.#navigation.arrive();
   }
 
   get #title(): string {
-    return this.#guest.isWaiting ? frameWords.waiting : this.#documents.title;
+    return this.#joiner.isWaiting ? frameStrings.waiting : this.#documents.title;
   }
 
   /**
@@ -210,7 +211,7 @@ export class WsSpace extends LitElement {
     if (session === undefined || this.#documents.view === undefined) return;
     const isCovered = this.#past.past !== undefined || this.#review.isOpen || this.#panels.cover;
     render(
-      page === undefined || this.#guest.isWaiting
+      page === undefined || this.#joiner.isWaiting
         ? nothing
         : html`<ws-page
             ?inert=${isCovered}
@@ -233,8 +234,8 @@ export class WsSpace extends LitElement {
     const { kind, documentId, title } = view.current;
     const screen = kind === 'unknown' ? undefined : kinds[kind].screen;
     if (screen === undefined || view.atHome || view.atSettings || !isReadable(view))
-      return this.#loading.show(load.places, ({ shownPlace }) =>
-        shownPlace({
+      return this.#loading.show(load.emptyScreens, ({ emptyScreen }) =>
+        emptyScreen({
           session,
           view,
           status: this.#status.view,
@@ -263,7 +264,8 @@ export class WsSpace extends LitElement {
   /** Nothing is written or made here yet, and nobody else's is awaited. */
   #renderWelcome(session: SpaceSession): TemplateResult | typeof nothing {
     const { view, page } = this.#documents;
-    if (page !== session.firstPage || session.isReader || this.joining || this.#guest.isGuest) return nothing;
+    if (page !== session.firstPage || session.isReader || this.joining || this.#joiner.isJoiner)
+      return nothing;
     if (
       view?.documents.length !== 1 ||
       view.name !== '' ||
@@ -286,7 +288,7 @@ export class WsSpace extends LitElement {
       case 'open':
         return html`<ws-network .view=${view} .session=${session}></ws-network>`;
       case 'failed':
-        return failed(frameWords.networkFailed, () => void this.#panels.showNetwork(true));
+        return failed(frameStrings.networkFailed, () => void this.#panels.showNetwork(true));
       default:
         return assertNever(this.#panels.network);
     }
@@ -297,7 +299,7 @@ export class WsSpace extends LitElement {
     const { view } = this.#status;
     if (session === undefined || view === undefined) return nothing;
     const { page, view: documents } = this.#documents;
-    const isWaiting = this.#guest.isWaiting;
+    const isWaiting = this.#joiner.isWaiting;
     const isElsewhere = documents?.atHome === true || documents?.atSettings === true;
     return html`
       <ws-topbar
@@ -369,10 +371,10 @@ export class WsSpace extends LitElement {
         .following=${this.#follow.replicaId}
         .past=${this.#past.past}
         ?joining=${this.joining}
-        ?guest=${this.#guest.isGuest}
+        ?guest=${this.#joiner.isJoiner}
         ?hidden=${!this.#panels.people || isWaiting || isElsewhere}
       ></ws-panel>
-      ${this.besideFailed ? failed(frameWords.besideFailed, () => this.#loadBeside()) : nothing}
+      ${this.besideFailed ? failed(frameStrings.besideFailed, () => this.#loadBeside()) : nothing}
       ${this.#renderNetwork(session, view)}
       <ws-tools
         .session=${session}
@@ -401,7 +403,7 @@ function hasCompany(view: SessionView | undefined): boolean {
 const failed = (words: string, again: () => void): TemplateResult =>
   html`<p class="failed" role="alert">
     ${words}
-    <button type="button" class="button" @click=${again}>${frameWords.tryAgain}</button>
+    <button type="button" class="button" @click=${again}>${frameStrings.tryAgain}</button>
   </p>`;
 
 declare global {

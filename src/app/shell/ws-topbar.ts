@@ -11,7 +11,7 @@ import { base, brand } from '../../ui/base.styles.ts';
 import { MediaController, phone } from '../../ui/media-controller.ts';
 import { tell } from '../../ui/tell.ts';
 import { homeHref } from '../session/route.ts';
-import { frameWords as words } from '../session/frame-strings.ts';
+import { frameStrings as words } from '../session/frame-strings.ts';
 import { styles } from './ws-topbar.styles.ts';
 import '../people/ws-avatar.ts';
 import '../status/ws-pill.ts';

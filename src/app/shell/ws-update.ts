@@ -4,14 +4,14 @@ import { customElement, property } from 'lit/decorators.js';
 import { base } from '../../ui/base.styles.ts';
 import { styles } from './ws-update.styles.ts';
 import { keepOffTypedLine } from '../../ui/typing.ts';
-import { frameWords } from '../session/frame-strings.ts';
+import { frameStrings } from '../session/frame-strings.ts';
 
 @customElement('ws-update')
 export class WsUpdate extends LitElement {
   static override styles = [base, styles];
 
   @property({ attribute: false }) apply: () => void = () => undefined;
-  @property() message = frameWords.newVersion;
+  @property() message = frameStrings.newVersion;
 
   constructor() {
     super();
@@ -21,8 +21,10 @@ export class WsUpdate extends LitElement {
   override render(): TemplateResult {
     return html`<div class="toast">
       <p role="status">${this.message}</p>
-      <button type="button" class="button primary" @click=${() => this.apply()}>${frameWords.reload}</button>
-      <button type="button" class="button quiet" @click=${() => this.remove()}>${frameWords.later}</button>
+      <button type="button" class="button primary" @click=${() => this.apply()}>
+        ${frameStrings.reload}
+      </button>
+      <button type="button" class="button quiet" @click=${() => this.remove()}>${frameStrings.later}</button>
     </div>`;
   }
 }

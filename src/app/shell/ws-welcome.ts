@@ -10,7 +10,7 @@ import type { SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
 import { Following } from '../../ui/following.ts';
 import type { CommandActions } from './commands.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import { styles } from './ws-welcome.styles.ts';
 
 @customElement('ws-welcome')
@@ -40,8 +40,8 @@ export class WsWelcome extends LitElement {
 
   override render(): TemplateResult | typeof nothing {
     if (this.session?.page.text() !== '') return nothing;
-    const { lead, about, begin, meeting, packing, board, poll, bookings, lab } = words.welcome;
-    return html`<section aria-label=${words.welcome.label}>
+    const { lead, about, begin, meeting, packing, board, poll, bookings, lab } = strings.welcome;
+    return html`<section aria-label=${strings.welcome.label}>
       <p><b>${lead}</b> ${about}</p>
       <p class="ways">
         ${begin}
@@ -51,7 +51,7 @@ export class WsWelcome extends LitElement {
         <button type="button" @click=${() => this.actions()['new-poll']?.()}>${poll}</button>
         <button type="button" @click=${() => this.actions()['new-bookings']?.()}>${bookings}</button>
       </p>
-      <p><a href="${settingsHref}/add/">${words.welcome.recover}</a></p>
+      <p><a href="${settingsHref}/add/">${strings.welcome.recover}</a></p>
       <a href="lab.html" target="_blank">${lab}</a>
     </section>`;
   }

@@ -22,7 +22,7 @@ const atStart = (count: number): string =>
  * How many devices have everything. `missing`: changes that were shown here before, and that nobody
  * who is online has.
  */
-export function copiesWords({ holding, known, coming }: FullCopies, missing: number): string {
+export function copiesText({ holding, known, coming }: FullCopies, missing: number): string {
   if (missing > 0)
     return t(
       'copies.changeChangesYou',
@@ -54,7 +54,7 @@ interface Behind {
 /** More are counted. */
 const behindShown = 4;
 
-export function behindWords(behind: readonly Behind[]): string {
+export function behindText(behind: readonly Behind[]): string {
   const known = behind.filter(({ lacks }) => lacks !== undefined);
   const silent = behind.filter(({ lacks }) => lacks === undefined);
   const said = known
@@ -85,7 +85,7 @@ export function behindWords(behind: readonly Behind[]): string {
 }
 
 /** Of the others' full copies, how many no browser may clear. */
-export function protectedWords(others: readonly Pick<DeviceView, 'isProtected' | 'lacks'>[]): string {
+export function protectedText(others: readonly Pick<DeviceView, 'isProtected' | 'lacks'>[]): string {
   const safe = others.filter(({ isProtected, lacks }) => isProtected && lacks === 0).length;
   if (safe === 0) return '';
   return t(

@@ -1,11 +1,11 @@
 import { html, nothing, type TemplateResult } from 'lit';
-import { frameWords } from '../session/frame-strings.ts';
+import { frameStrings } from '../session/frame-strings.ts';
 
 /** An error's own text, which is technical and untranslated, folded away under the sentence that people read. */
 export function errorDetails(message = ''): TemplateResult | typeof nothing {
   if (message === '') return nothing;
   return html`<details>
-    <summary>${frameWords.details}</summary>
+    <summary>${frameStrings.details}</summary>
     <span translate="no">${message}</span>
   </details>`;
 }

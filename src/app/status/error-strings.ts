@@ -1,12 +1,12 @@
 /** What is said when an action throws. */
 import { html, type TemplateResult } from 'lit';
 import { errorMessage, isImportFailure } from '../../base/errors.ts';
-import { frameWords } from '../session/frame-strings.ts';
+import { frameStrings } from '../session/frame-strings.ts';
 import { errorDetails } from './error-details.ts';
 import { t } from '../../ui/messages.ts';
 
 function sentenceOf(error: unknown): string {
-  if (isImportFailure(error)) return frameWords.unloaded;
+  if (isImportFailure(error)) return frameStrings.unloaded;
   if (error instanceof Error && 'isHistoryAwaited' in error)
     return t(
       'error.historyAwaited',

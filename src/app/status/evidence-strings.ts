@@ -2,7 +2,7 @@
 import { assertNever } from '../../base/assert.ts';
 import type { Verification } from '../../replica/disk/snapshot-proof.ts';
 import type { SyncStatus } from '../../replica/status.ts';
-import { behindWords, copiesWords, protectedWords } from './copy-strings.ts';
+import { behindText, copiesText, protectedText } from './copy-strings.ts';
 import type { IconName } from '../../ui/all-icons.ts';
 import type { SessionView } from '../session/session-controller.ts';
 import type { Tone } from '../../ui/pill-strings.ts';
@@ -62,11 +62,11 @@ function copiesEvidence({ calm, devices, missing, mailbox }: Seen): Evidence {
     key: 'copies',
     icon: 'devices',
     tone: coming > 0 || known === 1 ? 'calm' : isAll ? 'safe' : 'waiting',
-    label: copiesWords(calm.copies, missing),
+    label: copiesText(calm.copies, missing),
     sentence:
       known === 1
         ? t('evidence.copies.sentence', 'Share it or back it up to have a second copy.')
-        : behindWords(behind.map(({ deviceId, lacks }) => ({ name: names.get(deviceId) ?? '', lacks }))),
+        : behindText(behind.map(({ deviceId, lacks }) => ({ name: names.get(deviceId) ?? '', lacks }))),
   };
 }
 
@@ -83,7 +83,7 @@ function diskEvidence({ calm: { keeping }, isProtected, devices }: Seen, isReade
       return {
         ...line,
         tone: 'safe',
-        sentence: `${saved} ${clearing} ${protectedWords(devices.others)}`.trim(),
+        sentence: `${saved} ${clearing} ${protectedText(devices.others)}`.trim(),
       };
     case 'keeping':
       return {
@@ -237,7 +237,7 @@ function serverEvidence({ signaling }: SyncStatus): Evidence {
   }
 }
 
-export const words = {
+export const strings = {
   network: t('evidence.network', 'Network'),
   networkView: t('evidence.networkView', 'Network view'),
   check: t('evidence.check', 'Check the connection'),

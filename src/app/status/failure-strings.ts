@@ -210,7 +210,7 @@ export function tooManyTabs(): Failure {
 }
 
 /** What people press on such a screen, and what became of a link that was to be copied. */
-export const failureWords = {
+export const failureStrings = {
   copy: t('failure.copy', 'Copy link'),
   copied: t('failure.copied', 'Link copied.'),
   refused: t('failure.refused', 'The browser refused to copy. Copy this link yourself:'),

@@ -1,6 +1,6 @@
 import { t } from '../../ui/messages.ts';
 
-export const words = {
+export const strings = {
   title: t('keepOpen.title', 'Keep this tab open.'),
   unsaved: t('keepOpen.unsaved', 'Your latest changes aren’t saved yet.'),
   unsent: t('keepOpen.unsent', 'Your latest changes haven’t reached the others yet.'),

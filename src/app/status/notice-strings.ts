@@ -83,7 +83,7 @@ export function notKeptSentences(reason: NotKeptReason, since: string): NoticeTe
 }
 
 /** What people press below the bar. */
-export const words = {
+export const strings = {
   goOn: t('status.goOn', 'Continue without them'),
   close: t('status.close', 'Close'),
   copyText: t('status.copyText', 'Copy the text'),

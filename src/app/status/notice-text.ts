@@ -1,11 +1,11 @@
 /** The text of a notice under the top bar. It must leave room for the page on a phone. */
 import { css, html, nothing, type TemplateResult } from 'lit';
-import { frameWords } from '../session/frame-strings.ts';
+import { frameStrings } from '../session/frame-strings.ts';
 
 /** `title` and `about` are one short sentence each. All that a person needs in order to answer is in those two. */
 export type NoticeText = readonly [title: string, about: string, ...details: string[]];
 
-export const detailsLabel = frameWords.details;
+export const detailsLabel = frameStrings.details;
 
 export function noticeDetails(details: readonly string[]): TemplateResult | typeof nothing {
   const text = details.join(' ').trim();

@@ -43,7 +43,7 @@ afterEach(() => {
 });
 
 test('tips wait for news and for each other, and each gets its turn', async () => {
-  session.plainLocks.show({ isFounder: false, founder: device(1), admins: [session.deviceId] });
+  session.plainAccess.show({ isFounder: false, founder: device(1), admins: [session.deviceId] });
   await open();
   offerCode(space().topbar, ignore);
   offerCompaction(space().topbar, session.storage, ignore);
@@ -58,13 +58,13 @@ test('tips wait for news and for each other, and each gets its turn', async () =
 });
 
 test('a full disk, an admin’s offer and a lost device never wait', { tags: 'rest' }, async () => {
-  session.plainLocks.show({ isFounder: false, founder: device(1), admins: [session.deviceId] });
+  session.plainAccess.show({ isFounder: false, founder: device(1), admins: [session.deviceId] });
   await open();
   offerCode(space().topbar, ignore);
   session.show(status({ type: 'not-kept', reason: 'full', changes: 2 }), []);
   await shows('Free up some space');
   await holdsBack('You’re now an admin');
-  session.plainLocks.show({
+  session.plainAccess.show({
     offer: { deviceId: device(1), name: 'Ana', wallMs: 1, devices: [device(1)], isByAdmin: true },
   });
   noticeBeside(space().topbar)({
@@ -80,9 +80,14 @@ test('a full disk, an admin’s offer and a lost device never wait', { tags: 're
 
 test('an unsent removal comes before older news about access', { tags: 'rest' }, async () => {
   const { deviceId } = session;
-  const view = { isLockPending: true, isLockHandedOver: false, pill: (said: unknown) => said, evidence: {} };
+  const view = {
+    isLockPending: true,
+    isAccessListHandedOver: false,
+    pill: (said: unknown) => said,
+    evidence: {},
+  };
   Object.assign(session, { mailbox: { view, status: view } });
-  session.plainLocks.show({
+  session.plainAccess.show({
     lock: { deviceId, name: 'Yoko', wallMs: 2, devices: [], keepsLink: false, isSeveral: false },
     removed: [device(2)],
     leftBehind: { deviceId: device(1), name: 'Ana', wallMs: 1, acceptedBy: undefined },
@@ -175,10 +180,10 @@ test('a notice says that the server slows changes, for as long as it does', { ta
 });
 
 test('the sidebar lists the other spaces that are in use, and marks their news', async () => {
-  const [own] = await session.shelf.spaces();
+  const [own] = await session.spaceList.spaces();
   const other = { ...own!, isOpen: false, documents: 1, spaceId: 'ab' as SpaceId, href: '#committee' };
   const blank = { ...other, spaceId: 'cd' as SpaceId, name: 'Untitled' };
-  vi.spyOn(session.shelf, 'spaces').mockResolvedValue([own!, { ...other, name: 'Committee' }, blank]);
+  vi.spyOn(session.spaceList, 'spaces').mockResolvedValue([own!, { ...other, name: 'Committee' }, blank]);
   await open();
   const link = page.getByRole('navigation', { name: 'Your other spaces' }).getByRole('link');
   await expect.element(link).toHaveAttribute('href', '#committee');

@@ -4,7 +4,7 @@ import { customElement, property } from 'lit/decorators.js';
 import { icons } from '../../ui/all-icons.ts';
 import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
-import { lostSentences, missingSentences, takenBackSentence, words } from './notice-strings.ts';
+import { lostSentences, missingSentences, takenBackSentence, strings } from './notice-strings.ts';
 import { styles } from './ws-arrears.styles.ts';
 
 @customElement('ws-arrears')
@@ -30,7 +30,7 @@ export class WsArrears extends LitElement {
       ${waits || this.lost ? icons.warning : icons.check}
       <p role="status"><b>${title}</b> ${body}</p>
       <button type="button" class="button" @click=${() => tell(this, 'arrears-dismissed')}>
-        ${waits ? words.goOn : words.close}
+        ${waits ? strings.goOn : strings.close}
       </button>
     </div>`;
   }

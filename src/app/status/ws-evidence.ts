@@ -2,7 +2,7 @@
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { live } from 'lit/directives/live.js';
-import { words, evidence, type Evidence } from './evidence-strings.ts';
+import { strings, evidence, type Evidence } from './evidence-strings.ts';
 import { icons } from '../../ui/all-icons.ts';
 import { base, tones } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
@@ -42,7 +42,7 @@ export class WsEvidence extends LitElement {
         key === 'network'
           ? html`<dd class="lever">
               <ws-switch
-                label=${words.network}
+                label=${strings.network}
                 .checked=${live(networkSwitch)}
                 @change=${(event: Event) =>
                   tell(this, 'network-switched', (event.currentTarget as WsSwitch).checked)}
@@ -70,9 +70,9 @@ export class WsEvidence extends LitElement {
             tell(this, 'network-view-pressed');
           }}
         >
-          ${words.networkView}
+          ${strings.networkView}
         </button>
-        <a href=${connectionHref} @click=${() => this.#leave()}>${words.check}</a>
+        <a href=${connectionHref} @click=${() => this.#leave()}>${strings.check}</a>
       </p>
       <details>
         <summary>${detailsLabel}</summary>

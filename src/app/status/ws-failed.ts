@@ -3,7 +3,7 @@ import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
 import { icons, mark, wordmark } from '../../ui/icons.ts';
 import { base, brand } from '../../ui/base.styles.ts';
-import { failureWords as words, type Failure, type Remedy } from './failure-strings.ts';
+import { failureStrings as words, type Failure, type Remedy } from './failure-strings.ts';
 import { notice } from './notice.styles.ts';
 import { errorDetails } from './error-details.ts';
 

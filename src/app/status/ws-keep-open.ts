@@ -4,7 +4,7 @@ import { customElement, state } from 'lit/decorators.js';
 import { base, tones } from '../../ui/base.styles.ts';
 import { icons } from '../../ui/icons.ts';
 import { closeRisks, type CloseRisk } from '../../ui/close-guards.ts';
-import { words } from './keep-open-strings.ts';
+import { strings } from './keep-open-strings.ts';
 
 /** A risk is shown once two checks in a row have found it. Most edits are saved and sent sooner. */
 const checkEveryMs = 500;
@@ -57,7 +57,7 @@ export class WsKeepOpen extends LitElement {
   override render(): TemplateResult | typeof nothing {
     if (this.risk === undefined) return nothing;
     return html`<p class="waiting" role="status">
-      ${icons.warning}<span><b>${words.title}</b> ${words[this.risk]}</span>
+      ${icons.warning}<span><b>${strings.title}</b> ${strings[this.risk]}</span>
     </p>`;
   }
 }

@@ -4,7 +4,7 @@ import { customElement, property, state } from 'lit/decorators.js';
 import { icons } from '../../ui/all-icons.ts';
 import { base } from '../../ui/base.styles.ts';
 import { timeOf } from '../../ui/format.ts';
-import { notKeptSentences, words } from './notice-strings.ts';
+import { notKeptSentences, strings } from './notice-strings.ts';
 import type { NotKeptReason } from '../../ui/pill-strings.ts';
 import { styles } from './ws-not-kept.styles.ts';
 import { detailsStyles, noticeText } from './notice-text.ts';
@@ -37,10 +37,10 @@ export class WsNotKept extends LitElement {
     return html`<div class="banner">
       ${icons.warning}
       <div role="alert">
-        ${noticeText(text)} ${this.copied === 'refused' ? html`<b>${words.copyRefused}</b>` : nothing}
+        ${noticeText(text)} ${this.copied === 'refused' ? html`<b>${strings.copyRefused}</b>` : nothing}
       </div>
       <button type="button" class="button" @click=${() => void this.#copy()}>
-        ${this.copied === 'copied' ? html`${icons.check}${words.copied}` : html`${icons.copy}${words.copyText}`}
+        ${this.copied === 'copied' ? html`${icons.check}${strings.copied}` : html`${icons.copy}${strings.copyText}`}
       </button>
     </div>`;
   }

@@ -7,7 +7,7 @@ import { customElement, property, query, state } from 'lit/decorators.js';
 import { icons } from '../../ui/icons.ts';
 import { base, tones } from '../../ui/base.styles.ts';
 import type { SessionView } from '../session/session-controller.ts';
-import { evidenceTitle, pillWords } from '../../ui/pill-strings.ts';
+import { evidenceTitle, pillStrings } from '../../ui/pill-strings.ts';
 import { styles } from './ws-pill.styles.ts';
 
 @customElement('ws-pill')
@@ -41,7 +41,7 @@ export class WsPill extends LitElement {
   override render(): TemplateResult | typeof nothing {
     const { view } = this;
     if (view === undefined) return nothing;
-    const said = pillWords(view.calm, this.joining, view);
+    const said = pillStrings(view.calm, this.joining, view);
     const { icon, tone, word, detail } = view.mailbox?.pill(said, view.calm) ?? said;
     return html`<button type="button" class="pill ${tone}" popovertarget="why">
         ${icons[icon]}

@@ -8,7 +8,7 @@ import type { KnownText } from '../../crdt/text/deleted-text.ts';
 import { idAt } from '../../crdt/text/id-range.ts';
 import { comparePoints, pointOf } from '../../crdt/text/points.ts';
 import type { Text } from '../../crdt/text/text.ts';
-import { cellKey, placeOfCharacter, type CellLabel } from '../../space/tables/labels.ts';
+import { cellKey, positionOfCharacter, type CellLabel } from '../../space/tables/labels.ts';
 import { keyOf } from '../../base/values.ts';
 import { nodeOf } from '../../workspace/model/edits.ts';
 import { addToReview, type ReviewEntry } from '../../workspace/model/review.ts';
@@ -45,7 +45,7 @@ export function displacedIn(text: Text, entries: readonly ReviewEntry[]): Displa
     if (first === undefined) continue;
     for (const { index, 0: character } of entry.text.matchAll(/[^]/gu)) {
       const id = text.extras?.restores.current(idAt(first, index)) ?? idAt(first, index);
-      if (placeOfCharacter(text, id)?.isShown === false)
+      if (positionOfCharacter(text, id)?.isShown === false)
         characters.set(opKey(id), { id, text: character, cell: { table, row, column } });
     }
   }

@@ -3,7 +3,7 @@
  * copy counts (src/crdt/text/restores.ts), so any of them can delete the others.
  */
 import type { OpId } from '../../crdt/context.ts';
-import { shownPlaces } from '../../crdt/text/shown-positions.ts';
+import { shownPositions } from '../../crdt/text/shown-positions.ts';
 import type { Text } from '../../crdt/text/text.ts';
 import type { TextTransaction } from '../../crdt/undo/text-transaction.ts';
 import { pipesOf } from '../../space/tables/labels.ts';
@@ -33,9 +33,9 @@ export function recordRestores(transaction: TextTransaction): void {
 export function deleteDuplicates(transaction: TextTransaction): void {
   const { text } = transaction;
   const duplicates = text.extras?.restores.duplicates ?? [];
-  if (shownPlaces(text, duplicates).length === 0) return;
+  if (shownPositions(text, duplicates).length === 0) return;
   const consents = consentsIn(text);
-  const places = shownPlaces(
+  const places = shownPositions(
     text,
     duplicates.filter(({ target }) => consents(target)),
   );

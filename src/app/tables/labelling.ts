@@ -2,7 +2,7 @@
 import { opKey, type OpId } from '../../crdt/context.ts';
 import { idAt, lengthOfRanges } from '../../crdt/text/id-range.ts';
 import type { TextTransaction } from '../../crdt/undo/text-transaction.ts';
-import type { Stretch } from '../../space/codemirror/composition.ts';
+import type { TextSpan } from '../../space/codemirror/composition.ts';
 import {
   LabelWriter,
   cellKey,
@@ -26,7 +26,7 @@ const nameOf = ({ replicaId, counter }: OpId): string =>
   replicaId.slice(0, 4) + replicaId.slice(-4) + counter.toString(36);
 
 /** Labels the tables that these ranges touch, by the present position of each cell. */
-export function labelTables(transaction: TextTransaction, ranges: readonly Stretch[]): void {
+export function labelTables(transaction: TextTransaction, ranges: readonly TextSpan[]): void {
   let reading = new LabelledTables(transaction.text);
   for (const lines of tablesIn(reading.markdown)) {
     const start = (lines[0]?.from ?? 0) - tableMargin;
@@ -93,7 +93,7 @@ function labelTable(
 }
 
 /** For each position, 1 if it lies in one of the ranges. */
-export function maskOf(length: number, ranges: readonly Stretch[]): Uint8Array {
+export function maskOf(length: number, ranges: readonly TextSpan[]): Uint8Array {
   const mask = new Uint8Array(length);
   for (const { from, to } of ranges) mask.fill(1, from, to);
   return mask;

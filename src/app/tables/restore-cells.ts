@@ -6,7 +6,7 @@ import {
   cellKey,
   delimiterRow,
   headRow,
-  placeOfCharacter,
+  positionOfCharacter,
   type CellLabel,
   type Pipe,
 } from '../../space/tables/labels.ts';
@@ -71,7 +71,7 @@ function restoreWords(transaction: TextTransaction, displaced: Displaced, wasSho
   }
   let end = reading.endOf(home);
   const isInPlace = pieces.every(({ id }) => {
-    const at = placeOfCharacter(text, id)?.at ?? 0;
+    const at = positionOfCharacter(text, id)?.at ?? 0;
     return home.at < at && at < end;
   });
   if (isInPlace && !wasShown) transaction.restore([...pieces]);

@@ -11,10 +11,10 @@ import type { TextEdit } from '../../crdt/undo/text-edit.ts';
 import type { TextTransaction } from '../../crdt/undo/text-transaction.ts';
 import { extentOf, movedUnitsMax, recentMovesOf, recordMove } from '../../space/pages/moves.ts';
 import type { Move, MovedLine } from '../../space/pages/moves.ts';
-import { placeOfCharacter } from '../../space/tables/labels.ts';
+import { positionOfCharacter } from '../../space/tables/labels.ts';
 
 const restoredAs = (text: Text, id: OpId): OpId => text.extras?.restores.current(id) ?? id;
-const isShown = (text: Text, id: OpId): boolean => placeOfCharacter(text, id)?.isShown === true;
+const isShown = (text: Text, id: OpId): boolean => positionOfCharacter(text, id)?.isShown === true;
 const idsOf = ({ target, length }: IdRange): OpId[] => Array.from({ length }, (_, n) => idAt(target, n));
 
 const rangeOf = ({ id, text }: KnownText): IdRange => ({ target: id, length: text.length });
@@ -103,7 +103,9 @@ export function recordMoveBack(transaction: TextTransaction, { lines }: UndoStep
     const chars = pairs
       .flatMap(({ source, copy }) => (source ? { source: copy, copy: restoredAs(text, source) } : []))
       .filter(({ copy }) => copy.replicaId === author && isShown(text, copy));
-    const [first, last] = [chars[0], chars.at(-1)].map(char => char && placeOfCharacter(text, char.copy)?.at);
+    const [first, last] = [chars[0], chars.at(-1)].map(
+      char => char && positionOfCharacter(text, char.copy)?.at,
+    );
     return first === undefined || last === undefined
       ? []
       : [{ from: to, to: extentOf(text, first, last + 1), chars }];

@@ -3,7 +3,7 @@ import { opKey } from '../../crdt/context.ts';
 import { knownText, type KnownText } from '../../crdt/text/deleted-text.ts';
 import { idAt } from '../../crdt/text/id-range.ts';
 import type { IdRange } from '../../crdt/text/messages.ts';
-import { shownPlaces } from '../../crdt/text/shown-positions.ts';
+import { shownPositions } from '../../crdt/text/shown-positions.ts';
 import type { Text } from '../../crdt/text/text.ts';
 import type { TextEdit } from '../../crdt/undo/text-edit.ts';
 import type { TextTransaction } from '../../crdt/undo/text-transaction.ts';
@@ -92,7 +92,7 @@ function wouldSplice(text: Text, piece: KnownText): boolean {
 /** What to take back of `edit`. Undefined if others have since replaced its value, or filled the cells that it added. */
 function adjusted(transaction: TextTransaction, edit: TextEdit): TextEdit | undefined {
   const { text } = transaction;
-  const places = shownPlaces(text, edit.inserted);
+  const places = shownPositions(text, edit.inserted);
   if (places.length === 0 && edit.inserted.length > 0 && edit.deleted.some(piece => wouldSplice(text, piece)))
     return undefined;
   const structural = places.filter(({ from, to }) => /[|\n]/.test(text.slice(from, to)));

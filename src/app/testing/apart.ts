@@ -7,7 +7,7 @@ import { TextHistory, type TextVersion } from '../../crdt/text/history.ts';
 import type { TextOp } from '../../crdt/text/messages.ts';
 import { Text } from '../../crdt/text/text.ts';
 import { TextVersions } from '../../crdt/text/versions.ts';
-import type { ApartStretch } from '../../replica/documents/text-timeline.ts';
+import type { ApartRange } from '../../replica/documents/text-timeline.ts';
 import { PlainPage, stamp } from './plain-page.ts';
 import { replica } from './plain-status.ts';
 
@@ -24,7 +24,7 @@ export interface ApartEdit {
 export function writtenApart(
   before: string,
   ...edits: readonly (readonly ApartEdit[])[]
-): { readonly page: PlainPage; readonly text: readonly ApartStretch[]; readonly alone: readonly string[] } {
+): { readonly page: PlainPage; readonly text: readonly ApartRange[]; readonly alone: readonly string[] } {
   const history = new TextHistory();
   const texts = edits.map((_edits, n) => new Text(replica(n), { next: 0 }, { stamp }));
   const [own] = texts;

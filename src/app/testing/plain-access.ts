@@ -2,7 +2,7 @@
 import type { Candidate, LockRefusal, LockState, Locks, NewLock } from '../../space/access/api.ts';
 import { device } from './plain-status.ts';
 
-export class PlainLocks implements Locks {
+export class PlainAccess implements Locks {
   state: LockState = {
     role: 'writer',
     isFounder: true,

@@ -1,6 +1,6 @@
 /** A page without a replica. It checks the edits, so a binding that drifts fails at once. */
 import type { IdRange, TextChange } from '../../crdt/text/messages.ts';
-import { shownPlaces, type ShownPlace } from '../../crdt/text/shown-positions.ts';
+import { shownPositions, type ShownPosition } from '../../crdt/text/shown-positions.ts';
 import { Text } from '../../crdt/text/text.ts';
 import type { TextEdit } from '../../crdt/undo/text-edit.ts';
 import { TextTransaction } from '../../crdt/undo/text-transaction.ts';
@@ -16,7 +16,7 @@ import type {
 } from '../session/document-session.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
 import type { RemoteCursor } from '../../space/codemirror/bound-text.ts';
-import { stretchesOf } from '../history/periods.ts';
+import { periodsOf } from '../history/periods.ts';
 import { replica } from './plain-status.ts';
 
 export function applyChanges(text: string, changes: readonly TextChange[]): string {
@@ -116,7 +116,7 @@ export class PlainPage implements PageSession {
     const { past } = this.history;
     return {
       people: new Set(past.map(({ replicaId }) => replicaId)).size,
-      changes: stretchesOf(past).length,
+      changes: periodsOf(past).length,
     };
   }
   text(): string {
@@ -164,19 +164,19 @@ export class PlainPage implements PageSession {
     this.onChange();
     return changes;
   }
-  takeBack(edit: TextEdit, isUndoable: boolean): TextEdit | undefined {
+  revertEdit(edit: TextEdit, isUndoable: boolean): TextEdit | undefined {
     const taken = this.#undo.takeBack(edit, isUndoable ? performance.now() : undefined);
     if (taken !== undefined) for (const notify of this.#readers) notify(taken.changes, undefined);
     this.onChange();
     return taken?.edit;
   }
-  shownPlaces(ids: readonly IdRange[]): readonly ShownPlace[] {
-    return shownPlaces(this.#text, ids);
+  shownPositions(ids: readonly IdRange[]): readonly ShownPosition[] {
+    return shownPositions(this.#text, ids);
   }
   anchorOf(from: number, to: number): TextAnchor {
     return { start: this.#text.relativePosition(from, 1), end: this.#text.relativePosition(to, -1) };
   }
-  placeOf({ start, end }: TextAnchor): { from: number; to: number } | undefined {
+  positionOf({ start, end }: TextAnchor): { from: number; to: number } | undefined {
     const [from, to] = [this.#text.indexOf(start), this.#text.indexOf(end)];
     return from === undefined || to === undefined ? undefined : { from, to: Math.max(from, to) };
   }

@@ -6,12 +6,12 @@ import { HybridLogicalClock } from '../../clocks/hybrid-logical-clock.ts';
 import { Document } from '../../crdt/document/document.ts';
 import { documentHref } from '../session/route.ts';
 import type { WishState } from '../../replica/raft-group/client.ts';
-import type { GroupView, RecoveryRefusal } from '../../replica/raft-group/view.ts';
-import type { HallWord } from '../session/lecture-state.ts';
+import type { RaftGroupView, RecoveryRefusal } from '../../replica/raft-group/view.ts';
+import type { LectureState } from '../session/lecture-state.ts';
 import type { Pill, SyncStatus } from '../../replica/status.ts';
 import type { LockState } from '../../space/access/api.ts';
 import type {
-  HallSession,
+  LectureSession,
   LastMinute,
   NetworkReading,
   NetworkSession,
@@ -20,12 +20,12 @@ import type {
 } from '../session/network-session.ts';
 import type { Merge, MergedPage } from '../session/merge-session.ts';
 import type { Met, Person, SpaceSession } from '../session/space-session.ts';
-import type { PersonSession, GroupSession } from '../session/raft-group-session.ts';
-import type { SpacePlace, SpaceShelf } from '../session/space-list-session.ts';
+import type { PersonSession, RaftGroupSession } from '../session/raft-group-session.ts';
+import type { LastPosition, SpaceList } from '../session/space-list-session.ts';
 import type { StorageSession } from '../session/storage-session.ts';
 import type { ValuesSession } from '../session/document-session.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
-import { PlainLocks } from './plain-access.ts';
+import { PlainAccess } from './plain-access.ts';
 import { PlainPage } from './plain-page.ts';
 import { device, onlyHere, replica, status } from './plain-status.ts';
 
@@ -102,14 +102,14 @@ export class PlainNetwork implements NetworkSession {
 }
 
 /** What others say of a lecture a test says. */
-export class PlainHall implements HallSession {
-  readonly others = new Map<ReplicaId, HallWord | undefined>();
-  said: HallWord | undefined;
+export class PlainLecture implements LectureSession {
+  readonly others = new Map<ReplicaId, LectureState | undefined>();
+  said: LectureState | undefined;
   company: ReadonlySet<ReplicaId> | undefined;
-  words(): ReadonlyMap<ReplicaId, HallWord | undefined> {
+  states(): ReadonlyMap<ReplicaId, LectureState | undefined> {
     return this.others;
   }
-  say(word: HallWord | undefined): void {
+  say(word: LectureState | undefined): void {
     this.said = word;
   }
   keepTo(company: ReadonlySet<ReplicaId> | undefined): void {
@@ -151,13 +151,13 @@ export class PlainPersons implements PersonSession {
     this.ours = this.ours.filter(one => one !== lost);
     return this.#say(`lost ${String(parseInt(lost, 16))}`);
   }
-  async release(wish: string, who: string): Promise<Uint8Array> {
-    this.releases.set(wish, who);
-    await this.#say(`release ${wish}`);
+  async release(requestId: string, who: string): Promise<Uint8Array> {
+    this.releases.set(requestId, who);
+    await this.#say(`release ${requestId}`);
     return Uint8Array.of(1);
   }
-  tracesOf(wishes: readonly { readonly name: string; readonly who: string }[]): readonly string[] {
-    return wishes.flatMap(({ name, who }) => {
+  tracesOf(requests: readonly { readonly name: string; readonly who: string }[]): readonly string[] {
+    return requests.flatMap(({ name, who }) => {
       const by = this.releases.get(name);
       return by === undefined ? [] : [`${who} had it. Released by ${by}`];
     });
@@ -165,9 +165,9 @@ export class PlainPersons implements PersonSession {
 }
 
 /** Three who decide, and what they decided is what a test says. */
-export class PlainGroup implements GroupSession {
-  current: GroupView | undefined = undefined;
-  readonly wishes = new Map<string, WishState>();
+export class PlainRaftGroup implements RaftGroupSession {
+  current: RaftGroupView | undefined = undefined;
+  readonly requests = new Map<string, WishState>();
   readonly placesOf = new Map<string, Map<number, string>>();
   /** True: there is room only for what has bookings already. */
   isFull = false;
@@ -175,10 +175,10 @@ export class PlainGroup implements GroupSession {
   recovered = 0;
   readonly #readers = new Set<() => void>();
 
-  view(): GroupView | undefined {
+  view(): RaftGroupView | undefined {
     return this.current;
   }
-  show(view: GroupView): void {
+  show(view: RaftGroupView): void {
     this.current = view;
     this.#tell();
   }
@@ -189,8 +189,8 @@ export class PlainGroup implements GroupSession {
     this.#readers.add(notify);
     return () => this.#readers.delete(notify);
   }
-  wish(wish: string): WishState | undefined {
-    return this.wishes.get(wish);
+  decisionOf(requestId: string): WishState | undefined {
+    return this.requests.get(requestId);
   }
   hasRoom(resource: string): boolean {
     return !this.isFull || this.placesOf.has(resource);
@@ -211,10 +211,10 @@ export class PlainGroup implements GroupSession {
   canRelease(one: DeviceId | undefined): boolean {
     return this.isFounder && one !== undefined && !this.ours.includes(one);
   }
-  tracesOf(wishes: readonly { readonly name: string; readonly who: string }[]): readonly string[] {
-    return this.persons?.tracesOf(wishes) ?? [];
+  tracesOf(requests: readonly { readonly name: string; readonly who: string }[]): readonly string[] {
+    return this.persons?.tracesOf(requests) ?? [];
   }
-  take(_resource: string, done: (wish: string | undefined) => void): void {
+  take(_resource: string, done: (requestId: string | undefined) => void): void {
     done(undefined);
   }
   quietDays(): undefined {
@@ -237,7 +237,7 @@ export class PlainGroup implements GroupSession {
 }
 
 export class PlainSession implements SpaceSession {
-  readonly group = new PlainGroup();
+  readonly group = new PlainRaftGroup();
   /** Before any virtual time. */
   readonly opening = { wallMs: 0, clock: new Map<ReplicaId, number>() };
   readonly spaceId = 'c0'.repeat(16) as SpaceId;
@@ -247,8 +247,8 @@ export class PlainSession implements SpaceSession {
   readonly recent = [];
   awaitedSince: 'now' | 'earlier' | undefined;
   readonly catalogue = new PlainValues();
-  readonly places: SpacePlace[] = [];
-  readonly shelf: SpaceShelf = {
+  readonly places: LastPosition[] = [];
+  readonly spaceList: SpaceList = {
     spaces: () =>
       Promise.resolve([
         {
@@ -278,7 +278,7 @@ export class PlainSession implements SpaceSession {
   readonly #pages = new Map<DocumentId, PlainPage>();
   readonly #values = new Map<DocumentId, PlainValues>();
   readonly network = new PlainNetwork();
-  readonly hall = new PlainHall();
+  readonly lecture = new PlainLecture();
   readonly calls: string[] = [];
   link = 'http://localhost:8080/#s=3q2-7wAAAAAAAAAAAAAAAA';
   #status: SyncStatus = status(onlyHere);
@@ -289,7 +289,7 @@ export class PlainSession implements SpaceSession {
   constructor(page: string | PlainPage = '') {
     this.page = typeof page === 'string' ? new PlainPage(page) : page;
     this.#keep(this.firstPage, this.page);
-    this.plainLocks.subscribe(() => this.#notify());
+    this.plainAccess.subscribe(() => this.#notify());
   }
   pageOf(documentId: DocumentId): PlainPage {
     return this.#pages.get(documentId) ?? this.#keep(documentId, new PlainPage());
@@ -313,7 +313,7 @@ export class PlainSession implements SpaceSession {
   changed(documentId: DocumentId): void {
     for (const notify of this.#documentReaders) notify(documentId);
   }
-  keepPlace(place: SpacePlace): void {
+  storePosition(place: LastPosition): void {
     this.places.push(place);
   }
   show(next: SyncStatus, names: readonly string[] = []): void {
@@ -322,7 +322,7 @@ export class PlainSession implements SpaceSession {
       replicaId: one.replicaId,
       profile: { name: names[index] ?? '', colour: index + 2 },
       self: false,
-      lectures: this.hall.others.get(one.replicaId)?.type === 'lectures',
+      lectures: this.lecture.others.get(one.replicaId)?.type === 'lectures',
     }));
     this.#notify();
   }
@@ -377,8 +377,8 @@ export class PlainSession implements SpaceSession {
   named(): ReturnType<SpaceSession['named']> {
     return this.logged;
   }
-  unshared: Awaited<ReturnType<SpaceSession['unsharedWords']>> = [];
-  unsharedWords(): ReturnType<SpaceSession['unsharedWords']> {
+  unshared: Awaited<ReturnType<SpaceSession['unsharedText']>> = [];
+  unsharedText(): ReturnType<SpaceSession['unsharedText']> {
     return Promise.resolve(this.unshared);
   }
   protected = true;
@@ -432,18 +432,18 @@ export class PlainSession implements SpaceSession {
   };
 
   shareLink(): string {
-    return this.isReader ? this.plainLocks.readingLink : this.link;
+    return this.isReader ? this.plainAccess.readingLink : this.link;
   }
-  readonly plainLocks = new PlainLocks(() => this.link);
+  readonly plainAccess = new PlainAccess(() => this.link);
   get isReader(): boolean {
-    return this.plainLocks.state.role === 'reader';
+    return this.plainAccess.state.role === 'reader';
   }
   lockState(): LockState | undefined {
-    return this.plainLocks.isKnown ? this.plainLocks.state : undefined;
+    return this.plainAccess.isKnown ? this.plainAccess.state : undefined;
   }
-  locks(): Promise<PlainLocks> {
-    if (!this.plainLocks.isKnown) this.plainLocks.show({});
-    return Promise.resolve(this.plainLocks);
+  locks(): Promise<PlainAccess> {
+    if (!this.plainAccess.isKnown) this.plainAccess.show({});
+    return Promise.resolve(this.plainAccess);
   }
   close(): void {
     this.#readers.clear();

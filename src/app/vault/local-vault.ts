@@ -17,9 +17,9 @@ import {
   entryOf,
   holdingOf,
   KeeperStopped,
-  needsLockFile,
+  needsAccessFile,
   needsNewKey,
-  type KeptSpace,
+  type StoredSpace,
 } from '../../space/vault/keeper.ts';
 import type { Network, Signer } from '../../space/vault/room.ts';
 import { VisitFailed } from '../../space/vault/visit.ts';
@@ -40,7 +40,7 @@ import type {
   VaultView,
 } from '../session/vault-session.ts';
 import { entryKey, notesKeyOf } from './vault-watch.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { acquire, inOneTab } from '../../space/runtime/frozen-tabs.ts';
 import { thisTab } from '../../space/tab/this-tab.ts';
@@ -48,7 +48,7 @@ import { thisTab } from '../../space/tab/this-tab.ts';
 const lookEveryMs = 2000;
 
 type Session = SpaceSession &
-  Pick<KeptSpace, 'replica' | 'keys' | 'driver'> & { readonly runtime: SpaceRuntime };
+  Pick<StoredSpace, 'replica' | 'keys' | 'driver'> & { readonly runtime: SpaceRuntime };
 
 const vaults = new WeakMap<SpaceSession, VaultSession>();
 
@@ -60,7 +60,7 @@ export function vaultOf(session: Session, device: Signer): VaultSession {
 
 class LocalVault implements VaultSession {
   readonly #session: Session;
-  readonly #space: KeptSpace;
+  readonly #space: StoredSpace;
   readonly #notes: LocalNotes;
   readonly #subscribers = new Set<() => void>();
   #say: (words: string) => void = () => undefined;
@@ -96,7 +96,7 @@ class LocalVault implements VaultSession {
         if (!this.#mayWrite()) this.#leave();
         return !this.#mayWrite();
       },
-      take: sealed => storage.take(new Blob([sealed])),
+      take: encrypted => storage.take(new Blob([encrypted])),
       entry: {
         get: () => catalogue.document.root.get(entryKey),
         set: value => catalogue.transact(({ root }) => root.set(entryKey, value)),
@@ -200,7 +200,7 @@ class LocalVault implements VaultSession {
       return { ok: false, reason: isSpaceLinkIn(text ?? '') ? 'space-link' : 'no-link' };
     const { keys } = this.#space;
     let taking: Promise<unknown> | undefined;
-    const take: KeptSpace['take'] = sealed => (taking = this.#space.take(sealed));
+    const take: StoredSpace['take'] = encrypted => (taking = this.#space.take(encrypted));
     const outcome = await this.#tried(signal =>
       asVisitor(this.#network(found.servers), found.vault, signal, async visit =>
         fetchFiles(visit, (await visit.list()).files, take),
@@ -226,7 +226,7 @@ class LocalVault implements VaultSession {
     const own = holdingOf(this.#space);
     const isRekeying = this.#entry?.mark !== own.mark || this.#entry.former.length > 0;
     return (
-      keeper === 'pending' || isRekeying || needsLockFile(this.#space) || isDue(receipt, own, Date.now())
+      keeper === 'pending' || isRekeying || needsAccessFile(this.#space) || isDue(receipt, own, Date.now())
     );
   }
   /** A tab that is about to open the space again has the keys from before a lock. */
@@ -290,7 +290,7 @@ class LocalVault implements VaultSession {
       [this.#entry, this.#isChecked] = [entry, true];
       if (entry?.host !== before?.host) this.#reading = this.#fault = undefined;
       else if (String(entry?.key) !== String(before?.key) && this.#keeper(undefined) === 'this')
-        this.#say(words.changedRemark);
+        this.#say(strings.changedRemark);
       this.#notify();
     });
   }

@@ -5,7 +5,7 @@ import type { VaultFault, VaultOutcome, VaultReading } from '../session/vault-se
 import { bold, boldWarning } from '../../ui/bold.ts';
 import { rich, t } from '../../ui/messages.ts';
 
-export const words = {
+export const strings = {
   about: t(
     'vault.about',
     'A vault keeps an encrypted backup of this space on a computer that can’t read it, such as a neighbour’s. If all your devices are lost, the space comes back from there. It doesn’t hold attached files.',
@@ -129,7 +129,7 @@ export function readingSentence({ files, bytes, bytesMax, newestMs }: VaultReadi
 
 const strange = t('vault.strange', 'The vault answered in a way that this version doesn’t understand.');
 
-export const faultWords: Readonly<Record<VaultFault, string>> = {
+export const faultStrings: Readonly<Record<VaultFault, string>> = {
   offline: t('vault.fault.offline', 'You’re offline, so the vault can’t be reached.'),
   'no-server': t('vault.fault.noServer', 'The server can’t be reached, so the vault can’t be found.'),
   away: t('vault.fault.away', 'The vault doesn’t answer. It may be switched off, or have a newer keep link.'),
@@ -164,7 +164,7 @@ export const faultWords: Readonly<Record<VaultFault, string>> = {
 };
 
 export function fetchedSentence(fetched: VaultOutcome<Fetched>): string {
-  if (!fetched.ok) return faultWords[fetched.reason];
+  if (!fetched.ok) return faultStrings[fetched.reason];
   const { added, refused, ageMs = 0 } = fetched;
   const got =
     added === 0

@@ -3,7 +3,7 @@ import { decodeKeepFragment } from '../../services/vault/link.ts';
 import { linkOf } from '../session/page-servers.ts';
 import { invitationHere, serversInvitedTo } from '../sharing/invitation.ts';
 import { invalidLink, type Failure, type Remedy } from '../status/failure-strings.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import './ws-vault.ts';
 
 export { vaultOf } from './local-vault.ts';
@@ -12,5 +12,5 @@ export { vaultOf } from './local-vault.ts';
 export function keepLinkOpened(own: Remedy): Failure {
   const fragment = invitationHere(location) ?? '';
   if (decodeKeepFragment(fragment) === undefined) return invalidLink(own);
-  return { ...words.opened, ways: [{ copy: linkOf(fragment, serversInvitedTo()) }, own] };
+  return { ...strings.opened, ways: [{ copy: linkOf(fragment, serversInvitedTo()) }, own] };
 }

@@ -5,7 +5,7 @@ import type { SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
 import { styles } from './vault.styles.ts';
-import { fetchedSentence, words } from './strings.ts';
+import { fetchedSentence, strings } from './strings.ts';
 
 @customElement('ws-vault-fetch')
 export class WsVaultFetch extends LitElement {
@@ -29,7 +29,7 @@ export class WsVaultFetch extends LitElement {
 
   override render(): TemplateResult {
     return html`<details>
-      <summary>${words.fetchFrom}</summary>
+      <summary>${strings.fetchFrom}</summary>
       <form
         class="actions"
         @submit=${(event: Event) => {
@@ -38,15 +38,15 @@ export class WsVaultFetch extends LitElement {
         }}
       >
         <input
-          aria-label=${words.keepLink}
-          placeholder=${words.keepLink}
+          aria-label=${strings.keepLink}
+          placeholder=${strings.keepLink}
           autocomplete="off"
           spellcheck="false"
           required
         />
-        <button class="button" aria-disabled=${this.isBusy}>${words.fetchNow}</button>
+        <button class="button" aria-disabled=${this.isBusy}>${strings.fetchNow}</button>
       </form>
-      <p role="status">${this.isBusy ? words.working : this.said}</p>
+      <p role="status">${this.isBusy ? strings.working : this.said}</p>
     </details>`;
   }
 }

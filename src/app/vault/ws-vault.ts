@@ -8,7 +8,7 @@ import type { SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
 import type { VaultSession, VaultView } from '../session/vault-session.ts';
 import { styles } from './vault.styles.ts';
-import { faultWords, fetchedSentence, readingSentence, words } from './strings.ts';
+import { faultStrings, fetchedSentence, readingSentence, strings } from './strings.ts';
 import './ws-vault-fetch.ts';
 
 /** How often "3 min ago" is written again. */
@@ -81,8 +81,8 @@ export class WsVault extends LitElement {
   #copy(label: string, text: string): TemplateResult {
     return this.#button(label, () =>
       navigator.clipboard.writeText(text).then(
-        () => words.copied,
-        () => words.copyRefused,
+        () => strings.copied,
+        () => strings.copyRefused,
       ),
     );
   }
@@ -98,48 +98,48 @@ export class WsVault extends LitElement {
             ? this.#pending(session, vault, view)
             : this.#inUse(session, vault, view)
       }
-      <p class="said" role="status">${this.isBusy ? words.working : this.said}</p>
-      <p class="quiet">${words.limits}</p>
+      <p class="said" role="status">${this.isBusy ? strings.working : this.said}</p>
+      <p class="quiet">${strings.limits}</p>
       <ws-vault-fetch .session=${session}></ws-vault-fetch>`;
   }
 
   #without(session: SpaceSession, vault: VaultSession): TemplateResult {
-    return html`<p>${words.about}</p>
+    return html`<p>${strings.about}</p>
       ${
         session.isReader
-          ? html`<p>${words.readers}</p>`
-          : html`<div class="actions">${this.#button(words.setUp, () => vault.setUp())}</div>`
+          ? html`<p>${strings.readers}</p>`
+          : html`<div class="actions">${this.#button(strings.setUp, () => vault.setUp())}</div>`
       }`;
   }
 
   #pending(session: SpaceSession, vault: VaultSession, view: VaultView): TemplateResult {
     const { fault = 'away' } = view;
     return html`${this.#command(view)}
-      <p role="status">${fault === 'away' ? words.waiting : faultWords[fault]}</p>
-      <p>${words.keepBoth}</p>
+      <p role="status">${fault === 'away' ? strings.waiting : faultStrings[fault]}</p>
+      <p>${strings.keepBoth}</p>
       <div class="actions">
-        ${this.#saveBoth(session, vault, view)} ${this.#button(words.cancel, () => vault.stop(), 'quiet')}
+        ${this.#saveBoth(session, vault, view)} ${this.#button(strings.cancel, () => vault.stop(), 'quiet')}
       </div>`;
   }
 
   #command({ link }: VaultView): TemplateResult {
-    return html`<p>${words.run}</p>
-      <code translate="no">${words.command(link)}</code>
+    return html`<p>${strings.run}</p>
+      <code translate="no">${strings.command(link)}</code>
       <div class="actions">
-        ${this.#copy(words.copyCommand, words.command(link))} ${this.#copy(words.copyLink, link)}
+        ${this.#copy(strings.copyCommand, strings.command(link))} ${this.#copy(strings.copyLink, link)}
       </div>`;
   }
 
   #saveBoth(session: SpaceSession, vault: VaultSession, { link, keeper }: VaultView): TemplateResult {
-    return this.#button(words.saveBoth, () => {
+    return this.#button(strings.saveBoth, () => {
       const [space, spaceLink] = [spaceNameOf(session), session.shareLink()];
-      if (spaceLink === '') return words.noSpaceLink;
-      const name = fileNameOf(words.fileName(space.slice(0, 50), dayOf(new Date())), 'txt');
-      saveFile(name, new Blob([words.file(space, spaceLink, link)], { type: 'text/plain' }));
+      if (spaceLink === '') return strings.noSpaceLink;
+      const name = fileNameOf(strings.fileName(space.slice(0, 50), dayOf(new Date())), 'txt');
+      saveFile(name, new Blob([strings.file(space, spaceLink, link)], { type: 'text/plain' }));
       vault.linksSaved();
       // Under a lock, the link of the space counts only where its record is.
       if (keeper === 'this') void vault.bringUpToDate();
-      return words.saved(name);
+      return strings.saved(name);
     });
   }
 
@@ -148,27 +148,27 @@ export class WsVault extends LitElement {
     const state = [
       reading === undefined
         ? fault === undefined
-          ? words.asking
+          ? strings.asking
           : ''
         : readingSentence(reading, Date.now()),
-      reading?.isDamaged === true ? words.damaged : '',
-      behind === undefined ? '' : words.behind(behind),
+      reading?.isDamaged === true ? strings.damaged : '',
+      behind === undefined ? '' : strings.behind(behind),
     ];
-    const advice = view.awaitsKey ? words.awaitsKey : view.hasNewLinks ? words.changed : words.keepBoth;
+    const advice = view.awaitsKey ? strings.awaitsKey : view.hasNewLinks ? strings.changed : strings.keepBoth;
     const update = async (): Promise<string> => {
       const outcome = await vault.bringUpToDate();
       return outcome.ok
-        ? words.updated
+        ? strings.updated
         : outcome.reason === vault.view()?.fault
           ? ''
-          : faultWords[outcome.reason];
+          : faultStrings[outcome.reason];
     };
     return html`<p class="state">${state.join(' ')}</p>
-      <p class="waiting" role="status">${fault === undefined ? nothing : faultWords[fault]}</p>
-      <p>${keeper === 'out' ? words.out : keeper === 'this' ? words.fromHere : words.fromOther}</p>
+      <p class="waiting" role="status">${fault === undefined ? nothing : faultStrings[fault]}</p>
+      <p>${keeper === 'out' ? strings.out : keeper === 'this' ? strings.fromHere : strings.fromOther}</p>
       <div class="actions">
-        ${keeper === 'this' ? this.#button(words.update, update) : nothing}
-        ${this.#button(words.fetch, async () => fetchedSentence(await vault.fetch()))}
+        ${keeper === 'this' ? this.#button(strings.update, update) : nothing}
+        ${this.#button(strings.fetch, async () => fetchedSentence(await vault.fetch()))}
         ${session.isReader ? nothing : this.#changing(vault)}
       </div>
       ${this.isStopping ? this.#stopping(vault) : nothing}
@@ -177,14 +177,14 @@ export class WsVault extends LitElement {
           ? nothing
           : html`<p>${advice}</p>
               <div class="actions">
-                ${this.#saveBoth(session, vault, view)} ${this.#copy(words.copyLink, view.link)}
+                ${this.#saveBoth(session, vault, view)} ${this.#copy(strings.copyLink, view.link)}
               </div>`
       }`;
   }
 
   #changing(vault: VaultSession): TemplateResult {
-    return html`${this.#button(words.setUpAnother, () => vault.setUp())}
-    ${this.#button(words.stop, () => (this.isStopping = true))}`;
+    return html`${this.#button(strings.setUpAnother, () => vault.setUp())}
+    ${this.#button(strings.stop, () => (this.isStopping = true))}`;
   }
 
   #stopping(vault: VaultSession): TemplateResult {
@@ -192,9 +192,9 @@ export class WsVault extends LitElement {
       this.isStopping = false;
       if (stops) vault.stop();
     };
-    return html`<p role="alert">${words.stopSure}</p>
+    return html`<p role="alert">${strings.stopSure}</p>
       <div class="actions">
-        ${this.#button(words.stopYes, answer(true))} ${this.#button(words.cancel, answer(false), 'quiet')}
+        ${this.#button(strings.stopYes, answer(true))} ${this.#button(strings.cancel, answer(false), 'quiet')}
       </div>`;
   }
 }

@@ -13,7 +13,13 @@
  * in between blocks nothing for longer than its reservation lasts.
  */
 import type { Reader, Writer } from '../../base/codec.ts';
-import { counterMax, placesMax, resourcesMax, storeKeyBytesMax, wishesMax } from '../../base/limits.ts';
+import {
+  counterMax,
+  placesMax,
+  resourcesMax,
+  storeKeyBytesMax,
+  bookingRequestsMax,
+} from '../../base/limits.ts';
 import { done, refused, type Result, type WishState } from './commands.ts';
 
 interface Resource {
@@ -88,7 +94,7 @@ export class Bookings {
    */
   hasRoom(resource: string): boolean {
     const isKept = this.#resources.has(resource) || this.#resources.size < resourcesMax;
-    return isKept && this.#wishes.size < wishesMax;
+    return isKept && this.#wishes.size < bookingRequestsMax;
   }
   /** The places of a resource that are confirmed or reserved, and the wish that has each. */
   owners(resource: string): ReadonlyMap<number, string> {
@@ -135,7 +141,7 @@ export class Bookings {
     const resource = this.#resources.get(name);
     if (resource === undefined) return refused('no-such-resource');
     if (place > resource.places) return refused('no-such-place');
-    if (this.#wishes.size >= wishesMax) return refused('full');
+    if (this.#wishes.size >= bookingRequestsMax) return refused('full');
     const got = place === 0 ? lowestFree(resource) : resource.owners.has(place) ? undefined : place;
     if (got === undefined) return this.#decide(wish, name, place, { type: 'taken' });
     resource.owners.set(got, wish);
@@ -196,7 +202,7 @@ export class Bookings {
     for (let left = reader.varUint(resourcesMax); left > 0; left--)
       bookings.offer(readName(), reader.varUint(placesMax));
     before = undefined;
-    for (let left = reader.varUint(wishesMax); left > 0; left--) {
+    for (let left = reader.varUint(bookingRequestsMax); left > 0; left--) {
       const wish = readName();
       const name = reader.varString(storeKeyBytesMax);
       const resource = bookings.#resources.get(name) ?? reader.fail('a wish for what there is not');

@@ -25,7 +25,7 @@ const earlyMax = 16;
  * As parts of an election timeout: a round's first stage, and how long a wish for members holds.
  */
 export const waitShare = 3;
-const wishTimeouts = 4;
+const proposalTimeouts = 4;
 /**
  * On a slow network the first rounds of every height would come to nothing. More than this, and
  * a member that is away holds everybody up.
@@ -40,7 +40,7 @@ export class TendermintEngine
   #patience = 0;
   #deciding: Deciding | undefined = undefined;
   #early: { readonly from: MemberId; readonly message: HeightMessage }[] = [];
-  #wish: { readonly item: Uint8Array; leftTicks: number } | undefined = undefined;
+  #proposedVoters: { readonly item: Uint8Array; leftTicks: number } | undefined = undefined;
 
   constructor(
     config: BftConfig,
@@ -66,13 +66,14 @@ export class TendermintEngine
 
   protected onTick(): void {
     this.#deciding?.tick();
-    if (this.#wish !== undefined && --this.#wish.leftTicks <= 0) this.#wish = undefined;
+    if (this.#proposedVoters !== undefined && --this.#proposedVoters.leftTicks <= 0)
+      this.#proposedVoters = undefined;
   }
   /** It is decided when two thirds wish the same at the same time: a liar alone changes nobody. */
   wishVoters(voters: readonly MemberId[]): void {
     this.isDirty = true;
     const item = encodeItem({ type: 'members', voters: [...new Set(voters)].sort((a, b) => a - b) });
-    this.#wish = { item, leftTicks: wishTimeouts * this.config.electionTicks };
+    this.#proposedVoters = { item, leftTicks: proposalTimeouts * this.config.electionTicks };
   }
 
   protected proposedIn(message: Message): Uint8Array | undefined {
@@ -110,11 +111,11 @@ export class TendermintEngine
     const commands = this.pool.take(this.valueBytesMax);
     const isOpen = round < this.voters.length || commands.length === 0;
     const told = isOpen && this.timeTicks >= 0 ? this.time.tell() : undefined;
-    const wish = isOpen ? this.#wish?.item : undefined;
+    const proposed = isOpen ? this.#proposedVoters?.item : undefined;
     const items = [
       ...(told === undefined ? [] : [encodeItem({ type: 'command', data: told })]),
       ...commands,
-      ...(wish === undefined ? [] : [wish]),
+      ...(proposed === undefined ? [] : [proposed]),
     ];
     if (items.length === 0 && round > 0) return encodeValue([encodeItem({ type: 'command', data: nothing })]);
     return items.length === 0 ? undefined : encodeValue(items);
@@ -123,13 +124,14 @@ export class TendermintEngine
     let toldMs = 0;
     for (const { item, bytes } of items) {
       if (item.type === 'command') toldMs += toldBy(item.data);
-      else if (item.type === 'members' && toHex(bytes) !== toHex(this.#wish?.item ?? nothing)) return false;
+      else if (item.type === 'members' && toHex(bytes) !== toHex(this.#proposedVoters?.item ?? nothing))
+        return false;
     }
     return toldMs === 0 || this.time.believes(toldMs);
   }
   /** Time alone is told by the next proposer, unless that one seems to be away. */
   #isDue(deciding: Deciding): boolean {
-    if (!this.pool.isEmpty || this.#wish !== undefined) return true;
+    if (!this.pool.isEmpty || this.#proposedVoters !== undefined) return true;
     if (this.timeTicks < 0 || this.time.tell() === undefined) return false;
     return deciding.proposer(0) === this.config.id || this.timeTicks > this.config.electionTicks;
   }
@@ -164,7 +166,7 @@ export class TendermintEngine
     const { voters } = this;
     this.#patience = Math.min(patienceMax, Math.max(0, this.#patience + (round === 0 ? -1 : round)));
     super.apply(decision);
-    if (this.voters !== voters) this.#wish = undefined;
+    if (this.voters !== voters) this.#proposedVoters = undefined;
   }
   protected onRestored(): void {
     this.#deciding = undefined;

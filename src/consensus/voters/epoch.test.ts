@@ -120,11 +120,11 @@ test('[EPOCH6] what the losing side confirmed and the winning one has not is tol
   const drivers = new Drivers([1]);
   drivers.elect();
   expect(answered(drivers, 1, { type: 'offer', resource: 'room', places: 3 })).toBe(true);
-  for (const [wish, place] of [
+  for (const [request, place] of [
     ['ann', 1],
     ['bo', 2],
   ] as const)
-    expect(answered(drivers, 1, { type: 'book', wish, resource: 'room', place })).toBe(true);
+    expect(answered(drivers, 1, { type: 'book', wish: request, resource: 'room', place })).toBe(true);
   const told = conflicts(
     [
       { wish: 'ann', resource: 'room', place: 1 },

@@ -161,9 +161,9 @@ export interface Conflict {
 
 /** What the losing side confirmed, and the winning side does not know or decided otherwise. */
 export function conflicts(confirmed: readonly Booked[], winner: Machine): readonly Conflict[] {
-  return confirmed.flatMap(({ wish, resource, place }) => {
-    const state = winner.wish(wish);
+  return confirmed.flatMap(({ wish: requestId, resource, place }) => {
+    const state = winner.wish(requestId);
     if (state?.type === 'confirmed' && state.place === place) return [];
-    return [{ wish, resource, place, owner: winner.owner(resource, place) }];
+    return [{ wish: requestId, resource, place, owner: winner.owner(resource, place) }];
   });
 }

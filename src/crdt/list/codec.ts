@@ -74,10 +74,12 @@ function writeOp(writer: OpWriter, op: ListOp): void {
       const count = op.values.length;
       const inline = count <= countInlineMax;
       body.byte(
-        INSERT | (writer.placeBits(op.place, counter) << PLACE_SHIFT) | (inline ? count << COUNT_SHIFT : 0),
+        INSERT |
+          (writer.positionBits(op.place, counter) << PLACE_SHIFT) |
+          (inline ? count << COUNT_SHIFT : 0),
       );
       if (!inline) body.varUint(count);
-      writer.place(op.place, counter);
+      writer.position(op.place, counter);
       for (const value of op.values) writeValue(body, value);
       break;
     }
@@ -93,10 +95,10 @@ function writeOp(writer: OpWriter, op: ListOp): void {
     case 'move':
       body.byte(
         MOVE |
-          (writer.placeBits(op.place, counter) << PLACE_SHIFT) |
+          (writer.positionBits(op.place, counter) << PLACE_SHIFT) |
           (writer.isForeign(op.element) ? MOVE_FOREIGN : 0),
       );
-      writer.place(op.place, counter).reference(op.element, counter).stamp(op.stamp);
+      writer.position(op.place, counter).reference(op.element, counter).stamp(op.stamp);
       break;
     case 'set':
       body.byte(SET | (writer.isForeign(op.element) ? FOREIGN : 0));
@@ -117,7 +119,7 @@ function readOp(from: OpReader, id: OpId, count: (values: number) => void): List
       const length = inline === 0 ? reader.varUint(reader.left) : inline;
       if (length === 0) reader.fail('no values');
       count(length);
-      const place = from.place((header >> PLACE_SHIFT) & 7, counter);
+      const place = from.position((header >> PLACE_SHIFT) & 7, counter);
       const values: Value[] = [];
       for (let i = 0; i < length; i++) {
         const value = readValue(reader);
@@ -133,7 +135,7 @@ function readOp(from: OpReader, id: OpId, count: (values: number) => void): List
     }
     case MOVE: {
       if (header >= 2 * MOVE_FOREIGN) reader.fail('malformed header');
-      const place = from.place((header >> PLACE_SHIFT) & 7, counter);
+      const place = from.position((header >> PLACE_SHIFT) & 7, counter);
       const element = from.reference((header & MOVE_FOREIGN) !== 0, counter);
       return { type: 'move', id, stamp: from.stamp(), element, place };
     }

@@ -105,11 +105,11 @@ export class List {
     const first = this.slots.draw(this.#self, this.#context, count);
     const targets: { target: OpId; length: number }[] = [];
     for (let rest = count; rest > 0;) {
-      const stretch = this.slots.stretchAt(index, rest);
-      for (let i = 0; i < stretch.count; i++) {
-        const counter = stretch.counter + i;
-        const cell = this.cells.get(stretch.agent, counter);
-        const born = cell instanceof Element ? cell.born : { agent: stretch.agent, counter };
+      const run = this.slots.stretchAt(index, rest);
+      for (let i = 0; i < run.count; i++) {
+        const counter = run.counter + i;
+        const cell = this.cells.get(run.agent, counter);
+        const born = cell instanceof Element ? cell.born : { agent: run.agent, counter };
         const last = targets.at(-1);
         if (
           last?.target.replicaId === born.agent.replicaId &&
@@ -117,10 +117,10 @@ export class List {
         )
           last.length++;
         else targets.push({ target: slotId(born), length: 1 });
-        this.#forget(cell, stretch.agent, counter);
+        this.#forget(cell, run.agent, counter);
       }
-      this.slots.hide(stretch.agent, stretch.counter, stretch.count);
-      rest -= stretch.count;
+      this.slots.hide(run.agent, run.counter, run.count);
+      rest -= run.count;
     }
     let counter = first;
     return targets.map(({ target, length }): ListDeleteOp => {
@@ -209,7 +209,7 @@ export class List {
     // Elements that are still where they were inserted are hidden a stretch at a time.
     let from = 0;
     let to = 0;
-    const hideStretch = () => {
+    const hideRun = () => {
       if (to > from) this.slots.hide(agent, from, to - from, hidden);
     };
     for (const counter of cells?.filled(target.counter, target.counter + length) ?? []) {
@@ -219,13 +219,13 @@ export class List {
       } else if (counter === to) {
         to++;
       } else {
-        hideStretch();
+        hideRun();
         from = counter;
         to = counter + 1;
       }
       this.#forget(cell, agent, counter);
     }
-    hideStretch();
+    hideRun();
   }
 
   #applyMove({ id, stamp, element: { replicaId, counter }, place }: ListMoveOp, changes: ListChanges): void {

@@ -10,7 +10,7 @@ import { counterMax } from '../../base/limits.ts';
 import type { Context } from '../context.ts';
 import type { Replicas } from '../replicas.ts';
 import { writeStamp } from '../op-bytes.ts';
-import { buildSlots, readStretches, ReplicaTable, writeSlots } from '../slots/slots-bytes.ts';
+import { buildSlots, readRuns, ReplicaTable, writeSlots } from '../slots/slots-bytes.ts';
 import { Slots, type Slot } from '../slots/slots.ts';
 import type { Agent } from '../text/agents.ts';
 import { readValue, writeValue } from '../value.ts';
@@ -84,7 +84,7 @@ export function decodeList(bytes: Uint8Array, context: Context, replicas?: Repli
 function readList(reader: Reader, context: Context, replicas: Replicas | undefined): List {
   reader.byte();
   const table = ReplicaTable.read(reader, replicas);
-  const stretches = readStretches(reader, table);
+  const runs = readRuns(reader, table);
   const moveSlots = table.ids.map(() => readGaps(reader));
   const living = table.ids.map(() => readLiving(reader));
   const slots = new Slots();
@@ -121,7 +121,7 @@ function readList(reader: Reader, context: Context, replicas: Replicas | undefin
   const shown = living.map((ranges, place) =>
     shownOf(ranges, gone[place] as number[], entered[place] as number[]),
   );
-  buildSlots(slots, table, stretches, shown);
+  buildSlots(slots, table, runs, shown);
   return new List(context, slots, cells);
 }
 

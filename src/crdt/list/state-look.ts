@@ -44,7 +44,7 @@ export function lookAtList(reader: Reader, replicas: Replicas | undefined): void
  */
 function lookAtLiving(reader: Reader, slots: LookedAtSlots, place: number): number {
   const ranges = reader.varUint(reader.left >> 1);
-  const { cursor, count: stretches } = slots.stretchesOf(place);
+  const { cursor, count: runs } = slots.runsOf(place);
   const moves = slots.movesOf(place);
   let seen = 0;
   let total = 0;
@@ -55,7 +55,7 @@ function lookAtLiving(reader: Reader, slots: LookedAtSlots, place: number): numb
     if (end <= start || end > counterMax) reader.fail('counter out of range');
     if (i > 0 && start === at) reader.fail('not the one encoding');
     for (at = start; at < end; at = cursor.end) {
-      for (; cursor.end <= at && seen < stretches; seen++) cursor.next();
+      for (; cursor.end <= at && seen < runs; seen++) cursor.next();
       if (at < cursor.start || at >= cursor.end) reader.fail('unknown slot');
     }
     at = end;

@@ -5,7 +5,7 @@ import { readClock, writeClock } from '../../clocks/vector-clock.ts';
 import type { Context, OpId } from '../context.ts';
 import { assertDense, readOps, readVersion } from '../ops-codec.ts';
 import {
-  placesOf,
+  indexesOf,
   readReference,
   readReplicaTable,
   replicaTable,
@@ -80,7 +80,7 @@ export function decodeLogootOps(
 export function encodeLogoot({ seen, elements }: Logoot): Uint8Array<ArrayBuffer> {
   const writer = new Writer().byte(version);
   writeClock(writer, seen);
-  const places = placesOf([...seen.keys()].sort());
+  const places = indexesOf([...seen.keys()].sort());
   for (const { position, value } of elements) {
     writer.varUint(position.length);
     for (const { digit, replicaId, counter } of position)

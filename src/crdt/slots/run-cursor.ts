@@ -5,7 +5,7 @@
 import type { Reader } from '../../base/codec.ts';
 import { counterMax } from '../../base/limits.ts';
 
-export class StretchCursor {
+export class RunCursor {
   start = 0;
   /** The counter after its last slot. Before the first stretch, the first possible start. */
   end: number;

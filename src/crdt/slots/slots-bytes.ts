@@ -14,7 +14,7 @@ import type { Agent } from '../text/agents.ts';
 import { CHAIN, LEFT, ROOT } from '../text/runs.ts';
 import { marksOf, type Slots } from './slots.ts';
 import { ReplicaReader, writeReplica, type Replicas } from '../replicas.ts';
-import { StretchCursor } from './run-cursor.ts';
+import { RunCursor } from './run-cursor.ts';
 
 /**
  * The replicas that a state names, sorted. Elsewhere only their places in this list are written.
@@ -53,7 +53,7 @@ export class ReplicaTable {
  * Slots `[start, end)` of one replica, each right of the one before. The first hangs on `parent`,
  * which is -1 for the root.
  */
-export interface Stretch {
+export interface Run {
   readonly start: number;
   readonly end: number;
   /** The place of the parent's replica. */
@@ -96,11 +96,11 @@ export function writeSlots(writer: Writer, slots: Slots, table: ReplicaTable): v
  * By place in `table`: the stretches by counter. They may still hang nowhere; `slots-look.ts` finds
  * that out.
  */
-export function readStretches(reader: Reader, table: ReplicaTable): readonly (readonly Stretch[])[] {
+export function readRuns(reader: Reader, table: ReplicaTable): readonly (readonly Run[])[] {
   return table.ids.map(() => {
-    const count = StretchCursor.readCount(reader);
-    const cursor = new StretchCursor(reader, table.ids.length);
-    return Array.from({ length: count }, (): Stretch => {
+    const count = RunCursor.readCount(reader);
+    const cursor = new RunCursor(reader, table.ids.length);
+    return Array.from({ length: count }, (): Run => {
       cursor.next();
       const { start, end, parent, parentCounter, side } = cursor;
       return { start, end, parent, parentCounter, side };
@@ -109,16 +109,16 @@ export function readStretches(reader: Reader, table: ReplicaTable): readonly (re
 }
 
 /** The index in `stretches` of the one that holds `counter`, or -1. */
-function stretchOf(stretches: readonly Stretch[], counter: number): number {
+function runOf(runs: readonly Run[], counter: number): number {
   let low = 0;
-  let high = stretches.length;
+  let high = runs.length;
   while (low < high) {
     const middle = (low + high) >> 1;
-    if ((stretches[middle] as Stretch).start <= counter) low = middle + 1;
+    if ((runs[middle] as Run).start <= counter) low = middle + 1;
     else high = middle;
   }
-  const stretch = stretches[low - 1];
-  return stretch !== undefined && counter < stretch.end ? low - 1 : -1;
+  const run = runs[low - 1];
+  return run !== undefined && counter < run.end ? low - 1 : -1;
 }
 
 /** Ranges of counters, `[start, end)`, rising and not touching. */
@@ -131,12 +131,12 @@ export type Ranges = readonly (readonly [start: number, end: number])[];
 export function buildSlots(
   slots: Slots,
   table: ReplicaTable,
-  stretches: readonly (readonly Stretch[])[],
+  runs: readonly (readonly Run[])[],
   shown: readonly Ranges[] | undefined,
 ): void {
   const firsts: number[] = [];
   let count = 0;
-  for (const own of stretches) {
+  for (const own of runs) {
     firsts.push(count);
     count += own.length;
   }
@@ -145,13 +145,13 @@ export function buildSlots(
   const nextChild = new Int32Array(count).fill(-1);
   const places = new Int32Array(count);
   const ready: number[] = [];
-  for (const [place, own] of stretches.entries()) {
+  for (const [place, own] of runs.entries()) {
     let index = firsts[place] as number;
     for (const { parent, parentCounter } of own) {
       places[index] = place;
       if (parent < 0) ready.push(index);
       else {
-        const at = stretchOf(stretches[parent] as readonly Stretch[], parentCounter);
+        const at = runOf(runs[parent] as readonly Run[], parentCounter);
         assert(at >= 0, 'a stretch that was looked at has a parent');
         const above = (firsts[parent] as number) + at;
         nextChild[index] = firstChild[above] as number;
@@ -164,8 +164,8 @@ export function buildSlots(
   let built = 0;
   for (let index = ready.pop(); index !== undefined; index = ready.pop()) {
     const place = places[index] as number;
-    const stretch = (stretches[place] as readonly Stretch[])[index - (firsts[place] as number)] as Stretch;
-    buildStretch(slots, agents, agents[place] as Agent, stretch, shown?.[place]);
+    const run = (runs[place] as readonly Run[])[index - (firsts[place] as number)] as Run;
+    buildRun(slots, agents, agents[place] as Agent, run, shown?.[place]);
     built++;
     for (let child = firstChild[index] as number; child >= 0; child = nextChild[child] as number)
       ready.push(child);
@@ -173,16 +173,16 @@ export function buildSlots(
   assert(built === count, 'stretches that were looked at hang on the root');
 }
 
-function buildStretch(
+function buildRun(
   slots: Slots,
   agents: readonly Agent[],
   agent: Agent,
-  stretch: Stretch,
+  current: Run,
   shown: Ranges | undefined,
 ): void {
-  const { start, end, side } = stretch;
-  let { parentCounter } = stretch;
-  let run = stretch.parent < 0 ? ROOT : (agents[stretch.parent] as Agent).find(parentCounter);
+  const { start, end, side } = current;
+  let { parentCounter } = current;
+  let run = current.parent < 0 ? ROOT : (agents[current.parent] as Agent).find(parentCounter);
   let hang = side;
   const build = (from: number, to: number, marks: string) => {
     run = slots.tree.insert(agent, from, marks, run, parentCounter, hang, to - from);

@@ -9,10 +9,10 @@ import type { Reader } from '../../base/codec.ts';
 import { counterMax } from '../../base/limits.ts';
 import { ReplicaReader, type Replicas } from '../replicas.ts';
 import { Numbers } from './numbers.ts';
-import { StretchCursor } from './run-cursor.ts';
+import { RunCursor } from './run-cursor.ts';
 
 /** Two numbers for each sample. A stretch has at least three bytes. */
-const stretchesASample = 4;
+const runsPerSample = 4;
 /** Two numbers for each sample. Such a slot has at least one byte. */
 const movesASample = 8;
 
@@ -24,14 +24,14 @@ export class LookedAtSlots {
    * By replica: how many stretches stand before its own, and how many samples of them. It has one
    * entry more than there are replicas.
    */
-  readonly #stretches: Uint32Array;
-  readonly #stretchSamples: Uint32Array;
+  readonly #runs: Uint32Array;
+  readonly #runSamples: Uint32Array;
   /**
    * For every fourth stretch of a replica: where the one before it ends, where it stands in the
    * bytes, and how many slots come before it.
    */
   readonly #ends = new Numbers();
-  readonly #stretchesAt = new Numbers();
+  readonly #runsAt = new Numbers();
   readonly #slotsBefore = new Numbers();
   /** The same for the slots of moves. */
   readonly #moves: Uint32Array;
@@ -50,18 +50,18 @@ export class LookedAtSlots {
       names.next();
       if (this.#limits !== undefined) this.#limits[place] = names.end;
     }
-    this.#stretches = new Uint32Array(this.replicaCount + 1);
-    this.#stretchSamples = new Uint32Array(this.replicaCount + 1);
+    this.#runs = new Uint32Array(this.replicaCount + 1);
+    this.#runSamples = new Uint32Array(this.replicaCount + 1);
     this.#moves = new Uint32Array(this.replicaCount + 1);
     this.#moveSamples = new Uint32Array(this.replicaCount + 1);
     let total = 0;
     for (let place = 0; place < this.replicaCount; place++) {
-      const count = StretchCursor.readCount(reader);
-      const cursor = new StretchCursor(reader, this.replicaCount);
+      const count = RunCursor.readCount(reader);
+      const cursor = new RunCursor(reader, this.replicaCount);
       for (let i = 0; i < count; i++) {
-        if (i % stretchesASample === 0) {
+        if (i % runsPerSample === 0) {
           this.#ends.push(cursor.end);
-          this.#stretchesAt.push(reader.at);
+          this.#runsAt.push(reader.at);
           this.#slotsBefore.push(this.#slotCount);
         }
         const before = cursor.end;
@@ -71,8 +71,8 @@ export class LookedAtSlots {
       }
       if (cursor.end > this.endOf(place)) reader.fail('counter out of range');
       total += count;
-      this.#stretches[place + 1] = total;
-      this.#stretchSamples[place + 1] = this.#ends.length;
+      this.#runs[place + 1] = total;
+      this.#runSamples[place + 1] = this.#ends.length;
     }
     this.#hangTogether(total);
   }
@@ -91,22 +91,22 @@ export class LookedAtSlots {
   }
 
   hasSlots(place: number): boolean {
-    return this.#countOf(this.#stretches, place) > 0;
+    return this.#countOf(this.#runs, place) > 0;
   }
 
   /** Reads its stretches again, from the first on. */
-  stretchesOf(place: number): { readonly cursor: StretchCursor; readonly count: number } {
-    const sample = this.#stretchSamples[place] as number;
-    const count = this.#countOf(this.#stretches, place);
-    const at = count === 0 ? 0 : this.#stretchesAt.at(sample);
-    return { cursor: new StretchCursor(this.#reader.again(at), this.replicaCount), count };
+  runsOf(place: number): { readonly cursor: RunCursor; readonly count: number } {
+    const sample = this.#runSamples[place] as number;
+    const count = this.#countOf(this.#runs, place);
+    const at = count === 0 ? 0 : this.#runsAt.at(sample);
+    return { cursor: new RunCursor(this.#reader.again(at), this.replicaCount), count };
   }
 
   /** Reads which slots moves made, and checks that all of them are slots. */
   readMoves(reader: Reader): void {
     for (let place = 0; place < this.replicaCount; place++) {
       const count = reader.varUint(reader.left);
-      const { cursor, count: stretches } = this.stretchesOf(place);
+      const { cursor, count: runs } = this.runsOf(place);
       let seen = 0;
       let next = 0;
       for (let i = 0; i < count; i++) {
@@ -115,7 +115,7 @@ export class LookedAtSlots {
           this.#movesAt.push(reader.at);
         }
         const counter = next + reader.varUint(counterMax);
-        for (; cursor.end <= counter && seen < stretches; seen++) cursor.next();
+        for (; cursor.end <= counter && seen < runs; seen++) cursor.next();
         if (counter < cursor.start || counter >= cursor.end) reader.fail('unknown slot');
         next = counter + 1;
       }
@@ -179,24 +179,24 @@ export class LookedAtSlots {
   #find(
     place: number,
     counter: number,
-  ): { readonly stretch: number; readonly start: number; readonly slots: number } | undefined {
-    const first = this.#stretchSamples[place] as number;
-    const sample = this.#ends.countUpTo(counter, first, this.#stretchSamples[place + 1] as number) - 1;
+  ): { readonly run: number; readonly start: number; readonly slots: number } | undefined {
+    const first = this.#runSamples[place] as number;
+    const sample = this.#ends.countUpTo(counter, first, this.#runSamples[place + 1] as number) - 1;
     if (sample < first) return undefined;
-    const cursor = new StretchCursor(
-      this.#reader.again(this.#stretchesAt.at(sample)),
+    const cursor = new RunCursor(
+      this.#reader.again(this.#runsAt.at(sample)),
       this.replicaCount,
       this.#ends.at(sample),
     );
-    const passed = (sample - first) * stretchesASample;
-    const last = Math.min(this.#countOf(this.#stretches, place), passed + stretchesASample);
+    const passed = (sample - first) * runsPerSample;
+    const last = Math.min(this.#countOf(this.#runs, place), passed + runsPerSample);
     let slots = this.#slotsBefore.at(sample);
     for (let i = passed; i < last; i++) {
       cursor.next();
       if (counter < cursor.end)
         return counter < cursor.start
           ? undefined
-          : { stretch: (this.#stretches[place] as number) + i, start: cursor.start, slots };
+          : { run: (this.#runs[place] as number) + i, start: cursor.start, slots };
       slots += cursor.end - cursor.start;
     }
     return undefined;
@@ -207,10 +207,10 @@ export class LookedAtSlots {
     const parents = new Int32Array(count);
     let at = 0;
     for (let place = 0; place < this.replicaCount; place++) {
-      const { cursor, count: own } = this.stretchesOf(place);
+      const { cursor, count: own } = this.runsOf(place);
       for (let i = 0; i < own; i++) {
         cursor.next();
-        const parent = cursor.parent < 0 ? -1 : this.#find(cursor.parent, cursor.parentCounter)?.stretch;
+        const parent = cursor.parent < 0 ? -1 : this.#find(cursor.parent, cursor.parentCounter)?.run;
         parents[at++] = parent ?? this.#reader.fail('a slot hangs nowhere');
       }
     }

@@ -11,11 +11,11 @@ import { utf8 } from '../../base/bytes.ts';
 import { Writer } from '../../base/codec.ts';
 import type { ReplicaId } from '../../base/ids.ts';
 import type { Context } from '../context.ts';
-import { placesOf, writeReplicaTable } from '../replica-table.ts';
+import { indexesOf, writeReplicaTable } from '../replica-table.ts';
 import { encodeExtension } from './extension-codec.ts';
 import { opOf } from './history.ts';
 import type { Entry, ReplicaLog, TextHistory } from './history.ts';
-import { indexOfPlace } from './history-replay.ts';
+import { indexOfPosition } from './history-replay.ts';
 import type { InsertOp, TextOp } from './messages.ts';
 import { decodeTextState } from './state-codec.ts';
 import { idsOf } from './run-tree.ts';
@@ -82,7 +82,7 @@ class HistoryWriter {
     this.#history = history;
     this.#text = baseText(history);
     this.#ends = new Map(history.base?.version);
-    this.#places = placesOf(history.logs.keys());
+    this.#places = indexesOf(history.logs.keys());
   }
 
   write(): Uint8Array<ArrayBuffer> {
@@ -135,7 +135,7 @@ class HistoryWriter {
   #insert(entry: Entry): void {
     this.#flushDeletion();
     const op = opOf(entry, 0, entry.length) as InsertOp;
-    const index = indexOfPlace(this.#text, op);
+    const index = indexOfPosition(this.#text, op);
     this.#inserted.push(op.text);
     if (index === undefined) {
       this.#event(entry.log, entry.counter, entry.length, INSERT_BY_ID);

@@ -7,7 +7,7 @@ import type { Decoded } from '../../base/codec.ts';
 import type { ReplicaId } from '../../base/ids.ts';
 import { counterMax } from '../../base/limits.ts';
 import type { Context, OpId } from '../context.ts';
-import { readPlaces } from '../replica-table.ts';
+import { readReplicaIds } from '../replica-table.ts';
 import { decodeExtension } from './extension-codec.ts';
 import type { InsertPosition } from './gap.ts';
 import { TextHistory } from './history.ts';
@@ -23,7 +23,7 @@ import {
   lengthInlineMax,
   textHistoryVersion,
 } from './history-codec.ts';
-import { piecesAt, placeAt } from './history-replay.ts';
+import { piecesAt, positionAt } from './history-replay.ts';
 import type { TextOp } from './messages.ts';
 import { decodeTextState } from './state-codec.ts';
 import { Text } from './text.ts';
@@ -77,7 +77,7 @@ class HistoryReader {
     this.#reader = reader;
     this.#runsLeft = size;
     if (reader.byte() !== textHistoryVersion) reader.fail('unknown version');
-    this.#replicas = readPlaces(reader);
+    this.#replicas = readReplicaIds(reader);
     const base = this.#readBase();
     this.#history = new TextHistory(base);
     this.#ends = this.#replicas.map(replicaId => base?.version.get(replicaId) ?? 0);
@@ -156,7 +156,7 @@ class HistoryReader {
       if (kind === INSERT_AT || kind === DELETE_AT || kind === ERASE_AT) at += this.#readMove();
       if (at < 0 || at > this.#text.length) this.#reader.fail('position outside the text');
       if (kind <= INSERT_AT) {
-        this.#insert(id, length, placeAt(this.#text, at));
+        this.#insert(id, length, positionAt(this.#text, at));
         at += length;
       } else {
         const erases = kind === ERASE_HERE || kind === ERASE_AT;

@@ -21,7 +21,7 @@ export interface Piece {
 }
 
 /** Where an insert at `index` would hang, `0 <= index <= text.length`. */
-export function placeAt(text: Text, index: number): InsertPosition {
+export function positionAt(text: Text, index: number): InsertPosition {
   const { tree } = text;
   const { blocks, runs } = tree;
   const run = index === 0 ? ROOT : blocks.locate(index - 1);
@@ -36,12 +36,12 @@ export function placeAt(text: Text, index: number): InsertPosition {
 }
 
 /** The index at which somebody would have typed what hangs there, or `undefined`. */
-export function indexOfPlace(text: Text, { parent, side }: InsertPosition): number | undefined {
+export function indexOfPosition(text: Text, { parent, side }: InsertPosition): number | undefined {
   const index = parent === null ? 0 : text.indexOf({ id: parent, assoc: side === 'left' ? 1 : -1 });
-  return index !== undefined && samePlace(placeAt(text, index), { parent, side }) ? index : undefined;
+  return index !== undefined && samePosition(positionAt(text, index), { parent, side }) ? index : undefined;
 }
 
-function samePlace(a: InsertPosition, b: InsertPosition): boolean {
+function samePosition(a: InsertPosition, b: InsertPosition): boolean {
   if (a.side !== b.side || a.parent === null || b.parent === null)
     return a.parent === b.parent && a.side === b.side;
   return a.parent.counter === b.parent.counter && a.parent.replicaId === b.parent.replicaId;

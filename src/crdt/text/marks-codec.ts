@@ -11,7 +11,7 @@ import { counterMax } from '../../base/limits.ts';
 import { isLastHybridTime } from '../../clocks/hybrid-logical-clock.ts';
 import { compareOpIds, opId } from '../context.ts';
 import type { OpId } from '../context.ts';
-import { placesOf, readPlaces, writeReplicaTable } from '../replica-table.ts';
+import { indexesOf, readReplicaIds, writeReplicaTable } from '../replica-table.ts';
 import { decodeExtension, readMark, writeMark } from './extension-codec.ts';
 import { Extras } from './extras.ts';
 import { idAt } from './id-range.ts';
@@ -88,7 +88,7 @@ function encodeParts({ restored, marks, unknown }: Parts): Uint8Array {
   for (const { id, start, end, follows = null } of marks)
     for (const each of [id, start.id, end.id, follows]) if (each !== null) named.add(each.replicaId);
   for (const { id } of unknown) named.add(id.replicaId);
-  const table = placesOf(named);
+  const table = indexesOf(named);
   writeReplicaTable(writer, table);
   const writeId = ({ replicaId, counter }: OpId): void => {
     writer.varUint(table.get(replicaId) as number).varUint(counter);
@@ -115,7 +115,7 @@ function encodeParts({ restored, marks, unknown }: Parts): Uint8Array {
 
 function readParts(reader: Reader): Parts {
   if (reader.left === 0) return { restored: [], marks: [], unknown: [] };
-  const table = readPlaces(reader);
+  const table = readReplicaIds(reader);
   const readId = (): OpId => {
     const replicaId = table[reader.varUint()];
     if (replicaId === undefined) return reader.fail('unknown replica');

@@ -7,13 +7,13 @@ import { shownOf } from './deleted-text.ts';
 import type { IdRange } from './messages.ts';
 import type { Text } from './text.ts';
 
-export interface ShownPlace {
+export interface ShownPosition {
   readonly from: number;
   readonly to: number;
 }
 
 /** In the order of `ranges`. Restored characters are found where they came back. */
-export function shownPlaces(text: Text, ranges: readonly IdRange[]): readonly ShownPlace[] {
+export function shownPositions(text: Text, ranges: readonly IdRange[]): readonly ShownPosition[] {
   return ranges
     .flatMap(range => shownOf(text.tree, text.extras?.restores, range))
     .map(({ target, length }) => {

@@ -19,7 +19,7 @@ import { assert } from '../../base/assert.ts';
 import { utf8 } from '../../base/bytes.ts';
 import type { ReplicaId } from '../../base/ids.ts';
 import type { Context } from '../context.ts';
-import { placesOf, writeReplicaTable } from '../replica-table.ts';
+import { indexesOf, writeReplicaTable } from '../replica-table.ts';
 import type { Agent } from './agents.ts';
 import type { RunTree } from './run-tree.ts';
 import { CHAIN, LEFT, ROOT } from './runs.ts';
@@ -99,7 +99,7 @@ class StateWriter {
     this.#tree = tree;
     this.#runs = tree.runs;
     const wrote = [...tree.agents.all()].filter(agent => agent.end > 0).map(agent => agent.replicaId);
-    this.#places = placesOf(wrote);
+    this.#places = indexesOf(wrote);
   }
 
   write(): Uint8Array<ArrayBuffer> {

@@ -13,7 +13,7 @@
  */
 import type { Reader } from '../../base/codec.ts';
 import { counterMax } from '../../base/limits.ts';
-import { readPlaces } from '../replica-table.ts';
+import { readReplicaIds } from '../replica-table.ts';
 import { CHAIN, LEFT, ROOT, Runs } from './runs.ts';
 import {
   HANG_SHIFT,
@@ -33,7 +33,7 @@ const spareRuns = 32;
 
 export function readColumns(reader: Reader): StateColumns {
   if (reader.byte() !== textStateVersion) reader.fail('unknown version');
-  const replicas = readPlaces(reader);
+  const replicas = readReplicaIds(reader);
   const count = reader.varUint(reader.left);
   const headers = reader.bytes(count);
   const lengthColumn = reader.part();

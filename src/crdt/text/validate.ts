@@ -30,7 +30,7 @@ import type { Known } from './validate-extension.ts';
  * The known characters `[start, end)` of one replica, each the right child of the one before.
  * `start` may hang anywhere.
  */
-interface Stretch {
+interface Range {
   readonly start: number;
   readonly end: number;
   /** Whether the first one is the right child of the id before it. */
@@ -42,21 +42,21 @@ interface Stretch {
 
 /** What the list itself will have inserted from one replica, by counter. */
 class Pending {
-  readonly stretches: Stretch[] = [];
+  readonly ranges: Range[] = [];
   readonly pairs = new Set<number>();
 
   /** The last stretch that starts at or before `counter`. */
-  floor(counter: number): Stretch | undefined {
+  floor(counter: number): Range | undefined {
     const slot = this.#slotOf(counter);
-    return slot < 0 ? undefined : this.stretches[slot];
+    return slot < 0 ? undefined : this.ranges[slot];
   }
 
-  add(stretch: Stretch): void {
-    this.stretches.splice(this.#slotOf(stretch.start) + 1, 0, stretch);
+  add(range: Range): void {
+    this.ranges.splice(this.#slotOf(range.start) + 1, 0, range);
   }
 
   #slotOf(counter: number): number {
-    return lastWhere(this.stretches.length, at => (this.stretches[at] as Stretch).start <= counter);
+    return lastWhere(this.ranges.length, at => (this.ranges[at] as Range).start <= counter);
   }
 }
 
@@ -151,20 +151,20 @@ export class Validator implements Known {
     const end = counter + op.text.length;
     let known = counter;
     while (known < end) {
-      const stretch = this.#find(replicaId, known);
-      if (stretch === undefined) break;
-      if (!this.#hangsAlike(stretch, known, op)) return undefined;
-      known = stretch.end;
+      const range = this.#find(replicaId, known);
+      if (range === undefined) break;
+      if (!this.#hangsAlike(range, known, op)) return undefined;
+      known = range.end;
     }
     return Math.min(known, end);
   }
 
   /** Whether the known character `counter` hangs where `op` puts it. */
-  #hangsAlike(stretch: Stretch, counter: number, op: InsertOp): boolean {
+  #hangsAlike(range: Range, counter: number, op: InsertOp): boolean {
     const wantsChain = counter > op.id.counter || isChained(op);
-    const isChain = counter > stretch.start || stretch.chained;
+    const isChain = counter > range.start || range.chained;
     if (wantsChain || isChain) return wantsChain === isChain;
-    const { parent, side } = stretch;
+    const { parent, side } = range;
     if (parent === null || op.parent === null) return parent === op.parent;
     return (
       side === op.side && parent.counter === op.parent.counter && parent.replicaId === op.parent.replicaId
@@ -172,7 +172,7 @@ export class Validator implements Known {
   }
 
   /** The stretch that holds the id, from the tree or from the list. */
-  #find(replicaId: ReplicaId, counter: number): Stretch | undefined {
+  #find(replicaId: ReplicaId, counter: number): Range | undefined {
     const run = this.#agents.find(replicaId, counter);
     if (run >= 0) {
       const { runs } = this.#agents;
@@ -189,9 +189,9 @@ export class Validator implements Known {
     return this.#findPending(replicaId, counter);
   }
 
-  #findPending(replicaId: ReplicaId, counter: number): Stretch | undefined {
-    const stretch = this.#pending?.get(replicaId)?.floor(counter);
-    return stretch !== undefined && counter < stretch.end ? stretch : undefined;
+  #findPending(replicaId: ReplicaId, counter: number): Range | undefined {
+    const range = this.#pending?.get(replicaId)?.floor(counter);
+    return range !== undefined && counter < range.end ? range : undefined;
   }
 
   knownEnd(replicaId: ReplicaId, counter: number): number {
@@ -205,8 +205,8 @@ export class Validator implements Known {
 
   #knowsAny(replicaId: ReplicaId, start: number, end: number): boolean {
     if (this.#agents.get(replicaId)?.knowsAny(start, end) === true) return true;
-    const stretch = this.#pending?.get(replicaId)?.floor(end - 1);
-    return stretch !== undefined && stretch.end > start;
+    const range = this.#pending?.get(replicaId)?.floor(end - 1);
+    return range !== undefined && range.end > start;
   }
 
   cutsPair(replicaId: ReplicaId, counter: number): boolean {

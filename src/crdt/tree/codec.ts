@@ -72,10 +72,10 @@ function writeOp(writer: OpWriter, op: TreeOp): void {
   }
   const { parent, place } = op;
   const places =
-    (writer.placeBits(place, counter) << PLACE_SHIFT) | (parentKind(writer, parent) << PARENT_SHIFT);
+    (writer.positionBits(place, counter) << PLACE_SHIFT) | (parentKind(writer, parent) << PARENT_SHIFT);
   const foreign = op.type === 'move' && writer.isForeign(op.node) ? MOVE_FOREIGN : 0;
   writer.body.byte((op.type === 'move' ? MOVE : CREATE) | places | foreign);
-  writer.place(place, counter);
+  writer.position(place, counter);
   if (typeof parent !== 'string') writer.reference(parent, counter);
   if (op.type === 'move') writer.reference(op.node, counter).stamp(op.stamp);
 }
@@ -98,7 +98,7 @@ function readOp(from: OpReader, id: OpId): TreeOp {
     return (header & PRESENT) === 0 ? op : { ...op, value: readValue(reader) };
   }
   if (kind !== CREATE && kind !== MOVE) reader.fail('unknown operation');
-  const place = from.place((header >> PLACE_SHIFT) & 7, counter);
+  const place = from.position((header >> PLACE_SHIFT) & 7, counter);
   const parent = readParent(from, (header >> PARENT_SHIFT) & 3, counter);
   const foreign = (header & MOVE_FOREIGN) !== 0;
   if (kind === MOVE) {

@@ -9,7 +9,7 @@ import type { ReplicaId } from '../../base/ids.ts';
 import type { Context } from '../context.ts';
 import { readStamp } from '../op-bytes.ts';
 import type { Replicas } from '../replicas.ts';
-import { buildSlots, readStretches, ReplicaTable, type Stretch } from '../slots/slots-bytes.ts';
+import { buildSlots, readRuns, ReplicaTable, type Run } from '../slots/slots-bytes.ts';
 import { Slots, type Slot } from '../slots/slots.ts';
 import { readValue } from '../value.ts';
 import { Move, MoveLog } from './concurrent-moves.ts';
@@ -39,9 +39,9 @@ export class TreeStateReader {
     const reader = this.#reader;
     reader.byte();
     this.#table = ReplicaTable.read(reader, this.#replicas);
-    const stretches = readStretches(reader, this.#table);
+    const runs = readRuns(reader, this.#table);
     for (const replicaId of this.#table.ids) this.#readMoveSlots(replicaId);
-    const nodes = this.#makeNodes(stretches);
+    const nodes = this.#makeNodes(runs);
     if ([...this.#moveSlots.values()].some(({ size }) => size > 0)) this.#log.see(readStamp(reader, 0));
     const parents = this.#readParents(nodes);
     const slots = this.#readMoved(nodes);
@@ -50,7 +50,7 @@ export class TreeStateReader {
     if (log === 2) this.#log.settle(readStamp(reader, 0));
     if (log > 0) this.#readBefore(nodes, parents, slots);
     for (const [index, node] of nodes.entries()) node.put(parents[index], slots[index]);
-    buildSlots(this.#slots, this.#table, stretches, undefined);
+    buildSlots(this.#slots, this.#table, runs, undefined);
     if (log > 0) this.#readLog();
     else if (this.#log.last !== undefined) this.#log.settle(this.#log.last);
     const tree = new Tree(this.#context, this.#slots, this.#nodes, this.#log);
@@ -71,9 +71,9 @@ export class TreeStateReader {
   }
 
   /** All other slots are nodes. */
-  #makeNodes(stretches: readonly (readonly Stretch[])[]): readonly TreeNode[] {
+  #makeNodes(runs: readonly (readonly Run[])[]): readonly TreeNode[] {
     const nodes: TreeNode[] = [];
-    for (const [place, own] of stretches.entries()) {
+    for (const [place, own] of runs.entries()) {
       const replicaId = this.#table.ids[place] as ReplicaId;
       const agent = this.#slots.agent(replicaId);
       const moves = this.#moveSlots.get(replicaId);

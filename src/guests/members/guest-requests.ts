@@ -1,7 +1,7 @@
 /** Guests' requests as an organiser reads them: their replies, which came late, and what each has done. */
 import { isGuestId, type DeviceId } from '../../base/ids.ts';
 import { noReply, type SheetReply } from '../../base/sheet-reply.ts';
-import { deviceOf, withdrawWish } from '../../services/bookings/booking-sheet.ts';
+import { deviceOf, markWithdrawn } from '../../services/bookings/booking-sheet.ts';
 import { memberReplyOf, type SignUpClosing } from '../../services/bookings/sign-up.ts';
 import {
   isPromoted,
@@ -16,7 +16,7 @@ import { decodeReplies } from '../../services/guest-links/question-replies.ts';
 import { readGuest, type Guest } from '../../services/guest-links/records.ts';
 
 /** Every writer derives the same name, and the group decides a name once (GUEST5). */
-export const wishNameOf = ({ id }: Pick<Guest, 'id'>, request: GuestRequest): string =>
+export const requestIdOf = ({ id }: Pick<Guest, 'id'>, request: GuestRequest): string =>
   `${id}.${hashOf(requestKeyOf(request), 16)}`;
 
 /** Whether the sheet has the request of this name, as a wish or on a waiting list (GUEST23). */
@@ -38,12 +38,12 @@ export const isRequestWithdrawn = (document: Document, name: string): boolean =>
 
 /** If it moves up meanwhile, the decider withdraws that wish too. */
 export function withdrawRequest(document: Document, name: string): void {
-  if (document.map('wishes').has(name)) withdrawWish(document, name);
+  if (document.map('wishes').has(name)) markWithdrawn(document, name);
   else leaveWaitingList(document, singleEntryOf(name));
 }
 
-export function guestOf(document: Document, wish: string): Guest | undefined {
-  const id = deviceOf(wish);
+export function guestOf(document: Document, requestId: string): Guest | undefined {
+  const id = deviceOf(requestId);
   return id && isGuestId(id) ? readGuest(document, id) : undefined;
 }
 
@@ -52,7 +52,7 @@ function repliesIn(id: DeviceId, answer: GuestAnswer): [string, SheetReply][] {
   const replies = decodeReplies(answer);
   return answer.requests.flatMap((request): [string, SheetReply][] => {
     const reply = replies.get(request.since);
-    return reply === undefined ? [] : [[wishNameOf({ id }, request), reply]];
+    return reply === undefined ? [] : [[requestIdOf({ id }, request), reply]];
   });
 }
 const repliesOf = (guest: Guest): Map<string, SheetReply> =>
@@ -66,35 +66,36 @@ export function repliesToCarry(
   kept: readonly string[],
 ): [string, SheetReply][] {
   const stored = readGuest(document, id);
-  const standing = [...kept, ...next.requests.map(request => wishNameOf({ id }, request))];
+  const standing = [...kept, ...next.requests.map(request => requestIdOf({ id }, request))];
   const repeated = new Map(repliesIn(id, next));
   return stored
-    ? [...repliesOf(stored)].filter(([wish]) => standing.includes(wish) && !repeated.has(wish))
+    ? [...repliesOf(stored)].filter(([requestId]) => standing.includes(requestId) && !repeated.has(requestId))
     : [];
 }
 
 /** Returns a reader of guests' and members' replies to the sheet's question, by wish. It decodes each answer once. */
-export function replyReader(document: Document): (wish: string) => SheetReply {
+export function replyReader(document: Document): (requestId: string) => SheetReply {
   const decoded = new Map<DeviceId, ReadonlyMap<string, SheetReply>>();
-  return wish => {
-    const id = deviceOf(wish);
-    if (id === undefined || !isGuestId(id)) return memberReplyOf(document, wish);
+  return requestId => {
+    const id = deviceOf(requestId);
+    if (id === undefined || !isGuestId(id)) return memberReplyOf(document, requestId);
     if (!decoded.has(id)) {
       const guest = readGuest(document, id);
       decoded.set(id, guest ? repliesOf(guest) : new Map());
     }
-    return decoded.get(id)?.get(wish) ?? noReply;
+    return decoded.get(id)?.get(requestId) ?? noReply;
   };
 }
 
 /** Empty if there is none. */
-export const replyOf = (document: Document, wish: string): string => replyReader(document)(wish).text;
+export const replyOf = (document: Document, requestId: string): string =>
+  replyReader(document)(requestId).text;
 
 /** BOOK6. */
-export function isLate(document: Document, closing: SignUpClosing | undefined, wish: string): boolean {
-  if (closing === undefined || closing.hadSeen(wish) || isPromoted(document, wish)) return false;
-  const guest = guestOf(document, wish);
-  const request = guest?.requests.find(one => wishNameOf(guest, one) === wish);
+export function isLate(document: Document, closing: SignUpClosing | undefined, requestId: string): boolean {
+  if (closing === undefined || closing.hadSeen(requestId) || isPromoted(document, requestId)) return false;
+  const guest = guestOf(document, requestId);
+  const request = guest?.requests.find(one => requestIdOf(guest, one) === requestId);
   // Only pages that respect a closing name a request's view, whose number is the time of its publication.
   return guest?.enteredBy === undefined && (request?.view ?? Infinity) > closing.wallMs;
 }

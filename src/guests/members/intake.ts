@@ -15,7 +15,7 @@ import {
   revisionOf,
   storeAnswer,
 } from '../../services/guest-links/records.ts';
-import { keptWishFinder, sheetTitleRecorder, wishReconciler, type NewWish } from './sheet.ts';
+import { storedRequestFinder, sheetTitleRecorder, requestReconciler, type NewRequest } from './sheet.ts';
 
 /** A document that guests can answer. */
 export interface Answerable {
@@ -68,7 +68,7 @@ export function storeAnswers(target: Answerable, mailboxes: LinkMailboxes, earli
     poll: () => pollTitleRecorder(document, viewAt),
     bookings: () => sheetTitleRecorder(document, documentId, viewAt),
   }[kind]();
-  const keptOf = kind === 'bookings' ? keptWishFinder(document, documentId, decisions) : () => [];
+  const keptOf = kind === 'bookings' ? storedRequestFinder(document, documentId, decisions) : () => [];
   // The earliest request for a place is decided first, so the times follow the host's order (GUEST15).
   const line = queue.inOrder(answers.filter(isDue));
   const firstMs = 1 + Math.max(nowMs, readGuests(document).at(-1)?.receivedMs ?? 0);
@@ -92,13 +92,14 @@ export function storeAnswers(target: Answerable, mailboxes: LinkMailboxes, earli
 /** GUEST5. */
 export function reconcile({ kind, document, documentId, transact, decisions, nowMs }: Answerable): void {
   const ballots = kind === 'poll' ? ballotReconciler(document) : undefined;
-  const wishes = kind === 'bookings' ? wishReconciler(document, documentId, decisions, nowMs) : undefined;
-  const added: NewWish[] = [];
+  const requests =
+    kind === 'bookings' ? requestReconciler(document, documentId, decisions, nowMs) : undefined;
+  const added: NewRequest[] = [];
   for (const guest of readGuests(document))
     transact(() => {
       deleteSuperseded(document, guest.id);
       ballots?.(guest);
-      added.push(...(wishes?.(guest) ?? []));
+      added.push(...(requests?.(guest) ?? []));
     });
   // The decider acts on each as it arrives.
   for (const { add } of added.sort((a, b) => a.wallMs - b.wallMs)) transact(add);

@@ -4,7 +4,7 @@ import { inboxTokenOf, viewTokenOf, type LinkKeys, type Tools } from '../../serv
 import { guestLimits } from '../../services/guest-links/limits.ts';
 import { fetchParts, idOf, signPut, store, type Host } from '../../services/guest-links/parts.ts';
 import { openAnswer, type SignedAnswer } from '../../services/guest-links/encrypted-answer.ts';
-import { marksOf, openView, sealView, type View } from '../../services/guest-links/view.ts';
+import { marksOf, openView, encryptView, type View } from '../../services/guest-links/view.ts';
 import { inboxSecretOf, linkKeysOf } from './views.ts';
 import { RequestQueue } from '../../services/guest-links/queue.ts';
 
@@ -86,7 +86,7 @@ export class LinkMailboxes {
       this.#tools.curves,
       key,
       viewTokenOf(this.#keys),
-      await sealView(this.#tools, this.#keys, key, view),
+      await encryptView(this.#tools, this.#keys, key, view),
     );
     await store(this.#host, put);
     this.#viewPart = idOf(put);

@@ -2,7 +2,7 @@
 import { toHex } from '../../base/bytes.ts';
 import { guestIdPrefix, type DeviceId } from '../../base/ids.ts';
 import type { SheetReply } from '../../base/sheet-reply.ts';
-import type { Bookable } from '../../services/bookings/booking-sheet.ts';
+import type { SheetSlot } from '../../services/bookings/booking-sheet.ts';
 import {
   isSameName,
   parseAnswer,
@@ -10,7 +10,7 @@ import {
   type GuestRequest,
 } from '../../services/guest-links/answer.ts';
 import { encodeReplies } from '../../services/guest-links/question-replies.ts';
-import { isStored, wishNameOf, withdrawRequest } from './guest-requests.ts';
+import { isStored, requestIdOf, withdrawRequest } from './guest-requests.ts';
 import { reconcile, type Answerable } from './intake.ts';
 import { itemOf } from './items.ts';
 import { hasRoom, readGuests, storeAnswer, type Guest } from '../../services/guest-links/records.ts';
@@ -47,7 +47,7 @@ function enter(
 export function bookFor(
   target: Answerable,
   entry: Entry,
-  slot: Bookable,
+  slot: SheetSlot,
   place: number | 'waiting-list',
   reply: SheetReply,
 ): string | undefined {
@@ -55,18 +55,18 @@ export function bookFor(
   const request: GuestRequest =
     place === 'waiting-list' ? { item, place: 0, since: 1, waits: true } : { item, place, since: 1 };
   const id = enter(target, entry, { requests: [request], replies: encodeReplies(new Map([[1, reply]])) });
-  const wish = id && wishNameOf({ id }, request);
-  const wishes = target.document.map('wishes');
-  if (wish === undefined || !isStored(target.document, wish)) return undefined;
-  if (wishes.has(wish)) target.transact(() => wishes.map(wish).set('bookedFor', true));
-  return wish;
+  const requestId = id && requestIdOf({ id }, request);
+  const requests = target.document.map('wishes');
+  if (requestId === undefined || !isStored(target.document, requestId)) return undefined;
+  if (requests.has(requestId)) target.transact(() => requests.map(requestId).set('bookedFor', true));
+  return requestId;
 }
 
 /** Writers also withdraw guests' wishes by themselves. This mark, like `bookedFor`, shows in the log that a person did. */
-export function cancelFor(document: Answerable['document'], wish: string): void {
-  const wishes = document.map('wishes');
-  withdrawRequest(document, wish);
-  if (wishes.has(wish)) wishes.map(wish).set('cancelledFor', true);
+export function cancelFor(document: Answerable['document'], requestId: string): void {
+  const requests = document.map('wishes');
+  withdrawRequest(document, requestId);
+  if (requests.has(requestId)) requests.map(requestId).set('cancelledFor', true);
 }
 
 /** A guest with a key is never found by name (GUEST14). */

@@ -8,25 +8,25 @@ import { deviceIdOf } from '../../base/ids.ts';
 import { writersIn } from '../../replica/access/new-access-list.ts';
 import { readLogEnds } from '../../space/access/log-ends.ts';
 import type { ValuesSession } from '../../space/documents.ts';
-import { openBox, sealBox, type Sealing } from '../../space/recovery/encrypted-box.ts';
+import { openBox, encryptBox, type BoxCipher } from '../../space/recovery/encrypted-box.ts';
 import type { Device } from '../../space/runtime/platform.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { derive, keyBytes } from '../../services/guest-links/keys.ts';
-import { isWeakSealingKey } from '../../base/weak-keys.ts';
+import { isWeakEncryptionKey } from '../../base/weak-keys.ts';
 import { entryOf } from '../../services/guest-links/links.ts';
 import { ignoreExpected } from '../../space/runtime/failures.ts';
 
 /** In the catalogue, by device. Certificates are at the start of the log, which an old space should read only once. */
-const sealingKeysMap = 'sealingKeys';
+const encryptionKeysMap = 'sealingKeys';
 
 export class PublishingKeys {
   readonly #runtime: SpaceRuntime;
   readonly #catalogue: ValuesSession;
-  readonly #tools: Sealing;
+  readonly #tools: BoxCipher;
   /** The devices whose certificates were looked for. */
   readonly #sought = new Set<string>();
 
-  constructor(runtime: SpaceRuntime, catalogue: ValuesSession, tools: Sealing) {
+  constructor(runtime: SpaceRuntime, catalogue: ValuesSession, tools: BoxCipher) {
     this.#runtime = runtime;
     this.#catalogue = catalogue;
     this.#tools = tools;
@@ -41,7 +41,7 @@ export class PublishingKeys {
     const secret = derive('writers', keys.membership);
     return own.set('space', {
       ...platform.device,
-      sealingKey: curves.sealingKeyOf(secret),
+      sealingKey: curves.encryptionKeyOf(secret),
       agree: theirs => Promise.resolve(curves.agree(secret, theirs)),
     });
   }
@@ -62,7 +62,7 @@ export class PublishingKeys {
     const boxes = new Map<string, Uint8Array>();
     for (const [name, sealingKey] of [...own, ...(await this.#otherWriters()), ...this.#codes()])
       if (!entryOf(this.#catalogue.document, id).has(`key/${name}`))
-        boxes.set(`key/${name}`, await sealBox(this.#tools, sealingKey, { key: toHex(key) }));
+        boxes.set(`key/${name}`, await encryptBox(this.#tools, sealingKey, { key: toHex(key) }));
     return boxes;
   }
 
@@ -71,7 +71,7 @@ export class PublishingKeys {
     const registered = this.#runtime.locks.loaded?.codes.all() ?? [];
     return registered
       .map(({ key }) => [key.signingKey, fromHex(key.sealingKey)] as const)
-      .filter(([, key]) => !isWeakSealingKey(key));
+      .filter(([, key]) => !isWeakEncryptionKey(key));
   }
 
   async #otherWriters(): Promise<(readonly [string, Uint8Array])[]> {
@@ -82,7 +82,7 @@ export class PublishingKeys {
     const devices = replica
       .status()
       .devices.flatMap(({ deviceId }) => (writers.has(deviceId) ? deviceId : []));
-    const known = this.#catalogue.document.map(sealingKeysMap);
+    const known = this.#catalogue.document.map(encryptionKeysMap);
     if (devices.some(device => !known.has(device) && !this.#sought.has(device))) {
       const ends = await readLogEnds(driver, replica, 1).catch(ignoreExpected);
       if (driver.isClosed || driver.replica !== replica) return [];
@@ -94,7 +94,7 @@ export class PublishingKeys {
     }
     return devices.flatMap(device => {
       const key = known.get(device);
-      return key instanceof Uint8Array && key.length === keyBytes && !isWeakSealingKey(key)
+      return key instanceof Uint8Array && key.length === keyBytes && !isWeakEncryptionKey(key)
         ? [[device, key] as const]
         : [];
     });

@@ -32,7 +32,7 @@ import {
   deleteSecrets,
   entryOf,
   liveLinks,
-  lockMarkOf,
+  rotationMarkOf,
   readGuestLinks,
   type GuestLink,
 } from '../../services/guest-links/links.ts';
@@ -192,7 +192,7 @@ export class GuestService implements Service {
       language,
       secret,
       ending,
-      lockMark: lockMarkOf(this.#runtime.replica.gate),
+      lockMark: rotationMarkOf(this.#runtime.replica.gate),
       endedMs: undefined,
     };
     const { unfit } = await this.#viewOf(link, { secret, read: [] }, page);

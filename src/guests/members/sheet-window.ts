@@ -4,7 +4,7 @@
  * The publisher's clock places the window, and may be wrong. So it never decides alone that a booking is over.
  */
 import { byTime } from '../../base/time-span.ts';
-import type { Bookable } from '../../services/bookings/booking-sheet.ts';
+import type { SheetSlot } from '../../services/bookings/booking-sheet.ts';
 import { isPast } from '../../workspace/model/sheet.ts';
 import { guestLimits } from '../../services/guest-links/limits.ts';
 import type { Reach } from '../../services/guest-links/view.ts';
@@ -33,13 +33,13 @@ export function extents(sharesReplies: boolean): Extent[] {
 }
 
 export interface SlotWindow {
-  readonly offered: ReadonlySet<Bookable>;
+  readonly offered: ReadonlySet<SheetSlot>;
   /** Undefined if every coming slot is offered. */
   readonly reach: Reach | undefined;
 }
 
 /** `slots` are in the order of time. Those without a time never pass, so they cannot take more than half from the others. */
-export function windowOf(slots: readonly Bookable[], extent: Extent, nowMs: number): SlotWindow {
+export function windowOf(slots: readonly SheetSlot[], extent: Extent, nowMs: number): SlotWindow {
   const undated = slots.filter(({ when }) => when === undefined);
   const dated = slots.filter(slot => slot.when !== undefined && !isPast(slot, nowMs));
   const half = Math.floor(extent.slots / 2);
@@ -62,7 +62,7 @@ export function expiryFinder(
   guests: readonly Guest[],
   { hasPast }: Extent,
   nowMs: number,
-): (guest: Guest, slots: readonly Bookable[]) => Bookable[] {
+): (guest: Guest, slots: readonly SheetSlot[]) => SheetSlot[] {
   const clocks = guests.flatMap(({ atMs }) => atMs ?? []);
   const latestMs = clocks.length === 0 ? undefined : Math.max(...clocks);
   return (guest, slots) => {

@@ -1,17 +1,17 @@
 /** Guests in a booking sheet: from their answers to wishes, which the group decides like any other, and to a view. */
 import { isGuestId, type DocumentId } from '../../base/ids.ts';
 import {
-  addWish,
+  addRequest,
   confirmedOf,
   ownersOf,
   readBookings,
   turnAfter,
-  type Bookable,
+  type SheetSlot,
   type BookingSheet,
   type Decisions,
-  type Wish,
+  type BookingRequest,
 } from '../../services/bookings/booking-sheet.ts';
-import { clashingWishes } from '../../services/bookings/clashes.ts';
+import { clashingRequests } from '../../services/bookings/clashes.ts';
 import { conflictsIn } from '../../services/bookings/conflicts.ts';
 import { rivalsAhead, undecided } from '../../services/bookings/forecast.ts';
 import { closingOf, questionOf, sharesReplies } from '../../services/bookings/sign-up.ts';
@@ -42,7 +42,7 @@ import {
   isStored,
   replyReader,
   storedRequestsOf,
-  wishNameOf,
+  requestIdOf,
   withdrawRequest,
 } from './guest-requests.ts';
 import { formerTitleIn, itemIdsOf, itemOf, type ViewLookup } from './items.ts';
@@ -63,17 +63,17 @@ const limitPerGuest = (document: Document): number =>
 function roomIn(
   document: Document,
   documentId: DocumentId,
-  { bookables, wishes }: BookingSheet,
+  { slots, requests }: BookingSheet,
   decisions: Decisions,
   nowMs: number,
 ): Record<NonNullable<SheetContent['exhausted']>, number> {
-  const coming = new Set(bookables.flatMap(slot => (isPast(slot, nowMs) ? [] : slot.resource)));
-  const all = wishes.filter(({ deviceId }) => isGuestId(deviceId));
-  const open = all.filter(wish => coming.has(wish.resource) && isOpen(wish, decisions));
+  const coming = new Set(slots.flatMap(slot => (isPast(slot, nowMs) ? [] : slot.resource)));
+  const all = requests.filter(({ deviceId }) => isGuestId(deviceId));
+  const open = all.filter(request => coming.has(request.resource) && isOpen(request, decisions));
   // One that has moved up counts as its wish.
   const entries = readWaiters(document, documentId).filter(({ name }) => {
-    const wish = singleAttemptOf(name);
-    return wish !== undefined && !document.map('wishes').has(wish);
+    const requestId = singleAttemptOf(name);
+    return requestId !== undefined && !document.map('wishes').has(requestId);
   });
   const waiting = entries.filter(({ resource, hasLeft }) => coming.has(resource) && !hasLeft);
   return {
@@ -88,8 +88,8 @@ export function sheetTitleRecorder(
   documentId: DocumentId,
   viewAt: ViewLookup,
 ): (signed: SignedAnswer) => void {
-  const { bookables, deleted } = readBookings(document, documentId);
-  const slots = new Map([...bookables, ...deleted].map(slot => [itemOf(slot).id, slot]));
+  const { slots: sheetSlots, deleted } = readBookings(document, documentId);
+  const slots = new Map([...sheetSlots, ...deleted].map(slot => [itemOf(slot).id, slot]));
   return signed => {
     for (const request of signed.answer.requests) {
       const view = viewAt(request.view ?? signed.answer.view);
@@ -97,7 +97,7 @@ export function sheetTitleRecorder(
       const slot = slots.get(request.item);
       // A deleted slot gets its wish only when it is restored, perhaps under another title.
       const former = slot && (formerTitleIn(view, slot) ?? deleted.find(one => one === slot)?.title);
-      const name = wishNameOf(signed, request);
+      const name = requestIdOf(signed, request);
       if (former !== undefined && !isStored(document, name)) recordAgreed(document, slot?.id, name, former);
     }
   };
@@ -107,54 +107,54 @@ export function sheetTitleRecorder(
  * Returns a function that lists the wishes which a new answer lacks although its guest has not cancelled them (GUEST17).
  * A page builds each answer from its `receipt`, so it cannot cancel what that left out.
  */
-export function keptWishFinder(
+export function storedRequestFinder(
   document: Document,
   documentId: DocumentId,
   decisions: Decisions,
 ): (signed: SignedAnswer, receipt: Receipt | undefined) => string[] {
-  const byNode = slotsByNode(readBookings(document, documentId).bookables);
+  const byNode = slotsByNode(readBookings(document, documentId).slots);
   return ({ id, answer }, receipt) => {
     const stored = readGuest(document, id);
     const listed = new Set(receipt?.requests?.map(requestKeyOf));
     // `receipt` may be from a later view than the guest saw. But no page offers to cancel a booking that is over.
     const wasOver = (request: GuestRequest): boolean => {
       const slot = byNode.get(nodeHashOf(request.item));
-      const isConfirmed = decisions.wish(wishNameOf({ id }, request))?.type === 'confirmed';
+      const isConfirmed = decisions.decisionOf(requestIdOf({ id }, request))?.type === 'confirmed';
       return slot !== undefined && isConfirmed && isPast(slot, Math.min(stored?.atMs ?? 0, answer.atMs ?? 0));
     };
     const seen = (stored?.requests ?? []).filter(
       request =>
         (request.since > (receipt?.revision ?? 0) || listed.has(requestKeyOf(request))) && !wasOver(request),
     );
-    const known = new Set([...seen, ...answer.requests].map(request => wishNameOf({ id }, request)));
+    const known = new Set([...seen, ...answer.requests].map(request => requestIdOf({ id }, request)));
     return storedRequestsOf(document, id).filter(
       name => !known.has(name) && !isRequestWithdrawn(document, name),
     );
   };
 }
 
-const slotsByNode = (slots: readonly Bookable[]): Map<string, Bookable> =>
+const slotsByNode = (slots: readonly SheetSlot[]): Map<string, SheetSlot> =>
   new Map(slots.flatMap(slot => itemIdsOf(slot).map(id => [nodeHashOf(id), slot] as const)));
 
-export interface NewWish {
+export interface NewRequest {
   readonly wallMs: number;
   /** Call them in the order of `wallMs`. */
   readonly add: () => void;
 }
 
 /** Returns the edit that withdraws the requests which a guest's answer lacks, and lists those that are to be added. */
-export function wishReconciler(
+export function requestReconciler(
   document: Document,
   documentId: DocumentId,
   decisions: Decisions,
   nowMs: number,
-): (guest: Guest) => NewWish[] {
+): (guest: Guest) => NewRequest[] {
   const sheet = readBookings(document, documentId);
-  const { bookables, wishes } = sheet;
-  const slots = new Map(bookables.flatMap(slot => itemIdsOf(slot).map(id => [id, slot] as const)));
+  const { slots: sheetSlots, requests } = sheet;
+  const slots = new Map(sheetSlots.flatMap(slot => itemIdsOf(slot).map(id => [id, slot] as const)));
   const byNode = new Map([...slots].map(([id, slot]) => [nodeHashOf(id), slot]));
   let room = Math.min(...Object.values(roomIn(document, documentId, sheet, decisions, nowMs)));
-  let nextTurn = turnAfter(wishes, decisions, 0) ?? 0;
+  let nextTurn = turnAfter(requests, decisions, 0) ?? 0;
   const entries = readWaiters(document, documentId).flatMap(
     ({ name: entry, deviceId, resource, hasLeft }) => {
       const name = singleAttemptOf(entry);
@@ -163,10 +163,10 @@ export function wishReconciler(
         : { name, deviceId, resource, isWithdrawn: hasLeft };
     },
   );
-  const stored = [...wishes, ...entries];
+  const stored = [...requests, ...entries];
   return guest => {
     const own = stored.filter(({ deviceId }) => deviceId === guest.id);
-    const asked = new Map(guest.requests.map(request => [wishNameOf(guest, request), request]));
+    const asked = new Map(guest.requests.map(request => [requestIdOf(guest, request), request]));
     copyName(
       document,
       guest,
@@ -176,7 +176,7 @@ export function wishReconciler(
     // Earlier versions store no list. Their receipts left out the slots that were over.
     const isKept = (name: string, resource: string): boolean =>
       guest.kept?.includes(name) ??
-      bookables.some(slot => slot.resource === resource && isPast(slot, guest.receivedMs));
+      sheetSlots.some(slot => slot.resource === resource && isPast(slot, guest.receivedMs));
     for (const { name, isWithdrawn, resource } of own)
       if (!isWithdrawn && !asked.has(name) && !isKept(name, resource)) withdrawRequest(document, name);
     // A clock that is behind must not count a regular's past bookings. An organiser's limit trusts no guest's clock.
@@ -188,31 +188,31 @@ export function wishReconciler(
     const absent = [...asked].filter(([name]) => !isStored(document, name));
     const counted = [...asked].filter(([name, request]) => isStored(document, name) && isComing(request));
     let allowed = limitPerGuest(document) - counted.length;
-    const added: NewWish[] = [];
+    const added: NewRequest[] = [];
     for (const [name, request] of absent) {
-      const bookable = slots.get(request.item);
-      if (bookable === undefined || request.place > bookable.places || room <= 0) continue;
+      const slot = slots.get(request.item);
+      if (slot === undefined || request.place > slot.places || room <= 0) continue;
       if (isComing(request) && allowed <= 0) continue;
       // A page makes one request in a revision. A program that floods the sheet gets no more than that.
       if (own.length + added.length >= guestLimits.revisions) continue;
-      const place = { slot: 1, tickets: 0, seats: request.place }[bookable.kind];
+      const place = { slot: 1, tickets: 0, seats: request.place }[slot.kind];
       const wallMs = guest.askedMs?.[guest.requests.indexOf(request)] ?? guest.receivedMs;
       const add = (): void => {
         const turn = Math.max(wallMs, nextTurn);
         nextTurn = turn + 1;
         const author = { ...profileOf(guest), deviceId: guest.id };
-        if (request.waits) joinWaitingList(document, bookable, { ...author, wallMs: turn }, name);
+        if (request.waits) joinWaitingList(document, slot, { ...author, wallMs: turn }, name);
         else
-          addWish(document, {
+          addRequest(document, {
             ...author,
-            bookable,
+            slot,
             place,
             wallMs,
             turn: turn === wallMs ? undefined : turn,
             waitsForTickets: true,
             random: name,
           });
-        recordAgreed(document, bookable.id, name, formerTitle(document, bookable.id, name) ?? bookable.title);
+        recordAgreed(document, slot.id, name, formerTitle(document, slot.id, name) ?? slot.title);
       };
       added.push({ wallMs, add });
       if (isComing(request)) allowed--;
@@ -232,10 +232,10 @@ export function* showSheet(
   nowMs: number,
 ): Iterable<Shown> {
   const sheet = readSheet(document, documentId, directory, decisions);
-  const wishes = new Map(sheet.wishes.map(wish => [wish.name, wish]));
+  const requests = new Map(sheet.requests.map(request => [request.name, request]));
   const waiters = waitersIn(document, documentId, decisions, directory);
   const conflicts = conflictsIn(document, documentId, [], resource => decisions.owners(resource));
-  const byNode = slotsByNode(sheet.bookables);
+  const byNode = slotsByNode(sheet.slots);
   const deleted = new Map(sheet.deleted.map(slot => [nodeHashOf(itemOf(slot).id), slot]));
   const positions = new Map<string, number>();
   const waitingCounts = new Map<string, number>();
@@ -247,20 +247,20 @@ export function* showSheet(
   const isSharing = sharesReplies(document);
   const replyTo = replyReader(document);
   /** GUEST20. */
-  const sharedReplyOf = ({ name, isWithdrawn }: Wish): string => {
+  const sharedReplyOf = ({ name, isWithdrawn }: BookingRequest): string => {
     const { text, isShared } = replyTo(name);
     return isShared && !isWithdrawn ? text : '';
   };
   const guestValues = slotValues.filter(({ isForGuests }) => isForGuests);
   const slotItemOf = (
-    slot: Bookable,
+    slot: SheetSlot,
     hasNames: boolean,
     hasReplies: boolean,
   ): Declaring<Slot, GuestSlotValueKey> => {
     const owners = ownersOf(decisions, slot);
     const confirmed =
-      hasNames || hasReplies ? confirmedOf(decisions, slot, name => wishes.get(name)).values() : [];
-    const booked = [...confirmed].flatMap(name => wishes.get(name) ?? []);
+      hasNames || hasReplies ? confirmedOf(decisions, slot, name => requests.get(name)).values() : [];
+    const booked = [...confirmed].flatMap(name => requests.get(name) ?? []);
     const replies = hasReplies ? booked.map(sharedReplyOf) : [];
     const waiting = waitingCounts.get(slot.resource);
     return {
@@ -275,23 +275,24 @@ export function* showSheet(
       waiting,
     };
   };
-  const clashing = clashingWishes(sheet.bookables, decisions, name => wishes.get(name));
+  const clashing = clashingRequests(sheet.slots, decisions, name => requests.get(name));
   /** GUEST7. */
   const stateOf = (name: string): RequestState => {
-    const decided = decisions.wish(name)?.type;
-    if (!wishes.has(name) && !document.map('waiting').has(singleEntryOf(name))) return 'refused';
+    const decided = decisions.decisionOf(name)?.type;
+    if (!requests.has(name) && !document.map('waiting').has(singleEntryOf(name))) return 'refused';
     if (isRequestWithdrawn(document, name) || decided === 'cancelled') return 'cancelled';
     if (clashing.has(name)) return 'conflict';
-    if (conflicts.some(({ wish, owner }) => wish === name || owner === name)) return 'conflict';
+    if (conflicts.some(({ wish: requestId, owner }) => requestId === name || owner === name))
+      return 'conflict';
     return decided === 'confirmed' || decided === 'taken' ? decided : 'received';
   };
   const slotOf = ({ item }: GuestRequest) => byNode.get(nodeHashOf(item));
-  const line = undecided(sheet.wishes, decisions);
+  const line = undecided(sheet.requests, decisions);
   const receivedOf = (guest: Guest, request: GuestRequest): ReceivedRequest => {
     const slot = slotOf(request);
     const shownAs = slot ? itemOf(slot).id : request.item;
-    const name = wishNameOf(guest, request);
-    const waiting = line.find(wish => wish.name === name);
+    const name = requestIdOf(guest, request);
+    const waiting = line.find(request => request.name === name);
     const gone = deleted.get(nodeHashOf(request.item));
     const state = stateOf(name);
     // The group has reached a limit of its own, and will never decide it.
@@ -313,25 +314,25 @@ export function* showSheet(
   };
   const room = roomIn(document, documentId, sheet, decisions, nowMs);
   const shownAt = (extent: Extent): Shown => {
-    const { offered, reach } = windowOf(sheet.bookables, extent, nowMs);
+    const { offered, reach } = windowOf(sheet.slots, extent, nowMs);
     const expiredOf = expiryFinder(guests, extent, nowMs);
     const listedFor = (guest: Guest): GuestRequest[] => {
-      const expired = new Set<Bookable | undefined>(
+      const expired = new Set<SheetSlot | undefined>(
         expiredOf(
           guest,
           guest.requests.flatMap(request => slotOf(request) ?? []),
         ),
       );
       // Nobody moves up in a slot that is over.
-      const isUndecided = (name: string): boolean => wishes.has(name) && stateOf(name) === 'received';
+      const isUndecided = (name: string): boolean => requests.has(name) && stateOf(name) === 'received';
       return guest.requests.filter(
-        request => !expired.has(slotOf(request)) || isUndecided(wishNameOf(guest, request)),
+        request => !expired.has(slotOf(request)) || isUndecided(requestIdOf(guest, request)),
       );
     };
     const listed = new Map(guests.map(guest => [guest, listedFor(guest)]));
     // Every page, also of an older version, finds the slot of each request in its receipt.
     const asked = new Set([...listed.values()].flat().map(slotOf));
-    const published = sheet.bookables.filter(slot => offered.has(slot) || asked.has(slot));
+    const published = sheet.slots.filter(slot => offered.has(slot) || asked.has(slot));
     const members = line.flatMap(({ deviceId, resource, place }): ReceivedRequest | [] => {
       const slot = isGuestId(deviceId) ? undefined : published.find(one => one.resource === resource);
       if (slot === undefined) return [];
@@ -358,7 +359,7 @@ export function* showSheet(
       },
       receiptOf: (guest, title) => ({
         titleWas: guest.requests
-          .map(one => formerTitle(document, undefined, wishNameOf(guest, one), title))
+          .map(one => formerTitle(document, undefined, requestIdOf(guest, one), title))
           .find(Boolean),
         requests: listed.get(guest)?.map(request => receivedOf(guest, request)) ?? [],
       }),

@@ -5,7 +5,7 @@ import { DecisionRecord } from '../../replica/raft-group/decision-record.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { BookingService, sheetsOf } from '../../space/services/bookings.ts';
 import { decidersOf } from '../../space/services/decisions.ts';
-import { GroupService } from '../../space/services/raft-group.ts';
+import { RaftGroupService } from '../../space/services/raft-group.ts';
 import type { MailboxService } from '../../space/services/mailbox.ts';
 import { NamesService } from '../../space/services/names.ts';
 import { within } from '../../space/until.ts';
@@ -45,8 +45,8 @@ export async function serveUnattended(runtime: SpaceRuntime, mailbox: MailboxSer
   const hasSheets = sheetsOf(catalogueOf(runtime), documents).list().length > 0;
   // In any other slot, the member would take the first seat from the tab that has it.
   const bookings =
-    hasSheets && platform.disk.slot === 0
-      ? new BookingService(runtime, new GroupService(runtime))
+    hasSheets && platform.disk.tabIndex === 0
+      ? new BookingService(runtime, new RaftGroupService(runtime))
       : undefined;
   const decisions = bookings?.knownDecisions() ?? recordedDecisions(runtime);
   const guests = serveGuests(runtime, new NamesService(runtime), { mailbox, decisions });
@@ -69,7 +69,10 @@ export async function serveUnattended(runtime: SpaceRuntime, mailbox: MailboxSer
 
 function recordedDecisions({ driver, spaceId }: SpaceRuntime): Decisions {
   const record = new DecisionRecord(nobleCrypto, spaceId, driver);
-  return { wish: name => record.wish(name), owners: resource => record.owners(resource, new Map()) };
+  return {
+    decisionOf: name => record.decisionOf(name),
+    owners: resource => record.owners(resource, new Map()),
+  };
 }
 
 /** Waits while the only voter works through the requests. False if it did not come to lead, one that it could decide is still open, or its disk is behind. */
@@ -84,7 +87,7 @@ async function decideAlone(
   const { voters, isChanging, isPaused } = group.view();
   if (voters.length !== 1 || voters[0]?.isSelf !== true || isChanging || isPaused) return true;
   if (!(await within(platform, blockedAfterMs, driver, () => group.view().decides))) return false;
-  const hasWork = (): boolean => bookings.desk?.hasWork(name => decisions.wish(name)) === true;
+  const hasWork = (): boolean => bookings.submitter?.hasWork(name => decisions.decisionOf(name)) === true;
   const advances = (ms: number, count = group.machine?.changedWishes.length): Promise<boolean> =>
     within(platform, ms, driver, () => group.machine?.changedWishes.length !== count);
   while ((await advances(followUpMs)) || (hasWork() && (await advances(blockedAfterMs)))) continue;

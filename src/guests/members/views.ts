@@ -100,7 +100,7 @@ export function viewOf(source: ViewSource): { readonly view: View; readonly unfi
     sequence: nowMs,
     atMs: nowMs,
     subject: subjectOf(link.documentId),
-    inboxKey: toHex(curves.sealingKeyOf(inboxSecretOf(secret))),
+    inboxKey: toHex(curves.encryptionKeyOf(inboxSecretOf(secret))),
     title: withoutInvitations(title),
     invitation: link.invitation && withoutInvitations(link.invitation),
     language: link.language,

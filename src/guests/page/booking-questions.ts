@@ -13,16 +13,16 @@ import { placesOf, type Offer } from './offers.ts';
 import { nameField, nameOf } from './people.ts';
 import { peopleIn } from './sheet.ts';
 import { slotOf } from './slots.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 
 /** For all of this browser's people, since one parent goes to each child's talk. */
 function warningsOf(client: GuestClient, content: SheetContent, slot: Slot): string[] {
   const warnings = client.people.flatMap(person =>
     person.requests.filter(stands).flatMap(request => {
       const other = slotOf(content, request);
-      if (other?.id === slot.id) return words().secondPlace(nameOf(client, person));
+      if (other?.id === slot.id) return strings().secondPlace(nameOf(client, person));
       return other && isOverlapping(other.when, slot.when)
-        ? words().clash(nameOf(client, person), titleOf(other))
+        ? strings().clash(nameOf(client, person), titleOf(other))
         : [];
     }),
   );
@@ -42,9 +42,9 @@ function seatField({
   const first = seats.find(seat => !askedPlaces.includes(seat));
   const option = (seat: number): TemplateResult =>
     html`<option value=${seat} ?selected=${seat === first}>
-      ${words().seatNumber(seat)}${askedPlaces.includes(seat) ? ` (${words().asked})` : ''}
+      ${strings().seatNumber(seat)}${askedPlaces.includes(seat) ? ` (${strings().asked})` : ''}
     </option>`;
-  return html`<label for="seat">${words().seat}</label>
+  return html`<label for="seat">${strings().seat}</label>
     <span class="choice"
       ><select id="seat" name="seat">
         ${seats.map(option)}</select
@@ -57,7 +57,7 @@ function replyField(client: GuestClient, question: string, isShared: boolean): T
     const field = target as HTMLTextAreaElement;
     // The name may still change, so the longest one must fit.
     const fits = client.fitsReply('€'.repeat(guestLimits.nameLength), { text: field.value, isShared });
-    field.setCustomValidity(field.value === '' || fits ? '' : words().replyTooLong);
+    field.setCustomValidity(field.value === '' || fits ? '' : strings().replyTooLong);
   };
   // A reply is one line, which this field wraps.
   const submit = (event: KeyboardEvent): void => {
@@ -76,7 +76,7 @@ function replyField(client: GuestClient, question: string, isShared: boolean): T
       @input=${check}
       @keydown=${submit}
     ></textarea>
-    <p id="reply-seen" class="quiet">${isShared ? words().replyShared : words().replyHelp}</p>`;
+    <p id="reply-seen" class="quiet">${isShared ? strings().replyShared : strings().replyHelp}</p>`;
 }
 
 export interface BookingForm {
@@ -98,18 +98,18 @@ export async function askBeforeBooking(
   const isShared = content.sharesReplies === true;
   const warnings = warningsOf(client, content, slot);
   const people = slot.replies ? peopleIn(slot) : [];
-  const { request } = words();
+  const { request } = strings();
   const booking = own.length > 0 ? request.another : warnings.length > 0 ? request.anyway : request.place;
-  const rivals = askedPlaces.length > 0 ? words().queued(askedPlaces.length) : '';
+  const rivals = askedPlaces.length > 0 ? strings().queued(askedPlaces.length) : '';
   const note = action === 'wait' ? request.waitNote(slot.waiting ?? 0) : `${request.note} ${rivals}`;
   const { choice, fields } = await showDialog(
     titleOf(slot),
     html`${warnings.map(warning => html`<p class="note warning">${icons.broken}<span>${warning}</span></p>`)}
       ${people.length === 0 ? nothing : html`<p class="people replies">${people.map(line => html`<bdi>${line}</bdi> `)}</p>`}
-      ${nameField(name, showsNames ? words().nameShown : words().namesHidden)} ${seatField(offer)}
+      ${nameField(name, showsNames ? strings().nameShown : strings().namesHidden)} ${seatField(offer)}
       ${content.question && replyField(client, content.question, isShared)}
       <p class="note">${icons.waiting}<span>${note}</span></p>
-      ${choices(action === 'wait' ? words().wait : booking)}`,
+      ${choices(action === 'wait' ? strings().wait : booking)}`,
     slotHead(slot, placesOf(offer)),
   );
   if (choice !== 'yes') return undefined;
@@ -118,7 +118,7 @@ export async function askBeforeBooking(
 }
 
 export async function askBeforeCancelling(name: string, title: string): Promise<boolean> {
-  const { question, no, yes } = words().cancelling;
+  const { question, no, yes } = strings().cancelling;
   const body = html`<p><bdi>${name}</bdi>: <bdi>${title}</bdi></p>
     ${choices(yes, no)}`;
   return (await showDialog(question, body)).choice === 'yes';

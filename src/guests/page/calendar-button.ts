@@ -6,7 +6,7 @@ import type { Item, View } from '../../services/guest-links/view.ts';
 import type { GuestClient } from '../client.ts';
 import { icons } from './icons.ts';
 import { personalLinks, storageRisk } from './personal-links.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 
 /**
  * Undefined for an item without a time. A slot keeps its UID when it moves, so a calendar can replace it. The file
@@ -27,11 +27,11 @@ export function calendarButton(
       Date.now(),
       'items' in content ? content.description : '',
     );
-    saveFile(`${title || words().untitled}.ics`, new Blob([text], { type: 'text/calendar' }));
+    saveFile(`${title || strings().untitled}.ics`, new Blob([text], { type: 'text/calendar' }));
   };
   // A page cannot tell whether its download was dropped. An app's "Open in browser" would leave the guest's key behind.
   return html`<button type="button" class="calendar" @click=${save}>
-      ${icons.calendar}${words().calendar}
+      ${icons.calendar}${strings().calendar}
     </button>
-    ${storageRisk() === 'inApp' ? personalLinks(client, [person], html`${words().noDownloads}`) : nothing}`;
+    ${storageRisk() === 'inApp' ? personalLinks(client, [person], html`${strings().noDownloads}`) : nothing}`;
 }

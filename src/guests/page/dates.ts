@@ -4,7 +4,7 @@ import { cityOf, viewerZone, wallTime, type TimeSpan } from '../../base/time-spa
 import { agoOf, clockOf, formatDate, formatRange, formatShortRange } from '../../ui/format.ts';
 import { wholeDay } from '../../ui/wall-dates.ts';
 import type { Item } from '../../services/guest-links/view.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 
 const ownZone = viewerZone();
 const hours = { hour: 'numeric', minute: '2-digit' } as const;
@@ -41,11 +41,11 @@ export const daysName = (first: string, last: string): string =>
 
 /** It was entered in another zone than the one in which it is shown. */
 export const isElsewhere = ({ when }: Item): boolean => when?.isAllDay === false && when.zone !== ownZone;
-export const zoneNote = (): string => words().zone(cityOf(ownZone));
+export const zoneNote = (): string => strings().zone(cityOf(ownZone));
 
 export function titleOf(item: Item): string {
   const { label, when } = item;
-  if (when === undefined) return label || words().untitled;
+  if (when === undefined) return label || strings().untitled;
   const [first, last] = datesOf(when);
   const range = when.isAllDay
     ? formatRange(Date.parse(first), Date.parse(last), { ...wholeDay, timeZone: 'UTC' })
@@ -60,7 +60,7 @@ export function titleOf(item: Item): string {
 /** Without any date, also for a night shift. */
 function hoursOf({ when }: Item): string {
   if (when === undefined) return '';
-  if (when.isAllDay) return words().allDay;
+  if (when.isAllDay) return strings().allDay;
   const { startMs, endMs } = when;
   return new Date(startMs).toDateString() === new Date(endMs).toDateString()
     ? formatShortRange(startMs, endMs, hours)
@@ -72,7 +72,7 @@ function endOf({ when }: Item): string {
   const [first = '', last = ''] = when ? datesOf(when) : [];
   if (last === first) return '';
   const isOvernight = when?.isAllDay === false && Date.parse(last) - Date.parse(first) === 86_400_000;
-  return isOvernight ? words().nextDay : words().until(dayName(last));
+  return isOvernight ? strings().nextDay : strings().until(dayName(last));
 }
 
 /** What there is to add to its day. */
@@ -92,7 +92,7 @@ export function badgeOf(item: Item): TemplateResult | typeof nothing {
 
 export function ageOf(atMs: number): string {
   const minutes = Math.floor((Date.now() - atMs) / 60_000);
-  if (minutes < 1) return words().justNow;
+  if (minutes < 1) return strings().justNow;
   if (minutes < 120) return agoOf(minutes, 'minute');
   const hours = Math.floor(minutes / 60);
   return hours < 48 ? agoOf(hours, 'hour') : agoOf(Math.floor(hours / 24), 'day');

@@ -6,7 +6,7 @@ import { dateOf, dayName, daysName, isThisYear } from './dates.ts';
 import { icons } from './icons.ts';
 import type { Offer } from './offers.ts';
 import { isByDay, openingDay, periodsOf, slotsIn, type Day, type Period } from './periods.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 
 /** More tabs than this have room only for a weekday and a number. */
 const wideTabsMax = 3;
@@ -16,7 +16,7 @@ const hasDate = (period: Period<Offer>, wanted: string | undefined): boolean =>
   period.some(({ date }) => date === wanted);
 function freeIn(period: Period<Offer>): string {
   const count = slotsIn(period).reduce((sum, { left }) => sum + left, 0);
-  return count === 0 ? words().slotFull : words().freeCount(count);
+  return count === 0 ? strings().slotFull : strings().freeCount(count);
 }
 
 export interface PickedDays {
@@ -62,7 +62,7 @@ export class DayPicker {
     const step = (direction: 'previous' | 'next', to: number): TemplateResult =>
       html`<button
         type="button"
-        aria-label=${words().weeks[direction]}
+        aria-label=${strings().weeks[direction]}
         aria-disabled=${periods[to] === undefined}
         @click=${() => show(to)}
       >
@@ -76,7 +76,7 @@ export class DayPicker {
       ${step('previous', at - 1)}
       <span class="choice">
         <select
-          aria-label=${words().weeks.label}
+          aria-label=${strings().weeks.label}
           @change=${({ target }: Event) => show((target as HTMLSelectElement).selectedIndex)}
         >
           ${periods.map(option)}</select
@@ -91,7 +91,7 @@ export class DayPicker {
       period.length <= wideTabsMax
         ? html`<b>${dayName(date, { weekday: 'short', day: 'numeric', month: 'short' })}</b>`
         : html`<span>${dayName(date, { weekday: 'short' })}</span> <b>${Number(date.slice(-2))}</b>`;
-    return html`<div class="days" role="group" aria-label=${words().days}>
+    return html`<div class="days" role="group" aria-label=${strings().days}>
       ${period.map(
         day =>
           html`<button type="button" aria-pressed=${day.date === this.#date} @click=${() => this.#show(day)}>

@@ -4,7 +4,7 @@ import { followKeyboard } from '../../ui/follow-keyboard.ts';
 import type { Item } from '../../services/guest-links/view.ts';
 import { badgeOf, timeOf, titleOf } from './dates.ts';
 import { icons } from './icons.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 
 const close = ({ target }: Event): void => (target as Element).closest('dialog')?.close();
 
@@ -28,7 +28,7 @@ export function showDialog(
     html`<form method="dialog">
       <div class="head">
         ${head}
-        <button type="button" class="plain" aria-label=${words().close} @click=${close}>${icons.n}</button>
+        <button type="button" class="plain" aria-label=${strings().close} @click=${close}>${icons.n}</button>
       </div>
       ${body}
     </form>`,

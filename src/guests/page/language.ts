@@ -10,7 +10,7 @@ import {
   pickLanguage,
 } from '../../ui/language.ts';
 import { icons } from './icons.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 
 /** GUEST26. Most browsers list English after any other language, so there it comes after the organiser's. */
 export function startingLanguage(
@@ -44,7 +44,7 @@ export function languageChoice(render: () => void): TemplateResult {
       ${ownNameOf(language)}
     </option>`;
   return html`<span class="choice language">
-    ${icons.globe}<select aria-label=${words().language} @change=${choose}>
+    ${icons.globe}<select aria-label=${strings().language} @change=${choose}>
       ${availableLanguages.map(option)}</select
     >${icons.down}
   </span>`;

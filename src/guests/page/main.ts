@@ -8,7 +8,7 @@ import { GuestClient, type GuestPorts } from '../client.ts';
 import { decodeFragment } from '../../services/guest-links/keys.ts';
 import type { Host } from '../../services/guest-links/parts.ts';
 import { GuestScreen, showMessage } from './screen.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import { ringUntilTaken } from '../../services/push/client.ts';
 import '../../ui/tokens.css';
 import '../../ui/fonts.css';
@@ -54,7 +54,7 @@ function pageStorage(): GuestPorts['storage'] {
 function start(root: HTMLElement): void {
   const link = decodeFragment(location.hash.slice(1));
   if (link === undefined || !isSecureContext) {
-    showMessage(root, link ? words().insecure : words().link.damaged);
+    showMessage(root, link ? strings().insecure : strings().link.damaged);
     return;
   }
   const randomBytes = (length: number): Uint8Array => crypto.getRandomValues(new Uint8Array(length));
@@ -69,7 +69,7 @@ function start(root: HTMLElement): void {
     },
     link,
   );
-  watchLengthLimits(document, (field, most) => showAtField(field, words().tooLong(most)));
+  watchLengthLimits(document, (field, most) => showAtField(field, strings().tooLong(most)));
   let timer: number | undefined;
   const pollIn = (ms: number): void => {
     clearTimeout(timer);
@@ -94,7 +94,7 @@ function start(root: HTMLElement): void {
     } catch (error) {
       // Whoever makes a link can sign a view of any shape.
       console.error(error);
-      showMessage(root, words().link.damaged);
+      showMessage(root, strings().link.damaged);
     }
     const isWaiting =
       client.state !== 'open' ||

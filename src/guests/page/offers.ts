@@ -3,7 +3,7 @@ import type { GuestClient } from '../client.ts';
 import { isOnWaitingList, stands, type ShownRequest } from '../person.ts';
 import type { SheetContent, Slot } from '../../services/guest-links/view.ts';
 import { isComing, isFor } from './slots.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 
 export interface Offer {
   readonly slot: Slot;
@@ -41,7 +41,7 @@ export function offersOf(content: SheetContent, client: GuestClient, mayAsk: boo
 
 /** Such as `1 of 3 free`. */
 export function placesOf({ slot: { free, places }, left }: Offer): string {
-  if (free === 0) return places > 1 ? words().slotFull : words().booked;
-  if (left === 0) return words().asked;
-  return places > 1 ? words().free(left, places) : words().slotFree;
+  if (free === 0) return places > 1 ? strings().slotFull : strings().booked;
+  if (left === 0) return strings().asked;
+  return places > 1 ? strings().free(left, places) : strings().slotFree;
 }

@@ -12,7 +12,7 @@ import { icons } from './icons.ts';
 import { nameOf } from './people.ts';
 import { isComing, slotOf } from './slots.ts';
 import { stateLine, stateMark, stateOf, toneOf } from './state-line.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 
 export interface Booking {
   readonly person: GuestPerson;
@@ -32,32 +32,33 @@ function isShown({ request, slot }: Booking): boolean {
 }
 
 export const titleOfBooking = ({ request: { was }, slot }: Booking): string =>
-  slot ? titleOf(slot) : was ? withLocalDates(was) : words().gone;
+  slot ? titleOf(slot) : was ? withLocalDates(was) : strings().gone;
 
 /** Where it stands in line, if that is known. */
 export function outlookOf(view: View, person: GuestPerson, request: ShownRequest): string | undefined {
-  if (stateOf(request) === 'waiting') return words().position(request.position ?? 1);
+  if (stateOf(request) === 'waiting') return strings().position(request.position ?? 1);
   const forecast = forecastOf(view, person, request);
-  return forecast && words().forecast[forecast];
+  return forecast && strings().forecast[forecast];
 }
 
 /** What has happened to its slot since it was made. */
 function changeOf({ request, slot }: Booking): string | undefined {
   const was = request.was && withLocalDates(request.was);
-  if (slot === undefined) return was ? words().deleted(was) : words().gone;
+  if (slot === undefined) return was ? strings().deleted(was) : strings().gone;
   const isMoved = !slot.id.endsWith(request.item.slice(nodeHashOf(request.item).length));
-  if (isMoved) return was ? `${words().moved} ${words().before(was)}` : words().moved;
-  return was && words().changed(was, titleOf(slot));
+  if (isMoved) return was ? `${strings().moved} ${strings().before(was)}` : strings().moved;
+  return was && strings().changed(was, titleOf(slot));
 }
 
-const seatOf = ({ place }: ShownRequest): string => (place > 0 ? words().seatNumber(place) : '');
+const seatOf = ({ place }: ShownRequest): string => (place > 0 ? strings().seatNumber(place) : '');
 
 function row(view: View, booking: Booking, open: (booking: Booking) => void): TemplateResult {
   const { person, request, slot } = booking;
   const state = stateOf(request);
   const change = changeOf(booking);
   const { text } = person.replyTo(request);
-  const detail = toneOf(state) === 'broken' ? words().states[state].detail : outlookOf(view, person, request);
+  const detail =
+    toneOf(state) === 'broken' ? strings().states[state].detail : outlookOf(view, person, request);
   const rest = [slot?.when && slot.label, seatOf(request)].filter(Boolean);
   return html`<li>
     <button type="button" class="booking" aria-haspopup="dialog" @click=${() => open(booking)}>
@@ -97,15 +98,15 @@ export function ownBookings(
       );
   const card = (person: GuestPerson): TemplateResult => {
     const name = nameOf(client, person);
-    return html`<section class="card own" aria-label="${words().ownBookings}: ${name}">
+    return html`<section class="card own" aria-label="${strings().ownBookings}: ${name}">
       <div class="caption">
-        <h2>${words().ownBookings}</h2>
+        <h2>${strings().ownBookings}</h2>
         ${
           !person.isOutOfChanges
             ? html`<button
                 type="button"
                 class="plain"
-                aria-label="${words().rename}: ${name}"
+                aria-label="${strings().rename}: ${name}"
                 @click=${() => rename(person)}
               >
                 <bdi>${name}</bdi>
@@ -135,7 +136,7 @@ export async function showBooking(
   const change = changeOf(booking);
   const { text } = person.replyTo(request);
   const question = view.content.kind === 'sheet' ? view.content.question : undefined;
-  const cancel = isOnWaitingList(request) ? words().leave : words().cancel;
+  const cancel = isOnWaitingList(request) ? strings().leave : strings().cancel;
   const { choice } = await showDialog(
     titleOfBooking(booking),
     html`${slot && stateLine(stateOf(request))} ${outlook && html`<p>${outlook}</p>`}

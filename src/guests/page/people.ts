@@ -7,11 +7,11 @@ import { icons } from './icons.ts';
 import type { GuestClient } from '../client.ts';
 import type { GuestPerson } from '../person.ts';
 import { choices, showDialog } from './dialog.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 
 /** A browser forgets names when a link ends. */
 export const nameOf = ({ people }: GuestClient, person: GuestPerson): string =>
-  person.answer.name || words().person(people.indexOf(person) + 1);
+  person.answer.name || strings().person(people.indexOf(person) + 1);
 
 export function peopleOf(
   client: GuestClient,
@@ -23,8 +23,8 @@ export function peopleOf(
   const isNew = client.delivery === 'none' && answered.length > 0;
   return html`<div class="persons">
     ${tabs.map(person => html`<button type="button" aria-pressed=${person === client.person} @click=${() => choose(person)}><bdi>${nameOf(client, person)}</bdi></button>`)}
-    ${isNew ? html`<button type="button" aria-pressed="true">${words().newPerson}</button>` : undefined}
-    ${mayAdd && client.delivery !== 'none' ? html`<button type="button" class="plain" @click=${() => choose(client.newPerson())}>${icons.plus}${words().someoneElse}</button>` : undefined}
+    ${isNew ? html`<button type="button" aria-pressed="true">${strings().newPerson}</button>` : undefined}
+    ${mayAdd && client.delivery !== 'none' ? html`<button type="button" class="plain" @click=${() => choose(client.newPerson())}>${icons.plus}${strings().someoneElse}</button>` : undefined}
   </div>`;
 }
 
@@ -33,10 +33,10 @@ export async function askWhoIsMeant(client: GuestClient, name: string): Promise<
   const former = nameOf(client, client.person);
   const namesake = client.people.find(({ answer }) => isSameName(answer.name, name));
   const { choice } = await showDialog(
-    words().who.title,
-    html`${namesake && html`<button value="known">${words().who.known(name)}</button>`}
-      <button value="another">${words().who.another(former)}</button>
-      <button value="correction">${words().who.correction(former, name)}</button>`,
+    strings().who.title,
+    html`${namesake && html`<button value="known">${strings().who.known(name)}</button>`}
+      <button value="another">${strings().who.another(former)}</button>
+      <button value="correction">${strings().who.correction(former, name)}</button>`,
   );
   return { known: namesake, another: client.newPerson(), correction: client.person }[choice];
 }
@@ -45,10 +45,10 @@ export async function askWhoIsMeant(client: GuestClient, name: string): Promise<
 export function nameField(name: string, seen: string, typed?: (name: string) => void): TemplateResult {
   const check = ({ target }: Event): void => {
     const field = target as HTMLInputElement;
-    field.setCustomValidity(cleanGuestName(field.value) === '' ? words().nameNeeded : '');
+    field.setCustomValidity(cleanGuestName(field.value) === '' ? strings().nameNeeded : '');
     typed?.(field.value);
   };
-  return html`<label for="name">${words().name}</label>
+  return html`<label for="name">${strings().name}</label>
     <input
       id="name"
       name="name"
@@ -78,8 +78,8 @@ export async function askName(title: string, name = ''): Promise<string | undefi
         pattern=".*\\S.*"
         maxlength=${guestLimits.nameLength}
         value=${name}
-        aria-label=${words().name}
-      />${choices(words().send)}`,
+        aria-label=${strings().name}
+      />${choices(strings().send)}`,
   );
   return choice === 'yes' ? (fields.get('name') as string) : undefined;
 }

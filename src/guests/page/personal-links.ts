@@ -5,7 +5,7 @@ import type { GuestClient } from '../client.ts';
 import type { GuestPerson } from '../person.ts';
 import { icons } from './icons.ts';
 import { nameOf } from './people.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 
 /** How this browser may lose a guest's key. Undefined for one that keeps its storage. */
 export function storageRisk(): 'inApp' | 'week' | undefined {
@@ -32,8 +32,8 @@ function showLink(button: Element, href: string, isCopied: boolean): void {
   const outcome = button.closest('.keep')?.querySelector<HTMLElement>('[role=status]');
   if (!outcome) return;
   render(
-    html`<p>${isCopied ? words().copied : words().notCopied}</p>
-      <input type="text" readonly aria-label=${words().personal} .value=${href} />`,
+    html`<p>${isCopied ? strings().copied : strings().notCopied}</p>
+      <input type="text" readonly aria-label=${strings().personal} .value=${href} />`,
     outcome,
   );
   if (!isCopied) outcome.querySelector('input')?.select();
@@ -54,8 +54,8 @@ function buttonsOf(client: GuestClient, person: GuestPerson, isNamed: boolean): 
       ${icon}${label}
     </button>`;
   return html`<div class="actions">
-    ${isNamed ? html`<bdi>${name}</bdi>` : nothing} ${button(icons.link, words().copyPersonal, copyLink)}
-    ${'share' in navigator ? button(icons.share, words().sharePersonal, shareLink) : nothing}
+    ${isNamed ? html`<bdi>${name}</bdi>` : nothing} ${button(icons.link, strings().copyPersonal, copyLink)}
+    ${'share' in navigator ? button(icons.share, strings().sharePersonal, shareLink) : nothing}
   </div>`;
 }
 
@@ -75,6 +75,6 @@ export function keepLinks(client: GuestClient): TemplateResult | typeof nothing 
   const people = client.people.filter(({ delivery }) => delivery !== 'none');
   if (people.length === 0) return nothing;
   const risk = storageRisk();
-  const warning = risk && html`<b class="risk">${words().risks[risk]}</b> `;
-  return personalLinks(client, people, html`${warning}${words().keep(content => html`<b>${content}</b>`)}`);
+  const warning = risk && html`<b class="risk">${strings().risks[risk]}</b> `;
+  return personalLinks(client, people, html`${warning}${strings().keep(content => html`<b>${content}</b>`)}`);
 }

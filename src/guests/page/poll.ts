@@ -5,13 +5,14 @@ import type { PollContent, View } from '../../services/guest-links/view.ts';
 import type { GuestClient } from '../client.ts';
 import { icons } from './icons.ts';
 import { badgeOf, timeOf, titleOf, zoneNote } from './dates.ts';
-import { words, shownName } from './strings.ts';
+import { strings, shownName } from './strings.ts';
 import { calendarButton } from './calendar-button.ts';
 import { withLocalDates } from '../../ui/wall-dates.ts';
 
 type Replies = GuestAnswer['replies'];
 
-const chosenMark = (): TemplateResult => html`<span class="state safe">${icons.safe}${words().chosen}</span>`;
+const chosenMark = (): TemplateResult =>
+  html`<span class="state safe">${icons.safe}${strings().chosen}</span>`;
 
 /** The outcome, and what has changed since this person answered. */
 export function pollNewsOf(client: GuestClient, view: View, { items }: PollContent): TemplateResult {
@@ -20,7 +21,7 @@ export function pollNewsOf(client: GuestClient, view: View, { items }: PollConte
   const changes = receipt?.changes?.map(({ was, item }) => {
     const now = items.find(({ id }) => id === item);
     return html`<p class="problem">
-      ${now ? words().changed(withLocalDates(was), titleOf(now)) : words().deleted(withLocalDates(was) || words().untitled)}
+      ${now ? strings().changed(withLocalDates(was), titleOf(now)) : strings().deleted(withLocalDates(was) || strings().untitled)}
     </p>`;
   });
   return html`${
@@ -65,7 +66,7 @@ export function pollOf(
     const names = people.flatMap(([name, given]) => (given[at] === reply ? shownName(name) : []));
     if (names.length === 0) return nothing;
     return html`<p class="quiet names">
-      ${choice === 'dates' ? html`<b>${words().replies[reply]}</b> ` : nothing}${names.map((name, index) => html`${index > 0 ? ', ' : ''}<bdi>${name}</bdi>`)}
+      ${choice === 'dates' ? html`<b>${strings().replies[reply]}</b> ` : nothing}${names.map((name, index) => html`${index > 0 ? ', ' : ''}<bdi>${name}</bdi>`)}
     </p>`;
   };
   const dateRow = (item: PollContent['items'][number]): TemplateResult =>
@@ -75,16 +76,16 @@ export function pollOf(
         <b>${item.when ? timeOf(item) : html`<bdi>${titleOf(item)}</bdi>`}</b>
         ${item.when && item.label !== '' ? html`<bdi>${item.label}</bdi>` : nothing}
         <small
-          >${words().yesCount(item.yes)}${item.maybe > 0 ? ` · ${words().maybeCount(item.maybe)}` : ''}</small
+          >${strings().yesCount(item.yes)}${item.maybe > 0 ? ` · ${strings().maybeCount(item.maybe)}` : ''}</small
         >
         ${item.isChosen && chosenMark()}
-        ${hasAnswered && changed && !replies[item.id] ? html`<span class="state waiting">${words().unanswered}</span>` : nothing}
+        ${hasAnswered && changed && !replies[item.id] ? html`<span class="state waiting">${strings().unanswered}</span>` : nothing}
       </p>
       <div class="replies-of-three" role="radiogroup" aria-label=${titleOf(item)}>
         ${(['y', 'm', 'n'] as const).map(
           reply =>
             html`<label class=${reply}
-              >${input(item.id, reply)}${icons[reply]}${words().replies[reply]}</label
+              >${input(item.id, reply)}${icons[reply]}${strings().replies[reply]}</label
             >`,
         )}
       </div>
@@ -92,15 +93,15 @@ export function pollOf(
   const choiceRow = (item: PollContent['items'][number]): TemplateResult =>
     html`<label class="option">
       ${input(item.id, 'y')} <bdi>${titleOf(item)}</bdi> ${item.isChosen && chosenMark()}
-      <small>${words().votes(item.yes)}</small>
+      <small>${strings().votes(item.yes)}</small>
     </label>`;
   const hasTimes = choice === 'dates' && items.some(({ when }) => when?.isAllDay === false);
-  const facts = [answered ? words().answered(answered) : '', hasTimes ? zoneNote() : ''];
+  const facts = [answered ? strings().answered(answered) : '', hasTimes ? zoneNote() : ''];
   const isNone = items.length > 0 && items.every(({ id }) => replies[id] === 'n');
   const toggleNone = (): void =>
     changed?.(isNone ? {} : Object.fromEntries(items.map(({ id }) => [id, 'n'])));
   return html`<div class="caption">
-      <h2>${words().ask[choice]}</h2>
+      <h2>${strings().ask[choice]}</h2>
       <small>${facts.filter(Boolean).join(' · ')}</small>
     </div>
     <ul class="card poll">
@@ -113,9 +114,9 @@ export function pollOf(
       <li>
         <label class="option">
           <input type="checkbox" .checked=${live(isNone)} ?disabled=${!changed} @change=${toggleNone} />
-          ${words().none}
+          ${strings().none}
         </label>
       </li>
     </ul>
-    ${reach && html`<p class="quiet">${words().notShown(reach.more)}</p>`}`;
+    ${reach && html`<p class="quiet">${strings().notShown(reach.more)}</p>`}`;
 }

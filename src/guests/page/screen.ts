@@ -22,7 +22,7 @@ import { pollNewsOf, pollOf } from './poll.ts';
 import { sheetOf } from './sheet.ts';
 import { isFor } from './slots.ts';
 import { stateLine, stateOf } from './state-line.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 
 export function showMessage(root: HTMLElement, message: string): void {
   document.title = 'Peerloom';
@@ -57,12 +57,12 @@ export class GuestScreen {
     if (view === undefined) {
       showMessage(
         this.#root,
-        failure ? words().unreachable : words().link[state === 'open' ? 'loading' : state],
+        failure ? strings().unreachable : strings().link[state === 'open' ? 'loading' : state],
       );
       return;
     }
     const { content, invitation } = view;
-    const title = view.title || words().untitled;
+    const title = view.title || strings().untitled;
     const isFull = failure?.endsWith('-full') === true;
     document.title = title;
     this.#draft ??= this.#client.restoreDraft();
@@ -71,9 +71,9 @@ export class GuestScreen {
       html`${content.kind === 'page' ? nothing : headerOf(title, invitation, 'items' in content ? content.description : '')}
         <div class="body" aria-busy=${this.#sending === 'busy'}>
           <div role="alert">
-            ${failure && html`<p class="problem">${isFull ? words().hostFull : words().unreachable}</p>`}
+            ${failure && html`<p class="problem">${isFull ? strings().hostFull : strings().unreachable}</p>`}
           </div>
-          ${content.kind === 'page' ? pageOf(title, content.nodes) : content.kind === 'paused' ? html`<p>${words().paused}</p>` : this.#answering(view, content)}
+          ${content.kind === 'page' ? pageOf(title, content.nodes) : content.kind === 'paused' ? html`<p>${strings().paused}</p>` : this.#answering(view, content)}
         </div>
         ${this.#footer(view)}`,
       this.#root,
@@ -96,7 +96,7 @@ export class GuestScreen {
   }
   async #vote(name: string, replies: NonNullable<Draft['replies']>): Promise<void> {
     const field = this.#root.querySelector<HTMLInputElement>('#name');
-    field?.setCustomValidity(cleanGuestName(name) === '' ? words().nameNeeded : '');
+    field?.setCustomValidity(cleanGuestName(name) === '' ? strings().nameNeeded : '');
     if (this.#sending === 'busy' || field?.reportValidity() === false) return;
     if (await this.#confirmName(name)) await this.#send(() => this.#client.reply(name, replies));
   }
@@ -127,13 +127,13 @@ export class GuestScreen {
       await this.#takeBack(person, name => client.cancel(name, request, person));
   }
   async #rename(person: GuestPerson): Promise<void> {
-    const name = await askName(words().rename, person.answer.name);
+    const name = await askName(strings().rename, person.answer.name);
     if (name !== undefined && name !== person.answer.name)
       await this.#send(() => this.#client.rename(name, person));
   }
   /** Under that person's own name, whatever is in the field. A browser forgets names when a link ends. */
   async #takeBack(person: GuestPerson, act: (name: string) => Promise<boolean>): Promise<void> {
-    const name = person.answer.name || (await askName(words().nameNeeded));
+    const name = person.answer.name || (await askName(strings().nameNeeded));
     if (name !== undefined) await this.#send(() => act(name));
   }
   /** The client sends one answer after the other, so nothing that a guest has confirmed is dropped on a slow line. */
@@ -192,27 +192,27 @@ export class GuestScreen {
       html`${peopleOf(client, content.isClosed !== true && !view.isFull, one => this.#choose(one))}
       ${content.kind === 'poll' ? this.#poll(view, content) : this.#sheet(view, content)}`;
     // Where the link is a guest's only way back, it must not wait at the end of a long page.
-    return html`${titleWas && html`<p class="problem">${words().changed(titleWas, view.title)}</p>`}
+    return html`${titleWas && html`<p class="problem">${strings().changed(titleWas, view.title)}</p>`}
       <div aria-live="polite">${news}</div>
       ${storageRisk() && keepLinks(client)}
       ${
         member.href &&
         html`<p class="note">
-          <span>${words().member} <a href=${member.href}>${words().openInApp}</a></span>
+          <span>${strings().member} <a href=${member.href}>${strings().openInApp}</a></span>
         </p>`
       }
-      ${member.href && !member.answersForOthers ? html`<button type="button" @click=${forOthers}>${words().someoneElse}</button>` : offer()}`;
+      ${member.href && !member.answersForOthers ? html`<button type="button" @click=${forOthers}>${strings().someoneElse}</button>` : offer()}`;
   }
 
   /** Why the shown person can add nothing to their answer. Undefined if they can. */
   #obstacleIn(view: View, content: PollContent | SheetContent): string | undefined {
     const { exhausted, person } = this.#client;
-    if (content.isClosed === true) return content.kind === 'poll' ? words().closed : words().signUpClosed;
-    if (this.#isShutOut(view, content)) return words().full;
-    if (person.isOutOfChanges) return words().outOfChanges;
-    if (exhausted) return words().exhausted[exhausted];
+    if (content.isClosed === true) return content.kind === 'poll' ? strings().closed : strings().signUpClosed;
+    if (this.#isShutOut(view, content)) return strings().full;
+    if (person.isOutOfChanges) return strings().outOfChanges;
+    if (exhausted) return strings().exhausted[exhausted];
     return content.kind === 'sheet' && isAtLimit(content, this.#client)
-      ? words().limit(content.limit)
+      ? strings().limit(content.limit)
       : undefined;
   }
 
@@ -243,11 +243,11 @@ export class GuestScreen {
     return html`<form class="offer" novalidate @submit=${submit}>
       ${obstacle && html`<p><b>${obstacle}</b></p>`}
       ${pollOf(content, replies, client.delivery === 'received', obstacle ? undefined : next => this.#edit({ replies: next }))}
-      ${obstacle ? nothing : nameField(name, view.showsNames ? words().namesShown : words().namesHidden, typed => this.#edit({ name: typed }))}
-      ${mayWithdraw ? html`<button type="button" class="plain" @click=${withdraw}>${words().withdraw}</button>` : nothing}
+      ${obstacle ? nothing : nameField(name, view.showsNames ? strings().namesShown : strings().namesHidden, typed => this.#edit({ name: typed }))}
+      ${mayWithdraw ? html`<button type="button" class="plain" @click=${withdraw}>${strings().withdraw}</button>` : nothing}
       <div class="bar">
         <div role="status">${this.#delivery(view, content)}</div>
-        ${obstacle ? nothing : html`<button class="primary">${words().send}</button>`}
+        ${obstacle ? nothing : html`<button class="primary">${strings().send}</button>`}
       </div>
     </form>`;
   }
@@ -266,14 +266,14 @@ export class GuestScreen {
     // Until a member has seen it, it may be part of a closed poll's last intake.
     const isSeen = view.read.some(mark => person.sent?.part.startsWith(mark));
     if (this.#sending === 'refused')
-      return html`<p class="problem">${isSignUpClosed ? words().signUpClosed : words().tooMany}</p>`;
-    if (this.#sending === 'empty') return html`<p class="problem">${words().choiceNeeded}</p>`;
-    if (this.#sending === 'busy') return html`<p>${words().sending}</p>`;
+      return html`<p class="problem">${isSignUpClosed ? strings().signUpClosed : strings().tooMany}</p>`;
+    if (this.#sending === 'empty') return html`<p class="problem">${strings().choiceNeeded}</p>`;
+    if (this.#sending === 'busy') return html`<p>${strings().sending}</p>`;
     if (content.kind === 'poll' && !isShutOut && ticked !== undefined) {
       const count = content.items.filter(({ id }) => id in ticked).length;
       return stateLine(
         'changed',
-        content.choice === 'dates' ? words().progress(count, content.items.length) : undefined,
+        content.choice === 'dates' ? strings().progress(count, content.items.length) : undefined,
       );
     }
     if (delivery === 'none') return nothing;
@@ -296,9 +296,9 @@ export class GuestScreen {
       ${storageRisk() ? nothing : keepLinks(this.#client)}
       <div class="about">
         <p>
-          ${words().footer} ${words().updated(ageOf(content.kind === 'page' ? content.atMs : atMs))}
-          ${waiting > 0 ? words().waiting(waiting) : nothing}
-          ${pageLanguage().language === 'en' ? nothing : words().translation}
+          ${strings().footer} ${strings().updated(ageOf(content.kind === 'page' ? content.atMs : atMs))}
+          ${waiting > 0 ? strings().waiting(waiting) : nothing}
+          ${pageLanguage().language === 'en' ? nothing : strings().translation}
         </p>
         ${languageChoice(() => this.render())}
       </div>

@@ -10,7 +10,7 @@ import type { DayPicker } from './day-picker.ts';
 import { placesOf, type Offer } from './offers.ts';
 import { groupBy } from './periods.ts';
 import { briefLabelOf, stateMark, stateOf } from './state-line.ts';
-import { shownName, words } from './strings.ts';
+import { shownName, strings } from './strings.ts';
 
 /** A group with more times than this gets narrower buttons. */
 const wideTimesMax = 8;
@@ -21,7 +21,7 @@ type Open = (offer: Offer) => void;
 export function peopleIn({ names, replies }: Slot): string[] {
   if (names.length === 0) return [...(replies ?? [])];
   return names.map((name, at) =>
-    replies?.[at] ? words().nameAndReply(shownName(name), replies[at]) : shownName(name),
+    replies?.[at] ? strings().nameAndReply(shownName(name), replies[at]) : shownName(name),
   );
 }
 
@@ -34,13 +34,13 @@ function tile(offer: Offer, showsLabel: boolean, open: Open): TemplateResult {
   const look = state ? `mine ${state}` : slot.free === 0 ? 'full' : left === 0 ? 'contested' : 'free';
   const content = html`<b>${slot.when ? timeOf(slot) : html`<bdi>${titleOf(slot)}</bdi>`}</b>
     ${showsLabel && slot.label !== '' ? html`<bdi class="label">${slot.label}</bdi>` : nothing}
-    ${state ? stateMark(state, status) : html`<span class="places">${status}${action === 'wait' ? html` · <u>${words().wait}</u>` : nothing}</span>`}
+    ${state ? stateMark(state, status) : html`<span class="places">${status}${action === 'wait' ? html` · <u>${strings().wait}</u>` : nothing}</span>`}
     ${people.length === 0 ? nothing : html`<span class="people ${slot.replies ? 'replies' : ''}">${people.map(line => html`<bdi>${line}</bdi> `)}</span>`}`;
   if (action === undefined && request === undefined) return html`<div class="slot ${look}">${content}</div>`;
   const verb = {
-    book: request ? words().bookMore : words().book,
-    wait: words().wait,
-    show: words().ownBooking,
+    book: request ? strings().bookMore : strings().book,
+    wait: strings().wait,
+    show: strings().ownBooking,
   }[action ?? 'show'];
   const title = titleOf(slot);
   // Voice control needs all of the visible text in the name.
@@ -108,7 +108,7 @@ export function sheetOf(
   const dated = offers.filter(({ slot }) => slot.when !== undefined);
   const { controls, days, unit, namesDay } = picker.pick(dated);
   const instruction =
-    offers.length === 0 ? words().nothing : words().pick[undated.length > 0 ? 'entry' : unit];
+    offers.length === 0 ? strings().nothing : strings().pick[undated.length > 0 ? 'entry' : unit];
   return html`<h2>${notice ?? instruction}</h2>
     ${undated.length > 0 ? grid(undated, false, open) : nothing} ${controls}
     ${repeat(
@@ -118,6 +118,6 @@ export function sheetOf(
         html`${namesDay ? nothing : html`<h3 class="day">${dayName(date)}</h3>`}${dayOf(slots, open)}`,
     )}
     ${dated.some(({ slot }) => isElsewhere(slot)) ? html`<p class="quiet">${zoneNote()}</p>` : nothing}
-    ${lacksReplies && html`<p class="quiet">${words().lacksReplies}</p>`}
-    ${reach && html`<p class="quiet">${reach.untilMs === undefined ? words().notShown(reach.more) : words().window(formatDate(reach.untilMs, wholeDay))}</p>`}`;
+    ${lacksReplies && html`<p class="quiet">${strings().lacksReplies}</p>`}
+    ${reach && html`<p class="quiet">${reach.untilMs === undefined ? strings().notShown(reach.more) : strings().window(formatDate(reach.untilMs, wholeDay))}</p>`}`;
 }

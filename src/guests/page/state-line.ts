@@ -2,9 +2,9 @@
 import { html, type TemplateResult } from 'lit';
 import { isOnWaitingList, type ShownRequest } from '../person.ts';
 import { icons } from './icons.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 
-export type State = keyof ReturnType<typeof words>['states'];
+export type State = keyof ReturnType<typeof strings>['states'];
 
 const safe: readonly State[] = ['confirmed', 'counted'];
 const undecided: readonly State[] = ['requested', 'received'];
@@ -21,11 +21,11 @@ export function stateOf(request: ShownRequest): State {
 
 /** For a slot's button. */
 export const briefLabelOf = (state: State): string =>
-  undecided.includes(state) ? words().requested : words().states[state].label;
+  undecided.includes(state) ? strings().requested : strings().states[state].label;
 
-export const stateMark = (state: State, label = words().states[state].label): TemplateResult =>
+export const stateMark = (state: State, label = strings().states[state].label): TemplateResult =>
   html`<span class="state ${toneOf(state)}">${icons[toneOf(state)]}<span>${label}</span></span>`;
 
 /** With what it means, or what it waits for. */
-export const stateLine = (state: State, meaning = words().states[state].detail): TemplateResult =>
+export const stateLine = (state: State, meaning = strings().states[state].detail): TemplateResult =>
   html`<p>${stateMark(state)} <small>${meaning}</small></p>`;

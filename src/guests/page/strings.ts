@@ -319,7 +319,7 @@ const translate = () => ({
 
 const translated = new Map<string, ReturnType<typeof translate>>();
 /** The page is one script, evaluated before its catalogue loads, and its language can change. So never keep the result. */
-export function words(): ReturnType<typeof translate> {
+export function strings(): ReturnType<typeof translate> {
   const { language } = pageLanguage();
   const table = translated.get(language) ?? translate();
   translated.set(language, table);

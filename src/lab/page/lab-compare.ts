@@ -15,23 +15,23 @@ import { figureNames, figuresOf, type Figure, type FigureName } from '../figures
 import type { Recording } from '../../recording/recording.ts';
 import type { Play } from './stage.ts';
 import { styles } from './lab-compare.styles.ts';
-import { engineWords, secondsOf } from '../../recording/diagram/label-text.ts';
+import { engineText, secondsOf } from '../../recording/diagram/label-text.ts';
 import { errorMessage } from '../../base/errors.ts';
 
 type Played =
   | { readonly type: 'played'; readonly recording: Recording; readonly figures: readonly Figure[] }
   | { readonly type: 'failed'; readonly reason: string };
 
-const countWords = (count: number): string => count.toLocaleString('en');
-const valueWords: Readonly<Record<FigureName, (value: number) => string>> = {
+const countText = (count: number): string => count.toLocaleString('en');
+const valueText: Readonly<Record<FigureName, (value: number) => string>> = {
   answered: String,
   'in doubt': String,
   'first confirmation': duration,
   'answered during a partition': String,
   'longest wait': duration,
-  messages: countWords,
+  messages: countText,
   bytes: bytesOf,
-  'disk writes': countWords,
+  'disk writes': countText,
 };
 
 /** What explains each engine's row. */
@@ -108,7 +108,7 @@ export class LabCompare extends LitElement {
     return Math.max(1, ...all.filter(figure => figure.name === name).map(({ value }) => value));
   }
   #figure({ name, value, from }: Figure, recording: Recording): TemplateResult {
-    const words = valueWords[name](value);
+    const words = valueText[name](value);
     if (from === undefined) return html`<td class="none">${words}</td>`;
     const where = `${recording.experiment.devices[from.device] ?? ''}, ${secondsOf(from.atMs)}`;
     return html`<td>
@@ -145,7 +145,7 @@ export class LabCompare extends LitElement {
 
   #row(engine: EngineName): TemplateResult {
     const played = this.played.get(engine);
-    const name = engineWords[engine];
+    const name = engineText[engine];
     if (played?.type !== 'played')
       return html`<tr>
         <th scope="row">${name}</th>
@@ -205,7 +205,7 @@ export class LabCompare extends LitElement {
         <dl>
           ${engineNames.map(
             engine =>
-              html`<dt>${engineWords[engine]}</dt>
+              html`<dt>${engineText[engine]}</dt>
                 <dd>${reasons[engine]}</dd>`,
           )}
         </dl>

@@ -14,7 +14,7 @@ import type { Action, DeviceIndex } from '../../recording/experiment.ts';
 import type { Booking } from '../../recording/recording.ts';
 import { styles } from './lab-device.styles.ts';
 import type { Timeline } from '../../recording/diagram/timeline.ts';
-import { linkWords } from '../../recording/diagram/label-text.ts';
+import { linkText } from '../../recording/diagram/label-text.ts';
 
 const clockStepMs = 60_000;
 const chevron = icon(svg`<path d="m7 10 5 5 5-5"/>`);
@@ -150,9 +150,9 @@ export class LabDevice extends LitElement {
   /** What a click on the map does to a link, for keys. */
   #links(): TemplateResult {
     const { timeline, device, ms } = this;
-    const wordsOf = (other: DeviceIndex): string => {
+    const textOf = (other: DeviceIndex): string => {
       const [there, back] = [timeline.link(device, other, ms), timeline.link(other, device, ms)];
-      return there === back ? linkWords[there] : `${linkWords[there]}, back ${linkWords[back]}`;
+      return there === back ? linkText[there] : `${linkText[there]}, back ${linkText[back]}`;
     };
     return html`<p class="links">
       <span>Links</span>
@@ -162,8 +162,8 @@ export class LabDevice extends LitElement {
           : html`<button
               type="button"
               class=${timeline.link(device, other, ms)}
-              aria-label="${name}: ${wordsOf(other)}"
-              title="${name}: ${wordsOf(other)}"
+              aria-label="${name}: ${textOf(other)}"
+              title="${name}: ${textOf(other)}"
               @click=${(event: Event) => {
                 const { left, width, bottom } = (event.currentTarget as HTMLElement).getBoundingClientRect();
                 tell(this, 'link-opened', { from: device, to: other, x: left + width / 2, y: bottom - 8 });

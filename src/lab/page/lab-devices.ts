@@ -8,7 +8,7 @@ import { tell } from '../../ui/tell.ts';
 import type { DeviceIndex } from '../../recording/experiment.ts';
 import type { LinkChange, MessageKind } from '../../recording/recording.ts';
 import type { Timeline } from '../../recording/diagram/timeline.ts';
-import { linkWords, roleWords } from '../../recording/diagram/label-text.ts';
+import { linkText, roleText } from '../../recording/diagram/label-text.ts';
 
 @customElement('lab-devices')
 export class LabDevices extends LitElement {
@@ -59,7 +59,7 @@ export class LabDevices extends LitElement {
       const state = timeline.link(device, other, ms);
       by.set(state, [...(by.get(state) ?? []), name]);
     });
-    return [...by].map(([state, names]) => `${linkWords[state]}: ${names.join(', ')}`).join('; ');
+    return [...by].map(([state, names]) => `${linkText[state]}: ${names.join(', ')}`).join('; ');
   }
 
   override render(): TemplateResult {
@@ -84,7 +84,7 @@ export class LabDevices extends LitElement {
             <th scope="row">
               <button type="button" @click=${() => tell(this, 'device-opened', device)}>${name}</button>
             </th>
-            <td>${roleWords(known, other => timeline.nameOf(other))}</td>
+            <td>${roleText(known, other => timeline.nameOf(other))}</td>
             <td>${[known?.status ?? '', ...told].filter(words => words !== '').join(' · ')}</td>
             <td>${this.#links(device)}</td>
             <td>${sent.map(({ to, words }) => `${words} to ${timeline.nameOf(to)}`).join('; ')}</td>

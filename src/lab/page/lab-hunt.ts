@@ -12,7 +12,7 @@ import { bugs, type Bug } from '../hunt/bugs.ts';
 import type { Found, Progress } from '../hunt/hunt.ts';
 import { styles as storyStyles } from './lab-story.styles.ts';
 import { styles } from './lab-hunt.styles.ts';
-import { stepWords } from './step-text.ts';
+import { stepText } from './step-text.ts';
 import type { StartHunt } from './lab-hunt-workers.ts';
 import { prose } from './prose.ts';
 import { secondsOf } from '../../recording/diagram/label-text.ts';
@@ -113,7 +113,7 @@ export class LabHunt extends LitElement {
             html`<li>
               <button type="button" class="go" @click=${() => tell(this, 'moment-dragged', step.atMs)}>
                 ${secondsOf(step.atMs)}</button
-              ><span>${stepWords(step, devices)}</span>
+              ><span>${stepText(step, devices)}</span>
             </li>`,
         )}
         <li class="wrong">

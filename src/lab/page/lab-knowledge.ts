@@ -7,10 +7,10 @@ import { customElement, property, state } from 'lit/decorators.js';
 import { base, hues } from '../../ui/base.styles.ts';
 import { hueClass } from '../../base/hue-class.ts';
 import type { DeviceIndex } from '../../recording/experiment.ts';
-import type { Knowledge, OwnWords } from '../../recording/recording.ts';
+import type { Knowledge, OwnText } from '../../recording/recording.ts';
 import { styles } from './lab-knowledge.styles.ts';
 import type { Timeline } from '../../recording/diagram/timeline.ts';
-import { bytesOf, meanings, roleWords, secondsOf, type Word } from '../../recording/diagram/label-text.ts';
+import { bytesOf, meanings, roleText, secondsOf, type Word } from '../../recording/diagram/label-text.ts';
 
 /** It says so at this phi (src/membership). */
 const accusedAtPhi = 8;
@@ -47,7 +47,7 @@ export class LabKnowledge extends LitElement {
   }
 
   /** Of a group alone, in the words of its engine. */
-  #own({ lines }: OwnWords): TemplateResult {
+  #own({ lines }: OwnText): TemplateResult {
     return html`<dl>
       ${lines.map(({ word, value, meaning }) => this.#lineOf(word, value, meaning, value.length > shortMax))}
     </dl>`;
@@ -81,11 +81,11 @@ export class LabKnowledge extends LitElement {
     return html`<h2>What ${name} knows at ${secondsOf(ms)}</h2>
       ${
         known?.isUp !== true
-          ? html`<p class="role">Nothing: ${roleWords(known, names)}.</p>`
+          ? html`<p class="role">Nothing: ${roleText(known, names)}.</p>`
           : known.own !== undefined
-            ? html`<p class="role">${roleWords(known, names)}</p>
+            ? html`<p class="role">${roleText(known, names)}</p>
                 ${this.#own(known.own)}`
-            : html`<p class="role">${roleWords(known, names)}</p>
+            : html`<p class="role">${roleText(known, names)}</p>
                 <dl>
                   ${this.#line('term', known.term)} ${this.#line('voted for', names(known.votedFor))}
                   ${this.#line('hears', `${String(known.reachable)} of ${String(known.voters.length)}`)}

@@ -7,7 +7,7 @@ import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
 import type { DeviceIndex, LinkState } from '../../recording/experiment.ts';
 import type { Timeline } from '../../recording/diagram/timeline.ts';
-import { linkWords } from '../../recording/diagram/label-text.ts';
+import { linkText } from '../../recording/diagram/label-text.ts';
 
 type Way = 'both' | 'there' | 'back';
 const states: readonly LinkState[] = ['whole', 'slow', 'lossy', 'cut', 'held'];
@@ -134,7 +134,7 @@ export class LabLink extends LitElement {
               aria-pressed=${stands === one ? 'true' : 'false'}
               @click=${() => this.#set(one)}
             >
-              ${linkWords[one]}
+              ${linkText[one]}
             </button>`,
         )}
       </fieldset>

@@ -20,7 +20,7 @@ import { between, distance, distanceToLine, type Point } from '../../recording/d
 import { styles } from './lab-map.styles.ts';
 import { SizeController } from '../../recording/diagram/size-controller.ts';
 import type { Flight, Timeline } from '../../recording/diagram/timeline.ts';
-import { bookingWords, linkWords, roleWords, secondsOf } from '../../recording/diagram/label-text.ts';
+import { bookingText, linkText, roleText, secondsOf } from '../../recording/diagram/label-text.ts';
 
 /** Less is a click. */
 const strokeMinPx = 12;
@@ -110,7 +110,7 @@ export class LabMap extends LitElement {
     const middle = between(from, to, lane === 0 ? 0.5 : 0.62);
     return svg`<line class=${stands} x1=${from.x} y1=${from.y} x2=${to.x} y2=${to.y}/>
       ${stands === 'cut' && lane === 0 ? svg`<path class="cross" d="M-4 -4l8 8m0 -8l-8 8" transform="translate(${middle.x} ${middle.y})"/>` : nothing}
-      ${label ? svg`<text class="state" x=${middle.x} y=${middle.y - 5}>${linkWords[stands]}${lane === 0 ? '' : ' one way'}</text>` : nothing}`;
+      ${label ? svg`<text class="state" x=${middle.x} y=${middle.y - 5}>${linkText[stands]}${lane === 0 ? '' : ' one way'}</text>` : nothing}`;
   }
 
   #link([a, b]: readonly [DeviceIndex, DeviceIndex], isParted: boolean): TemplateResult {
@@ -187,7 +187,7 @@ export class LabMap extends LitElement {
       >
       <span class="says">
         <span class="name">${name}</span>
-        ${hasRole ? html`<span class="role">${roleWords(known, other => timeline.nameOf(other))}</span>` : nothing}
+        ${hasRole ? html`<span class="role">${roleText(known, other => timeline.nameOf(other))}</span>` : nothing}
         ${isUp ? faults.map(fault => html`<span class="role fault">${fault.words.replace(`${name}’s `, '').replace(`${name} is `, '')}</span>`) : nothing}
         ${isUp ? badges.map(badge => this.#badge(badge)) : nothing}
         ${this.#lastTold(device).map(
@@ -195,7 +195,7 @@ export class LabMap extends LitElement {
             html`<span class="booking ${stands}"
               ><strong>${place}</strong> <span class="told">${words}</span
               ><span class="short" aria-hidden="true"
-                >${label === undefined ? bookingWords[stands] : words}</span
+                >${label === undefined ? bookingText[stands] : words}</span
               ></span
             >`,
         )}</span

@@ -41,7 +41,7 @@ import { Related } from '../../recording/diagram/related.ts';
 import { Stage, type Play } from './stage.ts';
 import type { Stand } from './worlds.ts';
 import type { Happening, Timeline } from '../../recording/diagram/timeline.ts';
-import { engineWords, wordsOf } from '../../recording/diagram/label-text.ts';
+import { engineText, textOf } from '../../recording/diagram/label-text.ts';
 
 /** Who asked for less motion sees the moments one by one. */
 const stillMs = 500;
@@ -326,7 +326,7 @@ export class LabPage extends LitElement {
               ><lab-legend></lab-legend>`
       }
       ${this.#verdict(stage)} ${this.#phone.matches ? this.#tools(stage) : nothing}
-      <p class="sr-only" role="status">${stage.reached && wordsOf(stage.reached, timeline)}</p>
+      <p class="sr-only" role="status">${stage.reached && textOf(stage.reached, timeline)}</p>
     </section>`;
   }
 
@@ -376,7 +376,7 @@ export class LabPage extends LitElement {
     const { group } = experiment.rules;
     if (!this.plays.leadBack || group === undefined) return nothing;
     return html`<p class="other-play">
-      <span>The same, decided by <b>${engineWords[group.engine]}</b>.</span>
+      <span>The same, decided by <b>${engineText[group.engine]}</b>.</span>
       <button type="button" class="button" @click=${() => history.back()}>Back to the comparison</button>
     </p>`;
   }

@@ -6,7 +6,7 @@ import { icons } from '../../ui/all-icons.ts';
 import type { Experiment, Step } from '../../recording/experiment.ts';
 import { secondsOf } from '../../recording/diagram/label-text.ts';
 import type { Stage } from './stage.ts';
-import { stepWords } from './step-text.ts';
+import { stepText } from './step-text.ts';
 
 @customElement('lab-steps')
 export class LabSteps extends LitElement {
@@ -67,7 +67,7 @@ export class LabSteps extends LitElement {
     const { stage, experiment } = this;
     return html`<ol aria-label="Steps">
       ${experiment.steps.map(step => {
-        const [words, isOwn] = [stepWords(step, experiment.devices), this.isOwn(step)];
+        const [words, isOwn] = [stepText(step, experiment.devices), this.isOwn(step)];
         return html`<li>
           <button type="button" class="when" @click=${() => stage.goTo(step.atMs)}>
             ${secondsOf(step.atMs)}

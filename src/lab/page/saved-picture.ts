@@ -1,7 +1,7 @@
 /** The Lab's pictures as files, for slides and papers. */
 import { saveFile } from '../../ui/save-file.ts';
 import type { LabLoom } from '../../recording/diagram/lab-loom.ts';
-import { LoomPicture } from '../../recording/diagram/diagram-picture.ts';
+import { DiagramPicture } from '../../recording/diagram/diagram-picture.ts';
 import { EverySlant } from '../../recording/diagram/slants.ts';
 import { SvgCanvas } from './svg-canvas.ts';
 import { colourOf, svgElement } from './svg-elements.ts';
@@ -28,7 +28,7 @@ const isLoom = (part: HTMLElement): part is LabLoom => part.localName === 'lab-l
 function ofLoom(loom: LabLoom, ground: string): SVGElement {
   const { width, height } = loom.getBoundingClientRect();
   const canvas = new SvgCanvas(width, height);
-  loom.drawOn(canvas as unknown as CanvasRenderingContext2D, new LoomPicture(new EverySlant()));
+  loom.drawOn(canvas as unknown as CanvasRenderingContext2D, new DiagramPicture(new EverySlant()));
   canvas.svg.prepend(svgElement('rect', { width, height, fill: colourOf(ground) }));
   return canvas.svg;
 }

@@ -1,8 +1,8 @@
 /** A step in words, as one would do it by hand. */
 import type { Step } from '../../recording/experiment.ts';
-import { linkWords } from '../../recording/diagram/label-text.ts';
+import { linkText } from '../../recording/diagram/label-text.ts';
 
-export function stepWords(step: Step, devices: readonly string[]): string {
+export function stepText(step: Step, devices: readonly string[]): string {
   const nameOf = (device: number): string => devices[device] ?? '';
   switch (step.type) {
     case 'part':
@@ -11,7 +11,7 @@ export function stepWords(step: Step, devices: readonly string[]): string {
         .map(group => group.map(nameOf).join(', '))
         .join(' from ')}`;
     case 'link':
-      return `${nameOf(step.from)} ${step.bothWays ? '↔' : '→'} ${nameOf(step.to)}: ${linkWords[step.state]}`;
+      return `${nameOf(step.from)} ${step.bothWays ? '↔' : '→'} ${nameOf(step.to)}: ${linkText[step.state]}`;
     case 'heal':
       return 'Heal all';
     case 'kill':

@@ -47,7 +47,7 @@ export class CommitMember {
     const [host, { core }, { delayMs, votesYes, watch }] = [this.#host, this, this.#options];
     for (const effect of effects) {
       watch(effect);
-      if (effect.type === 'send') host.send(effect.to - 1, effect.bytes, wordsOf(effect.bytes), { delayMs });
+      if (effect.type === 'send') host.send(effect.to - 1, effect.bytes, textOf(effect.bytes), { delayMs });
       else if (effect.type === 'prepare') this.#run(core.vote(effect.id, votesYes));
       else if (effect.type === 'finish') this.#run(core.finished(effect.id));
       else if (effect.type === 'persist')
@@ -59,7 +59,7 @@ export class CommitMember {
   }
 }
 
-function wordsOf(bytes: Uint8Array): string {
+function textOf(bytes: Uint8Array): string {
   const decoded = decodeCommitMessage(bytes);
   if (!decoded.ok) return 'unknown';
   const { value } = decoded;

@@ -49,7 +49,7 @@ function spread(links: readonly (readonly number[])[]): readonly number[] {
       for (const to of neighbours) outbox.open(idOf(to));
       outbox.spread(rumour, { urgent: false, except: idOf(from) });
       for (const to of neighbours)
-        if (outbox.take(idOf(to)).length > 0 && !toldBy.has(to)) toldBy.set(to, member);
+        if (outbox.drain(idOf(to)).length > 0 && !toldBy.has(to)) toldBy.set(to, member);
     }
     counts.push(toldBy.size);
   }

@@ -109,7 +109,7 @@ export const protocol: Protocol<Message> = setup => {
         tx.put(name, value);
         return [...recorded, ['w', rowOf(name), value]];
       });
-      const command = transaction.commit(machine, headPrefix + node.state().charterId);
+      const command = transaction.commit(machine, headPrefix + node.state().epochId);
       const recorded = { id: `${name}’s ${id}`, status: 'ok', ops } as const;
       if (transaction.isReadOnly || command === undefined) end('failed', 'must stay');
       else

@@ -17,7 +17,7 @@ const columns = 5;
 
 const valueOf = (entry: Entry): string => (entry.type === 'normal' ? String.fromCharCode(...entry.data) : '');
 
-function wordsOf(message: Message): string {
+function textOf(message: Message): string {
   switch (message.type) {
     case 'request-vote':
       return `vote? last #${message.lastLogIndex} t${message.lastLogTerm}`;
@@ -67,7 +67,7 @@ export const protocol: Protocol<Uint8Array> = setup => {
             : message.type.includes('vote')
               ? 'vote'
               : 'log';
-          host.send(message.to - 1, encodeMessage(message), wordsOf(message), { kind, delayMs });
+          host.send(message.to - 1, encodeMessage(message), textOf(message), { kind, delayMs });
         }
         for (const { index, term } of ready.committed) {
           if ((committed.get(index) ?? term) !== term) lost ??= index;

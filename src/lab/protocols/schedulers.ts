@@ -20,7 +20,7 @@ type Message = Call | { readonly type: 'result'; readonly id: string; readonly r
 
 const database = 0;
 const thinkMs = 300;
-const wordsOf = ({ operation }: Call): string =>
+const textOf = ({ operation }: Call): string =>
   operation === undefined ? 'commit' : `${operation[0] === 'r' ? 'read' : 'write'} ${operation[1]}`;
 const reasonOf = (result: Scheduled): string =>
   result.type === 'abort' ? result.reason.replace('-', ' ') : '';
@@ -50,7 +50,7 @@ export const protocol: Protocol<Message> = setup => {
       if (result.type === 'wait') {
         waitsFor.set(call.id, result.holders);
         if (isNew) deadlock = undefined;
-        if (isNew) schedule.push({ from, step: { text: `${wordsOf(call)}: waits`, tone: 'waiting' } });
+        if (isNew) schedule.push({ from, step: { text: `${textOf(call)}: waits`, tone: 'waiting' } });
         return false;
       }
       const isAbort = result.type === 'abort';
@@ -59,7 +59,7 @@ export const protocol: Protocol<Message> = setup => {
       if (isAbort) lastAbort = `${names[from] ?? ''} was aborted: ${reasonOf(result)}.`;
       schedule.push({
         from,
-        step: isAbort ? { text: `${wordsOf(call)}: aborted`, tone: 'broken' } : { text: wordsOf(call) },
+        step: isAbort ? { text: `${textOf(call)}: aborted`, tone: 'broken' } : { text: textOf(call) },
       });
       host.send(
         from,
@@ -95,7 +95,7 @@ export const protocol: Protocol<Message> = setup => {
       if (open === undefined) return;
       if (open.left[0]?.[0] === 'append' && !open.isCovered) open.left.shift();
       const call = { type: 'call', id: open.id, operation: open.left[0] } as const;
-      host.send(database, call, wordsOf(call));
+      host.send(database, call, textOf(call));
     };
     return {
       receive: (_, message) => {

@@ -13,16 +13,16 @@ export class Bookings {
   shows(device: DeviceIndex, nowMs: number, told: ReadonlyMap<string, Told>): void {
     let shown = this.#shown.get(device);
     if (shown === undefined) this.#shown.set(device, (shown = new Map<string, Open>()));
-    for (const [wish, booking] of shown) {
-      const now = told.get(wish);
+    for (const [requestId, booking] of shown) {
+      const now = told.get(requestId);
       if (now?.state === booking.state && now.words === booking.words) continue;
       booking.untilMs = nowMs;
-      shown.delete(wish);
+      shown.delete(requestId);
     }
-    for (const [wish, now] of told) {
-      if (shown.has(wish)) continue;
+    for (const [requestId, now] of told) {
+      if (shown.has(requestId)) continue;
       const booking: Open = { device, ...now, fromMs: nowMs, untilMs: Infinity };
-      shown.set(wish, booking);
+      shown.set(requestId, booking);
       this.all.push(booking);
     }
   }

@@ -5,23 +5,23 @@
 import type { DocumentId } from '../../base/ids.ts';
 import type { SeededRandom } from '../../base/random.ts';
 import type { Document } from '../../crdt/document/document.ts';
-import { GroupClient } from '../../replica/raft-group/client.ts';
-import { groupTuningDefault, type GroupTold } from '../../replica/raft-group/config.ts';
-import { firstSeat } from '../../replica/raft-group/primary-tab.ts';
-import { Group } from '../../replica/raft-group/raft-group.ts';
+import { RaftGroupClient } from '../../replica/raft-group/client.ts';
+import { raftGroupTuningDefault, type RaftGroupEvent } from '../../replica/raft-group/config.ts';
+import { primaryTab } from '../../replica/raft-group/primary-tab.ts';
+import { RaftGroup } from '../../replica/raft-group/raft-group.ts';
 import type { ReplicaProcess } from '../../sim/sync/replica-process.ts';
 import type { World } from '../../sim/sync/world.ts';
 import {
-  addBookable,
-  addWish,
-  readBookables,
-  readWishes,
-  withdrawWish,
-  type Wish,
+  addSlotNode,
+  addRequest,
+  readShownSlots,
+  readRequests,
+  markWithdrawn,
+  type BookingRequest,
 } from '../../services/bookings/booking-sheet.ts';
-import { awaitedOf, wishWords } from '../../ui/booking-strings.ts';
-import { DecidedWishes } from '../../services/bookings/decided-requests.ts';
-import { isAmong, WishDesk } from '../../services/bookings/request-submitter.ts';
+import { awaitedOf, requestStrings } from '../../ui/booking-strings.ts';
+import { DecidedRequests } from '../../services/bookings/decided-requests.ts';
+import { isAmong, RequestSubmitter } from '../../services/bookings/request-submitter.ts';
 import type { Booking } from '../../recording/recording.ts';
 import type { Cast } from './cast.ts';
 import { fixedVoters } from './founding.ts';
@@ -67,11 +67,11 @@ export class DeviceApp {
   readonly #world: World;
   readonly #cast: Cast;
   readonly #changed: () => void;
-  readonly #client: GroupClient;
-  readonly #decided: DecidedWishes;
+  readonly #client: RaftGroupClient;
+  readonly #decided: DecidedRequests;
   readonly #random: SeededRandom;
   readonly #guarded: GuardedPage | undefined;
-  #desk: WishDesk | undefined;
+  #submitter: RequestSubmitter | undefined;
 
   constructor(world: World, cast: Cast, process: ReplicaProcess, beginning: Beginning) {
     const { node, replica } = process;
@@ -81,8 +81,8 @@ export class DeviceApp {
     this.#cast = cast;
     this.#changed = beginning.changed;
     this.#random = node.random.split(`app ${node.session}`);
-    this.#client = new GroupClient(call => process.withGroup(call), clock);
-    this.#decided = new DecidedWishes(
+    this.#client = new RaftGroupClient(call => process.withRaftGroup(call), clock);
+    this.#decided = new DecidedRequests(
       () => replica.group,
       () => this.#after(storedSoonMs, this.#changed),
     );
@@ -107,15 +107,17 @@ export class DeviceApp {
     if (contents !== undefined) this.#fill(contents);
     const stored = node.device.load();
     const isFounder = !hasFixedVoters && contents !== undefined;
-    const tuning = hasFixedVoters ? fixedVoters : groupTuningDefault;
+    const tuning = hasFixedVoters ? fixedVoters : raftGroupTuningDefault;
     const random = this.#random.split('group');
-    process.join(host => new Group(host, { stored, seat: firstSeat, isFounder, traits, random, tuning }));
+    process.join(
+      host => new RaftGroup(host, { stored, tabIndex: primaryTab, isFounder, traits, random, tuning }),
+    );
     const sheet = {
       document: replica.document(sheetId),
       transact: (edits: (document: Document) => void) => process.transact(sheetId, edits),
       subscribe: (notify: () => void) => replica.document(sheetId).subscribe(notify),
     };
-    this.#desk = new WishDesk(
+    this.#submitter = new RequestSubmitter(
       {
         list: () => [{ documentId: sheetId, isShown: true }],
         subscribe: () => () => undefined,
@@ -137,7 +139,7 @@ export class DeviceApp {
     if (hasRegister) this.overwrite(0, 0, text);
     if (places.length === 0 || this.isGuarded) return;
     this.process.transact(sheetId, document => {
-      for (const title of places) addBookable(document, { title, kind: 'slot', places: 1 });
+      for (const title of places) addSlotNode(document, { title, kind: 'slot', places: 1 });
     });
   }
 
@@ -150,10 +152,10 @@ export class DeviceApp {
   }
 
   /** Effect `group`: behind whatever it came with, since who is told may ask for more. */
-  told(told: GroupTold): void {
+  told(told: RaftGroupEvent): void {
     this.#after(0, () => {
-      this.#client.told(told);
-      this.#desk?.look();
+      this.#client.onEvent(told);
+      this.#submitter?.look();
       this.#changed();
     });
   }
@@ -210,35 +212,35 @@ export class DeviceApp {
       return;
     }
     const { node, replica } = this.process;
-    const bookable = readBookables(replica.document(sheetId), sheetId).find(({ title }) => title === place);
-    if (bookable === undefined) return;
+    const slot = readShownSlots(replica.document(sheetId), sheetId).find(({ title }) => title === place);
+    if (slot === undefined) return;
     const random = Uint8Array.from({ length: 8 }, () => this.#random.below(256));
     const who = this.#cast.nameOf(node.index);
-    const wish = {
+    const request = {
       deviceId: replica.deviceId,
       who,
       colour: 1 + (node.index % 12),
-      bookable,
+      slot,
       place: 1,
       wallMs: node.device.clock.wallMs(),
       random,
     };
-    this.process.transact(sheetId, document => addWish(document, wish));
+    this.process.transact(sheetId, document => addRequest(document, request));
   }
   cancel(place: string): void {
     this.#guarded?.release();
-    const wish = this.#wishes().findLast(one => one.title === place && !one.wish.isWithdrawn)?.wish;
-    if (wish === undefined) return;
-    this.process.transact(sheetId, document => withdrawWish(document, wish.name));
+    const request = this.#requests().findLast(one => one.title === place && !one.wish.isWithdrawn)?.wish;
+    if (request === undefined) return;
+    this.process.transact(sheetId, document => markWithdrawn(document, request.name));
   }
 
-  #wishes(): readonly { readonly wish: Wish; readonly title: string }[] {
+  #requests(): readonly { readonly wish: BookingRequest; readonly title: string }[] {
     const { replica } = this.process;
     const document = replica.document(sheetId);
-    const titles = new Map(readBookables(document, sheetId).map(({ resource, title }) => [resource, title]));
-    return readWishes(document, sheetId).flatMap(wish => {
-      const title = titles.get(wish.resource);
-      return wish.deviceId === replica.deviceId && title !== undefined ? [{ wish, title }] : [];
+    const titles = new Map(readShownSlots(document, sheetId).map(({ resource, title }) => [resource, title]));
+    return readRequests(document, sheetId).flatMap(request => {
+      const title = titles.get(request.resource);
+      return request.deviceId === replica.deviceId && title !== undefined ? [{ wish: request, title }] : [];
     });
   }
 
@@ -248,45 +250,49 @@ export class DeviceApp {
     const lock = this.#guarded?.told;
     if (lock !== undefined) return new Map([[lock.place, lock]]);
     const { group } = this.process.replica;
-    const wishes = this.#wishes();
-    if (wishes.length === 0) return new Map();
+    const requests = this.#requests();
+    if (requests.length === 0) return new Map();
     const view = group?.view();
     const awaited = awaitedOf(view, deviceId => {
       const device = this.#cast.ofDevice(deviceId);
       return device === undefined ? undefined : this.#cast.nameOf(device);
     });
     return new Map(
-      wishes.map(({ wish, title }) => {
-        const state = this.#decided.wish(wish.name) ?? this.#desk?.answer(wish.name);
-        const owner = this.#whoHas(wish);
-        const { words } = wishWords(wish, state, view, {
-          agreed: this.#decided.agreed(wish.name),
+      requests.map(({ wish: request, title }) => {
+        const state = this.#decided.decisionOf(request.name) ?? this.#submitter?.answer(request.name);
+        const owner = this.#whoHas(request);
+        const { words } = requestStrings(request, state, view, {
+          agreed: this.#decided.agreed(request.name),
           owner,
           awaited,
         });
-        return [wish.name, { place: title, state: shownState(wish, state?.type), words }];
+        return [request.name, { place: title, state: shownState(request, state?.type), words }];
       }),
     );
   }
   /** By place, who has it according to the entries that this device has applied. */
   owners(): Readonly<Record<string, string>> {
-    const bookables = readBookables(this.process.replica.document(sheetId), sheetId);
+    const slots = readShownSlots(this.process.replica.document(sheetId), sheetId);
     return Object.fromEntries(
-      bookables.flatMap(({ resource, title }) => {
+      slots.flatMap(({ resource, title }) => {
         const owner = this.#whoHas({ resource, place: 1, name: '' });
         return owner === undefined ? [] : [[title, owner]];
       }),
     );
   }
-  #whoHas({ resource, place, name }: Pick<Wish, 'resource' | 'place' | 'name'>): string | undefined {
+  #whoHas({
+    resource,
+    place,
+    name,
+  }: Pick<BookingRequest, 'resource' | 'place' | 'name'>): string | undefined {
     const { replica } = this.process;
     const owner = replica.group?.machine?.owners(resource).get(place);
     if (owner === undefined || owner === name) return undefined;
-    return readWishes(replica.document(sheetId), sheetId).find(wish => wish.name === owner)?.who;
+    return readRequests(replica.document(sheetId), sheetId).find(request => request.name === owner)?.who;
   }
 
   close(): void {
-    this.#desk?.close();
+    this.#submitter?.close();
   }
 }
 
@@ -298,7 +304,7 @@ function rangeIn(text: string, at: number, remove: number): { readonly from: num
 }
 
 function shownState(
-  { isWithdrawn }: Wish,
+  { isWithdrawn }: BookingRequest,
   decided: 'reserved' | 'confirmed' | 'taken' | 'cancelled' | 'expired' | undefined,
 ): Booking['state'] {
   if (isWithdrawn || decided === 'cancelled' || decided === 'expired') return 'cancelled';

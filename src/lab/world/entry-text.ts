@@ -8,10 +8,10 @@ import type { Entry as ShownEntry } from '../../recording/recording.ts';
 
 /** `nameOf`: whose device it is, by its id. */
 export function shownEntry(entry: Entry, nameOf: (deviceId: DeviceId) => string): ShownEntry {
-  return { term: entry.term, words: wordsOf(entry, nameOf) };
+  return { term: entry.term, words: textOf(entry, nameOf) };
 }
 
-function wordsOf(entry: Entry, nameOf: (deviceId: DeviceId) => string): string {
+function textOf(entry: Entry, nameOf: (deviceId: DeviceId) => string): string {
   if (entry.type === 'configuration') return 'who is a member';
   if (entry.data.length === 0) return 'a new leader begins';
   const decoded = decodeEntry(entry.data);
@@ -19,10 +19,10 @@ function wordsOf(entry: Entry, nameOf: (deviceId: DeviceId) => string): string {
   const { value } = decoded;
   if (value.type === 'advance') return 'time has passed';
   if (value.type === 'open-session') return 'a device begins to ask';
-  return commandWords(value.command, nameOf);
+  return commandText(value.command, nameOf);
 }
 
-function commandWords(command: Command, nameOf: (deviceId: DeviceId) => string): string {
+function commandText(command: Command, nameOf: (deviceId: DeviceId) => string): string {
   switch (command.type) {
     case 'book':
     case 'reserve':

@@ -4,7 +4,7 @@ import type { Fault } from '../../recording/recording.ts';
 
 type Open = { -readonly [Field in keyof Fault]: Fault[Field] };
 
-const linkWords: Readonly<Record<Exclude<LinkState, 'whole'>, string>> = {
+const linkText: Readonly<Record<Exclude<LinkState, 'whole'>, string>> = {
   slow: 'is slow',
   lossy: 'loses messages',
   cut: 'is cut',
@@ -38,7 +38,7 @@ export class Faults {
     const key = `link ${from} ${to}`;
     this.#end(key);
     if (state === 'whole') return;
-    this.#begin(key, `${this.#nameOf(from)} → ${this.#nameOf(to)} ${linkWords[state]}`, [from, to]);
+    this.#begin(key, `${this.#nameOf(from)} → ${this.#nameOf(to)} ${linkText[state]}`, [from, to]);
   }
   page(device: DeviceIndex, isKilled: boolean): void {
     this.#of(`page ${device}`, device, isKilled ? 'process has crashed' : undefined);

@@ -6,16 +6,16 @@
 import { toHex } from '../../base/bytes.ts';
 import { foundingLog } from '../../consensus/raft/driver.ts';
 import { memberIdOf, nonceBytes, signedBytes } from '../../replica/raft-group/epoch-record.ts';
-import { groupTuningDefault, type GroupTuning } from '../../replica/raft-group/config.ts';
-import { firstSeat } from '../../replica/raft-group/primary-tab.ts';
-import { SeatWriter } from '../../replica/raft-group/rows.ts';
+import { raftGroupTuningDefault, type RaftGroupTuning } from '../../replica/raft-group/config.ts';
+import { primaryTab } from '../../replica/raft-group/primary-tab.ts';
+import { MemberStateWriter } from '../../replica/raft-group/rows.ts';
 import { signatureOf } from '../../sim/signer.ts';
 import type { World } from '../../sim/sync/world.ts';
 import type { DeviceIndex } from '../../recording/experiment.ts';
 
-export const fixedVoters: GroupTuning = {
-  ...groupTuningDefault,
-  bounds: { ...groupTuningDefault.bounds, areVotersFixed: true },
+export const fixedVoters: RaftGroupTuning = {
+  ...raftGroupTuningDefault,
+  bounds: { ...raftGroupTuningDefault.bounds, areVotersFixed: true },
 };
 
 export function found(world: World, voters: readonly DeviceIndex[]): void {
@@ -44,7 +44,7 @@ export function found(world: World, voters: readonly DeviceIndex[]): void {
   const signature = signatureOf(founder.deviceKey, signedBytes(crypto, keys.spaceId, { record }));
   const nothing = { agreement: [], damaged: [] };
   for (const { device, nonce } of seats) {
-    const writer = new SeatWriter(firstSeat, nothing, undefined);
-    device.disk.commit(writer.begin({ nonce, charter: { record, signature }, log, before: [] }));
+    const writer = new MemberStateWriter(primaryTab, nothing, undefined);
+    device.disk.commit(writer.begin({ nonce, epochRecord: { record, signature }, log, before: [] }));
   }
 }

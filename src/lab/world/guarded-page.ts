@@ -8,7 +8,7 @@
  */
 import { utf8 } from '../../base/bytes.ts';
 import type { Machine } from '../../consensus/machine/machine.ts';
-import type { Answer, GroupClient, HeldLock, Written } from '../../replica/raft-group/client.ts';
+import type { Answer, RaftGroupClient, HeldLock, Written } from '../../replica/raft-group/client.ts';
 import type { Booking } from '../../recording/recording.ts';
 
 const key = 'page';
@@ -33,13 +33,13 @@ export interface GuardedPageHost {
 }
 
 export class GuardedPage {
-  readonly #client: GroupClient;
+  readonly #client: RaftGroupClient;
   readonly #guard: Guard;
   readonly #host: GuardedPageHost;
   #lock: HeldLock | undefined;
   #told: Told | undefined;
 
-  constructor(client: GroupClient, guard: Guard, host: GuardedPageHost) {
+  constructor(client: RaftGroupClient, guard: Guard, host: GuardedPageHost) {
     this.#client = client;
     this.#guard = guard;
     this.#host = host;

@@ -10,7 +10,7 @@ import type { SyncChecker } from '../../sim/checker.ts';
 import type { World } from '../../sim/sync/world.ts';
 import type { MemberId } from '../../consensus/member.ts';
 import type { Entry as LogEntry } from '../../consensus/raft/entry.ts';
-import { pillWords } from '../../ui/pill-strings.ts';
+import { pillStrings } from '../../ui/pill-strings.ts';
 import type { DeviceIndex } from '../../recording/experiment.ts';
 import type { Entry, Knowledge } from '../../recording/recording.ts';
 import type { Cast } from './cast.ts';
@@ -161,7 +161,7 @@ export class KnowledgeLog implements SyncChecker {
       const device = this.#cast.ofReplica(peer.replicaId);
       if (device !== undefined && peer.phi !== undefined) phi[device] = Math.round(10 * peer.phi) / 10;
     }
-    const { word, detail } = pillWords(status);
+    const { word, detail } = pillStrings(status);
     return { phi, clock: this.#clockOf(process), status: detail === '' ? word : `${word}, ${detail}` };
   }
   #clockOf({ replica }: ReplicaProcess): readonly number[] {

@@ -42,7 +42,7 @@ function device(name: string, changes: Partial<SpaceIdentity> = {}): Device {
       authentication,
       deviceKey,
       sealingKey,
-      slot: 0,
+      tabIndex: 0,
       incarnation: 0,
     },
     ...changes,
@@ -152,7 +152,7 @@ const frame = singleFrame(Uint8Array.of(1, 2, 3)) ?? new Uint8Array();
 
 describe('two members', () => {
   test('[NET100] both are up, each knows the other by device and replica, and three words went each way', () => {
-    const [ana, bo] = [device('ana', { slot: 3 }), device('bo', { incarnation: 7 })];
+    const [ana, bo] = [device('ana', { tabIndex: 3 }), device('bo', { incarnation: 7 })];
     const { left, right } = ends(ana, bo);
     carry(left, right);
     expect([left.outcome, right.outcome]).toEqual(['up', 'up']);
@@ -297,7 +297,7 @@ describe('who is refused', () => {
     const [own] = again.left.said.splice(0);
     const decoded = decodeHello(own ?? frame);
     if (!decoded.ok) throw new Error(decoded.reason);
-    again.left.hear(encodeHello({ ...decoded.value, slot: 9, nonce: nonce() }));
+    again.left.hear(encodeHello({ ...decoded.value, tabIndex: 9, nonce: nonce() }));
     const [proof] = again.left.said.splice(0);
     again.left.hear(proof ?? frame);
     expect(again.left.outcome).toBe('wrong-mac');
@@ -334,7 +334,7 @@ describe('who is refused', () => {
     const { left, right } = ends(ana, ana);
     carry(left, right);
     expect([left.outcome, right.outcome]).toEqual(['ourselves', 'ourselves']);
-    const tabs = ends(ana, { ...ana, identity: { ...ana.identity, slot: 1 } });
+    const tabs = ends(ana, { ...ana, identity: { ...ana.identity, tabIndex: 1 } });
     carry(tabs.left, tabs.right);
     expect([tabs.left.outcome, tabs.right.outcome]).toEqual(['up', 'up']);
   });
@@ -346,7 +346,7 @@ describe('who is refused', () => {
     nonce: new Uint8Array(32).fill(5),
     deviceKey: device('eve').identity.deviceKey,
     sealingKey: device('eve').identity.sealingKey,
-    slot: 0,
+    tabIndex: 0,
     incarnation: 0,
   };
   test.each<[string, string, Partial<Hello>]>([

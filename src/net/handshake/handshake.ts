@@ -20,7 +20,7 @@ import type { Deadline } from '../../base/deadlines.ts';
 import { replicaIdOf, type ReplicaId, type SpaceId } from '../../base/ids.ts';
 import type { Crypto } from '../../base/ports.ts';
 import { firstKeyEpoch, linkKinds } from '../../base/space-keys.ts';
-import { isWeakKey, isWeakSealingKey } from '../../base/weak-keys.ts';
+import { isWeakKey, isWeakEncryptionKey } from '../../base/weak-keys.ts';
 import {
   decodeHello,
   decodeProof,
@@ -42,7 +42,7 @@ export interface SpaceIdentity {
   readonly authentication: Uint8Array;
   readonly deviceKey: Uint8Array;
   readonly sealingKey: Uint8Array;
-  readonly slot: number;
+  readonly tabIndex: number;
   readonly incarnation: number;
 }
 
@@ -159,7 +159,7 @@ export class Handshake {
     this.#identity = identity;
     this.#channel = channel;
     this.#versions = channel.versions ?? [linkVersion];
-    const { deviceKey, sealingKey, slot, incarnation } = identity;
+    const { deviceKey, sealingKey, tabIndex, incarnation } = identity;
     this.#hello = encodeHello({
       versions: this.#versions,
       kind: linkKinds.edit,
@@ -167,7 +167,7 @@ export class Handshake {
       nonce: channel.nonce,
       deviceKey,
       sealingKey,
-      slot,
+      tabIndex,
       incarnation,
     });
   }
@@ -238,11 +238,11 @@ export class Handshake {
     const refused = this.#refusalOf(hello);
     if (refused !== undefined) return this.#refuse(refused);
     const { crypto, spaceId } = this.#identity;
-    const { deviceKey, sealingKey, slot, incarnation } = hello;
+    const { deviceKey, sealingKey, tabIndex, incarnation } = hello;
     const version = Math.max(...this.#versions.filter(ours => hello.versions.includes(ours)));
-    const replicaId = replicaIdOf(crypto, deviceKey, spaceId, slot, incarnation);
-    const { deviceKey: ownKey, slot: ownSlot, incarnation: ownIncarnation } = this.#identity;
-    this.#isCopy = replicaId === replicaIdOf(crypto, ownKey, spaceId, ownSlot, ownIncarnation);
+    const replicaId = replicaIdOf(crypto, deviceKey, spaceId, tabIndex, incarnation);
+    const { deviceKey: ownKey, tabIndex: ownTabIndex, incarnation: ownIncarnation } = this.#identity;
+    this.#isCopy = replicaId === replicaIdOf(crypto, ownKey, spaceId, ownTabIndex, ownIncarnation);
     this.#theirs = { peer: { replicaId, deviceKey, sealingKey, version }, hello: bytes.slice() };
     this.#state = 'hearing';
     return [{ type: 'sign', message: this.#transcript(this.#channel.role) }];
@@ -254,7 +254,7 @@ export class Handshake {
     if (hello.kind !== linkKinds.edit) return 'unknown-kind';
     if (hello.keyEpoch !== firstKeyEpoch) return 'unknown-key-epoch';
     if (isWeakKey(hello.deviceKey)) return 'weak-device-key';
-    if (isWeakSealingKey(hello.sealingKey)) return 'weak-sealing-key';
+    if (isWeakEncryptionKey(hello.sealingKey)) return 'weak-sealing-key';
     return undefined;
   }
 

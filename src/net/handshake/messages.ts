@@ -9,7 +9,7 @@
  */
 import { assert } from '../../base/assert.ts';
 import { decode, Writer, type Decoded } from '../../base/codec.ts';
-import { counterMax, handshakeBytesMax, linkVersionsMax, slotMax } from '../../base/limits.ts';
+import { counterMax, handshakeBytesMax, linkVersionsMax, tabIndexMax } from '../../base/limits.ts';
 
 /** The version of the frames, and of what replicas say in them. */
 export const linkVersion = 1;
@@ -41,7 +41,7 @@ export interface Hello {
    * Together with the device key and the space it makes the replica's id, so nobody can claim
    * another device's replica.
    */
-  readonly slot: number;
+  readonly tabIndex: number;
   readonly incarnation: number;
 }
 
@@ -53,11 +53,11 @@ export interface Proof {
 }
 
 export function encodeHello(hello: Hello): Uint8Array<ArrayBuffer> {
-  const { versions, kind, keyEpoch, nonce, deviceKey, sealingKey, slot, incarnation } = hello;
+  const { versions, kind, keyEpoch, nonce, deviceKey, sealingKey, tabIndex, incarnation } = hello;
   const writer = new Writer().byte(HELLO).byte(formVersion).byte(versions.length);
   for (const version of versions) writer.byte(version);
   writer.byte(kind).varUint(keyEpoch).bytes(nonce).bytes(deviceKey).bytes(sealingKey);
-  const bytes = writer.varUint(slot).varUint(incarnation).finish();
+  const bytes = writer.varUint(tabIndex).varUint(incarnation).finish();
   assert(bytes.length <= handshakeBytesMax, 'a hello fits');
   return bytes;
 }
@@ -82,7 +82,7 @@ export function decodeHello(bytes: Uint8Array): Decoded<Hello> {
       nonce: reader.bytes(nonceBytes).slice(),
       deviceKey: reader.bytes(keyBytes).slice(),
       sealingKey: reader.bytes(keyBytes).slice(),
-      slot: reader.varUint(slotMax),
+      tabIndex: reader.varUint(tabIndexMax),
       incarnation: reader.varUint(counterMax),
     };
   });

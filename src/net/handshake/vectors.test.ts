@@ -18,14 +18,14 @@ const keys = spaceKeysOf(
 );
 
 const pkcs8 = Buffer.from('302e020100300506032b657004220420', 'hex');
-function end(role: 'dialler' | 'answerer', seed: number, mine: number, theirs: number, slot: number) {
+function end(role: 'dialler' | 'answerer', seed: number, mine: number, theirs: number, tabIndex: number) {
   const der = Buffer.concat([pkcs8, Buffer.alloc(32, seed)]);
   const privateKey = createPrivateKey({ key: der, format: 'der', type: 'pkcs8' });
   const { x = '' } = createPublicKey(privateKey).export({ format: 'jwk' });
   const { spaceId, topic, authentication } = keys;
   const machine = new Handshake(
     {
-      ...{ crypto: nobleCrypto, spaceId, topic, authentication, slot, incarnation: 0 },
+      ...{ crypto: nobleCrypto, spaceId, topic, authentication, tabIndex, incarnation: 0 },
       deviceKey: new Uint8Array(Buffer.from(x, 'base64url')),
       sealingKey: new Uint8Array(32).fill(seed + 0x20),
     },

@@ -6,8 +6,8 @@ import { afterAll, expect, test } from 'vitest';
 import { SeededRandom } from '../../base/random.ts';
 import { InPageSocket } from '../webrtc/in-page-server.testing.ts';
 import { Mesh } from '../webrtc/mesh.ts';
-import { sayingFirst } from '../webrtc/send-first.ts';
-import { SealedSignals } from '../webrtc/encrypted-signals.ts';
+import { sendingFirst } from '../webrtc/send-first.ts';
+import { EncryptedSignals } from '../webrtc/encrypted-signals.ts';
 import { newIdentity, newSpace } from '../webrtc/space.testing.ts';
 import { endNodeWebRtc, nodePlatform } from './node-platform.ts';
 import { NodePeerConnection } from './peer-connection.ts';
@@ -27,23 +27,25 @@ async function anOffer(): Promise<{ type: 'offer'; sdp: string }> {
 
 test('[NET96] an offer that is still being opened when its sender leaves the room leaves no connection', async () => {
   const space = newSpace();
-  const seal = () => SealedSignals.create(space.signaling, space.topic);
+  const encrypt = () => EncryptedSignals.create(space.signaling, space.topic);
   const socket = new InPageSocket();
   const mesh = new Mesh({
     platform: {
       ...nodePlatform,
-      openSocket: (_, first) => sayingFirst(socket as unknown as WebSocket, first),
+      openSocket: (_, first) => sendingFirst(socket as unknown as WebSocket, first),
     },
     signalingUrls: ['ws://nowhere'],
     topic: space.topic,
-    signals: await seal(),
+    signals: await encrypt(),
     identity: await newIdentity(space),
     random: new SeededRandom(1),
     seed: 1,
     outbox: { adopt: () => undefined, recall: () => undefined },
     self,
   });
-  const body = await (await seal()).seal(dialler, self, { dial: '0011223344556677', data: await anOffer() });
+  const body = await (
+    await encrypt()
+  ).encrypt(dialler, self, { dial: '0011223344556677', data: await anOffer() });
   mesh.setOnline(true);
   await expect.poll(() => socket.onmessage).not.toBeNull();
   socket.onopen?.();

@@ -3,7 +3,7 @@ import type { ClientRequest } from 'node:http';
 import { WebSocket as NodeWebSocket } from 'ws';
 import { signalingTextBytesMax } from '../signaling.ts';
 import type { Platform } from '../webrtc/platform.ts';
-import { sayingFirst } from '../webrtc/send-first.ts';
+import { sendingFirst } from '../webrtc/send-first.ts';
 import { AddressDeadline } from './address-deadline.ts';
 
 export const relayPlatform: Platform = {
@@ -22,6 +22,6 @@ export const relayPlatform: Platform = {
     const socket = new NodeWebSocket(url, options);
     // Without a listener the error would be thrown. `close` reports it anyway.
     socket.on('error', () => undefined);
-    return sayingFirst(socket as unknown as WebSocket, first);
+    return sendingFirst(socket as unknown as WebSocket, first);
   },
 };

@@ -1,7 +1,7 @@
 /** Whole meshes and the server's rooms in virtual time, with one end behind a slow line. `bench -- lines` has real WebRTC. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { defaultLimits } from '../../../signaling-server/limits/limits.mjs';
-import { Rooms, type Seat } from '../../../signaling-server/rooms.ts';
+import { Rooms, type Occupant } from '../../../signaling-server/rooms.ts';
 import { decodeClientMessage, encodeServerMessage, type ServerMessage } from '../signaling.ts';
 import { openEnd, type MeetingPlace, type MeshEnd } from '../webrtc/mesh-end.testing.ts';
 import { relayInThread } from '../webrtc/relay/in-thread.ts';
@@ -48,7 +48,7 @@ async function pass(ms: number): Promise<void> {
 function placeBehind(line: Line, rooms: Rooms): MeetingPlace {
   const carry = (arrive: () => void): void => void setTimeout(arrive, line.roundTripMs / 2);
   const openSocket = (_url: string, first: string): WebSocket => {
-    let seat: Seat | undefined;
+    let seat: Occupant | undefined;
     const send = (message: ServerMessage) =>
       carry(() => socket.onmessage?.({ data: encodeServerMessage(message) }));
     const serve = (text: string): void => {
@@ -57,7 +57,7 @@ function placeBehind(line: Line, rooms: Rooms): MeetingPlace {
       const message = decoded.value;
       if (message.type === 'join') {
         const joined = rooms.join(message.topic, message.peer, { send, refuse: () => undefined });
-        if (joined.ok) seat = joined.seat;
+        if (joined.ok) seat = joined.occupant;
       } else if (message.type === 'ping') send({ type: 'pong' });
       else rooms.relay(seat!, message.to, message.body, message.type);
     };

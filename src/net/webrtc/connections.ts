@@ -74,7 +74,8 @@ export class Connections {
       self,
       topic,
       random,
-      serversOf: peer => (this.#links.get(peer)?.isOpen === true ? [] : this.#room.meeting.servers(peer)),
+      serversOf: peer =>
+        this.#links.get(peer)?.isOpen === true ? [] : this.#room.meetingPoints.servers(peer),
       signal: (peer, dial, data) => {
         this.#room.sendSignal(peer, { dial, data });
       },
@@ -150,7 +151,7 @@ export class Connections {
   signal(from: LinkId, { dial, data }: Signal): void {
     if (data === askToDial) {
       if (this.#links.get(from)?.isOpen === true) this.#links.get(from)?.close('asked to redial');
-      this.#room.meet(from);
+      this.#room.connect(from);
       this.#dialer.hurry(performance.now(), from);
       this.#events.hurried();
       return;
@@ -216,7 +217,7 @@ export class Connections {
   #make(meeting: Meeting, signal: (data: unknown) => void): DirectLink {
     const { dial, initiator } = meeting;
     const { makePeer } = this.#config.platform;
-    const config = { dial, initiator, iceServers: this.#room.meeting.iceServers(), makePeer };
+    const config = { dial, initiator, iceServers: this.#room.meetingPoints.iceServers(), makePeer };
     const link = this.#prove(meeting, events => new PeerLink(config, { ...events, signal }), {
       up: () => {
         this.#dialer.opened(meeting.peer);

@@ -9,7 +9,7 @@
  * key by the key's hash, and we try no other key.
  */
 import { concatBytes, equalBytes, utf8 } from '../../base/bytes.ts';
-import { sealingPeersMax } from '../../base/limits.ts';
+import { encryptingPeersMax } from '../../base/limits.ts';
 import {
   decodeEnvelope,
   decodeSignal,
@@ -17,12 +17,12 @@ import {
   encodeSignal,
   ivBytes,
   keyIdBytes,
-  sealedWith,
+  encryptedWith,
   type Envelope,
   type Signal,
 } from '../signals.ts';
 
-export type SealRefusal =
+export type DecryptRefusal =
   | 'malformed'
   | 'version'
   /** Sealed with a key that we do not have. */
@@ -36,11 +36,11 @@ export type SealRefusal =
 
 export type Opened =
   | { readonly ok: true; readonly signal: Signal }
-  | { readonly ok: false; readonly reason: SealRefusal };
+  | { readonly ok: false; readonly reason: DecryptRefusal };
 
 const keyIdLabel = utf8('peerloom/signaling-key');
 
-export class SealedSignals {
+export class EncryptedSignals {
   readonly #key: CryptoKey;
   readonly #keyId: Uint8Array;
   readonly #topic: string;
@@ -57,13 +57,13 @@ export class SealedSignals {
     this.#topic = topic;
   }
 
-  static async create(key: Uint8Array, topic: string): Promise<SealedSignals> {
+  static async create(key: Uint8Array, topic: string): Promise<EncryptedSignals> {
     const hash = await crypto.subtle.digest('SHA-256', concatBytes(keyIdLabel, key));
     const sealing = await crypto.subtle.importKey('raw', key.slice(), 'AES-GCM', false, [
       'encrypt',
       'decrypt',
     ]);
-    return new SealedSignals(sealing, new Uint8Array(hash, 0, keyIdBytes), topic);
+    return new EncryptedSignals(sealing, new Uint8Array(hash, 0, keyIdBytes), topic);
   }
 
   /** How many senders' sequences are kept. */
@@ -71,12 +71,12 @@ export class SealedSignals {
     return this.#lastFrom.size;
   }
 
-  async seal(from: string, to: string, signal: Signal): Promise<string> {
+  async encrypt(from: string, to: string, signal: Signal): Promise<string> {
     const iv = crypto.getRandomValues(new Uint8Array(ivBytes));
     const clear = { keyId: this.#keyId, sequence: ++this.#sequence, iv };
     const parameters = this.#parameters(clear, from, to);
-    const sealed = await crypto.subtle.encrypt(parameters, this.#key, encodeSignal(signal));
-    return encodeEnvelope({ ...clear, sealed: new Uint8Array(sealed) });
+    const encrypted = await crypto.subtle.encrypt(parameters, this.#key, encodeSignal(signal));
+    return encodeEnvelope({ ...clear, encrypted: new Uint8Array(encrypted) });
   }
 
   /** One at a time: otherwise, of two signals at once, the later sequence would win. */
@@ -88,7 +88,11 @@ export class SealedSignals {
     if (envelope.sequence <= (this.#lastFrom.get(from) ?? 0)) return refuse('replayed');
     let opened: ArrayBuffer;
     try {
-      opened = await crypto.subtle.decrypt(this.#parameters(envelope, from, to), this.#key, envelope.sealed);
+      opened = await crypto.subtle.decrypt(
+        this.#parameters(envelope, from, to),
+        this.#key,
+        envelope.encrypted,
+      );
     } catch {
       return refuse('seal');
     }
@@ -101,7 +105,7 @@ export class SealedSignals {
     this.#lastFrom.delete(from);
     this.#lastFrom.set(from, sequence);
     const [oldest] = this.#lastFrom.keys();
-    if (this.#lastFrom.size > sealingPeersMax && oldest !== undefined) this.#lastFrom.delete(oldest);
+    if (this.#lastFrom.size > encryptingPeersMax && oldest !== undefined) this.#lastFrom.delete(oldest);
   }
 
   #parameters(
@@ -109,11 +113,11 @@ export class SealedSignals {
     from: string,
     to: string,
   ): AesGcmParams {
-    const additionalData = sealedWith({ keyId, sequence, topic: this.#topic, from, to });
+    const additionalData = encryptedWith({ keyId, sequence, topic: this.#topic, from, to });
     return { name: 'AES-GCM', iv, additionalData };
   }
 }
 
-function refuse(reason: SealRefusal): { readonly ok: false; readonly reason: SealRefusal } {
+function refuse(reason: DecryptRefusal): { readonly ok: false; readonly reason: DecryptRefusal } {
   return { ok: false, reason };
 }

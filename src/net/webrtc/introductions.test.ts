@@ -6,7 +6,7 @@ import type { LinkId } from '../transport.ts';
 import { InPageServer } from './in-page-server.testing.ts';
 import { Mesh } from './mesh.ts';
 import { browserPlatform } from './platform.ts';
-import { SealedSignals } from './encrypted-signals.ts';
+import { EncryptedSignals } from './encrypted-signals.ts';
 import { newIdentity, newSpace, type Space } from './space.testing.ts';
 import { PastedLinks } from './pasted-links.ts';
 
@@ -40,7 +40,7 @@ async function enter(space: Space): Promise<End> {
       platform: browserPlatform,
       signalingUrls: ['ws://in.page/signal'],
       topic: space.topic,
-      signals: await SealedSignals.create(space.signaling, space.topic),
+      signals: await EncryptedSignals.create(space.signaling, space.topic),
       identity: await newIdentity(space),
       random: new SeededRandom(seed),
       seed,

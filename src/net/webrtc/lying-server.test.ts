@@ -15,7 +15,7 @@ import { isKeyShare, type Signal, type SignalData } from '../signals.ts';
 import type { TransportEvent } from '../transport.ts';
 import { Mesh } from './mesh.ts';
 import { browserPlatform } from './platform.ts';
-import { SealedSignals } from './encrypted-signals.ts';
+import { EncryptedSignals } from './encrypted-signals.ts';
 import { newIdentity, newSpace, type Space } from './space.testing.ts';
 
 /** The server in between. One page's sockets reach it instead of the network. */
@@ -27,15 +27,15 @@ class LyingServer {
   readonly carried: number[] = [];
   /** Changes a message before it goes to the other leg. */
   change = (_word: Uint8Array<ArrayBuffer>, _to: Leg): Uint8Array<ArrayBuffer> => _word;
-  readonly #signals: SealedSignals;
+  readonly #signals: EncryptedSignals;
   #work = Promise.resolve();
 
-  constructor(space: Space, signals: SealedSignals) {
+  constructor(space: Space, signals: EncryptedSignals) {
     this.space = space;
     this.#signals = signals;
   }
   static async in(space: Space): Promise<LyingServer> {
-    return new LyingServer(space, await SealedSignals.create(space.signaling, space.topic));
+    return new LyingServer(space, await EncryptedSignals.create(space.signaling, space.topic));
   }
 
   joined(peer: string, socket: SocketEnd): void {
@@ -59,7 +59,7 @@ class LyingServer {
       .catch(() => undefined);
   }
   async say(from: string, to: string, signal: Signal): Promise<void> {
-    const body = await this.#signals.seal(from, to, signal);
+    const body = await this.#signals.encrypt(from, to, signal);
     this.sockets.get(to)?.say({ type: 'signal', from, body });
   }
 
@@ -195,7 +195,7 @@ async function meshIn(space: Space, seed: number): Promise<{ mesh: Mesh; heard: 
     platform: browserPlatform,
     signalingUrls: ['ws://the.lying.server/signal'],
     topic: space.topic,
-    signals: await SealedSignals.create(space.signaling, space.topic),
+    signals: await EncryptedSignals.create(space.signaling, space.topic),
     identity: await newIdentity(space),
     random: new SeededRandom(seed),
     seed,

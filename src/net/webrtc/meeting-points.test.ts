@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { SeededRandom } from '../../base/random.ts';
 import { encodeServerMessage, type ServerMessage } from '../signaling.ts';
 import { MeetingPoints } from './meeting-points.ts';
-import { sayingFirst } from './send-first.ts';
+import { sendingFirst } from './send-first.ts';
 
 /** The server's end of each socket, by the server's address. */
 class ServerEnd {
@@ -39,7 +39,7 @@ beforeEach(() => {
       topic: 'aa'.repeat(32),
       self: 'b0'.repeat(16),
       random: new SeededRandom(1),
-      openSocket: (url, first) => sayingFirst(new ServerEnd(url) as unknown as WebSocket, first),
+      openSocket: (url, first) => sendingFirst(new ServerEnd(url) as unknown as WebSocket, first),
     },
     {
       state: state => told.push(state),

@@ -4,7 +4,7 @@ import type { LinkId } from '../transport.ts';
 import type { Platform } from './platform.ts';
 import type { LinkIdentity } from './proven-link.ts';
 import type { RelayConfig } from './relayed-links.ts';
-import type { SealedSignals } from './encrypted-signals.ts';
+import type { EncryptedSignals } from './encrypted-signals.ts';
 import type { PastedLinks, PastedPorts } from './pasted-links.ts';
 
 export interface MeshConfig {
@@ -12,7 +12,7 @@ export interface MeshConfig {
   /** Addresses of signaling servers; all are used at once, until `setServers` says otherwise. */
   readonly signalingUrls: readonly string[];
   readonly topic: string;
-  readonly signals: SealedSignals;
+  readonly signals: EncryptedSignals;
   /**
    * With this, our end proves itself on every link. Until it is there, channels open but no link
    * comes up.

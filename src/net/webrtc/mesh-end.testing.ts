@@ -10,7 +10,7 @@ import { OutboxLane } from './outbox-lane.ts';
 import type { Platform } from './platform.ts';
 import type { LinkIdentity } from './proven-link.ts';
 import type { RelayConfig } from './relayed-links.ts';
-import { SealedSignals } from './encrypted-signals.ts';
+import { EncryptedSignals } from './encrypted-signals.ts';
 import { newIdentity, newSpace, type Space } from './space.testing.ts';
 
 /** Where the two meet, and on what. */
@@ -33,7 +33,7 @@ export class MeshEnd implements TransportEnd {
   constructor(
     place: MeetingPlace,
     topic: string,
-    signals: SealedSignals,
+    signals: EncryptedSignals,
     identity: LinkIdentity | Promise<LinkIdentity>,
     seed: number,
   ) {
@@ -95,7 +95,7 @@ export async function openEnd(
   identity?: LinkIdentity | Promise<LinkIdentity>,
 ): Promise<MeshEnd> {
   const { topic, signaling } = space;
-  const signals = await SealedSignals.create(signaling, topic);
+  const signals = await EncryptedSignals.create(signaling, topic);
   return new MeshEnd(place, topic, signals, identity ?? (await newIdentity(space)), seed);
 }
 

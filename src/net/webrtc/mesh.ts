@@ -14,7 +14,7 @@ import { Counters } from '../../base/trace.ts';
 import type { Conditioner } from '../conditioner.ts';
 import { Dialer } from '../dialer.ts';
 import { FramedLinks, type Traffic } from '../framed-links.ts';
-import { isIntroductionWord } from '../introduction-messages.ts';
+import { isIntroductionMessage } from '../introduction-messages.ts';
 import type { PastedDone, PastedText } from '../pasted.ts';
 import type { Lane, LinkId, SendResult, Transport, TransportEvent } from '../transport.ts';
 import { LinkCheck, socketAnswerMs } from '../link-check.ts';
@@ -47,7 +47,7 @@ export class Mesh implements Transport {
     this.#framed = new FramedLinks(config.seed, {
       carry: (linkId, lane, frames) => this.#connections.open(linkId)?.send(lane, frames) === true,
       message: (linkId, lane, bytes) => {
-        if (isIntroductionWord(bytes)) this.#room.received(linkId, bytes);
+        if (isIntroductionMessage(bytes)) this.#room.received(linkId, bytes);
         else this.#notify({ type: 'message', linkId, lane, bytes });
       },
       part: linkId => {
@@ -79,7 +79,7 @@ export class Mesh implements Transport {
         this.#down(peer, reason);
       },
       frame: (peer, lane, frame) => {
-        this.#check.heard(peer, performance.now());
+        this.#check.received(peer, performance.now());
         this.#framed.arrived(peer, lane, frame, performance.now());
         this.#scheduleDue();
       },
@@ -119,22 +119,22 @@ export class Mesh implements Transport {
   drop(linkId: LinkId, reason: string): void {
     this.#connections.end(linkId, reason);
     // Most links are dropped because they fell silent, and the cause may have hit the sockets too.
-    this.#room.meeting.probe();
+    this.#room.meetingPoints.probe();
   }
 
   /** STUN and TURN servers that the meeting points have named. */
   iceServers(): readonly RTCIceServer[] {
-    return this.#room.meeting.iceServers();
+    return this.#room.meetingPoints.iceServers();
   }
 
   /** See `MeetingPoints.setServers`. */
   setServers(urls: readonly string[], wanted: number): void {
-    this.#room.meeting.setServers(urls, wanted);
+    this.#room.meetingPoints.setServers(urls, wanted);
   }
 
   /** The addresses of the signaling servers that answer. */
   servers(): readonly string[] {
-    return this.#room.meeting.servers();
+    return this.#room.meetingPoints.servers();
   }
 
   /** To a session in the room, linked or not. */
@@ -219,7 +219,7 @@ export class Mesh implements Transport {
   checkLinks(): void {
     const open = this.#connections.peers().filter(peer => this.#connections.open(peer) !== undefined);
     this.#check.begin(open, performance.now());
-    this.#room.meeting.probe(socketAnswerMs);
+    this.#room.meetingPoints.probe(socketAnswerMs);
   }
 
   /**
@@ -259,7 +259,7 @@ export class Mesh implements Transport {
 
   /** Without a server the link could not be made again, so it keeps its chance to recover. */
   #redial(peer: LinkId, nowMs: number): void {
-    if (!this.#room.meeting.has(peer)) return;
+    if (!this.#room.meetingPoints.has(peer)) return;
     this.#connections.end(peer, 'silent');
     this.#dialer.hurry(nowMs, peer);
   }

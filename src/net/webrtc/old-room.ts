@@ -12,7 +12,7 @@ import { isNote } from '../signals.ts';
 import type { LinkId } from '../transport.ts';
 import { MeetingPoints } from './meeting-points.ts';
 import type { Platform } from './platform.ts';
-import { SealedSignals } from './encrypted-signals.ts';
+import { EncryptedSignals } from './encrypted-signals.ts';
 
 export interface Servers {
   readonly urls: readonly string[];
@@ -29,7 +29,7 @@ export class OldRoom {
   /** The other sessions in the room. */
   readonly present = new Set<LinkId>();
   readonly #self = toHex(crypto.getRandomValues(new Uint8Array(16)));
-  readonly #signals: Promise<SealedSignals>;
+  readonly #signals: Promise<EncryptedSignals>;
   readonly #meeting: MeetingPoints;
   #work: Promise<void> = Promise.resolve();
 
@@ -39,7 +39,7 @@ export class OldRoom {
     events: OldRoomEvents,
   ) {
     const nothing = (): void => undefined;
-    this.#signals = SealedSignals.create(signaling, topic);
+    this.#signals = EncryptedSignals.create(signaling, topic);
     this.#meeting = new MeetingPoints(
       { ...servers, topic, self: this.#self },
       {
@@ -64,7 +64,7 @@ export class OldRoom {
   }
 
   send(to: LinkId, text: string): void {
-    this.#inOrder(async signals => this.#meeting.send(to, await this.#sealed(signals, to, text)));
+    this.#inOrder(async signals => this.#meeting.send(to, await this.#encrypted(signals, to, text)));
   }
 
   /** Without a server: a note in answer to a pasted offer, if that was made under this room's key. */
@@ -73,19 +73,19 @@ export class OldRoom {
     if (!decoded.ok) return undefined;
     const { from, body } = decoded.value;
     if (!(await signals.open(from, anyone, body)).ok) return undefined;
-    return encodePasted({ from: this.#self, to: from, body: await this.#sealed(signals, from, text) });
+    return encodePasted({ from: this.#self, to: from, body: await this.#encrypted(signals, from, text) });
   }
 
   close(): void {
     this.#meeting.close();
   }
 
-  #sealed(signals: SealedSignals, to: LinkId, text: string): Promise<string> {
-    return signals.seal(this.#self, to, { dial: '', data: { type: 'note', text } });
+  #encrypted(signals: EncryptedSignals, to: LinkId, text: string): Promise<string> {
+    return signals.encrypt(this.#self, to, { dial: '', data: { type: 'note', text } });
   }
 
   /** WebCrypto's answers may overtake each other, but sequences must rise. */
-  #inOrder(work: (signals: SealedSignals) => Promise<void>): void {
+  #inOrder(work: (signals: EncryptedSignals) => Promise<void>): void {
     this.#work = this.#work.then(async () => work(await this.#signals)).catch(() => undefined);
   }
 }

@@ -16,7 +16,7 @@ import { isNote, type Signal, type SignalData } from '../signals.ts';
 import type { LinkId } from '../transport.ts';
 import type { PeerLink } from './peer-link.ts';
 import type { ProvenLink } from './proven-link.ts';
-import type { SealedSignals } from './encrypted-signals.ts';
+import type { EncryptedSignals } from './encrypted-signals.ts';
 
 /** The time from an offer to its answer: a walk to the next room, or a mail and its reply. */
 export const pastedPatienceMs = 15 * 60_000;
@@ -34,7 +34,7 @@ export interface Meeting {
 
 export interface PastedPorts {
   readonly self: LinkId;
-  readonly signals: SealedSignals;
+  readonly signals: EncryptedSignals;
   /** Makes a link that signals to nobody. */
   readonly make: (meeting: Meeting) => DirectLink;
   /** From now on this is the link with `meeting.peer`. */
@@ -112,7 +112,7 @@ export class PastedLinks {
 
   async #textOf(to: LinkId, dial: string, data: SignalData): Promise<string> {
     const from = this.#ports.self;
-    return encodePasted({ from, to, body: await this.#ports.signals.seal(from, to, { dial, data }) });
+    return encodePasted({ from, to, body: await this.#ports.signals.encrypt(from, to, { dial, data }) });
   }
 
   async #open(text: string, expected: LinkId): Promise<Opened> {

@@ -5,7 +5,7 @@
  */
 import type SimplePeer from 'simple-peer';
 import Peer from 'simple-peer/simplepeer.min.js';
-import { sayingFirst } from './send-first.ts';
+import { sendingFirst } from './send-first.ts';
 
 export type MakePeer = (options: SimplePeer.Options) => SimplePeer.Instance;
 
@@ -20,5 +20,5 @@ export interface Platform {
 
 export const browserPlatform: Platform = {
   makePeer: options => new Peer(options),
-  openSocket: (url, first) => sayingFirst(new WebSocket(url), first),
+  openSocket: (url, first) => sendingFirst(new WebSocket(url), first),
 };

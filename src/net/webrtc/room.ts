@@ -12,7 +12,7 @@ import type { Signal } from '../signals.ts';
 import type { LinkId, TransportEvent } from '../transport.ts';
 import { MeetingPoints } from './meeting-points.ts';
 import type { MeshConfig } from './mesh-config.ts';
-import type { SealedSignals } from './encrypted-signals.ts';
+import type { EncryptedSignals } from './encrypted-signals.ts';
 
 export interface RoomEvents {
   readonly notify: (event: TransportEvent) => void;
@@ -26,9 +26,9 @@ export interface RoomEvents {
 }
 
 export class Room {
-  readonly meeting: MeetingPoints;
+  readonly meetingPoints: MeetingPoints;
   readonly #self: LinkId;
-  readonly #signals: SealedSignals;
+  readonly #signals: EncryptedSignals;
   readonly #dialer: Dialer;
   readonly #refusals: Counters;
   readonly #events: RoomEvents;
@@ -51,7 +51,7 @@ export class Room {
     this.#refusals = refusals;
     this.#events = events;
     this.#introductions = new Introductions(self, random);
-    this.meeting = new MeetingPoints(
+    this.meetingPoints = new MeetingPoints(
       { urls, topic, self, random, openSocket },
       {
         refused: reason => {
@@ -61,7 +61,7 @@ export class Room {
           events.notify({ type: 'signaling', state });
         },
         present: peer => {
-          this.meet(peer);
+          this.connect(peer);
           events.arrived();
         },
         absent: peer => {
@@ -84,10 +84,10 @@ export class Room {
 
   setOnline(online: boolean): void {
     this.#online = online;
-    this.meeting.setOnline(online);
+    this.meetingPoints.setOnline(online);
     if (!online) return;
     this.#dialer.hurry(performance.now());
-    for (const peer of this.#introductions.known()) this.meet(peer);
+    for (const peer of this.#introductions.known()) this.connect(peer);
   }
 
   tick(nowMs: number): void {
@@ -98,7 +98,7 @@ export class Room {
 
   close(): void {
     this.#closed = true;
-    this.meeting.close();
+    this.meetingPoints.close();
   }
 
   // ── What links tell ───────────────────────────────────────────────────────────────────────────
@@ -107,7 +107,7 @@ export class Room {
   linkUp(peer: LinkId, replicaId: ReplicaId, end: (older: LinkId) => void): void {
     const older = this.#sessions.proven(peer, replicaId);
     if (older !== undefined) {
-      this.meeting.forget(older);
+      this.meetingPoints.forget(older);
       this.#dialer.absent(older);
       this.#noLonger(older);
       end(older);
@@ -131,13 +131,13 @@ export class Room {
   }
 
   neighboursOf(linkId: LinkId): ReadonlySet<LinkId> {
-    return this.#introductions.wordOf(linkId);
+    return this.#introductions.messageOf(linkId);
   }
 
   // ── Peers and their signals ───────────────────────────────────────────────────────────────────
 
   /** The server or a peer says that this peer is there. */
-  meet(peer: LinkId): void {
+  connect(peer: LinkId): void {
     if (!this.#online || this.#sessions.isOld(peer) || this.#copies.has(peer) || !this.#reachable(peer))
       return;
     this.#dialer.present(peer, performance.now());
@@ -158,7 +158,7 @@ export class Room {
     this.#events.notify({ type: 'copy', session, isThere });
   }
   #reachable(peer: LinkId): boolean {
-    return this.meeting.has(peer) || this.#introductions.knows(peer);
+    return this.meetingPoints.has(peer) || this.#introductions.knows(peer);
   }
 
   /** Nobody that we hear from is with it any more. */
@@ -178,10 +178,10 @@ export class Room {
           this.#inOrder(() => this.#openSignal(effect.from, effect.body));
           break;
         case 'known':
-          this.meet(effect.peer);
+          this.connect(effect.peer);
           break;
         case 'forgotten':
-          if (!this.meeting.has(effect.peer)) this.#leave(effect.peer);
+          if (!this.meetingPoints.has(effect.peer)) this.#leave(effect.peer);
           break;
         case 'refuse':
           this.#refusals.add(`introduction: ${effect.reason}`);
@@ -208,8 +208,8 @@ export class Room {
 
   sendSignal(to: LinkId, signal: Signal): void {
     this.#inOrder(async () => {
-      const body = await this.#signals.seal(this.#self, to, signal);
-      if (this.meeting.has(to)) this.meeting.send(to, body);
+      const body = await this.#signals.encrypt(this.#self, to, signal);
+      if (this.meetingPoints.has(to)) this.meetingPoints.send(to, body);
       else this.#introduced(this.#introductions.signal(to, body));
     });
   }

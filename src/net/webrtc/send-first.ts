@@ -1,5 +1,5 @@
 /** Sends `first` on `socket` as soon as that is open. */
-export function sayingFirst(socket: WebSocket, first: string): WebSocket {
+export function sendingFirst(socket: WebSocket, first: string): WebSocket {
   socket.onopen = () => {
     socket.send(first);
   };

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { SeededRandom } from '../../base/random.ts';
 import { encodeServerMessage, type ServerMessage } from '../signaling.ts';
 import type { SignalingState } from '../transport.ts';
-import { sayingFirst } from './send-first.ts';
+import { sendingFirst } from './send-first.ts';
 import { SignalingClient } from './signaling-client.ts';
 
 /** The other end of a socket, controlled by the test: a real one would need real time. */
@@ -34,7 +34,7 @@ beforeEach(() => {
   vi.useFakeTimers();
   const at = { url: 'ws://x/signal', topic: 'aa'.repeat(32), peer: 'b0'.repeat(16) };
   const openSocket = (_url: string, first: string) =>
-    sayingFirst(new ServerEnd() as unknown as WebSocket, first);
+    sendingFirst(new ServerEnd() as unknown as WebSocket, first);
   client = new SignalingClient(
     { ...at, random: new SeededRandom(1), openSocket },
     {

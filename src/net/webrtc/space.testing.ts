@@ -25,7 +25,7 @@ export async function newIdentity(
     authentication,
     deviceKey: await publicKey(device),
     sealingKey: await publicKey(sealing),
-    slot: 0,
+    tabIndex: 0,
     incarnation: 0,
     sign: message => signEd25519(device.privateKey, message),
     verify: verifyEd25519,

@@ -3,12 +3,12 @@
  * elections and merges as knots.
  */
 import type { Booking, Fault, Knot } from '../recording.ts';
-import { axisPx, isKnotShown, rowOf, scaleOf, type LoomScene } from './scene.ts';
-import type { LoomScale } from './scale.ts';
+import { axisPx, isKnotShown, rowOf, scaleOf, type DiagramScene } from './scene.ts';
+import type { DiagramScale } from './scale.ts';
 import { Slants } from './slants.ts';
 import { Labels, type Box } from './labels.ts';
-import { secondsOf, bookingWords, deviceOf, wordsOf } from './label-text.ts';
-import { pictureWords } from './picture-strings.ts';
+import { secondsOf, bookingText, deviceOf, textOf } from './label-text.ts';
+import { pictureStrings } from './picture-strings.ts';
 import { duration } from '../../ui/format.ts';
 
 const barPx = 17;
@@ -16,14 +16,14 @@ const barPx = 17;
 const isAnswer = ({ label, state }: Booking): boolean => label !== undefined && state !== 'wished';
 export const smallDownPx = 13;
 
-export class LoomPicture {
+export class DiagramPicture {
   readonly #slants: Pick<Slants, 'draw'>;
 
   constructor(slants: Pick<Slants, 'draw'> = new Slants()) {
     this.#slants = slants;
   }
 
-  draw(context: CanvasRenderingContext2D, scene: LoomScene): void {
+  draw(context: CanvasRenderingContext2D, scene: DiagramScene): void {
     const { width, height } = scene;
     const ratio = context.canvas.width / width;
     const scale = scaleOf(scene);
@@ -50,8 +50,8 @@ export class LoomPicture {
 
 function drawLens(
   context: CanvasRenderingContext2D,
-  { height, colours }: LoomScene,
-  { lens }: LoomScale,
+  { height, colours }: DiagramScene,
+  { lens }: DiagramScale,
 ): void {
   context.fillStyle = colours.of('sheet');
   context.fillRect(lens.fromX, 0, lens.toX - lens.fromX, height - axisPx + 6);
@@ -59,8 +59,8 @@ function drawLens(
 
 function drawBands(
   context: CanvasRenderingContext2D,
-  scene: LoomScene,
-  scale: LoomScale,
+  scene: DiagramScene,
+  scale: DiagramScale,
   labels: Labels,
 ): void {
   const { timeline, seenMs, height, colours } = scene;
@@ -76,7 +76,7 @@ function drawBands(
       other => isWide && isOfAll(other) && other.fromMs === fromMs && other.untilMs === untilMs,
     );
     if (isWide && alike[0] !== fault) continue;
-    const words = alike.length < 2 ? fault.words : pictureWords.andMore(fault.words, alike.length - 1);
+    const words = alike.length < 2 ? fault.words : pictureStrings.andMore(fault.words, alike.length - 1);
     const [from, to] = [
       scale.xOf(Math.max(fromMs, scale.beginsMs)),
       scale.xOf(Math.min(untilMs, scale.endsMs)),
@@ -149,7 +149,11 @@ function clippedText(
   context.restore();
 }
 
-function drawAxis(context: CanvasRenderingContext2D, { height, colours }: LoomScene, scale: LoomScale): void {
+function drawAxis(
+  context: CanvasRenderingContext2D,
+  { height, colours }: DiagramScene,
+  scale: DiagramScale,
+): void {
   context.font = `400 10.5px ${colours.mono}`;
   context.fillStyle = colours.of('ink-3');
   context.strokeStyle = colours.of('line');
@@ -161,7 +165,7 @@ function drawAxis(context: CanvasRenderingContext2D, { height, colours }: LoomSc
   const lensWordsPx = lens.toX - lens.fromX < 130 ? 0 : 68;
   const lensMs = lens.toMs - lens.fromMs;
   const span = lensMs < 100 ? duration(lensMs) : secondsOf(lensMs);
-  if (lensWordsPx > 0) context.fillText(pictureWords.enlarged(span), lensX, y);
+  if (lensWordsPx > 0) context.fillText(pictureStrings.enlarged(span), lensX, y);
   let freeFrom = 0;
   for (let second = Math.ceil(scale.beginsMs / 1000); second * 1000 <= scale.endsMs; second++) {
     const x = scale.xOf(second * 1000);
@@ -180,7 +184,7 @@ function drawAxis(context: CanvasRenderingContext2D, { height, colours }: LoomSc
   context.stroke();
 }
 
-function drawThreads(context: CanvasRenderingContext2D, scene: LoomScene, scale: LoomScale): void {
+function drawThreads(context: CanvasRenderingContext2D, scene: DiagramScene, scale: DiagramScale): void {
   const { timeline, ms, colours } = scene;
   const x = scale.xOf(ms);
   context.textAlign = 'left';
@@ -216,8 +220,8 @@ const barColours: Readonly<Record<Booking['state'], string>> = {
 
 function drawBookings(
   context: CanvasRenderingContext2D,
-  scene: LoomScene,
-  scale: LoomScale,
+  scene: DiagramScene,
+  scale: DiagramScale,
   labels: Labels,
 ): void {
   const { timeline, ms, seenMs, colours, lit } = scene;
@@ -255,7 +259,7 @@ function drawBookings(
       ) - 9;
     const choices =
       booking.label === undefined
-        ? [`${place} ${bookingWords[state]}`, bookingWords[state]]
+        ? [`${place} ${bookingText[state]}`, bookingText[state]]
         : [booking.label, isAnswer(booking) ? booking.words : place];
     // It makes way for an event that lies on the bar.
     for (let shift = 0; shift < room; shift += 12) {
@@ -278,8 +282,8 @@ function drawBookings(
 
 /** Those with a name beside them; others are small. */
 const named: Partial<Record<Knot['kind'], string>> = {
-  leads: pictureWords.leader,
-  'asks-for-votes': pictureWords.candidate,
+  leads: pictureStrings.leader,
+  'asks-for-votes': pictureStrings.candidate,
   refusal: 'refused',
   stops: 'down',
   freezes: 'paused',
@@ -292,15 +296,15 @@ const around = (x: number, y: number, px: number): Box => ({
   top: y - px,
   bottom: y + px,
 });
-const shownKnots = (scene: LoomScene, { beginsMs }: LoomScale): readonly Knot[] =>
+const shownKnots = (scene: DiagramScene, { beginsMs }: DiagramScale): readonly Knot[] =>
   scene.timeline.recording.knots.filter(
     knot => knot.atMs <= scene.seenMs && knot.atMs > beginsMs && isKnotShown(knot, scene),
   );
 
 function drawKnots(
   context: CanvasRenderingContext2D,
-  scene: LoomScene,
-  scale: LoomScale,
+  scene: DiagramScene,
+  scale: DiagramScale,
   labels: Labels,
 ): void {
   const { ms, colours, lit } = scene;
@@ -337,8 +341,8 @@ function drawKnots(
 /** The other future, under the threads: who led, and what was told of bookings. */
 function drawOther(
   context: CanvasRenderingContext2D,
-  scene: LoomScene,
-  scale: LoomScale,
+  scene: DiagramScene,
+  scale: DiagramScale,
   labels: Labels,
 ): void {
   const { other, colours } = scene;
@@ -360,7 +364,7 @@ function drawOther(
     context.moveTo(from, y - 5);
     context.lineTo(to, y - 5);
     context.stroke();
-    const words = `before: ${place} ${bookingWords[state]}`;
+    const words = `before: ${place} ${bookingText[state]}`;
     if (fitting(context, labels, [words], from + 4, y + 4, to - from) !== undefined)
       haloedText(context, words, from + 4, y + 4, colours.of('shade'));
   }
@@ -378,7 +382,7 @@ function drawOther(
 }
 
 /** The steps that are still to come, as small triangles above their device's thread. */
-function drawPlanned(context: CanvasRenderingContext2D, scene: LoomScene, scale: LoomScale): void {
+function drawPlanned(context: CanvasRenderingContext2D, scene: DiagramScene, scale: DiagramScale): void {
   context.fillStyle = scene.colours.of('ink-3');
   context.beginPath();
   for (const step of scene.timeline.recording.experiment.steps) {
@@ -393,8 +397,8 @@ function drawPlanned(context: CanvasRenderingContext2D, scene: LoomScene, scale:
 
 function drawMoment(
   context: CanvasRenderingContext2D,
-  { ms, height, colours }: LoomScene,
-  scale: LoomScale,
+  { ms, height, colours }: DiagramScene,
+  scale: DiagramScale,
 ): void {
   const x = scale.xOf(ms);
   context.strokeStyle = context.fillStyle = colours.of('ink');
@@ -408,10 +412,10 @@ function drawMoment(
   context.fill();
 }
 
-function drawHovered(context: CanvasRenderingContext2D, scene: LoomScene, scale: LoomScale): void {
+function drawHovered(context: CanvasRenderingContext2D, scene: DiagramScene, scale: DiagramScale): void {
   const { hovered, colours, width } = scene;
   if (hovered === undefined) return;
-  const words = wordsOf(hovered, scene.timeline);
+  const words = textOf(hovered, scene.timeline);
   const device = deviceOf(hovered);
   context.font = `600 12px ${colours.ui}`;
   context.textAlign = 'left';

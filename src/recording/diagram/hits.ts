@@ -2,14 +2,14 @@
  * What stands under the pointer on the Loom: knots first, then bars, then slants in the lens. Pure.
  */
 import { distance, distanceToLine } from './geometry.ts';
-import { isKnotShown, rowOf, scaleOf, type LoomScene } from './scene.ts';
+import { isKnotShown, rowOf, scaleOf, type DiagramScene } from './scene.ts';
 import { cameMsOf, countUntil, type Happening } from './timeline.ts';
 
 const knotReachPx = 9;
 const barReachPx = 9;
 const slantReachPx = 6;
 
-export function happeningAt(x: number, y: number, scene: LoomScene): Happening | undefined {
+export function happeningAt(x: number, y: number, scene: DiagramScene): Happening | undefined {
   const { timeline, seenMs, kinds } = scene;
   const { recording, messages } = timeline;
   const scale = scaleOf(scene);

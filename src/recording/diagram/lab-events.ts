@@ -8,8 +8,8 @@ import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
 import type { MessageKind } from '../recording.ts';
 import { countUntil, type Timeline } from './timeline.ts';
-import { deviceOf, secondsOf, wordsOf } from './label-text.ts';
-import { pictureWords } from './picture-strings.ts';
+import { deviceOf, secondsOf, textOf } from './label-text.ts';
+import { pictureStrings } from './picture-strings.ts';
 
 /** Of thousands, those around the moment. */
 const beforeMax = 200;
@@ -90,10 +90,10 @@ export class LabEvents extends LitElement {
     return html`<table>
       <thead>
         <tr>
-          <th scope="col">${pictureWords.columns.time}</th>
-          <th scope="col">${pictureWords.columns.where}</th>
-          <th scope="col">${pictureWords.columns.what}</th>
-          <th scope="col">${pictureWords.columns.inWords}</th>
+          <th scope="col">${pictureStrings.columns.time}</th>
+          <th scope="col">${pictureStrings.columns.where}</th>
+          <th scope="col">${pictureStrings.columns.what}</th>
+          <th scope="col">${pictureStrings.columns.inWords}</th>
         </tr>
       </thead>
       <tbody>
@@ -109,9 +109,9 @@ export class LabEvents extends LitElement {
                 </button>
               </td>
               <td>${timeline.nameOf(deviceOf(happening))}</td>
-              <td>${pictureWords.kinds[happening.type]}</td>
+              <td>${pictureStrings.kinds[happening.type]}</td>
               <td translate=${happening.type === 'message' ? 'no' : nothing}>
-                ${wordsOf(happening, timeline)}
+                ${textOf(happening, timeline)}
               </td>
             </tr>`,
         )}

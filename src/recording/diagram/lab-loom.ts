@@ -11,14 +11,14 @@ import type { MessageKind } from '../recording.ts';
 import { MediaController } from '../../ui/media-controller.ts';
 import { SchemeColours } from './colours.ts';
 import { happeningAt } from './hits.ts';
-import { LoomPicture } from './diagram-picture.ts';
-import { scaleOf, type LoomScene } from './scene.ts';
+import { DiagramPicture } from './diagram-picture.ts';
+import { scaleOf, type DiagramScene } from './scene.ts';
 import { styles } from './lab-loom.styles.ts';
 import { SizeController } from './size-controller.ts';
 import type { PreviousRun } from './timeline.ts';
 import type { Happening, Timeline } from './timeline.ts';
 import { secondsOf } from './label-text.ts';
-import { pictureWords } from './picture-strings.ts';
+import { pictureStrings } from './picture-strings.ts';
 
 /** Less is a click. */
 const dragMinPx = 4;
@@ -48,7 +48,7 @@ export class LabLoom extends LitElement {
   @state() private hovered: Happening | undefined;
   @query('canvas') private canvas!: HTMLCanvasElement;
   readonly #colours = new SchemeColours(this);
-  readonly #picture = new LoomPicture();
+  readonly #picture = new DiagramPicture();
   readonly #sized = new SizeController(this);
   #pressedX: number | undefined;
   #isDragging = false;
@@ -61,7 +61,7 @@ export class LabLoom extends LitElement {
     void document.fonts.ready.then(redraw);
   }
 
-  get #scene(): LoomScene {
+  get #scene(): DiagramScene {
     const { timeline, ms, seenMs, kinds, lit, hovered = this.reached, other } = this;
     return {
       isFlat: this.flat,
@@ -79,7 +79,7 @@ export class LabLoom extends LitElement {
   }
 
   /** The same on another canvas. */
-  drawOn(context: CanvasRenderingContext2D, picture: LoomPicture): void {
+  drawOn(context: CanvasRenderingContext2D, picture: DiagramPicture): void {
     picture.draw(context, this.#scene);
   }
 
@@ -149,11 +149,11 @@ export class LabLoom extends LitElement {
     return html`<canvas
       role="slider"
       tabindex="0"
-      aria-label=${pictureWords.moment}
+      aria-label=${pictureStrings.moment}
       aria-valuemin=${beginsMs / 1000}
       aria-valuemax=${endsMs / 1000}
       aria-valuenow=${(this.ms / 1000).toFixed(2)}
-      aria-valuetext=${pictureWords.momentOf(secondsOf(this.ms, 2), secondsOf(endsMs, 0))}
+      aria-valuetext=${pictureStrings.momentOf(secondsOf(this.ms, 2), secondsOf(endsMs, 0))}
       class=${this.hovered === undefined ? '' : 'on-event'}
       @pointerdown=${(event: PointerEvent) => this.#down(event)}
       @pointermove=${(event: PointerEvent) => this.#move(event)}

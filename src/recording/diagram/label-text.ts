@@ -7,8 +7,8 @@ import type { DeviceIndex, LinkState, Prose } from '../experiment.ts';
 import type { Booking, Knowledge } from '../recording.ts';
 import type { Happening, Timeline } from './timeline.ts';
 import { numberOf } from '../../ui/format.ts';
-import { words as units } from '../../ui/format-strings.ts';
-import { pictureWords } from './picture-strings.ts';
+import { strings as units } from '../../ui/format-strings.ts';
+import { pictureStrings } from './picture-strings.ts';
 
 /** Rounds as `toFixed` does, so that a label agrees with the slider's value. */
 const thousandths = (value: number, digits: number): string =>
@@ -17,7 +17,7 @@ const thousandths = (value: number, digits: number): string =>
 /** `12.4 s`; `12.43 s` where one steps through messages. */
 export const secondsOf = (ms: number, digits = 1): string => units.seconds(thousandths(ms, digits));
 
-export const linkWords: Readonly<Record<LinkState | 'none', string>> = {
+export const linkText: Readonly<Record<LinkState | 'none', string>> = {
   whole: 'whole',
   slow: 'slow',
   lossy: 'lossy',
@@ -26,7 +26,7 @@ export const linkWords: Readonly<Record<LinkState | 'none', string>> = {
   none: 'not linked',
 };
 
-export const engineWords: Readonly<Record<EngineName, string>> = {
+export const engineText: Readonly<Record<EngineName, string>> = {
   raft: 'Raft',
   'multi-paxos': 'Multi-Paxos',
   zab: 'Zab',
@@ -35,7 +35,7 @@ export const engineWords: Readonly<Record<EngineName, string>> = {
   pbft: 'PBFT',
 };
 
-export const bookingWords: Readonly<Record<Booking['state'], string>> = {
+export const bookingText: Readonly<Record<Booking['state'], string>> = {
   wished: 'requested',
   held: 'held',
   confirmed: 'confirmed',
@@ -44,7 +44,7 @@ export const bookingWords: Readonly<Record<Booking['state'], string>> = {
 };
 
 /** What a device is in its group, in a few words. */
-export function roleWords(
+export function roleText(
   known: Knowledge | undefined,
   nameOf: (device: DeviceIndex | undefined) => string,
 ): string {
@@ -84,7 +84,7 @@ export const clockMeanings = {
 } as const satisfies Readonly<Record<string, Prose>>;
 
 export const bytesOf = (bytes: number): string =>
-  bytes < 1000 ? units.bytes(bytes) : pictureWords.kilobytes(thousandths(bytes, 1));
+  bytes < 1000 ? units.bytes(bytes) : pictureStrings.kilobytes(thousandths(bytes, 1));
 
 /** Where it happened. */
 export function deviceOf(happening: Happening): DeviceIndex {
@@ -101,12 +101,12 @@ export function deviceOf(happening: Happening): DeviceIndex {
 }
 
 /** An event in a sentence. */
-export function wordsOf(happening: Happening, timeline: Timeline): string {
+export function textOf(happening: Happening, timeline: Timeline): string {
   switch (happening.type) {
     case 'message': {
       const { from, to, words, bytes, isLost } = happening.message;
       const message = `${timeline.nameOf(from)} → ${timeline.nameOf(to)}: ${words}, ${bytesOf(bytes)}`;
-      return isLost ? pictureWords.lost(message) : message;
+      return isLost ? pictureStrings.lost(message) : message;
     }
     case 'knot':
       return happening.knot.sentence ?? `${timeline.nameOf(happening.knot.device)} ${happening.knot.words}`;

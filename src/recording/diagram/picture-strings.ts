@@ -1,7 +1,7 @@
 /** The Loom's labels that the app's network view shows too. */
 import { t } from '../../ui/messages.ts';
 
-export const pictureWords = {
+export const pictureStrings = {
   kilobytes: (amount: string): string => t('loom.kilobytes', '{amount} kB', { amount }),
   lost: (message: string): string => t('loom.lost', '{message}, lost', { message }),
   andMore: (fault: string, count: number): string =>

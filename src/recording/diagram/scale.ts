@@ -20,7 +20,7 @@ const lensMs = 200;
 /** A side gives the lens this much of itself at most. */
 const lensShareMax = 0.55;
 
-export class LoomScale {
+export class DiagramScale {
   readonly beginsMs: number;
   readonly endsMs: number;
   readonly left: number;

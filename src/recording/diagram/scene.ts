@@ -2,11 +2,11 @@
 import type { DeviceIndex } from '../experiment.ts';
 import type { Knot, MessageKind } from '../recording.ts';
 import type { Colours } from './colours.ts';
-import { LoomScale } from './scale.ts';
+import { DiagramScale } from './scale.ts';
 import type { PreviousRun } from './timeline.ts';
 import type { Happening, Timeline } from './timeline.ts';
 
-export interface LoomScene {
+export interface DiagramScene {
   readonly timeline: Timeline;
   readonly ms: number;
   readonly seenMs: number;
@@ -41,7 +41,7 @@ const shownWith: Partial<Record<Knot['kind'], readonly MessageKind[]>> = {
   trusts: ['heartbeat', 'members'],
   merges: ['text'],
 };
-export const isKnotShown = ({ kind, label }: Knot, { kinds }: Pick<LoomScene, 'kinds'>): boolean =>
+export const isKnotShown = ({ kind, label }: Knot, { kinds }: Pick<DiagramScene, 'kinds'>): boolean =>
   label !== undefined || (shownWith[kind]?.some(one => kinds.has(one)) ?? true);
 
 export function scaleOf({
@@ -50,15 +50,15 @@ export function scaleOf({
   width,
   isFlat,
   zoom,
-}: Pick<LoomScene, 'timeline' | 'ms' | 'width' | 'isFlat' | 'zoom'>): LoomScale {
+}: Pick<DiagramScene, 'timeline' | 'ms' | 'width' | 'isFlat' | 'zoom'>): DiagramScale {
   const { beginsMs, endsMs } = timeline.recording;
   const left = width < 700 ? narrowLabelPx : labelPx;
-  return new LoomScale({ beginsMs, endsMs, left, right: width - 20 }, ms, isFlat, zoom);
+  return new DiagramScale({ beginsMs, endsMs, left, right: width - 20 }, ms, isFlat, zoom);
 }
 
 export function rowOf(
   device: DeviceIndex,
-  { timeline, height }: Pick<LoomScene, 'timeline' | 'height'>,
+  { timeline, height }: Pick<DiagramScene, 'timeline' | 'height'>,
 ): number {
   const rows = Math.max(1, timeline.devices.length - 1);
   return topPx + (device * (height - topPx - axisPx - lowestPx)) / rows;

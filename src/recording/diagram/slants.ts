@@ -4,8 +4,8 @@
  * lens they are drawn anew.
  */
 import type { Message } from '../recording.ts';
-import { rowOf, type LoomScene } from './scene.ts';
-import type { LoomScale, Span } from './scale.ts';
+import { rowOf, type DiagramScene } from './scene.ts';
+import type { DiagramScale, Span } from './scale.ts';
 import { cameMsOf, countUntil, lostForMs } from './timeline.ts';
 
 /** Lost where a cut takes it: half-way there. */
@@ -18,7 +18,7 @@ export class Slants {
   /** What it was drawn from. */
   #allOf: readonly unknown[] = [];
 
-  draw(context: CanvasRenderingContext2D, scene: LoomScene, scale: LoomScale, ratio: number): void {
+  draw(context: CanvasRenderingContext2D, scene: DiagramScene, scale: DiagramScale, ratio: number): void {
     const { timeline, ms, seenMs, height, lit } = scene;
     const slants = this.#allSlants(scene, scale, ratio);
     const [before, , , after] = scale.spans;
@@ -27,7 +27,7 @@ export class Slants {
     const fade = lit === undefined ? 1 : 0.13;
     const xOfSlants = (at: number): number =>
       ((at - scale.beginsMs) / Math.max(1, scale.endsMs - scale.beginsMs)) * whole;
-    const stretch = ({ fromMs, toMs, fromX, toX }: Span, alpha: number): void => {
+    const range = ({ fromMs, toMs, fromX, toX }: Span, alpha: number): void => {
       const [from, to] = [xOfSlants(fromMs), xOfSlants(toMs)];
       if (to - from < 1 || toX - fromX < 1) return;
       context.globalAlpha = alpha;
@@ -43,9 +43,9 @@ export class Slants {
         height,
       );
     };
-    stretch(before, fade * 0.75);
+    range(before, fade * 0.75);
     const seenToMs = Math.min(after.toMs, seenMs);
-    if (seenToMs > after.fromMs) stretch({ ...after, toMs: seenToMs, toX: scale.xOf(seenToMs) }, fade * 0.3);
+    if (seenToMs > after.fromMs) range({ ...after, toMs: seenToMs, toX: scale.xOf(seenToMs) }, fade * 0.3);
 
     context.save();
     context.beginPath();
@@ -75,7 +75,7 @@ export class Slants {
     slant(context, chosen, at => scale.xOf(at), scene, { thin: 1.8, dots: true });
   }
 
-  #allSlants(scene: LoomScene, scale: LoomScale, ratio: number): HTMLCanvasElement {
+  #allSlants(scene: DiagramScene, scale: DiagramScale, ratio: number): HTMLCanvasElement {
     const { timeline, kinds, width, height, colours } = scene;
     const of = [timeline, kinds, width, height, colours, ratio];
     if (this.#all !== undefined && of.every((part, at) => part === this.#allOf[at])) return this.#all;
@@ -97,7 +97,7 @@ export class Slants {
 
 /** All of them drawn anew: for a picture that is drawn once, and has no pixels. */
 export class EverySlant {
-  draw(context: CanvasRenderingContext2D, scene: LoomScene, scale: LoomScale): void {
+  draw(context: CanvasRenderingContext2D, scene: DiagramScene, scale: DiagramScale): void {
     const { timeline, ms, seenMs, kinds, lit } = scene;
     const { lens } = scale;
     const fade = lit === undefined ? 1 : 0.13;
@@ -136,7 +136,7 @@ function slant(
   context: CanvasRenderingContext2D,
   messages: readonly Message[],
   xOf: (ms: number) => number,
-  scene: LoomScene,
+  scene: DiagramScene,
   how: { readonly thin: number; readonly dots: boolean },
 ): void {
   const alpha = context.globalAlpha;
@@ -158,7 +158,7 @@ function slantAlike(
   context: CanvasRenderingContext2D,
   messages: readonly Message[],
   xOf: (ms: number) => number,
-  scene: LoomScene,
+  scene: DiagramScene,
   { thin, dots }: { readonly thin: number; readonly dots: boolean },
 ): void {
   const { colours, timeline, zoom = 1 } = scene;

@@ -4,7 +4,7 @@
  * code is loaded only for a space that has a lock.
  */
 import type { BatchId } from '../../base/ids.ts';
-import { lockRecordsMax } from '../../base/limits.ts';
+import { accessRecordsMax } from '../../base/limits.ts';
 import type { BatchLog } from '../../sync/batch-log.ts';
 import { recordKinds, type Batch } from '../../sync/batch.ts';
 import type { Access } from '../../sync/access/access.ts';
@@ -40,29 +40,29 @@ export class Admission {
     this.found(batch);
     for (const arrival of passed) delivery.admit(arrival);
     if (config.gate !== undefined && batch.sequence === 0) inbox.certified(batch.replicaId);
-    this.tell();
+    this.notify();
   }
 
   /** The gate may have learnt of more writers. */
   release(): void {
     const { config, delivery } = this.#context;
     for (const arrival of config.gate?.release(this.#has) ?? []) delivery.admit(arrival);
-    this.tell();
+    this.notify();
   }
 
   /** The disk has our own batch, which has its signature now. */
   signed(own: Batch): void {
     this.#context.config.gate?.note(own);
     this.found(own);
-    this.tell();
+    this.notify();
   }
 
   found({ body, bytes }: Batch): void {
-    if (body.type === 'record' && body.kind === recordKinds.lock && this.#locks.length < lockRecordsMax)
+    if (body.type === 'record' && body.kind === recordKinds.lock && this.#locks.length < accessRecordsMax)
       this.#locks.push(bytes);
   }
 
-  tell(): void {
+  notify(): void {
     const { config, output, devices } = this.#context;
     for (const bytes of this.#locks.splice(0)) output.emit({ type: 'lock-came', bytes });
     if (this.#access === config.gate?.access) return;

@@ -12,7 +12,7 @@ import { Aside } from '../../sync/access/aside.ts';
 import { Club, seedOf, type Device } from '../../sync/access/club.model.ts';
 import { emptyKeyring, keyOf } from '../../sync/access/keyring.ts';
 import { linkKeyOf, makeEntry } from '../../sync/access/key-rotation.ts';
-import { readRecord, type Lock } from '../../sync/access/records.ts';
+import { readRecord, type AccessList } from '../../sync/access/records.ts';
 import { Gate, type GateConfig } from './gate.ts';
 
 function gateOf(
@@ -66,10 +66,10 @@ function played(story: typeof steps extends fc.Arbitrary<infer Steps> ? Steps : 
   const pick = <T>(of: readonly T[], at: number) => of[at % of.length] as T;
   const ana = pick(devices, 0);
   const first = club.lock(ana, devices.slice(0, 2));
-  const locks = [{ lock: first, counts: true, list: names.slice(0, 2), before: [] as Lock[] }];
+  const locks = [{ lock: first, counts: true, list: names.slice(0, 2), before: [] as AccessList[] }];
   const tips = () =>
     locks.filter(one => one.counts && !locks.some(later => later.counts && later.before.includes(one.lock)));
-  const links: { by: string; under: Lock[] }[] = [];
+  const links: { by: string; under: AccessList[] }[] = [];
   const entries: { who: string; link: number }[] = [];
   for (const { what, who, a, b, list } of story) {
     const device = pick(devices, what === 'lock' && who < 25 ? 0 : who);
@@ -81,13 +81,13 @@ function played(story: typeof steps extends fc.Arbitrary<infer Steps> ? Steps : 
     if (what === 'write' || what === 'fork') device.write(pick(club.batches, a), pick(club.batches, b));
     else if (what === 'lock') {
       const before = a < 20 ? tips() : [pick(locks, b)];
-      const lock = club.lock(
+      const accessList = club.lock(
         device,
         list.map(name => club.device(name)),
         before.map(one => one.lock),
       );
       locks.push({
-        lock,
+        lock: accessList,
         list,
         before: before.map(one => one.lock),
         counts: device === ana && before.every(one => one.counts),
@@ -109,11 +109,17 @@ function played(story: typeof steps extends fc.Arbitrary<infer Steps> ? Steps : 
     link !== undefined &&
     writers.has(link.by) &&
     link.under.length === last.length &&
-    last.every(({ lock }) => link.under.includes(lock));
+    last.every(({ lock: accessList }) => link.under.includes(accessList));
   const listed = writers.size;
   for (const _ of entries) for (const { who, link } of entries) if (isGood(links[link])) writers.add(who);
   const keys = new Set([...writers].map(name => club.device(name).key));
-  return { club, first, last: last.map(({ lock }) => lock), writers: keys, entered: writers.size - listed };
+  return {
+    club,
+    first,
+    last: last.map(({ lock: accessList }) => accessList),
+    writers: keys,
+    entered: writers.size - listed,
+  };
 }
 
 describe('what counts', () => {
@@ -130,9 +136,9 @@ describe('what counts', () => {
             .sort((a, b) => a.rank - b.rank)
             .map(one => one.batch);
           const records = order.flatMap(batch => readRecord(batch) ?? []);
-          const locks = inForce(lineOf(records, rootOf(first)));
-          expect(locks.map(one => one.batch.id)).toEqual(last.map(one => one.batch.id).sort());
-          expect(accessOf(records, locks).writers).toEqual(writers);
+          const accessLists = inForce(lineOf(records, rootOf(first)));
+          expect(accessLists.map(one => one.batch.id)).toEqual(last.map(one => one.batch.id).sort());
+          expect(accessOf(records, accessLists).writers).toEqual(writers);
 
           const counting = club.counting(writers);
           const keyring = club.keyringUnder(first, ...last);
@@ -165,18 +171,18 @@ describe('what counts', () => {
       const [ana, cy, eli] = ['Ana', 'Cy', 'Eli'].map(name => club.device(name)) as [Device, Device, Device];
       const certificates = [...club.batches];
       const seen = eli.write();
-      const lock = club.lock(ana, [cy]);
+      const accessList = club.lock(ana, [cy]);
       const [byAna, late] = [ana.write(seen), eli.write()];
       const [byCy, later] = [cy.write(late), eli.write()];
       eli.last = certificates[2] as Batch;
       const forked = eli.write();
-      const counting = [...certificates, seen, lock.batch, byAna, late, byCy]
+      const counting = [...certificates, seen, accessList.batch, byAna, late, byCy]
         .map(({ id }) => id)
         .sort()
         .join();
-      const keyring = club.keyringUnder(lock);
+      const keyring = club.keyringUnder(accessList);
       const results = new Set<string>();
-      for (const order of ordersOf([seen, lock.batch, byAna, late, byCy, later, forked]))
+      for (const order of ordersOf([seen, accessList.batch, byAna, late, byCy, later, forked]))
         results.add([...logAfter(club, gateOf(club, keyring), [...certificates, ...order])].sort().join());
       expect([...results]).toEqual([counting]);
     },
@@ -192,20 +198,20 @@ describe('what counts', () => {
     const first = club.lock(ana, [eli]);
     const [withEli, without] = [club.lock(ana, [eli], [first]), club.lock(ana, [], [first])];
     const gate = gateOf(club, club.keyringUnder(first, withEli, without));
-    gate.hear(
+    gate.receive(
       [first.batch, withEli.batch, eli.link('his', [withEli]), mask.enter('his')].map(one => one.bytes),
     );
     expect([...gate.access.writers]).toEqual([]);
-    gate.hear([without.batch.bytes]);
+    gate.receive([without.batch.bytes]);
     expect([...gate.access.writers]).toEqual([ana.key]);
   });
 
   test('[LOCK8] a reader gets in neither by a link of its own, nor by a forged entry, nor in a writer’s name', () => {
     const club = new Club();
     const [ana, reader] = [club.device('Ana'), club.device('Reader')];
-    const lock = club.lock(ana, []);
-    ana.link('good', [lock]);
-    reader.link('own', [lock]);
+    const accessList = club.lock(ana, []);
+    ana.link('good', [accessList]);
+    reader.link('own', [accessList]);
     reader.enter('own');
     reader.record({
       ...makeEntry(club, club.spaceId, reader.key, seedOf('own')),
@@ -214,12 +220,12 @@ describe('what counts', () => {
     reader.record({
       type: 'link',
       signer: ana.key,
-      under: [lock.batch.id],
+      under: [accessList.batch.id],
       link: linkKeyOf(club, seedOf('own')),
     });
-    club.lock(reader, [], [lock]);
+    club.lock(reader, [], [accessList]);
     reader.write();
-    const gate = gateOf(club, club.keyringUnder(lock));
+    const gate = gateOf(club, club.keyringUnder(accessList));
     expect(logAfter(club, gate, club.batches)).toEqual(club.counting(new Set([ana.key])));
     expect([...gate.access.writers]).toEqual([ana.key]);
   });
@@ -233,7 +239,7 @@ describe('what counts', () => {
     const second = club.lock(ana, [], [first]);
     const gate = gateOf(club, { ...emptyKeyring, key: keyOf(club.secretUnder(first, second), undefined) });
     expect(logAfter(club, gate, early).size).toBe(0);
-    gate.hear([second.batch.bytes]);
+    gate.receive([second.batch.bytes]);
     expect(gate.release(() => false).map(({ batch }) => club.authorOf(batch))).toEqual([ana.key, ana.key]);
   });
 });
@@ -241,22 +247,28 @@ describe('what counts', () => {
 describe('what a device says under a lock', () => {
   const club = new Club();
   const [ana, bo, fay] = ['Ana', 'Bo', 'Fay'].map(name => club.device(name)) as [Device, Device, Device];
-  const lock = club.lock(ana, [bo], [], { older: [new Uint8Array(32).fill(1), new Uint8Array(32).fill(2)] });
+  const accessList = club.lock(ana, [bo], [], {
+    older: [new Uint8Array(32).fill(1), new Uint8Array(32).fill(2)],
+  });
   const opened = ({ deviceKey }: Device, more: Partial<Keyring> = {}) =>
     gateOf(
       club,
-      { ...club.keyringUnder(lock), records: [Buffer.from(lock.batch.bytes).toString('base64url')], ...more },
+      {
+        ...club.keyringUnder(accessList),
+        records: [Buffer.from(accessList.batch.bytes).toString('base64url')],
+        ...more,
+      },
       deviceKey,
     );
   const kindsOf = (gate: Gate) => gate.due().map(({ kind }) => kind);
 
   test('the founder nothing, a listed device a receipt, a newcomer its entry, each once; a reader nothing', () => {
-    const byLink = { key: keyOf(club.secretUnder(lock), seedOf('unknown yet')) };
+    const byLink = { key: keyOf(club.secretUnder(accessList), seedOf('unknown yet')) };
     const gates = [opened(ana), opened(bo), opened(fay, byLink), opened(fay)];
     expect(gates.map(kindsOf)).toEqual([[], [5], [4], []]);
     expect(gates.map(gate => gate.isReader)).toEqual([false, false, false, true]);
     const said = [
-      bo.record({ type: 'receipt', signer: bo.key, under: [lock.batch.id] }),
+      bo.record({ type: 'receipt', signer: bo.key, under: [accessList.batch.id] }),
       fay.enter('unknown yet'),
     ];
     for (const gate of gates) gate.open(said);
@@ -269,19 +281,19 @@ describe('what a device says under a lock', () => {
         .olderKeys()
         .map(key => key[0]),
     ).toEqual([1, 2]);
-    expect(lock.older.map(key => new Set(key).size > 8)).toEqual([true, true]);
+    expect(accessList.older.map(key => new Set(key).size > 8)).toEqual([true, true]);
   });
 
   test('[LOCK18] under two locks at once a device has them from the room that it has left', () => {
-    const both = [club.lock(ana, [bo], [lock]), club.lock(ana, [bo], [lock])];
-    const rooms = [{ secret: club.keyringUnder(lock).key.secret, leftMs: 0 }];
+    const both = [club.lock(ana, [bo], [accessList]), club.lock(ana, [bo], [accessList])];
+    const rooms = [{ secret: club.keyringUnder(accessList).key.secret, leftMs: 0 }];
     const keys = opened(bo, {
-      ...club.keyringUnder(lock, ...both),
+      ...club.keyringUnder(accessList, ...both),
       rooms,
       records: opened(bo).records.map(({ batch }) => toBase64Url(batch.bytes)),
     }).olderKeys();
     expect(keys.slice(0, 2).map(key => key[0])).toEqual([1, 2]);
-    expect(keys[2]).toEqual(spaceKeysOf(club.crypto, club.secretUnder(lock)).storage);
+    expect(keys[2]).toEqual(spaceKeysOf(club.crypto, club.secretUnder(accessList)).storage);
   });
 });
 

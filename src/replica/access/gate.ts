@@ -9,7 +9,7 @@
 import { toHex } from '../../base/bytes.ts';
 import type { BatchId, ReplicaId, SpaceId } from '../../base/ids.ts';
 import type { Key, Keyring } from '../../base/keyring.ts';
-import { asideBatchesMax, lockRecordsMax } from '../../base/limits.ts';
+import { asideBatchesMax, accessRecordsMax } from '../../base/limits.ts';
 import { spaceKeysOf } from '../../base/space-keys.ts';
 import {
   decodeBatch,
@@ -28,7 +28,7 @@ import {
   lineOf,
   rootOf,
   type Access,
-  type LockChain,
+  type AccessChain,
 } from '../../sync/access/access.ts';
 import type { BatchLog } from '../../sync/batch-log.ts';
 import { Aside } from '../../sync/access/aside.ts';
@@ -46,7 +46,7 @@ import {
   encodeRecord,
   isSigned,
   readRecord,
-  type LockRecord,
+  type AccessRecord,
   type PublicKey,
 } from '../../sync/access/records.ts';
 import { countedIncarnation, generationOf, pickedIncarnation } from '../../sync/generation.ts';
@@ -77,9 +77,9 @@ export class Gate {
   readonly #secret: Uint8Array;
   readonly #seed: string | undefined;
   /** Those that count: each was judged after what it rests on, and stands after it. */
-  readonly #records = new Map<BatchId, LockRecord>();
+  readonly #records = new Map<BatchId, AccessRecord>();
   /** Those of signed batches that do not count so far. */
-  readonly #early = new Map<BatchId, LockRecord>();
+  readonly #early = new Map<BatchId, AccessRecord>();
   readonly #authors = new Map<ReplicaId, { readonly deviceKey: Uint8Array; readonly device: PublicKey }>();
   readonly #bases = new Map<BatchId, Batch>();
   /** By lock: the batches that carry it. */
@@ -88,7 +88,7 @@ export class Gate {
   readonly #generations = new Map<PublicKey, number>();
   #generation = 0;
   #aside = new Aside<Arrival>();
-  #line: LockChain = [];
+  #line: AccessChain = [];
   #access: Access = accessOf([], []);
 
   constructor(config: GateConfig) {
@@ -111,7 +111,7 @@ export class Gate {
     return this.#access;
   }
   /** The records that count, each after what it rests on. Later locks are among them. */
-  get records(): readonly LockRecord[] {
+  get records(): readonly AccessRecord[] {
     return [...this.#records.values()];
   }
   mayWrite(deviceKey: Uint8Array): boolean {
@@ -142,7 +142,9 @@ export class Gate {
     const left = keyring.rooms.map(({ secret }) => bytesIn(secret));
     // The key of two locks opens neither, so the secrets that the device has left are asked too.
     const held = [...left, this.#secret].flatMap(secret =>
-      this.#line.flatMap(lock => (isKeyOf(crypto, lock, secret) ? olderKeysOf(crypto, lock, secret) : [])),
+      this.#line.flatMap(accessList =>
+        isKeyOf(crypto, accessList, secret) ? olderKeysOf(crypto, accessList, secret) : [],
+      ),
     );
     return [...held, ...left.map(secret => spaceKeysOf(crypto, secret).storage)];
   }
@@ -190,7 +192,9 @@ export class Gate {
     return logs.some(({ replicaId, incarnation }) =>
       this.isErased({
         incarnation,
-        sequence: Math.max(...log.branchesOf(replicaId).map(({ base, places }) => base + places.length)) - 1,
+        sequence:
+          Math.max(...log.branchesOf(replicaId).map(({ base, logIndexes: places }) => base + places.length)) -
+          1,
       }),
     );
   }
@@ -199,7 +203,7 @@ export class Gate {
     return batch.sequence === 0 && generationOf(batch) < this.#generation;
   }
   /** Whether the log has this record, itself or in a carrier. */
-  isLogged({ batch }: LockRecord, log: { has: Has }): boolean {
+  isLogged({ batch }: AccessRecord, log: { has: Has }): boolean {
     return [batch.id, ...(this.#carriers.get(batch.id) ?? [])].some(id => log.has(id));
   }
   carriedIn(batch: Batch, section: Section, log: BatchLog): readonly Carried[] {
@@ -236,13 +240,15 @@ export class Gate {
   due(): RecordBody[] {
     if (this.isBehind) return [];
     const { spaceId } = this.#config;
-    const { locks, writers } = this.#access;
+    const { accessLists, writers } = this.#access;
     const signer = this.#device;
     const own = [...this.#records.values(), ...this.#early.values()].filter(one => one.signer === signer);
     if (writers.has(signer)) {
       const hasSaid = own.some(record => record.type !== 'lock' && this.#records.has(record.batch.id));
-      const isFounder = locks[0]?.signer === signer;
-      return hasSaid || isFounder ? [] : [encodeRecord({ type: 'receipt', signer, under: idsOf(locks) })];
+      const isFounder = accessLists[0]?.signer === signer;
+      return hasSaid || isFounder
+        ? []
+        : [encodeRecord({ type: 'receipt', signer, under: idsOf(accessLists) })];
     }
     if (this.#seed === undefined) return [];
     const seed = bytesIn(this.#seed);
@@ -326,7 +332,7 @@ export class Gate {
         this.#generations.set(device, Math.max(generationOf(batch), this.#generations.get(device) ?? 0));
     }
     if (decodeList('base', batch) !== undefined) this.#bases.set(batch.id, batch);
-    trim(this.#bases, lockRecordsMax);
+    trim(this.#bases, accessRecordsMax);
     for (const inner of this.#batchesIn(batch)) {
       if (readRecord(inner)?.type === 'lock') this.note(inner);
       if (this.#records.has(inner.id))
@@ -335,11 +341,11 @@ export class Gate {
     const record = this.#records.has(batch.id) ? undefined : readRecord(batch);
     if (record === undefined || this.#add(record)) return;
     this.#early.set(batch.id, record);
-    trim(this.#early, lockRecordsMax);
+    trim(this.#early, accessRecordsMax);
   }
 
   /** Records ahead of their logs, from anybody. Each must follow what it rests on. False: no news. */
-  hear(batches: readonly Uint8Array[]): boolean {
+  receive(batches: readonly Uint8Array[]): boolean {
     const before = this.#access;
     for (const bytes of batches) {
       const batch = this.#decode(bytes);
@@ -362,9 +368,9 @@ export class Gate {
   }
 
   /** False if it would not count, so far. Signatures are dear, so only one that would is verified. */
-  #add(first: LockRecord): boolean {
+  #add(first: AccessRecord): boolean {
     if (!this.#wouldCount(first)) return false;
-    for (let record: LockRecord | undefined = first; record !== undefined;) {
+    for (let record: AccessRecord | undefined = first; record !== undefined;) {
       this.#early.delete(record.batch.id);
       if (isSigned(this.#config.curves, record)) {
         this.#records.set(record.batch.id, record);
@@ -375,8 +381,8 @@ export class Gate {
     return true;
   }
 
-  #wouldCount(record: LockRecord): boolean {
-    const { locks, writers, links } = this.#access;
+  #wouldCount(record: AccessRecord): boolean {
+    const { accessLists, writers, links } = this.#access;
     if (record.type === 'lock') {
       if (record.before.length === 0) return rootOf(record) === rootIn(this.#secret);
       const isInLine = (id: BatchId) => this.#records.get(id)?.type === 'lock';
@@ -384,19 +390,19 @@ export class Gate {
     }
     if (this.isErased(record.batch)) return false;
     if (record.type === 'entry') return links.has(record.link);
-    return writers.has(record.signer) && isUnder(record.under, locks);
+    return writers.has(record.signer) && isUnder(record.under, accessLists);
   }
 
   #judge(): void {
     const { crypto, keyring } = this.#config;
     this.#line = lineOf(this.#records.values(), rootIn(this.#secret));
-    const locks =
+    const accessLists =
       keyring.under?.flatMap(id => this.#line.find(({ batch }) => batch.id === id) ?? []) ??
-      this.#line.filter(lock => isKeyOf(crypto, lock, this.#secret)).slice(0, 1);
+      this.#line.filter(accessList => isKeyOf(crypto, accessList, this.#secret)).slice(0, 1);
     // By one of two lists more devices would write, and what has passed cannot be taken back.
-    const isWhole = locks.length === (keyring.under?.length ?? 1);
-    this.#access = accessOf(this.#records.values(), isWhole ? locks : []);
-    this.#generation = Math.max(this.#ownGeneration, generationUnder(locks));
+    const isWhole = accessLists.length === (keyring.under?.length ?? 1);
+    this.#access = accessOf(this.#records.values(), isWhole ? accessLists : []);
+    this.#generation = Math.max(this.#ownGeneration, generationUnder(accessLists));
   }
 }
 

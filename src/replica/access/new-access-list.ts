@@ -1,10 +1,10 @@
 /** A new lock, from what a replica's log says of its devices. */
 import { textUpTo, toHex } from '../../base/bytes.ts';
 import type { ReplicaId } from '../../base/ids.ts';
-import { lockNameBytesMax, olderKeysMax } from '../../base/limits.ts';
+import { accessListNameBytesMax, olderKeysMax } from '../../base/limits.ts';
 import type { RecordBody, Batch } from '../../sync/batch.ts';
-import { idsOf, inForce, type LockChain } from '../../sync/access/access.ts';
-import { makeLock, type Ciphers } from '../../sync/access/key-rotation.ts';
+import { idsOf, inForce, type AccessChain } from '../../sync/access/access.ts';
+import { rotateKey, type Ciphers } from '../../sync/access/key-rotation.ts';
 import { encodeRecord, type Grant, type PublicKey } from '../../sync/access/records.ts';
 import type { Replica } from '../replica.ts';
 
@@ -41,13 +41,13 @@ export function writersIn({
   return [...writers.values()];
 }
 
-export interface LockWish {
+export interface RotationRequest {
   readonly own: { readonly deviceKey: Uint8Array; readonly sealingKey: Uint8Array };
   readonly name: string;
   /** The other devices that stay. */
   readonly stay: readonly Writer[];
   /** The locks that the device follows. Unless it is their founder or has `grants`, this is a first lock. */
-  readonly line: LockChain;
+  readonly line: AccessChain;
   /** Set for an admin; empty if the locks list it as one. */
   readonly grants?: readonly Grant[] | undefined;
   readonly admins?: readonly PublicKey[];
@@ -59,26 +59,26 @@ export interface LockWish {
 }
 
 /** `chance`: `lockChanceBytes` random bytes. */
-export function newLock(ciphers: Ciphers, wish: LockWish, chance: Uint8Array): RecordBody {
-  const { own, line, grants, admins } = wish;
+export function newAccessList(ciphers: Ciphers, request: RotationRequest, chance: Uint8Array): RecordBody {
+  const { own, line, grants, admins } = request;
   const signer = toHex(own.deviceKey);
   const before = line[0]?.signer === signer || grants !== undefined ? idsOf(inForce(line)) : [];
-  const older = new Map(wish.storageKeys.map(key => [toHex(key), key]));
+  const older = new Map(request.storageKeys.map(key => [toHex(key), key]));
   const plan = {
     signer,
-    name: textUpTo(wish.name, lockNameBytesMax),
+    name: textUpTo(request.name, accessListNameBytesMax),
     before,
     admins,
     devices: [
       { deviceKey: signer, sealingKey: own.sealingKey },
-      ...wish.stay.filter(one => one.deviceKey !== signer),
+      ...request.stay.filter(one => one.deviceKey !== signer),
     ],
     older: [...older.values()].slice(-olderKeysMax),
-    keptSecret: before.length === 0 ? wish.keptSecret : undefined,
+    keptSecret: before.length === 0 ? request.keptSecret : undefined,
   };
   return encodeRecord({
-    ...makeLock(ciphers, plan, chance),
+    ...rotateKey(ciphers, plan, chance),
     grants: grants ?? [],
-    generation: wish.generation ?? 0,
+    generation: request.generation ?? 0,
   });
 }

@@ -25,10 +25,10 @@ export interface CommitsContext {
   readonly config: ReplicaConfig;
   readonly output: Output;
   readonly log: BatchLog;
-  readonly own: OwnLog;
+  readonly ownLog: OwnLog;
   readonly devices: Devices;
   readonly writeQueue: WriteQueue;
-  readonly stamps: HybridLogicalClock;
+  readonly hybridClock: HybridLogicalClock;
   peerNetwork(): PeerNetwork | undefined;
 }
 
@@ -41,7 +41,7 @@ export class Commits {
 
   constructor(context: CommitsContext) {
     this.#context = context;
-    const { config, output, log, own, devices, writeQueue, stamps } = context;
+    const { config, output, log, ownLog, devices, writeQueue, hybridClock } = context;
     const { replicaId, incarnation } = config;
     this.scrubber = new Scrubber(
       {
@@ -52,7 +52,7 @@ export class Commits {
           output.refusals.add('stored record damaged');
           writeQueue.rewrite(batch, this.#nowMs);
         },
-        rewriteHead: author => own.rewriteHead(author),
+        rewriteHead: author => ownLog.rewriteHead(author),
         rewriteSnapshot: () => this.snapshots.lost(),
       },
       this.#nowMs,
@@ -64,7 +64,7 @@ export class Commits {
         keyHash: config.gate?.keyHash,
         log,
         writeQueue,
-        stamps,
+        hybridClock,
         coalesces: config.coalesces === true,
         keyOf: author => devices.keyOf(author),
       },
@@ -79,7 +79,7 @@ export class Commits {
   /** The next transaction, if it is time for one. */
   commit(): void {
     const { output, writeQueue } = this.#context;
-    const transaction = writeQueue.take(this.#nowMs);
+    const transaction = writeQueue.drain(this.#nowMs);
     if (transaction === undefined) return;
     const own = writeQueue.ownTaken;
     const push = (own && this.#context.peerNetwork()?.exchange.pushes.pushOf(own)) ?? nothingToPush;
@@ -118,7 +118,7 @@ export class Commits {
       output.trace({ type: 'batch-persisted', replicaId, sequence });
       exchange?.pushed(signed, push);
     }
-    if (kept.length > Number(signed !== undefined)) exchange?.keptOthers(kept);
+    if (kept.length > Number(signed !== undefined)) exchange?.storedOthers(kept);
     return true;
   }
 

@@ -23,7 +23,7 @@ export interface LoaderContext {
   readonly config: ReplicaConfig;
   readonly output: Output;
   readonly log: BatchLog;
-  readonly own: OwnLog;
+  readonly ownLog: OwnLog;
   readonly devices: Devices;
   readonly writeQueue: WriteQueue;
   readonly delivery: Delivery;
@@ -72,8 +72,8 @@ export class Loader {
 
   /** `batches`: those of the disk that count. */
   replay({ heads, outbox, damaged }: StoredSpace, batches: readonly Batch[]): void {
-    const { output, log, own, devices, writeQueue, delivery, commits } = this.#context;
-    own.load(heads);
+    const { output, log, ownLog, devices, writeQueue, delivery, commits } = this.#context;
+    ownLog.load(heads);
     log.load(batches, batch => {
       delivery.loaded(batch);
       writeQueue.holds(batch);
@@ -85,12 +85,12 @@ export class Loader {
       this.#undelivered = batches
         .filter(batch => log.isWaiting(batch.id) && wasDelivered(batch))
         .map(({ id }) => id);
-    own.loaded();
+    ownLog.loaded();
     delivery.catchUp();
     devices.load(log.clock, outbox, name => log.authorOf(name));
     for (const { kind } of damaged) output.refusals.add(`stored ${kind} damaged`);
     commits.scrubber.found(damaged);
-    output.take();
+    output.drain();
   }
 
   decode(stored: readonly StoredBatch[]): Batch[] {

@@ -60,7 +60,7 @@ export class Recovery {
   }
 
   /** A batch of our log came from outside. */
-  takeBack(id: BatchId): void {
+  revertEdit(id: BatchId): void {
     this.#takenBack.add(id);
   }
   tookBack(id: BatchId): boolean {

@@ -11,7 +11,7 @@ import { scrubEveryMs, scrubRestMs } from './scrubber.ts';
 function kept() {
   const lone = new Lone();
   const author = new Author(1);
-  lone.meet('link', author.replicaId);
+  lone.attachNetwork('link', author.replicaId);
   const batches = [author.certificate(), author.write('a'), author.write('b'), author.write('c')];
   lone.batches('link', ...batches);
   lone.pass(600);
@@ -63,7 +63,7 @@ test('[SYNC40] what was kept and is not there any more is written again, at the 
 test('[SYNC40] of a log that two have written, what rots or goes is written again on either branch, and nothing else', () => {
   const lone = new Lone();
   const [one, other] = [new Author(1), new Author(1)];
-  lone.meet('link', one.replicaId);
+  lone.attachNetwork('link', one.replicaId);
   const certificate = one.certificate();
   other.certificate();
   const [left, right] = [
@@ -142,7 +142,7 @@ test('[SYNC41] what was damaged when it was loaded is told as lost, asked of a p
   expect(lone.replica.status().lost).toBe(1);
   // What builds on it waits for it: none of that is shown or acknowledged.
   expect(lone.text()).toBe('');
-  lone.meet('link', author.replicaId);
+  lone.attachNetwork('link', author.replicaId);
   lone.clockOf('link', author.clock());
   lone.pass(1000);
   expect(lone.sentOf('request', 'link').at(-1)?.clock.get(author.replicaId)).toBe(1);

@@ -21,7 +21,7 @@ export const scrubEveryMs = 8000;
 export const scrubRestMs = 3_600_000;
 
 export interface ScrubberContext {
-  readonly delivered: Pick<DeliveryOrder, 'get' | 'at' | 'placeOf'>;
+  readonly delivered: Pick<DeliveryOrder, 'get' | 'at' | 'logIndexOf'>;
   /** How many batches the disk is known to hold: the first ones, in the order of delivery. */
   held(): number;
   /** Whether it holds this one. */
@@ -102,17 +102,17 @@ export class Scrubber {
     // The pass is over: what it has not seen is missing.
     const unseen = this.#unseen;
     this.#unseen = new Uint8Array();
-    for (const [place, isUnseen] of unseen.entries()) if (isUnseen === 1) this.#isGone(place);
+    for (const [logIndex, isUnseen] of unseen.entries()) if (isUnseen === 1) this.#isGone(logIndex);
     this.#dueMs = nowMs + scrubRestMs;
   }
 
   #see(batchId: BatchId): void {
-    const place = this.#context.delivered.placeOf(batchId);
-    if (place !== undefined && place < this.#unseen.length) this.#unseen[place] = 0;
+    const logIndex = this.#context.delivered.logIndexOf(batchId);
+    if (logIndex !== undefined && logIndex < this.#unseen.length) this.#unseen[logIndex] = 0;
   }
 
-  #isGone(place: number): void {
-    const batch = this.#context.delivered.at(place);
+  #isGone(logIndex: number): void {
+    const batch = this.#context.delivered.at(logIndex);
     if (batch !== undefined) this.#rewrite(batch.id);
   }
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { SeededRandom } from '../../base/random.ts';
 import { Scene } from '../../sim/sync/scene.testing.ts';
-import { batchKeyBytes, openRecord, sealRecord, snapshotKeyBytes } from '../../storage/records.ts';
+import { batchKeyBytes, openRecord, checksumRecord, snapshotKeyBytes } from '../../storage/records.ts';
 
 /** Two replicas that have each written enough for a snapshot, and have paused. */
 function written(edits = 80): Scene {
@@ -142,7 +142,7 @@ test(
     // One letter of the text, which stands in it as it is.
     const at = value.findLastIndex((byte, n) => byte === 0x20 && value[n + 1] === 0x31);
     value[at + 1] = 0x39;
-    disk.overwrite('snapshot', snapshotKeyBytes, sealRecord('snapshot', snapshotKeyBytes, value));
+    disk.overwrite('snapshot', snapshotKeyBytes, checksumRecord('snapshot', snapshotKeyBytes, value));
     node.device.damaged = true;
     // A check of the text at every event would fail at the first one.
     scene.world.forked = true;

@@ -25,7 +25,7 @@ export interface SnapshotsContext {
   readonly keyHash: Uint8Array | undefined;
   readonly log: BatchLog;
   readonly writeQueue: WriteQueue;
-  readonly stamps: HybridLogicalClock;
+  readonly hybridClock: HybridLogicalClock;
   /** Also waits for others to pause, until `batchesMax` batches are new. */
   readonly coalesces: boolean;
   readonly keyOf: (author: ReplicaId) => Uint8Array | undefined;
@@ -81,12 +81,15 @@ export class Snapshots {
     const state = this.stateOf(documents);
     if (state === undefined) return;
     this.#at = count;
-    writeQueue.keepSnapshot({ clock: new Map(log.clock), state: (encode ?? encodeSpaceState)(state) }, nowMs);
+    writeQueue.storeSnapshot(
+      { clock: new Map(log.clock), state: (encode ?? encodeSpaceState)(state) },
+      nowMs,
+    );
   }
 
   /** Nothing may be pending. Undefined if the space has more logs than a state can list. */
   stateOf(documents: Documents): SpaceState | undefined {
-    const { log, writeQueue, stamps, writer, incarnation, keyHash } = this.#context;
+    const { log, writeQueue, hybridClock, writer, incarnation, keyHash } = this.#context;
     const logs = this.#logs();
     const frontier = [...log.frontier];
     if (logs === undefined || frontier.length > clockEntriesMax) return undefined;
@@ -97,7 +100,7 @@ export class Snapshots {
       incarnation,
       logs,
       frontier,
-      stamp: stamps.last,
+      stamp: hybridClock.last,
       ids,
       documents: documents.save(),
     };

@@ -7,7 +7,7 @@ import type { BatchId } from '../../base/ids.ts';
 import type { Crypto } from '../../base/ports.ts';
 import { decodeBatch, fillSignature, signedMessage, type Batch } from '../../sync/batch.ts';
 import { closeBatch } from '../log/own-batches.ts';
-import type { Parts } from '../wiring.ts';
+import type { Wiring } from '../wiring.ts';
 
 export interface Unsaved {
   /** Others' batches, which ours may build on. */
@@ -17,11 +17,11 @@ export interface Unsaved {
 }
 
 /** Closes batches of the pending edits on a copy of the log's end, so the replica can go on. */
-export function unsavedOf({ config, own, loader, delivery, writeQueue, stamps }: Parts): Unsaved {
-  const { name } = own;
+export function unsavedOf({ config, ownLog, loader, delivery, writeQueue, hybridClock }: Wiring): Unsaved {
+  const { name } = ownLog;
   const { ends } = loader;
   const { unkept } = writeQueue;
-  const batches = unkept.filter(batch => own.has(batch));
+  const batches = unkept.filter(batch => ownLog.has(batch));
   const bodies = delivery.documents.peekPending();
   const clock = new Map(ends.clock);
   let tail: { readonly id: BatchId; readonly nextCounter: number } | undefined = ends.tailOf(name);
@@ -29,8 +29,8 @@ export function unsavedOf({ config, own, loader, delivery, writeQueue, stamps }:
   const context = {
     config,
     name,
-    stamps,
-    records: [...own.records],
+    hybridClock,
+    records: [...ownLog.records],
     log: {
       clock,
       tailOf: (of: typeof name) => (of === name ? tail : ends.tailOf(of)),
@@ -40,7 +40,7 @@ export function unsavedOf({ config, own, loader, delivery, writeQueue, stamps }:
       get hasPending() {
         return bodies.length > 0;
       },
-      takePending: () => {
+      drainPending: () => {
         const body = bodies.shift();
         assert(body !== undefined, 'only pending work is taken');
         return body;
@@ -55,7 +55,7 @@ export function unsavedOf({ config, own, loader, delivery, writeQueue, stamps }:
     tail = { id, nextCounter: tail?.nextCounter ?? 0 };
     frontier = frontier.filter(other => !dependencies.includes(other));
   }
-  return { received: unkept.filter(batch => !own.has(batch)), own: batches };
+  return { received: unkept.filter(batch => !ownLog.has(batch)), own: batches };
 }
 
 /** Throws if one of them is damaged. */

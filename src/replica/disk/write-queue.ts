@@ -113,7 +113,7 @@ export class WriteQueue {
     return [...this.#inFlight.flatMap(({ batches }) => batches), ...this.#unkept];
   }
   /** Own batches the disk has not confirmed. */
-  get ownUnkept(): number {
+  get ownUnstored(): number {
     const { isOwn } = this.#log;
     return this.#inFlight.filter(({ own }) => own && isOwn(own)).length + this.#unkept.filter(isOwn).length;
   }
@@ -170,7 +170,7 @@ export class WriteQueue {
   /** The record of a durable batch is damaged or gone, or was only promised. A verifier waits for the latter. */
   rewrite(batch: Batch, nowMs: number): void {
     this.#rewrites.set(batch.id, batch);
-    this.#schedule(this.#log.history?.()?.promised ? nowMs : nowMs + this.#gatherMs);
+    this.#schedule(this.#log.history?.()?.unverified ? nowMs : nowMs + this.#gatherMs);
   }
   get isRewriting(): boolean {
     return this.#rewrites.size > 0 || this.#inFlight.some(({ rewrites }) => rewrites.size > 0);
@@ -192,7 +192,7 @@ export class WriteQueue {
    * Only while at rest. The snapshot is the next transaction, and a strict one, so it never
    * outlives a batch that it contains.
    */
-  keepSnapshot(snapshot: Snapshot, nowMs: number): void {
+  storeSnapshot(snapshot: Snapshot, nowMs: number): void {
     assert(this.isAtRest, 'a snapshot never goes beyond the log on the disk');
     this.#snapshot = snapshot;
     this.#schedule(nowMs);
@@ -223,7 +223,7 @@ export class WriteQueue {
   }
 
   /** The transaction to commit now, if it is time for one. */
-  take(nowMs: number): StoreTransaction | undefined {
+  drain(nowMs: number): StoreTransaction | undefined {
     const isOwn = (batch: Batch): boolean => this.#log.isOwn(batch);
     const follows = this.#inFlight.length > 0 && this.#isPipeOpen && this.#unkept.some(isOwn);
     if (!follows && (this.nextDueMs() ?? Infinity) > nowMs) return undefined;

@@ -13,7 +13,7 @@ const documentOf = (n: number) => n.toString(16).padStart(32, '0') as DocumentId
 function batchesOf(documents: Documents, author: Author): Batch[] {
   const batches: Batch[] = [];
   while (documents.hasPending) {
-    const signed = author.goOn(sign(author.header(), documents.takePending(), author.device.deviceKey));
+    const signed = author.goOn(sign(author.header(), documents.drainPending(), author.device.deviceKey));
     const decoded = decodeBatch(nobleCrypto, signed.bytes);
     if (!decoded.ok) throw new Error(`batch ${String(batches.length)}: ${decoded.reason}`);
     expect(decoded.value.bytes.length).toBeLessThan(batchBodyBytesMax);

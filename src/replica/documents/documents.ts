@@ -294,7 +294,7 @@ export class Documents {
   }
 
   /** As `TextUndo.takeBack`. */
-  takeBack(documentId: DocumentId, edit: TextEdit, nowMs?: number): ReturnType<TextUndo['takeBack']> {
+  revertEdit(documentId: DocumentId, edit: TextEdit, nowMs?: number): ReturnType<TextUndo['takeBack']> {
     const taken = this.#undoOf(documentId).takeBack(edit, nowMs);
     this.#note(documentId, taken?.ops ?? []);
     return taken;
@@ -346,13 +346,13 @@ export class Documents {
     const [pending, from] = [this.#pending, this.#pendingFrom];
     this.#pending = pending.map(one => (one.type === 'text' ? { ...one, ops: [...one.ops] } : one));
     const bodies: Operations[] = [];
-    while (this.hasPending) bodies.push(this.takePending());
+    while (this.hasPending) bodies.push(this.drainPending());
     [this.#pending, this.#pendingFrom] = [pending, from];
     return bodies;
   }
 
   /** Takes as much pending work as one batch may hold. */
-  takePending(): Operations {
+  drainPending(): Operations {
     const sections: Section[] = [];
     const firstCounter = this.#pendingFrom;
     let room = batchOpsBytesMax;

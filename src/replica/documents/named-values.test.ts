@@ -17,7 +17,7 @@ const board = 'b0'.repeat(16) as DocumentId;
 const poll = 'a0'.repeat(16) as DocumentId;
 
 function batchOf(documents: Documents, author: Author): Batch {
-  const signed = author.goOn(sign(author.header(), documents.takePending(), author.device.deviceKey));
+  const signed = author.goOn(sign(author.header(), documents.drainPending(), author.device.deviceKey));
   const decoded = decodeBatch(nobleCrypto, signed.bytes);
   if (!decoded.ok) throw new Error(decoded.reason);
   return decoded.value;

@@ -56,7 +56,7 @@ export interface TimelineLog {
 /**
  * Part of a text that two sides wrote apart: characters that stand together and went the same way.
  */
-export interface ApartStretch extends KnownText {
+export interface ApartRange extends KnownText {
   /**
    * The characters were there when the sides parted; `mine` and `theirs` say which side still had
    * them at its end.
@@ -166,7 +166,7 @@ export class TextTimeline {
    * What two sides made of the text apart, in the order of the text. It leaves out what a side
    * wrote and then deleted again.
    */
-  merge({ fork, mine, theirs }: Divergence): readonly ApartStretch[] {
+  merge({ fork, mine, theirs }: Divergence): readonly ApartRange[] {
     const versionWith = (batches: readonly DivergedBatch[]): TextVersion => {
       const ids = new Set(batches.map(({ id }) => id));
       return this.#versionOf(({ at, id }) => at < fork || ids.has(id));
@@ -180,7 +180,7 @@ export class TextTimeline {
       ...writers.map(writer => versionWith(theirs.filter(({ replicaId }) => replicaId === writer))),
     ]);
 
-    return compared.flatMap(({ id, text, shownIn }): ApartStretch[] => {
+    return compared.flatMap(({ id, text, shownIn }): ApartRange[] => {
       const [before = false, own = false, other = false, ...alone] = shownIn;
       if (!before && !own && !other) return [];
       const changed = writers.filter((_writer, n) => alone[n] !== before);
@@ -242,7 +242,7 @@ export class TextTimeline {
     }
   }
 
-  takeLetters(batch: Batch): void {
+  ingestLetters(batch: Batch): void {
     for (const { ops } of this.#editsIn(batch)) this.#history.addLetters(ops);
   }
 

@@ -9,13 +9,13 @@ import type { Batch } from '../../sync/batch.ts';
 import { namedBy } from '../../sync/access/aside.ts';
 import { Numbers, span } from '../../sync/numbers.ts';
 import { counterAfter } from '../../sync/spot.ts';
-import type { Parts } from '../wiring.ts';
+import type { Wiring } from '../wiring.ts';
 import { type BatchIndex, sizeClassOf, sizeClasses } from './batch-index.ts';
 import { type CheckpointExtras, isRecord } from './checkpoint.ts';
 import type { SharedCheckpoint } from './shared-checkpoint.ts';
 
 /** The places `from <= place < to` of a log. */
-export interface PromisedRange {
+export interface UnverifiedRange {
   readonly from: number;
   readonly to: number;
   /** For each log of the checkpoint of which the guest had the beginning: how much, and its last batch. */
@@ -24,10 +24,10 @@ export interface PromisedRange {
 
 /** Of all that is delivered. Undefined if a log has forked, or an own edit is not stored yet. */
 export function shareCheckpoint(
-  { log, commits, delivery, writeQueue }: Parts,
+  { log, commits, delivery, writeQueue }: Wiring,
   { index, records }: CheckpointExtras,
 ): SharedCheckpoint | undefined {
-  if (log.forked.size > 0 || delivery.documents.hasPending || writeQueue.ownUnkept > 0) return undefined;
+  if (log.forked.size > 0 || delivery.documents.hasPending || writeQueue.ownUnstored > 0) return undefined;
   const state = commits.snapshots.stateOf(delivery.documents);
   if (state === undefined) return undefined;
   const { unkept } = writeQueue;
@@ -42,7 +42,7 @@ export function shareCheckpoint(
     unkept.map(batch => sizeClasses * names.indexOf(batch.replicaId) + sizeClassOf(batch)),
     index.size,
   );
-  const incarnations = names.map(name => log.at(log.placeIn(name, 0)).incarnation);
+  const incarnations = names.map(name => log.at(log.logIndexIn(name, 0)).incarnation);
   return { state, incarnations, order, records: [...records, ...unkept.filter(isRecord)] };
 }
 
@@ -51,17 +51,17 @@ export function shareCheckpoint(
  * every delivered batch, and nothing may be pending.
  */
 export function planAdoption(
-  parts: Parts,
+  wiring: Wiring,
   shared: SharedCheckpoint,
   extras: CheckpointExtras,
-): string | (() => PromisedRange) {
-  const { log, delivery, config } = parts;
+): string | (() => UnverifiedRange) {
+  const { log, delivery, config } = wiring;
   if (!log.delivered.isWhole || log.forked.size > 0) return 'the log is too far along';
   const held = new Map<ReplicaId, { count: number; id: BatchId }>();
   for (const end of shared.state.logs) {
     const count = Math.min(end.count, log.clock.get(end.replicaId) ?? 0);
     if (count === 0) continue;
-    const { id } = log.delivered.at(log.placeIn(end.replicaId, count - 1)) as Batch;
+    const { id } = log.delivered.at(log.logIndexIn(end.replicaId, count - 1)) as Batch;
     const isSame =
       count < end.count
         ? end.replicaId !== config.replicaId
@@ -87,10 +87,10 @@ export function planAdoption(
     const records = shared.records.filter(
       ({ replicaId, sequence }) => sequence >= (held.get(replicaId)?.count ?? 0),
     );
-    extendLog(parts, shared, extras.index);
+    extendLog(wiring, shared, extras.index);
     const heads = new Set([...shared.state.frontier, ...later.map(({ id }) => id)]);
     for (const id of later.flatMap(namedBy)) heads.delete(id);
-    for (const set of [log.frontier, parts.writeQueue.heads]) {
+    for (const set of [log.frontier, wiring.writeQueue.heads]) {
       set.clear();
       for (const id of heads) set.add(id);
     }
@@ -98,25 +98,25 @@ export function planAdoption(
     for (const record of records) {
       extras.records.push(record);
       config.gate?.note(record);
-      log.seals.note(record);
-      parts.admission.found(record);
+      log.closedLogs.note(record);
+      wiring.admission.found(record);
     }
-    parts.writeQueue.holdsAll(log.clock);
-    parts.stamps.observe(shared.state.stamp, config.clock.wallMs());
+    wiring.writeQueue.holdsAll(log.clock);
+    wiring.hybridClock.observe(shared.state.stamp, config.clock.wallMs());
     delivery.replaceDocuments(documents, later);
     return { from, to: log.delivered.length, held };
   };
 }
 
 function extendLog(
-  { log, devices, config, inbox }: Parts,
+  { log, devices, config, inbox }: Wiring,
   { state, order, incarnations }: SharedCheckpoint,
   index: BatchIndex,
 ): void {
   const { logs } = state;
   const heldCounts = Uint32Array.from(logs, ({ replicaId }) => log.clock.get(replicaId) ?? 0);
-  const places = logs.map(({ count }) => new Uint32Array(count));
-  const entries = fillPlaces(order, heldCounts, places, index.size);
+  const logIndexes = logs.map(({ count }) => new Uint32Array(count));
+  const entries = fillLogIndexes(order, heldCounts, logIndexes, index.size);
   index.addUnknown(
     entries,
     logs.map(({ replicaId }, at) => ({ replicaId, incarnation: incarnations[at] as number })),
@@ -124,33 +124,33 @@ function extendLog(
   for (const [at, { replicaId, count, id, nextCounter, deviceKey }] of logs.entries()) {
     const heldCount = heldCounts[at] as number;
     if (heldCount >= count) continue;
-    const ofLog = places[at] as Uint32Array<ArrayBuffer>;
-    ofLog.set(span(0, heldCount).map(sequence => log.placeIn(replicaId, sequence)));
+    const ofLog = logIndexes[at] as Uint32Array<ArrayBuffer>;
+    ofLog.set(span(0, heldCount).map(sequence => log.logIndexIn(replicaId, sequence)));
     log.resume(replicaId, new Numbers(ofLog, count), { id, nextCounter });
     index.pinned.set(id, ofLog[count - 1] as number);
     devices.certify(replicaId, deviceKey);
     config.gate?.certify(replicaId, deviceKey);
     inbox.certified(replicaId);
   }
-  log.delivered.extendToShelf();
+  log.delivered.extendToStoredIndex();
 }
 
 /** Gives each batch that is not held the next place from `first` on. Returns the entries of those. */
-function fillPlaces(
+function fillLogIndexes(
   order: Uint16Array,
   heldCounts: Uint32Array,
-  places: readonly Uint32Array[],
+  logIndexes: readonly Uint32Array[],
   first: number,
 ): Uint16Array {
   const entries = new Uint16Array(order.length);
-  const sequences = new Uint32Array(places.length);
+  const sequences = new Uint32Array(logIndexes.length);
   let added = 0;
   for (const entry of order) {
     const log = (entry / sizeClasses) | 0;
     const sequence = sequences[log] as number;
     sequences[log] = sequence + 1;
     if (sequence < (heldCounts[log] as number)) continue;
-    (places[log] as Uint32Array)[sequence] = first + added;
+    (logIndexes[log] as Uint32Array)[sequence] = first + added;
     entries[added++] = entry;
   }
   return entries.subarray(0, added);

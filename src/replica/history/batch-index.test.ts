@@ -16,7 +16,7 @@ test('an index of more logs than fit into 16 bits is written and read back', () 
     new Reader(writer.finish()),
     index.logs.map(log => ({ ...log, count: 1 })),
   );
-  expect(names.map((_, place) => copy.at(place))).toMatchObject(
+  expect(names.map((_, logIndex) => copy.at(logIndex))).toMatchObject(
     names.map(replicaId => ({ replicaId, length: 640 })),
   );
 });

@@ -13,7 +13,7 @@ import type { BatchLog } from '../../sync/batch-log.ts';
 import type { Batch } from '../../sync/batch.ts';
 import type { Numbered } from '../../sync/branches.ts';
 import { Numbers } from '../../sync/numbers.ts';
-import type { Delivered, Shelf } from '../../sync/delivery-order.ts';
+import type { Delivered, StoredIndex } from '../../sync/delivery-order.ts';
 
 /** Three hashes of sixteen words, each with an offset. */
 export const indexKeyBytes = 3 * 17 * 4;
@@ -58,7 +58,7 @@ export const blockKeyBytes = 17;
 export const blockKeyOf = (hash: Uint8Array): string => `02${toHex(hash.subarray(0, blockKeyBytes - 1))}`;
 export const isBlockKey = (key: string): boolean => key.startsWith('02');
 
-export class BatchIndex implements Shelf {
+export class BatchIndex implements StoredIndex {
   /** In the order of their first batches. */
   readonly logs: Log[] = [];
   size = 0;
@@ -109,16 +109,17 @@ export class BatchIndex implements Shelf {
   add(batch: Batch): void {
     const { id, replicaId, incarnation } = batch;
     if (this.size === this.#high.length) this.#reserve(this.size + (this.size >> 4));
-    const place = this.size++;
-    this.#set(place, id);
+    const logIndex = this.size++;
+    this.#set(logIndex, id);
     const log = this.#numberOfLog.get(replicaId) ?? this.#addLog({ replicaId, incarnation });
-    this.#entries[place] = sizeClasses * log + sizeClassOf(batch);
+    this.#entries[logIndex] = sizeClasses * log + sizeClassOf(batch);
   }
 
   /** `batch`: the one with this id, if it is at hand. Where a fingerprint is unknown, its log and number decide. */
-  placeOf(id: BatchId, batch?: Numbered): number | undefined {
-    if (batch !== undefined && this.#isBehindFork(batch)) return this.#placeInBranches(id, batch);
-    const expected = batch && (this.#log.branchNamed(batch.replicaId)?.places.at(batch.sequence) ?? Infinity);
+  logIndexOf(id: BatchId, batch?: Numbered): number | undefined {
+    if (batch !== undefined && this.#isBehindFork(batch)) return this.#logIndexInBranches(id, batch);
+    const expected =
+      batch && (this.#log.branchNamed(batch.replicaId)?.logIndexes.at(batch.sequence) ?? Infinity);
     if ((expected ?? 0) >= this.size) return undefined;
     const { high, low } = this.#fingerprint(id);
     if (expected !== undefined)
@@ -133,42 +134,45 @@ export class BatchIndex implements Shelf {
   }
   #isBehindFork({ replicaId, sequence }: Numbered): boolean {
     return (
-      this.#log.forked.has(replicaId) && sequence >= (this.#log.branchNamed(replicaId)?.places.length ?? 0)
+      this.#log.forked.has(replicaId) &&
+      sequence >= (this.#log.branchNamed(replicaId)?.logIndexes.length ?? 0)
     );
   }
   /** Branches share their numbers, so only a fingerprint decides. A forked log is opened with all of them. */
-  #placeInBranches(id: BatchId, { replicaId, sequence }: Numbered): number | undefined {
+  #logIndexInBranches(id: BatchId, { replicaId, sequence }: Numbered): number | undefined {
     const { high, low } = this.#fingerprint(id);
     return this.#log
       .branchesOf(replicaId)
-      .map(({ base, places }) => (sequence < base ? undefined : places.at(sequence - base)))
-      .find(place => place !== undefined && place < this.size && this.#holds(place, high, low));
+      .map(({ base, logIndexes }) => (sequence < base ? undefined : logIndexes.at(sequence - base)))
+      .find(logIndex => logIndex !== undefined && logIndex < this.size && this.#holds(logIndex, high, low));
   }
-  #holds(place: number, high: number, low: number): boolean {
-    return this.#high[place] === high && this.#low[place] === low;
+  #holds(logIndex: number, high: number, low: number): boolean {
+    return this.#high[logIndex] === high && this.#low[logIndex] === low;
   }
 
   /** Sets the fingerprint of a stored batch, in case it is unknown. */
   learn(batch: Batch): void {
-    const place = this.placeOf(batch.id, batch);
-    if (place !== undefined) this.#set(place, batch.id);
+    const logIndex = this.logIndexOf(batch.id, batch);
+    if (logIndex !== undefined) this.#set(logIndex, batch.id);
   }
-  #set(place: number, id: BatchId): void {
+  #set(logIndex: number, id: BatchId): void {
     const { high, low } = this.#fingerprint(id);
-    this.#high[place] = high;
-    this.#low[place] = low;
+    this.#high[logIndex] = high;
+    this.#low[logIndex] = low;
   }
 
-  at(place: number): Delivered {
-    const entry = this.#entries[place] as number;
+  at(logIndex: number): Delivered {
+    const entry = this.#entries[logIndex] as number;
     const { replicaId, incarnation } = this.logs[Math.floor(entry / sizeClasses)] as Log;
     const branch = this.#log.forked.has(replicaId)
-      ? this.#log.branchesOf(replicaId).find(({ places }) => places.at(places.countBelow(place)) === place)
+      ? this.#log
+          .branchesOf(replicaId)
+          .find(({ logIndexes }) => logIndexes.at(logIndexes.countBelow(logIndex)) === logIndex)
       : this.#log.branchNamed(replicaId);
-    const places = branch?.places;
+    const logIndexes = branch?.logIndexes;
     // Answers ask for one place after another, each several times.
-    if (places?.at(this.#lastSequence) !== place && places?.at(++this.#lastSequence) !== place)
-      this.#lastSequence = places?.countBelow(place) ?? 0;
+    if (logIndexes?.at(this.#lastSequence) !== logIndex && logIndexes?.at(++this.#lastSequence) !== logIndex)
+      this.#lastSequence = logIndexes?.countBelow(logIndex) ?? 0;
     const sequence = (branch?.base ?? 0) + this.#lastSequence;
     return { replicaId, incarnation, sequence, length: sizeUnit << (entry % sizeClasses) };
   }
@@ -210,19 +214,19 @@ export class BatchIndex implements Shelf {
     this.#reserve(size);
     this.fill({ from, to: size }, reader.bytes(6 * (size - from)));
     // With spare room, or the first key would copy them all.
-    const places = logs.map(({ count }) => new Uint32Array(count + (count >> 8)));
+    const logIndexes = logs.map(({ count }) => new Uint32Array(count + (count >> 8)));
     const counts = new Uint32Array(logs.length);
-    for (let place = 0; place < size;) {
+    for (let logIndex = 0; logIndex < size;) {
       const head = reader.varUint(2 * sizeClasses * logs.length - 1);
       const log = Math.floor((head >> 1) / sizeClasses);
-      const end = place + (head % 2 === 0 ? 1 : reader.varUint(size - place));
-      counts[log] = fillRange(places[log] as Uint32Array, counts[log] as number, place, end);
+      const end = logIndex + (head % 2 === 0 ? 1 : reader.varUint(size - logIndex));
+      counts[log] = fillRange(logIndexes[log] as Uint32Array, counts[log] as number, logIndex, end);
       // `fill` costs more than it saves for a single batch, which is the rule while several type.
-      if (head % 2 === 0) this.#entries[place] = head >> 1;
-      else this.#entries.fill(head >> 1, place, end);
-      place = end;
+      if (head % 2 === 0) this.#entries[logIndex] = head >> 1;
+      else this.#entries.fill(head >> 1, logIndex, end);
+      logIndex = end;
     }
-    return places.map((numbers, log) => new Numbers(numbers, counts[log]));
+    return logIndexes.map((numbers, log) => new Numbers(numbers, counts[log]));
   }
 
   #addLog(log: Log): number {

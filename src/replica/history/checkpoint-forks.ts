@@ -9,13 +9,13 @@ interface StoredBranch {
   readonly name: ReplicaId;
   readonly author: ReplicaId;
   readonly parent: ReplicaId;
-  readonly places: Numbers;
+  readonly logIndexes: Numbers;
 }
 
 export interface StoredForks {
   /** Without the stems, and each after its parent. */
   readonly branches: readonly StoredBranch[];
-  readonly steps: readonly { readonly place: number; readonly past: readonly ReplicaId[] }[];
+  readonly steps: readonly { readonly logIndex: number; readonly past: readonly ReplicaId[] }[];
 }
 
 export const noForks: StoredForks = { branches: [], steps: [] };
@@ -23,19 +23,19 @@ export const noForks: StoredForks = { branches: [], steps: [] };
 export function writeForks(writer: Writer, log: BatchLog): void {
   const branches = [...log.forked.keys()].flatMap(author => log.branchesOf(author).slice(1));
   writer.varUint(branches.length);
-  for (const { name, author, parent, places } of branches) {
+  for (const { name, author, parent, logIndexes } of branches) {
     writer
       .id(name)
       .id(author)
       .id(parent?.name ?? author)
-      .varUint(places.length);
-    for (let at = 0, last = 0; at < places.length; last = places.at(at++) as number)
-      writer.varUint((places.at(at) as number) - last);
+      .varUint(logIndexes.length);
+    for (let at = 0, last = 0; at < logIndexes.length; last = logIndexes.at(at++) as number)
+      writer.varUint((logIndexes.at(at) as number) - last);
   }
   const steps = log.pasts.save();
   writer.varUint(steps.length);
-  for (const { place, past } of steps) {
-    writer.varUint(place).varUint(past.size);
+  for (const { logIndex, past } of steps) {
+    writer.varUint(logIndex).varUint(past.size);
     for (const { name } of past) writer.id(name);
   }
 }
@@ -43,20 +43,20 @@ export function writeForks(writer: Writer, log: BatchLog): void {
 export function readForks(reader: Reader): StoredForks {
   const readName = () => reader.id(idBytes) as ReplicaId;
   const readPlaces = (): Numbers => {
-    const places = new Numbers();
-    for (let left = reader.varUint(reader.left), place = 0; left > 0; left--)
-      places.push((place += reader.varUint()));
-    return places;
+    const logIndexes = new Numbers();
+    for (let left = reader.varUint(reader.left), logIndex = 0; left > 0; left--)
+      logIndexes.push((logIndex += reader.varUint()));
+    return logIndexes;
   };
   return {
     branches: readSome(reader, clockEntriesMax, () => ({
       name: readName(),
       author: readName(),
       parent: readName(),
-      places: readPlaces(),
+      logIndexes: readPlaces(),
     })),
     steps: readSome(reader, reader.left, () => ({
-      place: reader.varUint(),
+      logIndex: reader.varUint(),
       past: readSome(reader, clockEntriesMax, readName),
     })),
   };

@@ -11,7 +11,7 @@ import { decodeBatch, type Batch } from '../../sync/batch.ts';
 import type { Branch } from '../../sync/branches.ts';
 import { decodeSpaceState } from '../disk/decode-snapshot.ts';
 import { encodeSpaceState, type SpaceState } from '../disk/snapshot.ts';
-import type { Parts } from '../wiring.ts';
+import type { Wiring } from '../wiring.ts';
 import { blockKeyBytes, type BatchIndex } from './batch-index.ts';
 import { noForks, readForks, writeForks } from './checkpoint-forks.ts';
 import { checkpointVersion } from './history.ts';
@@ -31,7 +31,7 @@ export interface CheckpointExtras {
 
 /** Locks, names, seals, and whatever a later version may add. */
 export const isRecord = ({ body }: Batch): boolean =>
-  body.type === 'certificate' ? body.seals !== undefined : body.type !== 'operations';
+  body.type === 'certificate' ? body.closes !== undefined : body.type !== 'operations';
 
 const versionWithBlocks = 4;
 const versionWithForks = 5;
@@ -51,11 +51,11 @@ function writeBlocks(writer: Writer, index: BatchIndex, records: readonly Batch[
   writer.varUint(index.blocks.length);
   for (const { key, from, to } of index.blocks) writer.id(key).varUint(to - from);
   const sealed = records
-    .flatMap(({ body }) => (body.type === 'certificate' ? (body.seals ?? []) : []))
-    .map(id => ({ id, place: index.placeOf(id) ?? Infinity }))
-    .filter(({ place }) => place < index.blocksEnd);
+    .flatMap(({ body }) => (body.type === 'certificate' ? (body.closes ?? []) : []))
+    .map(id => ({ id, logIndex: index.logIndexOf(id) ?? Infinity }))
+    .filter(({ logIndex }) => logIndex < index.blocksEnd);
   writer.varUint(sealed.length);
-  for (const { id, place } of sealed) writer.id(id).varUint(place);
+  for (const { id, logIndex } of sealed) writer.id(id).varUint(logIndex);
 }
 
 function readBlocks(reader: Reader, index: BatchIndex): void {
@@ -98,14 +98,14 @@ export function encodeCheckpoint(
  * away. The caller must check that its batches count under the replica's key. `blocks`: by key, if they were read.
  */
 export function restoreCheckpoint(
-  parts: Parts,
+  wiring: Wiring,
   bytes: Uint8Array,
   extras: CheckpointExtras,
   blocks?: ReadonlyMap<string, Uint8Array | undefined>,
 ): SpaceState | undefined {
-  const { config, log, delivery, devices, writeQueue } = parts;
+  const { config, log, delivery, devices, writeQueue } = wiring;
   const { index } = extras;
-  const read = decode(bytes, reader => readCheckpoint(parts, reader, extras));
+  const read = decode(bytes, reader => readCheckpoint(wiring, reader, extras));
   if (!read.ok) return undefined;
   const { state, stems, forks } = read.value;
   if (blocks && index.blocks.every(block => index.fill(block, blocks.get(block.key)))) index.loadedFrom = 0;
@@ -114,31 +114,32 @@ export function restoreCheckpoint(
 
   for (const record of extras.records) config.gate?.note(record);
   const tails = new Map(state.logs.map(({ replicaId, id, nextCounter }) => [replicaId, { id, nextCounter }]));
-  for (const { name, places } of stems) log.resume(name, places, tails.get(name));
-  for (const { name, places, parent } of forks.branches) log.resume(name, places, tails.get(name), parent);
+  for (const { name, logIndexes } of stems) log.resume(name, logIndexes, tails.get(name));
+  for (const { name, logIndexes, parent } of forks.branches)
+    log.resume(name, logIndexes, tails.get(name), parent);
   for (const { replicaId: name, id, deviceKey } of state.logs) {
-    const { author, base, places } = log.branchNamed(name) as Branch;
-    index.pinned.set(id, places.at(-1) as number);
+    const { author, base, logIndexes } = log.branchNamed(name) as Branch;
+    index.pinned.set(id, logIndexes.at(-1) as number);
     devices.certify(author, deviceKey);
     devices.branched(author, name, base);
   }
   for (const id of state.frontier) for (const heads of [log.frontier, writeQueue.heads]) heads.add(id);
-  log.delivered.useShelf(extras.index);
+  log.delivered.useStoredIndex(extras.index);
   log.delivered.putBack(extras.records);
   if (forks.branches.length > 0)
     log.pasts.restore(
-      forks.steps.map(({ place, past }) => ({
-        place,
+      forks.steps.map(({ logIndex, past }) => ({
+        logIndex,
         past: new Set(past.flatMap(name => log.branchNamed(name) ?? [])),
       })),
     );
   for (const record of extras.records) {
-    log.seals.note(record);
-    parts.admission.found(record);
+    log.closedLogs.note(record);
+    wiring.admission.found(record);
   }
   writeQueue.holdsAll(log.clock);
-  parts.stamps.observe(state.stamp, config.clock.wallMs());
-  parts.commits.snapshots.resumed(log.clock);
+  wiring.hybridClock.observe(state.stamp, config.clock.wallMs());
+  wiring.commits.snapshots.resumed(log.clock);
   delivery.documents.goOnAt(log.tailOf(config.replicaId)?.nextCounter ?? 0);
   return state;
 }
@@ -160,7 +161,7 @@ export function readingListOf(checkpoint: Uint8Array) {
 }
 
 function readCheckpoint(
-  { config }: Parts,
+  { config }: Wiring,
   reader: Reader,
   { index, segments, records, caches }: CheckpointExtras,
 ) {
@@ -178,18 +179,18 @@ function readCheckpoint(
     const replicaId = reader.id(idBytes) as ReplicaId;
     const count = forks.branches
       .filter(({ author }) => author === replicaId)
-      .reduce((sum, { places }) => sum + places.length, counts.get(replicaId) ?? 0);
+      .reduce((sum, { logIndexes }) => sum + logIndexes.length, counts.get(replicaId) ?? 0);
     return { replicaId, incarnation: reader.varUint(counterMax), count };
   });
-  const stems = index.read(reader, logs).map((places, at) => {
+  const stems = index.read(reader, logs).map((logIndexes, at) => {
     const { replicaId: name, count } = logs[at] as (typeof logs)[number];
-    if (places.length !== count) reader.fail('the index does not match the logs');
+    if (logIndexes.length !== count) reader.fail('the index does not match the logs');
     // A stem is delivered before any of its branches.
-    if (count !== counts.get(name)) places.cut(counts.get(name) ?? 0);
-    return { name, places };
+    if (count !== counts.get(name)) logIndexes.cut(counts.get(name) ?? 0);
+    return { name, logIndexes };
   });
   const names = new Set(
-    [...stems, ...forks.branches].flatMap(({ name, places }) => (places.length > 0 ? name : [])),
+    [...stems, ...forks.branches].flatMap(({ name, logIndexes }) => (logIndexes.length > 0 ? name : [])),
   );
   if (ends.length !== names.size || !ends.every(({ replicaId }) => names.delete(replicaId)))
     reader.fail('the index does not match the logs');

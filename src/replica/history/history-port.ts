@@ -8,14 +8,14 @@ import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import type { DamagedRecord, StoredSpace } from '../../storage/store.ts';
 import type { BatchLog } from '../../sync/batch-log.ts';
 import type { Batch } from '../../sync/batch.ts';
-import type { DeliveryOrder, Shelf, Known } from '../../sync/delivery-order.ts';
+import type { DeliveryOrder, StoredIndex, Known } from '../../sync/delivery-order.ts';
 import { namedBy } from '../../sync/access/aside.ts';
 import type { ReplicaConfig } from '../config.ts';
 import type { SpaceState } from '../disk/snapshot.ts';
 import type { WriteQueue } from '../disk/write-queue.ts';
 import type { Documents } from '../documents/documents.ts';
 import type { Inbox } from '../log/inbox.ts';
-import type { Parts } from '../wiring.ts';
+import type { Wiring } from '../wiring.ts';
 import type { Devices } from '../peers/devices.ts';
 import type { Link } from '../peers/peers.ts';
 import { planAdoption, shareCheckpoint } from './adopt-checkpoint.ts';
@@ -28,7 +28,7 @@ type LogView = Omit<
   BatchLog,
   'admit' | 'append' | 'load' | 'resume' | 'release' | 'recheckWaiting' | 'delivered'
 > & {
-  readonly delivered: Omit<DeliveryOrder, 'push' | 'useShelf' | 'extendToShelf'>;
+  readonly delivered: Omit<DeliveryOrder, 'push' | 'useStoredIndex' | 'extendToStoredIndex'>;
 };
 
 export class HistoryPort {
@@ -39,31 +39,31 @@ export class HistoryPort {
     readonly durable: ReadonlyVectorClock;
   };
   readonly inbox: Pick<Inbox, 'isIdle' | 'deferPack'> & { readonly packs: Readonly<Inbox['packs']> };
-  readonly #parts: Parts;
+  readonly #wiring: Wiring;
 
-  constructor(parts: Parts) {
-    this.#parts = parts;
-    this.config = parts.config;
-    this.log = parts.log;
-    this.devices = parts.devices;
-    this.writeQueue = parts.writeQueue;
-    this.inbox = parts.inbox;
+  constructor(wiring: Wiring) {
+    this.#wiring = wiring;
+    this.config = wiring.config;
+    this.log = wiring.log;
+    this.devices = wiring.devices;
+    this.writeQueue = wiring.writeQueue;
+    this.inbox = wiring.inbox;
   }
 
   // ── Opening ───────────────────────────────────────────────────────────────────────────────────────────────
 
   /** False while the log behind a snapshot is being read. */
   get isLogRead(): boolean {
-    return !this.#parts.loader.isReading;
+    return !this.#wiring.loader.isReading;
   }
   /** Called once, while memory has every batch. `index` is empty. */
-  attach(history: History, index: Shelf): void {
-    const { log, writeQueue } = this.#parts;
-    assert(this.#parts.history === undefined, 'a replica has one history');
-    log.delivered.useShelf(index);
+  attach(history: History, index: StoredIndex): void {
+    const { log, writeQueue } = this.#wiring;
+    assert(this.#wiring.history === undefined, 'a replica has one history');
+    log.delivered.useStoredIndex(index);
     const storedCount = log.delivered.length - writeQueue.unkeptCount;
     for (const batch of log.delivered.inMemory().slice(0, storedCount)) history.stored(batch);
-    this.#parts.history = history;
+    this.#wiring.history = history;
     // The snapshot of a short log is no checkpoint.
     this.renewCheckpoint();
   }
@@ -74,7 +74,7 @@ export class HistoryPort {
     extras: CheckpointExtras,
     blocks?: ReadonlyMap<string, Uint8Array | undefined>,
   ): SpaceState | undefined {
-    return restoreCheckpoint(this.#parts, bytes, extras, blocks);
+    return restoreCheckpoint(this.#wiring, bytes, extras, blocks);
   }
 
   /**
@@ -82,7 +82,7 @@ export class HistoryPort {
    * that state off: the replica must then be thrown away.
    */
   replay(stored: StoredSpace, packed: readonly Batch[], restored?: SpaceState): boolean {
-    const { admission, config, loader, log } = this.#parts;
+    const { admission, config, loader, log } = this.#wiring;
     const isFresh = (batch: Batch): boolean => !log.has(batch.id, batch);
     const fresh = packed.filter(isFresh);
     for (const batch of fresh) admission.found(batch);
@@ -103,14 +103,14 @@ export class HistoryPort {
 
   /** See `adopt-checkpoint.ts`. */
   shareCheckpoint(extras: CheckpointExtras): SharedCheckpoint | undefined {
-    return shareCheckpoint(this.#parts, extras);
+    return shareCheckpoint(this.#wiring, extras);
   }
   planAdoption(shared: SharedCheckpoint, extras: CheckpointExtras): ReturnType<typeof planAdoption> {
-    return planAdoption(this.#parts, shared, extras);
+    return planAdoption(this.#wiring, shared, extras);
   }
   /** What has waited for the logs of an adopted checkpoint goes on. */
   adopted(): void {
-    const { admission, delivery } = this.#parts;
+    const { admission, delivery } = this.#wiring;
     admission.release();
     this.releaseWaiting();
     for (const { peer, clock } of this.links()) if (peer !== undefined) delivery.acknowledged(peer, clock);
@@ -122,7 +122,7 @@ export class HistoryPort {
 
   /** Empty, to replay the log into. */
   newDocuments(): Documents {
-    return this.#parts.delivery.newDocuments();
+    return this.#wiring.delivery.newDocuments();
   }
 
   // ── The log ───────────────────────────────────────────────────────────────────────────────────────────────
@@ -134,78 +134,78 @@ export class HistoryPort {
   }
   /** False while the replica shows a snapshot that its log has not confirmed. */
   get isVerified(): boolean {
-    return (this.#parts.loader.snapshotProof?.verification.type ?? 'verified') === 'verified';
+    return (this.#wiring.loader.snapshotProof?.verification.type ?? 'verified') === 'verified';
   }
 
   /** Applies the lock records among these. */
-  takeRecords(batches: readonly Uint8Array[]): void {
-    this.#parts.takeRecords(batches);
+  ingestRecords(batches: readonly Uint8Array[]): void {
+    this.#wiring.ingestRecords(batches);
   }
   /** A signature must have proved the batch. */
   admit(batch: Batch, from: ReplicaId): void {
-    this.#parts.admission.admit({ batch, from });
+    this.#wiring.admission.admit({ batch, from });
   }
   /** The oldest pack of the inbox has been taken or refused. */
   finishPack(): void {
-    this.#parts.inbox.packs.shift();
-    this.#parts.peerNetwork?.exchange.verifiedSome();
+    this.#wiring.inbox.packs.shift();
+    this.#wiring.peerNetwork?.exchange.verifiedSome();
   }
   /** Delivers what has waited for old batches, or for their ids. */
   releaseWaiting(): void {
-    this.#parts.log.recheckWaiting();
-    this.#parts.delivery.release();
+    this.#wiring.log.recheckWaiting();
+    this.#wiring.delivery.release();
   }
   refuse(reason: string, from: ReplicaId | undefined): void {
-    this.#parts.output.refuse(reason, from);
+    this.#wiring.output.refuse(reason, from);
   }
 
   // ── The disk ──────────────────────────────────────────────────────────────────────────────────────────────
 
   /** Queues a checkpoint, if one is due. */
   checkpoint(extras: CheckpointExtras, isClosing: boolean): void {
-    const { commits, delivery, config } = this.#parts;
+    const { commits, delivery, config } = this.#wiring;
     if (config.gate?.hasErased(extras.index.logs, this.log) === true) return;
     commits.snapshots.tick(delivery.documents, config.clock.monotonicMs(), isClosing, state =>
-      encodeCheckpoint(state, extras, this.#parts.log),
+      encodeCheckpoint(state, extras, this.#wiring.log),
     );
   }
   /** Makes the next checkpoint due, although the log may not have grown. */
   renewCheckpoint(): void {
-    this.#parts.commits.snapshots.lost();
+    this.#wiring.commits.snapshots.lost();
   }
   /** Stores a delivered batch again. */
   rewrite(batch: Batch): void {
-    this.#parts.writeQueue.rewrite(batch, this.config.clock.monotonicMs());
+    this.#wiring.writeQueue.rewrite(batch, this.config.clock.monotonicMs());
   }
   /** Stores a damaged head or checkpoint again. */
   repair(record: DamagedRecord): void {
-    if (record.kind === 'head') this.#parts.own.rewriteHead(record.replicaId);
+    if (record.kind === 'head') this.#wiring.ownLog.rewriteHead(record.replicaId);
     if (record.kind === 'snapshot') this.renewCheckpoint();
   }
 
   // ── Peers ─────────────────────────────────────────────────────────────────────────────────────────────────
 
   links(): Link[] {
-    return [...(this.#parts.peerNetwork?.exchange.linkTable.upByPeer.values() ?? [])];
+    return [...(this.#wiring.peerNetwork?.exchange.linkTable.upByPeer.values() ?? [])];
   }
-  takesPacks({ peer }: Link): boolean {
-    return peer !== undefined && this.#parts.peerNetwork?.presence.fieldOf(peer, 'packs') === true;
+  acceptsPacks({ peer }: Link): boolean {
+    return peer !== undefined && this.#wiring.peerNetwork?.presence.fieldOf(peer, 'packs') === true;
   }
   wantsCheckpoint({ peer }: Link): boolean {
     return (
-      peer !== undefined && this.#parts.peerNetwork?.presence.fieldOf(peer, wantsCheckpointField) === true
+      peer !== undefined && this.#wiring.peerNetwork?.presence.fieldOf(peer, wantsCheckpointField) === true
     );
   }
   send({ linkId }: Link, bytes: Uint8Array): void {
-    this.#parts.output.emit({ type: 'send', linkId, lane: 'data', bytes });
+    this.#wiring.output.emit({ type: 'send', linkId, lane: 'data', bytes });
   }
   /** The disk now has the signatures of these batches too. */
   acknowledge(batches: readonly Batch[]): void {
-    this.#parts.peerNetwork?.exchange.keptOthers(batches);
+    this.#wiring.peerNetwork?.exchange.storedOthers(batches);
   }
   /** No later batch can reach this peer, and our name is the only other text that it shows. */
   askToUpdate(link: Link): void {
-    const { carets, peerNetwork } = this.#parts;
+    const { carets, peerNetwork } = this.#wiring;
     if (link.presence !== undefined || peerNetwork === undefined) return;
     link.presence = { name: 'Reload to update' };
     peerNetwork.presence.set(carets.own);

@@ -52,7 +52,7 @@ export type SignatureSource = (run: readonly Batch[]) => Promise<Uint8Array | un
 export interface History {
   readonly summary: DiskSummary;
   /** Defined while the replica runs on a shared checkpoint whose history it has not verified. */
-  readonly promised: { readonly verification: Verification; answerEnded(link: Link): void } | undefined;
+  readonly unverified: { readonly verification: Verification; answerEnded(link: Link): void } | undefined;
   /** The pieces of a signed checkpoint for a guest. None if this replica cannot make one now, or `accepts` refuses its clock. */
   share(accepts?: (clock: ReadonlyVectorClock) => boolean): Promise<Uint8Array[]>;
   /** `longLogBatches`, or less in a simulation. */
@@ -79,17 +79,17 @@ export interface History {
   /** As `Replica.readFurther`. */
   readFurther(): boolean;
   /** Reads the first of these places, at least one and a few megabytes at most. A lost batch is undefined. */
-  readSome(places: readonly number[]): Promise<(Batch | undefined)[]>;
+  readSome(logIndexes: readonly number[]): Promise<(Batch | undefined)[]>;
   readonly segments: Segments;
   /** Whether a log can fork at this place now. If not, that is prepared, and waiting batches are released then. */
-  prepareFork(place: number): boolean;
+  prepareFork(logIndex: number): boolean;
   /** `prepareFork` is at work, and the disk has not failed it. */
   readonly isPreparingFork: boolean;
   /** What `prepareFork` has replayed. Memory has all later batches. */
   readonly forkPrefix: Prefix | undefined;
   tick(isClosing?: boolean): void;
   /** Sends the stored batches at these ascending places, and calls `given` if all of them have left. */
-  give(link: Link, places: readonly number[], given: () => void): void;
+  give(link: Link, logIndexes: readonly number[], given: () => void): void;
   message(link: Link, bytes: Uint8Array): void;
   /** Signed batches and packs that hold `batches`. By default it packs only in a compacted space. */
   itemsOf(batches: readonly Batch[], packs?: boolean): Item[];

@@ -40,13 +40,13 @@ function after(author: number, previous: Batch | undefined, firstCounter: number
  */
 function written(count: number) {
   const log: BatchLog = new BatchLog(nobleCrypto, {
-    holdsBack: (_, forkPlace) => forkPlace !== undefined && !log.delivered.isWhole,
+    holdsBack: (_, forkIndex) => forkIndex !== undefined && !log.delivered.isWhole,
   });
   const index = new BatchIndex(
     log,
     Uint8Array.from({ length: indexKeyBytes }, (_, n) => n ** 2 + 7 * n + 1),
   );
-  log.delivered.useShelf(index);
+  log.delivered.useStoredIndex(index);
   const batches: Batch[] = [];
   const last = new Map<number, Batch>();
   for (let n = 0; n < count; n++) {
@@ -62,12 +62,12 @@ function written(count: number) {
 
 /** Everything that one can ask a log. */
 const saidBy = (log: BatchLog, batches: readonly Batch[]) =>
-  batches.map(({ id, replicaId, sequence, bytes }, place) => [
-    log.placeOf(id),
-    ...[log.find(id)!, log.at(place)].map(known => ({ ...known, length: known.length >= bytes.length })),
-    log.nameAt(place),
+  batches.map(({ id, replicaId, sequence, bytes }, logIndex) => [
+    log.logIndexOf(id),
+    ...[log.find(id)!, log.at(logIndex)].map(known => ({ ...known, length: known.length >= bytes.length })),
+    log.nameAt(logIndex),
     log.isTip(id),
-    log.placeIn(replicaId, sequence),
+    log.logIndexIn(replicaId, sequence),
     log.countBeyond(new Map([[replicaId, sequence]])),
     log.firstBeyond(new Map([[replicaId, sequence]])),
   ]);
@@ -79,7 +79,9 @@ test(
     const { log, batches } = written(3000);
     const before = saidBy(log, batches);
     log.delivered.letGo(2900);
-    expect([...log.delivered]).toEqual(batches.map((batch, place) => (place < 2900 ? undefined : batch)));
+    expect([...log.delivered]).toEqual(
+      batches.map((batch, logIndex) => (logIndex < 2900 ? undefined : batch)),
+    );
     expect(saidBy(log, batches)).toEqual(before);
     log.delivered.putBack(batches.slice(0, 2900).reverse());
     expect(log.delivered.isWhole).toBe(true);

@@ -28,7 +28,7 @@ const logsMax = 2 ** 16 / sizeClasses;
 const pieceBytes = 512 * 1024;
 const piecesMax = 12;
 /** Tabs take the lowest free slot. */
-const slotsTried = 64;
+const tabIndexesTried = 64;
 
 export interface SharedCheckpoint {
   /** Its logs are in the order of their first batches, and its writer has signed it. */
@@ -84,14 +84,14 @@ export function decodeShared(crypto: Crypto, spaceId: SpaceId, bytes: Uint8Array
     // Batches are verified with these keys, and then stored for good.
     const incarnations = logs.map(({ replicaId, deviceKey }) => {
       const incarnation = reader.varUint(counterMax);
-      const isOwner = span(0, slotsTried).some(
-        slot => replicaIdOf(crypto, deviceKey, spaceId, slot, incarnation) === replicaId,
+      const isOwner = span(0, tabIndexesTried).some(
+        tabIndex => replicaIdOf(crypto, deviceKey, spaceId, tabIndex, incarnation) === replicaId,
       );
       return isOwner && !isWeakKey(deviceKey) ? incarnation : reader.fail('a log has another key');
     });
     const length = reader.varUint(3 * batchesMax);
-    const stretches = inflate(reader.varBytes(reader.left), length) ?? reader.fail('damaged order');
-    const order = readOrder(new Reader(stretches), logs);
+    const ranges = inflate(reader.varBytes(reader.left), length) ?? reader.fail('damaged order');
+    const order = readOrder(new Reader(ranges), logs);
     const records = readSome(reader, reader.left, () => {
       const record = decodeBatch(crypto, reader.varBytes(reader.left).slice());
       if (!record.ok) reader.fail(record.reason);
@@ -109,14 +109,14 @@ function readOrder(reader: Reader, logs: readonly LogEnd[]): Uint16Array {
   const size = left.reduce((sum, count) => sum + count, 0);
   if (size > batchesMax) reader.fail('too many batches');
   const order = new Uint16Array(size);
-  for (let place = 0; place < size;) {
+  for (let logIndex = 0; logIndex < size;) {
     const head = reader.varUint(2 * sizeClasses * logs.length - 1);
     const log = Math.floor((head >> 1) / sizeClasses);
     const count = head % 2 === 0 ? 1 : reader.varUint(size);
     if (count > (left[log] as number)) reader.fail('the order does not match the logs');
     left[log] = (left[log] as number) - count;
-    if (count === 1) order[place++] = head >> 1;
-    else order.fill(head >> 1, place, (place += count));
+    if (count === 1) order[logIndex++] = head >> 1;
+    else order.fill(head >> 1, logIndex, (logIndex += count));
   }
   reader.end();
   return order;

@@ -23,7 +23,7 @@ export interface SummaryContext {
   readonly directory: PackDirectory;
   readonly isCompacted: () => boolean;
   /** For each log with promised batches, the first of them. */
-  readonly promisedFrom: () => ReadonlyVectorClock | undefined;
+  readonly unverifiedFrom: () => ReadonlyVectorClock | undefined;
   /** Packs are adding to the log, or its index is still loading. */
   readonly isReceiving: () => boolean;
   /** A linked peer compares Merkle roots only. */
@@ -100,8 +100,14 @@ export class Summary implements DiskSummary {
   }
 
   get #current() {
-    const { port, directory, isCompacted, promisedFrom } = this.#context;
-    const key = [this.count, port.log.splits, directory.version, isCompacted(), promisedFrom()?.size].join();
+    const { port, directory, isCompacted, unverifiedFrom } = this.#context;
+    const key = [
+      this.count,
+      port.log.splits,
+      directory.version,
+      isCompacted(),
+      unverifiedFrom()?.size,
+    ].join();
     if (this.#cache?.key !== key) {
       const root = port.config.crypto.hashParts(
         'peerloom/heads',
@@ -118,11 +124,11 @@ export class Summary implements DiskSummary {
 
   /** Each log up to its first pack that lacks signatures, or its first promised batch. */
   #signedClock(): ReadonlyVectorClock {
-    const { port, directory, isCompacted, promisedFrom } = this.#context;
+    const { port, directory, isCompacted, unverifiedFrom } = this.#context;
     const { durable } = port.writeQueue;
     const unsigned = isCompacted() ? [] : [...directory.unsigned, ...directory.damagedUnsigned];
-    if (unsigned.length === 0 && promisedFrom() === undefined) return durable;
-    const ends = new Map(promisedFrom());
+    if (unsigned.length === 0 && unverifiedFrom() === undefined) return durable;
+    const ends = new Map(unverifiedFrom());
     for (const key of unsigned)
       for (const { replicaId, from } of directory.packs.get(key) ?? rangesOf(key))
         ends.set(replicaId, Math.min(from, ends.get(replicaId) ?? Infinity));

@@ -18,7 +18,7 @@ import { decodePack, proofsIn } from '../../sync/packs/pack.ts';
 import { type LogEnd, encodeSpaceState } from '../disk/snapshot.ts';
 import type { DocumentEngine } from '../documents/document-engine.ts';
 import { Documents } from '../documents/documents.ts';
-import type { PromisedRange } from './adopt-checkpoint.ts';
+import type { UnverifiedRange } from './adopt-checkpoint.ts';
 import { BatchIndex, sizeClasses } from './batch-index.ts';
 import { isRecord } from './checkpoint.ts';
 import { type SharedCheckpoint, decodeShared } from './shared-checkpoint.ts';
@@ -28,7 +28,7 @@ export interface VerifierSetup {
   readonly checkpoint: Uint8Array;
   readonly generation: number;
   readonly indexKey: Uint8Array;
-  readonly held: PromisedRange['held'];
+  readonly held: UnverifiedRange['held'];
 }
 
 export type Verdict =
@@ -63,7 +63,7 @@ export class Verifier {
   readonly #log: BatchLog;
   readonly #index: BatchIndex;
   /** Of the promised batches only. */
-  readonly #promised: BatchIndex;
+  readonly #unverified: BatchIndex;
   readonly #documents: Documents;
   readonly #records: BatchId[] = [];
   /** By the hash of a pack. */
@@ -77,15 +77,15 @@ export class Verifier {
     assert(shared.ok, 'an adopted checkpoint can be decoded');
     const log = new BatchLog(nobleCrypto, {
       isRoot: batch => batch.sequence === 0 && generationOf(batch) < generation,
-      holdsBack: (_, forkPlace) => forkPlace !== undefined,
+      holdsBack: (_, forkIndex) => forkIndex !== undefined,
     });
     this.#setup = setup;
     this.#shared = shared.value;
     this.#log = log;
     this.#index = new BatchIndex(log, indexKey);
-    this.#promised = new BatchIndex(log, indexKey);
+    this.#unverified = new BatchIndex(log, indexKey);
     this.#ahead = new Map(shared.value.state.logs.map(({ replicaId }) => [replicaId, new Map()]));
-    log.delivered.useShelf(this.#index);
+    log.delivered.useStoredIndex(this.#index);
     this.#documents = new Documents(
       '0'.repeat(32) as ReplicaId,
       engine,
@@ -126,7 +126,7 @@ export class Verifier {
     if (state.logs.some(({ replicaId, id }) => log.tailOf(replicaId)?.id !== id))
       return { type: 'other-history' };
     return this.#isAsClaimed()
-      ? { type: 'true', fingerprints: this.#promised.fingerprints(0, this.#promised.size) }
+      ? { type: 'true', fingerprints: this.#unverified.fingerprints(0, this.#unverified.size) }
       : { type: 'false' };
   }
 
@@ -134,7 +134,7 @@ export class Verifier {
     if (this.#log.admit(batch, ignore) !== 'delivered') return false;
     const held = this.#setup.held.get(batch.replicaId);
     this.#index.add(batch);
-    if (batch.sequence >= (held?.count ?? 0)) this.#promised.add(batch);
+    if (batch.sequence >= (held?.count ?? 0)) this.#unverified.add(batch);
     if (isRecord(batch)) this.#records.push(batch.id);
     this.#documents.apply(batch, ignore, ignore);
     return held?.count !== batch.sequence + 1 || held.id === batch.id;
@@ -156,7 +156,7 @@ export class Verifier {
         encodeSpaceState(replayed),
         encodeSpaceState({ ...state, frontier: state.frontier.toSorted() }),
       ) &&
-      order.every((entry, place) => entry === entries[place]) &&
+      order.every((entry, logIndex) => entry === entries[logIndex]) &&
       records.map(({ id }) => id).join() === this.#records.join()
     );
   }

@@ -46,8 +46,8 @@ export function windowOf(
   /** Those of them that may be concurrent with one. */
   const open = new Set(since.frontier);
   const window: Batch[] = [];
-  for (let place = delivered.length - 1; place >= 0 && unseen.size + open.size > 0; place--) {
-    const batch = delivered.at(place);
+  for (let logIndex = delivered.length - 1; logIndex >= 0 && unseen.size + open.size > 0; logIndex--) {
+    const batch = delivered.at(logIndex);
     if (batch === undefined) return undefined;
     const { id } = batch;
     const mask = (knownBy.get(id) ?? 0n) | (bits.get(id) ?? 0n);
@@ -81,8 +81,8 @@ function newBatches(
     0,
   );
   const fresh: Batch[] = [];
-  for (let place = delivered.length - 1; place >= 0 && fresh.length < count; place--) {
-    const batch = delivered.at(place);
+  for (let logIndex = delivered.length - 1; logIndex >= 0 && fresh.length < count; logIndex--) {
+    const batch = delivered.at(logIndex);
     if (batch === undefined) return undefined;
     if (batch.sequence >= (before.get(names.nameOf(batch)) ?? 0)) fresh.push(batch);
   }

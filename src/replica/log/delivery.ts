@@ -32,10 +32,10 @@ export interface DeliveryContext {
   readonly config: ReplicaConfig;
   readonly output: Output;
   readonly log: BatchLog;
-  readonly own: OwnLog;
+  readonly ownLog: OwnLog;
   readonly devices: Devices;
   readonly writeQueue: WriteQueue;
-  readonly stamps: HybridLogicalClock;
+  readonly hybridClock: HybridLogicalClock;
   readonly carets: Carets;
   peerNetwork(): PeerNetwork | undefined;
   /** The log behind a snapshot is still being read. */
@@ -45,7 +45,7 @@ export interface DeliveryContext {
   /** This log's certificate is here. */
   certified(author: ReplicaId): void;
   /** A log has parted: a snapshot's names no longer match. */
-  parted(): void;
+  forked(): void;
 }
 
 export class Delivery {
@@ -68,12 +68,12 @@ export class Delivery {
 
   /** The documents of a replica that has read nothing yet. */
   newDocuments(): Documents {
-    const { config, log, own, stamps } = this.#context;
+    const { config, log, ownLog, hybridClock } = this.#context;
     return new Documents(
-      own.name,
+      ownLog.name,
       config.documents,
       {
-        stamp: overwritten => stamps.stampOver(overwritten, config.clock.wallMs()),
+        stamp: overwritten => hybridClock.stampOver(overwritten, config.clock.wallMs()),
         forebears: name => log.forebearsOf(name),
       },
       (batch, section) => config.gate?.carriedIn(batch, section, log),
@@ -94,7 +94,7 @@ export class Delivery {
     );
     if (admission === 'delivered' || admission === 'waiting') exchange?.admitted(batch, from);
     this.catchUp();
-    if (admission === 'waiting' && log.isParted(batch)) exchange?.parted(from);
+    if (admission === 'waiting' && log.isForked(batch)) exchange?.forked(from);
     const expected = admission === 'delivered' || admission === 'waiting' || admission === 'known';
     if (!expected) output.refuse(`batch: ${admission}`, from);
   }
@@ -110,12 +110,12 @@ export class Delivery {
 
   #delivered(batch: Batch): void {
     const { replicaId: author, sequence } = batch;
-    const { config, output, log, own, stamps, writeQueue, carets } = this.#context;
+    const { config, output, log, ownLog, hybridClock, writeQueue, carets } = this.#context;
     const { clock } = config;
-    if (!stamps.observe(batch.stamp, clock.wallMs())) output.refusals.add('stamp in the future');
+    if (!hybridClock.observe(batch.stamp, clock.wallMs())) output.refusals.add('stamp in the future');
     this.#named(batch);
     if (isTraced(batch, config)) output.trace({ type: 'batch-delivered', replicaId: author, sequence });
-    own.came(batch);
+    ownLog.came(batch);
     if (batch.pack === undefined) writeQueue.add(batch, clock.monotonicMs());
     else writeQueue.addPacked(batch);
     // The rebuild applies all of them at once, later.
@@ -141,7 +141,7 @@ export class Delivery {
 
   /** A batch that the disk held when the replica began: nobody is told of it. */
   loaded(batch: Batch): void {
-    this.#context.stamps.observe(batch.stamp, this.#context.config.clock.wallMs());
+    this.#context.hybridClock.observe(batch.stamp, this.#context.config.clock.wallMs());
     this.#named(batch);
     if (!this.#isOutdated) this.#replay(this.#documents, batch);
   }
@@ -174,7 +174,7 @@ export class Delivery {
     const exchange = this.#context.peerNetwork()?.exchange;
     this.#context.devices.certify(replicaId, body.deviceKey);
     this.#context.certified(replicaId);
-    if (body.seals !== undefined) exchange?.sealed();
+    if (body.closes !== undefined) exchange?.logClosed();
     // What this replica acknowledged before we knew its device counts from here on.
     const peer = exchange?.linkTable.peers.get(replicaId);
     if (peer !== undefined) this.acknowledged(replicaId, peer.acknowledged);
@@ -200,14 +200,14 @@ export class Delivery {
   /** A log parts: its one clock name now stands for two branches. */
   split(split: Split): void {
     const { author, at, branch } = split;
-    const { output, own, devices, writeQueue } = this.#context;
+    const { output, ownLog, devices, writeQueue } = this.#context;
     this.#isOutdated = true;
     if (this.#context.isReading()) return;
-    this.#context.parted();
+    this.#context.forked();
     writeQueue.split(split);
     devices.split(split);
     devices.branched(author, branch, at);
-    own.split(split);
+    ownLog.split(split);
     this.#context.peerNetwork()?.exchange.split(split);
     output.trace({ type: 'log-forked', replicaId: author, sequence: at });
   }
@@ -224,26 +224,26 @@ export class Delivery {
     const prefix = this.#context.forkPrefix();
     const refusal = prefix && documents.restore(prefix.documents);
     assert(refusal === undefined, 'saved documents can be restored');
-    for (let place = prefix?.count ?? 0; place < log.delivered.length; place++)
-      this.#replay(documents, log.delivered.at(place) as Batch);
+    for (let logIndex = prefix?.count ?? 0; logIndex < log.delivered.length; logIndex++)
+      this.#replay(documents, log.delivered.at(logIndex) as Batch);
     this.replaceDocuments(documents);
   }
 
   /** `later`: delivered batches that `documents` lack. Nothing may be pending. */
   replaceDocuments(documents: Documents, later: readonly Batch[] = []): void {
-    const { output, log, own } = this.#context;
+    const { output, log, ownLog } = this.#context;
     const before = new Map<DocumentId, string>();
     const values = [...this.#documents.documentIds()];
     for (const id of this.#documents.textIds()) before.set(id, this.#documents.text(id).toString());
     for (const batch of later) this.#replay(documents, batch);
-    documents.goOnAt(log.tailOf(own.name)?.nextCounter ?? 0);
+    documents.goOnAt(log.tailOf(ownLog.name)?.nextCounter ?? 0);
     this.#documents = documents;
     for (const id of new Set([...before.keys(), ...documents.textIds()])) {
       const changes = changesBetween(before.get(id) ?? '', documents.text(id).toString());
-      if (changes.length > 0) output.textChanged(id, changes, own.name);
+      if (changes.length > 0) output.textChanged(id, changes, ownLog.name);
     }
     for (const documentId of new Set([...values, ...documents.documentIds()]))
-      output.emit({ type: 'document-changed', documentId, changes: [], author: own.name });
+      output.emit({ type: 'document-changed', documentId, changes: [], author: ownLog.name });
     output.emit({ type: 'presence-changed' });
     output.emit({ type: 'status-changed' });
   }

@@ -9,7 +9,7 @@ test('the first words of a guest come after those of the founder', () => {
   const keys = spaceKeysOf(crypto, new Uint8Array(32).fill(7));
   const idOf = (name: string, isFounder: boolean) => {
     const device = { deviceKey: crypto.sha256(utf8(name)), sealingKey: new Uint8Array(32) };
-    const incarnation = firstIncarnation({ crypto, device, keys, slot: 0 }, isFounder);
+    const incarnation = firstIncarnation({ crypto, device, keys, tabIndex: 0 }, isFounder);
     return replicaIdOf(crypto, device.deviceKey, keys.spaceId, 0, incarnation);
   };
   for (let n = 0; n < 100; n++)

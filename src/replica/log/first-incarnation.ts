@@ -19,12 +19,12 @@ export function firstIncarnation(
     crypto,
     device,
     keys,
-    slot,
-  }: Pick<ReplicaConfig, 'crypto' | 'device' | 'slot'> & { keys: { spaceId: SpaceId } },
+    tabIndex,
+  }: Pick<ReplicaConfig, 'crypto' | 'device' | 'tabIndex'> & { keys: { spaceId: SpaceId } },
   isFounder: boolean,
 ): number {
   const idOf = (incarnation: number) =>
-    replicaIdOf(crypto, device.deviceKey, keys.spaceId, slot, incarnation);
+    replicaIdOf(crypto, device.deviceKey, keys.spaceId, tabIndex, incarnation);
   let chosen = 0;
   let id = idOf(chosen);
   for (let incarnation = 1; incarnation < choices; incarnation++) {

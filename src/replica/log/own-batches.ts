@@ -33,8 +33,8 @@ export interface OwnBatchesContext {
   readonly log: Ends;
   /** The clock name of the log that it goes into: this replica's name, or that of its branch. */
   readonly name: ReplicaId;
-  readonly stamps: HybridLogicalClock;
-  readonly documents: Pick<Documents, 'hasPending' | 'takePending'>;
+  readonly hybridClock: HybridLogicalClock;
+  readonly documents: Pick<Documents, 'hasPending' | 'drainPending'>;
   /** Records to write, before any edit. The one that is written is taken out. */
   readonly records: RecordBody[];
 }
@@ -45,12 +45,12 @@ export interface OwnBatchesContext {
  * a part of it and has no operations: the pending edits wait for a later batch.
  */
 export function closeBatch(context: OwnBatchesContext): Batch | undefined {
-  const { config, log, name, stamps, documents, records } = context;
-  const { keys, crypto, replicaId, device, slot, incarnation, clock } = config;
+  const { config, log, name, hybridClock, documents, records } = context;
+  const { keys, crypto, replicaId, device, tabIndex, incarnation, clock } = config;
   const tail = log.tailOf(name);
   if (tail !== undefined && !documents.hasPending && records.length === 0) return undefined;
   const sealed = config.goesOnFrom === undefined ? undefined : log.tailOf(config.goesOnFrom)?.id;
-  const seals = tail === undefined && sealed !== undefined ? { seals: sealed } : {};
+  const closure = tail === undefined && sealed !== undefined ? { closes: sealed } : {};
   const frontier = log.dependenciesFor(name);
   // Others may have built on it. We name it all the same: then everyone who has the seal has what
   // it seals.
@@ -60,10 +60,10 @@ export function closeBatch(context: OwnBatchesContext): Batch | undefined {
   const joins = frontier.length > batchDependenciesMax;
   const body =
     tail === undefined
-      ? { ...certificateFor(crypto, keys, replicaId, device, slot), ...seals }
+      ? { ...certificateFor(crypto, keys, replicaId, device, tabIndex), ...closure }
       : joins
         ? ({ type: 'operations', firstCounter: tail.nextCounter, sections: [] } as const)
-        : (records.shift() ?? documents.takePending());
+        : (records.shift() ?? documents.drainPending());
   const header: BatchHeader = {
     spaceId: keys.spaceId,
     replicaId,
@@ -71,7 +71,7 @@ export function closeBatch(context: OwnBatchesContext): Batch | undefined {
     sequence: log.clock.get(name) ?? 0,
     previous: tail?.id,
     dependencies: dependencies.sort(),
-    stamp: stamps.stamp(clock.wallMs()),
+    stamp: hybridClock.stamp(clock.wallMs()),
   };
   const { id, unsigned } = encodeUnsigned(crypto, header, body);
   return unsignedBatch(id, header, body, unsigned);

@@ -34,7 +34,7 @@ export interface OwnLogContext {
   readonly output: Output;
   readonly log: BatchLog;
   readonly writeQueue: WriteQueue;
-  readonly stamps: HybridLogicalClock;
+  readonly hybridClock: HybridLogicalClock;
   documents(): Documents;
   /** Stands in for the log while that is being read. */
   resumed(): ResumedLog | undefined;
@@ -42,7 +42,7 @@ export interface OwnLogContext {
   /** A log's first batch says whose log it is. */
   certify(batch: Batch): void;
   /** As `History.prepareFork`. */
-  prepareFork(place: number): boolean;
+  prepareFork(logIndex: number): boolean;
 }
 
 export class OwnLog {
@@ -109,14 +109,14 @@ export class OwnLog {
   }
 
   /** Makes the next batch of what is pending, unless it would have to wait for one that is under way. */
-  grow(): void {
-    const { config, log, writeQueue, stamps, output } = this.#context;
+  appendPending(): void {
+    const { config, log, writeQueue, hybridClock, output } = this.#context;
     if (config.gate?.isReader === true) return;
     const { records } = this;
     const follows = records.length === 0 && writeQueue.canFollow(config.clock.monotonicMs());
-    if ((writeQueue.ownUnkept > 0 && !follows) || this.recovery.isRecovering || !this.#hasPlace) return;
+    if ((writeQueue.ownUnstored > 0 && !follows) || this.recovery.isRecovering || !this.#hasPlace) return;
     const documents = this.#context.documents();
-    const batch = closeBatch({ config, log: this.#ends, name: this.#name, stamps, documents, records });
+    const batch = closeBatch({ config, log: this.#ends, name: this.#name, hybridClock, documents, records });
     if (batch === undefined) return;
     const { id: batchId, sequence, dependencies } = batch;
     const joins = dependencies.length === batchDependenciesMax ? ({ joins: true } as const) : {};
@@ -145,7 +145,7 @@ export class OwnLog {
   }
   /** A batch has come from outside. If it belongs to this log, this disk had lost it. */
   came(batch: Batch): void {
-    if (this.#isOurs(batch)) this.recovery.takeBack(batch.id);
+    if (this.#isOurs(batch)) this.recovery.revertEdit(batch.id);
   }
 
   /**
@@ -164,13 +164,13 @@ export class OwnLog {
    * it. We accept it as our next batch only while nothing of ours waits for that place. And we
    * rename nothing under operations that no batch holds yet.
    */
-  holdsBack({ replicaId, previous }: Batch, forkPlace: number | undefined): boolean {
+  holdsBack({ replicaId, previous }: Batch, forkIndex: number | undefined): boolean {
     const { log, writeQueue } = this.#context;
     const { hasPending } = this.#context.documents();
     // Nor before the documents can be rebuilt under the new names.
-    if (forkPlace !== undefined && (hasPending || !this.#context.prepareFork(forkPlace))) return true;
+    if (forkIndex !== undefined && (hasPending || !this.#context.prepareFork(forkIndex))) return true;
     const goesOnOurs = replicaId === this.#replicaId && previous === log.tailOf(this.#name)?.id;
-    return goesOnOurs && (hasPending || writeQueue.ownUnkept > 0);
+    return goesOnOurs && (hasPending || writeQueue.ownUnstored > 0);
   }
 
   /** A log parts. If it is ours, what was written here takes the name of the branch. */
@@ -200,7 +200,7 @@ export class OwnLog {
     if (isForked) return { type: 'forked', branch: this.#name };
     const last = log.find(head);
     // A later log of this slot took its place while its end could not be read.
-    const isOver = log.seals.isSealed(this.#name);
+    const isOver = log.closedLogs.isClosed(this.#name);
     if (log.isTip(head) && !isOver) return { type: 'whole' };
     return { type: 'lost', beyond: last === undefined ? 0 : count - last.sequence - 1 };
   }

@@ -24,7 +24,7 @@ import type { MerkleTree } from '../../sync/merkle-tree.ts';
 import { coalescedMsMax } from '../disk/write-queue.ts';
 import type { Presence } from './presence.ts';
 import type { Requests } from './requests.ts';
-import type { Comparison } from './anti-entropy.ts';
+import type { AntiEntropy } from './anti-entropy.ts';
 import { AcknowledgementsDue } from './due-messages.ts';
 import type { Link, PeerRecord } from './peers.ts';
 import type { DiskSummary, History } from '../history/history.ts';
@@ -60,11 +60,11 @@ export interface AcknowledgementsContext {
   /** Of those, the ones that no other builds on. */
   readonly heads: ReadonlySet<BatchId>;
   readonly requests: Requests;
-  readonly comparison: Comparison;
+  readonly antiEntropy: AntiEntropy;
   readonly nowMs: () => number;
   readonly send: (link: Link, lane: Lane, message: SyncMessage, routine?: string) => void;
   readonly coalesces: boolean;
-  readonly presence: Pick<Presence, 'takesBundles' | 'fieldOf'>;
+  readonly presence: Pick<Presence, 'acceptsBundles' | 'fieldOf'>;
   readonly trace: (event: TraceEvent) => void;
   readonly acknowledged: (peer: ReplicaId, clock: ReadonlyVectorClock) => void;
 }
@@ -97,11 +97,11 @@ export class Acknowledgements {
 
   tick(nowMs: number): void {
     const { upByPeer } = this.#context;
-    for (const author of this.#due.takeForAuthors(nowMs)) {
+    for (const author of this.#due.drainForAuthors(nowMs)) {
       const link = upByPeer.get(author);
       if (link !== undefined && !this.#piggybacks(author)) this.#sayEntries(link, [author]);
     }
-    const logs = this.#due.takeForAll(nowMs);
+    const logs = this.#due.drainForAll(nowMs);
     if (logs.length === 0) return;
     for (const [peer, link] of upByPeer) if (!this.#piggybacks(peer)) this.#sayEntries(link, logs);
   }
@@ -110,12 +110,12 @@ export class Acknowledgements {
    * The disk has batches of ours. A peer that writes should not be asked for its clock at every
    * heartbeat.
    */
-  keptOwn(): void {
+  storedOwn(): void {
     this.#durableChangedMs = this.#context.nowMs();
   }
 
   /** The disk has batches of others: tell each author soon, and everyone in a while. */
-  keptOthers(batches: readonly Batch[]): void {
+  storedOthers(batches: readonly Batch[]): void {
     const nowMs = this.#context.nowMs();
     this.#durableChangedMs = nowMs;
     const logs = new Set(batches.map(batch => this.#context.log.nameOf(batch)));
@@ -127,7 +127,7 @@ export class Acknowledgements {
     if (!this.#context.coalesces || !peers.every(peer => this.#piggybacks(peer))) this.#due.add(logs, nowMs);
   }
   #piggybacks(peer: ReplicaId): boolean {
-    return this.#context.coalesces && this.#context.presence.takesBundles(peer);
+    return this.#context.coalesces && this.#context.presence.acceptsBundles(peer);
   }
 
   /** Our durable clock and the root over what it covers, in eight bytes, for a heartbeat. */
@@ -141,9 +141,9 @@ export class Acknowledgements {
   }
 
   /** `asks`: the peer should say what its disk holds as well. */
-  sayClock(link: Link, asks: boolean, lane: Lane = 'data'): void {
-    const { durable, comparison, log, send } = this.#context;
-    const root = comparison.root();
+  sendClock(link: Link, asks: boolean, lane: Lane = 'data'): void {
+    const { durable, antiEntropy, log, send } = this.#context;
+    const root = antiEntropy.root();
     if (durable.size <= clockToldMax) {
       const clock = this.#clock === durable ? foldClock(log, durable, link.clock) : this.#clock;
       send(link, lane, { type: 'clock', partial: false, asks, clock, root });
@@ -191,13 +191,13 @@ export class Acknowledgements {
   // ── What others' disks hold ───────────────────────────────────────────────────────────────────────────────
 
   clockCame(link: Link, peer: ReplicaId, message: Extract<SyncMessage, { type: 'clock' }>): void {
-    const { comparison, durable } = this.#context;
+    const { antiEntropy, durable } = this.#context;
     if (!message.partial) link.clock.clear();
     // A peer can have the signatures of a batch, and lack those of its dependencies (PACK5).
     const lacksSignatures = message.root?.every(byte => byte === 0) === true;
     const clock = message.partial || lacksSignatures ? message.clock : this.unfolded(message.clock);
     this.#note(link, peer, clock);
-    if (message.asks) this.sayClock(link, false, 'control');
+    if (message.asks) this.sendClock(link, false, 'control');
     if (!message.partial && durable.size > clockToldMax) {
       // The peer has few logs yet, or its version does not know heads. Then only changes tell it
       // that there is more.
@@ -205,7 +205,7 @@ export class Acknowledgements {
       this.#sayChanges(link, link.isWordy ? clockToldMax : changesForNewcomers);
     }
     this.#learned(link, peer, !message.partial);
-    if (message.root !== undefined) comparison.clockCame(link, peer, clock, message.root);
+    if (message.root !== undefined) antiEntropy.clockCame(link, peer, clock, message.root);
     if (lacksSignatures) this.#askBeyondClock(link, peer);
   }
 
@@ -217,11 +217,11 @@ export class Acknowledgements {
   }
 
   headsCame(link: Link, peer: ReplicaId, message: Extract<SyncMessage, { type: 'heads' }>): void {
-    const { comparison, log, replicaId } = this.#context;
+    const { antiEntropy, log, replicaId } = this.#context;
     const { asks, count, yours, root, heads } = message;
-    if (asks) this.sayClock(link, false, 'control');
+    if (asks) this.sendClock(link, false, 'control');
     link.clock.counts(count);
-    const isSame = comparison.isRoot(root);
+    const isSame = antiEntropy.isRoot(root);
     const missing = isSame ? undefined : missingBelow(log, heads, count);
     if (isSame) this.#agrees(link, peer);
     else {
@@ -232,7 +232,7 @@ export class Acknowledgements {
     }
     this.#learned(link, peer, true);
     link.unexplained = isSame || missing !== undefined || link.clock.named > 0 ? 0 : link.unexplained + 1;
-    if (link.unexplained >= unexplainedMax) comparison.walk(link);
+    if (link.unexplained >= unexplainedMax) antiEntropy.walk(link);
   }
 
   /** `isWhole`: it has told us everything that it holds. */
@@ -247,7 +247,7 @@ export class Acknowledgements {
   /** What a peer counts, including its folded logs. */
   unfolded(clock: ReadonlyVectorClock): ReadonlyVectorClock {
     const { log } = this.#context;
-    if (log.seals.size === 0) return clock;
+    if (log.closedLogs.size === 0) return clock;
     const whole: VectorClock = new Map(clock);
     unfoldClock(log, whole);
     return whole;
@@ -280,7 +280,7 @@ export class Acknowledgements {
     const writing = this.#context.nowMs() - this.#durableChangedMs < writtenWithinMs;
     if (writing && ++link.disagreements <= disagreementsMax) return;
     link.disagreements = 0;
-    this.sayClock(link, true, 'control');
+    this.sendClock(link, true, 'control');
   }
 
   /** `said`: what is new, or everything that it has said on this link. */

@@ -37,7 +37,7 @@ const wantKeysMax = 256;
 /** Bytes in one answer. What does not fit is asked for again. */
 const wantedBytesMax = 1024 * 1024;
 
-export interface ComparisonContext {
+export interface AntiEntropyContext {
   readonly replicaId: ReplicaId;
   readonly log: BatchLog;
   readonly durable: ReadonlyVectorClock;
@@ -49,7 +49,7 @@ export interface ComparisonContext {
   readonly nowMs: () => number;
   readonly sendData: (link: Link, message: SyncMessage) => void;
   /** As `History.give`. */
-  readonly give: (link: Link, places: readonly number[]) => void;
+  readonly give: (link: Link, logIndexes: readonly number[]) => void;
 }
 
 /** What a link is fetching after a walk. */
@@ -67,14 +67,14 @@ interface Walks {
   count: number;
 }
 
-export class Comparison {
-  readonly #context: ComparisonContext;
+export class AntiEntropy {
+  readonly #context: AntiEntropyContext;
   readonly #walks = new WeakMap<Link, Walks>();
   readonly #fetching = new Map<Link, Fetching>();
 
   #waiting: { readonly id: BatchId; readonly sinceMs: number } | undefined;
 
-  constructor(context: ComparisonContext) {
+  constructor(context: AntiEntropyContext) {
     this.#context = context;
   }
 
@@ -127,7 +127,7 @@ export class Comparison {
    * This peer sent a batch that builds on something unknown in a log that we know: there are two
    * such logs.
    */
-  parted(peer: ReplicaId): void {
+  forked(peer: ReplicaId): void {
     const link = this.#context.upByPeer.get(peer);
     if (link !== undefined) this.#begin(link);
   }
@@ -199,10 +199,10 @@ export class Comparison {
     const [{ log }, held] = [this.#context, this.#tree()];
     if (held === undefined) return;
     const wanted = keysOf(held, keys)
-      .flatMap(key => log.placeOf(key as BatchId) ?? [])
+      .flatMap(key => log.logIndexOf(key as BatchId) ?? [])
       .sort((a, b) => a - b);
     let total = 0;
-    const tooMany = wanted.findIndex(place => (total += log.at(place).length) > wantedBytesMax);
+    const tooMany = wanted.findIndex(logIndex => (total += log.at(logIndex).length) > wantedBytesMax);
     this.#context.give(link, tooMany === -1 ? wanted : wanted.slice(0, tooMany));
   }
 }

@@ -4,8 +4,8 @@ import { SeededRandom } from '../../base/random.ts';
 import { Scene } from '../../sim/sync/scene.testing.ts';
 import { bundleBytesMax, decodeBundle, encodeBundle, isBundle, unbundled } from '../../sync/bundle.ts';
 import type { Effect } from '../effects.ts';
-import { groupTuningDefault } from '../raft-group/config.ts';
-import { Group } from '../raft-group/raft-group.ts';
+import { raftGroupTuningDefault } from '../raft-group/config.ts';
+import { RaftGroup } from '../raft-group/raft-group.ts';
 import { Bundler } from './bundler.ts';
 
 const send = (linkId: string, bytes: Uint8Array, routine?: string): Effect => ({
@@ -66,10 +66,10 @@ test('a bundle has these bytes, and one that is cut off, nested or too long is r
 });
 
 /** Eight members with three voters. In a scene, replicas 2 and 5 behave as released ones do. */
-function idleGroup(): { scene: Scene; groupOf: (index: number) => Group } {
+function idleGroup(): { scene: Scene; groupOf: (index: number) => RaftGroup } {
   const scene = new Scene({ replicas: 8, seed: 'idle' });
   scene.run(10_000);
-  const tuning = { ...groupTuningDefault, bounds: { ...groupTuningDefault.bounds, stableMs: 3000 } };
+  const tuning = { ...raftGroupTuningDefault, bounds: { ...raftGroupTuningDefault.bounds, stableMs: 3000 } };
   const traits = {
     isAlwaysOn: false,
     isVisible: true,
@@ -80,12 +80,12 @@ function idleGroup(): { scene: Scene; groupOf: (index: number) => Group } {
   for (const { index, process, replicaId } of scene.running()) {
     const config = {
       stored: { agreement: [], damaged: [] },
-      seat: 0,
+      tabIndex: 0,
       isFounder: index === 0,
       traits,
       tuning,
     };
-    process.join(host => new Group(host, { ...config, random: new SeededRandom(replicaId) }));
+    process.join(host => new RaftGroup(host, { ...config, random: new SeededRandom(replicaId) }));
   }
   // Until the voters are chosen, and the log stands still.
   scene.run(40_000);
@@ -123,7 +123,7 @@ test('[SYNC130] a decision reaches idle learners without waiting for a heartbeat
   const { scene, groupOf } = idleGroup();
   const before = groupOf(0).machine!.index;
   const learner = scene.running().find(({ index }) => index % 3 !== 2 && !groupOf(index).votesWithOthers)!;
-  learner.process.withGroup(group => group.request({ type: 'offer', resource: 'boat', places: 1 }, 1));
+  learner.process.withRaftGroup(group => group.request({ type: 'offer', resource: 'boat', places: 1 }, 1));
   const isEverywhere = () => scene.running().every(({ index }) => groupOf(index).machine!.index > before);
   expect(scene.runUntil(isEverywhere, 300)).toBeDefined();
 });

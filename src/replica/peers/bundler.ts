@@ -22,12 +22,12 @@ interface Waiting {
 }
 
 export class Bundler {
-  readonly #takesBundles: (linkId: LinkId) => boolean;
+  readonly #acceptsBundles: (linkId: LinkId) => boolean;
   readonly #nowMs: () => number;
   readonly #waiting = new Map<LinkId, Waiting>();
 
-  constructor(takesBundles: (linkId: LinkId) => boolean, nowMs: () => number) {
-    this.#takesBundles = takesBundles;
+  constructor(acceptsBundles: (linkId: LinkId) => boolean, nowMs: () => number) {
+    this.#acceptsBundles = acceptsBundles;
     this.#nowMs = nowMs;
   }
 
@@ -43,10 +43,10 @@ export class Bundler {
     const nowMs = this.#nowMs();
     const leaving = new Map<LinkId, Uint8Array[]>();
     // A link's bundle takes the place of its first message, and so stays ahead of a `drop-link`.
-    const places: (Effect | LinkId)[] = [];
+    const logIndexes: (Effect | LinkId)[] = [];
     for (const effect of effects) {
-      if (effect.type !== 'send' || effect.lane !== 'control' || !this.#takesBundles(effect.linkId)) {
-        places.push(effect);
+      if (effect.type !== 'send' || effect.lane !== 'control' || !this.#acceptsBundles(effect.linkId)) {
+        logIndexes.push(effect);
         continue;
       }
       const { linkId, bytes, routine } = effect;
@@ -56,12 +56,12 @@ export class Bundler {
         waiting.messages.set(routine, bytes);
       } else if (leaving.get(linkId)?.push(bytes) === undefined) {
         leaving.set(linkId, [bytes]);
-        places.push(linkId);
+        logIndexes.push(linkId);
       }
     }
     for (const [linkId, { sinceMs }] of this.#waiting)
-      if (nowMs - sinceMs >= waitMsMax && !leaving.has(linkId)) places.push(linkId);
-    return places.flatMap(place =>
+      if (nowMs - sinceMs >= waitMsMax && !leaving.has(linkId)) logIndexes.push(linkId);
+    return logIndexes.flatMap(place =>
       typeof place === 'string' ? this.#sends(place, leaving.get(place)) : place,
     );
   }

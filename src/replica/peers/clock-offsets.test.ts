@@ -3,7 +3,7 @@ import type { DeviceId, ReplicaId } from '../../base/ids.ts';
 import { clockDriftMaxMs } from '../../base/limits.ts';
 import { epochMs } from '../../sim/device-clock.ts';
 import { Scene } from '../../sim/sync/scene.testing.ts';
-import { clockNoteOf, heardForMs, sayClockEveryMs } from './clock-offsets.ts';
+import { clockNoteOf, heardForMs, sendClockEveryMs } from './clock-offsets.ts';
 import { Author, Lone } from '../lone.testing.ts';
 
 const hourMs = 3_600_000;
@@ -63,7 +63,7 @@ test.each([
     scene.type(1, 'y');
     scene.run(1000);
     expect(told(scene, 3)).toEqual([undefined, undefined, undefined]);
-    scene.run(sayClockEveryMs);
+    scene.run(sendClockEveryMs);
     expect(told(scene, 3)).toEqual([undefined, undefined, undefined]);
   },
 );
@@ -91,7 +91,7 @@ function among(count: number): { lone: Lone; authors: Author[] } {
   const lone = new Lone();
   const authors = Array.from({ length: count }, (_, n) => new Author(n + 1));
   for (const [n, author] of authors.entries()) {
-    lone.meet(`link ${String(n)}`, author.replicaId);
+    lone.attachNetwork(`link ${String(n)}`, author.replicaId);
     lone.batches(`link ${String(n)}`, author.certificate());
   }
   lone.sent.length = 0;
@@ -105,7 +105,7 @@ test('[SYNC94] who says no time and writes far ahead of our clock is told by how
     if (wrong === undefined) return;
     wrong.stampMs = epochMs + lone.nowMs + hourMs;
     const { bytes } = wrong.write('x');
-    lone.hear(
+    lone.receive(
       'link 0',
       how === 'push' ? { type: 'push', batch: bytes } : { type: 'batches', batches: [bytes] },
     );
@@ -128,7 +128,7 @@ test('[SYNC94] what peers that say no time tell of our stamps counts for as long
     const note = lone.replica.status().clockNote;
     return note && Math.round(note.aheadMs / hourMs);
   };
-  for (const link of ['link 0', 'link 1', 'link 2']) lone.hear(link, { type: 'ahead', byMs: 2 * hourMs });
+  for (const link of ['link 0', 'link 1', 'link 2']) lone.receive(link, { type: 'ahead', byMs: 2 * hourMs });
   expect(ahead()).toBe(2);
   // Nobody falls silent, and nobody says it again.
   for (const untilMs = lone.nowMs + heardForMs; lone.nowMs < untilMs;) {

@@ -21,9 +21,9 @@ import type { Link } from './peers.ts';
  * How often we say what our clock shows. A peer that cannot hear that is told at most this often
  * how far its clock is ahead.
  */
-export const sayClockEveryMs = 30_000;
+export const sendClockEveryMs = 30_000;
 /** What a peer said counts for this long: a peer that is there says it again before then. */
-export const heardForMs = 3 * sayClockEveryMs;
+export const heardForMs = 3 * sendClockEveryMs;
 
 export interface ClockOffset {
   /** Their clock minus ours. */

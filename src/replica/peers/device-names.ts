@@ -60,11 +60,11 @@ export class DeviceNames {
     const {
       history,
       log: { delivered },
-    } = replica.inspect(parts => parts);
+    } = replica.inspect(wiring => wiring);
     if (history !== undefined && this.#read < delivered.heldFrom) {
       for (const record of history.records) {
-        const place = delivered.placeOf(record.id, record) ?? -1;
-        if (place >= this.#read && place < delivered.heldFrom) take(record);
+        const logIndex = delivered.logIndexOf(record.id, record) ?? -1;
+        if (logIndex >= this.#read && logIndex < delivered.heldFrom) take(record);
       }
       this.#read = delivered.heldFrom;
     }

@@ -46,14 +46,14 @@ export class AcknowledgementsDue {
   }
 
   /** The logs whose authors should hear now, each about its own. */
-  takeForAuthors(nowMs: number): readonly ReplicaId[] {
+  drainForAuthors(nowMs: number): readonly ReplicaId[] {
     if (nowMs < this.#authorsAtMs) return [];
     this.#authorsAtMs = Infinity;
     return taken(this.#forAuthors);
   }
 
   /** The logs that everyone should hear about now. */
-  takeForAll(nowMs: number): readonly ReplicaId[] {
+  drainForAll(nowMs: number): readonly ReplicaId[] {
     if (nowMs < this.#allAtMs) return [];
     this.#allAtMs = Infinity;
     return taken(this.#forAll);
@@ -92,7 +92,7 @@ export class PresenceDue {
   }
 
   /** Whether it goes out now. */
-  take(nowMs: number): boolean {
+  drain(nowMs: number): boolean {
     if (nowMs < this.#atMs) return false;
     this.#atMs = Infinity;
     this.#moved = false;

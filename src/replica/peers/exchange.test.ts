@@ -14,7 +14,7 @@ import { Author, clientOf, Lone, presenceUpdate } from '../lone.testing.ts';
 function acquainted(): { lone: Lone; author: Author } {
   const lone = new Lone();
   const author = new Author(1);
-  lone.meet('link', author.replicaId);
+  lone.attachNetwork('link', author.replicaId);
   lone.batches('link', author.certificate());
   lone.sent.length = 0;
   return { lone, author };
@@ -28,7 +28,7 @@ describe('links', () => {
     expect(lone.sent.map(({ message }) => message.type)).toEqual(['hello']);
     lone.pass(1800);
     expect(lone.sentOf('hello').map(({ heard }) => heard)).toEqual([false, false, false, false]);
-    lone.hear('link', { type: 'hello', version: protocolVersion, replicaId: other('b'), heard: false });
+    lone.receive('link', { type: 'hello', version: protocolVersion, replicaId: other('b'), heard: false });
     expect(lone.sentOf('hello').at(-1)?.heard).toBe(true);
     const said = lone.sentOf('hello').length;
     lone.pass(2000);
@@ -38,7 +38,7 @@ describe('links', () => {
   test('[SYNC15] what comes before hello is counted and not taken', () => {
     const lone = new Lone();
     lone.step({ type: 'link-up', linkId: 'link' });
-    lone.hear('link', { type: 'batches', batches: [new Author(1).certificate().bytes] });
+    lone.receive('link', { type: 'batches', batches: [new Author(1).certificate().bytes] });
     expect(lone.refused('message: before hello')).toBe(1);
     expect(lone.replica.clock.size).toBe(1);
   });
@@ -52,9 +52,9 @@ describe('links', () => {
       heard: true,
     });
     for (const linkId of ['version', 'self', 'changed']) lone.step({ type: 'link-up', linkId });
-    lone.hear('version', hello(other('b'), protocolVersion - 1));
-    lone.hear('self', hello(lone.replica.replicaId));
-    lone.hear('changed', hello(other('c')), hello(other('c')), hello(other('d')));
+    lone.receive('version', hello(other('b'), protocolVersion - 1));
+    lone.receive('self', hello(lone.replica.replicaId));
+    lone.receive('changed', hello(other('c')), hello(other('c')), hello(other('d')));
     expect(lone.drops).toEqual([
       { linkId: 'version', reason: 'protocol-version' },
       { linkId: 'self', reason: 'ourselves' },
@@ -65,12 +65,17 @@ describe('links', () => {
   test('[NET111] a peer that gives another name than its link has proven is dropped, and pushes nobody out', () => {
     const { lone, author } = acquainted();
     lone.step({ type: 'link-up', linkId: 'liar', replicaId: other('b') });
-    lone.hear('liar', { type: 'hello', version: protocolVersion, replicaId: author.replicaId, heard: true });
+    lone.receive('liar', {
+      type: 'hello',
+      version: protocolVersion,
+      replicaId: author.replicaId,
+      heard: true,
+    });
     expect(lone.drops).toEqual([{ linkId: 'liar', reason: 'not-the-proven' }]);
     expect(lone.refused('hello: not the proven replica')).toBe(1);
     expect(lone.replica.linkOf(author.replicaId)).toBe('link');
     lone.step({ type: 'link-up', linkId: 'honest', replicaId: author.replicaId });
-    lone.hear('honest', {
+    lone.receive('honest', {
       type: 'hello',
       version: protocolVersion,
       replicaId: author.replicaId,
@@ -99,7 +104,7 @@ describe('links', () => {
 
   test('[SYNC16] the same replica on a newer link replaces the older', () => {
     const { lone, author } = acquainted();
-    lone.meet('newer', author.replicaId);
+    lone.attachNetwork('newer', author.replicaId);
     expect(lone.drops).toEqual([{ linkId: 'link', reason: 'replaced' }]);
     expect(lone.replica.status().peers).toMatchObject([{ replicaId: author.replicaId, state: 'connected' }]);
     lone.batches('newer', author.write('on the newer'));
@@ -149,7 +154,7 @@ describe('asking', () => {
   test('[SYNC21] what its author sends anyway is asked of another only after a grace', () => {
     const { lone, author } = acquainted();
     const second = new Author(2);
-    lone.meet('second', second.replicaId);
+    lone.attachNetwork('second', second.replicaId);
     lone.clockOf('second', author.clock());
     lone.sent.length = 0;
     const batch = author.write('pushed');
@@ -171,7 +176,7 @@ describe('asking', () => {
     author.certificate();
     const peers = ['first', 'second', 'third'];
     for (const [at, linkId] of peers.entries()) {
-      lone.meet(linkId, new Author(10 + at).replicaId);
+      lone.attachNetwork(linkId, new Author(10 + at).replicaId);
       lone.clockOf(linkId, author.clock());
     }
     expect(lone.sentOf('request').length).toBe(1);
@@ -216,7 +221,7 @@ describe('asking', () => {
     const author = new Author(5);
     author.certificate();
     for (const linkId of ['first', 'second']) {
-      lone.meet(linkId, new Author(linkId.length).replicaId);
+      lone.attachNetwork(linkId, new Author(linkId.length).replicaId);
       lone.clockOf(linkId, author.clock());
     }
     lone.step({ type: 'link-down', linkId: 'first', reason: 'closed' });
@@ -236,7 +241,7 @@ describe('asking', () => {
       const sequences: number[] = [];
       for (let goesOn = false, more = true; more; goesOn = true) {
         lone.sent.length = 0;
-        lone.hear('link', { type: 'request', goesOn, clock: new Map([[lone.replica.replicaId, 1]]) });
+        lone.receive('link', { type: 'request', goesOn, clock: new Map([[lone.replica.replicaId, 1]]) });
         const sent = lone.sentOf('batches').flatMap(({ batches }) => batches);
         rounds.push(sent.reduce((sum, { length }) => sum + length, 0));
         sequences.push(...sent.map((_, at) => sequences.length + at));
@@ -254,8 +259,9 @@ describe('asking', () => {
     lone.clockOf('link', author.clock());
     expect(lone.sentOf('request').map(({ goesOn }) => goesOn)).toEqual([false]);
     lone.holdsSignatures = true;
-    for (const batch of batches.slice(0, 30)) lone.hear('link', { type: 'batches', batches: [batch.bytes] });
-    lone.hear('link', { type: 'end', more: true });
+    for (const batch of batches.slice(0, 30))
+      lone.receive('link', { type: 'batches', batches: [batch.bytes] });
+    lone.receive('link', { type: 'end', more: true });
     lone.pass(500);
     expect(lone.sentOf('request').length).toBe(1);
     lone.releaseSignatures();
@@ -267,8 +273,8 @@ describe('asking', () => {
     const batches = ['one ', 'two ', 'three '].map(word => author.write(word));
     const alone = author.write('four ');
     lone.holdsSignatures = true;
-    lone.hear('link', { type: 'batches', batches: batches.map(({ bytes }) => bytes) });
-    lone.hear('link', { type: 'batches', batches: [alone.bytes] });
+    lone.receive('link', { type: 'batches', batches: batches.map(({ bytes }) => bytes) });
+    lone.receive('link', { type: 'batches', batches: [alone.bytes] });
     expect(lone.text()).toBe('');
     lone.releaseSignatures();
     expect(lone.text()).toBe('four three two one ');
@@ -283,7 +289,7 @@ describe('asking', () => {
     const [first, second, third] = ['one ', 'two ', 'three '].map(word => author.write(word));
     const forged = third?.bytes.slice() ?? new Uint8Array();
     forged[forged.length - 1] = (forged.at(-1) ?? 0) ^ 1;
-    lone.hear('link', {
+    lone.receive('link', {
       type: 'batches',
       batches: [forged, first?.bytes ?? forged, second?.bytes ?? forged],
     });
@@ -295,7 +301,8 @@ describe('asking', () => {
     const { lone, author } = acquainted();
     lone.pass(gatherMs + 500);
     lone.sent.length = 0;
-    for (let i = 0; i < 10; i++) lone.hear('link', { type: 'batches', batches: [author.write('x').bytes] });
+    for (let i = 0; i < 10; i++)
+      lone.receive('link', { type: 'batches', batches: [author.write('x').bytes] });
     lone.pass(gatherMs + acknowledgeEveryMs + 100);
     expect(lone.sentOf('clock').filter(({ partial }) => partial)).toEqual([
       { type: 'clock', partial: true, asks: false, clock: author.clock(), root: undefined },
@@ -310,7 +317,7 @@ describe('asking', () => {
     expect(lone.text()).toBe('not kept');
     expect(lone.replica.durableClock.get(author.replicaId)).toBe(1);
     lone.sent.length = 0;
-    lone.hear('link', { type: 'request', goesOn: false, clock: new Map() });
+    lone.receive('link', { type: 'request', goesOn: false, clock: new Map() });
     expect(lone.sentOf('batches').flatMap(({ batches }) => batches).length).toBe(2);
     lone.disk = { ok: true };
     lone.pass(2500);
@@ -324,11 +331,11 @@ describe('presence', () => {
   test('[SYNC24] a peer speaks for itself: presence in another name is dropped and counted', () => {
     const { lone, author } = acquainted();
     const victim = new Author(2);
-    lone.meet('victim', victim.replicaId);
-    lone.hear('link', { type: 'presence', update: presenceUpdate(clientOf(author.replicaId), 1, state) });
+    lone.attachNetwork('victim', victim.replicaId);
+    lone.receive('link', { type: 'presence', update: presenceUpdate(clientOf(author.replicaId), 1, state) });
     expect(lone.replica.presenceOf(author.replicaId)).toEqual({ name: 'Ada', colour: 3 });
-    lone.hear('link', { type: 'presence', update: presenceUpdate(clientOf(victim.replicaId), 1, state) });
-    lone.hear('link', {
+    lone.receive('link', { type: 'presence', update: presenceUpdate(clientOf(victim.replicaId), 1, state) });
+    lone.receive('link', {
       type: 'presence',
       update: presenceUpdate(clientOf(lone.replica.replicaId), 9, state),
     });
@@ -367,7 +374,7 @@ describe('presence', () => {
     const client = clientOf(author.replicaId);
     for (const [clock, kept] of [true, 'true', 1, null].entries()) {
       const json = JSON.stringify({ name: 'Ada', colour: 3, protected: kept });
-      lone.hear('link', { type: 'presence', update: presenceUpdate(client, clock + 1, json) });
+      lone.receive('link', { type: 'presence', update: presenceUpdate(client, clock + 1, json) });
       expect(lone.replica.presenceOf(author.replicaId)?.protected).toBe(kept === true ? true : undefined);
     }
   });
@@ -377,7 +384,7 @@ describe('presence', () => {
     const client = clientOf(author.replicaId);
     for (const [clock, away] of [true, 'true', 1, null, [true]].entries()) {
       const json = JSON.stringify({ name: 'Ada', colour: 3, away });
-      lone.hear('link', { type: 'presence', update: presenceUpdate(client, clock + 1, json) });
+      lone.receive('link', { type: 'presence', update: presenceUpdate(client, clock + 1, json) });
       expect(lone.replica.presenceOf(author.replicaId)?.away).toBe(away === true ? true : undefined);
     }
   });
@@ -385,11 +392,11 @@ describe('presence', () => {
   test('[SYNC24] presence goes with the link, and a new session speaks although it counts anew', () => {
     const { lone, author } = acquainted();
     const client = clientOf(author.replicaId);
-    lone.hear('link', { type: 'presence', update: presenceUpdate(client, 100, state) });
+    lone.receive('link', { type: 'presence', update: presenceUpdate(client, 100, state) });
     lone.step({ type: 'link-down', linkId: 'link', reason: 'closed' });
     expect(lone.replica.presenceOf(author.replicaId)).toBeUndefined();
-    lone.meet('again', author.replicaId);
-    lone.hear('again', { type: 'presence', update: presenceUpdate(client, 1, state) });
+    lone.attachNetwork('again', author.replicaId);
+    lone.receive('again', { type: 'presence', update: presenceUpdate(client, 1, state) });
     expect(lone.replica.presenceOf(author.replicaId)).toEqual({ name: 'Ada', colour: 3 });
   });
 
@@ -403,7 +410,7 @@ describe('presence', () => {
   ])('[SYNC24] whatever a peer says of itself: %s', (json, reason) => {
     const { lone, author } = acquainted();
     const update = presenceUpdate(clientOf(author.replicaId), 1, json);
-    lone.hear('link', { type: 'presence', update: update.subarray(0, 2048) });
+    lone.receive('link', { type: 'presence', update: update.subarray(0, 2048) });
     expect(lone.replica.presenceOf(author.replicaId)).toBeUndefined();
     if (reason !== undefined) expect(lone.refused(reason)).toBe(1);
     expect(lone.drops).toEqual([]);
@@ -412,7 +419,7 @@ describe('presence', () => {
   test('[SYNC24] a name is cut to its length and freed of what could disguise it', () => {
     const { lone, author } = acquainted();
     const json = JSON.stringify({ name: `\u202eeve\u0000${'z'.repeat(100)}`, colour: 99 });
-    lone.hear('link', { type: 'presence', update: presenceUpdate(clientOf(author.replicaId), 1, json) });
+    lone.receive('link', { type: 'presence', update: presenceUpdate(clientOf(author.replicaId), 1, json) });
     expect(lone.replica.presenceOf(author.replicaId)).toEqual({ name: `eve${'z'.repeat(37)}`, colour: 1 });
   });
 });

@@ -17,10 +17,10 @@ import type { Batch } from '../../sync/batch.ts';
 import { decodeBundle, isBundle } from '../../sync/bundle.ts';
 import { decodeSyncMessage, encodeSyncMessage, type SyncMessage } from '../../sync/messages.ts';
 import { Acknowledgements } from './acknowledgements.ts';
-import { answerLook } from './preview.ts';
+import { answerPreview } from './preview.ts';
 import { Requests } from './requests.ts';
 import { WallClocks } from './wall-clocks.ts';
-import { Comparison } from './anti-entropy.ts';
+import { AntiEntropy } from './anti-entropy.ts';
 import type { Push, Token } from '../effects.ts';
 import { inMessages } from './answers.ts';
 import { LinkTable } from './link-table.ts';
@@ -39,7 +39,7 @@ export class Exchange {
   readonly pushes: Pushes;
   readonly #requests: Requests;
   readonly #acknowledgements: Acknowledgements;
-  readonly #comparison: Comparison;
+  readonly #antiEntropy: AntiEntropy;
   readonly #wallClocks: WallClocks;
 
   constructor(context: ExchangeContext) {
@@ -50,7 +50,7 @@ export class Exchange {
       greet: link => {
         for (const batches of inMessages(context.records().map(({ batch }) => batch.bytes)))
           this.#send(link, 'data', { type: 'records', batches });
-        this.#acknowledgements.sayClock(link, true);
+        this.#acknowledgements.sendClock(link, true);
         this.presence.sendTo(link);
       },
       forget: linkId => this.#requests.forget(linkId),
@@ -64,29 +64,29 @@ export class Exchange {
     this.bundler = new Bundler(
       linkId => {
         const peer = context.coalesces ? links.get(linkId)?.peer : undefined;
-        return peer !== undefined && context.presence.takesBundles(peer);
+        return peer !== undefined && context.presence.acceptsBundles(peer);
       },
       () => context.nowMs(),
     );
     const parts = { ...context, links, peers, upByPeer };
     const sendData = (link: Link, message: SyncMessage) => this.#send(link, 'data', message);
-    const give = (link: Link, places: readonly number[], given = (): void => undefined): void => {
+    const give = (link: Link, logIndexes: readonly number[], given = (): void => undefined): void => {
       const history = context.history?.();
-      if (history !== undefined) history.give(link, places, given);
+      if (history !== undefined) history.give(link, logIndexes, given);
       else {
         // A short log is always in memory.
-        const found = places.map(place => (context.log.delivered.at(place) as Batch).bytes);
+        const found = logIndexes.map(logIndex => (context.log.delivered.at(logIndex) as Batch).bytes);
         for (const batches of inMessages(found)) sendData(link, { type: 'batches', batches });
         given();
       }
     };
-    this.#comparison = new Comparison({ ...parts, sendData, give });
+    this.#antiEntropy = new AntiEntropy({ ...parts, sendData, give });
     this.#requests = new Requests({
       ...parts,
       sendData,
       give,
-      came: (link, id) => this.#comparison.came(link, id),
-      walk: link => this.#comparison.walk(link),
+      came: (link, id) => this.#antiEntropy.came(link, id),
+      walk: link => this.#antiEntropy.walk(link),
     });
     const send: Send = (link, lane, message, routine) => this.#send(link, lane, message, routine);
     this.pushes = new Pushes(context, upByPeer, send);
@@ -94,12 +94,12 @@ export class Exchange {
     this.#wallClocks = new WallClocks({
       ...parts,
       sendData,
-      sayClock: isRoutine => this.presence.scheduleClock(isRoutine === true),
+      sendClock: isRoutine => this.presence.scheduleClock(isRoutine === true),
     });
     this.#acknowledgements = new Acknowledgements({
       ...parts,
       requests: this.#requests,
-      comparison: this.#comparison,
+      antiEntropy: this.#antiEntropy,
       send,
     });
   }
@@ -120,7 +120,7 @@ export class Exchange {
     this.linkTable.tick(nowMs);
     this.#requests.tick(nowMs);
     this.#acknowledgements.tick(nowMs);
-    this.#comparison.tick(nowMs);
+    this.#antiEntropy.tick(nowMs);
     this.pushes.broadcast.tick(nowMs);
     this.presence.tick(nowMs);
   }
@@ -174,7 +174,7 @@ export class Exchange {
       this.#context.refuse(`message: ${decoded.reason}`, link.peer);
       return;
     }
-    this.linkTable.heardFrom(link);
+    this.linkTable.receivedFrom(link);
     const message = decoded.value;
     if (message.type === 'hello') {
       this.linkTable.hello(link, message);
@@ -190,7 +190,7 @@ export class Exchange {
   /** Part of a message arrived. It counts as a heartbeat, which a long message may be delaying. */
   alive(linkId: LinkId): void {
     const link = this.linkTable.links.get(linkId);
-    if (link !== undefined) this.linkTable.heardFrom(link);
+    if (link !== undefined) this.linkTable.receivedFrom(link);
   }
 
   #route(link: Link, peer: ReplicaId, message: Exclude<SyncMessage, { type: 'hello' }>): void {
@@ -226,11 +226,11 @@ export class Exchange {
         this.pushes.broadcast.pruned(peer, message.author);
         break;
       case 'ahead':
-        this.#wallClocks.toldAhead(link, message.byMs);
+        this.#wallClocks.reportedAhead(link, message.byMs);
         break;
       case 'end':
         this.#requests.answerEnded(link, message.more);
-        this.#context.history?.()?.promised?.answerEnded(link);
+        this.#context.history?.()?.unverified?.answerEnded(link);
         break;
       case 'presence':
         this.#wallClocks.said(link, this.presence.receive(peer, message.update));
@@ -239,13 +239,13 @@ export class Exchange {
         for (const notice of message.notices) this.presence.notices.came(peer, notice);
         break;
       case 'merkle':
-        this.#comparison.step(link, message.items);
+        this.#antiEntropy.step(link, message.items);
         break;
       case 'want':
-        this.#comparison.give(link, message.keys);
+        this.#antiEntropy.give(link, message.keys);
         break;
       case 'look': {
-        const shown = answerLook(this.#context, link, message.documentId);
+        const shown = answerPreview(this.#context, link, message.documentId);
         if (shown !== undefined) this.#send(link, 'data', shown);
         break;
       }
@@ -262,7 +262,7 @@ export class Exchange {
     const [batch] = this.#context.received([bytes], peer);
     if (batch === undefined) return;
     if (batch.replicaId === peer) this.#wallClocks.stamped(link, batch.stamp.wallMs);
-    this.#comparison.came(link, batch.id);
+    this.#antiEntropy.came(link, batch.id);
     this.pushes.broadcast.came(peer, batch, !log.has(batch.id, batch) && !log.isWaiting(batch.id));
   }
 
@@ -283,14 +283,14 @@ export class Exchange {
 
   /** Our own batch is stored, and `push` was sent. */
   pushed(own: Batch, push: Push): void {
-    this.#acknowledgements.keptOwn();
+    this.#acknowledgements.storedOwn();
     this.presence.notices.diskChanged();
     this.pushes.pushed(own, push);
   }
 
   /** Others' batches are stored. Acknowledges them, to their authors first. */
-  keptOthers(batches: readonly Batch[]): void {
-    this.#acknowledgements.keptOthers(batches);
+  storedOthers(batches: readonly Batch[]): void {
+    this.#acknowledgements.storedOthers(batches);
     this.presence.notices.diskChanged();
   }
 
@@ -315,19 +315,19 @@ export class Exchange {
     this.bundler.forget();
     for (const { clock } of this.linkTable.links.values()) clock.cut(log, at);
     for (const { acknowledged } of this.linkTable.peers.values()) acknowledged.cut(log, at);
-    for (const link of this.linkTable.upByPeer.values()) this.#acknowledgements.sayClock(link, true);
+    for (const link of this.linkTable.upByPeer.values()) this.#acknowledgements.sendClock(link, true);
   }
 
   /**
    * A log was sealed. What peers said about the log that seals it covers the sealed one as well.
    */
-  sealed(): void {
+  logClosed(): void {
     for (const link of this.linkTable.links.values()) this.#acknowledgements.unfold(link);
   }
 
   /** A batch of this peer's builds on another place in its log than ours. */
-  parted(peer: ReplicaId): void {
-    this.#comparison.parted(peer);
+  forked(peer: ReplicaId): void {
+    this.#antiEntropy.forked(peer);
   }
 
   /** Signatures were checked: there may be room for more of an answer. */

@@ -27,7 +27,7 @@ export interface LinkTableContext {
   readonly members: {
     linkUp(peer: ReplicaId, linkId: LinkId): void;
     linkDown(peer: ReplicaId): void;
-    heard(peer: ReplicaId): void;
+    received(peer: ReplicaId): void;
     roundTripMsTo(peer: ReplicaId): number | undefined;
     /** Whether membership has stopped hearing the peer; undefined if it does not watch it. */
     isSilent(peer: ReplicaId): boolean | undefined;
@@ -228,9 +228,9 @@ export class LinkTable {
   }
 
   /** A sync message has come, or a sign that one is on its way. */
-  heardFrom(link: Link): void {
+  receivedFrom(link: Link): void {
     this.touch(link);
-    if (link.peer !== undefined) this.#context.members.heard(link.peer);
+    if (link.peer !== undefined) this.#context.members.received(link.peer);
   }
   /** Something came that membership hears for itself. */
   touch(link: Link): void {

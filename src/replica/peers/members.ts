@@ -71,12 +71,13 @@ export class Members {
 
   constructor(context: MembersContext) {
     this.#context = context;
-    const { keys, device, incarnation, role = 'editor', traced, ...config } = context.config;
+    const { keys, device, tabIndex, incarnation, role = 'editor', traced, ...config } = context.config;
     this.#role = role;
     this.#membership = new Membership({
       ...config,
       spaceId: keys.spaceId,
       deviceKey: device.deviceKey,
+      slot: tabIndex,
       logIncarnation: incarnation,
       versions: [protocolVersion],
       profile: this.#saidProfile,
@@ -177,7 +178,7 @@ export class Members {
   message(peer: ReplicaId, bytes: Uint8Array): void {
     this.#step({ type: 'message', peer, bytes });
   }
-  heard(peer: ReplicaId): void {
+  received(peer: ReplicaId): void {
     this.#step({ type: 'alive', peer });
   }
   signed(token: Token, signature: Uint8Array): void {

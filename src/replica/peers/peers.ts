@@ -54,7 +54,7 @@ export interface Link {
   /** How far its clock is from ours, as we last heard. */
   clockOffset: ClockOffset | undefined;
   /** When we last told it that its stamps are ahead. */
-  toldAheadMs: number;
+  reportedAheadMs: number;
   /** How far its last request was answered, in our order of delivery. */
   servedTo: number;
   /** Replaces fields of our presence on this link. */
@@ -80,7 +80,7 @@ export function openLink(linkId: LinkId, clock: HeldClock, nowMs: number, proven
     disagreements: 0,
     askAtMs: undefined,
     clockOffset: undefined,
-    toldAheadMs: -Infinity,
+    reportedAheadMs: -Infinity,
     servedTo: 0,
     looked: false,
   };

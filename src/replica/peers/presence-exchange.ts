@@ -61,7 +61,7 @@ export class PresenceExchange {
   }
   tick(nowMs: number): void {
     this.notices.tick(nowMs);
-    if (this.#due.take(nowMs)) for (const link of this.#links.values()) this.sendTo(link, 'control');
+    if (this.#due.drain(nowMs)) for (const link of this.#links.values()) this.sendTo(link, 'control');
   }
 
   /** Called in the step that sends heartbeats. */

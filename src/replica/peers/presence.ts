@@ -130,7 +130,7 @@ export class Presence {
     this.#parsed.delete(peer);
   }
 
-  takesBundles(peer: ReplicaId): boolean {
+  acceptsBundles(peer: ReplicaId): boolean {
     return this.fieldOf(peer, 'bundles') === true;
   }
 

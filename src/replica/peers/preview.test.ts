@@ -12,26 +12,26 @@ describe('the peer that is asked', () => {
   function reader(count: number, text = 'a'): { lone: Lone; author: Author } {
     const lone = new Lone();
     const author = new Author(1);
-    lone.meet('author', author.replicaId);
+    lone.attachNetwork('author', author.replicaId);
     const batches = [author.certificate()];
     while (batches.length < count) batches.push(author.write(text));
     lone.batches('author', ...batches);
-    lone.meet('newcomer', new Author(2).replicaId);
+    lone.attachNetwork('newcomer', new Author(2).replicaId);
     return { lone, author };
   }
 
   test('[SYNC80] shows what its text says, once to each link', () => {
     const { lone } = reader(lookedAtBatchesMin);
-    lone.hear('newcomer', { type: 'look', documentId: page }, { type: 'look', documentId: page });
+    lone.receive('newcomer', { type: 'look', documentId: page }, { type: 'look', documentId: page });
     expect(lone.sentOf('shown')).toEqual([shown('a'.repeat(lookedAtBatchesMin - 1))]);
     expect(lone.refused('look: again')).toBe(1);
   });
 
   test('[SYNC80] shows no short log, and nothing of what is not here', () => {
     const short = reader(8).lone;
-    short.hear('newcomer', { type: 'look', documentId: page });
+    short.receive('newcomer', { type: 'look', documentId: page });
     const long = reader(lookedAtBatchesMin).lone;
-    long.hear('newcomer', { type: 'look', documentId: elsewhere });
+    long.receive('newcomer', { type: 'look', documentId: elsewhere });
     expect([...short.sentOf('shown'), ...long.sentOf('shown')]).toEqual([]);
   });
 
@@ -40,7 +40,7 @@ describe('the peer that is asked', () => {
     { tags: 'rest' },
     () => {
       const { lone } = reader(lookedAtBatchesMin, `a${'😀'.repeat(800)}`);
-      lone.hear('newcomer', { type: 'look', documentId: page });
+      lone.receive('newcomer', { type: 'look', documentId: page });
       const [{ text } = { text: '' }] = lone.sentOf('shown');
       expect(text.length).toBeGreaterThan(lookBytesMax / 3 - 3);
       expect(text).not.toMatch(/\p{Surrogate}/u);

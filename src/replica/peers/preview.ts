@@ -9,7 +9,7 @@ import type { Link } from './peers.ts';
 /** A shorter log arrives as soon as its words would. */
 export const lookedAtBatchesMin = 256;
 
-export function answerLook(
+export function answerPreview(
   context: Pick<ExchangeContext, 'log' | 'refuse' | 'textOf'>,
   link: Link,
   documentId: DocumentId,

@@ -43,7 +43,7 @@ export interface RequestsContext {
   nowMs(): number;
   sendData(link: Link, message: SyncMessage): void;
   /** As `History.give`. */
-  give(link: Link, places: readonly number[], given: () => void): void;
+  give(link: Link, logIndexes: readonly number[], given: () => void): void;
   received(batches: readonly Uint8Array[], from: ReplicaId): readonly (Batch | undefined)[];
   /** This batch has come on this link, for whatever reason. */
   came(link: Link, id: BatchId): void;
@@ -223,25 +223,25 @@ export class Requests {
   answerLacking(link: Link, from: ReadonlyVectorClock, goesOn: boolean): void {
     const { log } = this.#context;
     let first = log.delivered.length;
-    for (const [name, number] of from) first = Math.min(first, log.placeIn(name, number));
+    for (const [name, number] of from) first = Math.min(first, log.logIndexIn(name, number));
     this.#answer(link, Math.max(goesOn ? link.servedTo : 0, first), name => from.get(name) ?? Infinity);
   }
 
   #answer(link: Link, first: number, knownOf: (name: ReplicaId) => number): void {
     const { log } = this.#context;
     const { length } = log.delivered;
-    const places: number[] = [];
+    const logIndexes: number[] = [];
     let at = first;
     for (let total = 0; at < length && total < answerBytesMax; at++) {
       if (!this.#isDurable(at)) break;
       const batch = log.at(at);
       if (batch.sequence < knownOf(log.nameAt(at))) continue;
-      places.push(at);
+      logIndexes.push(at);
       total += batch.length;
     }
     link.servedTo = at;
     const more = at < length && this.#isDurable(at);
-    this.#context.give(link, places, () => {
+    this.#context.give(link, logIndexes, () => {
       this.#context.sendData(link, { type: 'end', more });
     });
   }
@@ -281,8 +281,8 @@ export class Requests {
     return false;
   }
 
-  #isDurable(place: number): boolean {
+  #isDurable(logIndex: number): boolean {
     const { durable, log } = this.#context;
-    return log.at(place).sequence < (durable.get(log.nameAt(place)) ?? 0);
+    return log.at(logIndex).sequence < (durable.get(log.nameAt(logIndex)) ?? 0);
   }
 }

@@ -5,7 +5,7 @@ import type { LinkId } from '../../net/transport.ts';
 import type { BatchLog } from '../../sync/batch-log.ts';
 import type { SyncMessage } from '../../sync/messages.ts';
 import type { Effect } from '../effects.ts';
-import { sayClockEveryMs } from './clock-offsets.ts';
+import { sendClockEveryMs } from './clock-offsets.ts';
 import type { Link } from './peers.ts';
 
 export interface WallClocksContext {
@@ -15,7 +15,7 @@ export interface WallClocksContext {
   nowMs(): number;
   wallMs(): number;
   /** Tells everyone soon, with our presence. */
-  sayClock(isRoutine?: boolean): void;
+  sendClock(isRoutine?: boolean): void;
   sendData(link: Link, message: SyncMessage): void;
   emit(effect: Effect): void;
 }
@@ -38,9 +38,9 @@ export class WallClocks {
     const differenceMs = this.#context.wallMs() - nowMs;
     const before = (this.#differenceMs ??= differenceMs);
     const hasJumped = Math.abs(differenceMs - before) > clockDriftMaxMs / 2;
-    if (!hasJumped && nowMs - this.#saidMs < sayClockEveryMs) return;
+    if (!hasJumped && nowMs - this.#saidMs < sendClockEveryMs) return;
     this.#saidMs = nowMs;
-    this.#context.sayClock(!hasJumped);
+    this.#context.sendClock(!hasJumped);
     if (!hasJumped) return;
     // Earlier comparisons with our clock are no longer valid.
     this.#differenceMs = differenceMs;
@@ -55,7 +55,7 @@ export class WallClocks {
     this.#note(link, wallMs, true);
     // The peer's clock was set, and the peer has forgotten how ours differs from it.
     const changedMs = before?.isSaid === true ? Math.abs((link.clockOffset?.byMs ?? 0) - before.byMs) : 0;
-    if (changedMs > clockDriftMaxMs / 2) this.#context.sayClock();
+    if (changedMs > clockDriftMaxMs / 2) this.#context.sendClock();
   }
 
   /**
@@ -66,8 +66,8 @@ export class WallClocks {
     if (link.clockOffset?.isSaid === true) return;
     this.#note(link, stampMs, false);
     const [nowMs, byMs] = [this.#context.nowMs(), stampMs - this.#context.wallMs()];
-    if (byMs <= clockDriftMaxMs || nowMs - link.toldAheadMs < sayClockEveryMs) return;
-    link.toldAheadMs = nowMs;
+    if (byMs <= clockDriftMaxMs || nowMs - link.reportedAheadMs < sendClockEveryMs) return;
+    link.reportedAheadMs = nowMs;
     this.#context.sendData(link, { type: 'ahead', byMs: Math.floor(byMs) });
   }
 
@@ -75,7 +75,7 @@ export class WallClocks {
    * Our last stamp was this far ahead of the peer's clock. That is the stamp and not our clock,
    * which may have been set since.
    */
-  toldAhead(link: Link, byMs: number): void {
+  reportedAhead(link: Link, byMs: number): void {
     const last = this.#context.log.lastOf(this.#context.replicaId);
     if (last === undefined || link.clockOffset?.isSaid === true) return;
     this.#note(link, last.stamp.wallMs - byMs, false);

@@ -9,18 +9,18 @@ import { counterMax } from '../../base/limits.ts';
 import { SeededRandom } from '../../base/random.ts';
 import { foundingLog } from '../../consensus/raft/driver.ts';
 import { nobleCrypto as crypto } from '../../base/crypto.ts';
-import { JoinedGroup } from '../joined-raft-group.ts';
-import type { Parts } from '../wiring.ts';
-import { charterIdOf, signedBytes } from './epoch-record.ts';
+import { JoinedRaftGroup } from '../joined-raft-group.ts';
+import type { Wiring } from '../wiring.ts';
+import { epochIdOf, signedBytes } from './epoch-record.ts';
 import { Groups, spaceId, type Tab, type TabOptions } from './groups.testing.ts';
 import {
   alwaysOn,
   ask,
   believing,
   book,
-  cyBringsElisCharter,
+  cyBringsElisEpochRecord,
   follow,
-  highestCharter,
+  highestEpochRecord,
   nobodyIsMoved,
   readerHasNoVote,
   readerWantsAVote,
@@ -28,9 +28,9 @@ import {
   stateOf,
   tell,
 } from './access.testing.ts';
-import { decodeGroupMessage, encodeCharterMessage } from './messages.ts';
+import { decodeRaftGroupMessage, encodeEpochRecordMessage } from './messages.ts';
 import { inFirstTerms } from './renewal.ts';
-import { readSeat } from './rows.ts';
+import { readMemberState } from './rows.ts';
 
 const { Group: Released } = await import(/* @vite-ignore */ releasedUrl('a15199c', 'group.mjs'));
 
@@ -51,14 +51,15 @@ async function club(decider?: 'ana' | 'bo' | 'eli') {
   return { world, ...tabs, cy };
 }
 const signerOf = (tab: Tab): Tab | undefined =>
-  tab.world.tabs.find(({ deviceKey }) => toHex(deviceKey) === tab.group.charter?.record.signer);
+  tab.world.tabs.find(({ deviceKey }) => toHex(deviceKey) === tab.group.epochRecord?.record.signer);
 /** They are one group under their lock, have lost nothing, and confirm a new booking. */
 function goOn(tabs: readonly [Tab, ...Tab[]], ...kept: readonly string[]): void {
   renewed(...tabs);
   const place = 50 + tabs[0].client.owners('hall').size;
   book(tabs, `new ${place}`, place);
   for (const tab of tabs) {
-    for (const wish of ['early', ...kept, `new ${place}`]) expect(stateOf(tab, wish), wish).toBe('confirmed');
+    for (const requestId of ['early', ...kept, `new ${place}`])
+      expect(stateOf(tab, requestId), requestId).toBe('confirmed');
     expect(tab.group.view().conflicts).toEqual([]);
   }
 }
@@ -91,17 +92,20 @@ test('[AGREE26] a charter of version 2 keeps its bytes, and its signature and id
     lastIndex: 9,
     term: 2,
   };
-  const charter = { record, locksHash: 'cd'.repeat(16), signature: new Uint8Array(64).fill(0xef) };
-  const bytes = encodeCharterMessage(charter);
+  const epochRecord = { record, accessHash: 'cd'.repeat(16), signature: new Uint8Array(64).fill(0xef) };
+  const bytes = encodeEpochRecordMessage(epochRecord);
   expect(toHex(bytes)).toBe(`d35902${'cd'.repeat(16)}01030240${'6162'.repeat(32)}07010902${'ef'.repeat(64)}`);
-  expect(decodeGroupMessage(bytes)).toEqual({ ok: true, value: { type: 'charter', charter } });
+  expect(decodeRaftGroupMessage(bytes)).toEqual({ ok: true, value: { type: 'charter', epochRecord } });
   for (let length = 0; length < 0x59; length++) {
-    const short = Uint8Array.of(0xd3, length, ...bytes.subarray(2, 2 + length), ...charter.signature);
-    expect(decodeGroupMessage(short).ok).toBe(false);
+    const short = Uint8Array.of(0xd3, length, ...bytes.subarray(2, 2 + length), ...epochRecord.signature);
+    expect(decodeRaftGroupMessage(short).ok).toBe(false);
   }
-  const all = [charter.locksHash, '00'.repeat(16), undefined].map(locksHash => ({ ...charter, locksHash }));
+  const all = [epochRecord.accessHash, '00'.repeat(16), undefined].map(accessHash => ({
+    ...epochRecord,
+    accessHash,
+  }));
   expect(new Set(all.map(one => toHex(signedBytes(crypto, spaceId, one)))).size).toBe(3);
-  expect(new Set(all.map(one => charterIdOf(crypto, one))).size).toBe(3);
+  expect(new Set(all.map(one => epochIdOf(crypto, one))).size).toBe(3);
 });
 
 test(
@@ -127,7 +131,7 @@ test(
 );
 
 test('[LOCK8] a reader’s replica joins no group', () => {
-  const joined = new JoinedGroup({ config: { gate: { isReader: true } } } as unknown as Parts);
+  const joined = new JoinedRaftGroup({ config: { gate: { isReader: true } } } as unknown as Wiring);
   joined.join(() => expect.unreachable());
   expect(joined.group).toBeUndefined();
 });
@@ -204,7 +208,7 @@ test(
   '[LOCK12] no charter from before the lock or by a removed device moves anybody',
   { tags: 'rest' },
   async () => {
-    expect(await cyBringsElisCharter()).toEqual(nobodyIsMoved);
+    expect(await cyBringsElisEpochRecord()).toEqual(nobodyIsMoved);
   },
 );
 
@@ -213,7 +217,7 @@ test(
   { tags: 'rest' },
   async () => {
     const { world, ana, bo, eli } = await club('eli');
-    for (const tab of [ana, bo]) tell(eli, tab, highestCharter(eli));
+    for (const tab of [ana, bo]) tell(eli, tab, highestEpochRecord(eli));
     expect(ana.group.view().epoch).toBe(counterMax);
     await follow(world.lock(ana, [bo]), ana, bo);
     renewed(ana, bo);
@@ -226,7 +230,7 @@ test(
 
 test('[LOCK12] an epoch under a lock begins in the first terms, whichever were used up', () => {
   const log = foundingLog([1]);
-  const record = { ...highestCharter({ deviceKey: new Uint8Array(32) }).record, term: counterMax + 1 };
+  const record = { ...highestEpochRecord({ deviceKey: new Uint8Array(32) }).record, term: counterMax + 1 };
   const last = { index: 1, term: counterMax };
   const used = { ...log, snapshot: { ...log.snapshot!, ...last }, compacted: last };
   expect(inFirstTerms({ record: { ...record, lastTerm: counterMax }, log: used })).toEqual({
@@ -252,7 +256,7 @@ test(
     const newcomer = await world.add({ lock });
     lock.access.writers.add(toHex(newcomer.deviceKey));
     world.pass(15_000);
-    expect([ana, cy, newcomer].map(({ group }) => group.charter?.locksHash)).toEqual(
+    expect([ana, cy, newcomer].map(({ group }) => group.epochRecord?.accessHash)).toEqual(
       Array(3).fill(undefined),
     );
     await bo.follow(lock);
@@ -302,13 +306,13 @@ test(
     book([bo], 'alone', 2);
     // It knows no lock at first, and nobody knows its entry.
     const gate = {
-      access: { ...lock.access, locks: lock.access.locks.slice(0, 0), writers: new Set<string>() },
+      access: { ...lock.access, locks: lock.access.accessLists.slice(0, 0), writers: new Set<string>() },
     };
     const newcomer = await world.add({ lock, gate });
     world.pass(10_000);
     expect([newcomer.group.view().state, newcomer.group.found()]).toEqual(['none', { reason: 'under-way' }]);
     lock.access.writers.add(toHex(newcomer.deviceKey));
-    gate.access = { ...lock.access, locks: [...lock.access.locks] };
+    gate.access = { ...lock.access, locks: [...lock.access.accessLists] };
     goOn([bo, newcomer], 'alone');
     await ana.follow(lock);
     goOn([ana, bo, newcomer], 'alone');
@@ -323,9 +327,13 @@ test(
     await follow(world.lock(ana, [bo]), ana, bo);
     ana.signMs = 1000;
     const confirmed: string[] = [];
-    for (let place = 2; ana.group.view().lockedCharterId === undefined; place++) {
-      const wish = String(place);
-      ana.client.book(wish, { resource: 'hall', places: 99, place }, ({ ok }) => ok && confirmed.push(wish));
+    for (let place = 2; ana.group.view().restrictedEpochId === undefined; place++) {
+      const requestId = String(place);
+      ana.client.book(
+        requestId,
+        { resource: 'hall', places: 99, place },
+        ({ ok }) => ok && confirmed.push(requestId),
+      );
       world.pass(300);
     }
     expect(confirmed.length).toBeGreaterThan(5);
@@ -404,7 +412,7 @@ test(
     const { world, ana, bo, cy } = await club('ana');
     await follow(world.lock(ana, [bo, cy]), ana, bo, cy);
     goOn([ana, bo, cy]);
-    const earlier = highestCharter(cy, cy.options.lock);
+    const earlier = highestEpochRecord(cy, cy.options.lock);
     for (const atOnce of [1, 2, 1]) {
       await follow(world.lock(bo, [cy], atOnce), bo, cy);
       goOn([bo, cy]);
@@ -420,13 +428,15 @@ test('[AGREE26] a charter is not said before the disk has it', { tags: 'rest' },
   await follow(lock, ana, bo);
   world.pass(1000);
   ana.diskFails = true;
-  world.until(() => ana.group.charter?.locksHash !== undefined);
+  world.until(() => ana.group.epochRecord?.accessHash !== undefined);
   world.pass(5000);
-  expect(bo.group.charter?.locksHash).toBeUndefined();
+  expect(bo.group.epochRecord?.accessHash).toBeUndefined();
   ana.diskFails = false;
   await ana.follow(lock);
   goOn([ana, bo]);
-  expect(readSeat(await ana.store.load(), 0)).toMatchObject({ seat: { charter: ana.group.charter } });
+  expect(readMemberState(await ana.store.load(), 0)).toMatchObject({
+    memberState: { epochRecord: ana.group.epochRecord },
+  });
 });
 
 test(
@@ -474,7 +484,7 @@ test(
         world.pass(500 * (1 + random.below(10)));
         for (const one of stay)
           if (one.isUp && one.group.hasStored(one.group.machine?.index ?? 0))
-            for (const wish of one.client.owners('hall').values()) confirmed.get(one)!.add(wish);
+            for (const requestId of one.client.owners('hall').values()) confirmed.get(one)!.add(requestId);
       }
       world.heal();
       await follow(lock, ...stay);
@@ -482,7 +492,7 @@ test(
       expect(() => renewed(...stay), `seed ${seed}`).not.toThrow();
       book(stay, 'last', 99);
       for (const tab of stay) {
-        const told = tab.group.view().conflicts.map(({ wish }) => wish);
+        const told = tab.group.view().conflicts.map(({ wish: requestId }) => requestId);
         const untold = [...confirmed.get(tab)!].filter(
           w => stateOf(tab, w) !== 'confirmed' && !told.includes(w),
         );

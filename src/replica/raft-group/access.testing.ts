@@ -5,20 +5,21 @@
 import { toHex } from '../../base/bytes.ts';
 import { counterMax } from '../../base/limits.ts';
 import { nobleCrypto as crypto } from '../../base/crypto.ts';
-import { signedBytes, type Charter } from './epoch-record.ts';
+import { signedBytes, type SignedEpochRecord } from './epoch-record.ts';
 import { Groups, signatureOf, spaceId, type ModelLock, type Tab } from './groups.testing.ts';
-import { encodeCharterMessage } from './messages.ts';
-import { locksHashOf } from './writers.ts';
+import { encodeEpochRecordMessage } from './messages.ts';
+import { accessHashOf } from './writers.ts';
 
-export const stateOf = (tab: Tab, wish: string): string | undefined => tab.client.wish(wish)?.type;
-export function ask(tab: Tab, wish: string, place: number): void {
-  tab.client.book(wish, { resource: 'hall', places: 99, place }, () => undefined);
+export const stateOf = (tab: Tab, requestId: string): string | undefined =>
+  tab.client.decisionOf(requestId)?.type;
+export function ask(tab: Tab, requestId: string, place: number): void {
+  tab.client.book(requestId, { resource: 'hall', places: 99, place }, () => undefined);
 }
 /** Until all of `tabs` know what became of it. The first one asks. */
-export function book(tabs: readonly [Tab, ...Tab[]], wish: string, place: number): void {
+export function book(tabs: readonly [Tab, ...Tab[]], requestId: string, place: number): void {
   tabs[0].world.until(() => tabs[0].group.view().decides);
-  ask(tabs[0], wish, place);
-  tabs[0].world.until(() => tabs.every(tab => stateOf(tab, wish) !== undefined));
+  ask(tabs[0], requestId, place);
+  tabs[0].world.until(() => tabs.every(tab => stateOf(tab, requestId) !== undefined));
   tabs[0].world.pass(100);
 }
 export async function follow(lock: ModelLock, ...tabs: readonly Tab[]): Promise<void> {
@@ -28,26 +29,29 @@ export async function follow(lock: ModelLock, ...tabs: readonly Tab[]): Promise<
 export function renewed(...tabs: readonly [Tab, ...Tab[]]): void {
   const hash = hashOf(tabs[0].options.lock);
   tabs[0].world.until(() => {
-    const { lockedCharterId } = tabs[0].group.view();
+    const { restrictedEpochId } = tabs[0].group.view();
     return tabs.every(
       ({ group }) =>
-        group.charter?.locksHash === hash &&
-        group.view().lockedCharterId === lockedCharterId &&
+        group.epochRecord?.accessHash === hash &&
+        group.view().restrictedEpochId === restrictedEpochId &&
         group.view().decides,
     );
   });
 }
 
-const hashOf = (gate: ModelLock | undefined) => locksHashOf({ crypto, gate });
+const hashOf = (gate: ModelLock | undefined) => accessHashOf({ crypto, gate });
 /** The highest epoch there is. Its voter is nobody's member, so it never decides. */
-export function highestCharter({ deviceKey }: Pick<Tab, 'deviceKey'>, lock?: ModelLock): Charter {
+export function highestEpochRecord(
+  { deviceKey }: Pick<Tab, 'deviceKey'>,
+  lock?: ModelLock,
+): SignedEpochRecord {
   const log = { lastTerm: 1, lastIndex: 1, term: 2 };
   const record = { epoch: counterMax, before: 0, signer: toHex(deviceKey), member: 1, ...log };
-  const charter = { record, locksHash: hashOf(lock) };
-  return { ...charter, signature: signatureOf(deviceKey, signedBytes(crypto, spaceId, charter)) };
+  const epochRecord = { record, accessHash: hashOf(lock) };
+  return { ...epochRecord, signature: signatureOf(deviceKey, signedBytes(crypto, spaceId, epochRecord)) };
 }
-export function tell(from: Tab, to: Tab, charter: Charter): void {
-  from.world.send(from, to, encodeCharterMessage(charter));
+export function tell(from: Tab, to: Tab, epochRecord: SignedEpochRecord): void {
+  from.world.send(from, to, encodeEpochRecordMessage(epochRecord));
   from.world.pass(200);
 }
 
@@ -55,7 +59,7 @@ export function tell(from: Tab, to: Tab, charter: Charter): void {
 export const alwaysOn = { traits: { isAlwaysOn: true } };
 
 /** Cy is away while Eli is removed, follows Eli's charter in the old room, and brings it along. */
-export async function cyBringsElisCharter(): Promise<Record<string, unknown>> {
+export async function cyBringsElisEpochRecord(): Promise<Record<string, unknown>> {
   const world = new Groups();
   const ana = await world.add({ isFounder: true });
   const [cy, eli] = [await world.add(), await world.add()];
@@ -63,21 +67,21 @@ export async function cyBringsElisCharter(): Promise<Record<string, unknown>> {
   const lock = world.lock(ana, [cy]);
   world.split(cy, eli);
   await ana.follow(lock);
-  tell(eli, cy, highestCharter(eli));
+  tell(eli, cy, highestEpochRecord(eli));
   const cyFollowedEli = cy.group.view().epoch === counterMax;
   world.pass(20_000);
-  const { lockedCharterId } = ana.group.view();
+  const { restrictedEpochId } = ana.group.view();
   world.heal();
   await cy.follow(lock);
   // Also what Eli signs once he has seen the lock, and what Cy signed before it.
-  for (const charter of [highestCharter(eli), highestCharter(eli, lock), highestCharter(cy)])
-    tell(cy, ana, charter);
+  for (const epochRecord of [highestEpochRecord(eli), highestEpochRecord(eli, lock), highestEpochRecord(cy)])
+    tell(cy, ana, epochRecord);
   ask(cy, 'late', 2);
   world.pass(10_000);
   const views = [ana, cy].map(({ group }) => group.view());
   return {
     cyFollowedEli,
-    areInAnasGroup: views.map(view => view.decides && view.lockedCharterId === lockedCharterId),
+    areInAnasGroup: views.map(view => view.decides && view.restrictedEpochId === restrictedEpochId),
     early: [ana, cy].map(tab => stateOf(tab, 'early')),
   };
 }
@@ -97,16 +101,16 @@ export async function readerWantsAVote(): Promise<Record<string, unknown>> {
   await follow(lock, ana, bo);
   renewed(ana, bo);
   const reader = await world.add({ ...alwaysOn, lock, gate: believing(lock) });
-  const { charter } = ana.group;
-  if (charter !== undefined) tell(ana, reader, charter);
+  const { epochRecord } = ana.group;
+  if (epochRecord !== undefined) tell(ana, reader, epochRecord);
   ask(reader, 'of the reader', 2);
   world.pass(15_000);
-  const { voters, learners, standings } = ana.group.view();
+  const { voters, learners, statuses } = ana.group.view();
   return {
     hasCharter: reader.group.view().state !== 'none',
     votes: voters.some(({ deviceId }) => deviceId === reader.deviceId),
     members: voters.length + learners,
-    isShown: standings.has(reader.replicaId),
+    isShown: statuses.has(reader.replicaId),
     wish: stateOf(ana, 'of the reader'),
   };
 }

@@ -71,15 +71,15 @@ function read(bytes: Uint8Array): Attendance | undefined {
 }
 
 /** Of one seat. Tabs of one device are there together, so the first seat counts for all. */
-export class SeatAttendance {
+export class TabAttendance {
   readonly #key: Uint8Array;
   #attendance: Attendance;
   #countedMs = 0;
   #lastMs: number | undefined;
   #toldMs = -Infinity;
 
-  constructor(stored: Pick<StoredSpace, 'agreement'>, seat: number) {
-    this.#key = attendanceKeyOf(seat);
+  constructor(stored: Pick<StoredSpace, 'agreement'>, tabIndex: number) {
+    this.#key = attendanceKeyOf(tabIndex);
     const row = stored.agreement.find(({ key }) => equalBytes(key, this.#key));
     this.#attendance = (row && read(row.value)) ?? noAttendance;
   }
@@ -95,7 +95,7 @@ export class SeatAttendance {
   }
 
   /** Has it written where somebody leads, and what stands there is no longer true. */
-  tell(nowMs: number, driver: Driver, device: DeviceId): readonly DriverEffect[] {
+  notify(nowMs: number, driver: Driver, device: DeviceId): readonly DriverEffect[] {
     const { minutes, day } = this.#attendance;
     const value = driver.machine.get(writtenKeyOf(device))?.value;
     const before = (value && read(value)) ?? noAttendance;

@@ -4,7 +4,7 @@
  */
 import type { Driver } from '../../consensus/raft/driver.ts';
 import type { MemberId } from '../../consensus/member.ts';
-import type { GroupConfig } from './config.ts';
+import type { RaftGroupConfig } from './config.ts';
 import type { KnownMembers } from './known-members.ts';
 
 export class Attention {
@@ -14,7 +14,7 @@ export class Attention {
   #isVisible: boolean;
   #hiddenSinceMs: number | undefined;
 
-  constructor({ traits }: GroupConfig, hiddenMs: number, knownMembers: KnownMembers) {
+  constructor({ traits }: RaftGroupConfig, hiddenMs: number, knownMembers: KnownMembers) {
     this.#isAlwaysOn = traits.isAlwaysOn;
     this.#isVisible = traits.isVisible;
     this.#hiddenMs = hiddenMs;
@@ -33,21 +33,21 @@ export class Attention {
   }
 
   /** Members that are there and seen, or always on. */
-  attentive(charterId: string | undefined): ReadonlySet<MemberId> {
+  attentive(epochId: string | undefined): ReadonlySet<MemberId> {
     const members = new Set<MemberId>();
-    for (const { known, peer } of this.#knownMembers.here(charterId))
+    for (const { known, peer } of this.#knownMembers.here(epochId))
       if (peer.isConnected && (known.traits.isVisible || known.traits.isAlwaysOn)) members.add(known.member);
     return members;
   }
   /** Whether another voter could lead in our place. */
-  isRelieved(driver: Driver | undefined, charterId: string | undefined): boolean {
-    const attentive = this.attentive(charterId);
+  isRelieved(driver: Driver | undefined, epochId: string | undefined): boolean {
+    const attentive = this.attentive(epochId);
     return driver?.configuration.incoming.some(voter => attentive.has(voter)) === true;
   }
 
   /** With which we stand for election. */
-  priority(nowMs: number, driver: Driver | undefined, charterId: string | undefined): number {
+  priority(nowMs: number, driver: Driver | undefined, epochId: string | undefined): number {
     if (this.#isAlwaysOn || this.#hiddenSinceMs === undefined) return 3;
-    return this.isLongHidden(nowMs) && this.isRelieved(driver, charterId) ? 0 : 1;
+    return this.isLongHidden(nowMs) && this.isRelieved(driver, epochId) ? 0 : 1;
   }
 }

@@ -25,8 +25,8 @@ import {
 import { HeldLease } from '../../consensus/machine/held-lease.ts';
 import { Watch } from '../../consensus/machine/watch.ts';
 import { quietDaysOf } from './attendance.ts';
-import type { GroupTold } from './config.ts';
-import type { Group } from './raft-group.ts';
+import type { RaftGroupEvent } from './config.ts';
+import type { RaftGroup } from './raft-group.ts';
 import { heldUntilMs } from './holds.ts';
 
 export type { Command, Comparison, Operation, WishState };
@@ -54,7 +54,7 @@ export type Wished =
   | { readonly type: 'decided'; readonly state: WishState }
   | { readonly type: 'refused'; readonly reason: string };
 
-type Within = <T>(call: (group: Group) => T) => T | undefined;
+type Within = <T>(call: (group: RaftGroup) => T) => T | undefined;
 
 /**
  * A lock of ours, for as long as its lease lasts by our own clock. Its token goes with all that is
@@ -65,9 +65,9 @@ export class HeldLock {
   readonly token: number;
   readonly lease: number;
   readonly #held: HeldLease;
-  readonly #client: GroupClient;
+  readonly #client: RaftGroupClient;
 
-  constructor(client: GroupClient, name: string, token: number, lease: number, held: HeldLease) {
+  constructor(client: RaftGroupClient, name: string, token: number, lease: number, held: HeldLease) {
     this.#client = client;
     this.name = name;
     this.token = token;
@@ -107,13 +107,13 @@ export class HeldLock {
   }
 }
 
-export class GroupClient {
+export class RaftGroupClient {
   readonly #within: Within;
   readonly #read: Within;
   readonly #clock: Clock;
   readonly #asked = new Map<number, (outcome: Outcome) => void>();
   readonly #reading = new Map<number, (ok: boolean) => void>();
-  readonly #taking = new Map<number, (wish: string | undefined) => void>();
+  readonly #taking = new Map<number, (requestId: string | undefined) => void>();
   readonly #watching = new Set<() => void>();
   #lastNumber = 0;
 
@@ -127,7 +127,7 @@ export class GroupClient {
     this.#clock = clock;
   }
 
-  told(told: GroupTold): void {
+  onEvent(told: RaftGroupEvent): void {
     if (told.type === 'changed') for (const look of this.#watching) look();
     else if (told.type === 'answered') {
       const done = this.#asked.get(told.request);
@@ -261,7 +261,7 @@ export class GroupClient {
    * only, unless it is confirmed before.
    */
   book(
-    wish: string,
+    requestId: string,
     {
       resource,
       places,
@@ -275,7 +275,7 @@ export class GroupClient {
     },
     done: (answer: Answer<Wished>) => void,
   ): void {
-    const asked = { wish, resource, place };
+    const asked = { wish: requestId, resource, place };
     const command: Command =
       ttlMs === undefined ? { type: 'book', ...asked } : { type: 'reserve', ...asked, ttlMs };
     const ask = () => this.ask(command, answer => done(wishedOf(answer)));
@@ -289,21 +289,21 @@ export class GroupClient {
       else ask();
     });
   }
-  confirm(wish: string, done: (answer: Answer<Wished>) => void): void {
-    this.ask({ type: 'confirm', wish }, answer => done(wishedOf(answer)));
+  confirm(requestId: string, done: (answer: Answer<Wished>) => void): void {
+    this.ask({ type: 'confirm', wish: requestId }, answer => done(wishedOf(answer)));
   }
-  cancel(wish: string, done: (answer: Answer<Wished>) => void): void {
-    this.ask({ type: 'cancel', wish }, answer => done(wishedOf(answer)));
+  cancel(requestId: string, done: (answer: Answer<Wished>) => void): void {
+    this.ask({ type: 'cancel', wish: requestId }, answer => done(wishedOf(answer)));
   }
-  wish(wish: string): WishState | undefined {
-    return this.#read(group => group.machine?.wish(wish));
+  decisionOf(requestId: string): WishState | undefined {
+    return this.#read(group => group.machine?.wish(requestId));
   }
   /**
    * Until when a wish holds its place unless it is confirmed, by the wall clock of the decider;
    * undefined: it holds none.
    */
-  heldUntilMs(wish: string): number | undefined {
-    return this.#read(group => group.machine && heldUntilMs(group.machine, wish));
+  heldUntilMs(requestId: string): number | undefined {
+    return this.#read(group => group.machine && heldUntilMs(group.machine, requestId));
   }
 
   /** Whole days since anybody is known here to have met the decider; undefined: nobody ever has. */
@@ -328,7 +328,7 @@ export class GroupClient {
    * The name of a wish that has its place already, for the next who wishes; undefined: ask the
    * group, as for any other.
    */
-  take(resource: string, done: (wish: string | undefined) => void): void {
+  claim(resource: string, done: (requestId: string | undefined) => void): void {
     const take = ++this.#lastNumber;
     this.#taking.set(take, done);
     if (this.#within(group => (group.take(resource, take), true)) === true) return;
@@ -339,8 +339,8 @@ export class GroupClient {
   unsettled(): readonly string[] {
     return this.#read(group => group.inHand?.unsettled) ?? [];
   }
-  settle(wish: string, isWished: boolean): void {
-    this.#within(group => group.inHand?.settle(wish, isWished));
+  settle(requestId: string, isWished: boolean): void {
+    this.#within(group => group.inHand?.settle(requestId, isWished));
   }
 
   /** False: any wish for it would be refused, now and ever after. */

@@ -12,7 +12,7 @@ import type { StoredSpace } from '../../storage/store.ts';
 import type { Effect, Token } from '../effects.ts';
 import type { Traits } from './messages.ts';
 
-export interface GroupTuning {
+export interface RaftGroupTuning {
   /**
    * One beat of the courier, so that no timer of its own is needed, nor slowed down while hidden.
    */
@@ -31,7 +31,7 @@ export interface GroupTuning {
  * An election timeout of 1.25 to 2.5 s; tuned on `raft-day` (docs/simulation.md), whose ticks are
  * these.
  */
-export const groupTuningDefault: GroupTuning = {
+export const raftGroupTuningDefault: RaftGroupTuning = {
   tickMs: 250,
   electionTicks: 5,
   snapshotEveryEntries: 400,
@@ -40,17 +40,17 @@ export const groupTuningDefault: GroupTuning = {
   bounds: { ...policyBoundsDefault, learnersMax: 56, everyTabLearns: true },
 };
 
-export interface GroupConfig {
+export interface RaftGroupConfig {
   readonly stored: Pick<StoredSpace, 'agreement' | 'damaged'>;
   /** Names this tab's rows in the store it shares: its slot. */
-  readonly seat: number;
+  readonly tabIndex: number;
   /** Another tab has had this seat until now. */
   readonly isTakenOver?: boolean;
   /** This device made the space, and nobody can have founded its group before. */
   readonly isFounder: boolean;
   readonly traits: Traits;
   readonly random: Random;
-  readonly tuning?: GroupTuning;
+  readonly tuning?: RaftGroupTuning;
   /**
    * A copy of this store is found out before it speaks: our member is nobody else's, though
    * a copy may be met.
@@ -72,9 +72,9 @@ export interface ReachedPeer extends LinkedPeer {
 }
 
 /** What a group needs of `Access` (src/sync/access/access.ts). Keys are in hex. */
-export interface GroupAccess {
+export interface RaftGroupAccess {
   /** Those in force, by id. A newcomer has none at first, and then nobody may write. */
-  readonly locks: readonly {
+  readonly accessLists: readonly {
     readonly signer: string;
     readonly batch: { readonly id: string };
     readonly older?: readonly unknown[];
@@ -83,7 +83,7 @@ export interface GroupAccess {
 }
 
 /** The replica around a group. */
-export interface GroupHost {
+export interface RaftGroupHost {
   readonly clock: Clock;
   readonly crypto: Crypto;
   readonly spaceId: SpaceId;
@@ -93,7 +93,7 @@ export interface GroupHost {
   /** As in `ReplicaConfig`. */
   readonly coalesces?: boolean | undefined;
   /** Undefined in a space without a lock. */
-  readonly gate?: { readonly access: GroupAccess; readonly generation?: number } | undefined;
+  readonly gate?: { readonly access: RaftGroupAccess; readonly generation?: number } | undefined;
   deviceOf(peer: ReplicaId): DeviceId | undefined;
   keyOf(peer: ReplicaId): Uint8Array | undefined;
   /** The peers that have a link with us, then all others to whom membership knows a way. */
@@ -103,7 +103,7 @@ export interface GroupHost {
   refuse(reason: string, from: ReplicaId | undefined): void;
 }
 
-export type GroupTold =
+export type RaftGroupEvent =
   /** Its view, or what may be read of its state, is different. */
   | { readonly type: 'changed' }
   | { readonly type: 'answered'; readonly request: number; readonly outcome: Outcome }

@@ -1,34 +1,39 @@
 /** The collaborators that the classes of a group share. */
 import type { ReplicaId } from '../../base/ids.ts';
 import { Attention } from './attention.ts';
-import { groupTuningDefault, type GroupConfig, type GroupHost, type GroupTuning } from './config.ts';
+import {
+  raftGroupTuningDefault,
+  type RaftGroupConfig,
+  type RaftGroupHost,
+  type RaftGroupTuning,
+} from './config.ts';
 import { Doubles } from './doubles.ts';
-import { FirstSeat, firstSeat } from './primary-tab.ts';
+import { PrimaryTab, primaryTab } from './primary-tab.ts';
 import { Relay } from './relay.ts';
-import { GroupSender } from './sender.ts';
+import { RaftGroupSender } from './sender.ts';
 import { KnownMembers } from './known-members.ts';
 import { amongWriters } from './writers.ts';
 
-export interface GroupParts {
-  readonly host: GroupHost;
-  readonly config: GroupConfig;
-  readonly tuning: GroupTuning;
+export interface RaftGroupContext {
+  readonly host: RaftGroupHost;
+  readonly config: RaftGroupConfig;
+  readonly tuning: RaftGroupTuning;
   readonly knownMembers: KnownMembers;
   readonly attention: Attention;
   readonly relay: Relay;
   readonly doubles: Doubles;
-  readonly sender: GroupSender;
+  readonly sender: RaftGroupSender;
   /** Set in the one tab that acts for the whole device. */
-  readonly firstSeat: FirstSeat | undefined;
+  readonly primaryTab: PrimaryTab | undefined;
 }
 
-export function groupPartsOf(
-  replica: GroupHost,
-  config: GroupConfig,
+export function raftGroupContextOf(
+  replica: RaftGroupHost,
+  config: RaftGroupConfig,
   onRelayed: (from: ReplicaId, bytes: Uint8Array) => void,
-): GroupParts {
+): RaftGroupContext {
   const host = amongWriters(replica);
-  const tuning = config.tuning ?? groupTuningDefault;
+  const tuning = config.tuning ?? raftGroupTuningDefault;
   const knownMembers = new KnownMembers(host);
   const relay = new Relay(host, onRelayed);
   return {
@@ -39,7 +44,8 @@ export function groupPartsOf(
     relay,
     attention: new Attention(config, tuning.hiddenMs, knownMembers),
     doubles: new Doubles(host, config.isTakenOver === true),
-    sender: new GroupSender(host, knownMembers, relay),
-    firstSeat: config.seat === firstSeat ? new FirstSeat(host, config.stored, config.random) : undefined,
+    sender: new RaftGroupSender(host, knownMembers, relay),
+    primaryTab:
+      config.tabIndex === primaryTab ? new PrimaryTab(host, config.stored, config.random) : undefined,
   };
 }

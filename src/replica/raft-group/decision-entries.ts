@@ -8,7 +8,7 @@ import type { Value } from '../../crdt/value.ts';
 /** Where in the history of a space's groups a state was read. */
 export interface Position {
   /** Of the charter; empty before the first lock. */
-  readonly locksHash: string;
+  readonly accessHash: string;
   readonly epoch: number;
   /** The first digits of the key that signed the charter. */
   readonly signer: string;
@@ -35,27 +35,27 @@ const version = 1;
 export function encodeEntry({
   state,
   resource,
-  locksHash,
+  accessHash,
   epoch,
   signer,
   member,
   index,
   wallMs,
 }: Entry): Value {
-  const entry = [version, state.type, resource, placeIn(state), locksHash, epoch, signer, member, index];
+  const entry = [version, state.type, resource, placeIn(state), accessHash, epoch, signer, member, index];
   return wallMs === undefined ? entry : [...entry, wallMs];
 }
 
 /** Any writer can put anything there. */
-export function decodeEntry(wish: string, value: Value): Entry | undefined {
-  if (!Array.isArray(value) || value[0] !== version || !isName(wish)) return undefined;
-  const [, type, resource, place, locksHash, epoch, signer, member, index, at] = value as readonly unknown[];
-  if (!isName(resource) || !isName(locksHash) || !isName(signer)) return undefined;
+export function decodeEntry(requestId: string, value: Value): Entry | undefined {
+  if (!Array.isArray(value) || value[0] !== version || !isName(requestId)) return undefined;
+  const [, type, resource, place, accessHash, epoch, signer, member, index, at] = value as readonly unknown[];
+  if (!isName(resource) || !isName(accessHash) || !isName(signer)) return undefined;
   if (!isCount(place) || !isCount(epoch) || !isCount(member) || !isCount(index)) return undefined;
   const entry = {
-    wish,
+    wish: requestId,
     resource,
-    locksHash,
+    accessHash,
     epoch,
     signer,
     member,
@@ -67,8 +67,8 @@ export function decodeEntry(wish: string, value: Value): Entry | undefined {
   return type === 'confirmed' && isPlace ? { ...entry, state: { type, place } } : undefined;
 }
 
-export function encodeDeciders({ devices, locksHash, epoch, signer, member, index }: Deciders): Value {
-  return [version, 'deciders', devices.join(' '), 0, locksHash, epoch, signer, member, index];
+export function encodeDeciders({ devices, accessHash, epoch, signer, member, index }: Deciders): Value {
+  return [version, 'deciders', devices.join(' '), 0, accessHash, epoch, signer, member, index];
 }
 /** It has the form of an entry, with a type that released versions skip. */
 export function decodeDeciders(value: Value): Deciders | undefined {

@@ -34,13 +34,13 @@ function copyOf(tab?: Tab) {
 const sync = (...all: readonly ReturnType<typeof copyOf>[]) =>
   syncAll(...all.map(({ document }) => document));
 
-function book(tab: Tab, wish: string, resource: string, places = 1): void {
-  tab.client.book(wish, { resource, places, place: places === 1 ? 1 : 0 }, () => undefined);
-  tab.world.until(() => tab.client.wish(wish) !== undefined);
+function book(tab: Tab, requestId: string, resource: string, places = 1): void {
+  tab.client.book(requestId, { resource, places, place: places === 1 ? 1 : 0 }, () => undefined);
+  tab.world.until(() => tab.client.decisionOf(requestId) !== undefined);
 }
-function cancel(tab: Tab, wish: string): void {
-  tab.client.cancel(wish, () => undefined);
-  tab.world.until(() => tab.client.wish(wish)?.type === 'cancelled');
+function cancel(tab: Tab, requestId: string): void {
+  tab.client.cancel(requestId, () => undefined);
+  tab.world.until(() => tab.client.decisionOf(requestId)?.type === 'cancelled');
 }
 async function two() {
   const world = new Groups();
@@ -53,7 +53,7 @@ test('[AGREE31] a reader and an absent member see confirmations, and cancellatio
   const { world, ana, bo, anas, bos } = await two();
   const reader = copyOf();
   book(ana, 'first', 'monday');
-  world.until(() => bo.client.wish('first') !== undefined);
+  world.until(() => bo.client.decisionOf('first') !== undefined);
   anas.record.write(0);
   sync(anas, bos, reader);
   expect(reader.owners('monday')).toEqual({ 1: 'first' });
@@ -64,10 +64,13 @@ test('[AGREE31] a reader and an absent member see confirmations, and cancellatio
   book(ana, 'second', 'monday');
   anas.record.write(0);
   sync(anas, bos, reader);
-  expect(bo.client.wish('first')?.type).toBe('confirmed');
+  expect(bo.client.decisionOf('first')?.type).toBe('confirmed');
   for (const { owners, record } of [reader, bos]) {
     expect(owners('monday')).toEqual({ 1: 'second' });
-    expect(['first', 'late'].map(wish => record.wish(wish)?.type)).toEqual(['cancelled', 'taken']);
+    expect(['first', 'late'].map(requestId => record.decisionOf(requestId)?.type)).toEqual([
+      'cancelled',
+      'taken',
+    ]);
   }
   // The member that lags never writes its older state over it.
   for (const nowMs of [0, 60_000]) bos.record.write(nowMs);
@@ -77,7 +80,7 @@ test('[AGREE31] a reader and an absent member see confirmations, and cancellatio
 test('[AGREE31] a follower records only what the leader has not, and after a while', async () => {
   const { world, ana, bo, bos } = await two();
   book(ana, 'first', 'monday');
-  world.until(() => bo.client.wish('first') !== undefined);
+  world.until(() => bo.client.decisionOf('first') !== undefined);
   const waitMs = bos.record.write(0) ?? NaN;
   expect(bos.writes).toBe(0);
   bos.record.write(waitMs);
@@ -93,7 +96,7 @@ test(
     bo.kill();
     book(ana, 'kept', 'monday');
     book(ana, 'refused', 'monday');
-    for (const wish of ['one', 'two']) book(ana, wish, 'bus', 5);
+    for (const requestId of ['one', 'two']) book(ana, requestId, 'bus', 5);
     cancel(ana, 'one');
     anas.record.write(0);
     const fresh = await world.add();
@@ -111,13 +114,13 @@ test(
     expect(restored.writes).toBe(0);
 
     // The old decider was not lost after all, and has a longer log.
-    for (const wish of ['a', 'b', 'c']) book(ana, wish, wish);
+    for (const requestId of ['a', 'b', 'c']) book(ana, requestId, requestId);
     book(ana, 'theirs', 'friday');
     book(fresh, 'ours', 'friday');
     for (const { record } of [anas, restored]) record.write(0);
     sync(anas, restored, reader);
     for (const { owners } of [anas, restored, reader]) expect(owners('friday')).toEqual({ 1: 'ours' });
-    for (const { record } of [anas, reader]) expect(record.wish('theirs')).toEqual({ type: 'taken' });
+    for (const { record } of [anas, reader]) expect(record.decisionOf('theirs')).toEqual({ type: 'taken' });
     expect(restored.record.placeBefore('a')).toBe(1);
     world.heal();
     world.until(() => ana.group.view().epoch === 2 && ana.group.view().decides);
@@ -141,7 +144,7 @@ test('[LOCK21] a conflict is still known after the later epoch has recorded its 
   book(ana, 'theirs', 'friday');
   anas.record.write(0);
   sync(anas, restored);
-  for (const wish of ['ours', 'theirs', 'never-confirmed']) book(fresh, wish, 'friday');
+  for (const requestId of ['ours', 'theirs', 'never-confirmed']) book(fresh, requestId, 'friday');
   restored.record.write(0);
   sync(anas, restored);
   for (const { record } of [restored, anas])
@@ -176,19 +179,19 @@ test('the stored form of an entry is read, and anything else is passed over', ()
   for (const [at, value] of others.entries()) document.root.mvRegister(`bad${String(at)}`).set(value);
   document.root.mvRegister('good').set(good);
   expect(owners('monday')).toEqual({ 1: 'good' });
-  expect(record.inheritance().decisions.map(({ wish }) => wish)).toEqual(['good']);
+  expect(record.inheritance().decisions.map(({ wish: requestId }) => requestId)).toEqual(['good']);
 });
 
 test('[AGREE31] a reader sees when the leader last decided, unless that clock was far ahead', async () => {
   const { ana, anas } = await two();
   const [reader, dayMs] = [copyOf(), 24 * 3_600_000];
   expect(reader.record.lastDecidedMs(0)).toBeUndefined();
-  for (const [wish, day] of [
+  for (const [request, day] of [
     ['first', 10],
     ['second', 30],
     ['ahead', 900],
   ] as const) {
-    book(ana, wish, wish);
+    book(ana, request, request);
     anas.record.write(0, day * dayMs);
   }
   sync(anas, reader);

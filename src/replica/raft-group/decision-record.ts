@@ -13,8 +13,8 @@ import type { Decision } from '../../consensus/machine/bookings.ts';
 import type { WishState } from '../../consensus/machine/commands.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { Gate } from '../access/gate.ts';
-import type { Group } from './raft-group.ts';
-import { locksHashOf } from './writers.ts';
+import type { RaftGroup } from './raft-group.ts';
+import { accessHashOf } from './writers.ts';
 import type { Conflict } from '../../consensus/voters/epoch.ts';
 import {
   decodeDeciders,
@@ -32,13 +32,13 @@ import type { LaterEpoch } from './view.ts';
 
 /** The entries of one resource that are later than a member's state. */
 interface Later {
-  readonly wishes: ReadonlySet<string>;
+  readonly requests: ReadonlySet<string>;
   readonly owners: ReadonlyMap<number, string>;
 }
 
 export interface RecordHost {
   readonly replica: {
-    readonly group: Pick<Group, 'machine' | 'charter' | 'member'> | undefined;
+    readonly group: Pick<RaftGroup, 'machine' | 'epochRecord' | 'member'> | undefined;
     readonly gate: Gate | undefined;
     document(documentId: DocumentId): Document;
   };
@@ -81,7 +81,7 @@ export class DecisionRecord {
   #latest: Position | undefined;
   #lock: unknown;
   /** By `locksHash`. A later lock ranks higher, and an unknown one as 1. */
-  #lockRanks = new Map<string, number>();
+  #accessListRanks = new Map<string, number>();
   #conflicts: readonly Conflict[] | undefined;
   /** The member's state for which `#later` and `#isComplete` hold. */
   #state:
@@ -101,26 +101,27 @@ export class DecisionRecord {
   }
 
   /** The recorded outcome of a wish, if it is later than this member's state, or there is none. */
-  wish(wish: string): WishState | undefined {
+  decisionOf(requestId: string): WishState | undefined {
     this.#read();
-    const entry = this.#entries.get(wish);
+    const entry = this.#entries.get(requestId);
     if (entry === undefined) return undefined;
     const { resource, state } = entry;
-    const { wishes, owners } = this.#laterOf(resource);
+    const { requests, owners } = this.#laterOf(resource);
     const place = placeIn(state);
-    const hasPlace = wishes.has(wish) || this.#host.replica.group?.machine?.owner(resource, place) === wish;
+    const hasPlace =
+      requests.has(requestId) || this.#host.replica.group?.machine?.owner(resource, place) === requestId;
     // Two epochs may have given one place to two wishes.
-    if (hasPlace && (owners.get(place) ?? wish) !== wish) return { type: 'taken' };
-    return wishes.has(wish) ? state : undefined;
+    if (hasPlace && (owners.get(place) ?? requestId) !== requestId) return { type: 'taken' };
+    return requests.has(requestId) ? state : undefined;
   }
 
   /** `known`, the owners by this member's state, with the later entries applied. */
   owners(resource: string, known: ReadonlyMap<number, string>): ReadonlyMap<number, string> {
     this.#read();
-    const { wishes, owners } = this.#laterOf(resource);
-    return wishes.size === 0
+    const { requests, owners } = this.#laterOf(resource);
+    return requests.size === 0
       ? known
-      : new Map([...[...known].filter(([, wish]) => !wishes.has(wish)), ...owners]);
+      : new Map([...[...known].filter(([, requestId]) => !requests.has(requestId)), ...owners]);
   }
 
   #laterOf(resource: string): Later {
@@ -134,17 +135,17 @@ export class DecisionRecord {
     const entries = [...(candidates?.values() ?? [])].filter(isLater).sort(this.#compare);
     const confirmed = entries.filter(({ state }) => state.type === 'confirmed');
     later = {
-      wishes: new Set(entries.map(({ wish }) => wish)),
-      owners: new Map(confirmed.map(({ wish, state }) => [placeIn(state), wish])),
+      requests: new Set(entries.map(({ wish: requestId }) => requestId)),
+      owners: new Map(confirmed.map(({ wish: requestId, state }) => [placeIn(state), requestId])),
     };
     this.#later.set(resource, later);
     return later;
   }
 
   /** The place that an earlier epoch confirmed for a wish. */
-  placeBefore(wish: string): number | undefined {
+  placeBefore(requestId: string): number | undefined {
     this.#read();
-    const entry = this.#entries.get(wish);
+    const entry = this.#entries.get(requestId);
     return entry?.state.type === 'confirmed' && !this.#isLater(entry) ? entry.state.place : undefined;
   }
 
@@ -153,19 +154,20 @@ export class DecisionRecord {
     this.#read();
     if (this.#conflicts !== undefined) return this.#conflicts;
     const machine = this.#host.replica.group?.machine;
-    const entries = [...this.#differing].flatMap(wish => this.#entries.get(wish) ?? []);
+    const entries = [...this.#differing].flatMap(requestId => this.#entries.get(requestId) ?? []);
     const displaced = entries.flatMap(
       ({ resource, state }) => machine?.decision(machine.owner(resource, placeIn(state)) ?? '') ?? [],
     );
     const confirmed = [...entries, ...this.#outranked.values(), ...displaced].flatMap(
-      ({ wish, resource, state }) =>
-        state.type === 'confirmed' ? { wish, resource, place: state.place } : [],
+      ({ wish: requestId, resource, state }) =>
+        state.type === 'confirmed' ? { wish: requestId, resource, place: state.place } : [],
     );
-    return (this.#conflicts = confirmed.flatMap(({ wish, resource, place }) => {
-      const owner = this.#laterOf(resource).owners.get(place) ?? machine?.owner(resource, place) ?? wish;
+    return (this.#conflicts = confirmed.flatMap(({ wish: requestId, resource, place }) => {
+      const owner = this.#laterOf(resource).owners.get(place) ?? machine?.owner(resource, place) ?? requestId;
       const isLost =
-        owner !== wish && ((this.wish(wish) ?? machine?.wish(wish))?.type ?? 'taken') === 'taken';
-      return isLost ? { wish, resource, place, owner } : [];
+        owner !== requestId &&
+        ((this.decisionOf(requestId) ?? machine?.wish(requestId))?.type ?? 'taken') === 'taken';
+      return isLost ? { wish: requestId, resource, place, owner } : [];
     }));
   }
 
@@ -175,8 +177,8 @@ export class DecisionRecord {
     const [latest, own] = [this.#latest, this.#epoch];
     if (latest === undefined || own === undefined || this.#compareEpochs(latest, own) <= 0) return undefined;
     // Locks of earlier roots have no order here. Stopping by a guess could leave nobody who decides.
-    const [theirs, ours] = [latest, own].map(({ locksHash }) => this.#lockRanks.get(locksHash));
-    const isGuess = latest.locksHash !== own.locksHash && ours === undefined && theirs !== inForceRank;
+    const [theirs, ours] = [latest, own].map(({ accessHash }) => this.#accessListRanks.get(accessHash));
+    const isGuess = latest.accessHash !== own.accessHash && ours === undefined && theirs !== inForceRank;
     if (isGuess && (theirs === undefined || latest.epoch <= own.epoch) && !this.#hasEnded(own))
       return undefined;
     return { epoch: latest.epoch % epochsMax, deciders: this.#latestDeciders?.devices ?? [] };
@@ -186,7 +188,7 @@ export class DecisionRecord {
     const orders = this.#allDeciders.map(deciders => Math.sign(this.#compareEpochs(deciders, epoch)));
     if (orders.includes(1) && !orders.includes(0)) return true;
     return [...this.#allDeciders, ...this.#entries.values()].some(
-      other => other.locksHash === epoch.locksHash && this.#compareEpochs(other, epoch) > 0,
+      other => other.accessHash === epoch.accessHash && this.#compareEpochs(other, epoch) > 0,
     );
   }
   /** Undefined unless they are recorded. */
@@ -250,7 +252,7 @@ export class DecisionRecord {
     this.#read();
     const decisions = [...this.#entries.values()].sort(this.#compare).reverse();
     // Each lock begins an epoch, up to two higher (renewal.ts), whether or not it decides anything.
-    const locks = this.#host.replica.gate?.access.locks[0]?.older.length ?? 0;
+    const locks = this.#host.replica.gate?.access.accessLists[0]?.older.length ?? 0;
     return { decisions, epochBefore: ((this.#latest?.epoch ?? 1) % epochsMax) + 2 * locks };
   }
 
@@ -264,10 +266,10 @@ export class DecisionRecord {
     const [machine, own] = [group?.machine, this.#position];
     if (group === undefined || machine === undefined || own === undefined) return undefined;
     if (this.#isComplete) return undefined;
-    const decisions = [...this.#differing].flatMap(wish => machine.decision(wish) ?? []);
-    const missing = decisions.filter(({ wish, resource, state }) => {
-      if (Math.max(wish.length, resource.length) > nameLengthMax) return false;
-      const entry = this.#entries.get(wish);
+    const decisions = [...this.#differing].flatMap(requestId => machine.decision(requestId) ?? []);
+    const missing = decisions.filter(({ wish: requestId, resource, state }) => {
+      if (Math.max(requestId.length, resource.length) > nameLengthMax) return false;
+      const entry = this.#entries.get(requestId);
       return entry === undefined || (!isSame(entry.state, state) && this.#compare(entry, own) < 0);
     });
     if (missing.length > 0) {
@@ -294,11 +296,11 @@ export class DecisionRecord {
     return position?.index === 0 ? undefined : position;
   }
   get #epoch(): Position | undefined {
-    const { charter, machine } = this.#host.replica.group ?? {};
-    if (charter === undefined || machine === undefined) return undefined;
-    const { epoch, signer, member } = charter.record;
-    const { locksHash = '' } = charter;
-    return { locksHash, epoch, signer: signer.slice(0, signerDigits), member, index: machine.index };
+    const { epochRecord, machine } = this.#host.replica.group ?? {};
+    if (epochRecord === undefined || machine === undefined) return undefined;
+    const { epoch, signer, member } = epochRecord.record;
+    const { accessHash = '' } = epochRecord;
+    return { accessHash, epoch, signer: signer.slice(0, signerDigits), member, index: machine.index };
   }
   readonly #isLater = (entry: Position): boolean => {
     const own = this.#position;
@@ -306,9 +308,9 @@ export class DecisionRecord {
   };
   /** As charters rank (LOCK12, `compareEpochs`), and then by index. */
   readonly #compare = (a: Position, b: Position): number => {
-    const standing = ({ locksHash }: Position): number => this.#lockRanks.get(locksHash) ?? 1;
+    const status = ({ accessHash }: Position): number => this.#accessListRanks.get(accessHash) ?? 1;
     return (
-      standing(a) - standing(b) ||
+      status(a) - status(b) ||
       a.epoch - b.epoch ||
       Number(a.signer > b.signer) - Number(a.signer < b.signer) ||
       a.member - b.member ||
@@ -323,24 +325,25 @@ export class DecisionRecord {
   #read(): void {
     const { replica } = this.#host;
     const [document, { gate }] = [replica.document(this.documentId), replica];
-    if (document !== this.#document || gate?.access.locks[0] !== this.#lock) {
+    if (document !== this.#document || gate?.access.accessLists[0] !== this.#lock) {
       if (document !== this.#document)
         document.subscribe(({ changes }) => {
           for (const { path } of changes) if (path[0] !== undefined) this.#stale.add(path[0]);
         });
       this.#document = document;
-      this.#lock = gate?.access.locks[0];
-      this.#lockRanks = lockRanksOf(this.#crypto, gate);
-      for (const wish of [decidersKey, ...this.#entries.keys(), ...document.keys()]) this.#stale.add(wish);
+      this.#lock = gate?.access.accessLists[0];
+      this.#accessListRanks = accessListRanksOf(this.#crypto, gate);
+      for (const requestId of [decidersKey, ...this.#entries.keys(), ...document.keys()])
+        this.#stale.add(requestId);
     }
     const machine = replica.group?.machine;
     if (this.#stale.size > 0 || this.#state?.machine !== machine || this.#state?.index !== machine?.index) {
       const changed = machine?.changedWishes ?? [];
-      const wishes =
+      const requestIds =
         this.#state?.machine === machine
           ? changed.slice(this.#state?.changes)
           : [...this.#differing, ...this.#entries.keys(), ...changed];
-      for (const wish of wishes) this.#compareWithMember(wish);
+      for (const requestId of requestIds) this.#compareWithMember(requestId);
       this.#state = { machine, index: machine?.index, changes: changed.length };
       this.#later.clear();
       this.#conflicts = undefined;
@@ -349,26 +352,26 @@ export class DecisionRecord {
     if (this.#stale.size > 0) this.#readStale(document);
   }
   #readStale(document: Document): void {
-    for (const wish of this.#stale) {
-      const previous = this.#entries.get(wish);
-      this.#byResource.get(previous?.resource ?? '')?.delete(wish);
-      this.#entries.delete(wish);
-      const siblings = document.root.mvRegister(wish).values();
-      const ranked = siblings.flatMap(value => decodeEntry(wish, value) ?? []).sort(this.#compare);
+    for (const requestId of this.#stale) {
+      const previous = this.#entries.get(requestId);
+      this.#byResource.get(previous?.resource ?? '')?.delete(requestId);
+      this.#entries.delete(requestId);
+      const siblings = document.root.mvRegister(requestId).values();
+      const ranked = siblings.flatMap(value => decodeEntry(requestId, value) ?? []).sort(this.#compare);
       const entry = ranked.pop();
-      const overwritten = entry?.state.type === 'taken' ? [this.#outranked.get(wish), previous] : [];
+      const overwritten = entry?.state.type === 'taken' ? [this.#outranked.get(requestId), previous] : [];
       const outranked = [...overwritten, ...ranked].findLast(one => one?.state.type === 'confirmed');
-      if (outranked === undefined) this.#outranked.delete(wish);
-      else this.#outranked.set(wish, outranked);
+      if (outranked === undefined) this.#outranked.delete(requestId);
+      else this.#outranked.set(requestId, outranked);
       if (entry === undefined) continue;
-      this.#entries.set(wish, entry);
+      this.#entries.set(requestId, entry);
       const alike = this.#byResource.get(entry.resource) ?? new Map<string, Entry>();
-      this.#byResource.set(entry.resource, alike.set(wish, entry));
+      this.#byResource.set(entry.resource, alike.set(requestId, entry));
     }
-    for (const wish of this.#stale) this.#compareWithMember(wish);
+    for (const requestId of this.#stale) this.#compareWithMember(requestId);
     if (this.#stale.has(this.#latestEntry?.wish ?? '')) this.#latestEntry = undefined;
-    for (const wish of this.#latestEntry ? this.#stale : this.#entries.keys())
-      this.#latestEntry = this.#laterOfTwo(this.#latestEntry, this.#entries.get(wish));
+    for (const requestId of this.#latestEntry ? this.#stale : this.#entries.keys())
+      this.#latestEntry = this.#laterOfTwo(this.#latestEntry, this.#entries.get(requestId));
     this.#stale.clear();
     this.#allDeciders = document.root
       .mvRegister(decidersKey)
@@ -380,27 +383,27 @@ export class DecisionRecord {
   #laterOfTwo<T extends Position>(a: T | undefined, b: T | undefined): T | undefined {
     return a === undefined || (b !== undefined && this.#compare(b, a) > 0) ? b : a;
   }
-  #compareWithMember(wish: string): void {
-    const entry = this.#entries.get(wish);
-    const own = this.#host.replica.group?.machine?.decision(wish);
+  #compareWithMember(requestId: string): void {
+    const entry = this.#entries.get(requestId);
+    const own = this.#host.replica.group?.machine?.decision(requestId);
     const agrees =
       entry && own ? entry.resource === own.resource && isSame(entry.state, own.state) : entry === own;
-    if (agrees) this.#differing.delete(wish);
-    else this.#differing.add(wish);
+    if (agrees) this.#differing.delete(requestId);
+    else this.#differing.add(requestId);
   }
 }
 
-function lockRanksOf(crypto: Crypto, gate: Gate | undefined): Map<string, number> {
+function accessListRanksOf(crypto: Crypto, gate: Gate | undefined): Map<string, number> {
   const ranks = new Map([['', 0]]);
   const hashOf = (ids: readonly string[]): string =>
-    locksHashOf({
+    accessHashOf({
       crypto,
-      gate: { access: { locks: ids.map(id => ({ signer: '', batch: { id } })), writers: new Set() } },
+      gate: { access: { accessLists: ids.map(id => ({ signer: '', batch: { id } })), writers: new Set() } },
     }) ?? '';
   for (const lock of gate?.records ?? []) {
     if (lock.type !== 'lock') continue;
     ranks.set(hashOf([lock.batch.id]), 1 + lock.older.length);
     if (lock.before.length > 1) ranks.set(hashOf(lock.before), 0.5 + lock.older.length);
   }
-  return ranks.set(locksHashOf({ crypto, gate }) ?? '', inForceRank);
+  return ranks.set(accessHashOf({ crypto, gate }) ?? '', inForceRank);
 }

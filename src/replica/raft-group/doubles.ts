@@ -6,27 +6,27 @@
  * a moment.
  */
 import type { ReplicaId } from '../../base/ids.ts';
-import type { GroupHost } from './config.ts';
-import { encodeStanding, type Standing } from './messages.ts';
+import type { RaftGroupHost } from './config.ts';
+import { encodeMemberStatus, type MemberStatus } from './messages.ts';
 import type { LinkId } from '../../net/transport.ts';
 
 /** How long after its end a tab may still be heard. */
 const lastWordsMs = 1000;
 
 export class Doubles {
-  readonly #host: Pick<GroupHost, 'clock' | 'reached' | 'emit'>;
+  readonly #host: Pick<RaftGroupHost, 'clock' | 'reached' | 'emit'>;
   /** Since when each has been heard. */
   readonly #heard = new Map<ReplicaId, number>();
   /** The links that stood when we took the seat over. A tab that thaws may still deliver old words on one (AGREE38). */
   readonly #earlierLinks = new Set<LinkId>();
 
-  constructor(host: Pick<GroupHost, 'clock' | 'reached' | 'emit'>, isTakenOver: boolean) {
+  constructor(host: Pick<RaftGroupHost, 'clock' | 'reached' | 'emit'>, isTakenOver: boolean) {
     this.#host = host;
     if (isTakenOver) for (const { linkId } of host.reached()) this.#earlierLinks.add(linkId);
   }
 
   /** On its own link: what a neighbour passes on may be old. */
-  heard(peer: ReplicaId): void {
+  received(peer: ReplicaId): void {
     if (!this.#heard.has(peer)) this.#heard.set(peer, this.#host.clock.monotonicMs());
   }
 
@@ -44,8 +44,8 @@ export class Doubles {
   }
 
   /** We give the number up. They have to as well, and may not have heard it from us yet. */
-  tell(standing: Standing): void {
-    const bytes = encodeStanding(standing);
+  notify(status: MemberStatus): void {
+    const bytes = encodeMemberStatus(status);
     for (const { replicaId, linkId, through } of this.#host.reached())
       if (through === undefined && this.#heard.has(replicaId))
         this.#host.emit({ type: 'send', linkId, lane: 'data', bytes });

@@ -21,47 +21,47 @@ export const nonceBytes = 8;
 const recordBytesMax = 256;
 export const signatureBytes = 64;
 /** Of the hash that names a charter on links. */
-export const charterIdBytes = 8;
+export const epochIdBytes = 8;
 
-export const locksHashBytes = 16;
+export const accessHashBytes = 16;
 /** Without a lock a charter is its record, which begins with version 1. */
-const lockedVersion = 2;
+const restrictedVersion = 2;
 
-export interface UnsignedCharter {
+export interface UnsignedEpochRecord {
   readonly record: EpochRecord;
   /** Of the locks under which it was signed (`locksHashOf`); undefined: there were none. */
-  readonly locksHash?: string | undefined;
+  readonly accessHash?: string | undefined;
 }
-export interface Charter extends UnsignedCharter {
+export interface SignedEpochRecord extends UnsignedEpochRecord {
   /** Of the device that the record calls its signer, by its public key in hex. */
   readonly signature: Uint8Array;
 }
 
-function encodeUnsigned({ record, locksHash }: UnsignedCharter): Uint8Array {
+function encodeUnsigned({ record, accessHash }: UnsignedEpochRecord): Uint8Array {
   const writer = new Writer();
-  if (locksHash !== undefined) writer.byte(lockedVersion).id(locksHash);
+  if (accessHash !== undefined) writer.byte(restrictedVersion).id(accessHash);
   return writer.bytes(encodeEpoch(record)).finish();
 }
-export function writeCharter(writer: Writer, charter: Charter): void {
-  writer.varBytes(encodeUnsigned(charter)).bytes(charter.signature);
+export function writeEpochRecord(writer: Writer, epochRecord: SignedEpochRecord): void {
+  writer.varBytes(encodeUnsigned(epochRecord)).bytes(epochRecord.signature);
 }
-export function readCharter(reader: Reader): Charter {
+export function readEpochRecord(reader: Reader): SignedEpochRecord {
   const bytes = reader.varBytes(recordBytesMax);
-  const recordAt = bytes[0] === lockedVersion ? 1 + locksHashBytes : 0;
+  const recordAt = bytes[0] === restrictedVersion ? 1 + accessHashBytes : 0;
   const decoded = decodeEpoch(bytes.subarray(recordAt));
   if (!decoded.ok) return reader.fail(decoded.reason);
   if (!/^[0-9a-f]{64}$/.test(decoded.value.signer)) reader.fail('signed by no key');
-  const charter = { record: decoded.value, signature: reader.bytes(signatureBytes).slice() };
-  return recordAt === 0 ? charter : { ...charter, locksHash: toHex(bytes.subarray(1, recordAt)) };
+  const epochRecord = { record: decoded.value, signature: reader.bytes(signatureBytes).slice() };
+  return recordAt === 0 ? epochRecord : { ...epochRecord, accessHash: toHex(bytes.subarray(1, recordAt)) };
 }
 
 /** The space is part of it, so that a record of one is none of another. */
-export function signedBytes(crypto: Crypto, spaceId: SpaceId, charter: UnsignedCharter): Uint8Array {
-  return crypto.hashParts('peerloom/epoch', [fromHex(spaceId), encodeUnsigned(charter)]);
+export function signedBytes(crypto: Crypto, spaceId: SpaceId, epochRecord: UnsignedEpochRecord): Uint8Array {
+  return crypto.hashParts('peerloom/epoch', [fromHex(spaceId), encodeUnsigned(epochRecord)]);
 }
 /** Two members with the same are in one group. In hex. */
-export function charterIdOf(crypto: Crypto, charter: Charter): string {
-  return toHex(crypto.hashParts('peerloom/charter', [encodeUnsigned(charter)]).subarray(0, charterIdBytes));
+export function epochIdOf(crypto: Crypto, epochRecord: SignedEpochRecord): string {
+  return toHex(crypto.hashParts('peerloom/charter', [encodeUnsigned(epochRecord)]).subarray(0, epochIdBytes));
 }
 
 /** 47 bits, above 0. */

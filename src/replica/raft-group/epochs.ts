@@ -12,44 +12,44 @@ import { type Driver, emptyLog, foundingLog } from '../../consensus/raft/driver.
 import type { Decision } from '../../consensus/machine/bookings.ts';
 import { Machine } from '../../consensus/machine/machine.ts';
 import { recover } from '../../consensus/voters/epoch.ts';
-import { memberIdOf, type Charter } from './epoch-record.ts';
-import { CharterSigning } from './epoch-signing.ts';
-import type { GroupHost } from './config.ts';
-import { firstSeat } from './primary-tab.ts';
+import { memberIdOf, type SignedEpochRecord } from './epoch-record.ts';
+import { EpochSigning } from './epoch-signing.ts';
+import type { RaftGroupHost } from './config.ts';
+import { primaryTab } from './primary-tab.ts';
 import { inFirstTerms, Renewal, withoutRevisions, type OldGroup } from './renewal.ts';
 import { notCancelled, type RecoveryRefusal } from './view.ts';
-import { locksHashOf, mayWrite } from './writers.ts';
-import type { GroupParts } from './context.ts';
+import { accessHashOf, mayWrite } from './writers.ts';
+import type { RaftGroupContext } from './context.ts';
 import { lastTermOf, type LocalMember } from './local-member.ts';
 
 export class Epochs {
-  readonly signing: CharterSigning;
-  readonly #parts: GroupParts;
-  readonly #host: GroupHost;
+  readonly signing: EpochSigning;
+  readonly #context: RaftGroupContext;
+  readonly #host: RaftGroupHost;
   readonly #local: LocalMember;
   readonly #renewal: Renewal;
 
-  constructor(parts: GroupParts, local: LocalMember) {
-    const { host, config } = parts;
-    this.#parts = parts;
+  constructor(context: RaftGroupContext, local: LocalMember) {
+    const { host, config } = context;
+    this.#context = context;
     this.#host = host;
     this.#local = local;
-    this.signing = new CharterSigning(
+    this.signing = new EpochSigning(
       host,
-      () => this.#local.seat?.charter,
-      charter => this.#follow(charter),
+      () => this.#local.memberState?.epochRecord,
+      epochRecord => this.#follow(epochRecord),
     );
-    this.#renewal = new Renewal(host, this.#parts.knownMembers, config.seat === firstSeat);
+    this.#renewal = new Renewal(host, this.#context.knownMembers, config.tabIndex === primaryTab);
   }
 
   /** Why `restore` would refuse. It needs a member without state that reaches no leader. */
   restorable(): RecoveryRefusal | undefined {
     if (this.#isBusy) return { reason: 'under-way' };
-    const isLed = this.#parts.knownMembers
-      .here(this.#local.charterId)
+    const isLed = this.#context.knownMembers
+      .here(this.#local.epochId)
       .some(({ known, peer }) => peer.isConnected && known.role === 'leader');
     const isNeeded =
-      this.#local.seat === undefined || ((this.#local.driver?.machine.index ?? 0) === 0 && !isLed);
+      this.#local.memberState === undefined || ((this.#local.driver?.machine.index ?? 0) === 0 && !isLed);
     return isNeeded ? undefined : { reason: 'not-needed' };
   }
   /**
@@ -59,17 +59,17 @@ export class Epochs {
   restore(decisions: Iterable<Decision>, epochBefore: number): RecoveryRefusal | undefined {
     const refusal = this.restorable();
     if (refusal !== undefined) return refusal;
-    const seat = this.#local.seat;
-    const nonce = seat === undefined ? this.#local.firstNonce : this.#local.newNonce();
-    const before = Math.max(epochBefore, seat?.charter.record.epoch ?? 0);
+    const memberState = this.#local.memberState;
+    const nonce = memberState === undefined ? this.#local.firstNonce : this.#local.newNonce();
+    const before = Math.max(epochBefore, memberState?.epochRecord.record.epoch ?? 0);
     const member = memberIdOf(this.#host.crypto, this.#host.deviceKey, nonce);
     const signer = toHex(this.#host.deviceKey);
     const log = foundingLog([member], Machine.inheriting(decisions));
     const { term: lastTerm, index: lastIndex } = log.compacted;
     const record = { epoch: before + 1, before, signer, member, lastTerm, lastIndex, term: lastTerm + 1 };
-    this.signing.sign(record, charter => {
+    this.signing.sign(record, epochRecord => {
       this.#local.driver?.freeze();
-      this.#local.replace({ nonce, charter, log, before: seat?.before ?? [] });
+      this.#local.replace({ nonce, epochRecord, log, before: memberState?.before ?? [] });
     });
     return undefined;
   }
@@ -89,7 +89,7 @@ export class Epochs {
   #peerAhead(driver: Driver): ReplicaId | undefined {
     const own = driver.status();
     const ownTerm = lastTermOf(driver.stored());
-    for (const { known, peer } of this.#parts.knownMembers.here(this.#local.charterId)) {
+    for (const { known, peer } of this.#context.knownMembers.here(this.#local.epochId)) {
       const { lastTerm, lastIndex, replicaId } = known;
       const isFurther = lastTerm > ownTerm || (lastTerm === ownTerm && lastIndex > own.lastIndex);
       if (peer.isConnected && isFurther) return replicaId;
@@ -107,11 +107,15 @@ export class Epochs {
   }
   /** Undefined unless our group is from before the locks in force. */
   #oldGroup(): OldGroup | undefined {
-    const [driver, charter] = [this.#local.driver, this.#local.seat?.charter];
-    if (driver === undefined || charter === undefined || charter.locksHash === locksHashOf(this.#host))
+    const [driver, epochRecord] = [this.#local.driver, this.#local.memberState?.epochRecord];
+    if (
+      driver === undefined ||
+      epochRecord === undefined ||
+      epochRecord.accessHash === accessHashOf(this.#host)
+    )
       return undefined;
     const isBehind = this.#peerAhead(driver) !== undefined;
-    return { driver, record: charter.record, charterId: this.#local.charterId, isBehind };
+    return { driver, record: epochRecord.record, epochId: this.#local.epochId, isBehind };
   }
   /** Starts a new epoch after a key change, when it is our turn (`renewal.ts`). */
   renew(nowMs: number): void {
@@ -123,33 +127,33 @@ export class Epochs {
     this.#startFromOwnLog(old);
   }
   #startFromOwnLog(old: OldGroup | undefined): void {
-    const [driver, seat] = [this.#local.driver, this.#local.seat];
-    assert(driver !== undefined && seat !== undefined, 'recovery needs a running member');
+    const [driver, memberState] = [this.#local.driver, this.#local.memberState];
+    assert(driver !== undefined && memberState !== undefined, 'recovery needs a running member');
     const nonce = this.#local.newNonce();
     const member = memberIdOf(this.#host.crypto, this.#host.deviceKey, nonce);
     const stored = driver.stored();
     // Terms that others have reached count, too: the new one is above them all.
     let { term } = driver.status();
-    for (const { known } of this.#parts.knownMembers.here(this.#local.charterId))
+    for (const { known } of this.#context.knownMembers.here(this.#local.epochId))
       term = Math.max(term, known.term);
     const log = { ...stored, hardState: { ...stored.hardState, term } };
     const recovered = recover([{ log }], {
       before: Math.max(
         this.#local.supersededBy?.epoch ?? 0,
-        old === undefined ? seat.charter.record.epoch : this.#renewal.epochBefore(old),
+        old === undefined ? memberState.epochRecord.record.epoch : this.#renewal.epochBefore(old),
       ),
       signer: toHex(this.#host.deviceKey),
       member,
     });
     assert(recovered !== undefined, 'there is a survivor');
     const begun = old === undefined ? recovered : inFirstTerms(recovered);
-    this.signing.sign(begun.record, charter => {
+    this.signing.sign(begun.record, epochRecord => {
       driver.freeze();
       this.#local.replace({
         nonce,
-        charter,
+        epochRecord,
         log: old && this.#host.gate?.generation ? withoutRevisions(begun.log) : begun.log,
-        before: seat.before,
+        before: memberState.before,
       });
     });
   }
@@ -160,13 +164,13 @@ export class Epochs {
   }
 
   /** Joins a higher epoch. Bookings confirmed so far are remembered, to detect conflicts. */
-  #follow(charter: Charter): void {
-    const earlier = this.#local.seat?.before ?? [];
-    const kept = charter.locksHash === undefined ? earlier : notCancelled(earlier, this.#local.driver);
+  #follow(epochRecord: SignedEpochRecord): void {
+    const earlier = this.#local.memberState?.before ?? [];
+    const kept = epochRecord.accessHash === undefined ? earlier : notCancelled(earlier, this.#local.driver);
     const before = new Map(kept.map(booked => [booked.wish, booked]));
     for (const booked of this.#local.driver?.machine.confirmed() ?? []) before.set(booked.wish, booked);
     this.#local.driver?.freeze();
-    const nonce = this.#local.seat === undefined ? this.#local.firstNonce : this.#local.newNonce();
-    this.#local.replace({ nonce, charter, log: emptyLog(), before: [...before.values()] });
+    const nonce = this.#local.memberState === undefined ? this.#local.firstNonce : this.#local.newNonce();
+    this.#local.replace({ nonce, epochRecord, log: emptyLog(), before: [...before.values()] });
   }
 }

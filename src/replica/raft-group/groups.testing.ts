@@ -11,23 +11,23 @@ import { MemoryStore } from '../../storage/memory-store.ts';
 import type { StoredSpace } from '../../storage/store.ts';
 import { nobleCrypto as crypto } from '../../base/crypto.ts';
 import type { Effect } from '../effects.ts';
-import { GroupClient } from './client.ts';
+import { RaftGroupClient } from './client.ts';
 import {
-  groupTuningDefault,
-  type GroupAccess,
-  type GroupHost,
-  type GroupTold,
+  raftGroupTuningDefault,
+  type RaftGroupAccess,
+  type RaftGroupHost,
+  type RaftGroupEvent,
   type ReachedPeer,
 } from './config.ts';
 import { nonceBytes } from './epoch-record.ts';
-import { Group } from './raft-group.ts';
+import { RaftGroup } from './raft-group.ts';
 import type { Traits } from './messages.ts';
-import { renewSeat } from './rows.ts';
+import { renewMemberState } from './rows.ts';
 
 export const spaceId = 'ab'.repeat(16) as SpaceId;
 export const stepMs = 50;
 export const tuning = {
-  ...groupTuningDefault,
+  ...raftGroupTuningDefault,
   snapshotEveryEntries: 20,
   hiddenMs: 2000,
   bounds: {
@@ -44,24 +44,24 @@ export interface TabOptions {
   readonly isFounder?: boolean;
   readonly traits?: Partial<Traits>;
   readonly device?: number;
-  readonly seat?: number;
+  readonly tabIndex?: number;
   /** Begins with a copy of this tab's store, as its device, elsewhere. */
   readonly copyOf?: Tab;
   readonly isOriginal?: boolean;
   /** That of a released version. */
-  readonly Group?: typeof Group;
+  readonly Group?: typeof RaftGroup;
   /** It has found out that its store is a copy. */
   readonly isCopy?: boolean;
   /** The locks that it works under. Only tabs under the same ones have links. */
   readonly lock?: ModelLock;
   /** What it knows of them, if that is less. */
-  readonly gate?: { access: GroupAccess };
+  readonly gate?: { access: RaftGroupAccess };
   /** What a changed client does to the effects of its group. */
   readonly changed?: (effect: Effect) => Effect;
 }
 
 export interface ModelLock {
-  readonly access: GroupAccess & { readonly writers: Set<string> };
+  readonly access: RaftGroupAccess & { readonly writers: Set<string> };
 }
 
 /**
@@ -80,10 +80,10 @@ export class Tab {
   readonly deviceId: DeviceId;
   readonly replicaId: ReplicaId;
   readonly refusals = new Counters();
-  readonly told: GroupTold[] = [];
+  readonly told: RaftGroupEvent[] = [];
   store: MemoryStore;
-  group!: Group;
-  client!: GroupClient;
+  group!: RaftGroup;
+  client!: RaftGroupClient;
   isUp = false;
   diskFails = false;
   clockOffsetMs = 0;
@@ -109,7 +109,7 @@ export class Tab {
     if (copyOf !== undefined && this.#life === 0) {
       const { agreement } = await copyOf.store.load();
       await this.store.commit({ agreement, durability: 'strict' });
-      const renewed = renewSeat(
+      const renewed = renewMemberState(
         await this.store.load(),
         0,
         crypto.sha256(Uint8Array.of(this.index)).slice(0, nonceBytes),
@@ -120,9 +120,9 @@ export class Tab {
     this.#life++;
     this.isUp = true;
     this.#effects = [];
-    const { isFounder = false, traits, seat = 0, isOriginal = false } = this.options;
+    const { isFounder = false, traits, tabIndex = 0, isOriginal = false } = this.options;
     const { world } = this;
-    const host: GroupHost = {
+    const host: RaftGroupHost = {
       clock: { monotonicMs: () => world.nowMs, wallMs: () => world.nowMs + this.clockOffsetMs },
       crypto,
       spaceId,
@@ -137,17 +137,17 @@ export class Tab {
       emit: effect => void this.#effects.push(this.options.changed?.(effect) ?? effect),
       refuse: reason => this.refusals.add(reason),
     };
-    const { Group: GroupOf = Group } = this.options;
+    const { Group: GroupOf = RaftGroup } = this.options;
     this.group = new GroupOf(host, {
       stored,
-      seat,
+      tabIndex,
       isFounder,
       traits: { ...plainTraits, ...traits },
       random: new SeededRandom(`${this.index}/${this.#life}`),
       tuning,
       isOriginal,
     });
-    this.client = new GroupClient(call => {
+    this.client = new RaftGroupClient(call => {
       const value = call(this.group);
       this.flush();
       return value;
@@ -155,9 +155,9 @@ export class Tab {
     this.flush();
   }
   /** Another tab of its device is gone, and this one sits down in its place. */
-  async take(seat: number): Promise<void> {
+  async take(tabIndex: number): Promise<void> {
     this.run(group => group.close());
-    this.options = { ...this.options, seat };
+    this.options = { ...this.options, tabIndex };
     await this.open();
   }
   /** It hears of a lock, and opens the space again under it. */
@@ -170,7 +170,7 @@ export class Tab {
     this.isUp = false;
     this.#life++;
   }
-  run(call: (group: Group) => void): void {
+  run(call: (group: RaftGroup) => void): void {
     call(this.group);
     this.flush();
   }
@@ -191,10 +191,10 @@ export class Tab {
           // A kill between the request and its answer: it may be on the disk.
           this.world.at(5, () => {
             if (!this.isUp || life !== this.#life) return;
-            if (this.diskFails) later(0, () => this.group.rowsKept(token, { ok: false, reason: 'full' }));
+            if (this.diskFails) later(0, () => this.group.rowsStored(token, { ok: false, reason: 'full' }));
             else {
               void this.store.commit(transaction);
-              later(1, () => this.group.rowsKept(token, { ok: true }));
+              later(1, () => this.group.rowsStored(token, { ok: true }));
             }
           });
           break;
@@ -217,7 +217,7 @@ export class Tab {
         }
         case 'group':
           this.told.push(effect.told);
-          this.client.told(effect.told);
+          this.client.onEvent(effect.told);
           break;
         default:
           throw new Error(`no effect of a group: ${effect.type}`);
@@ -258,7 +258,9 @@ export class Groups {
       signer: toHex(signer.deviceKey),
       batch: { id: toHex(crypto.sha256(Uint8Array.of(++this.#locks))) },
     }));
-    return { access: { locks, writers: new Set([signer, ...stay].map(tab => toHex(tab.deviceKey))) } };
+    return {
+      access: { accessLists: locks, writers: new Set([signer, ...stay].map(tab => toHex(tab.deviceKey))) },
+    };
   }
   tabOf(replicaId: ReplicaId): Tab | undefined {
     return this.tabs.find(tab => tab.replicaId === replicaId);

@@ -8,7 +8,7 @@
  * been promised the place.
  */
 import { decode, Writer } from '../../base/codec.ts';
-import { commandBytesMax, counterMax, storeKeyBytesMax, wishesMax } from '../../base/limits.ts';
+import { commandBytesMax, counterMax, storeKeyBytesMax, bookingRequestsMax } from '../../base/limits.ts';
 import { put } from '../../consensus/machine/commands.ts';
 import type { Machine } from '../../consensus/machine/machine.ts';
 import type { Driver, DriverEffect } from '../../consensus/raft/driver.ts';
@@ -24,7 +24,7 @@ const askAgainMs = 5000;
 
 function encode(holds: ReadonlyMap<string, number>): Uint8Array<ArrayBuffer> {
   const writer = new Writer().byte(version).varUint(holds.size);
-  for (const [wish, untilMs] of holds) writer.varString(wish).varUint(untilMs);
+  for (const [requestId, untilMs] of holds) writer.varString(requestId).varUint(untilMs);
   return writer.finish();
 }
 function holdsOf(machine: Machine): ReadonlyMap<string, number> {
@@ -34,7 +34,7 @@ function holdsOf(machine: Machine): ReadonlyMap<string, number> {
     decode(value, reader => {
       if (reader.byte() !== version) reader.fail('unknown version of holds');
       const holds = new Map<string, number>();
-      for (let left = reader.varUint(wishesMax); left > 0; left--)
+      for (let left = reader.varUint(bookingRequestsMax); left > 0; left--)
         holds.set(reader.varString(storeKeyBytesMax), reader.varUint(counterMax));
       return holds;
     });
@@ -44,17 +44,17 @@ function holdsOf(machine: Machine): ReadonlyMap<string, number> {
 /**
  * Milliseconds since 1970; undefined: it holds nothing, or nobody has written down yet until when.
  */
-export function heldUntilMs(machine: Machine, wish: string): number | undefined {
-  return machine.reservedForMs(wish) === undefined ? undefined : holdsOf(machine).get(wish);
+export function heldUntilMs(machine: Machine, requestId: string): number | undefined {
+  return machine.reservedForMs(requestId) === undefined ? undefined : holdsOf(machine).get(requestId);
 }
 
 /**
  * `cancel` also ends a confirmed booking. So it must directly follow, in the log, the state in which
  * these are still holds: no entry may be unapplied, and it is never retried.
  */
-function cancelHolds(driver: Driver, wishes: readonly string[]): readonly DriverEffect[] {
-  if (wishes.length === 0 || driver.machine.index !== driver.status().lastIndex) return [];
-  return driver.requestOnce(wishes.map(wish => ({ type: 'cancel', wish }))) ?? [];
+function cancelHolds(driver: Driver, requestIds: readonly string[]): readonly DriverEffect[] {
+  if (requestIds.length === 0 || driver.machine.index !== driver.status().lastIndex) return [];
+  return driver.requestOnce(requestIds.map(requestId => ({ type: 'cancel', wish: requestId }))) ?? [];
 }
 
 /** What the leader does about them. */
@@ -66,15 +66,21 @@ export class Holds {
     const written = holdsOf(machine);
     const holds = new Map<string, number>();
     let bytes = 0;
-    for (const wish of machine.reserved()) {
+    for (const requestId of machine.reserved()) {
       // A letter has three bytes at most, and a time seven.
-      bytes += 3 * wish.length + 10;
+      bytes += 3 * requestId.length + 10;
       if (bytes > holdsBytesMax) break;
-      holds.set(wish, written.get(wish) ?? Math.floor(wallMs) + (machine.reservedForMs(wish) ?? 0));
+      holds.set(
+        requestId,
+        written.get(requestId) ?? Math.floor(wallMs) + (machine.reservedForMs(requestId) ?? 0),
+      );
     }
-    const overdue = [...holds].flatMap(([wish, untilMs]) => (untilMs + graceMs <= wallMs ? wish : []));
+    const overdue = [...holds].flatMap(([requestId, untilMs]) =>
+      untilMs + graceMs <= wallMs ? requestId : [],
+    );
     const effects = [...cancelHolds(driver, overdue)];
-    const isSame = holds.size === written.size && [...holds.keys()].every(wish => written.has(wish));
+    const isSame =
+      holds.size === written.size && [...holds.keys()].every(requestId => written.has(requestId));
     if (!isSame && nowMs - this.#wroteMs >= askAgainMs) {
       this.#wroteMs = nowMs;
       effects.push(...driver.request(put(key, encode(holds))).effects);

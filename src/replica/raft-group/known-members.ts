@@ -5,10 +5,10 @@ import { equalBytes } from '../../base/bytes.ts';
 import type { DeviceId, ReplicaId } from '../../base/ids.ts';
 import type { MemberId } from '../../consensus/member.ts';
 import { memberIdOf } from './epoch-record.ts';
-import type { GroupHost, ReachedPeer } from './config.ts';
-import type { Standing } from './messages.ts';
+import type { RaftGroupHost, ReachedPeer } from './config.ts';
+import type { MemberStatus } from './messages.ts';
 
-export interface KnownMember extends Standing {
+export interface KnownMember extends MemberStatus {
   readonly replicaId: ReplicaId;
   readonly member: MemberId;
   readonly deviceId: DeviceId;
@@ -21,24 +21,24 @@ export interface MemberHere {
 }
 
 export class KnownMembers {
-  readonly #host: Pick<GroupHost, 'crypto' | 'keyOf' | 'deviceOf' | 'reached'>;
+  readonly #host: Pick<RaftGroupHost, 'crypto' | 'keyOf' | 'deviceOf' | 'reached'>;
   readonly #known = new Map<ReplicaId, KnownMember>();
 
-  constructor(host: Pick<GroupHost, 'crypto' | 'keyOf' | 'deviceOf' | 'reached'>) {
+  constructor(host: Pick<RaftGroupHost, 'crypto' | 'keyOf' | 'deviceOf' | 'reached'>) {
     this.#host = host;
   }
 
   /** False while it is not known whose device speaks; it will say so again. */
-  heard(replicaId: ReplicaId, standing: Standing): boolean {
+  received(replicaId: ReplicaId, status: MemberStatus): boolean {
     const deviceKey = this.#host.keyOf(replicaId);
     const deviceId = this.#host.deviceOf(replicaId);
     if (deviceKey === undefined || deviceId === undefined) return false;
     const before = this.#known.get(replicaId);
-    const isSame = before?.deviceId === deviceId && equalBytes(before.nonce, standing.nonce);
-    const member = isSame ? before.member : memberIdOf(this.#host.crypto, deviceKey, standing.nonce);
+    const isSame = before?.deviceId === deviceId && equalBytes(before.nonce, status.nonce);
+    const member = isSame ? before.member : memberIdOf(this.#host.crypto, deviceKey, status.nonce);
     // Last, since a member may come to speak through another tab of its device.
     this.#known.delete(replicaId);
-    this.#known.set(replicaId, { ...standing, replicaId, member, deviceId });
+    this.#known.set(replicaId, { ...status, replicaId, member, deviceId });
     return true;
   }
   of(replicaId: ReplicaId): KnownMember | undefined {
@@ -46,12 +46,12 @@ export class KnownMembers {
   }
 
   /** Those of our group that are reached now. */
-  here(charterId: string | undefined): readonly MemberHere[] {
+  here(epochId: string | undefined): readonly MemberHere[] {
     const here: MemberHere[] = [];
-    if (charterId === undefined) return here;
+    if (epochId === undefined) return here;
     for (const peer of this.#host.reached()) {
       const known = this.#known.get(peer.replicaId);
-      if (known?.charterId === charterId) here.push({ known, peer });
+      if (known?.epochId === epochId) here.push({ known, peer });
     }
     return here;
   }

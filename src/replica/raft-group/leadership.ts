@@ -45,12 +45,12 @@ export class Leadership {
   }
 
   /** `own`: ourselves as a candidate. */
-  lead(nowMs: number, driver: Driver, { own, charterId, wallMs }: Led): readonly DriverEffect[] {
+  lead(nowMs: number, driver: Driver, { own, epochId, wallMs }: Led): readonly DriverEffect[] {
     const { term, applied, lastIndex, progress } = driver.status();
     if (this.#policy?.term !== term)
       this.#policy = { term, policy: new VoterPolicy(driver.id, this.#bounds) };
     const candidates: Candidate[] = [own];
-    for (const { known, peer } of this.#knownMembers.here(charterId)) {
+    for (const { known, peer } of this.#knownMembers.here(epochId)) {
       const { member, deviceId, traits } = known;
       const at = progress.get(member);
       const lag = at === undefined ? Infinity : lastIndex - at.matchIndex;
@@ -90,6 +90,6 @@ export class Leadership {
 
 export interface Led {
   readonly own: Candidate;
-  readonly charterId: string | undefined;
+  readonly epochId: string | undefined;
   readonly wallMs: number;
 }

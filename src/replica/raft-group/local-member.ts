@@ -7,15 +7,15 @@ import { toHex } from '../../base/bytes.ts';
 import { Driver, emptyLog, inheritedLog, type DriverEffect } from '../../consensus/raft/driver.ts';
 import type { StoredLog } from '../../consensus/raft/log-storage.ts';
 import type { Machine } from '../../consensus/machine/machine.ts';
-import { charterIdOf, memberIdOf, nonceBytes, type Charter } from './epoch-record.ts';
-import type { GroupHost, GroupTold } from './config.ts';
-import type { Standing } from './messages.ts';
+import { epochIdOf, memberIdOf, nonceBytes, type SignedEpochRecord } from './epoch-record.ts';
+import type { RaftGroupHost, RaftGroupEvent } from './config.ts';
+import type { MemberStatus } from './messages.ts';
 import { Questions } from './questions.ts';
-import { readSeat, SeatWriter, withoutLocked, type Seat } from './rows.ts';
+import { readMemberState, MemberStateWriter, withoutRestricted, type MemberState } from './rows.ts';
 import { nowhere } from './sender.ts';
-import { shownRole, supersededView, viewOf, type GroupView, type LaterEpoch } from './view.ts';
+import { shownRole, supersededView, viewOf, type RaftGroupView, type LaterEpoch } from './view.ts';
 import { RowQueue } from './row-queue.ts';
-import type { GroupParts } from './context.ts';
+import type { RaftGroupContext } from './context.ts';
 
 export class LocalMember {
   readonly writes: RowQueue;
@@ -29,37 +29,37 @@ export class LocalMember {
   readonly #heldBack: (() => void)[] = [];
   /** Until this member is replaced. */
   supersededBy: LaterEpoch | undefined;
-  readonly #parts: GroupParts;
-  readonly #host: GroupHost;
-  readonly #writer: SeatWriter;
-  #seat: Seat | undefined;
-  #charterId: string | undefined;
+  readonly #context: RaftGroupContext;
+  readonly #host: RaftGroupHost;
+  readonly #writer: MemberStateWriter;
+  #stateWriter: MemberState | undefined;
+  #epochId: string | undefined;
   #driver: Driver | undefined;
   /** No copy of our store can have this member id. */
   #isIdUnique: boolean;
   #lastSummary = '';
 
-  constructor(parts: GroupParts) {
-    const { host, config } = parts;
-    this.#parts = parts;
+  constructor(context: RaftGroupContext) {
+    const { host, config } = context;
+    this.#context = context;
     this.#host = host;
     this.writes = new RowQueue(host);
     this.firstNonce = this.newNonce();
-    const stored = host.gate === undefined ? withoutLocked(config.stored) : config.stored;
-    const read = readSeat(stored, config.seat);
-    const kept = read.type === 'kept' ? read.seat : undefined;
-    this.#writer = new SeatWriter(config.seat, stored, kept);
+    const stored = host.gate === undefined ? withoutRestricted(config.stored) : config.stored;
+    const read = readMemberState(stored, config.tabIndex);
+    const kept = read.type === 'kept' ? read.memberState : undefined;
+    this.#writer = new MemberStateWriter(config.tabIndex, stored, kept);
     this.#isIdUnique = config.isOriginal === true || kept === undefined;
     this.isNew = read.type === 'none';
     if (read.type === 'lost') host.refuse('agreement: stored member lost', undefined);
     if (kept !== undefined) this.#start(kept);
   }
 
-  get seat(): Seat | undefined {
-    return this.#seat;
+  get memberState(): MemberState | undefined {
+    return this.#stateWriter;
   }
-  get charterId(): string | undefined {
-    return this.#charterId;
+  get epochId(): string | undefined {
+    return this.#epochId;
   }
   /** Undefined until the seat is on disk. */
   get driver(): Driver | undefined {
@@ -71,15 +71,21 @@ export class LocalMember {
   }
   /** The member's election priority. */
   get priority(): number {
-    return this.#parts.attention.priority(this.#host.clock.monotonicMs(), this.#driver, this.#charterId);
+    return this.#context.attention.priority(this.#host.clock.monotonicMs(), this.#driver, this.#epochId);
   }
   /** Whether the log is on disk up to `index`. Entries may be applied shortly before that. */
   hasStored(index: number): boolean {
     const { compacted, entries } = this.#driver?.stored() ?? emptyLog();
     return (entries.at(-1) ?? compacted).index >= index;
   }
-  view(): GroupView {
-    const view = viewOf(this.#host, this.#driver, this.#seat, this.#parts.knownMembers, this.#charterId);
+  view(): RaftGroupView {
+    const view = viewOf(
+      this.#host,
+      this.#driver,
+      this.#stateWriter,
+      this.#context.knownMembers,
+      this.#epochId,
+    );
     if (this.isPaused) return { ...view, decides: false, isPaused: true };
     return this.supersededBy === undefined ? view : supersededView(view, this.supersededBy);
   }
@@ -91,88 +97,91 @@ export class LocalMember {
   }
 
   /** Replaces the member. The new driver starts once `seat` is on disk. */
-  replace(seat: Seat): void {
+  replace(memberState: MemberState): void {
     this.questions.giveUp();
     this.#driver = this.supersededBy = undefined;
     this.#isIdUnique = true;
-    this.#seat = seat;
-    this.#charterId = charterIdOf(this.#host.crypto, seat.charter);
-    this.writes.write(this.#writer.begin(seat), () => {
-      this.#start(seat);
-      if (this.#waitsForDisk(seat.charter)) this.#parts.sender.charter(seat.charter);
+    this.#stateWriter = memberState;
+    this.#epochId = epochIdOf(this.#host.crypto, memberState.epochRecord);
+    this.writes.write(this.#writer.begin(memberState), () => {
+      this.#start(memberState);
+      if (this.#waitsForDisk(memberState.epochRecord))
+        this.#context.sender.epochRecord(memberState.epochRecord);
     });
-    if (this.announcedCharter !== undefined) this.#parts.sender.charter(seat.charter);
+    if (this.announcedEpochRecord !== undefined) this.#context.sender.epochRecord(memberState.epochRecord);
   }
   /** The charter to send to peers. */
-  get announcedCharter(): Charter | undefined {
-    const charter = this.#seat?.charter;
-    return charter && this.#driver === undefined && this.#waitsForDisk(charter) ? undefined : charter;
+  get announcedEpochRecord(): SignedEpochRecord | undefined {
+    const epochRecord = this.#stateWriter?.epochRecord;
+    return epochRecord && this.#driver === undefined && this.#waitsForDisk(epochRecord)
+      ? undefined
+      : epochRecord;
   }
   /**
    * Peers discard their logs when they receive a charter that replaces theirs. If this tab then closed without having
    * stored it, the new epoch would have no voter (AGREE26). A first charter replaces no log. It is sent at once,
    * as released versions do (LOCK13), so that shared Lab links replay unchanged.
    */
-  #waitsForDisk({ locksHash, record }: Charter): boolean {
+  #waitsForDisk({ accessHash, record }: SignedEpochRecord): boolean {
     const isOwnTakeover = record.before > 0 && record.signer === toHex(this.#host.deviceKey);
-    return isOwnTakeover || locksHash !== undefined;
+    return isOwnTakeover || accessHash !== undefined;
   }
-  #start(seat: Seat): void {
-    const { random } = this.#parts.config;
-    const { tickMs, electionTicks, snapshotEveryEntries } = this.#parts.tuning;
-    const id = memberIdOf(this.#host.crypto, this.#host.deviceKey, seat.nonce);
-    const { epoch } = seat.charter.record;
-    this.#seat = seat;
-    this.#charterId = charterIdOf(this.#host.crypto, seat.charter);
+  #start(memberState: MemberState): void {
+    const { random } = this.#context.config;
+    const { tickMs, electionTicks, snapshotEveryEntries } = this.#context.tuning;
+    const id = memberIdOf(this.#host.crypto, this.#host.deviceKey, memberState.nonce);
+    const { epoch } = memberState.epochRecord.record;
+    this.#stateWriter = memberState;
+    this.#epochId = epochIdOf(this.#host.crypto, memberState.epochRecord);
     const config = { id, random, tickMs, electionTicks, snapshotEveryEntries, epoch };
     const idle = this.#host.coalesces === true && { readsTime: hasStoreReservations };
     this.#driver = new Driver(
       { ...config, ...idle, priority: this.priority },
-      seat.log,
+      memberState.log,
       this.#host.clock.monotonicMs(),
     );
     this.notifyIfChanged();
   }
   /** The stored votes are lost, so a new member with an empty log takes over. */
   #startOver(): void {
-    const seat = this.#seat;
-    if (seat === undefined) return;
+    const memberState = this.#stateWriter;
+    if (memberState === undefined) return;
     this.#host.refuse('agreement: stored member lost', undefined);
-    this.replace({ ...seat, nonce: this.newNonce(), log: emptyLog() });
+    this.replace({ ...memberState, nonce: this.newNonce(), log: emptyLog() });
   }
   /**
    * A copy of our store runs elsewhere and may vote under our member id. Each side continues as a
    * new member that keeps the committed state and has cast no vote.
    */
   copied(): void {
-    const [seat, driver] = [this.#seat, this.#driver];
-    if (this.#isIdUnique || seat === undefined || driver === undefined) return;
+    const [memberState, driver] = [this.#stateWriter, this.#driver];
+    if (this.#isIdUnique || memberState === undefined || driver === undefined) return;
     this.#host.refuse('agreement: member copied', undefined);
-    this.#parts.doubles.tell(this.standing());
-    this.#parts.firstSeat?.places.forget();
+    this.#context.doubles.notify(this.status());
+    this.#context.primaryTab?.places.forget();
     driver.freeze();
-    this.replace({ ...seat, nonce: this.newNonce(), log: inheritedLog(driver.stored()) });
+    this.replace({ ...memberState, nonce: this.newNonce(), log: inheritedLog(driver.stored()) });
   }
   newNonce(): Uint8Array {
-    return Uint8Array.from({ length: nonceBytes }, () => this.#parts.config.random.below(256));
+    return Uint8Array.from({ length: nonceBytes }, () => this.#context.config.random.below(256));
   }
 
   /** The status that this member reports to its peers. */
-  standing(): Standing {
+  status(): MemberStatus {
     const driver = this.#driver;
     const status = driver?.status();
-    const nonce = this.#seat?.nonce ?? this.firstNonce;
-    const traits = { ...this.#parts.config.traits, isVisible: this.#parts.attention.isVisible };
+    const nonce = this.#stateWriter?.nonce ?? this.firstNonce;
+    const traits = { ...this.#context.config.traits, isVisible: this.#context.attention.isVisible };
     // A member announces no role until its seat is on disk, and none in an epoch that has ended.
     if (driver === undefined || status === undefined || this.supersededBy !== undefined)
-      return { nonce, traits, charterId: undefined, role: 'none', term: 0, leaderId: 0, ...nowhere };
+      return { nonce, traits, epochId: undefined, role: 'none', term: 0, leaderId: 0, ...nowhere };
     const { term, leaderId, commitIndex, lastIndex } = status;
     const [applied, lastTerm] = [driver.machine.index, lastTermOf(driver.stored())];
     const role = shownRole(status.role);
     return {
       nonce,
       traits,
-      charterId: this.#charterId,
+      epochId: this.#epochId,
       role,
       term,
       leaderId,
@@ -201,7 +210,7 @@ export class LocalMember {
           break;
         }
         case 'send':
-          this.#parts.sender.frame(effect.to, effect.bytes, this.#charterId, effect.isRoutine);
+          this.#context.sender.frame(effect.to, effect.bytes, this.#epochId, effect.isRoutine);
           break;
         case 'answered':
           this.questions.answered(effect.request, effect.outcome);
@@ -212,7 +221,7 @@ export class LocalMember {
         case 'refused':
           this.#host.refuse(
             `agreement: ${effect.reason}`,
-            this.#parts.knownMembers.find(effect.from)?.replicaId,
+            this.#context.knownMembers.find(effect.from)?.replicaId,
           );
           break;
         case 'store-lost':
@@ -221,15 +230,15 @@ export class LocalMember {
       }
     }
   }
-  notify(told: GroupTold): void {
+  notify(told: RaftGroupEvent): void {
     this.#host.emit({ type: 'group', told });
   }
   /** Emits `changed` if anything in `view()` may have changed. */
   notifyIfChanged(): void {
     const driver = this.#driver;
     const status = driver?.status();
-    const known = this.#parts.knownMembers
-      .here(this.#charterId)
+    const known = this.#context.knownMembers
+      .here(this.#epochId)
       .map(
         ({ known: { member, role, term, applied }, peer }) =>
           `${member}${peer.isConnected ? '+' : '-'}${role}${term}/${applied}`,
@@ -238,7 +247,7 @@ export class LocalMember {
     const summary = [
       this.isPaused,
       this.supersededBy?.epoch,
-      this.#charterId,
+      this.#epochId,
       role,
       term,
       leaderId,

@@ -7,18 +7,18 @@ import { decode, Writer, type Decoded } from '../../base/codec.ts';
 import { idBytes, type ReplicaId } from '../../base/ids.ts';
 import { counterMax, messageBytesMax, relayHopsMax } from '../../base/limits.ts';
 import {
-  charterIdBytes,
+  epochIdBytes,
   nonceBytes,
-  readCharter,
+  readEpochRecord,
   signatureBytes,
-  writeCharter,
-  type Charter,
+  writeEpochRecord,
+  type SignedEpochRecord,
 } from './epoch-record.ts';
 
-const codes = { standing: 0xd1, frame: 0xd2, charter: 0xd3, relayed: 0xd4 } as const;
+const codes = { status: 0xd1, frame: 0xd2, epochRecord: 0xd3, relayed: 0xd4 } as const;
 
 export const roles = ['none', 'follower', 'candidate', 'leader'] as const;
-export type StandingRole = (typeof roles)[number];
+export type MemberRole = (typeof roles)[number];
 
 /** What one must know of a member to choose voters. As it says of itself. */
 export interface Traits {
@@ -30,12 +30,12 @@ export interface Traits {
 }
 const traitNames = ['isAlwaysOn', 'isVisible', 'isPersisted', 'isInstalled', 'isMobile'] as const;
 
-export interface Standing {
+export interface MemberStatus {
   readonly nonce: Uint8Array;
   readonly traits: Traits;
   /** Which group it is of, in hex; undefined: of none yet. */
-  readonly charterId: string | undefined;
-  readonly role: StandingRole;
+  readonly epochId: string | undefined;
+  readonly role: MemberRole;
   readonly term: number;
   /** The member that leads, as far as it knows; 0: nobody. */
   readonly leaderId: number;
@@ -57,29 +57,29 @@ export interface Relayed {
   readonly bytes: Uint8Array;
 }
 
-export type GroupMessage =
-  | { readonly type: 'standing'; readonly standing: Standing }
+export type RaftGroupMessage =
+  | { readonly type: 'standing'; readonly status: MemberStatus }
   /** Of the driver: docs/protocols/agreement.md, "Frames between members". */
   | { readonly type: 'frame'; readonly bytes: Uint8Array }
-  | { readonly type: 'charter'; readonly charter: Charter }
+  | { readonly type: 'charter'; readonly epochRecord: SignedEpochRecord }
   | { readonly type: 'relayed'; readonly relayed: Relayed };
 
-const noCharter = '00'.repeat(charterIdBytes);
+const noEpochId = '00'.repeat(epochIdBytes);
 
-export function encodeStanding(standing: Standing): Uint8Array<ArrayBuffer> {
-  const { nonce, traits, charterId = noCharter, role, term, leaderId } = standing;
+export function encodeMemberStatus(status: MemberStatus): Uint8Array<ArrayBuffer> {
+  const { nonce, traits, epochId = noEpochId, role, term, leaderId } = status;
   const flags = traitNames.reduce((sum, name, bit) => sum + (traits[name] ? 1 << bit : 0), 0);
-  const writer = new Writer().byte(codes.standing).bytes(nonce).byte(flags).id(charterId);
+  const writer = new Writer().byte(codes.status).bytes(nonce).byte(flags).id(epochId);
   writer.byte(roles.indexOf(role)).varUint(term).varUint(leaderId);
-  writer.varUint(standing.commitIndex).varUint(standing.applied);
-  return writer.varUint(standing.lastTerm).varUint(standing.lastIndex).finish();
+  writer.varUint(status.commitIndex).varUint(status.applied);
+  return writer.varUint(status.lastTerm).varUint(status.lastIndex).finish();
 }
 export function encodeFrame(bytes: Uint8Array): Uint8Array<ArrayBuffer> {
   return new Writer().byte(codes.frame).bytes(bytes).finish();
 }
-export function encodeCharterMessage(charter: Charter): Uint8Array<ArrayBuffer> {
-  const writer = new Writer().byte(codes.charter);
-  writeCharter(writer, charter);
+export function encodeEpochRecordMessage(epochRecord: SignedEpochRecord): Uint8Array<ArrayBuffer> {
+  const writer = new Writer().byte(codes.epochRecord);
+  writeEpochRecord(writer, epochRecord);
   return writer.finish();
 }
 export function encodeRelayed({ from, to, hopsLeft, signature, bytes }: Relayed): Uint8Array<ArrayBuffer> {
@@ -94,29 +94,29 @@ export function encodeRelayed({ from, to, hopsLeft, signature, bytes }: Relayed)
 }
 
 /** Copies: a log keeps what comes for good, and a channel's buffer is its own. */
-export function decodeGroupMessage(bytes: Uint8Array): Decoded<GroupMessage> {
-  return decode(bytes, (reader): GroupMessage => {
+export function decodeRaftGroupMessage(bytes: Uint8Array): Decoded<RaftGroupMessage> {
+  return decode(bytes, (reader): RaftGroupMessage => {
     switch (reader.byte()) {
-      case codes.standing: {
+      case codes.status: {
         const nonce = reader.bytes(nonceBytes).slice();
         const flags = reader.byte();
         if (flags >= 1 << traitNames.length) reader.fail('unknown flags');
         const traits = Object.fromEntries(
           traitNames.map((name, bit) => [name, (flags & (1 << bit)) !== 0]),
         ) as unknown as Traits;
-        const id = toHex(reader.bytes(charterIdBytes));
+        const id = toHex(reader.bytes(epochIdBytes));
         const role = roles[reader.byte()] ?? reader.fail('unknown role');
         const number = () => reader.varUint(counterMax);
         const [term, leaderId, commitIndex, applied] = [number(), number(), number(), number()];
         const [lastTerm, lastIndex] = [number(), number()];
-        const charterId = id === noCharter ? undefined : id;
+        const epochId = id === noEpochId ? undefined : id;
         const rest = { term, leaderId, commitIndex, applied, lastTerm, lastIndex };
-        return { type: 'standing', standing: { nonce, traits, charterId, role, ...rest } };
+        return { type: 'standing', status: { nonce, traits, epochId, role, ...rest } };
       }
       case codes.frame:
         return { type: 'frame', bytes: reader.bytes(Math.min(reader.left, messageBytesMax)).slice() };
-      case codes.charter:
-        return { type: 'charter', charter: readCharter(reader) };
+      case codes.epochRecord:
+        return { type: 'charter', epochRecord: readEpochRecord(reader) };
       case codes.relayed: {
         const [from, to] = [reader.id(idBytes) as ReplicaId, reader.id(idBytes) as ReplicaId];
         const hopsLeft = reader.byte();
@@ -124,7 +124,7 @@ export function decodeGroupMessage(bytes: Uint8Array): Decoded<GroupMessage> {
         const signature = reader.bytes(signatureBytes).slice();
         const bytes = reader.bytes(Math.min(reader.left, messageBytesMax)).slice();
         const [code] = bytes;
-        if (code !== codes.standing && code !== codes.frame) reader.fail('not to be relayed');
+        if (code !== codes.status && code !== codes.frame) reader.fail('not to be relayed');
         return { type: 'relayed', relayed: { from, to, hopsLeft, signature, bytes } };
       }
       default:

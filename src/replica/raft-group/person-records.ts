@@ -62,8 +62,8 @@ function readStatement(reader: Reader): Statement {
   if (type === 'same') return { type, asker: id() as DeviceId, asked: id() as DeviceId, nonce: id() };
   if (type === 'apart')
     return { type, device: id() as DeviceId, ended: Array.from({ length: reader.varUint(endedMax) }, id) };
-  const [wish, who] = [reader.varString(storeKeyBytesMax), reader.varString(nameBytesMax)];
-  return { type, wish, who, wallMs: reader.varUint(counterMax) };
+  const [requestId, who] = [reader.varString(storeKeyBytesMax), reader.varString(nameBytesMax)];
+  return { type, wish: requestId, who, wallMs: reader.varUint(counterMax) };
 }
 
 export function encodePersonRecord({ statement, signatures }: PersonRecord): Uint8Array<ArrayBuffer> {

@@ -228,8 +228,8 @@ test(
 );
 
 describe('[AGREE24] who releases what another device has booked signs that', () => {
-  const wish = `${laptop.id}.00112233445566aa`;
-  const statement: Statement = { type: 'released', wish, who: 'Ana', wallMs: 1_800_000_000_000 };
+  const requestId = `${laptop.id}.00112233445566aa`;
+  const statement: Statement = { type: 'released', wish: requestId, who: 'Ana', wallMs: 1_800_000_000_000 };
   const valueOf = (by: readonly Device[], space = spaceId): Uint8Array => {
     const store = new Store();
     return store.versions.get(personKeyOf(store.say(statement, by, space)))!.value!;
@@ -237,10 +237,10 @@ describe('[AGREE24] who releases what another device has booked signs that', () 
 
   test('the trace says who and when; one that nobody signed, or for another wish, says nothing', () => {
     const release = { by: phone.id, who: 'Ana', wallMs: 1_800_000_000_000 };
-    expect(readRelease(wish, valueOf([phone]), readable)).toEqual(release);
-    expect(readRelease(`${wish}0`, valueOf([phone]), readable)).toBeUndefined();
-    expect(readRelease(wish, valueOf([]), readable)).toBeUndefined();
-    expect(readRelease(wish, valueOf([phone], elsewhere), readable)).toBeUndefined();
+    expect(readRelease(requestId, valueOf([phone]), readable)).toEqual(release);
+    expect(readRelease(`${requestId}0`, valueOf([phone]), readable)).toBeUndefined();
+    expect(readRelease(requestId, valueOf([]), readable)).toBeUndefined();
+    expect(readRelease(requestId, valueOf([phone], elsewhere), readable)).toBeUndefined();
   });
 
   test('another device of its person may, and the founder where there is none', () => {
@@ -272,9 +272,6 @@ test('[AGREE30] under a lock nothing counts that a removed device has signed', (
   expect(persons.of(phone.id)).toEqual([phone.id, tablet.id].sort());
   expect(persons.questions.filter(({ asked }) => asked !== laptop.id)).toEqual([]);
   for (const by of [laptop, stranger])
-    expect([persons.canTakeOut(by.id, phone.id), persons.canRelease(by.id, phone.id)]).toEqual([
-      false,
-      false,
-    ]);
+    expect([persons.canRemove(by.id, phone.id), persons.canRelease(by.id, phone.id)]).toEqual([false, false]);
   expect(persons.canRelease(founder.id, laptop.id)).toBe(true);
 });

@@ -134,7 +134,7 @@ export class Persons {
     return this.of(a).includes(b);
   }
   /** Whether one device may take another out. */
-  canTakeOut(by: DeviceId, device: DeviceId): boolean {
+  canRemove(by: DeviceId, device: DeviceId): boolean {
     return this.of(device).length > 1 && (by === this.#founder || (by !== device && this.isSame(by, device)));
   }
   /**
@@ -190,10 +190,10 @@ export interface Release {
   readonly wallMs: number;
 }
 /** Undefined: nobody has signed that. */
-export function readRelease(wish: string, value: Uint8Array, readable: Readable): Release | undefined {
+export function readRelease(requestId: string, value: Uint8Array, readable: Readable): Release | undefined {
   const { statement, signers } = readSigned(value, readable) ?? {};
   const [by] = signers ?? [];
-  if (statement?.type !== 'released' || statement.wish !== wish || by === undefined) return undefined;
+  if (statement?.type !== 'released' || statement.wish !== requestId || by === undefined) return undefined;
   return { by, who: statement.who, wallMs: statement.wallMs };
 }
 

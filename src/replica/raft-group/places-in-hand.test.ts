@@ -20,7 +20,7 @@ async function sellers(devices: number, places: number) {
 }
 function take(world: Groups, tab: Tab): string | undefined {
   const taken: { wish?: string | undefined } = {};
-  tab.client.take(raffle, wish => (taken.wish = wish));
+  tab.client.claim(raffle, requestId => (taken.wish = requestId));
   world.until(() => 'wish' in taken);
   return taken.wish;
 }
@@ -36,11 +36,19 @@ test(
     world.pass(5000);
     const taken = [take(world, bo), take(world, bo), take(world, bo)];
     expect(new Set(taken).size).toBe(3);
-    expect(taken.map(wish => bo.client.wish(wish!)?.type)).toEqual(['confirmed', 'confirmed', 'confirmed']);
+    expect(taken.map(requestId => bo.client.decisionOf(requestId!)?.type)).toEqual([
+      'confirmed',
+      'confirmed',
+      'confirmed',
+    ]);
     expect(take(world, bo)).toBeUndefined();
     await ana.open();
     world.until(() => bo.client.inHand(raffle) === 3);
-    expect(taken.map(wish => ana.client.wish(wish!)?.type)).toEqual(['confirmed', 'confirmed', 'confirmed']);
+    expect(taken.map(requestId => ana.client.decisionOf(requestId!)?.type)).toEqual([
+      'confirmed',
+      'confirmed',
+      'confirmed',
+    ]);
   },
 );
 
@@ -59,8 +67,8 @@ test(
     expect(tabs.map(tab => tab.client.inHand(raffle))).toEqual([0, 0, 0]);
     expect(ana.client.owners(raffle).size).toBe(49);
     for (let n = 49; n < 60; n++) book(n);
-    world.until(() => ana.client.wish('w59') !== undefined);
-    expect(ana.client.wish('w59')?.type).toBe('confirmed');
+    world.until(() => ana.client.decisionOf('w59') !== undefined);
+    expect(ana.client.decisionOf('w59')?.type).toBe('confirmed');
   },
 );
 
@@ -75,7 +83,7 @@ test('[AGREE21] names that were drawn while many places were free do not take th
     ana.client.book(`w${n}`, { resource: raffle, places: 40, place: 0 }, () => undefined);
   world.until(() => ana.client.owners(raffle).size === 38);
   await bo.open();
-  world.until(() => bo.client.wish('w34') !== undefined);
+  world.until(() => bo.client.decisionOf('w34') !== undefined);
   offer();
   for (let ms = 0; ms < 10_000; ms += stepMs) {
     world.pass(stepMs);
@@ -91,16 +99,16 @@ test('[AGREE21] a disk that refuses gives nothing out; what was taken as a page 
   bo.diskFails = true;
   expect(take(world, bo)).toBeUndefined();
   bo.diskFails = false;
-  const wish = take(world, bo)!;
+  const requestId = take(world, bo)!;
   bo.kill();
   await bo.open();
-  const lost = bo.client.unsettled().filter(one => one !== wish);
+  const lost = bo.client.unsettled().filter(one => one !== requestId);
   expect(lost).toHaveLength(1);
-  bo.client.settle(wish, true);
+  bo.client.settle(requestId, true);
   bo.client.settle(lost[0]!, false);
-  world.until(() => ana.client.wish(lost[0]!)?.type === 'cancelled');
+  world.until(() => ana.client.decisionOf(lost[0]!)?.type === 'cancelled');
   expect(bo.client.unsettled()).toEqual([]);
-  expect(ana.client.wish(wish)?.type).toBe('confirmed');
+  expect(ana.client.decisionOf(requestId)?.type).toBe('confirmed');
 });
 
 test(
@@ -121,10 +129,10 @@ test(
         else if (what === 3)
           tab.client.book(`asked ${turn}`, { resource: raffle, places: 60, place: 0 }, () => undefined);
         else
-          tab.client.take(raffle, wish => {
-            if (wish === undefined) return;
-            expect(given.has(wish), `seed ${seed}`).toBe(false);
-            given.add(wish);
+          tab.client.claim(raffle, requestId => {
+            if (requestId === undefined) return;
+            expect(given.has(requestId), `seed ${seed}`).toBe(false);
+            given.add(requestId);
           });
         offer();
         world.pass(300 * (1 + random.below(8)));
@@ -135,9 +143,9 @@ test(
       world.pass(5000);
       const owners = tabs.map(tab => [...tab.client.owners(raffle)].toSorted(([a], [b]) => a - b));
       expect(owners).toEqual(tabs.map(() => owners[0]));
-      const owning = owners[0]!.map(([, wish]) => wish);
+      const owning = owners[0]!.map(([, requestId]) => requestId);
       expect(new Set(owning).size).toBe(owning.length);
-      for (const wish of given) expect(owning).toContain(wish);
+      for (const requestId of given) expect(owning).toContain(requestId);
       expect(given.size).toBeGreaterThan(2);
     }
   },

@@ -24,7 +24,7 @@ import type { Driver, DriverEffect } from '../../consensus/raft/driver.ts';
 import type { CommitResult, StoredSpace } from '../../storage/store.ts';
 import type { Token } from '../effects.ts';
 import { devicesOf } from './attendance.ts';
-import type { GroupHost } from './config.ts';
+import type { RaftGroupHost } from './config.ts';
 import { inHandKeyOf } from './rows.ts';
 
 const version = 1;
@@ -61,7 +61,7 @@ function wantedInHand(driver: Driver, resource: string, places: number): number 
 }
 
 export class PlacesInHand {
-  readonly #host: Pick<GroupHost, 'deviceId' | 'newToken' | 'emit'>;
+  readonly #host: Pick<RaftGroupHost, 'deviceId' | 'newToken' | 'emit'>;
   readonly #random: Random;
   readonly #key: Uint8Array;
   /** By the name of the wish. */
@@ -74,14 +74,14 @@ export class PlacesInHand {
   #planAtMs = -Infinity;
 
   constructor(
-    host: Pick<GroupHost, 'deviceId' | 'newToken' | 'emit'>,
+    host: Pick<RaftGroupHost, 'deviceId' | 'newToken' | 'emit'>,
     stored: Pick<StoredSpace, 'agreement'>,
-    seat: number,
+    tabIndex: number,
     random: Random,
   ) {
     this.#host = host;
     this.#random = random;
-    this.#key = inHandKeyOf(seat);
+    this.#key = inHandKeyOf(tabIndex);
     const row = stored.agreement.find(({ key }) => equalBytes(key, this.#key));
     this.#held = row === undefined ? new Map<string, Held>() : read(row.value);
   }
@@ -95,9 +95,9 @@ export class PlacesInHand {
     return this.#inHand(machine, resource).length;
   }
   #inHand(machine: Machine, resource: string): readonly string[] {
-    return [...this.#held].flatMap(([wish, held]) =>
-      held.resource === resource && held.stage === 'drawn' && machine.wish(wish)?.type === 'confirmed'
-        ? [wish]
+    return [...this.#held].flatMap(([requestId, held]) =>
+      held.resource === resource && held.stage === 'drawn' && machine.wish(requestId)?.type === 'confirmed'
+        ? [requestId]
         : [],
     );
   }
@@ -106,26 +106,26 @@ export class PlacesInHand {
    * Gives one out, once the disk has that: the name of a wish that has its place. Undefined: there
    * is none, or the disk refuses.
    */
-  take(machine: Machine, resource: string, done: (wish: string | undefined) => void): void {
-    const [wish] = this.#inHand(machine, resource);
-    if (wish === undefined) {
+  claim(machine: Machine, resource: string, done: (requestId: string | undefined) => void): void {
+    const [requestId] = this.#inHand(machine, resource);
+    if (requestId === undefined) {
       done(undefined);
       return;
     }
     // Not even where the disk refuses is it given again: nobody knows whether it was written.
-    this.#held.set(wish, { resource, stage: 'given' });
-    this.#write(isKept => done(isKept ? wish : undefined));
+    this.#held.set(requestId, { resource, stage: 'given' });
+    this.#write(isKept => done(isKept ? requestId : undefined));
   }
   /** Given out, and not known to be in a sheet: a page may have been killed in between. */
   get unsettled(): readonly string[] {
-    return [...this.#held].flatMap(([wish, { stage }]) => (stage === 'given' ? [wish] : []));
+    return [...this.#held].flatMap(([requestId, { stage }]) => (stage === 'given' ? [requestId] : []));
   }
   /** Whether its sheet has it. Where not, the place is handed back. */
-  settle(wish: string, isWished: boolean): void {
-    const held = this.#held.get(wish);
+  settle(requestId: string, isWished: boolean): void {
+    const held = this.#held.get(requestId);
     if (held?.stage !== 'given') return;
-    if (isWished) this.#held.delete(wish);
-    else this.#held.set(wish, { ...held, stage: 'returned' });
+    if (isWished) this.#held.delete(requestId);
+    else this.#held.set(requestId, { ...held, stage: 'returned' });
     this.#write();
   }
 
@@ -134,7 +134,7 @@ export class PlacesInHand {
    * takes them back.
    */
   forget(): void {
-    for (const [wish, { stage }] of this.#held) if (stage !== 'given') this.#held.delete(wish);
+    for (const [requestId, { stage }] of this.#held) if (stage !== 'given') this.#held.delete(requestId);
     this.#write();
   }
 
@@ -150,33 +150,33 @@ export class PlacesInHand {
     const effects: DriverEffect[] = [];
     const ask = (command: Command): void => void effects.push(...driver.request(command).effects);
     let isOver = false;
-    for (const [wish, { resource, stage }] of this.#held) {
-      const type = machine.wish(wish)?.type;
+    for (const [requestId, { resource, stage }] of this.#held) {
+      const type = machine.wish(requestId)?.type;
       // A thing that nobody has offered was never booked.
       const isNothing = stage === 'returned' && type === undefined && machine.places(resource) === 0;
       const isLost = isNothing || (type !== undefined && type !== 'confirmed');
       if (isLost && stage !== 'given') {
-        this.#held.delete(wish);
-        this.#askedMs.delete(wish);
+        this.#held.delete(requestId);
+        this.#askedMs.delete(requestId);
         isOver = true;
         continue;
       }
-      const isDue = nowMs - (this.#askedMs.get(wish) ?? -Infinity) >= askAgainMs;
-      if (!isDue || this.#notKept.has(wish)) continue;
+      const isDue = nowMs - (this.#askedMs.get(requestId) ?? -Infinity) >= askAgainMs;
+      if (!isDue || this.#notKept.has(requestId)) continue;
       if (stage === 'returned') {
-        this.#askedMs.set(wish, nowMs);
+        this.#askedMs.set(requestId, nowMs);
         // One that was never booked is booked first: a wish that is cancelled can never come to
         // have a place. It asks for an owned place, so that it keeps nobody from the last free one.
         const [place = 0] = machine.owners(resource).keys();
-        if (type === undefined) ask({ type: 'book', wish, resource, place });
-        ask({ type: 'cancel', wish });
+        if (type === undefined) ask({ type: 'book', wish: requestId, resource, place });
+        ask({ type: 'cancel', wish: requestId });
       } else if (stage === 'drawn' && type === undefined) {
-        this.#askedMs.set(wish, nowMs);
+        this.#askedMs.set(requestId, nowMs);
         const places = this.#alike.get(resource) ?? 0;
         // Places may have run short since the name was drawn, and the last ones are for people's requests.
         if (wantedInHand(driver, resource, places) <= 0) continue;
         if (machine.places(resource) < places) ask({ type: 'offer', resource, places });
-        ask({ type: 'book', wish, resource, place: 0 });
+        ask({ type: 'book', wish: requestId, resource, place: 0 });
       }
     }
     if (isOver) this.#write();
@@ -185,7 +185,7 @@ export class PlacesInHand {
   #plan(driver: Driver, resource: string, places: number): void {
     const ahead = [...this.#held].filter(([, held]) => held.resource === resource && held.stage === 'drawn');
     if (areFewLeft(driver, resource, places)) {
-      for (const [wish, held] of ahead) this.#held.set(wish, { ...held, stage: 'returned' });
+      for (const [requestId, held] of ahead) this.#held.set(requestId, { ...held, stage: 'returned' });
       if (ahead.length > 0) this.#write();
       return;
     }
@@ -193,16 +193,16 @@ export class PlacesInHand {
     if (ahead.length >= wanted || this.#held.size >= heldMax || !driver.machine.hasRoom(resource)) return;
     const drawn: string[] = [];
     for (let n = ahead.length; n < wanted; n++) {
-      const wish = `${this.#host.deviceId}.${this.#digits()}`;
-      this.#held.set(wish, { resource, stage: 'drawn' });
-      this.#notKept.add(wish);
-      drawn.push(wish);
+      const requestId = `${this.#host.deviceId}.${this.#digits()}`;
+      this.#held.set(requestId, { resource, stage: 'drawn' });
+      this.#notKept.add(requestId);
+      drawn.push(requestId);
     }
     // The disk knows of it before the group does: a place that nobody knows of would be lost.
     this.#write(isKept => {
-      for (const wish of drawn) {
-        this.#notKept.delete(wish);
-        if (!isKept) this.#held.delete(wish);
+      for (const requestId of drawn) {
+        this.#notKept.delete(requestId);
+        if (!isKept) this.#held.delete(requestId);
       }
       if (!isKept) this.#planAtMs += askAgainMs;
     });
@@ -215,15 +215,15 @@ export class PlacesInHand {
 
   #write(done: (isKept: boolean) => void = () => undefined): void {
     const writer = new Writer().byte(version).varUint(this.#held.size);
-    for (const [wish, { resource, stage }] of this.#held)
-      writer.varString(wish).varString(resource).byte(stages.indexOf(stage));
+    for (const [requestId, { resource, stage }] of this.#held)
+      writer.varString(requestId).varString(resource).byte(stages.indexOf(stage));
     const token = this.#host.newToken();
     this.#writing.set(token, done);
     const agreement = [{ key: this.#key, value: writer.finish() }];
     this.#host.emit({ type: 'keep-rows', token, transaction: { agreement, durability: 'strict' } });
   }
   /** False: this was not ours. */
-  kept(token: Token, { ok }: CommitResult): boolean {
+  stored(token: Token, { ok }: CommitResult): boolean {
     const done = this.#writing.get(token);
     this.#writing.delete(token);
     done?.(ok);
@@ -236,8 +236,8 @@ function read(bytes: Uint8Array): Map<string, Held> {
     if (reader.byte() !== version) reader.fail('unknown version of places in hand');
     const held = new Map<string, Held>();
     for (let left = reader.varUint(heldMax); left > 0; left--) {
-      const [wish, resource] = [reader.varString(storeKeyBytesMax), reader.varString(storeKeyBytesMax)];
-      held.set(wish, { resource, stage: stages[reader.byte()] ?? reader.fail('unknown stage') });
+      const [requestId, resource] = [reader.varString(storeKeyBytesMax), reader.varString(storeKeyBytesMax)];
+      held.set(requestId, { resource, stage: stages[reader.byte()] ?? reader.fail('unknown stage') });
     }
     return held;
   });

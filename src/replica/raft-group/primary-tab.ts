@@ -6,21 +6,21 @@
 import type { Random } from '../../base/ports.ts';
 import type { Driver, DriverEffect } from '../../consensus/raft/driver.ts';
 import type { StoredSpace } from '../../storage/store.ts';
-import { SeatAttendance } from './attendance.ts';
-import type { GroupHost } from './config.ts';
+import { TabAttendance } from './attendance.ts';
+import type { RaftGroupHost } from './config.ts';
 import { PlacesInHand } from './places-in-hand.ts';
 
-export const firstSeat = 0;
+export const primaryTab = 0;
 
-export class FirstSeat {
+export class PrimaryTab {
   readonly places: PlacesInHand;
-  readonly #host: GroupHost;
-  readonly #attendance: SeatAttendance;
+  readonly #host: RaftGroupHost;
+  readonly #attendance: TabAttendance;
 
-  constructor(host: GroupHost, stored: Pick<StoredSpace, 'agreement'>, random: Random) {
+  constructor(host: RaftGroupHost, stored: Pick<StoredSpace, 'agreement'>, random: Random) {
     this.#host = host;
-    this.#attendance = new SeatAttendance(stored, firstSeat);
-    this.places = new PlacesInHand(host, stored, firstSeat, random);
+    this.#attendance = new TabAttendance(stored, primaryTab);
+    this.places = new PlacesInHand(host, stored, primaryTab, random);
   }
 
   pass(nowMs: number, driver: Driver): readonly DriverEffect[] {
@@ -28,6 +28,9 @@ export class FirstSeat {
     // Where the disk refuses it, the next one tells.
     if (transaction !== undefined)
       this.#host.emit({ type: 'keep-rows', token: this.#host.newToken(), transaction });
-    return [...this.#attendance.tell(nowMs, driver, this.#host.deviceId), ...this.places.pass(nowMs, driver)];
+    return [
+      ...this.#attendance.notify(nowMs, driver, this.#host.deviceId),
+      ...this.places.pass(nowMs, driver),
+    ];
   }
 }

@@ -1,14 +1,14 @@
 /** What was asked of the driver, by its own number, and under which number the answer is told. */
 import type { Outcome } from '../../consensus/driver/effects.ts';
-import type { GroupTold } from './config.ts';
+import type { RaftGroupEvent } from './config.ts';
 
 export class Questions {
-  readonly #tell: (told: GroupTold) => void;
+  readonly #notify: (told: RaftGroupEvent) => void;
   readonly #requests = new Map<number, number>();
   readonly #reads = new Map<number, number>();
 
-  constructor(tell: (told: GroupTold) => void) {
-    this.#tell = tell;
+  constructor(tell: (told: RaftGroupEvent) => void) {
+    this.#notify = tell;
   }
 
   /** False: `asked` is undefined, since the driver did not take it. */
@@ -24,18 +24,18 @@ export class Questions {
   answered(asked: number, outcome: Outcome): void {
     const request = this.#requests.get(asked);
     this.#requests.delete(asked);
-    if (request !== undefined) this.#tell({ type: 'answered', request, outcome });
+    if (request !== undefined) this.#notify({ type: 'answered', request, outcome });
   }
   readable(asked: number): void {
     const read = this.#reads.get(asked);
     this.#reads.delete(asked);
-    if (read !== undefined) this.#tell({ type: 'readable', read, ok: true });
+    if (read !== undefined) this.#notify({ type: 'readable', read, ok: true });
   }
   /** Another member begins: nobody will answer. */
   giveUp(): void {
     for (const request of this.#requests.values())
-      this.#tell({ type: 'answered', request, outcome: { ok: false, reason: 'in-doubt' } });
-    for (const read of this.#reads.values()) this.#tell({ type: 'readable', read, ok: false });
+      this.#notify({ type: 'answered', request, outcome: { ok: false, reason: 'in-doubt' } });
+    for (const read of this.#reads.values()) this.#notify({ type: 'readable', read, ok: false });
     this.#requests.clear();
     this.#reads.clear();
   }

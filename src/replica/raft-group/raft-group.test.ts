@@ -24,12 +24,12 @@ const grown = (world: Groups, tabs: readonly Tab[]): void =>
 const isVoter = (asked: Tab, tab: Tab): boolean =>
   asked.group.view().voters.some(({ replicaId }) => replicaId === tab.replicaId);
 const slot = { resource: 'sheet/sat', places: 1, place: 1 };
-function book(tab: Tab, wish: string): { answer: Answer<Wished> | undefined } {
+function book(tab: Tab, requestId: string): { answer: Answer<Wished> | undefined } {
   const asked: { answer: Answer<Wished> | undefined } = { answer: undefined };
-  tab.client.book(wish, slot, answer => (asked.answer = answer));
+  tab.client.book(requestId, slot, answer => (asked.answer = answer));
   return asked;
 }
-const stateOf = (tab: Tab, wish: string): string | undefined => tab.client.wish(wish)?.type;
+const stateOf = (tab: Tab, requestId: string): string | undefined => tab.client.decisionOf(requestId)?.type;
 
 test(
   '[AGREE1] one device made the space: it decides alone, and says so; a second learns and votes not',
@@ -405,8 +405,8 @@ test('[AGREE11] what no honest member says is refused and counted, and changes n
 
 test('[AGREE12] of one device one member votes, and every tab of it knows what was decided', async () => {
   const world = new Groups();
-  const ana = await world.add({ isFounder: true, device: 0, seat: 0 });
-  const other = await world.add({ device: 0, seat: 1 });
+  const ana = await world.add({ isFounder: true, device: 0, tabIndex: 0 });
+  const other = await world.add({ device: 0, tabIndex: 1 });
   const bo = await world.add({ device: 1 });
   const cleo = await world.add({ device: 2 });
   const all = [ana, other, bo, cleo];
@@ -423,14 +423,14 @@ test(
     const world = new Groups();
     const tabs: Tab[] = [];
     for (let device = 0; device < 6; device++)
-      tabs.push(await world.add({ isFounder: device === 0, device, seat: 0 }));
+      tabs.push(await world.add({ isFounder: device === 0, device, tabIndex: 0 }));
     grown(world, tabs);
     const [ana] = tabs as [Tab];
     const gone = tabs.find(tab => tab !== ana && isVoter(ana, tab))!;
     for (const tab of tabs) tab.kill();
     for (const tab of tabs) if (tab !== gone) await tab.open();
     // The seventh device that could vote, were it one, and the first that would.
-    await world.add({ device: gone.options.device!, seat: 1, traits: { isPersisted: true } });
+    await world.add({ device: gone.options.device!, tabIndex: 1, traits: { isPersisted: true } });
     for (let ms = 0; ms < 10_000; ms += stepMs) {
       world.pass(stepMs);
       const devices = world.leader?.group.view().voters.map(({ deviceId }) => deviceId) ?? [];
@@ -443,8 +443,8 @@ test(
 
 test('[AGREE17] the tab that votes for its device is closed, and another tab of it goes on as that member, with its log', async () => {
   const world = new Groups();
-  const ana = await world.add({ isFounder: true, device: 0, seat: 0 });
-  const second = await world.add({ device: 0, seat: 1 });
+  const ana = await world.add({ isFounder: true, device: 0, tabIndex: 0 });
+  const second = await world.add({ device: 0, tabIndex: 1 });
   const bo = await world.add({ device: 1 });
   const all = [ana, second, bo];
   world.until(() => all.every(tab => tab.group.view().decides));

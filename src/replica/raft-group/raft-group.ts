@@ -14,33 +14,33 @@ import type { SoleVoter } from '../../consensus/voters/policy.ts';
 import type { CommitResult } from '../../storage/store.ts';
 import type { Token } from '../effects.ts';
 import { thereMinutesOf } from './attendance.ts';
-import type { Charter } from './epoch-record.ts';
-import type { GroupConfig, GroupHost } from './config.ts';
+import type { SignedEpochRecord } from './epoch-record.ts';
+import type { RaftGroupConfig, RaftGroupHost } from './config.ts';
 import { Leadership } from './leadership.ts';
 import { devicesIn, type PlacesInHand } from './places-in-hand.ts';
-import type { GroupView, LaterEpoch, RecoveryRefusal } from './view.ts';
+import type { RaftGroupView, LaterEpoch, RecoveryRefusal } from './view.ts';
 import { rankOf } from './writers.ts';
 import { Epochs } from './epochs.ts';
-import { groupPartsOf, type GroupParts } from './context.ts';
-import { GroupReceiver } from './receiver.ts';
+import { raftGroupContextOf, type RaftGroupContext } from './context.ts';
+import { RaftGroupReceiver } from './receiver.ts';
 import { LocalMember } from './local-member.ts';
 
-export class Group {
-  readonly #parts: GroupParts;
-  readonly #host: GroupHost;
+export class RaftGroup {
+  readonly #context: RaftGroupContext;
+  readonly #host: RaftGroupHost;
   readonly #local: LocalMember;
   readonly #epochs: Epochs;
-  readonly #receiver: GroupReceiver;
+  readonly #receiver: RaftGroupReceiver;
   readonly #leadership: Leadership;
 
-  constructor(replica: GroupHost, config: GroupConfig) {
-    const parts = groupPartsOf(replica, config, (from, bytes) => this.#receiver.relayed(from, bytes));
-    this.#parts = parts;
-    this.#host = parts.host;
-    this.#local = new LocalMember(parts);
-    this.#epochs = new Epochs(parts, this.#local);
-    this.#receiver = new GroupReceiver(parts, this.#local, this.#epochs.signing);
-    this.#leadership = new Leadership(parts.knownMembers, parts.tuning.bounds);
+  constructor(replica: RaftGroupHost, config: RaftGroupConfig) {
+    const context = raftGroupContextOf(replica, config, (from, bytes) => this.#receiver.relayed(from, bytes));
+    this.#context = context;
+    this.#host = context.host;
+    this.#local = new LocalMember(context);
+    this.#epochs = new Epochs(context, this.#local);
+    this.#receiver = new RaftGroupReceiver(context, this.#local, this.#epochs.signing);
+    this.#leadership = new Leadership(context.knownMembers, context.tuning.bounds);
     if (this.#local.isNew && config.isFounder) this.found();
   }
 
@@ -53,19 +53,21 @@ export class Group {
    * the decider may be away for days.
    */
   get confirmedBefore(): readonly Booked[] {
-    const seat = this.#local.seat;
-    return seat?.charter.locksHash === undefined || (this.machine?.index ?? 0) > 0 ? [] : seat.before;
+    const memberState = this.#local.memberState;
+    return memberState?.epochRecord.accessHash === undefined || (this.machine?.index ?? 0) > 0
+      ? []
+      : memberState.before;
   }
   /** The current epoch's charter, for diagnostics. */
-  get charter(): Charter | undefined {
-    return this.#local.seat?.charter;
+  get epochRecord(): SignedEpochRecord | undefined {
+    return this.#local.memberState?.epochRecord;
   }
-  get charterId(): string | undefined {
-    return this.#local.charterId;
+  get epochId(): string | undefined {
+    return this.#local.epochId;
   }
   /** The current charter's rank (`rankOf`). */
   get rank(): string | undefined {
-    return this.#local.seat && rankOf(this.#host, this.#local.seat.charter);
+    return this.#local.memberState && rankOf(this.#host, this.#local.memberState.epochRecord);
   }
   /** The local member's status and log, for diagnostics. */
   get member(): Pick<Driver, 'status' | 'logEntries'> | undefined {
@@ -101,15 +103,15 @@ export class Group {
   get inHand(): PlacesInHand | undefined {
     return this.#local.driver === undefined || this.#local.driver.isFrozen || this.#local.isStopped
       ? undefined
-      : this.#parts.firstSeat?.places;
+      : this.#context.primaryTab?.places;
   }
   /** Assigns one of those places. A `given` event with `number` reports the result. */
   take(resource: string, number: number): void {
     const [places, machine] = [this.inHand, this.machine];
-    const done = (wish: string | undefined): void =>
-      this.#local.notify({ type: 'given', take: number, wish });
+    const done = (requestId: string | undefined): void =>
+      this.#local.notify({ type: 'given', take: number, wish: requestId });
     if (places === undefined || machine === undefined) done(undefined);
-    else places.take(machine, resource, done);
+    else places.claim(machine, resource, done);
   }
 
   /** How many devices may hold places (AGREE21); at least 1. */
@@ -123,7 +125,7 @@ export class Group {
     this.#local.driver?.freeze();
   }
 
-  view(): GroupView {
+  view(): RaftGroupView {
     return this.#local.view();
   }
 
@@ -149,7 +151,7 @@ export class Group {
 
   /** Starts the first epoch. Returns the refusal, or undefined once started. */
   found(): RecoveryRefusal | undefined {
-    return this.#local.seat === undefined ? this.restore([], 0) : { reason: 'not-needed' };
+    return this.#local.memberState === undefined ? this.restore([], 0) : { reason: 'not-needed' };
   }
   restorable(): RecoveryRefusal | undefined {
     return this.#epochs.restorable();
@@ -168,17 +170,20 @@ export class Group {
 
   /** Returns false if the token is not the group's. */
   signed(token: Token, signature: Uint8Array | undefined): boolean {
-    if (this.#parts.relay.signed(token, signature)) return true;
+    if (this.#context.relay.signed(token, signature)) return true;
     if (!this.#epochs.signing.signed(token, signature)) return false;
     this.#local.notifyIfChanged();
     return true;
   }
   /** Returns false if the token is not the group's. */
   verified(token: Token, holds: boolean): boolean {
-    return this.#parts.relay.verified(token, holds) || this.#epochs.signing.verified(token, holds);
+    return this.#context.relay.verified(token, holds) || this.#epochs.signing.verified(token, holds);
   }
-  rowsKept(token: Token, result: CommitResult): void {
-    if (this.#local.writes.kept(token, result) || this.#parts.firstSeat?.places.kept(token, result) === true)
+  rowsStored(token: Token, result: CommitResult): void {
+    if (
+      this.#local.writes.stored(token, result) ||
+      this.#context.primaryTab?.places.stored(token, result) === true
+    )
       this.#local.notifyIfChanged();
   }
   message(peer: ReplicaId, bytes: Uint8Array): void {
@@ -197,7 +202,7 @@ export class Group {
   nextDueMs(): number {
     const tickMs = (this.#local.isStopped ? undefined : this.#local.driver?.nextTickMs) ?? Infinity;
     // The replica's own ticks come as often as Raft's, so a timer is needed only if one is late.
-    const slackMs = this.#host.coalesces === true ? this.#parts.tuning.tickMs : 0;
+    const slackMs = this.#host.coalesces === true ? this.#context.tuning.tickMs : 0;
     return Math.min(tickMs + slackMs, this.#local.writes.dueMs);
   }
   /** Whether others wait for this member's votes and heartbeats. */
@@ -209,13 +214,13 @@ export class Group {
   tick(): void {
     const nowMs = this.#nowMs;
     this.#local.writes.tick(nowMs);
-    this.#parts.relay.tick();
+    this.#context.relay.tick();
     if (this.#local.isPaused) return;
-    if (this.#parts.doubles.isThere) this.copied();
+    if (this.#context.doubles.isThere) this.copied();
     if (!this.#local.isStopped) this.#advance(nowMs);
-    this.#sendStanding();
-    const charter = this.#local.announcedCharter;
-    if (charter !== undefined) this.#parts.sender.charterAgain(charter, this.#local.charterId);
+    this.#sendStatus();
+    const epochRecord = this.#local.announcedEpochRecord;
+    if (epochRecord !== undefined) this.#context.sender.resendEpochRecord(epochRecord, this.#local.epochId);
     this.#local.notifyIfChanged();
   }
   #advance(nowMs: number): void {
@@ -225,16 +230,16 @@ export class Group {
     if (this.#local.driver?.isLeader === true && !this.#local.driver.isFrozen)
       this.#lead(nowMs, this.#local.driver);
     if (this.#local.driver !== undefined)
-      this.#local.carryOut(this.#parts.firstSeat?.pass(nowMs, this.#local.driver) ?? []);
+      this.#local.carryOut(this.#context.primaryTab?.pass(nowMs, this.#local.driver) ?? []);
   }
-  #sendStanding(): void {
-    this.#parts.sender.standing(this.#local.standing(), this.#local.announcedCharter, this.votesWithOthers);
+  #sendStatus(): void {
+    this.#context.sender.status(this.#local.status(), this.#local.announcedEpochRecord, this.votesWithOthers);
   }
   #lead(nowMs: number, driver: Driver): void {
-    const isLongHidden = this.#parts.attention.isLongHidden(nowMs);
-    if (isLongHidden && this.#parts.attention.isRelieved(driver, this.#local.charterId)) this.#handOver();
+    const isLongHidden = this.#context.attention.isLongHidden(nowMs);
+    if (isLongHidden && this.#context.attention.isRelieved(driver, this.#local.epochId)) this.#handOver();
     const own = {
-      ...this.#parts.config.traits,
+      ...this.#context.config.traits,
       member: driver.id,
       device: this.#host.deviceId,
       isUp: true,
@@ -247,7 +252,7 @@ export class Group {
     this.#local.carryOut(
       this.#leadership.lead(nowMs, driver, {
         own,
-        charterId: this.#local.charterId,
+        epochId: this.#local.epochId,
         wallMs: this.#host.clock.wallMs(),
       }),
     );
@@ -256,16 +261,16 @@ export class Group {
   // ── Hidden tabs ───────────────────────────────────────────────────────────────────────────────────────────
 
   setAway(away: boolean): void {
-    this.#parts.attention.setAway(away, this.#nowMs);
+    this.#context.attention.setAway(away, this.#nowMs);
     this.#local.driver?.setPriority(this.#local.priority);
-    this.#sendStanding();
+    this.#sendStatus();
   }
   /** Transfers leadership, because the page is about to be frozen. */
   freezing(): void {
     this.#handOver();
   }
   #handOver(): void {
-    const attentive = this.#parts.attention.attentive(this.#local.charterId);
+    const attentive = this.#context.attention.attentive(this.#local.epochId);
     this.#local.run(this.#local.driver?.handOver(member => attentive.has(member)) ?? []);
   }
 }

@@ -1,33 +1,33 @@
 /** Decodes the messages of a group, direct or relayed, and routes them. */
 import type { ReplicaId } from '../../base/ids.ts';
-import type { CharterSigning } from './epoch-signing.ts';
-import type { GroupHost } from './config.ts';
-import { decodeGroupMessage, type GroupMessage } from './messages.ts';
-import type { GroupParts } from './context.ts';
+import type { EpochSigning } from './epoch-signing.ts';
+import type { RaftGroupHost } from './config.ts';
+import { decodeRaftGroupMessage, type RaftGroupMessage } from './messages.ts';
+import type { RaftGroupContext } from './context.ts';
 import type { LocalMember } from './local-member.ts';
 
-export class GroupReceiver {
-  readonly #parts: GroupParts;
-  readonly #host: GroupHost;
+export class RaftGroupReceiver {
+  readonly #context: RaftGroupContext;
+  readonly #host: RaftGroupHost;
   readonly #local: LocalMember;
-  readonly #charterSigning: CharterSigning;
+  readonly #epochSigning: EpochSigning;
 
-  constructor(parts: GroupParts, local: LocalMember, charterSigning: CharterSigning) {
-    this.#parts = parts;
-    this.#host = parts.host;
+  constructor(context: RaftGroupContext, local: LocalMember, epochSigning: EpochSigning) {
+    this.#context = context;
+    this.#host = context.host;
     this.#local = local;
-    this.#charterSigning = charterSigning;
+    this.#epochSigning = epochSigning;
   }
 
   message(peer: ReplicaId, bytes: Uint8Array): void {
     // Not refused: it may be a newcomer whose entry is on its way.
     if (this.#host.gate !== undefined && this.#host.keyOf(peer) === undefined) return;
     const message = this.#decode(peer, bytes);
-    if (message?.type === 'relayed') this.#parts.relay.came(peer, message.relayed);
+    if (message?.type === 'relayed') this.#context.relay.came(peer, message.relayed);
     else if (message !== undefined) {
       this.#route(peer, message);
-      const said = message.type === 'standing' ? this.#parts.knownMembers.of(peer) : undefined;
-      if (said !== undefined && said.member === this.#local.driver?.id) this.#parts.doubles.heard(peer);
+      const said = message.type === 'standing' ? this.#context.knownMembers.of(peer) : undefined;
+      if (said !== undefined && said.member === this.#local.driver?.id) this.#context.doubles.received(peer);
     }
   }
   /** A verified message that a neighbour forwarded. It may be stale, so a direct link takes precedence. */
@@ -41,24 +41,20 @@ export class GroupReceiver {
       if (replicaId === peer) return through === undefined;
     return false;
   }
-  #decode(peer: ReplicaId, bytes: Uint8Array): GroupMessage | undefined {
-    const decoded = decodeGroupMessage(bytes);
+  #decode(peer: ReplicaId, bytes: Uint8Array): RaftGroupMessage | undefined {
+    const decoded = decodeRaftGroupMessage(bytes);
     if (decoded.ok) return decoded.value;
     this.#host.refuse(`agreement: ${decoded.reason}`, peer);
     return undefined;
   }
-  #route(peer: ReplicaId, message: Exclude<GroupMessage, { type: 'relayed' }>): void {
-    if (message.type === 'charter') this.#charterSigning.heard(message.charter, peer);
+  #route(peer: ReplicaId, message: Exclude<RaftGroupMessage, { type: 'relayed' }>): void {
+    if (message.type === 'charter') this.#epochSigning.received(message.epochRecord, peer);
     else if (message.type === 'standing') {
-      if (this.#parts.knownMembers.heard(peer, message.standing)) this.#local.notifyIfChanged();
+      if (this.#context.knownMembers.received(peer, message.status)) this.#local.notifyIfChanged();
     } else {
-      const known = this.#parts.knownMembers.of(peer);
+      const known = this.#context.knownMembers.of(peer);
       // Frames from another epoch or an unknown member are dropped. Raft sends them again.
-      if (
-        known === undefined ||
-        known.charterId !== this.#local.charterId ||
-        this.#local.driver === undefined
-      )
+      if (known === undefined || known.epochId !== this.#local.epochId || this.#local.driver === undefined)
         return;
       if (!this.#local.isStopped) this.#local.run(this.#local.driver.receive(known.member, message.bytes));
     }

@@ -5,16 +5,16 @@
 import { expect, test } from 'vitest';
 import { relayedBytesMax, relayHopsMax } from '../../base/limits.ts';
 import { Groups, type Tab } from './groups.testing.ts';
-import { decodeGroupMessage, encodeRelayed, type Relayed } from './messages.ts';
+import { decodeRaftGroupMessage, encodeRelayed, type Relayed } from './messages.ts';
 
 const slot = { resource: 'sheet/sat', places: 1, place: 1 };
 const decides = (tab: Tab, voters: number): boolean => {
   const view = tab.group.view();
   return view.decides && view.voters.length === voters && !view.isChanging;
 };
-const stateOf = (tab: Tab, wish: string): string | undefined => tab.client.wish(wish)?.type;
+const stateOf = (tab: Tab, requestId: string): string | undefined => tab.client.decisionOf(requestId)?.type;
 const relayedIn = (bytes: Uint8Array): Relayed | undefined => {
-  const decoded = decodeGroupMessage(bytes);
+  const decoded = decodeRaftGroupMessage(bytes);
   return decoded.ok && decoded.value.type === 'relayed' ? decoded.value.relayed : undefined;
 };
 const refused = (tab: Tab, reason: string): number => tab.refusals.entries().get(`agreement: ${reason}`) ?? 0;
@@ -39,7 +39,9 @@ test(
     world.until(() => tabs.every(tab => decides(tab, 3)));
     tabs[4]!.client.book('far', slot, () => undefined);
     tabs[0]!.client.book('near', slot, () => undefined);
-    world.until(() => tabs.every(tab => ['far', 'near'].every(wish => stateOf(tab, wish) !== undefined)));
+    world.until(() =>
+      tabs.every(tab => ['far', 'near'].every(requestId => stateOf(tab, requestId) !== undefined)),
+    );
     expect(new Set(tabs.map(tab => stateOf(tab, 'far'))).size).toBe(1);
     expect([stateOf(tabs[0]!, 'far'), stateOf(tabs[0]!, 'near')].toSorted()).toEqual(['confirmed', 'taken']);
     for (const tab of tabs) expect(tab.refusals.entries().size).toBe(0);

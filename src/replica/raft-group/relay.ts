@@ -19,7 +19,7 @@ import {
 } from '../../base/limits.ts';
 import type { LinkId } from '../../net/transport.ts';
 import type { Token } from '../effects.ts';
-import type { GroupHost } from './config.ts';
+import type { RaftGroupHost } from './config.ts';
 import { encodeRelayed, type Relayed } from './messages.ts';
 
 /** Above this a word goes where it is not lost: losing it costs more than its waiting. */
@@ -28,14 +28,14 @@ export const laneOf = (bytes: Uint8Array): 'control' | 'data' =>
   bytes.length > controlBytesMax ? 'data' : 'control';
 
 export class Relay {
-  readonly #host: GroupHost;
+  readonly #host: RaftGroupHost;
   readonly #deliver: (from: ReplicaId, bytes: Uint8Array) => void;
   readonly #signing = new Map<Token, { readonly to: ReplicaId; readonly bytes: Uint8Array }>();
   readonly #verifying = new Map<Token, { readonly from: ReplicaId; readonly bytes: Uint8Array }>();
   /** What each neighbour may still have us pass on, in bytes, as of then. */
   readonly #allowances = new Map<ReplicaId, { bytes: number; atMs: number }>();
 
-  constructor(host: GroupHost, deliver: (from: ReplicaId, bytes: Uint8Array) => void) {
+  constructor(host: RaftGroupHost, deliver: (from: ReplicaId, bytes: Uint8Array) => void) {
     this.#host = host;
     this.#deliver = deliver;
   }

@@ -5,14 +5,14 @@
 import { expect, test } from 'vitest';
 import { releasedUrl } from '../../../e2e/released/unpack.ts';
 import { SeededRandom } from '../../base/random.ts';
-import { Group } from './raft-group.ts';
+import { RaftGroup } from './raft-group.ts';
 import { Groups, type Tab } from './groups.testing.ts';
 
 const { Group: Released } = await import(/* @vite-ignore */ releasedUrl('a15199c', 'group.mjs'));
-const seat = (place: number) => ({ resource: 'hall', places: 6, place });
-const stateOf = (tab: Tab, wish: string): string | undefined => tab.client.wish(wish)?.type;
-const book = (tab: Tab, wish: string, place: number): void =>
-  tab.client.book(wish, seat(place), () => undefined);
+const memberState = (place: number) => ({ resource: 'hall', places: 6, place });
+const stateOf = (tab: Tab, requestId: string): string | undefined => tab.client.decisionOf(requestId)?.type;
+const book = (tab: Tab, requestId: string, place: number): void =>
+  tab.client.book(requestId, memberState(place), () => undefined);
 
 test('what a released version confirmed stays confirmed, whichever of both decides next', async () => {
   const world = new Groups();
@@ -22,18 +22,18 @@ test('what a released version confirmed stays confirmed, whichever of both decid
   book(old, 'of the old one', 1);
   book(tab, 'of the new one', 1);
   world.until(() => [old, tab].every(one => stateOf(one, 'of the new one') !== undefined));
-  const decided = ['of the old one', 'of the new one'].map(wish => stateOf(old, wish));
+  const decided = ['of the old one', 'of the new one'].map(requestId => stateOf(old, requestId));
   expect(decided.toSorted()).toEqual(['confirmed', 'taken']);
   // The same store in the new version, and then the new one's in the old.
   for (const [one, Next] of [
-    [old, Group],
+    [old, RaftGroup],
     [tab, Released],
   ] as const) {
     one.kill();
     one.options = { ...one.options, Group: Next };
     await one.open();
     world.until(() => [old, tab].every(each => each.group.view().decides));
-    expect(['of the old one', 'of the new one'].map(wish => stateOf(tab, wish))).toEqual(decided);
+    expect(['of the old one', 'of the new one'].map(requestId => stateOf(tab, requestId))).toEqual(decided);
     expect(one.refusals.entries().size).toBe(0);
   }
 });
@@ -55,9 +55,9 @@ test(
       const owners = new Map<number, string>();
       const look = (): void => {
         for (const tab of tabs)
-          for (const [place, wish] of tab.client.owners('hall')) {
-            expect(owners.get(place) ?? wish, `seed ${seed}, place ${place}`).toBe(wish);
-            owners.set(place, wish);
+          for (const [place, requestId] of tab.client.owners('hall')) {
+            expect(owners.get(place) ?? requestId, `seed ${seed}, place ${place}`).toBe(requestId);
+            owners.set(place, requestId);
           }
       };
       for (let turn = 0; turn < 25; turn++) {

@@ -17,7 +17,7 @@ import type { MemberId } from '../../consensus/member.ts';
 import { foundingLog, type Driver } from '../../consensus/raft/driver.ts';
 import type { StoredLog } from '../../consensus/raft/log-storage.ts';
 import type { EpochRecord } from '../../consensus/voters/epoch.ts';
-import type { GroupHost } from './config.ts';
+import type { RaftGroupHost } from './config.ts';
 import type { KnownMember, KnownMembers } from './known-members.ts';
 import { writtenDeviceOf } from './leadership.ts';
 import { mayWrite } from './writers.ts';
@@ -35,22 +35,22 @@ const epochsMax = 2 ** 32;
 export interface OldGroup {
   readonly driver: Driver;
   readonly record: EpochRecord;
-  readonly charterId: string | undefined;
+  readonly epochId: string | undefined;
   /** A member that is reached has a longer log. */
   readonly isBehind: boolean;
 }
 
 export class Renewal {
-  readonly #host: GroupHost;
+  readonly #host: RaftGroupHost;
   readonly #knownMembers: KnownMembers;
-  readonly #isFirstSeat: boolean;
+  readonly #isPrimaryTab: boolean;
   #claim: keyof typeof waitMs | undefined;
   #sinceMs = 0;
 
-  constructor(host: GroupHost, knownMembers: KnownMembers, isFirstSeat: boolean) {
+  constructor(host: RaftGroupHost, knownMembers: KnownMembers, isPrimaryTab: boolean) {
     this.#host = host;
     this.#knownMembers = knownMembers;
-    this.#isFirstSeat = isFirstSeat;
+    this.#isPrimaryTab = isPrimaryTab;
   }
 
   isDue(nowMs: number, old: OldGroup): boolean {
@@ -70,13 +70,13 @@ export class Renewal {
   }
 
   #claimOf(old: OldGroup): keyof typeof waitMs | undefined {
-    const { driver, record, charterId } = old;
+    const { driver, record, epochId } = old;
     const hasSigner = this.#hasSigner(old);
     const isTrusted = mayWrite(this.#host, record.signer);
     if (driver.isLeader) {
       // Alone it could not know that another has begun, and it decides as well without.
       const hasCompany = this.#company.some(
-        peer => peer.deviceId !== this.#host.deviceId && (peer.charterId ?? charterId) === charterId,
+        peer => peer.deviceId !== this.#host.deviceId && (peer.epochId ?? epochId) === epochId,
       );
       return hasSigner || (isTrusted && hasCompany) ? 'leader' : undefined;
     }
@@ -90,10 +90,10 @@ export class Renewal {
   }
 
   /** It is here, or its device may write and is away. One that is here without it has lost it. */
-  #stays(voter: MemberId, { driver, charterId }: OldGroup): boolean {
+  #stays(voter: MemberId, { driver, epochId }: OldGroup): boolean {
     const { crypto, gate, deviceId } = this.#host;
     const company = this.#company;
-    if (voter === driver.id || company.some(peer => peer.member === voter && peer.charterId === charterId))
+    if (voter === driver.id || company.some(peer => peer.member === voter && peer.epochId === epochId))
       return true;
     const device = writtenDeviceOf(driver.machine, voter);
     if (device === deviceId || company.some(peer => peer.deviceId === device)) return false;
@@ -101,14 +101,14 @@ export class Renewal {
   }
 
   /** The lock's signer is here, and of this group. Its further tabs may have rows from long ago. */
-  #hasSigner({ charterId }: OldGroup): boolean {
-    if (this.#isFirstSeat && this.#isSigner(this.#host.deviceKey)) return true;
+  #hasSigner({ epochId }: OldGroup): boolean {
+    if (this.#isPrimaryTab && this.#isSigner(this.#host.deviceKey)) return true;
     return this.#company.some(
-      peer => peer.charterId === charterId && this.#isSigner(this.#host.keyOf(peer.replicaId)),
+      peer => peer.epochId === epochId && this.#isSigner(this.#host.keyOf(peer.replicaId)),
     );
   }
   #isSigner(deviceKey: Uint8Array | undefined): boolean {
-    return deviceKey !== undefined && toHex(deviceKey) === this.#host.gate?.access.locks[0]?.signer;
+    return deviceKey !== undefined && toHex(deviceKey) === this.#host.gate?.access.accessLists[0]?.signer;
   }
   /** The members that are connected, of any group. */
   get #company(): readonly KnownMember[] {

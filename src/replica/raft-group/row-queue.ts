@@ -4,7 +4,7 @@
  */
 import type { CommitResult, StoreTransaction } from '../../storage/store.ts';
 import type { Token } from '../effects.ts';
-import type { GroupHost } from './config.ts';
+import type { RaftGroupHost } from './config.ts';
 
 /** A disk that refuses is tried again so often. */
 const retryMs = 2000;
@@ -18,10 +18,10 @@ interface Underway {
 }
 
 export class RowQueue {
-  readonly #host: Pick<GroupHost, 'clock' | 'newToken' | 'emit'>;
+  readonly #host: Pick<RaftGroupHost, 'clock' | 'newToken' | 'emit'>;
   #underway: Underway | undefined;
 
-  constructor(host: Pick<GroupHost, 'clock' | 'newToken' | 'emit'>) {
+  constructor(host: Pick<RaftGroupHost, 'clock' | 'newToken' | 'emit'>) {
     this.#host = host;
   }
 
@@ -42,7 +42,7 @@ export class RowQueue {
     this.#host.emit({ type: 'keep-rows', token, transaction });
   }
   /** False: this is not ours, or not any more, or was refused. */
-  kept(token: Token, result: CommitResult): boolean {
+  stored(token: Token, result: CommitResult): boolean {
     const underway = this.#underway;
     if (underway?.token !== token) return false;
     if (!result.ok) {

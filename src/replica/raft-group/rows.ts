@@ -14,7 +14,7 @@
  */
 import { toHex } from '../../base/bytes.ts';
 import { decode, Writer } from '../../base/codec.ts';
-import { counterMax, placesMax, storeKeyBytesMax, wishesMax } from '../../base/limits.ts';
+import { counterMax, placesMax, storeKeyBytesMax, bookingRequestsMax } from '../../base/limits.ts';
 import type { EntryId, HardState, Snapshot } from '../../consensus/raft/entry.ts';
 import { inheritedLog } from '../../consensus/raft/driver.ts';
 import { changeLog, type LogChange } from '../../consensus/raft/log-change.ts';
@@ -27,30 +27,30 @@ import {
 } from '../../consensus/raft/stored-codec.ts';
 import type { Booked } from '../../consensus/machine/bookings.ts';
 import type { AgreementRow, StoredSpace, StoreTransaction } from '../../storage/store.ts';
-import { nonceBytes, readCharter, writeCharter, type Charter } from './epoch-record.ts';
+import { nonceBytes, readEpochRecord, writeEpochRecord, type SignedEpochRecord } from './epoch-record.ts';
 
 const version = 1;
 const kinds = { member: 0, snapshot: 1, entry: 2, before: 3, attendance: 4, inHand: 5 } as const;
 
 /** Who writes here, and for which epoch of the group. */
-export interface Seat {
+export interface MemberState {
   /** Makes the member's number: `memberIdOf`. */
   readonly nonce: Uint8Array;
-  readonly charter: Charter;
+  readonly epochRecord: SignedEpochRecord;
   readonly log: StoredLog;
   /** What an earlier epoch confirmed, as far as this member knew. */
   readonly before: readonly Booked[];
 }
 
-export type ReadSeat =
+export type StoredMemberState =
   | { readonly type: 'none' }
   | { readonly type: 'lost' }
-  | { readonly type: 'kept'; readonly seat: Seat };
+  | { readonly type: 'kept'; readonly memberState: MemberState };
 
-function keyOf(seat: number, kind: number, index?: number): Uint8Array {
+function keyOf(tabIndex: number, kind: number, index?: number): Uint8Array {
   const key = new Uint8Array(index === undefined ? 3 : 11);
   const view = new DataView(key.buffer);
-  view.setUint16(0, seat);
+  view.setUint16(0, tabIndex);
   key[2] = kind;
   if (index !== undefined) {
     view.setUint32(3, Math.floor(index / 2 ** 32));
@@ -58,28 +58,28 @@ function keyOf(seat: number, kind: number, index?: number): Uint8Array {
   }
   return key;
 }
-const seatOf = (key: Uint8Array): number => ((key[0] ?? 0) << 8) | (key[1] ?? 0);
+const tabIndexOf = (key: Uint8Array): number => ((key[0] ?? 0) << 8) | (key[1] ?? 0);
 /** Of the device (primary-tab.ts): no member's, so they outlive them, and none is lost with them. */
-export const attendanceKeyOf = (seat: number): Uint8Array => keyOf(seat, kinds.attendance);
-export const inHandKeyOf = (seat: number): Uint8Array => keyOf(seat, kinds.inHand);
-const isMembers = (key: Uint8Array, seat: number): boolean =>
-  seatOf(key) === seat && (key[2] ?? 0) < kinds.attendance;
-const lockedBit = 0x8000;
+export const attendanceKeyOf = (tabIndex: number): Uint8Array => keyOf(tabIndex, kinds.attendance);
+export const inHandKeyOf = (tabIndex: number): Uint8Array => keyOf(tabIndex, kinds.inHand);
+const isMembers = (key: Uint8Array, tabIndex: number): boolean =>
+  tabIndexOf(key) === tabIndex && (key[2] ?? 0) < kinds.attendance;
+const restrictedBit = 0x8000;
 
 type Rows = Pick<StoredSpace, 'agreement' | 'damaged'>;
-export const rowsOfSeat = ({ agreement }: Rows, seat: number): AgreementRow[] =>
-  agreement.filter(({ key }) => (seatOf(key) & ~lockedBit) === seat);
+export const rowsOfTab = ({ agreement }: Rows, tabIndex: number): AgreementRow[] =>
+  agreement.filter(({ key }) => (tabIndexOf(key) & ~restrictedBit) === tabIndex);
 /** The rows as a tab sees them that works under no lock. */
-export function withoutLocked({ agreement, damaged }: Rows): Rows {
+export function withoutRestricted({ agreement, damaged }: Rows): Rows {
   return {
-    agreement: agreement.filter(({ key }) => seatOf(key) < lockedBit),
-    damaged: damaged.filter(record => record.kind !== 'agreement' || seatOf(record.key) < lockedBit),
+    agreement: agreement.filter(({ key }) => tabIndexOf(key) < restrictedBit),
+    damaged: damaged.filter(record => record.kind !== 'agreement' || tabIndexOf(record.key) < restrictedBit),
   };
 }
 
 interface MemberRow {
   readonly nonce: Uint8Array;
-  readonly charter: Charter;
+  readonly epochRecord: SignedEpochRecord;
   readonly hardState: HardState;
   readonly compacted: EntryId;
   readonly lastIndex: number;
@@ -88,9 +88,9 @@ interface MemberRow {
 }
 
 function encodeMember(row: MemberRow): Uint8Array {
-  const { nonce, charter, hardState, compacted, lastIndex, snapshotIndex } = row;
+  const { nonce, epochRecord, hardState, compacted, lastIndex, snapshotIndex } = row;
   const writer = new Writer().byte(version).bytes(nonce);
-  writeCharter(writer, charter);
+  writeEpochRecord(writer, epochRecord);
   writer.varUint(hardState.term).varUint(hardState.votedFor).varUint(hardState.commitIndex);
   writer.varUint(compacted.term).varUint(compacted.index).varUint(lastIndex).varUint(snapshotIndex);
   return writer.finish();
@@ -99,48 +99,49 @@ function decodeMember(bytes: Uint8Array): MemberRow | undefined {
   const decoded = decode(bytes, (reader): MemberRow => {
     if (reader.byte() !== version) reader.fail('unknown version of a member');
     const nonce = reader.bytes(nonceBytes);
-    const charter = readCharter(reader);
+    const epochRecord = readEpochRecord(reader);
     const number = () => reader.varUint(counterMax);
     const hardState = { term: number(), votedFor: number(), commitIndex: number() };
     const compacted = { term: number(), index: number() };
-    return { nonce, charter, hardState, compacted, lastIndex: number(), snapshotIndex: number() };
+    return { nonce, epochRecord, hardState, compacted, lastIndex: number(), snapshotIndex: number() };
   });
   return decoded.ok ? decoded.value : undefined;
 }
 
 function encodeBefore(booked: readonly Booked[]): Uint8Array {
   const writer = new Writer().byte(version).varUint(booked.length);
-  for (const { wish, resource, place } of booked) writer.varString(wish).varString(resource).varUint(place);
+  for (const { wish: requestId, resource, place } of booked)
+    writer.varString(requestId).varString(resource).varUint(place);
   return writer.finish();
 }
 function decodeBefore(bytes: Uint8Array): readonly Booked[] {
   const decoded = decode(bytes, reader => {
     if (reader.byte() !== version) reader.fail('unknown version');
     const booked: Booked[] = [];
-    for (let left = reader.varUint(wishesMax); left > 0; left--) {
-      const [wish, resource] = [reader.varString(storeKeyBytesMax), reader.varString(storeKeyBytesMax)];
-      booked.push({ wish, resource, place: reader.varUint(placesMax) });
+    for (let left = reader.varUint(bookingRequestsMax); left > 0; left--) {
+      const [requestId, resource] = [reader.varString(storeKeyBytesMax), reader.varString(storeKeyBytesMax)];
+      booked.push({ wish: requestId, resource, place: reader.varUint(placesMax) });
     }
     return booked;
   });
   return decoded.ok ? decoded.value : [];
 }
 
-export function readSeat(stored: Rows, seat: number): ReadSeat {
-  const locked = readRows(stored, seat | lockedBit);
-  return locked.type === 'none' ? readRows(stored, seat) : locked;
+export function readMemberState(stored: Rows, tabIndex: number): StoredMemberState {
+  const locked = readRows(stored, tabIndex | restrictedBit);
+  return locked.type === 'none' ? readRows(stored, tabIndex) : locked;
 }
-function readRows({ agreement, damaged }: Rows, seat: number): ReadSeat {
+function readRows({ agreement, damaged }: Rows, tabIndex: number): StoredMemberState {
   const rows = new Map<string, Uint8Array>();
-  for (const { key, value } of agreement) if (isMembers(key, seat)) rows.set(toHex(key), value);
-  const isDamaged = damaged.some(record => record.kind === 'agreement' && isMembers(record.key, seat));
+  for (const { key, value } of agreement) if (isMembers(key, tabIndex)) rows.set(toHex(key), value);
+  const isDamaged = damaged.some(record => record.kind === 'agreement' && isMembers(record.key, tabIndex));
   if (isDamaged) return { type: 'lost' };
   if (rows.size === 0) return { type: 'none' };
-  const valueOf = (kind: number, index?: number) => rows.get(toHex(keyOf(seat, kind, index)));
+  const valueOf = (kind: number, index?: number) => rows.get(toHex(keyOf(tabIndex, kind, index)));
   const memberRow = valueOf(kinds.member);
   const member = memberRow && decodeMember(memberRow);
   if (member === undefined) return { type: 'lost' };
-  const { nonce, charter, hardState, compacted, lastIndex, snapshotIndex } = member;
+  const { nonce, epochRecord, hardState, compacted, lastIndex, snapshotIndex } = member;
   let snapshot: Snapshot | undefined;
   if (snapshotIndex > 0) {
     const value = valueOf(kinds.snapshot);
@@ -157,7 +158,10 @@ function readRows({ agreement, damaged }: Rows, seat: number): ReadSeat {
   }
   const beforeRow = valueOf(kinds.before);
   const before = beforeRow === undefined ? [] : decodeBefore(beforeRow);
-  return { type: 'kept', seat: { nonce, charter, log: { hardState, snapshot, compacted, entries }, before } };
+  return {
+    type: 'kept',
+    memberState: { nonce, epochRecord, log: { hardState, snapshot, compacted, entries }, before },
+  };
 }
 
 /**
@@ -165,33 +169,40 @@ function readRows({ agreement, damaged }: Rows, seat: number): ReadSeat {
  * member of the one that is in this seat, which has what that one has agreed on and has promised
  * nothing. Undefined: there is none.
  */
-export function renewSeat(stored: Rows, seat: number, nonce: Uint8Array): StoreTransaction | undefined {
-  const read = readSeat(stored, seat);
+export function renewMemberState(
+  stored: Rows,
+  tabIndex: number,
+  nonce: Uint8Array,
+): StoreTransaction | undefined {
+  const read = readMemberState(stored, tabIndex);
   if (read.type !== 'kept') return undefined;
-  const { seat: kept } = read;
-  return new SeatWriter(seat, stored, kept).begin({ ...kept, nonce, log: inheritedLog(kept.log) });
+  const { memberState: kept } = read;
+  return new MemberStateWriter(tabIndex, stored, kept).begin({ ...kept, nonce, log: inheritedLog(kept.log) });
 }
 
 /** Writes one seat. It knows what is there, or will be when what it gave out last is written. */
-export class SeatWriter {
-  readonly #slot: number;
+export class MemberStateWriter {
+  readonly #tabIndex: number;
   readonly #keys: Set<string>;
   readonly #keyBytes = new Map<string, Uint8Array>();
-  #member: Pick<Seat, 'nonce' | 'charter'> | undefined;
+  #member: Pick<MemberState, 'nonce' | 'epochRecord'> | undefined;
   #log = new MemoryLogStorage();
 
-  constructor(seat: number, stored: Rows, kept: Seat | undefined) {
-    this.#slot = seat;
+  constructor(tabIndex: number, stored: Rows, kept: MemberState | undefined) {
+    this.#tabIndex = tabIndex;
     this.#keys = new Set();
     const keys = stored.agreement.map(({ key }) => key);
     for (const record of stored.damaged) if (record.kind === 'agreement') keys.push(record.key);
-    for (const key of keys) if (isMembers(key, seat) || isMembers(key, seat | lockedBit)) this.#note(key);
+    for (const key of keys)
+      if (isMembers(key, tabIndex) || isMembers(key, tabIndex | restrictedBit)) this.#note(key);
     if (kept === undefined) return;
     this.#member = kept;
     this.#log = MemoryLogStorage.restored(kept.log);
   }
-  get #seat(): number {
-    return this.#member?.charter.locksHash === undefined ? this.#slot : this.#slot | lockedBit;
+  get #rowPrefix(): number {
+    return this.#member?.epochRecord.accessHash === undefined
+      ? this.#tabIndex
+      : this.#tabIndex | restrictedBit;
   }
   #note(key: Uint8Array): void {
     const hex = toHex(key);
@@ -200,14 +211,15 @@ export class SeatWriter {
   }
 
   /** A new member, in place of all that is there. */
-  begin({ nonce, charter, log, before }: Seat): StoreTransaction {
-    this.#member = { nonce, charter };
+  begin({ nonce, epochRecord, log, before }: MemberState): StoreTransaction {
+    this.#member = { nonce, epochRecord };
     this.#log = MemoryLogStorage.restored(log);
     const rows: AgreementRow[] = [this.#memberRow()];
     if (log.snapshot !== undefined) rows.push(this.#snapshotRow(log.snapshot));
     for (const entry of log.entries)
-      rows.push({ key: keyOf(this.#seat, kinds.entry, entry.index), value: encodeStoredEntry(entry) });
-    if (before.length > 0) rows.push({ key: keyOf(this.#seat, kinds.before), value: encodeBefore(before) });
+      rows.push({ key: keyOf(this.#rowPrefix, kinds.entry, entry.index), value: encodeStoredEntry(entry) });
+    if (before.length > 0)
+      rows.push({ key: keyOf(this.#rowPrefix, kinds.before), value: encodeBefore(before) });
     return this.#transaction(rows, new Set(this.#keys));
   }
 
@@ -227,11 +239,12 @@ export class SeatWriter {
       if (index < firstIndex || index > lastIndex) continue;
       const [entry] = this.#log.entries(index, index + 1, Infinity);
       if (entry !== undefined)
-        rows.push({ key: keyOf(this.#seat, kinds.entry, index), value: encodeStoredEntry(entry) });
+        rows.push({ key: keyOf(this.#rowPrefix, kinds.entry, index), value: encodeStoredEntry(entry) });
     }
     const gone = new Set<string>();
     for (let index = firstBefore; index <= lastBefore; index++)
-      if (index < firstIndex || index > lastIndex) gone.add(toHex(keyOf(this.#seat, kinds.entry, index)));
+      if (index < firstIndex || index > lastIndex)
+        gone.add(toHex(keyOf(this.#rowPrefix, kinds.entry, index)));
     return this.#transaction(rows, gone);
   }
 
@@ -248,14 +261,14 @@ export class SeatWriter {
     return { agreement, forgotten, durability: 'strict' };
   }
   #memberRow(): AgreementRow {
-    const { nonce, charter } = this.#member as Pick<Seat, 'nonce' | 'charter'>;
+    const { nonce, epochRecord } = this.#member as Pick<MemberState, 'nonce' | 'epochRecord'>;
     const { hardState, compacted } = this.#log.stored();
     const { lastIndex } = this.#log;
     const snapshotIndex = this.#log.snapshot()?.index ?? 0;
-    const row = { nonce, charter, hardState, compacted, lastIndex, snapshotIndex };
-    return { key: keyOf(this.#seat, kinds.member), value: encodeMember(row) };
+    const row = { nonce, epochRecord, hardState, compacted, lastIndex, snapshotIndex };
+    return { key: keyOf(this.#rowPrefix, kinds.member), value: encodeMember(row) };
   }
   #snapshotRow(snapshot: Snapshot): AgreementRow {
-    return { key: keyOf(this.#seat, kinds.snapshot), value: encodeStoredSnapshot(snapshot) };
+    return { key: keyOf(this.#rowPrefix, kinds.snapshot), value: encodeStoredSnapshot(snapshot) };
   }
 }

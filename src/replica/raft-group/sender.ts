@@ -7,9 +7,9 @@ import { equalBytes } from '../../base/bytes.ts';
 import type { ReplicaId } from '../../base/ids.ts';
 import type { MemberId } from '../../consensus/member.ts';
 import type { LinkId } from '../../net/transport.ts';
-import type { Charter } from './epoch-record.ts';
-import type { GroupHost } from './config.ts';
-import { encodeCharterMessage, encodeFrame, encodeStanding, type Standing } from './messages.ts';
+import type { SignedEpochRecord } from './epoch-record.ts';
+import type { RaftGroupHost } from './config.ts';
+import { encodeEpochRecordMessage, encodeFrame, encodeMemberStatus, type MemberStatus } from './messages.ts';
 import { laneOf, type Relay } from './relay.ts';
 import type { KnownMembers } from './known-members.ts';
 
@@ -17,15 +17,15 @@ import type { KnownMembers } from './known-members.ts';
  * A standing is said again this often, since one may be lost, and at most so often while it changes
  * all the time.
  */
-const standingEveryMs = 2000;
-const standingSoonestMs = 500;
+const statusEveryMs = 2000;
+const statusSoonestMs = 500;
 /** Through others, who have their own to say: less often, and not for every entry. */
-const relayedStandingEveryMs = 5000;
+const relayedStatusEveryMs = 5000;
 /**
  * Each relayed message costs a signature, and most pairs in a large room have no link. A follower needs
  * nothing from a learner of the same leader, so that learner seldom repeats itself.
  */
-const learnerStandingEveryMs = 60_000;
+const learnerStatusEveryMs = 60_000;
 /** A leader's heartbeats to an idle learner. On a link, the bundler gives them the same pace. */
 const relayedHeartbeatEveryMs = 1000;
 
@@ -34,8 +34,8 @@ interface Said {
   readonly atMs: number;
 }
 
-export class GroupSender {
-  readonly #host: GroupHost;
+export class RaftGroupSender {
+  readonly #host: RaftGroupHost;
   readonly #knownMembers: KnownMembers;
   readonly #relay: Relay;
   readonly #said = new Map<LinkId, Said>();
@@ -44,19 +44,19 @@ export class GroupSender {
   readonly #heartbeatMs = new Map<ReplicaId, number>();
   /** As of the latest standing. */
   #isLeader = false;
-  #charterSaidMs = -Infinity;
+  #epochRecordSentMs = -Infinity;
 
-  constructor(host: GroupHost, knownMembers: KnownMembers, relay: Relay) {
+  constructor(host: RaftGroupHost, knownMembers: KnownMembers, relay: Relay) {
     this.#host = host;
     this.#knownMembers = knownMembers;
     this.#relay = relay;
   }
 
   /** Where it is due. On a new link `charter` goes with it. */
-  standing(standing: Standing, charter: Charter | undefined, isVoter: boolean): void {
-    this.#isLeader = standing.role === 'leader';
+  status(status: MemberStatus, epochRecord: SignedEpochRecord | undefined, isVoter: boolean): void {
+    this.#isLeader = status.role === 'leader';
     const nowMs = this.#host.clock.monotonicMs();
-    const bytes = encodeStanding(standing);
+    const bytes = encodeMemberStatus(status);
     // How far it has come its frames tell those who need to know.
     let lasting: Uint8Array | undefined;
     const links = new Set<LinkId>();
@@ -64,9 +64,9 @@ export class GroupSender {
     for (const { replicaId, linkId, isConnected, through } of this.#host.reached()) {
       if (through !== undefined) {
         apart.add(replicaId);
-        lasting ??= encodeStanding({ ...standing, ...nowhere });
-        const isNeeded = isVoter || !followSameLeader(standing, this.#knownMembers.of(replicaId));
-        const everyMs = isNeeded ? relayedStandingEveryMs : learnerStandingEveryMs;
+        lasting ??= encodeMemberStatus({ ...status, ...nowhere });
+        const isNeeded = isVoter || !followSameLeader(status, this.#knownMembers.of(replicaId));
+        const everyMs = isNeeded ? relayedStatusEveryMs : learnerStatusEveryMs;
         if (!isConnected || !isDue(this.#relayed.get(replicaId), lasting, nowMs, everyMs)) continue;
         this.#relayed.set(replicaId, { bytes: lasting, atMs: nowMs });
         this.#relay.send(replicaId, bytes);
@@ -74,13 +74,13 @@ export class GroupSender {
       }
       links.add(linkId);
       const said = this.#said.get(linkId);
-      if (!isDue(said, bytes, nowMs, standingEveryMs)) continue;
+      if (!isDue(said, bytes, nowMs, statusEveryMs)) continue;
       this.#said.set(linkId, { bytes, atMs: nowMs });
       // When a link begins its control lane may open a moment later, and lose what comes before.
       const lane = said === undefined ? 'data' : 'control';
       const routine = said !== undefined && equalBytes(said.bytes, bytes) ? 'standing' : undefined;
       this.#host.emit({ type: 'send', linkId, lane, bytes, routine });
-      if (said === undefined && charter !== undefined) this.charter(charter, linkId);
+      if (said === undefined && epochRecord !== undefined) this.epochRecord(epochRecord, linkId);
     }
     for (const linkId of this.#said.keys()) if (!links.has(linkId)) this.#said.delete(linkId);
     for (const peer of this.#relayed.keys()) if (!apart.has(peer)) this.#relayed.delete(peer);
@@ -91,8 +91,8 @@ export class GroupSender {
    * To all neighbours, unless one is named. Who has none hears it from one of them: it bears its
    * own signature.
    */
-  charter(charter: Charter, to?: LinkId): void {
-    const bytes = encodeCharterMessage(charter);
+  epochRecord(epochRecord: SignedEpochRecord, to?: LinkId): void {
+    const bytes = encodeEpochRecordMessage(epochRecord);
     for (const { linkId, through } of this.#host.reached())
       if (through === undefined && (to === undefined || to === linkId))
         this.#host.emit({ type: 'send', linkId, lane: 'data', bytes });
@@ -101,19 +101,20 @@ export class GroupSender {
    * A peer that is of a lower epoch, or of none, may not have heard of ours: a cut swallows what is
    * said.
    */
-  charterAgain(charter: Charter, charterId: string | undefined): void {
+  resendEpochRecord(epochRecord: SignedEpochRecord, epochId: string | undefined): void {
     const nowMs = this.#host.clock.monotonicMs();
-    if (nowMs - this.#charterSaidMs < standingEveryMs) return;
-    this.#charterSaidMs = nowMs;
+    if (nowMs - this.#epochRecordSentMs < statusEveryMs) return;
+    this.#epochRecordSentMs = nowMs;
     for (const { replicaId, linkId, isConnected, through } of this.#host.reached()) {
       const known = through === undefined ? this.#knownMembers.of(replicaId) : undefined;
-      if (isConnected && known !== undefined && known.charterId !== charterId) this.charter(charter, linkId);
+      if (isConnected && known !== undefined && known.epochId !== epochId)
+        this.epochRecord(epochRecord, linkId);
     }
   }
 
-  frame(to: MemberId, frame: Uint8Array, charterId: string | undefined, isRoutine = false): void {
+  frame(to: MemberId, frame: Uint8Array, epochId: string | undefined, isRoutine = false): void {
     const tabs = this.#knownMembers
-      .here(charterId)
+      .here(epochId)
       .flatMap(({ known, peer }) => (known.member === to ? peer : []));
     // A frozen tab keeps its link for a while after another has taken its seat.
     const peer = tabs.find(({ isConnected }) => isConnected) ?? tabs[0];
@@ -140,15 +141,15 @@ export class GroupSender {
 /** Of a member that is in no log yet, and of what a standing says that changes with every entry. */
 export const nowhere = { commitIndex: 0, applied: 0, lastTerm: 0, lastIndex: 0 };
 
-const followSameLeader = (own: Standing, other: Standing | undefined): boolean =>
+const followSameLeader = (own: MemberStatus, other: MemberStatus | undefined): boolean =>
   own.role === 'follower' &&
   other?.role === 'follower' &&
-  own.charterId === other.charterId &&
+  own.epochId === other.epochId &&
   own.leaderId !== 0 &&
   own.leaderId === other.leaderId;
 
 function isDue(said: Said | undefined, bytes: Uint8Array, nowMs: number, everyMs: number): boolean {
   if (said === undefined) return true;
   const sinceMs = nowMs - said.atMs;
-  return sinceMs >= (equalBytes(said.bytes, bytes) ? everyMs : standingSoonestMs);
+  return sinceMs >= (equalBytes(said.bytes, bytes) ? everyMs : statusSoonestMs);
 }

@@ -9,13 +9,13 @@ import type { Booked } from '../../consensus/machine/bookings.ts';
 import type { MemberId } from '../../consensus/member.ts';
 import { conflicts, type Conflict } from '../../consensus/voters/epoch.ts';
 import { protectionOf, type Protection } from '../../consensus/voters/policy.ts';
-import type { GroupHost } from './config.ts';
+import type { RaftGroupHost } from './config.ts';
 import { writtenDeviceOf } from './leadership.ts';
-import type { StandingRole } from './messages.ts';
-import type { Seat } from './rows.ts';
+import type { MemberRole } from './messages.ts';
+import type { MemberState } from './rows.ts';
 import type { KnownMembers } from './known-members.ts';
 
-export interface GroupMember {
+export interface RaftGroupMember {
   readonly member: MemberId;
   /** Undefined for one that was never met and that nobody has told of. */
   readonly deviceId: DeviceId | undefined;
@@ -30,14 +30,14 @@ export interface GroupMember {
 }
 
 /** Of one replica, for the network view. */
-export interface GroupStanding {
-  readonly role: StandingRole;
+export interface KnownMemberStatus {
+  readonly role: MemberRole;
   readonly votes: boolean;
   readonly term: number;
   readonly commitIndex: number;
 }
 
-export interface GroupView {
+export interface RaftGroupView {
   /**
    * `none`: no group is known. `waiting`: one is, and we are no member yet. `member`: we have its
    * state.
@@ -50,14 +50,14 @@ export interface GroupView {
    */
   readonly founderKey: string | undefined;
   /** Names the epoch under a lock, where its number and its founder do not. */
-  readonly lockedCharterId?: string | undefined;
-  readonly role: StandingRole;
+  readonly restrictedEpochId?: string | undefined;
+  readonly role: MemberRole;
   readonly term: number;
   readonly commitIndex: number;
   readonly applied: number;
   /** Undefined while nobody leads, as far as we know. */
-  readonly leader: GroupMember | undefined;
-  readonly voters: readonly GroupMember[];
+  readonly leader: RaftGroupMember | undefined;
+  readonly voters: readonly RaftGroupMember[];
   readonly learners: number;
   readonly reachable: number;
   readonly majority: number;
@@ -68,7 +68,7 @@ export interface GroupView {
   readonly decides: boolean;
   /** Others have gone on without this device, and its person has not decided what to do (LOCK20). */
   readonly isPaused?: true;
-  readonly standings: ReadonlyMap<ReplicaId, GroupStanding>;
+  readonly statuses: ReadonlyMap<ReplicaId, KnownMemberStatus>;
   /** Bookings that an epoch confirmed which does not count any more. */
   readonly conflicts: readonly Conflict[];
 }
@@ -80,7 +80,7 @@ export interface LaterEpoch {
 }
 
 /** The view of a member that waits for a later epoch (AGREE33). */
-export function supersededView(view: GroupView, { deciders }: LaterEpoch): GroupView {
+export function supersededView(view: RaftGroupView, { deciders }: LaterEpoch): RaftGroupView {
   const away = {
     member: 0,
     replicaId: undefined,
@@ -114,24 +114,24 @@ export type RecoveryRefusal =
 
 /** What this member knows of it. `driver` and `seat` are undefined while no group is known. */
 export function viewOf(
-  host: Pick<GroupHost, 'replicaId' | 'deviceId' | 'gate'>,
+  host: Pick<RaftGroupHost, 'replicaId' | 'deviceId' | 'gate'>,
   driver: Driver | undefined,
-  seat: Seat | undefined,
-  standingsHeard: KnownMembers,
-  charterId: string | undefined,
-): GroupView {
+  memberState: MemberState | undefined,
+  statusesReceived: KnownMembers,
+  epochId: string | undefined,
+): RaftGroupView {
   const reachable = new Map<MemberId, ReplicaId>();
-  const standings = new Map<ReplicaId, GroupStanding>();
+  const statuses = new Map<ReplicaId, KnownMemberStatus>();
   const status = driver?.status();
   const voting = new Set(driver?.configuration.incoming);
-  for (const { known, peer } of standingsHeard.here(charterId)) {
+  for (const { known, peer } of statusesReceived.here(epochId)) {
     const { member, replicaId, role, term, commitIndex } = known;
     if (peer.isConnected) reachable.set(member, replicaId);
-    standings.set(replicaId, { role, term, commitIndex, votes: voting.has(member) });
+    statuses.set(replicaId, { role, term, commitIndex, votes: voting.has(member) });
   }
   const deviceOf = (member: MemberId): DeviceId | undefined =>
-    standingsHeard.find(member)?.deviceId ?? (driver && writtenDeviceOf(driver.machine, member));
-  const memberOf = (member: MemberId): GroupMember => {
+    statusesReceived.find(member)?.deviceId ?? (driver && writtenDeviceOf(driver.machine, member));
+  const memberOf = (member: MemberId): RaftGroupMember => {
     const isSelf = member === driver?.id;
     const replicaId = isSelf ? host.replicaId : reachable.get(member);
     return {
@@ -140,8 +140,8 @@ export function viewOf(
       replicaId,
       isSelf,
       isReachable: isSelf || replicaId !== undefined,
-      isAlwaysOn: standingsHeard.find(member)?.traits.isAlwaysOn === true,
-      applied: isSelf ? driver.machine.index : standingsHeard.find(member)?.applied,
+      isAlwaysOn: statusesReceived.find(member)?.traits.isAlwaysOn === true,
+      applied: isSelf ? driver.machine.index : statusesReceived.find(member)?.applied,
     };
   };
   const configuration = driver?.configuration;
@@ -155,19 +155,22 @@ export function viewOf(
   const isMember = status !== undefined && membersOf(status.configuration).has(status.id);
   const role = isMember ? shownRole(status.role) : 'none';
   if (driver !== undefined && status !== undefined)
-    standings.set(host.replicaId, {
+    statuses.set(host.replicaId, {
       role,
       term: status.term,
       commitIndex: status.commitIndex,
       votes: voting.has(driver.id),
     });
   const leader = status === undefined || status.leaderId === 0 ? undefined : memberOf(status.leaderId);
-  const isLocked = seat?.charter.locksHash !== undefined;
+  const isLocked = memberState?.epochRecord.accessHash !== undefined;
   return {
     state: driver === undefined ? 'none' : isMember ? 'member' : 'waiting',
-    epoch: seat?.charter.record.epoch ?? 0,
-    founderKey: host.gate === undefined ? seat?.charter.record.signer : host.gate.access.locks[0]?.signer,
-    ...(isLocked && { lockedCharterId: charterId }),
+    epoch: memberState?.epochRecord.record.epoch ?? 0,
+    founderKey:
+      host.gate === undefined
+        ? memberState?.epochRecord.record.signer
+        : host.gate.access.accessLists[0]?.signer,
+    ...(isLocked && { restrictedEpochId: epochId }),
     role,
     term: status?.term ?? 0,
     commitIndex: status?.commitIndex ?? 0,
@@ -180,20 +183,20 @@ export function viewOf(
     isChanging: outgoing.length > 0,
     protection: configuration === undefined || voters.length === 0 ? undefined : protectionOf(configuration),
     decides: isMember && leader?.isReachable === true && haveMajorities,
-    standings,
+    statuses,
     conflicts:
-      driver === undefined || seat === undefined || seat.before.length === 0 || !isMember
+      driver === undefined || memberState === undefined || memberState.before.length === 0 || !isMember
         ? []
-        : conflicts(isLocked ? notCancelled(seat.before, driver) : seat.before, driver.machine),
+        : conflicts(isLocked ? notCancelled(memberState.before, driver) : memberState.before, driver.machine),
   };
 }
 
 /** Every lock begins an epoch, and a booking that is given up after it is no conflict. */
 export function notCancelled(booked: readonly Booked[], driver: Driver | undefined): readonly Booked[] {
-  return booked.filter(({ wish }) => driver?.machine.wish(wish)?.type !== 'cancelled');
+  return booked.filter(({ wish: requestId }) => driver?.machine.wish(requestId)?.type !== 'cancelled');
 }
 
-export function shownRole(role: string): Exclude<StandingRole, 'none'> {
+export function shownRole(role: string): Exclude<MemberRole, 'none'> {
   return role === 'leader' || role === 'follower' ? role : 'candidate';
 }
 const majorityOf = (voters: number): number => Math.floor(voters / 2) + 1;

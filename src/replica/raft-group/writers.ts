@@ -5,10 +5,10 @@
  */
 import { fromHex, toHex } from '../../base/bytes.ts';
 import type { ReplicaId } from '../../base/ids.ts';
-import { locksHashBytes, type Charter } from './epoch-record.ts';
-import type { GroupHost } from './config.ts';
+import { accessHashBytes, type SignedEpochRecord } from './epoch-record.ts';
+import type { RaftGroupHost } from './config.ts';
 
-export function amongWriters(host: GroupHost): GroupHost {
+export function amongWriters(host: RaftGroupHost): RaftGroupHost {
   const { gate } = host;
   if (gate === undefined) return host;
   const keyOf = (peer: ReplicaId): Uint8Array | undefined => {
@@ -21,14 +21,14 @@ export function amongWriters(host: GroupHost): GroupHost {
 }
 
 /** `deviceKey`: in hex. Without a lock every device may. */
-export function mayWrite({ gate }: GroupHost, deviceKey: string): boolean {
+export function mayWrite({ gate }: RaftGroupHost, deviceKey: string): boolean {
   return gate?.access.writers.has(deviceKey) !== false;
 }
 
 /** How a charter names the locks in force; undefined in a space that has none. */
-export function locksHashOf({ crypto, gate }: Pick<GroupHost, 'crypto' | 'gate'>): string | undefined {
-  const ids = gate?.access.locks.map(({ batch }) => fromHex(batch.id));
-  return ids && toHex(crypto.hashParts('peerloom/charter-locks', ids).subarray(0, locksHashBytes));
+export function accessHashOf({ crypto, gate }: Pick<RaftGroupHost, 'crypto' | 'gate'>): string | undefined {
+  const ids = gate?.access.accessLists.map(({ batch }) => fromHex(batch.id));
+  return ids && toHex(crypto.hashParts('peerloom/charter-locks', ids).subarray(0, accessHashBytes));
 }
 
 /**
@@ -36,11 +36,14 @@ export function locksHashOf({ crypto, gate }: Pick<GroupHost, 'crypto' | 'gate'>
  * its locks only by a hash. So one from before the locks in force ranks just below those under
  * them, and thus above anything that a removed device begins under the earlier locks.
  */
-export function rankOf(host: Pick<GroupHost, 'crypto' | 'gate'>, { record, locksHash }: Charter): string {
-  const locks = host.gate?.access.locks ?? [];
+export function rankOf(
+  host: Pick<RaftGroupHost, 'crypto' | 'gate'>,
+  { record, accessHash }: SignedEpochRecord,
+): string {
+  const locks = host.gate?.access.accessLists ?? [];
   // Each lock holds one key more than the one before it.
   const generation = Math.max(0, ...locks.map(({ older }) => older?.length ?? 0));
-  const inForce = locksHash === locksHashOf(host) ? 1 + locks.length : 0;
+  const inForce = accessHash === accessHashOf(host) ? 1 + locks.length : 0;
   const { epoch, signer, member } = record;
   return [hex(generation, 3) + hex(inForce, 2), hex(epoch, 13), signer.slice(0, 16), hex(member, 13)].join(
     '-',

@@ -1,13 +1,13 @@
 /** What the store needs of a group. The simulator and the Lab supply their own. */
 import type { Command, Result } from '../../consensus/machine/commands.ts';
 import type { Machine } from '../../consensus/machine/machine.ts';
-import type { Answer, GroupClient } from '../raft-group/client.ts';
-import type { Group } from '../raft-group/raft-group.ts';
+import type { Answer, RaftGroupClient } from '../raft-group/client.ts';
+import type { RaftGroup } from '../raft-group/raft-group.ts';
 
 export interface StoreState {
   readonly machine: Machine;
   /** Changes with a takeover. Revisions, leases and log indexes mean something only within one. */
-  readonly charterId: string;
+  readonly epochId: string;
   /** Sorts as charters rank. */
   readonly rank: string;
 }
@@ -22,12 +22,12 @@ export interface StoreBackend {
   catchUp(done: (answer: Answer<undefined>) => void): void;
 }
 
-export function groupBackend(client: GroupClient, group: () => Group | undefined): StoreBackend {
+export function groupBackend(client: RaftGroupClient, group: () => RaftGroup | undefined): StoreBackend {
   return {
     state() {
-      const { machine, charterId, rank } = group() ?? {};
-      if (machine === undefined || charterId === undefined || rank === undefined) return undefined;
-      return machine.index === 0 ? undefined : { machine, charterId, rank };
+      const { machine, epochId, rank } = group() ?? {};
+      if (machine === undefined || epochId === undefined || rank === undefined) return undefined;
+      return machine.index === 0 ? undefined : { machine, epochId, rank };
     },
     canDecide: () => group()?.view().decides === true,
     ask: (command, done) => client.ask(command, done),

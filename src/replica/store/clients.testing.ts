@@ -3,7 +3,7 @@ import { releasedUrl } from '../../../e2e/released/unpack.ts';
 import { SeededRandom } from '../../base/random.ts';
 import { ClientTransaction } from '../../consensus/machine/client-transaction.ts';
 import type { Machine } from '../../consensus/machine/machine.ts';
-import { Group } from '../raft-group/raft-group.ts';
+import { RaftGroup } from '../raft-group/raft-group.ts';
 import { Groups, stepMs, type Tab } from '../raft-group/groups.testing.ts';
 import { groupBackend } from './backend.ts';
 import { acquireLock, type LockLease } from './lock.ts';
@@ -13,7 +13,15 @@ import { StoreSession, type ReadConsistency } from './session.ts';
 import { StoreTransaction } from './transaction.ts';
 import { Transactor, type TransactConfig } from './transactor.ts';
 
-export const current = { Group, StoreSession, Transactor, acquireLock, orchestrate, startSaga, tccSteps };
+export const current = {
+  Group: RaftGroup,
+  StoreSession,
+  Transactor,
+  acquireLock,
+  orchestrate,
+  startSaga,
+  tccSteps,
+};
 export const released = (await import(
   /* @vite-ignore */ releasedUrl('c81ba9bf', 'store.mjs')
 )) as typeof current;
@@ -72,7 +80,7 @@ export async function oneDecider(versions: readonly (typeof current)[] = []) {
   const tabs = [
     await world.add({ isFounder: true, ...groupAt(0) }),
     await world.add({ device: 1, ...groupAt(1) }),
-    await world.add({ device: 1, seat: 1, ...groupAt(2) }),
+    await world.add({ device: 1, tabIndex: 1, ...groupAt(2) }),
   ];
   world.until(() => tabs.every(({ group }) => group.view().decides));
   return {

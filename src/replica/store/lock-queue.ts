@@ -15,11 +15,11 @@ const deletedMax = transactionOpsMax / 4;
 
 const keyOf = (name: string, lease: number): string => systemPrefix('waiter', name) + String(lease);
 
-function waitersOf({ machine, charterId }: StoreState, name: string) {
+function waitersOf({ machine, epochId }: StoreState, name: string) {
   const prefix = systemPrefix('waiter', name);
   return Array.from(storedIn(machine, prefixRange(prefix)), ([key, bytes]) => {
     const lease = Number(key.slice(prefix.length));
-    return { key, lease, isAlive: machine.hasLease(lease) && decodeStored(bytes) === charterId };
+    return { key, lease, isAlive: machine.hasLease(lease) && decodeStored(bytes) === epochId };
   });
 }
 
@@ -27,8 +27,8 @@ function waitersOf({ machine, charterId }: StoreState, name: string) {
 export const predecessorOf = (state: StoreState, name: string, lease: number): number =>
   Math.max(0, ...waitersOf(state, name).flatMap(one => (one.isAlive && one.lease < lease ? one.lease : [])));
 
-export const enqueue = ({ charterId }: StoreState, name: string, lease: number): Transaction =>
-  put(keyOf(name, lease), encodeStored(charterId));
+export const enqueue = ({ epochId }: StoreState, name: string, lease: number): Transaction =>
+  put(keyOf(name, lease), encodeStored(epochId));
 
 /** Deletes the key of `lease`, if given, and those of waiters that have vanished. */
 export function dequeue(state: StoreState, name: string, lease: number | undefined): Transaction | undefined {

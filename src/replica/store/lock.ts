@@ -46,7 +46,7 @@ export class LockLease {
   get isHeld(): boolean {
     const { name, held, state } = this.#grant;
     const now = this.#session.state;
-    if (now && (now.charterId !== state.charterId || now.machine.holder(name) !== this.#index)) held.lose();
+    if (now && (now.epochId !== state.epochId || now.machine.holder(name) !== this.#index)) held.lose();
     return held.holds;
   }
   /** Calls `ended` once the lock is lost or released. Returns a function that stops this. */
@@ -83,7 +83,7 @@ function renew(session: StoreSession, grant: Grant): void {
 
 function revoke(session: StoreSession, { state, lease }: Grant, done: () => void = () => undefined): void {
   // Under another charter this number may name somebody else's lease.
-  if (session.state?.charterId !== state.charterId) done();
+  if (session.state?.epochId !== state.epochId) done();
   else if (session.backend.canDecide()) session.backend.ask({ type: 'revoke', lease }, done);
   else {
     session.backend.ask({ type: 'revoke', lease }, () => undefined);
@@ -155,13 +155,12 @@ class Waiter {
     const { state, backend } = this.#session;
     if (this.#isAsking || state === undefined) return;
     const { name, queues } = this.#request;
-    const { machine, charterId } = state;
+    const { machine, epochId } = state;
     const isFree = machine.holder(name) === undefined;
     const ticket = this.#ticket;
     if (ticket === undefined) {
       if ((isFree || queues) && backend.canDecide()) this.#grant(state);
-    } else if (!ticket.held.holds || ticket.state.charterId !== charterId || !(isFree || queues))
-      this.#giveUp();
+    } else if (!ticket.held.holds || ticket.state.epochId !== epochId || !(isFree || queues)) this.#giveUp();
     else {
       renew(this.#session, ticket);
       if (queues && isFree && !machine.hasLease(ticket.predecessor))
@@ -212,10 +211,10 @@ class Waiter {
     });
   }
 
-  #leaveQueue({ name, lease, key, state: { charterId } }: Ticket): void {
+  #leaveQueue({ name, lease, key, state: { epochId } }: Ticket): void {
     this.#ticket = undefined;
     const { state, backend } = this.#session;
-    if (!this.#request.queues || state?.charterId !== charterId) return;
+    if (!this.#request.queues || state?.epochId !== epochId) return;
     const command = dequeue(state, name, key && lease);
     if (command !== undefined) backend.ask(command, () => undefined);
   }

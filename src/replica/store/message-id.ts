@@ -7,7 +7,7 @@ import { transactionOpsMax } from '../../base/limits.ts';
 import type { Value } from '../../crdt/value.ts';
 
 export interface StoredMessage extends Readonly<Record<string, Value>> {
-  readonly charterId: string;
+  readonly epochId: string;
   /** Among the messages of its transaction. */
   readonly index: number;
   readonly body: Value;
@@ -15,12 +15,12 @@ export interface StoredMessage extends Readonly<Record<string, Value>> {
 
 export function messageId(
   topic: string,
-  { charterId, revision, index }: StoredMessage & { readonly revision: number },
+  { epochId, revision, index }: StoredMessage & { readonly revision: number },
 ): string {
-  return `outbox:${charterId}/${encodeURIComponent(topic)}/${revision * transactionOpsMax + index}`;
+  return `outbox:${epochId}/${encodeURIComponent(topic)}/${revision * transactionOpsMax + index}`;
 }
 
-export interface MessagePlace {
+export interface MessagePosition {
   readonly stream: string;
   readonly sequence: number;
   /** The id only begins with that of a message, as in `${id}/7`. Its number says nothing about order. */
@@ -28,7 +28,7 @@ export interface MessagePlace {
 }
 
 /** Any other id is a stream of one message. */
-export function placeOf(id: string): MessagePlace {
+export function positionOf(id: string): MessagePosition {
   const [, stream = id, sequence = 0] = /^(outbox:.+\/)(\d{1,15})$/.exec(id) ?? [];
   return { stream, sequence: Number(sequence), isDerived: stream !== id && id.split('/').length !== 3 };
 }

@@ -14,7 +14,7 @@ import type { LockLease } from './lock.ts';
 import { messageId, type StoredMessage } from './message-id.ts';
 import type { Cancel } from './outcome.ts';
 import type { Transactor } from './transactor.ts';
-import { keepWorking } from './worker.ts';
+import { runWorker } from './worker.ts';
 
 /** A message that was stored by a transaction, to be delivered at least once. */
 export interface OutboxMessage {
@@ -45,7 +45,7 @@ export function relay(transactor: Transactor, topic: string, ttlMs: number, deli
     if (messages.length === 0) batch = { machine, messages: pending(machine) };
     return batch?.messages.at(-1);
   };
-  return keepWorking(transactor.session, {
+  return runWorker(transactor.session, {
     lock: prefix,
     ttlMs,
     isDue: ({ machine }) => oldest(machine) !== undefined,

@@ -10,7 +10,7 @@ import { decodeStored, systemPrefix } from './keys.ts';
 import type { Cancel } from './outcome.ts';
 import type { StoreTransaction } from './transaction.ts';
 import type { Transactor } from './transactor.ts';
-import { keepWorking } from './worker.ts';
+import { runWorker } from './worker.ts';
 
 /** A participant's handlers for try, confirm and cancel. */
 export interface Resource<Input = Value> {
@@ -75,7 +75,7 @@ export function expireReservations(
 ): Cancel {
   const prefix = systemPrefix('reservation', name);
   let expired: string | undefined;
-  return keepWorking(transactor.session, {
+  return runWorker(transactor.session, {
     lock: prefix,
     ttlMs,
     isDue({ machine }) {

@@ -24,7 +24,7 @@ import {
 import type { StoreTransaction } from './transaction.ts';
 import type { Transactor } from './transactor.ts';
 import { followRange, storedIn } from './watch.ts';
-import { retryDelayMs, keepWorking } from './worker.ts';
+import { retryDelayMs, runWorker } from './worker.ts';
 
 export interface StepCall {
   readonly id: string;
@@ -145,7 +145,7 @@ function drive(
     const saga = sagaIn(machine, plan.name, id);
     return saga && !hasEnded(saga) ? saga : undefined;
   };
-  return keepWorking(transactor.session, {
+  return runWorker(transactor.session, {
     lock: key,
     ttlMs: plan.ttlMs,
     isDue: ({ machine }) => openIn(machine) !== undefined,

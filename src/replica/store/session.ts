@@ -13,7 +13,7 @@ import { failed, succeeded, type Cancel, type Done, type StoreOutcome } from './
 /** The last commit that a session has seen: the store's part of a session token. */
 export interface StorePosition {
   /** Of the charter under which it committed. */
-  readonly charterId: string;
+  readonly epochId: string;
   readonly revision: number;
   /** Of the charter under which it was seen. */
   readonly rank: string;
@@ -32,7 +32,7 @@ export class StoreSession {
   #seen: { readonly state: StoreState; readonly index: number } | undefined;
   /** Linearizable reads are numbered. One ReadIndex serves all that began before it. */
   #reads = 0;
-  #confirmed = { charterId: '', read: 0 };
+  #confirmed = { epochId: '', read: 0 };
   #isCatchingUp = false;
 
   constructor(backend: StoreBackend, clock: Clock) {
@@ -45,7 +45,7 @@ export class StoreSession {
     const state = this.backend.state();
     if (state === undefined) return undefined;
     const { index } = state.machine;
-    if (state.charterId === this.#seen?.state.charterId && index < this.#seen.index) return undefined;
+    if (state.epochId === this.#seen?.state.epochId && index < this.#seen.index) return undefined;
     this.#seen = { state, index };
     return state;
   }
@@ -56,7 +56,7 @@ export class StoreSession {
     const last =
       heads?.ok === true ? heads.items.toSorted((a, b) => a.revision - b.revision).at(-1) : undefined;
     if (state === undefined || last === undefined) return undefined;
-    return { charterId: last.key.slice(headPrefix.length), revision: last.revision, rank: state.rank };
+    return { epochId: last.key.slice(headPrefix.length), revision: last.revision, rank: state.rank };
   }
 
   /** Call it when the group has changed, and a few times a second. */
@@ -105,14 +105,14 @@ export class StoreSession {
     if (consistency === 'sequential') return () => true;
     if (consistency !== 'linearizable') return state => hasReached(state, consistency.after);
     const read = ++this.#reads;
-    const isConfirmed = ({ charterId }: StoreState): boolean =>
-      this.#confirmed.charterId === charterId && this.#confirmed.read >= read;
+    const isConfirmed = ({ epochId }: StoreState): boolean =>
+      this.#confirmed.epochId === epochId && this.#confirmed.read >= read;
     return state => {
       if (!isConfirmed(state)) this.#catchUp(state);
       return isConfirmed(state);
     };
   }
-  #catchUp({ charterId, machine }: StoreState): void {
+  #catchUp({ epochId, machine }: StoreState): void {
     if (this.#isCatchingUp) return;
     this.#isCatchingUp = true;
     const read = this.#reads;
@@ -120,7 +120,7 @@ export class StoreSession {
       this.#isCatchingUp = false;
       if (!answer.ok) return;
       // Another machine may belong to another member, for which nothing was confirmed.
-      if (this.state?.machine === machine) this.#confirmed = { charterId, read };
+      if (this.state?.machine === machine) this.#confirmed = { epochId, read };
       this.poll();
     });
   }
@@ -131,7 +131,7 @@ function hasReached(
   position: StorePosition | undefined,
 ): boolean | 'taken-over' {
   if (position === undefined) return true;
-  if ((machine.get(headPrefix + position.charterId)?.revision ?? 0) >= position.revision) return true;
+  if ((machine.get(headPrefix + position.epochId)?.revision ?? 0) >= position.revision) return true;
   // A later charter has all that it will ever have of an earlier one.
   return rank > position.rank && 'taken-over';
 }

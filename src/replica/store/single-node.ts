@@ -12,12 +12,12 @@ import { headPrefix } from './keys.ts';
 
 export class SingleNode implements StoreBackend {
   readonly machine = new Machine();
-  readonly #charterId: string;
+  readonly #epochId: string;
   #sequence = 0;
 
   /** Stores whose outboxes have a common receiver need different ids. */
-  constructor(charterId = 'single') {
-    this.#charterId = charterId;
+  constructor(epochId = 'single') {
+    this.#epochId = epochId;
     this.#apply({ type: 'open-session', member: 1, nonce: 0 });
   }
 
@@ -30,7 +30,7 @@ export class SingleNode implements StoreBackend {
   /** False if it conflicts. */
   commit(transaction: ClientTransaction): boolean {
     if (transaction.isReadOnly) return true;
-    const command = transaction.commit(this.machine, headPrefix + this.#charterId);
+    const command = transaction.commit(this.machine, headPrefix + this.#epochId);
     const result = command && this.execute(command);
     return result?.type === 'transacted' && result.succeeded;
   }
@@ -43,7 +43,7 @@ export class SingleNode implements StoreBackend {
   }
 
   state(): StoreState {
-    return { machine: this.machine, charterId: this.#charterId, rank: '0' };
+    return { machine: this.machine, epochId: this.#epochId, rank: '0' };
   }
   canDecide(): boolean {
     return true;

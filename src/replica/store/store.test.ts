@@ -43,14 +43,14 @@ test(
       const locks = clients.map(client => client.lock('printer'));
       for (const lock of locks) expect(lock.fencingToken > before.fencingToken).toBe(true);
 
-      const ids = tabs.map(({ group }) => group.charterId);
+      const ids = tabs.map(({ group }) => group.epochId);
       world.heal();
       world.until(() =>
         [founder, ...tabs].every(
-          ({ group }) => group.charterId === founder.group.charterId && group.view().decides,
+          ({ group }) => group.epochId === founder.group.epochId && group.view().decides,
         ),
       );
-      const winner = ids.indexOf(founder.group.charterId);
+      const winner = ids.indexOf(founder.group.epochId);
       winners.add(winner);
       expect(locks[winner]!.fencingToken > locks[1 - winner]!.fencingToken).toBe(true);
       // Both sides may have given their lease the same number. The loser must neither renew nor revoke it.
@@ -83,7 +83,7 @@ test(
       takeOver(taker);
       world.pass(500);
       world.heal();
-      world.until(() => other.group.charterId === taker.group.charterId && other.group.view().decides);
+      world.until(() => other.group.epochId === taker.group.epochId && other.group.view().decides);
     }
     const removed = clients[0].lock('printer');
     const stays = new Client(bo);

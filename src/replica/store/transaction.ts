@@ -20,11 +20,11 @@ import {
   encodeStored,
   systemPrefix,
 } from './keys.ts';
-import { placeOf, type MessagePlace, type StoredMessage } from './message-id.ts';
+import { positionOf, type MessagePosition, type StoredMessage } from './message-id.ts';
 
 /** What publishing a message or starting a saga needs. */
 interface Origin {
-  readonly charterId: string;
+  readonly epochId: string;
   readonly random: Random;
 }
 
@@ -88,7 +88,7 @@ export class StoreTransaction {
   publish<T = Value>(topic: string, body: Storable<T>): void {
     const key = systemPrefix('outbox', checkedId(topic, 'a topic')) + this.uniqueId();
     const message: StoredMessage = {
-      charterId: String(this.#origin?.charterId),
+      epochId: String(this.#origin?.epochId),
       index: this.#published,
       body,
     };
@@ -100,14 +100,14 @@ export class StoreTransaction {
    * of an outbox's messages must come in their order, and then take no room one by one.
    */
   once(id: string): boolean {
-    const place = placeOf(checkedName(id, 'an id'));
+    const place = positionOf(checkedName(id, 'an id'));
     return place.isDerived ? this.#onceDerived(id, place) : this.#raiseMark(place.stream, place.sequence);
   }
   /**
    * Earlier versions keep one high-water mark for ids that differ only in their last number. What
    * they have marked stays seen. We raise that mark for them too, as a string, which they read alike.
    */
-  #onceDerived(id: string, { stream, sequence }: MessagePlace): boolean {
+  #onceDerived(id: string, { stream, sequence }: MessagePosition): boolean {
     const [sharedKey, floorKey] = [`store/once/${stream}`, `store/once-floor/${stream}`];
     const shared = this.#getGuarded(sharedKey);
     const floor = typeof shared === 'number' ? shared : Number(this.getSystem(floorKey) ?? -1);

@@ -40,7 +40,7 @@ const submissionsMax = 20;
 interface Attempt {
   readonly transaction: ClientTransaction;
   readonly value: unknown;
-  readonly charterId: string;
+  readonly epochId: string;
   submissions: number;
 }
 interface Job extends TransactConfig {
@@ -95,19 +95,19 @@ export class Transactor {
     }
     // A commit that was given up may still be answered. What follows it must not overtake it.
     if (this.#asked !== undefined || (job.readyAt === undefined && this.#withdrawClaim())) return false;
-    if (job.attempt?.charterId === state.charterId) return this.#commit(job, job.attempt, state);
+    if (job.attempt?.epochId === state.epochId) return this.#commit(job, job.attempt, state);
     const { machine } = state;
     if (machine.bytes.history > historyBytesMax && this.session.backend.canDecide())
       return this.#ask({ type: 'compact', revision: machine.revision }, undefined, () => undefined);
     return this.#run(job, state);
   }
 
-  #run(job: Job, { machine, charterId }: StoreState): boolean {
+  #run(job: Job, { machine, epochId }: StoreState): boolean {
     if (job.attemptsLeft-- <= 0) return this.#end(job, failed('conflict'));
     const transaction = new ClientTransaction(machine, job.isolation ?? 'serializable');
     let value: unknown;
     try {
-      value = StoreTransaction.run(transaction, job.run, { charterId, random: this.#random });
+      value = StoreTransaction.run(transaction, job.run, { epochId, random: this.#random });
     } catch (error) {
       this.#jobs.delete(job);
       if (job.threw === undefined) throw error;
@@ -115,16 +115,16 @@ export class Transactor {
       return false;
     }
     if (transaction.isReadOnly) return this.#end(job, succeeded(value));
-    job.attempt = { transaction, value, charterId, submissions: 0 };
+    job.attempt = { transaction, value, epochId, submissions: 0 };
     return true;
   }
 
-  #commit(job: Job, attempt: Attempt, { machine, charterId }: StoreState): boolean {
+  #commit(job: Job, attempt: Attempt, { machine, epochId }: StoreState): boolean {
     if (!this.session.backend.canDecide()) return false;
     const turn = this.#turns.next(machine, (job.readyAt ??= machine.revision));
     if (turn !== 'commit') return turn !== 'wait' && this.#ask(turn, undefined, () => undefined);
     const { transaction } = attempt;
-    const head = headPrefix + charterId;
+    const head = headPrefix + epochId;
     const command = transaction.commit(machine, head, job.lock?.comparison);
     if (command === undefined || attempt.submissions >= submissionsMax) {
       job.attempt = undefined;

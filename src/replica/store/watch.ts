@@ -44,15 +44,15 @@ export function followRange(
   range: KeyRange,
   notify: (changes: readonly StoredChange[], isReset: boolean, machine: Machine) => void,
 ): () => void {
-  let last: { readonly charterId: string; readonly watch: Watch } | undefined;
+  let last: { readonly epochId: string; readonly watch: Watch } | undefined;
   const stored = new Map<string, Uint8Array>();
   return session.onPoll(() => {
     const { state } = session;
     if (state === undefined) return;
-    const { machine, charterId } = state;
-    const watched = last?.charterId === charterId ? machine.take(last.watch, Infinity) : undefined;
+    const { machine, epochId } = state;
+    const watched = last?.epochId === epochId ? machine.take(last.watch, Infinity) : undefined;
     if (watched?.ok === true && watched.changes.length === 0) return;
-    last = { charterId, watch: new Watch(range, machine.revision + 1) };
+    last = { epochId, watch: new Watch(range, machine.revision + 1) };
     const changes = watched?.ok === true ? watched.changes : difference(stored, storedIn(machine, range));
     for (const { key, value } of changes)
       if (value === undefined) stored.delete(key);

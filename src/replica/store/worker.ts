@@ -22,7 +22,7 @@ export const retryDelayMs = (failures: number): number =>
   backoffMs({ firstMs: 250, maxMs: 30_000 }, failures);
 
 /** Holds the lock only while work is due: a lease makes the leader log the time four times a second. */
-export function keepWorking(session: StoreSession, work: Work): Cancel {
+export function runWorker(session: StoreSession, work: Work): Cancel {
   let lock: LockLease | undefined;
   let stopAcquiring: Cancel | undefined;
   /** The lock under which a piece is under way. Once that is lost, the piece is abandoned. */

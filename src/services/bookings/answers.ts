@@ -9,7 +9,7 @@
 import type { Document } from '../../crdt/document/document.ts';
 import type { Value } from '../../crdt/value.ts';
 import type { WishState } from '../../replica/raft-group/client.ts';
-import type { GroupView } from '../../replica/raft-group/view.ts';
+import type { RaftGroupView } from '../../replica/raft-group/view.ts';
 import { placesMax } from './booking-sheet.ts';
 
 export type Answer =
@@ -23,19 +23,25 @@ export function answerIn(state: WishState | undefined): Answer | undefined {
 }
 
 /** Two that were begun apart have the same number, and not the same founder. */
-const epochOf = ({ epoch, founderKey = '', lockedCharterId }: Epoch): string =>
-  `${String(epoch)} ${lockedCharterId ?? founderKey.slice(0, 16)}`;
-type Epoch = Pick<GroupView, 'epoch' | 'founderKey' | 'lockedCharterId'>;
+const epochOf = ({ epoch, founderKey = '', restrictedEpochId }: Epoch): string =>
+  `${String(epoch)} ${restrictedEpochId ?? founderKey.slice(0, 16)}`;
+type Epoch = Pick<RaftGroupView, 'epoch' | 'founderKey' | 'restrictedEpochId'>;
 
-export function writeAnswer(document: Document, wish: string, answer: Answer, group: GroupView): void {
+export function writeAnswer(
+  document: Document,
+  requestId: string,
+  answer: Answer,
+  group: RaftGroupView,
+): void {
   const place = answer.type === 'confirmed' ? answer.place : 0;
-  document.map('answers').set(wish, [epochOf(group), answer.type, place]);
+  document.map('answers').set(requestId, [epochOf(group), answer.type, place]);
 }
 
-export const hasAnswer = (document: Document, wish: string): boolean => document.map('answers').has(wish);
+export const hasAnswer = (document: Document, requestId: string): boolean =>
+  document.map('answers').has(requestId);
 
-export function readAnswer(document: Document, wish: string, group: Epoch): Answer | undefined {
-  const value = document.map('answers').get(wish);
+export function readAnswer(document: Document, requestId: string, group: Epoch): Answer | undefined {
+  const value = document.map('answers').get(requestId);
   const [epoch, type, place] = Array.isArray(value) ? (value as readonly Value[]) : [];
   if (epoch !== epochOf(group)) return undefined;
   if (type === 'taken') return { type };

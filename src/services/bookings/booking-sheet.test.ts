@@ -2,18 +2,18 @@
 import { expect, test } from 'vitest';
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
 import { documentOf, syncAll } from '../../crdt/document/shared.testing.ts';
-import type { GroupView } from '../../replica/raft-group/view.ts';
+import type { RaftGroupView } from '../../replica/raft-group/view.ts';
 import { awaySinceMs } from '../../app/documents/bookings/take-over.ts';
-import { awaitedOf, decidingWords, wishWords, wouldCopyHelp } from '../../ui/booking-strings.ts';
+import { awaitedOf, decidingStrings, requestStrings, wouldCopyHelp } from '../../ui/booking-strings.ts';
 import {
-  addBookable,
+  addSlotNode,
   addPlaces,
-  addWish,
+  addRequest,
   confirmedOf,
   readBookings,
   sheetTree,
-  withdrawWish,
-  type Bookable,
+  markWithdrawn,
+  type SheetSlot,
 } from './booking-sheet.ts';
 import { bookingsAsMarkdown } from '../../workspace/export/sheet-export.ts';
 import { restoreNode, trashNode } from '../../workspace/model/edits.ts';
@@ -25,30 +25,32 @@ const random = (n: number) => new Uint8Array(8).fill(n);
 function hall() {
   const [ana, bo] = [documentOf('a1'), documentOf('b2')];
   ana.transact(() => {
-    addBookable(ana, { title: 'Saturday 10:00', kind: 'slot', places: 7 });
-    addBookable(ana, { title: 'Balcony', kind: 'seats', places: 3 });
+    addSlotNode(ana, { title: 'Saturday 10:00', kind: 'slot', places: 7 });
+    addSlotNode(ana, { title: 'Balcony', kind: 'seats', places: 3 });
   });
   syncAll(ana, bo);
-  const [slot, balcony] = readBookings(ana, sheetId).bookables as [Bookable, Bookable];
+  const [slot, balcony] = readBookings(ana, sheetId).slots as [SheetSlot, SheetSlot];
   return { ana, bo, slot, balcony };
 }
 
 test('two who wish the same place have two wishes, each of its own device; a wish taken back stays so', () => {
   const { ana, bo, slot } = hall();
   expect(slot.places).toBe(1);
-  const wish = { bookable: slot, place: 1, colour: 2 };
-  ana.transact(() => void addWish(ana, { ...wish, deviceId: device(1), who: 'Ana', random: random(1) }));
-  bo.transact(() => void addWish(bo, { ...wish, deviceId: device(2), who: 'Bo', random: random(1) }));
+  const request = { slot: slot, place: 1, colour: 2 };
+  ana.transact(
+    () => void addRequest(ana, { ...request, deviceId: device(1), who: 'Ana', random: random(1) }),
+  );
+  bo.transact(() => void addRequest(bo, { ...request, deviceId: device(2), who: 'Bo', random: random(1) }));
   syncAll(ana, bo);
-  const { wishes } = readBookings(bo, sheetId);
-  expect(wishes.map(({ who, deviceId }) => [who, deviceId]).toSorted()).toEqual([
+  const { requests } = readBookings(bo, sheetId);
+  expect(requests.map(({ who, deviceId }) => [who, deviceId]).toSorted()).toEqual([
     ['Ana', device(1)],
     ['Bo', device(2)],
   ]);
-  expect(new Set(wishes.map(({ resource }) => resource))).toEqual(new Set([slot.resource]));
-  bo.transact(() => withdrawWish(bo, wishes.find(({ who }) => who === 'Bo')?.name ?? ''));
+  expect(new Set(requests.map(({ resource }) => resource))).toEqual(new Set([slot.resource]));
+  bo.transact(() => markWithdrawn(bo, requests.find(({ who }) => who === 'Bo')?.name ?? ''));
   syncAll(ana, bo);
-  expect(readBookings(ana, sheetId).wishes.find(({ who }) => who === 'Bo')?.isWithdrawn).toBe(true);
+  expect(readBookings(ana, sheetId).requests.find(({ who }) => who === 'Bo')?.isWithdrawn).toBe(true);
 });
 
 test('there are more places later and never fewer; what is deleted keeps its wishes', () => {
@@ -56,8 +58,8 @@ test('there are more places later and never fewer; what is deleted keeps its wis
   ana.transact(() => addPlaces(ana, balcony, 2));
   ana.transact(
     () =>
-      void addWish(ana, {
-        bookable: balcony,
+      void addRequest(ana, {
+        slot: balcony,
         place: 5,
         colour: 1,
         deviceId: device(1),
@@ -70,8 +72,8 @@ test('there are more places later and never fewer; what is deleted keeps its wis
   );
   syncAll(ana, bo);
   const sheet = readBookings(bo, sheetId);
-  expect(sheet.bookables.map(({ title }) => title)).toEqual(['Saturday 10:00']);
-  expect(sheet.wishes.map(({ place }) => place)).toEqual([5]);
+  expect(sheet.slots.map(({ title }) => title)).toEqual(['Saturday 10:00']);
+  expect(sheet.requests.map(({ place }) => place)).toEqual([5]);
 });
 
 test('what was deleted is brought back to its place, with the same name for the group', () => {
@@ -81,9 +83,9 @@ test('what was deleted is brought back to its place, with the same name for the 
   expect(readBookings(ana, sheetId).deleted).toMatchObject([{ resource: slot.resource, by: 'Bo' }]);
   ana.transact(() => restoreNode(ana.tree(sheetTree), slot.id, false));
   syncAll(ana, bo);
-  const { bookables, deleted } = readBookings(bo, sheetId);
-  expect(bookables.map(({ title }) => title)).toEqual(['Saturday 10:00', 'Balcony']);
-  expect([bookables[0]?.resource, deleted]).toEqual([slot.resource, []]);
+  const { slots, deleted } = readBookings(bo, sheetId);
+  expect(slots.map(({ title }) => title)).toEqual(['Saturday 10:00', 'Balcony']);
+  expect([slots[0]?.resource, deleted]).toEqual([slot.resource, []]);
 });
 
 test('what is held is not exported, nor counted as booked', () => {
@@ -94,7 +96,7 @@ test('what is held is not exported, nor counted as booked', () => {
         [7, 'held'],
         [2, 'had'],
       ]),
-    wish: (name: string) => ({ type: states[name as keyof typeof states], place: 1 }),
+    decisionOf: (name: string) => ({ type: states[name as keyof typeof states], place: 1 }),
   };
   const slots = { resource: 'r', kind: 'seats' } as const;
   expect([...confirmedOf(group, slots, () => undefined)]).toEqual([[2, 'had']]);
@@ -109,21 +111,21 @@ test('what is held is not exported, nor counted as booked', () => {
 test('whatever others wrote as a wish is read safely or not at all', () => {
   const { ana, slot } = hall();
   ana.transact(() => {
-    const wishes = ana.map('wishes');
-    wishes.map('no wish').set('for', slot.key);
-    wishes.map(`${device(1)}.zz`).set('for', slot.key);
+    const requests = ana.map('wishes');
+    requests.map('no wish').set('for', slot.key);
+    requests.map(`${device(1)}.zz`).set('for', slot.key);
     for (const [n, place] of [-1, 0.5, 1e9, 'one'].entries()) {
-      const wish = wishes.map(`${device(1)}.${n.toString(16).padStart(16, '0')}`);
-      wish.set('for', slot.key);
-      wish.set('place', place);
+      const request = requests.map(`${device(1)}.${n.toString(16).padStart(16, '0')}`);
+      request.set('for', slot.key);
+      request.set('place', place);
     }
-    const good = wishes.map(`${device(3)}.${'a'.repeat(16)}`);
+    const good = requests.map(`${device(3)}.${'a'.repeat(16)}`);
     good.set('for', slot.key);
     good.set('place', 1);
     good.set('who', ['\u202eevil', 99]);
     good.set('at', Infinity);
   });
-  expect(readBookings(ana, sheetId).wishes).toMatchObject([
+  expect(readBookings(ana, sheetId).requests).toMatchObject([
     { who: 'evil', colour: 1, place: 1, wallMs: undefined },
   ]);
 });
@@ -139,7 +141,7 @@ const member = (n: number, isReachable = true, isSelf = false) => {
     applied: 9,
   };
 };
-const three = (reachable: number): GroupView => ({
+const three = (reachable: number): RaftGroupView => ({
   state: 'member',
   epoch: 1,
   founderKey: undefined,
@@ -155,11 +157,11 @@ const three = (reachable: number): GroupView => ({
   isChanging: false,
   protection: { type: 'protected', spare: 1 },
   decides: reachable > 1,
-  standings: new Map(),
+  statuses: new Map(),
   conflicts: [],
 });
 const nameOf = (deviceId: DeviceId) => ({ [device(2)]: 'Bo', [device(3)]: 'Cleo' })[deviceId];
-const wish = {
+const request = {
   name: 'w',
   deviceId: device(1),
   resource: 'r',
@@ -179,8 +181,8 @@ const wish = {
 
 test('a wish says what is true of it: asked, confirmed by how many, taken by whom, certain when who comes', () => {
   const words = (
-    ...[state, view, owner]: [Parameters<typeof wishWords>[1], GroupView | undefined, string?]
-  ) => wishWords(wish, state, view, { agreed: 2, owner, awaited: awaitedOf(view, nameOf) }).words;
+    ...[state, view, owner]: [Parameters<typeof requestStrings>[1], RaftGroupView | undefined, string?]
+  ) => requestStrings(request, state, view, { agreed: 2, owner, awaited: awaitedOf(view, nameOf) }).words;
   expect(words(undefined, three(3))).toBe('Requesting…');
   expect(words({ type: 'confirmed', place: 1 }, three(3))).toBe('Confirmed');
   expect(words({ type: 'taken' }, three(3), 'Bo')).toBe('Taken by Bo');
@@ -189,12 +191,14 @@ test('a wish says what is true of it: asked, confirmed by how many, taken by who
   expect(words(undefined, undefined)).toBe('Requested. Waiting for the person who started this space');
   // Who leads is being found out; a majority is there.
   expect(words(undefined, { ...three(3), decides: false })).toBe('Requesting…');
-  const withdrawn = { ...wish, isWithdrawn: true };
+  const withdrawn = { ...request, isWithdrawn: true };
   expect(
-    wishWords(withdrawn, { type: 'confirmed', place: 1 }, three(3), { agreed: 3, owner: undefined }).words,
+    requestStrings(withdrawn, { type: 'confirmed', place: 1 }, three(3), { agreed: 3, owner: undefined })
+      .words,
   ).toBe('Cancelling…');
   expect(
-    wishWords(withdrawn, { type: 'confirmed', place: 1 }, three(1), { agreed: 3, owner: undefined }).words,
+    requestStrings(withdrawn, { type: 'confirmed', place: 1 }, three(1), { agreed: 3, owner: undefined })
+      .words,
   ).toMatch(/^Cancelling\. Waiting for /);
 });
 
@@ -203,7 +207,12 @@ test('who has to come is called by name, and only as many as are needed', () => 
     const voters = [member(1, true, true), ...away.map(n => member(n, false))];
     const view = { ...three(1), voters, majority };
     const told = { agreed: 0, owner: undefined, heldUntil: 'noon', awaited: awaitedOf(view, nameOf) };
-    const { words } = wishWords({ ...wish, isHeld: true }, { type: 'reserved', place: 1 }, view, told);
+    const { words } = requestStrings(
+      { ...request, isHeld: true },
+      { type: 'reserved', place: 1 },
+      view,
+      told,
+    );
     return words.replace('Held until noon. You can confirm it when ', '');
   };
   expect(next(2, 2)).toBe('Bo is online');
@@ -218,7 +227,7 @@ test('those who decide are away since the one was met who would do', () => {
     [device(2), 50],
     [device(3), 70],
   ]);
-  const since = (view: GroupView) => awaySinceMs(view, deviceId => met.get(deviceId));
+  const since = (view: RaftGroupView) => awaySinceMs(view, deviceId => met.get(deviceId));
   expect(since(three(1))).toBe(70);
   expect(since({ ...three(1), majority: 3 })).toBe(50);
   met.clear();
@@ -226,28 +235,28 @@ test('those who decide are away since the one was met who would do', () => {
 });
 
 test('what is held says until when, and is confirmed or let go; after its time it is held no more', () => {
-  const held = { ...wish, isHeld: true };
+  const held = { ...request, isHeld: true };
   const told = { agreed: 2, owner: undefined, heldUntil: '14:05:30' };
   const reserved = { type: 'reserved', place: 1 } as const;
-  expect(wishWords(held, reserved, three(3), told)).toEqual({
+  expect(requestStrings(held, reserved, three(3), told)).toEqual({
     tone: 'waiting',
     words: 'Held until 14:05:30',
     actions: ['confirm', 'let-go'],
   });
-  expect(wishWords(held, reserved, three(1), told).words).toBe(
+  expect(requestStrings(held, reserved, three(1), told).words).toBe(
     'Held until 14:05:30. You can confirm it when Someone is online',
   );
-  expect(wishWords({ ...held, isWanted: true }, reserved, three(3), told).words).toBe('Requesting…');
-  expect(wishWords({ ...held, isWithdrawn: true }, reserved, three(3), told).words).toBe('Cancelling…');
-  expect(wishWords(held, { type: 'expired' }, three(3), told)).toMatchObject({ actions: ['put-away'] });
-  expect(wishWords({ ...held, place: 0 }, { ...reserved, place: 7 }, three(3), told).words).toMatch(
+  expect(requestStrings({ ...held, isWanted: true }, reserved, three(3), told).words).toBe('Requesting…');
+  expect(requestStrings({ ...held, isWithdrawn: true }, reserved, three(3), told).words).toBe('Cancelling…');
+  expect(requestStrings(held, { type: 'expired' }, three(3), told)).toMatchObject({ actions: ['put-away'] });
+  expect(requestStrings({ ...held, place: 0 }, { ...reserved, place: 7 }, three(3), told).words).toMatch(
     /^No\. 7\. /,
   );
 });
 
 test('it says who decides, and what there is no spare for', () => {
-  const words = (view: GroupView | undefined) => {
-    const { sentence, detail } = decidingWords(view, nameOf);
+  const words = (view: RaftGroupView | undefined) => {
+    const { sentence, detail } = decidingStrings(view, nameOf);
     return `${sentence} ${detail}`;
   };
   expect(words(three(3))).toBe('You, Bo and Cleo confirm bookings together. Any one of them can be offline.');
@@ -279,8 +288,8 @@ test('a booking sheet is a list of who has what', () => {
   const { ana, slot, balcony } = hall();
   let name = '';
   ana.transact(() => {
-    name = addWish(ana, {
-      bookable: slot,
+    name = addRequest(ana, {
+      slot,
       place: 1,
       colour: 1,
       deviceId: device(1),

@@ -23,14 +23,14 @@ import { pickSlotValues, readSlotValues, type OrSlotValueKey, type SlotValues } 
 export const placesMax = 400;
 
 /** `slot`: one place, as an hour of a room. `seats`: numbered. `tickets`: the next number. */
-export const bookableKinds = ['slot', 'seats', 'tickets'] as const;
-export type BookableKind = (typeof bookableKinds)[number];
+export const slotKinds = ['slot', 'seats', 'tickets'] as const;
+export type SlotKind = (typeof slotKinds)[number];
 
-export interface Bookable extends SlotValues {
+export interface SheetSlot extends SlotValues {
   readonly id: OpId;
   readonly key: string;
   readonly title: string;
-  readonly kind: BookableKind;
+  readonly kind: SlotKind;
   /** 1 of a slot. */
   readonly places: number;
   /** What the group calls it, unless it is pooled. */
@@ -45,7 +45,7 @@ export interface Bookable extends SlotValues {
   readonly pool?: { readonly key: string; readonly resource: string; readonly place: number } | undefined;
 }
 
-export interface Wish {
+export interface BookingRequest {
   /** The device's id, a point, sixteen hex digits: what the group knows it by. */
   readonly name: string;
   readonly deviceId: DeviceId;
@@ -76,16 +76,16 @@ export interface Wish {
   readonly parts: readonly string[];
 }
 
-export interface DeletedBookable extends Bookable {
+export interface DeletedSlot extends SheetSlot {
   /** Who deleted it, as they called themselves. */
   readonly by: string;
 }
 
 export interface BookingSheet {
-  readonly bookables: readonly Bookable[];
+  readonly slots: readonly SheetSlot[];
   /** The latest first. What someone has booked of them stays booked. */
-  readonly deleted: readonly DeletedBookable[];
-  readonly wishes: readonly Wish[];
+  readonly deleted: readonly DeletedSlot[];
+  readonly requests: readonly BookingRequest[];
   /** Several duplicates of a date were asked for, so the group's decisions change what shows. */
   readonly isContested?: boolean;
 }
@@ -104,55 +104,57 @@ function placesOf(value: Value | undefined): number {
  */
 export function readBookings(document: Document, documentId: DocumentId, group?: Decisions): BookingSheet {
   const sheet = mergeDuplicates(readSlots(document, documentId), group);
-  return { ...sheet, bookables: sheet.bookables.toSorted(byTime) };
+  return { ...sheet, slots: sheet.slots.toSorted(byTime) };
 }
 
 /** With all duplicates, in the stored order. */
 export function readSlots(
   document: Document,
   documentId: DocumentId,
-  wishes = readWishes(document, documentId),
+  requests = readRequests(document, documentId),
 ): BookingSheet {
   const tree = nodes(document);
-  const bookables = tree
+  const slots = tree
     .children()
     .flatMap(id => (tree.get(id, 'isPool') === true ? tree.children(id) : [id]))
-    .map(id => readBookable(document, documentId, id));
+    .map(id => readSlot(document, documentId, id));
   const deleted = readDeleted(document, documentId);
-  return { bookables, deleted, wishes: wishes.map(poolResolver([...bookables, ...deleted])) };
+  return { slots, deleted, requests: requests.map(poolResolver([...slots, ...deleted])) };
 }
 
 /** Returns a function that turns a request for a seat of a pool into one for that seat's slot. */
-export function poolResolver(slots: readonly Bookable[]): (wish: Wish) => Wish {
-  const seatOf = ({ resource, place }: Pick<Wish, 'resource' | 'place'>) => `${resource} ${String(place)}`;
+export function poolResolver(slots: readonly SheetSlot[]): (request: BookingRequest) => BookingRequest {
+  const seatOf = ({ resource, place }: Pick<BookingRequest, 'resource' | 'place'>) =>
+    `${resource} ${String(place)}`;
   const pooled = new Map(slots.flatMap(({ pool, resource }) => (pool ? [[seatOf(pool), resource]] : [])));
-  return wish => {
-    const resource = pooled.get(seatOf(wish));
-    return resource === undefined ? wish : { ...wish, resource, place: 1 };
+  return request => {
+    const resource = pooled.get(seatOf(request));
+    return resource === undefined ? request : { ...request, resource, place: 1 };
   };
 }
 
-export const largest = (slots: readonly Bookable[]): Bookable =>
+export const largest = (slots: readonly SheetSlot[]): SheetSlot =>
   slots.reduce((a, b) => (b.places > a.places ? b : a));
 
 /** One of the duplicates shows, with the requests for all. Several show if each is booked: that is a clash. */
 function mergeDuplicates(
-  { bookables, deleted, wishes }: BookingSheet,
+  { slots, deleted, requests }: BookingSheet,
   group: Decisions | undefined,
 ): BookingSheet {
-  const names = new Set(wishes.map(({ name }) => name));
-  const wished = new Set(wishes.map(({ resource }) => resource));
-  const standing = new Set(wishes.flatMap(({ resource, isWithdrawn }) => (isWithdrawn ? [] : resource)));
+  const names = new Set(requests.map(({ name }) => name));
+  const requested = new Set(requests.map(({ resource }) => resource));
+  const standing = new Set(requests.flatMap(({ resource, isWithdrawn }) => (isWithdrawn ? [] : resource)));
   const shownFor = new Map<string, string>();
   let isContested = false;
-  const merged = groupDuplicates(bookables).flatMap(all => {
+  const merged = groupDuplicates(slots).flatMap(all => {
     if (all.length === 1) return all;
     const asked = all.filter(({ resource }) => standing.has(resource));
     isContested ||= asked.length > 1;
     const booked = asked.filter(
       one => !group || [...ownersOf(group, one).values()].some(name => names.has(name)),
     );
-    const first = booked[0] ?? asked[0] ?? all.find(({ resource }) => wished.has(resource)) ?? largest(all);
+    const first =
+      booked[0] ?? asked[0] ?? all.find(({ resource }) => requested.has(resource)) ?? largest(all);
     const shown = [first, ...booked.slice(1)];
     const hidden = all.filter(one => !shown.includes(one));
     for (const { resource } of hidden) shownFor.set(resource, first.resource);
@@ -162,30 +164,30 @@ function mergeDuplicates(
       rivals: shown.flatMap(other => (other === one ? [] : other.resource)),
     }));
   });
-  const pointed = wishes.map(wish => {
-    const resource = shownFor.get(wish.resource);
-    return resource === undefined ? wish : { ...wish, resource };
+  const pointed = requests.map(request => {
+    const resource = shownFor.get(request.resource);
+    return resource === undefined ? request : { ...request, resource };
   });
-  return { bookables: merged, deleted, wishes: pointed, isContested };
+  return { slots: merged, deleted, requests: pointed, isContested };
 }
 
 /** The resources of the sheet, as the group and older versions know them. */
-export function readBookables(document: Document, documentId: DocumentId): readonly Bookable[] {
+export function readShownSlots(document: Document, documentId: DocumentId): readonly SheetSlot[] {
   return nodes(document)
     .children()
-    .map(id => readBookable(document, documentId, id));
+    .map(id => readSlot(document, documentId, id));
 }
-function readDeleted(document: Document, documentId: DocumentId): readonly DeletedBookable[] {
+function readDeleted(document: Document, documentId: DocumentId): readonly DeletedSlot[] {
   const tree = nodes(document);
-  const deleted = tree.children('trash').map((id): DeletedBookable => {
-    return { ...readBookable(document, documentId, id), by: cleanTitle(tree.get(id, 'by')) || 'Someone' };
+  const deleted = tree.children('trash').map((id): DeletedSlot => {
+    return { ...readSlot(document, documentId, id), by: cleanTitle(tree.get(id, 'by')) || 'Someone' };
   });
   return deleted.reverse();
 }
-function readBookable(document: Document, documentId: DocumentId, id: OpId): Bookable {
+function readSlot(document: Document, documentId: DocumentId, id: OpId): SheetSlot {
   const tree = nodes(document);
   const key = keyOf(id);
-  const kind = bookableKinds.find(one => one === tree.get(id, 'kind')) ?? 'slot';
+  const kind = slotKinds.find(one => one === tree.get(id, 'kind')) ?? 'slot';
   const title = cleanTitle(tree.get(id, 'title'));
   const when = decodeSpan(tree.get(id, 'when'), title);
   const [pool, place] = [tree.get(id, 'pool'), tree.get(id, 'seat')];
@@ -205,16 +207,16 @@ function readBookable(document: Document, documentId: DocumentId, id: OpId): Boo
 }
 
 /** Also those for deleted slots. `parts` has only requests that are among `names`. */
-export function readWishes(
+export function readRequests(
   document: Document,
   documentId: DocumentId,
   names: readonly string[] = document.map('wishes').keys(),
-): readonly Wish[] {
-  const wishes = document.map('wishes');
+): readonly BookingRequest[] {
+  const requests = document.map('wishes');
   const joint = new Map<string, string[]>();
-  return names.flatMap((name): Wish[] => {
+  return names.flatMap((name): BookingRequest[] => {
     const deviceId = deviceOf(name);
-    const entry = wishes.map(name);
+    const entry = requests.map(name);
     const key = entry.get('for');
     const place = entry.get('place');
     if (deviceId === undefined || typeof key !== 'string' || key.length > 100) return [];
@@ -253,34 +255,35 @@ export function readWishes(
 }
 
 /** Those for one slot or, without one, all. */
-export function wishesFor(
+export function requestsFor(
   document: Document,
   documentId: DocumentId,
   node: OpId | undefined,
-): readonly Wish[] {
-  const wishes = readWishes(document, documentId);
-  if (node === undefined) return wishes;
-  const { pool, resource } = readBookable(document, documentId, node);
-  return wishes.filter(wish =>
-    pool ? wish.resource === pool.resource && wish.place === pool.place : wish.resource === resource,
+): readonly BookingRequest[] {
+  const requests = readRequests(document, documentId);
+  if (node === undefined) return requests;
+  const { pool, resource } = readSlot(document, documentId, node);
+  return requests.filter(request =>
+    pool ? request.resource === pool.resource && request.place === pool.place : request.resource === resource,
   );
 }
 
-export const turnOf = ({ turn, wallMs }: Wish): number => turn ?? wallMs ?? 0;
+export const turnOf = ({ turn, wallMs }: BookingRequest): number => turn ?? wallMs ?? 0;
 
 /** BOOK1. A request without a time comes first. */
-export const earlier = (a: Wish, b: Wish): number => turnOf(a) - turnOf(b) || (a.name < b.name ? -1 : 1);
+export const earlier = (a: BookingRequest, b: BookingRequest): number =>
+  turnOf(a) - turnOf(b) || (a.name < b.name ? -1 : 1);
 
 /** The `turn` that puts a new request behind all undecided `wishes`. Undefined if its time does that. */
 export function turnAfter(
-  wishes: Iterable<Wish>,
-  group: Pick<Decisions, 'wish'>,
+  requests: Iterable<BookingRequest>,
+  group: Pick<Decisions, 'decisionOf'>,
   wallMs: number,
 ): number | undefined {
-  const last = [...wishes]
-    .filter(wish => turnOf(wish) >= wallMs && !wish.isWithdrawn)
+  const last = [...requests]
+    .filter(request => turnOf(request) >= wallMs && !request.isWithdrawn)
     .sort(earlier)
-    .findLast(({ name }) => group.wish(name) === undefined);
+    .findLast(({ name }) => group.decisionOf(name) === undefined);
   return last && turnOf(last) + 1;
 }
 
@@ -306,7 +309,7 @@ export function profileOf(value: Value | undefined): readonly [who: string, colo
   return [cleanTitle(name) || 'Someone', hue];
 }
 
-export function addBookable(
+export function addSlotNode(
   document: Document,
   {
     title,
@@ -314,7 +317,7 @@ export function addBookable(
     places,
     when,
     ...rest
-  }: Pick<Bookable, OrSlotValueKey<'title' | 'kind' | 'places' | 'when'>>,
+  }: Pick<SheetSlot, OrSlotValueKey<'title' | 'kind' | 'places' | 'when'>>,
 ): OpId {
   const tree = nodes(document);
   return tree.create(
@@ -329,19 +332,19 @@ export function addBookable(
   );
 }
 
-export function addPlaces(document: Document, { id, places }: Bookable, more: number): void {
+export function addPlaces(document: Document, { id, places }: SheetSlot, more: number): void {
   const tree = nodes(document);
   if (!tree.isDeleted(id)) tree.set(id, 'places', placesOf(places + more));
 }
 
 /** `random`: 8 bytes, or the name that a place in hand has. */
-export function addWish(
+export function addRequest(
   document: Document,
-  wish: {
+  request: {
     readonly deviceId: DeviceId;
     readonly who: string;
     readonly colour: number;
-    readonly bookable: Bookable;
+    readonly slot: SheetSlot;
     readonly place: number;
     readonly isHeld?: boolean;
     readonly wallMs?: number;
@@ -350,49 +353,54 @@ export function addWish(
     readonly random: Uint8Array | string;
   },
 ): string {
-  const { random } = wish;
-  const name = typeof random === 'string' ? random : `${wish.deviceId}.${toHex(random.subarray(0, 8))}`;
+  const { random } = request;
+  const name = typeof random === 'string' ? random : `${request.deviceId}.${toHex(random.subarray(0, 8))}`;
   const entry = document.map('wishes').map(name);
-  pointWish(document, name, wish.bookable, wish.place);
-  entry.set('who', [wish.who, wish.colour]);
-  if (wish.wallMs !== undefined) entry.set('at', wish.wallMs);
-  if (wish.turn !== undefined) entry.set('turn', wish.turn);
-  if (wish.waitsForTickets === true && wish.bookable.kind === 'tickets') entry.set('waits', true);
-  if (wish.isHeld === true) entry.set('held', true);
+  pointRequest(document, name, request.slot, request.place);
+  entry.set('who', [request.who, request.colour]);
+  if (request.wallMs !== undefined) entry.set('at', request.wallMs);
+  if (request.turn !== undefined) entry.set('turn', request.turn);
+  if (request.waitsForTickets === true && request.slot.kind === 'tickets') entry.set('waits', true);
+  if (request.isHeld === true) entry.set('held', true);
   return name;
 }
 
-export function pointWish(document: Document, name: string, { key, pool }: Bookable, place: number): void {
+export function pointRequest(
+  document: Document,
+  name: string,
+  { key, pool }: SheetSlot,
+  place: number,
+): void {
   const entry = document.map('wishes').map(name);
   entry.set('for', pool?.key ?? key);
   entry.set('place', pool?.place ?? place);
 }
 
 /** Makes new holds the parts of one booking. To be called in the transaction that adds them. */
-export function joinWishes(document: Document, names: readonly string[]): void {
+export function joinRequests(document: Document, names: readonly string[]): void {
   for (const name of names)
     document
       .map('wishes')
       .map(name)
       .set('together', names[0] ?? name);
 }
-export function confirmWish(document: Document, name: string): void {
+export function confirmRequest(document: Document, name: string): void {
   document.map('wishes').map(name).set('wanted', true);
 }
 /** `release`: what another device than its own has signed. */
-export function withdrawWish(document: Document, name: string, release?: Uint8Array): void {
+export function markWithdrawn(document: Document, name: string, release?: Uint8Array): void {
   const entry = document.map('wishes').map(name);
   if (release !== undefined) entry.set('release', release);
   entry.set('withdrawn', true);
 }
-export function putAwayWish(document: Document, name: string): void {
+export function dismissRequest(document: Document, name: string): void {
   document.map('wishes').map(name).set('away', true);
 }
 
 /** Which wish has which place, confirmed or held. */
 export function ownersOf(
   group: Pick<Decisions, 'owners'> | undefined,
-  { resource, pool }: Pick<Bookable, 'resource' | 'pool'>,
+  { resource, pool }: Pick<SheetSlot, 'resource' | 'pool'>,
 ): ReadonlyMap<number, string> {
   if (pool === undefined) return group?.owners(resource) ?? new Map();
   const owner = group?.owners(pool.resource).get(pool.place);
@@ -405,15 +413,15 @@ export function ownersOf(
  */
 export function confirmedOf(
   group: Decisions | undefined,
-  bookable: Pick<Bookable, 'resource' | 'kind' | 'pool'>,
-  wishOf: (name: string) => Pick<Wish, 'parts'> | undefined,
+  slot: Pick<SheetSlot, 'resource' | 'kind' | 'pool'>,
+  requestOf: (name: string) => Pick<BookingRequest, 'parts'> | undefined,
 ): ReadonlyMap<number, string> {
-  const owners = [...ownersOf(group, bookable)].sort(([a], [b]) => a - b);
+  const owners = [...ownersOf(group, slot)].sort(([a], [b]) => a - b);
   return new Map(
     owners.filter(([, name]) => {
-      const wish = wishOf(name);
-      const state = shownState(group, { name, parts: wish?.parts ?? [] });
-      return state?.type === 'confirmed' && (bookable.kind !== 'tickets' || wish !== undefined);
+      const request = requestOf(name);
+      const state = shownState(group, { name, parts: request?.parts ?? [] });
+      return state?.type === 'confirmed' && (slot.kind !== 'tickets' || request !== undefined);
     }),
   );
 }
@@ -421,18 +429,18 @@ export function confirmedOf(
 /** What people are told. A part of a joint booking counts as held until all parts are confirmed. */
 export function shownState(
   group: Decisions | undefined,
-  { name, parts }: Pick<Wish, 'name' | 'parts'>,
+  { name, parts }: Pick<BookingRequest, 'name' | 'parts'>,
 ): WishState | undefined {
-  const state = group?.wish(name);
+  const state = group?.decisionOf(name);
   const isPartial =
-    state?.type === 'confirmed' && parts.some(part => group?.wish(part)?.type !== 'confirmed');
+    state?.type === 'confirmed' && parts.some(part => group?.decisionOf(part)?.type !== 'confirmed');
   return isPartial ? { type: 'reserved', place: state.place } : state;
 }
 
 /** What the group has decided, as far as this tab knows. */
 export interface Decisions {
   /** Undefined: nothing was decided about this wish. */
-  wish(wish: string): WishState | undefined;
+  decisionOf(requestId: string): WishState | undefined;
   /** Which wish has which place. */
   owners(resource: string): ReadonlyMap<number, string>;
   /** False if the group is known to be full, so that no further wish for this resource can be decided. */

@@ -1,15 +1,15 @@
 /** Duplicates of one slot that are each booked. The group knows them as different resources, so it has confirmed all. */
-import { confirmedOf, type Bookable, type Decisions, type Wish } from './booking-sheet.ts';
+import { confirmedOf, type SheetSlot, type Decisions, type BookingRequest } from './booking-sheet.ts';
 
 /** The names of the confirmed requests for such slots. `slots`: as `readBookings` returns them. */
-export function clashingWishes(
-  slots: readonly Bookable[],
+export function clashingRequests(
+  slots: readonly SheetSlot[],
   group: Decisions,
-  wishOf: (name: string) => Pick<Wish, 'parts'> | undefined,
+  requestOf: (name: string) => Pick<BookingRequest, 'parts'> | undefined,
 ): Set<string> {
   const duplicates = slots.filter(({ rivals = [] }) => rivals.length > 0);
   const confirmed = new Map(
-    duplicates.map(slot => [slot.resource, [...confirmedOf(group, slot, wishOf).values()]]),
+    duplicates.map(slot => [slot.resource, [...confirmedOf(group, slot, requestOf).values()]]),
   );
   const bookingsOf = (resource: string): string[] => confirmed.get(resource) ?? [];
   return new Set(

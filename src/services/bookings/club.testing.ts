@@ -4,9 +4,9 @@ import type { Document } from '../../crdt/document/document.ts';
 import { documentOf, syncAll } from '../../crdt/document/shared.testing.ts';
 import { Groups, type Tab } from '../../replica/raft-group/groups.testing.ts';
 import { datedTitle, encodeSpan, type Dated } from '../../base/time-span.ts';
-import { addWish, readBookings, sheetTree } from './booking-sheet.ts';
+import { addRequest, readBookings, sheetTree } from './booking-sheet.ts';
 import { slotEdits } from './dated-slots.ts';
-import { WishDesk } from './request-submitter.ts';
+import { RequestSubmitter } from './request-submitter.ts';
 
 export const sheetId = 'e'.repeat(32) as DocumentId;
 const at = (hour: number): Dated => ({
@@ -20,8 +20,8 @@ const at = (hour: number): Dated => ({
 class Member {
   readonly tab: Tab;
   readonly document: Document;
-  readonly desk: WishDesk;
-  #wishes = 0;
+  readonly submitter: RequestSubmitter;
+  #requests = 0;
 
   constructor(tab: Tab) {
     const { world, deviceId } = tab;
@@ -32,7 +32,7 @@ class Member {
       transact: this.edit,
       subscribe: (notify: () => void) => this.document.subscribe(notify),
     };
-    this.desk = new WishDesk(
+    this.submitter = new RequestSubmitter(
       {
         list: () => [{ documentId: sheetId, isShown: true }],
         subscribe: () => () => undefined,
@@ -54,7 +54,7 @@ class Member {
     return readBookings(this.document, sheetId, this.tab.client);
   }
   slot(hour: number) {
-    return this.sheet.bookables.find(({ when }) => when?.startMs === at(hour).startMs)!;
+    return this.sheet.slots.find(({ when }) => when?.startMs === at(hour).startMs)!;
   }
   add(hour: number, places = 1, isPooled = false): void {
     slotEdits([at(hour)], places, isPooled).forEach(this.edit);
@@ -67,11 +67,11 @@ class Member {
     }
   }
   book(hour: number, waitsForTickets = false): string {
-    const [bookable, { deviceId }] = [this.slot(hour), this.tab];
-    const random = `${deviceId}.${String(++this.#wishes).padStart(16, '0')}`;
-    const place = bookable.kind === 'slot' ? 1 : 0;
+    const [slot, { deviceId }] = [this.slot(hour), this.tab];
+    const random = `${deviceId}.${String(++this.#requests).padStart(16, '0')}`;
+    const place = slot.kind === 'slot' ? 1 : 0;
     this.edit(document =>
-      addWish(document, { deviceId, who: 'Someone', colour: 1, bookable, place, random, waitsForTickets }),
+      addRequest(document, { deviceId, who: 'Someone', colour: 1, slot, place, random, waitsForTickets }),
     );
     return random;
   }
@@ -86,7 +86,7 @@ export async function club() {
   const pass = (forMs = 8000): void => {
     for (let ms = 0; ms < forMs; ms += 100) {
       world.pass(100);
-      for (const { desk, tab } of all) if (tab.isUp) desk.look();
+      for (const { submitter, tab } of all) if (tab.isUp) submitter.look();
     }
   };
   const sync = () => syncAll(...all.map(({ document }) => document));
@@ -95,6 +95,7 @@ export async function club() {
     pass();
     sync();
   };
-  const outcomes = (...names: string[]) => names.map(name => ana.tab.client.wish(name)?.type ?? 'undecided');
+  const outcomes = (...names: string[]) =>
+    names.map(name => ana.tab.client.decisionOf(name)?.type ?? 'undecided');
   return { all, ana, bo, cleo, pass, sync, meet, outcomes };
 }

@@ -4,10 +4,10 @@
  */
 import type { DocumentId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
-import type { GroupView } from '../../replica/raft-group/view.ts';
-import { readWishes } from './booking-sheet.ts';
+import type { RaftGroupView } from '../../replica/raft-group/view.ts';
+import { readRequests } from './booking-sheet.ts';
 
-type Conflicts = GroupView['conflicts'];
+type Conflicts = RaftGroupView['conflicts'];
 
 /** By the name of the wish that lost: its place, and the wish that has it now. */
 const noted = (document: Document) => document.map('conflicts');
@@ -15,13 +15,14 @@ const noted = (document: Document) => document.map('conflicts');
 /** Those with two owners that belong into this sheet, and are not there yet. */
 export function unnoted(document: Document, conflicts: Conflicts): Conflicts {
   return conflicts.filter(
-    ({ wish, owner }) =>
-      owner !== undefined && document.map('wishes').has(wish) && !noted(document).has(wish),
+    ({ wish: requestId, owner }) =>
+      owner !== undefined && document.map('wishes').has(requestId) && !noted(document).has(requestId),
   );
 }
 
 export function noteConflicts(document: Document, conflicts: Conflicts): void {
-  for (const { wish, place, owner = '' } of conflicts) noted(document).set(wish, [place, owner]);
+  for (const { wish: requestId, place, owner = '' } of conflicts)
+    noted(document).set(requestId, [place, owner]);
 }
 
 /** `known`, and those in the sheet, until one of the two owners gives the place up. */
@@ -32,16 +33,17 @@ export function conflictsIn(
   ownersOf: (resource: string) => ReadonlyMap<number, string> | undefined,
 ): Conflicts {
   if (noted(document).keys().length === 0) return known;
-  const wishes = readWishes(document, documentId);
-  const told = wishes.flatMap(({ name: wish, resource, isWithdrawn }) => {
-    const value = noted(document).get(wish);
+  const requests = readRequests(document, documentId);
+  const told = requests.flatMap(({ name: requestId, resource, isWithdrawn }) => {
+    const value = noted(document).get(requestId);
     const [place, winner] = Array.isArray(value) ? (value as readonly unknown[]) : [];
-    if (typeof place !== 'number' || isWithdrawn || known.some(one => one.wish === wish)) return [];
-    const owner = ownersOf(resource)?.get(place) ?? wish;
+    if (typeof place !== 'number' || isWithdrawn || known.some(one => one.wish === requestId)) return [];
+    const owner = ownersOf(resource)?.get(place) ?? requestId;
     // A third epoch may have displaced the winner too.
     const isOpen =
-      owner !== wish && (owner === winner || wishes.some(one => one.name === winner && !one.isWithdrawn));
-    return isOpen ? [{ wish, resource, place, owner }] : [];
+      owner !== requestId &&
+      (owner === winner || requests.some(one => one.name === winner && !one.isWithdrawn));
+    return isOpen ? [{ wish: requestId, resource, place, owner }] : [];
   });
   return [...known, ...told];
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { SeededRandom } from '../../base/random.ts';
 import { syncAll } from '../../crdt/document/shared.testing.ts';
-import { readBookings, sheetTree, withdrawWish } from './booking-sheet.ts';
+import { readBookings, sheetTree, markWithdrawn } from './booking-sheet.ts';
 import { club, sheetId } from './club.testing.ts';
 import { setOfflineSignUp } from './held-tickets.ts';
 
@@ -17,7 +17,7 @@ test.each([false, true])(
     expect(outcomes(...names).sort()).toEqual(['confirmed', 'undecided']);
     meet();
     expect(outcomes(...names).sort()).toEqual(['confirmed', 'taken']);
-    expect(readBookings(ana.document, sheetId).bookables).toHaveLength(1);
+    expect(readBookings(ana.document, sheetId).slots).toHaveLength(1);
   },
 );
 
@@ -28,8 +28,8 @@ test('undecided requests for duplicates show under one slot', async () => {
     member.book(9);
   }
   sync();
-  expect(ana.sheet.bookables).toHaveLength(1);
-  expect(ana.sheet.wishes.filter(({ resource }) => resource === ana.slot(9).resource)).toHaveLength(3);
+  expect(ana.sheet.slots).toHaveLength(1);
+  expect(ana.sheet.requests.filter(({ resource }) => resource === ana.slot(9).resource)).toHaveLength(3);
 });
 
 test('a moved booking takes its new hour, and frees the old one', { tags: 'rest' }, async () => {
@@ -60,7 +60,7 @@ test('a slot that is moved onto a booked hour shares its place', { tags: 'rest' 
   const second = ana.book(10);
   pass();
   meet();
-  expect([outcomes(first, second), ana.sheet.bookables.length]).toEqual([['confirmed', 'taken'], 1]);
+  expect([outcomes(first, second), ana.sheet.slots.length]).toEqual([['confirmed', 'taken'], 1]);
 });
 
 test('an hour can be added and booked again after its slot was deleted', async () => {
@@ -82,7 +82,7 @@ test(
     const { ana, bo, pass, outcomes } = await club();
     bo.add(9, 2);
     pass();
-    bo.desk.close();
+    bo.submitter.close();
     bo.tab.kill();
     ana.add(9);
     const name = ana.book(9);
@@ -107,7 +107,7 @@ test(
     expect(resources.map(resource => ana.tab.client.owners(resource).size > 0)).toEqual([true, false]);
     bo.book(9);
     meet();
-    expect(ana.sheet.bookables).toMatchObject([{ resource: resources[0], places: 50 }]);
+    expect(ana.sheet.slots).toMatchObject([{ resource: resources[0], places: 50 }]);
   },
 );
 
@@ -121,11 +121,11 @@ test('duplicates that an older version has both confirmed show their clash until
   });
   pass();
   meet();
-  const [first, second] = ana.sheet.bookables;
+  const [first, second] = ana.sheet.slots;
   expect([first?.rivals, second?.rivals]).toEqual([[second?.resource], [first?.resource]]);
-  ana.edit(document => withdrawWish(document, names[0]!));
+  ana.edit(document => markWithdrawn(document, names[0]!));
   meet();
-  expect(ana.sheet.bookables).toMatchObject([{ rivals: [] }]);
+  expect(ana.sheet.slots).toMatchObject([{ rivals: [] }]);
 });
 
 test.each([1, 2, 3, 4, 5, 6, 7, 8])(
@@ -147,7 +147,7 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8])(
     meet();
     for (const [index, names] of asked.entries())
       expect(outcomes(...names).sort()).toEqual(names.map((_, n) => (n <= index ? 'confirmed' : 'taken')));
-    expect(ana.sheet.bookables).toHaveLength(asked.filter(({ length }) => length > 0).length);
+    expect(ana.sheet.slots).toHaveLength(asked.filter(({ length }) => length > 0).length);
   },
 );
 

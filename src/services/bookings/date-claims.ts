@@ -13,18 +13,18 @@ import type { DocumentId, ReplicaId } from '../../base/ids.ts';
 import { counterMax, storeKeyBytesMax } from '../../base/limits.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
-import type { GroupClient } from '../../replica/raft-group/client.ts';
+import type { RaftGroupClient } from '../../replica/raft-group/client.ts';
 import { groupDuplicates, identityOf } from '../../base/time-span.ts';
 import {
   largest,
   ownersOf,
-  pointWish,
+  pointRequest,
   poolResolver,
   readSlots,
   sheetTree,
-  type Bookable,
+  type SheetSlot,
   type Decisions,
-  type Wish,
+  type BookingRequest,
 } from './booking-sheet.ts';
 
 /** How long an unused claim is respected while the edit that it names has not arrived. Its author may be lost. */
@@ -61,22 +61,22 @@ function decodeClaim(bytes: Uint8Array): Claim | undefined {
   return decoded.ok ? decoded.value : undefined;
 }
 
-const addressOf = ({ resource, pool }: Bookable) => ({
+const addressOf = ({ resource, pool }: SheetSlot) => ({
   resource: pool?.resource ?? resource,
   seat: pool?.place ?? 0,
 });
-const placeIn = ({ kind, places }: Bookable, { place }: Wish): number =>
+const placeIn = ({ kind, places }: SheetSlot, { place }: BookingRequest): number =>
   kind === 'slot' ? 1 : kind === 'seats' && place <= places ? place : 0;
 
 interface SheetDate {
   /** Of its claim. */
   readonly key: string;
   readonly endMs: number;
-  readonly slots: readonly Bookable[];
+  readonly slots: readonly SheetSlot[];
   /** By name. */
-  readonly wishes: Map<string, Wish>;
+  readonly requests: Map<string, BookingRequest>;
   /** Undefined while the claim is not settled. */
-  holder?: Bookable | undefined;
+  holder?: SheetSlot | undefined;
 }
 
 type Edit = (document: Document) => void;
@@ -90,9 +90,9 @@ export class DateClaims {
   readonly #allDates = new Map<string, SheetDate>();
   /** Those that need a claim: they have requests, or tickets that devices may hold. */
   readonly #dates = new Set<SheetDate>();
-  #resolvePool = (wish: Wish): Wish => wish;
-  readonly #requests = new Map<string, { wish: Wish; date: SheetDate }>();
-  #dated: readonly Bookable[] = [];
+  #resolvePool = (request: BookingRequest): BookingRequest => request;
+  readonly #requests = new Map<string, { wish: BookingRequest; date: SheetDate }>();
+  #dated: readonly SheetSlot[] = [];
   readonly #inFlight = new Set<string>();
   /** By key. Two devices whose sheets differ would otherwise take a claim from each other without pause. */
   readonly #retryAtMs = new Map<string, number>();
@@ -110,31 +110,31 @@ export class DateClaims {
 
   /** Call it when the slots have changed. It forgets all requests. */
   readDates(): void {
-    const { bookables, deleted } = readSlots(this.#document, this.#documentId, []);
-    this.#resolvePool = poolResolver([...bookables, ...deleted]);
-    this.#dated = [...bookables, ...deleted].filter(({ when }) => when);
+    const { slots: sheetSlots, deleted } = readSlots(this.#document, this.#documentId, []);
+    this.#resolvePool = poolResolver([...sheetSlots, ...deleted]);
+    this.#dated = [...sheetSlots, ...deleted].filter(({ when }) => when);
     this.#allDates.clear();
     this.#dates.clear();
     this.#requests.clear();
-    for (const slots of groupDuplicates(bookables)) {
+    for (const slots of groupDuplicates(sheetSlots)) {
       const [{ when }] = slots;
       if (!when) continue;
       const identity = identityOf(when);
       const key = `peerloom/date/${this.#documentId}/${textUpTo(identity, 96)}/${String(crc32(utf8(identity)))}`;
-      const date = { key, endMs: when.endMs, slots, wishes: new Map<string, Wish>() };
+      const date = { key, endMs: when.endMs, slots, requests: new Map<string, BookingRequest>() };
       for (const { resource } of slots) this.#allDates.set(resource, date);
       if (slots.some(({ kind }) => kind === 'tickets')) this.#dates.add(date);
     }
   }
 
   /** Takes new and changed requests. A known one must still be for the same slot. */
-  readRequests(wishes: readonly Wish[]): void {
-    for (const wish of wishes.map(this.#resolvePool)) {
-      const date = this.#allDates.get(wish.resource);
+  readRequests(requests: readonly BookingRequest[]): void {
+    for (const request of requests.map(this.#resolvePool)) {
+      const date = this.#allDates.get(request.resource);
       if (date === undefined) continue;
-      date.wishes.set(wish.name, wish);
+      date.requests.set(request.name, request);
       this.#dates.add(date);
-      this.#requests.set(wish.name, { wish, date });
+      this.#requests.set(request.name, { wish: request, date });
     }
   }
 
@@ -144,16 +144,16 @@ export class DateClaims {
    * `inherited`: resources whose bookings of an earlier epoch are still being taken over.
    */
   settle(
-    client: GroupClient,
+    client: RaftGroupClient,
     nowMs: number,
     wallMs: number,
     inherited: ReadonlySet<string>,
-    open: readonly Wish[],
+    open: readonly BookingRequest[],
   ): void {
-    const undecided = open.filter(({ name, isWithdrawn }) => !isWithdrawn && !client.wish(name));
+    const undecided = open.filter(({ name, isWithdrawn }) => !isWithdrawn && !client.decisionOf(name));
     const awaited = new Set(undecided.map(({ name }) => this.#requests.get(name)?.date));
     for (const date of this.#dates) {
-      const { key, slots, wishes } = date;
+      const { key, slots, requests } = date;
       date.holder = undefined;
       const isAwaited = awaited.has(date);
       if (!isAwaited && date.endMs < wallMs) continue;
@@ -173,7 +173,7 @@ export class DateClaims {
         booked.find(slot => slot === claimed) ??
         booked[0] ??
         claimed ??
-        slots.find(({ resource }) => [...wishes.values()].some(wish => wish.resource === resource)) ??
+        slots.find(({ resource }) => [...requests.values()].some(request => request.resource === resource)) ??
         largest(slots);
       if (holder === claimed || this.#refused.has(key)) date.holder = holder;
       else if (isAwaited || this.#inFlight.size < inFlightMax)
@@ -191,7 +191,7 @@ export class DateClaims {
     return nowMs - sinceMs < patienceMs || (seat === 0 ? owners.size > 0 : owners.has(seat));
   }
 
-  #claim(client: GroupClient, key: string, revision: number, holder: Bookable, nowMs: number): void {
+  #claim(client: RaftGroupClient, key: string, revision: number, holder: SheetSlot, nowMs: number): void {
     if (this.#inFlight.has(key) || nowMs < (this.#retryAtMs.get(key) ?? 0)) return;
     this.#retryAtMs.set(key, nowMs + retryMs);
     this.#inFlight.add(key);
@@ -214,12 +214,12 @@ export class DateClaims {
   }
 
   /** Tickets that a device only has in hand are no bookings. */
-  #booked(slots: readonly Bookable[], group: Decisions): Bookable[] {
+  #booked(slots: readonly SheetSlot[], group: Decisions): SheetSlot[] {
     return slots.filter(slot => [...ownersOf(group, slot).values()].some(name => this.#requests.has(name)));
   }
 
   /** What to submit for an undecided request. Undefined: its date has no holder yet. */
-  route(stored: Wish): Wish | undefined {
+  route(stored: BookingRequest): BookingRequest | undefined {
     const request = this.#requests.get(stored.name);
     if (request === undefined) return stored;
     const { holder } = request.date;
@@ -237,27 +237,27 @@ export class DateClaims {
   }
 
   /** Edits that point each decided request at the node that it got, or lost. */
-  corrections(group: Decisions, open: readonly Wish[]): Edit[] {
+  corrections(group: Decisions, open: readonly BookingRequest[]): Edit[] {
     const edits: Edit[] = [];
     const names = new Set(open.map(({ name }) => name));
-    for (const { slots, wishes, holder } of this.#dates) {
+    for (const { slots, requests, holder } of this.#dates) {
       if (slots.length === 1) continue;
       // Among duplicates the holder can change, which affects requests that are no longer open.
-      for (const name of wishes.keys()) names.add(name);
+      for (const name of requests.keys()) names.add(name);
       // Until someone asks for it, a date has the most places that anyone gave it.
       const { places } = largest(slots);
-      if (wishes.size === 0 && holder?.kind === 'tickets' && holder.places < places)
+      if (requests.size === 0 && holder?.kind === 'tickets' && holder.places < places)
         edits.push(document => void document.tree(sheetTree).set(holder.id, 'places', places));
     }
-    for (const { wish, date } of [...names].flatMap(name => this.#requests.get(name) ?? [])) {
-      const state = group.wish(wish.name);
+    for (const { wish: request, date } of [...names].flatMap(name => this.#requests.get(name) ?? [])) {
+      const state = group.decisionOf(request.name);
       if (state === undefined) continue;
-      const has = (slot: Bookable): boolean =>
-        'place' in state && ownersOf(group, slot).get(slot.pool ? 1 : state.place) === wish.name;
+      const has = (slot: SheetSlot): boolean =>
+        'place' in state && ownersOf(group, slot).get(slot.pool ? 1 : state.place) === request.name;
       // The node that it got may have been moved or deleted meanwhile.
       const target = 'place' in state ? (date.slots.find(has) ?? this.#dated.find(has)) : date.holder;
-      if (target !== undefined && target.resource !== wish.resource)
-        edits.push(document => pointWish(document, wish.name, target, placeIn(target, wish)));
+      if (target !== undefined && target.resource !== request.resource)
+        edits.push(document => pointRequest(document, request.name, target, placeIn(target, request)));
     }
     return edits;
   }

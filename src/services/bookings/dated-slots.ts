@@ -12,7 +12,7 @@ import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import { datedTitle, encodeSpan, spanText, type Dated } from '../../base/time-span.ts';
 import { cleanTitle, keyOf } from '../../base/values.ts';
-import { addBookable, placesMax, sheetTree } from './booking-sheet.ts';
+import { addSlotNode, placesMax, sheetTree } from './booking-sheet.ts';
 import { pickSlotValues, type SlotValues } from './slot-values.ts';
 
 /** Series leave this many resources to pools, single slots and tickets. */
@@ -22,8 +22,8 @@ const slotsPerEdit = 40;
 
 /** How many resources a sheet has taken or may yet take. Of deleted items, those that were asked for. */
 export function resourcesIn(document: Document): number {
-  const [tree, wishes] = [document.tree(sheetTree), document.map('wishes')];
-  const keys = wishes.keys().map(name => wishes.map(name).get('for'));
+  const [tree, requests] = [document.tree(sheetTree), document.map('wishes')];
+  const keys = requests.keys().map(name => requests.map(name).get('for'));
   return new Set([...tree.children().map(keyOf), ...keys]).size;
 }
 
@@ -56,7 +56,7 @@ export function slotEdits(
   const kind = places > 1 ? 'tickets' : 'slot';
   return chunks(slots, slotsPerEdit).map(some => document => {
     for (const { values, ...when } of some)
-      addBookable(document, { ...values, title: datedTitle(when), kind, places, when });
+      addSlotNode(document, { ...values, title: datedTitle(when), kind, places, when });
   });
 }
 
@@ -68,7 +68,7 @@ function poolEdits(slots: readonly DatedSlot[]): ((document: Document) => void)[
   return chunks(slots, slotsPerEdit).map((some, n) => document => {
     const tree = document.tree(sheetTree);
     if (pool === undefined) {
-      pool = addBookable(document, { title, kind: 'seats', places: slots.length });
+      pool = addSlotNode(document, { title, kind: 'seats', places: slots.length });
       tree.set(pool, 'isPool', true);
     }
     for (const [at, { values = {}, ...when }] of some.entries())

@@ -3,7 +3,7 @@
  * decision that was shown outlives a crash.
  */
 import type { WishState } from '../../replica/raft-group/client.ts';
-import type { Group } from '../../replica/raft-group/raft-group.ts';
+import type { RaftGroup } from '../../replica/raft-group/raft-group.ts';
 
 interface Decided {
   readonly type: WishState['type'];
@@ -12,25 +12,25 @@ interface Decided {
   isStored: boolean;
 }
 
-export class DecidedWishes {
-  readonly #group: () => Group | undefined;
+export class DecidedRequests {
+  readonly #group: () => RaftGroup | undefined;
   readonly #notStored: () => void;
   readonly #decidedAt = new Map<string, Decided>();
 
   /** `notStored`: something is decided and not on the disk yet; a moment later it is. */
-  constructor(group: () => Group | undefined, notStored: () => void) {
+  constructor(group: () => RaftGroup | undefined, notStored: () => void) {
     this.#group = group;
     this.#notStored = notStored;
   }
 
-  wish(wish: string): WishState | undefined {
+  decisionOf(requestId: string): WishState | undefined {
     const group = this.#group();
-    const state = group?.machine?.wish(wish);
+    const state = group?.machine?.wish(requestId);
     if (group?.machine === undefined || state === undefined) return undefined;
-    let decided = this.#decidedAt.get(wish);
+    let decided = this.#decidedAt.get(requestId);
     if (decided?.type !== state.type) {
       decided = { type: state.type, index: group.machine.index, isStored: false };
-      this.#decidedAt.set(wish, decided);
+      this.#decidedAt.set(requestId, decided);
     }
     decided.isStored ||= group.hasStored(decided.index);
     if (decided.isStored) return state;
@@ -39,9 +39,9 @@ export class DecidedWishes {
   }
 
   /** How many voters are known to have what was decided of it. */
-  agreed(wish: string): number {
+  agreed(requestId: string): number {
     const view = this.#group()?.view();
-    const index = this.#decidedAt.get(wish)?.index ?? Infinity;
+    const index = this.#decidedAt.get(requestId)?.index ?? Infinity;
     if (view === undefined) return 0;
     // What is applied here is committed, so most have it, whether or not they have said so.
     return Math.max(view.majority, view.voters.filter(({ applied = 0 }) => applied >= index).length);

@@ -3,7 +3,7 @@
  * lowers that number, and released members would refuse a command that does. So a request for any
  * place counts the owners first, under a lock that keeps other devices from counting at the same time.
  */
-import type { GroupClient } from '../../replica/raft-group/client.ts';
+import type { RaftGroupClient } from '../../replica/raft-group/client.ts';
 
 const lockMs = 15_000;
 
@@ -12,9 +12,9 @@ const lockMs = 15_000;
  * With `wait` it always counts first, and fails instead of being refused.
  */
 export function bookWithinPlaces(
-  client: GroupClient,
+  client: RaftGroupClient,
   ifFull: 'refuse' | 'wait',
-  ...[name, request, done]: Parameters<GroupClient['book']>
+  ...[name, request, done]: Parameters<RaftGroupClient['book']>
 ): void {
   const { resource, places, place } = request;
   if (place !== 0 || (ifFull === 'refuse' && client.offered(resource) <= places)) {

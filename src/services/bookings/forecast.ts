@@ -1,30 +1,32 @@
 /** Where an undecided request stands in line (BOOK5). No decision reads this. */
-import { earlier, ownersOf, type Bookable, type Decisions, type Wish } from './booking-sheet.ts';
+import { earlier, ownersOf, type SheetSlot, type Decisions, type BookingRequest } from './booking-sheet.ts';
 
 /** The earliest first. */
-export const undecided = (wishes: readonly Wish[], decisions: Decisions): Wish[] =>
-  wishes.filter(wish => !wish.isWithdrawn && decisions.wish(wish.name) === undefined).sort(earlier);
+export const undecided = (requests: readonly BookingRequest[], decisions: Decisions): BookingRequest[] =>
+  requests
+    .filter(request => !request.isWithdrawn && decisions.decisionOf(request.name) === undefined)
+    .sort(earlier);
 
 /** How many requests before `wish` in `line` may get its place. */
-export const rivalsAhead = (line: readonly Wish[], wish: Wish): number =>
+export const rivalsAhead = (line: readonly BookingRequest[], request: BookingRequest): number =>
   line
-    .slice(0, line.indexOf(wish))
+    .slice(0, line.indexOf(request))
     .filter(
       ({ resource, place }) =>
-        resource === wish.resource && (place === wish.place || place === 0 || wish.place === 0),
+        resource === request.resource && (place === request.place || place === 0 || request.place === 0),
     ).length;
 
 /** `waiters` get free places first. Holds and joint bookings have no forecast. */
 export function forecastOf(
-  line: readonly Wish[],
-  wish: Wish,
-  slot: Bookable,
+  line: readonly BookingRequest[],
+  request: BookingRequest,
+  slot: SheetSlot,
   decisions: Decisions,
   waiters: number,
 ): 'first' | 'contested' | undefined {
-  if (wish.isHeld || !line.includes(wish)) return undefined;
+  if (request.isHeld || !line.includes(request)) return undefined;
   const owners = ownersOf(decisions, slot);
   const free = slot.places - owners.size - waiters;
-  const fitting = wish.place === 0 ? free : Math.min(free, owners.has(wish.place) ? 0 : 1);
-  return rivalsAhead(line, wish) < fitting ? 'first' : 'contested';
+  const fitting = request.place === 0 ? free : Math.min(free, owners.has(request.place) ? 0 : 1);
+  return rivalsAhead(line, request) < fitting ? 'first' : 'contested';
 }

@@ -4,16 +4,16 @@
  */
 import type { WishState } from '../../replica/raft-group/client.ts';
 import type { DecisionRecord } from '../../replica/raft-group/decision-record.ts';
-import type { Group } from '../../replica/raft-group/raft-group.ts';
+import type { RaftGroup } from '../../replica/raft-group/raft-group.ts';
 import type { Decisions } from './booking-sheet.ts';
-import type { DecidedWishes } from './decided-requests.ts';
-import type { WishDesk } from './request-submitter.ts';
+import type { DecidedRequests } from './decided-requests.ts';
+import type { RequestSubmitter } from './request-submitter.ts';
 
 interface Sources {
-  readonly decided: DecidedWishes;
-  readonly group: () => Group | undefined;
+  readonly decided: DecidedRequests;
+  readonly group: () => RaftGroup | undefined;
   readonly record: () => DecisionRecord | undefined;
-  readonly desk: () => WishDesk | undefined;
+  readonly submitter: () => RequestSubmitter | undefined;
 }
 
 export class KnownDecisions implements Decisions {
@@ -23,11 +23,12 @@ export class KnownDecisions implements Decisions {
     this.#sources = sources;
   }
 
-  wish(wish: string): WishState | undefined {
-    const { record, decided, desk, group } = this.#sources;
-    const state = record()?.wish(wish) ?? decided.wish(wish) ?? desk()?.answer(wish);
+  decisionOf(requestId: string): WishState | undefined {
+    const { record, decided, submitter, group } = this.#sources;
+    const state =
+      record()?.decisionOf(requestId) ?? decided.decisionOf(requestId) ?? submitter()?.answer(requestId);
     if (state !== undefined) return state;
-    const place = group()?.confirmedBefore.find(booked => booked.wish === wish)?.place;
+    const place = group()?.confirmedBefore.find(booked => booked.wish === requestId)?.place;
     return place === undefined ? undefined : { type: 'confirmed', place };
   }
 
@@ -39,7 +40,7 @@ export class KnownDecisions implements Decisions {
     const group = this.#sources.group();
     const before = group?.confirmedBefore.filter(booked => booked.resource === resource) ?? [];
     const owners = before.length === 0 ? group?.machine?.owners(resource) : undefined;
-    const known = owners ?? new Map(before.map(({ place, wish }) => [place, wish]));
+    const known = owners ?? new Map(before.map(({ place, wish: requestId }) => [place, requestId]));
     return this.#sources.record()?.owners(resource, known) ?? known;
   }
 }

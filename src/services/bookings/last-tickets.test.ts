@@ -1,6 +1,6 @@
 /** A ticket request waits while an online device is about to return tickets. */
 import { expect, test } from 'vitest';
-import { withdrawWish } from './booking-sheet.ts';
+import { markWithdrawn } from './booking-sheet.ts';
 import { club } from './club.testing.ts';
 import { releaseTickets, setOfflineSignUp } from './held-tickets.ts';
 
@@ -55,9 +55,9 @@ test('[AGREE21] a request gets the ticket that somebody gave up before going awa
   const [first, second] = times(2, () => cleo.book(hour)) as [string, string];
   pass();
   expect(outcomes(first, second)).toEqual(['confirmed', 'confirmed']);
-  cleo.desk.close();
+  cleo.submitter.close();
   cleo.tab.kill();
-  cleo.edit(document => withdrawWish(document, first));
+  cleo.edit(document => markWithdrawn(document, first));
   sync();
   const name = ana.book(hour);
   pass();
@@ -84,7 +84,7 @@ test(
     const held = [...ana.tab.client.owners(resource).values()].filter(name =>
       name.startsWith(cleo.tab.deviceId),
     );
-    cleo.desk.close();
+    cleo.submitter.close();
     cleo.tab.kill();
     times(23 - held.length, () => ana.book(hour));
     meet();

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
 import { documentOf } from '../../crdt/document/shared.testing.ts';
-import { addBookable, addWish, readBookables } from './booking-sheet.ts';
+import { addSlotNode, addRequest, readShownSlots } from './booking-sheet.ts';
 import { PlacesAlike } from './places-alike.ts';
 
 const sheetId = 'a'.repeat(32) as DocumentId;
@@ -10,8 +10,8 @@ const deviceId = 'b'.repeat(32) as DeviceId;
 function hall() {
   const document = documentOf('a1');
   document.transact(() => {
-    addBookable(document, { title: 'Boat', kind: 'slot', places: 1 });
-    addBookable(document, { title: 'Lanterns', kind: 'tickets', places: 40 });
+    addSlotNode(document, { title: 'Boat', kind: 'slot', places: 1 });
+    addSlotNode(document, { title: 'Lanterns', kind: 'tickets', places: 40 });
   });
   const places = new PlacesAlike();
   places.read(sheetId, document);
@@ -41,11 +41,11 @@ test('tickets of sheets that are shown are booked ahead, and nothing else', () =
 test('what was given out is settled once its sheet has it, and handed back when it has come into none', () => {
   for (const isWished of [true, false]) {
     const { document, places, client } = hall();
-    const [, bookable] = readBookables(document, sheetId);
+    const [, slot] = readShownSlots(document, sheetId);
     const [random = ''] = client.given;
     if (isWished)
       document.transact(() => {
-        addWish(document, { deviceId, who: 'Ana', colour: 1, bookable: bookable!, place: 0, random });
+        addRequest(document, { deviceId, who: 'Ana', colour: 1, slot: slot!, place: 0, random });
       });
     places.look(client, 1000, () => true);
     expect(client.settled).toEqual([]);
@@ -56,14 +56,14 @@ test('what was given out is settled once its sheet has it, and handed back when 
 
 test('tickets in the hand of a removed device are freed once, and those that it gave out stay', () => {
   const { document, places } = hall();
-  const [, bookable] = readBookables(document, sheetId);
+  const [, slot] = readShownSlots(document, sheetId);
   const [given, inHand, anothers] = [
     `${deviceId}.${'0'.repeat(16)}`,
     `${deviceId}.${'1'.repeat(16)}`,
     `${'c'.repeat(32)}.${'2'.repeat(16)}`,
   ];
   document.transact(() => {
-    addWish(document, { deviceId, who: 'Eli', colour: 1, bookable: bookable!, place: 0, random: given });
+    addRequest(document, { deviceId, who: 'Eli', colour: 1, slot: slot!, place: 0, random: given });
   });
   const cancelled: string[] = [];
   const client = {

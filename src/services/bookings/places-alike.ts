@@ -5,8 +5,8 @@
  */
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
-import type { GroupClient } from '../../replica/raft-group/client.ts';
-import { deviceOf, readBookables, type Bookable } from './booking-sheet.ts';
+import type { RaftGroupClient } from '../../replica/raft-group/client.ts';
+import { deviceOf, readShownSlots, type SheetSlot } from './booking-sheet.ts';
 import { hasOfflineSignUp, releasedTickets } from './held-tickets.ts';
 
 /** By then a wish is on the disk, */
@@ -17,22 +17,22 @@ const lostAfterMs = 60_000;
 /** True in a sheet with a guest link. Its tickets are handed back, or guests would be refused while some are left. */
 export const hasGuestsKey = 'hasGuests';
 
-type Client = Pick<GroupClient, 'setAlike' | 'unsettled' | 'settle' | 'offered'>;
+type Client = Pick<RaftGroupClient, 'setAlike' | 'unsettled' | 'settle' | 'offered'>;
 
 export class PlacesAlike {
-  readonly #sheets = new Map<DocumentId, { readonly document: Document; alike: Bookable[] }>();
+  readonly #sheets = new Map<DocumentId, { readonly document: Document; alike: SheetSlot[] }>();
   /** Tickets whose cancellation has not been answered. */
   readonly #freeing = new Set<string>();
   readonly #seenMs = new Map<string, number>();
 
   /** Call it for a new sheet, and when its slots have changed. */
   read(documentId: DocumentId, document: Document): void {
-    const tickets = readBookables(document, documentId).filter(({ kind }) => kind === 'tickets');
+    const tickets = readShownSlots(document, documentId).filter(({ kind }) => kind === 'tickets');
     this.#sheets.set(documentId, { document, alike: tickets });
   }
 
   /** Cancels the tickets that an organiser has released, and those of removed devices, which cannot return them. */
-  freeTicketsOf(client: Pick<GroupClient, 'owners' | 'cancel'>, removed: readonly DeviceId[]): void {
+  freeTicketsOf(client: Pick<RaftGroupClient, 'owners' | 'cancel'>, removed: readonly DeviceId[]): void {
     for (const { document, alike } of this.#sheets.values()) {
       const released = new Set(releasedTickets(document));
       if (removed.length + released.size === 0) continue;

@@ -5,19 +5,19 @@
 import type { DocumentId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { DocumentChange } from '../../crdt/document/messages.ts';
-import { readWishes, sheetTree, type Wish } from './booking-sheet.ts';
+import { readRequests, sheetTree, type BookingRequest } from './booking-sheet.ts';
 
 /** `reset`: slots or earlier requests have changed in a way that affects others, so all were read again. */
 export interface IndexUpdate {
   readonly type: 'reset' | 'changed';
-  readonly wishes: readonly Wish[];
+  readonly requests: readonly BookingRequest[];
 }
 
-export class WishIndex {
+export class RequestIndex {
   readonly document: Document;
   readonly close: () => void;
   readonly #documentId: DocumentId;
-  #wishes = new Map<string, Wish>();
+  #requests = new Map<string, BookingRequest>();
   #stale: Set<string> | 'all' = 'all';
 
   constructor(document: Document, documentId: DocumentId) {
@@ -27,8 +27,8 @@ export class WishIndex {
   }
 
   /** By name, as of the last `update`. */
-  get wishes(): ReadonlyMap<string, Wish> {
-    return this.#wishes;
+  get requests(): ReadonlyMap<string, BookingRequest> {
+    return this.#requests;
   }
 
   reset(): void {
@@ -40,21 +40,23 @@ export class WishIndex {
     const stale = this.#stale;
     this.#stale = new Set();
     if (stale !== 'all') {
-      const wishes = readWishes(this.document, this.#documentId, [...stale]);
-      if (wishes.length === stale.size && wishes.every(wish => this.#affectsOnlyItself(wish))) {
-        for (const wish of wishes) this.#wishes.set(wish.name, wish);
-        return { type: 'changed', wishes };
+      const requests = readRequests(this.document, this.#documentId, [...stale]);
+      if (requests.length === stale.size && requests.every(request => this.#affectsOnlyItself(request))) {
+        for (const request of requests) this.#requests.set(request.name, request);
+        return { type: 'changed', requests };
       }
     }
-    const wishes = readWishes(this.document, this.#documentId);
-    this.#wishes = new Map(wishes.map(wish => [wish.name, wish]));
-    return { type: 'reset', wishes };
+    const requests = readRequests(this.document, this.#documentId);
+    this.#requests = new Map(requests.map(request => [request.name, request]));
+    return { type: 'reset', requests };
   }
 
   /** It is no part of a joint booking, and has not been pointed at another slot. */
-  #affectsOnlyItself(wish: Wish): boolean {
-    const { resource, place, parts } = this.#wishes.get(wish.name) ?? wish;
-    return resource === wish.resource && place === wish.place && parts.length + wish.parts.length === 0;
+  #affectsOnlyItself(request: BookingRequest): boolean {
+    const { resource, place, parts } = this.#requests.get(request.name) ?? request;
+    return (
+      resource === request.resource && place === request.place && parts.length + request.parts.length === 0
+    );
   }
 
   #invalidate({ path: [key, name], changes }: DocumentChange): void {

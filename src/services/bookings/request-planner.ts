@@ -3,11 +3,11 @@
  * the facts and carries out the plan. The rules are BOOK1 to BOOK4 in SPEC.md.
  */
 import type { WishState } from '../../replica/raft-group/client.ts';
-import type { Wish } from './booking-sheet.ts';
+import type { BookingRequest } from './booking-sheet.ts';
 
 export interface OpenRequest {
   /** With the resource and the place to ask for. */
-  readonly wish: Wish;
+  readonly wish: BookingRequest;
   /** Undefined while it is undecided. Otherwise it is to be confirmed or cancelled. */
   readonly state: WishState | undefined;
   /** An earlier epoch confirmed it, and this one does not know it yet. */
@@ -32,11 +32,11 @@ export interface Supply {
 const placeKeyOf = (resource: string, place: number): string => `${resource} ${String(place)}`;
 
 /** How many requests for any place may be undecided at once. With 0, `wish` waits. */
-function windowOf(wish: Wish, supply: Supply, isBeingFreed: boolean): number {
+function windowOf(request: BookingRequest, supply: Supply, isBeingFreed: boolean): number {
   const { free, isOffered, held, isReturning, devices } = supply;
   // A refusal is final, so nobody risks one while places are about to come back.
   if (isReturning || (isBeingFreed && free < devices)) return 0;
-  if (held > 0 && wish.waitsForTickets) return Math.min(1, free);
+  if (held > 0 && request.waitsForTickets) return Math.min(1, free);
   if (!isOffered) return 1;
   if (free === 0) return Infinity;
   // Other devices may be submitting requests that this sheet does not have yet.
@@ -48,30 +48,32 @@ export function planSubmissions(
   requests: readonly OpenRequest[],
   supplyOf: (resource: string) => Supply,
 ): OpenRequest[] {
-  const inherited = new Set(requests.flatMap(({ wish, isInherited }) => (isInherited ? wish.resource : [])));
+  const inherited = new Set(
+    requests.flatMap(({ wish: request, isInherited }) => (isInherited ? request.resource : [])),
+  );
   const beingFreed = new Set(
-    requests.flatMap(({ wish, state }) =>
-      wish.isWithdrawn && state !== undefined && 'place' in state
-        ? [placeKeyOf(wish.resource, state.place), placeKeyOf(wish.resource, 0)]
+    requests.flatMap(({ wish: request, state }) =>
+      request.isWithdrawn && state !== undefined && 'place' in state
+        ? [placeKeyOf(request.resource, state.place), placeKeyOf(request.resource, 0)]
         : [],
     ),
   );
   const supplies = new Map<string, Supply>();
-  const windowFor = (wish: Wish, key: string): number => {
-    if (wish.place !== 0) return beingFreed.has(key) ? 0 : 1;
-    const supply = supplies.get(key) ?? supplyOf(wish.resource);
+  const windowFor = (request: BookingRequest, key: string): number => {
+    if (request.place !== 0) return beingFreed.has(key) ? 0 : 1;
+    const supply = supplies.get(key) ?? supplyOf(request.resource);
     supplies.set(key, supply);
-    return windowOf(wish, supply, beingFreed.has(key));
+    return windowOf(request, supply, beingFreed.has(key));
   };
   const rivals = new Map<string, number>();
-  const hasTurn = ({ wish, state, isInherited, progress }: OpenRequest): boolean => {
+  const hasTurn = ({ wish: request, state, isInherited, progress }: OpenRequest): boolean => {
     if (state !== undefined) return true;
-    const key = placeKeyOf(wish.resource, wish.place);
-    const window = windowFor(wish, key);
+    const key = placeKeyOf(request.resource, request.place);
+    const window = windowFor(request, key);
     if (window === 0 || progress === 'backing-off') return false;
     const ahead = rivals.get(key) ?? 0;
     rivals.set(key, ahead + 1);
-    return isInherited || (ahead < window && !inherited.has(wish.resource));
+    return isInherited || (ahead < window && !inherited.has(request.resource));
   };
   return requests.filter(request => hasTurn(request) && request.progress === 'ready');
 }

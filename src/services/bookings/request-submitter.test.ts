@@ -4,13 +4,13 @@ import type { DeviceId, DocumentId } from '../../base/ids.ts';
 import { PlainSession } from '../../app/testing/plain-session.ts';
 import { device } from '../../app/testing/plain-status.ts';
 import { addDocument } from '../../workspace/model/catalogue.ts';
-import { addBookable, addWish, readBookings, withdrawWish } from './booking-sheet.ts';
+import { addSlotNode, addRequest, readBookings, markWithdrawn } from './booking-sheet.ts';
 import { sheetsOf } from '../../space/services/bookings.ts';
-import { isAmong, WishDesk } from './request-submitter.ts';
+import { isAmong, RequestSubmitter } from './request-submitter.ts';
 
 const sheetId = 'e'.repeat(32) as DocumentId;
 let session: PlainSession;
-let desk: WishDesk;
+let submitter: RequestSubmitter;
 let asked: string[];
 let answers: (() => void)[];
 let noted: string[];
@@ -19,19 +19,19 @@ const placesBefore = new Map<string, number>();
 
 const lead = (isReachable: boolean): void => {
   session.group.show({ state: 'member', epoch: 1, leader: { isReachable } } as never);
-  desk.look();
+  submitter.look();
 };
-const wish = (deviceId: DeviceId, who: string, wallMs: number, isHeld = false): string => {
+const request = (deviceId: DeviceId, who: string, wallMs: number, isHeld = false): string => {
   const { document } = session.valuesOf(sheetId);
-  const [bookable] = readBookings(document, sheetId).bookables;
+  const [slot] = readBookings(document, sheetId).slots;
   let name = '';
   session.valuesOf(sheetId).transact(() => {
     const random = new Uint8Array(8).fill(wallMs);
-    name = addWish(document, {
+    name = addRequest(document, {
       deviceId,
       who,
       colour: 1,
-      bookable: bookable!,
+      slot: slot!,
       place: 1,
       isHeld,
       wallMs,
@@ -47,9 +47,9 @@ beforeEach(() => {
   session.catalogue.transact(catalogue => addDocument(catalogue, sheetId, 'bookings', 'Court'));
   session
     .valuesOf(sheetId)
-    .transact(document => void addBookable(document, { title: 'Monday', kind: 'slot', places: 1 }));
+    .transact(document => void addSlotNode(document, { title: 'Monday', kind: 'slot', places: 1 }));
   [asked, answers] = [[], []];
-  const { wishes } = session.group;
+  const { requests } = session.group;
   const decide = (
     name: string,
     type: 'confirmed' | 'taken' | 'cancelled',
@@ -57,17 +57,17 @@ beforeEach(() => {
   ) => {
     asked.push(name);
     answers.push(() => {
-      wishes.set(name, type === 'confirmed' ? { type, place: 1 } : { type });
+      requests.set(name, type === 'confirmed' ? { type, place: 1 } : { type });
       done({ ok: true, value: { type: 'decided' } });
-      desk.look();
+      submitter.look();
     });
   };
-  const isTaken = () => [...wishes.values()].some(({ type }) => type === 'confirmed');
+  const isTaken = () => [...requests.values()].some(({ type }) => type === 'confirmed');
   noted = [];
   const client = {
     peek: (key: string) => (noted.includes(key) ? {} : undefined),
     put: (key: string) => noted.push(key),
-    wish: (name: string) => wishes.get(name),
+    wish: (name: string) => requests.get(name),
     hasRoom: () => true,
     setAlike: () => undefined,
     unsettled: () => [],
@@ -75,7 +75,7 @@ beforeEach(() => {
       decide(name, isTaken() ? 'taken' : 'confirmed', done),
     cancel: (name: string, done: () => void) => decide(name, 'cancelled', done),
   };
-  desk = new WishDesk(
+  submitter = new RequestSubmitter(
     sheetsOf(session.catalogue, session),
     {
       deviceId: session.deviceId,
@@ -91,14 +91,14 @@ beforeEach(() => {
 });
 afterEach(() => {
   placesBefore.clear();
-  desk.close();
+  submitter.close();
   vi.useRealTimers();
 });
 
 test('who meets the one who decides asks for all wishes, the earliest first, and the next once that is decided', () => {
   lead(false);
-  const cleo = wish(session.deviceId, 'Cleo', 20);
-  const bo = wish(device(2), 'Bo', 10);
+  const cleo = request(session.deviceId, 'Cleo', 20);
+  const bo = request(device(2), 'Bo', 10);
   vi.advanceTimersByTime(10_000);
   expect(asked).toEqual([]);
   lead(true);
@@ -110,35 +110,35 @@ test('who meets the one who decides asks for all wishes, the earliest first, and
   answers[1]?.();
   vi.advanceTimersByTime(10_000);
   expect(asked).toHaveLength(2);
-  expect(session.group.wishes.get(bo)).toEqual({ type: 'confirmed', place: 1 });
+  expect(session.group.requests.get(bo)).toEqual({ type: 'confirmed', place: 1 });
 });
 
 test('[AGREE25] the answer to a wish that another carried is in the sheet for the one who wished it, and counts in its epoch', () => {
   lead(true);
-  const bo = wish(device(2), 'Bo', 10);
-  const cleo = wish(session.deviceId, 'Cleo', 20);
+  const bo = request(device(2), 'Bo', 10);
+  const cleo = request(session.deviceId, 'Cleo', 20);
   vi.advanceTimersByTime(10_000);
   answers[0]?.();
   vi.advanceTimersByTime(10);
   answers[1]?.();
   vi.advanceTimersByTime(10);
-  expect(desk.answer(bo)).toEqual({ type: 'confirmed', place: 1 });
-  expect(desk.answer(cleo)).toBeUndefined();
+  expect(submitter.answer(bo)).toEqual({ type: 'confirmed', place: 1 });
+  expect(submitter.answer(cleo)).toBeUndefined();
   session.group.show({ state: 'member', epoch: 2, leader: undefined } as never);
-  expect(desk.answer(bo)).toBeUndefined();
+  expect(submitter.answer(bo)).toBeUndefined();
 });
 
 test('while others are there they ask themselves; what they took back is given up for them later, and a hold is theirs', () => {
   lead(true);
-  const bo = wish(device(2), 'Bo', 10);
-  wish(device(3), 'Dev', 5, true);
+  const bo = request(device(2), 'Bo', 10);
+  request(device(3), 'Dev', 5, true);
   vi.advanceTimersByTime(1000);
   expect(asked).toEqual([]);
-  session.group.wishes.set(bo, { type: 'confirmed', place: 1 });
-  desk.look();
+  session.group.requests.set(bo, { type: 'confirmed', place: 1 });
+  submitter.look();
   vi.advanceTimersByTime(10_000);
   expect(asked).toEqual([]);
-  session.valuesOf(sheetId).transact(document => withdrawWish(document, bo));
+  session.valuesOf(sheetId).transact(document => markWithdrawn(document, bo));
   vi.advanceTimersByTime(1000);
   expect(asked).toEqual([]);
   vi.advanceTimersByTime(10_000);
@@ -147,11 +147,11 @@ test('while others are there they ask themselves; what they took back is given u
 
 test('[AGREE24] who gave up what another had booked is noted before that is done, also where it was done already', () => {
   lead(true);
-  const [bo, dev] = [wish(device(2), 'Bo', 10), wish(device(3), 'Dev', 20)];
-  session.group.wishes.set(bo, { type: 'confirmed', place: 1 });
-  session.group.wishes.set(dev, { type: 'cancelled' });
+  const [bo, dev] = [request(device(2), 'Bo', 10), request(device(3), 'Dev', 20)];
+  session.group.requests.set(bo, { type: 'confirmed', place: 1 });
+  session.group.requests.set(dev, { type: 'cancelled' });
   session.valuesOf(sheetId).transact(document => {
-    for (const name of [bo, dev]) withdrawWish(document, name, Uint8Array.of(1));
+    for (const name of [bo, dev]) markWithdrawn(document, name, Uint8Array.of(1));
   });
   vi.advanceTimersByTime(10_000);
   expect(noted).toEqual([bo, dev].map(name => `peerloom/person/released/${name}`));
@@ -159,8 +159,8 @@ test('[AGREE24] who gave up what another had booked is noted before that is done
 });
 
 test('[AGREE32] what an earlier epoch confirmed is asked for first, though another wish is older', () => {
-  const older = wish(session.deviceId, 'Ana', 1);
-  const confirmed = wish(device(2), 'Bo', 2);
+  const older = request(session.deviceId, 'Ana', 1);
+  const confirmed = request(device(2), 'Bo', 2);
   placesBefore.set(confirmed, 1);
   lead(true);
   vi.advanceTimersByTime(1000);

@@ -4,38 +4,38 @@
  * can submit the same request. Each sheet has a `SheetDesk`, and SPEC.md has the rules.
  */
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
-import type { GroupClient, WishState } from '../../replica/raft-group/client.ts';
+import type { RaftGroupClient, WishState } from '../../replica/raft-group/client.ts';
 import type { SyncStatus } from '../../replica/status.ts';
 import { hasAnswer, readAnswer, type Answer } from './answers.ts';
-import { readWishes, type Wish } from './booking-sheet.ts';
+import { readRequests, type BookingRequest } from './booking-sheet.ts';
 import { noteConflicts, unnoted } from './conflicts.ts';
 import type { Asker, Sheets, Timers } from './submitter-ports.ts';
 import { PlacesAlike } from './places-alike.ts';
 import { noteSeen } from './seen-confirmations.ts';
-import { needsDecision, SheetDesk } from './sheet-submitter.ts';
+import { needsDecision, SheetSubmitter } from './sheet-submitter.ts';
 import { moveUp } from './waiting-list.ts';
 
 export const isAmong = (peers: SyncStatus['peers'], device: DeviceId): boolean =>
   peers.some(({ deviceId, state }) => deviceId === device && state !== 'gone');
 
-const awaitsDecision = (wish: Wish, state: WishState | undefined): boolean =>
-  needsDecision(wish, state) && !(wish.isWithdrawn && state === undefined);
+const awaitsDecision = (request: BookingRequest, state: WishState | undefined): boolean =>
+  needsDecision(request, state) && !(request.isWithdrawn && state === undefined);
 
 /** Debounces the list of sheets: a newcomer gets thousands of documents one by one. */
 const listDelayMs = 100;
 
-export class WishDesk {
+export class RequestSubmitter {
   readonly #sheets: Sheets;
   readonly #asker: Asker;
-  readonly #client: () => GroupClient | undefined;
+  readonly #client: () => RaftGroupClient | undefined;
   readonly #timers: Timers;
-  readonly #desks = new Map<DocumentId, SheetDesk>();
+  readonly #submitters = new Map<DocumentId, SheetSubmitter>();
   readonly #alike = new PlacesAlike();
   readonly #unsubscribe: () => void;
   #epoch = '';
   #isScheduled = false;
 
-  constructor(sheets: Sheets, asker: Asker, client: () => GroupClient | undefined, timers: Timers) {
+  constructor(sheets: Sheets, asker: Asker, client: () => RaftGroupClient | undefined, timers: Timers) {
     this.#sheets = sheets;
     this.#asker = asker;
     this.#client = client;
@@ -56,28 +56,30 @@ export class WishDesk {
   #pass(): void {
     const client = this.#client();
     const view = this.#asker.group.view();
-    const epoch = [view?.epoch, view?.founderKey, view?.lockedCharterId, view?.state].join();
+    const epoch = [view?.epoch, view?.founderKey, view?.restrictedEpochId, view?.state].join();
     // After a takeover, requests that were decided may be open again.
-    if (epoch !== this.#epoch) for (const { index } of this.#desks.values()) index.reset();
+    if (epoch !== this.#epoch) for (const { index } of this.#submitters.values()) index.reset();
     this.#epoch = epoch;
     const sheets = this.#sheets.list();
     for (const { documentId } of sheets) {
-      const desk = this.#deskOf(documentId);
-      const { values } = desk;
+      const submitter = this.#submitterOf(documentId);
+      const { values } = submitter;
       // Before anything is submitted, so that a later request does not take a freed place from the list (BOOK8).
       if (client !== undefined && view?.decides === true)
         for (const step of moveUp(values.document, documentId, client, this.#asker.wallMs?.() ?? 0))
           values.transact(step);
-      if (desk.update()) this.#alike.read(documentId, values.document);
+      if (submitter.update()) this.#alike.read(documentId, values.document);
       if (client !== undefined && view?.state === 'member')
-        desk.submit(client, view.leader?.isReachable === true);
+        submitter.submit(client, view.leader?.isReachable === true);
       const { recorded } = this.#asker;
       // A leader records its decisions in its own log, which no lock cuts off while it stays.
       const isExposed = recorded !== undefined && view?.role !== 'leader';
-      const seen = isExposed ? desk.seen.takeDue(name => recorded(name) ?? client?.wish(name)) : [];
+      const seen = isExposed
+        ? submitter.seen.takeDue(name => recorded(name) ?? client?.decisionOf(name))
+        : [];
       if (seen.length > 0) values.transact(document => noteSeen(document, seen));
       const conflicts = unnoted(values.document, [
-        ...(client === undefined ? [] : desk.seen.conflicts(client)),
+        ...(client === undefined ? [] : submitter.seen.conflicts(client)),
         ...(view?.conflicts ?? []),
         ...(this.#asker.conflicts?.() ?? []),
       ]);
@@ -85,24 +87,24 @@ export class WishDesk {
     }
     if (client === undefined) return;
     const shown = new Set(sheets.flatMap(({ documentId, isShown }) => (isShown ? [documentId] : [])));
-    const holders = new Map([...this.#desks.values()].flatMap(({ claims }) => claims.holders()));
+    const holders = new Map([...this.#submitters.values()].flatMap(({ claims }) => claims.holders()));
     this.#alike.look(client, this.#timers.nowMs(), id => shown.has(id), holders);
     if (view?.decides === true) this.#alike.freeTicketsOf(client, this.#asker.removed?.() ?? []);
   }
-  #deskOf(documentId: DocumentId): SheetDesk {
-    const known = this.#desks.get(documentId);
+  #submitterOf(documentId: DocumentId): SheetSubmitter {
+    const known = this.#submitters.get(documentId);
     // A fork replaces the document.
     if (known !== undefined && known.index.document === known.values.document) return known;
     known?.close();
     const values = this.#sheets.valuesOf(documentId);
-    const desk = new SheetDesk(documentId, values, this.#asker, this.#timers, () => this.look());
-    this.#desks.set(documentId, desk);
-    return desk;
+    const submitter = new SheetSubmitter(documentId, values, this.#asker, this.#timers, () => this.look());
+    this.#submitters.set(documentId, submitter);
+    return submitter;
   }
 
   /** The group's answer as another device has written it into a sheet. `GroupClient.wish` has the group's own. */
   answer(name: string): Answer | undefined {
-    for (const { values } of this.#desks.values()) {
+    for (const { values } of this.#submitters.values()) {
       // A view is costly to derive, and most requests have no answer here.
       const view = hasAnswer(values.document, name) ? this.#asker.group.view() : undefined;
       const answer = view && readAnswer(values.document, name, view);
@@ -111,28 +113,30 @@ export class WishDesk {
     return undefined;
   }
   /** The requests of all sheets. */
-  wishes(): readonly Wish[] {
+  requests(): readonly BookingRequest[] {
     return this.#sheets
       .list()
-      .flatMap(({ documentId }) => readWishes(this.#sheets.valuesOf(documentId).document, documentId));
+      .flatMap(({ documentId }) => readRequests(this.#sheets.valuesOf(documentId).document, documentId));
   }
   /** Whether any request waits for a decision. */
-  isAwaited(stateOf: (wish: string) => WishState | undefined): boolean {
-    return this.wishes().some(wish => awaitsDecision(wish, stateOf(wish.name)));
+  isAwaited(stateOf: (requestId: string) => WishState | undefined): boolean {
+    return this.requests().some(request => awaitsDecision(request, stateOf(request.name)));
   }
   /** Whether a request waits that this device can get decided as things are. One for a deleted slot does not count. */
-  hasWork(stateOf: (wish: string) => WishState | undefined): boolean {
+  hasWork(stateOf: (requestId: string) => WishState | undefined): boolean {
     const client = this.#client();
     return this.#sheets.list().some(({ documentId }) => {
-      const desk = this.#desks.get(documentId);
-      return readWishes(this.#sheets.valuesOf(documentId).document, documentId).some(
-        wish => awaitsDecision(wish, stateOf(wish.name)) && !(client && desk?.isBlocked(client, wish)),
+      const submitter = this.#submitters.get(documentId);
+      return readRequests(this.#sheets.valuesOf(documentId).document, documentId).some(
+        request =>
+          awaitsDecision(request, stateOf(request.name)) &&
+          !(client && submitter?.isBlocked(client, request)),
       );
     });
   }
 
   close(): void {
     this.#unsubscribe();
-    for (const desk of this.#desks.values()) desk.close();
+    for (const submitter of this.#submitters.values()) submitter.close();
   }
 }

@@ -5,8 +5,8 @@
  */
 import type { DeviceId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
-import type { GroupView } from '../../replica/raft-group/view.ts';
-import type { Decisions, Wish } from './booking-sheet.ts';
+import type { RaftGroupView } from '../../replica/raft-group/view.ts';
+import type { Decisions, BookingRequest } from './booking-sheet.ts';
 
 /** In one transaction. The next pass notes the rest. */
 const notesMax = 200;
@@ -21,48 +21,50 @@ export class SeenConfirmations {
   /** This device's requests that have no note, and may yet be confirmed. */
   readonly #unnoted = new Set<string>();
   /** Anybody's requests with a note, until this epoch has confirmed them too. */
-  readonly #noted = new Map<string, Wish>();
+  readonly #noted = new Map<string, BookingRequest>();
 
   constructor(deviceId: DeviceId) {
     this.#deviceId = deviceId;
   }
 
   /** Call it with each request that has changed, and with all of them in a new epoch. */
-  read(wishes: readonly Wish[]): void {
-    for (const wish of wishes) {
-      this.#unnoted.delete(wish.name);
-      this.#noted.delete(wish.name);
-      if (wish.isWithdrawn || wish.isPutAway) continue;
-      if (wish.seenPlace !== undefined) this.#noted.set(wish.name, wish);
-      else if (wish.deviceId === this.#deviceId) this.#unnoted.add(wish.name);
+  read(requests: readonly BookingRequest[]): void {
+    for (const request of requests) {
+      this.#unnoted.delete(request.name);
+      this.#noted.delete(request.name);
+      if (request.isWithdrawn || request.isPutAway) continue;
+      if (request.seenPlace !== undefined) this.#noted.set(request.name, request);
+      else if (request.deviceId === this.#deviceId) this.#unnoted.add(request.name);
     }
   }
 
   /** Takes the confirmations that are to be noted. */
-  takeDue(stateOf: Decisions['wish']): Confirmation[] {
+  takeDue(stateOf: Decisions['decisionOf']): Confirmation[] {
     const due: Confirmation[] = [];
-    for (const wish of this.#unnoted) {
-      const state = stateOf(wish);
+    for (const requestId of this.#unnoted) {
+      const state = stateOf(requestId);
       if (state === undefined || state.type === 'reserved') continue;
-      this.#unnoted.delete(wish);
-      if (state.type === 'confirmed') due.push({ wish, place: state.place });
+      this.#unnoted.delete(requestId);
+      if (state.type === 'confirmed') due.push({ wish: requestId, place: state.place });
       if (due.length === notesMax) break;
     }
     return due;
   }
 
   /** The noted places that the group has given to somebody else. */
-  conflicts(group: Decisions): GroupView['conflicts'] {
+  conflicts(group: Decisions): RaftGroupView['conflicts'] {
     const found = [];
-    for (const { name: wish, resource, seenPlace: place = 0 } of this.#noted.values()) {
-      const type = group.wish(wish)?.type;
-      if (type === 'taken') found.push({ wish, resource, place, owner: group.owners(resource).get(place) });
-      if (type !== undefined && type !== 'reserved') this.#noted.delete(wish);
+    for (const { name: requestId, resource, seenPlace: place = 0 } of this.#noted.values()) {
+      const type = group.decisionOf(requestId)?.type;
+      if (type === 'taken')
+        found.push({ wish: requestId, resource, place, owner: group.owners(resource).get(place) });
+      if (type !== undefined && type !== 'reserved') this.#noted.delete(requestId);
     }
     return found;
   }
 }
 
 export function noteSeen(document: Document, confirmations: readonly Confirmation[]): void {
-  for (const { wish, place } of confirmations) document.map('wishes').map(wish).set('seen', place);
+  for (const { wish: requestId, place } of confirmations)
+    document.map('wishes').map(requestId).set('seen', place);
 }

@@ -1,17 +1,17 @@
 /** Submits the open requests of one sheet. It owns the timers and the calls to the group; request-planner.ts chooses. */
 import { isGuestId, type DocumentId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
-import type { GroupClient, WishState } from '../../replica/raft-group/client.ts';
+import type { RaftGroupClient, WishState } from '../../replica/raft-group/client.ts';
 import { releaseKeyOf } from '../../replica/raft-group/person-keys.ts';
 import { answerIn, readAnswer, writeAnswer } from './answers.ts';
 import {
-  confirmWish,
+  confirmRequest,
   deviceOf,
   earlier,
-  readBookables,
-  withdrawWish,
-  type Bookable,
-  type Wish,
+  readShownSlots,
+  markWithdrawn,
+  type SheetSlot,
+  type BookingRequest,
 } from './booking-sheet.ts';
 import { DateClaims } from './date-claims.ts';
 import { isOnline, type Asker, type SheetValues, type Timers } from './submitter-ports.ts';
@@ -19,7 +19,7 @@ import { bookWithinPlaces } from './fewer-places.ts';
 import { hasOfflineSignUp } from './held-tickets.ts';
 import { SeenConfirmations } from './seen-confirmations.ts';
 import { jointBookings, nextStep } from './together.ts';
-import { WishIndex } from './request-index.ts';
+import { RequestIndex } from './request-index.ts';
 import { planSubmissions, type OpenRequest, type Supply } from './request-planner.ts';
 
 /** After a submission that was refused or got no answer. */
@@ -31,9 +31,9 @@ const returnWithinMs = 10_000;
 
 type Edit = (document: Document) => void;
 
-export class SheetDesk {
+export class SheetSubmitter {
   readonly values: SheetValues;
-  readonly index: WishIndex;
+  readonly index: RequestIndex;
   readonly claims: DateClaims;
   readonly seen: SeenConfirmations;
   readonly close: () => void;
@@ -41,11 +41,11 @@ export class SheetDesk {
   readonly #asker: Asker;
   readonly #timers: Timers;
   readonly #wake: (afterMs: number) => void;
-  #bookables = new Map<string, Bookable>();
+  #slots = new Map<string, SheetSlot>();
   /** Every request that may need work. One leaves when it needs none, and returns when it or a slot changes. */
-  readonly #open = new Map<string, Wish>();
+  readonly #open = new Map<string, BookingRequest>();
   /** The joint bookings that have not ended. */
-  #joint: readonly (readonly Wish[])[] = [];
+  #joint: readonly (readonly BookingRequest[])[] = [];
   readonly #attempts = new Map<string, 'in-flight' | 'backing-off'>();
   readonly #deadlinesMs = new Map<string, number>();
 
@@ -56,7 +56,7 @@ export class SheetDesk {
     this.#asker = asker;
     this.#timers = timers;
     this.#wake = afterMs => timers.after(afterMs, look);
-    this.index = new WishIndex(values.document, documentId);
+    this.index = new RequestIndex(values.document, documentId);
     this.claims = new DateClaims(values.document, documentId, this.#wake);
     this.seen = new SeenConfirmations(asker.deviceId);
     const unsubscribe = values.subscribe(look);
@@ -68,37 +68,39 @@ export class SheetDesk {
 
   /** Reads the changes of the sheet. Returns whether its slots may have changed. */
   update(): boolean {
-    const { type, wishes } = this.index.update();
+    const { type, requests } = this.index.update();
     if (type === 'reset') {
-      const bookables = readBookables(this.values.document, this.#documentId);
-      this.#bookables = new Map(bookables.map(one => [one.resource, one]));
-      this.#joint = jointBookings(wishes.toSorted(earlier));
+      const slots = readShownSlots(this.values.document, this.#documentId);
+      this.#slots = new Map(slots.map(one => [one.resource, one]));
+      this.#joint = jointBookings(requests.toSorted(earlier));
       this.#open.clear();
       this.claims.readDates();
     }
-    for (const wish of wishes) this.#open.set(wish.name, wish);
-    this.claims.readRequests(wishes);
-    this.seen.read(wishes);
+    for (const request of requests) this.#open.set(request.name, request);
+    this.claims.readRequests(requests);
+    this.seen.read(requests);
     return type === 'reset';
   }
 
   /** Nothing is submitted without a leader: requests would queue in the order of their arrival. */
-  submit(client: GroupClient, hasLeader: boolean): void {
+  submit(client: RaftGroupClient, hasLeader: boolean): void {
     const { postponed, edits } = this.#advanceJointBookings(client);
     const open = [...this.#open.values()].sort(earlier);
     if (hasLeader) {
       const inherited = open.filter(
-        wish => this.#inheritedPlace(client, wish) !== undefined && this.#isBookable(client, wish),
+        request => this.#inheritedPlace(client, request) !== undefined && this.#canBeBooked(client, request),
       );
       const resources = new Set(inherited.map(({ resource }) => resource));
       this.claims.settle(client, this.#timers.nowMs(), this.#asker.wallMs?.() ?? 0, resources, open);
     }
     const requests: OpenRequest[] = [];
-    for (const wish of open)
-      if (this.#needsWork(client, wish)) {
-        const request = postponed.has(wish.name) ? undefined : this.#requestOf(client, wish);
+    for (const bookingRequest of open)
+      if (this.#needsWork(client, bookingRequest)) {
+        const request = postponed.has(bookingRequest.name)
+          ? undefined
+          : this.#requestOf(client, bookingRequest);
         if (request !== undefined) requests.push(request);
-      } else if (hasLeader) this.#open.delete(wish.name);
+      } else if (hasLeader) this.#open.delete(bookingRequest.name);
     if (hasLeader) {
       for (const request of planSubmissions(requests, resource => this.#supplyOf(client, resource)))
         this.#send(client, request);
@@ -108,44 +110,47 @@ export class SheetDesk {
   }
 
   /** Whether only a change of the sheet or of the group can get this open request any further. */
-  isBlocked(client: GroupClient, stored: Wish): boolean {
+  isBlocked(client: RaftGroupClient, stored: BookingRequest): boolean {
     if (!this.#needsWork(client, stored)) return true;
-    if (client.wish(stored.name) !== undefined) return false;
-    const wish = this.claims.route(stored) ?? stored;
-    if (!this.#isBookable(client, wish)) return true;
-    if (wish.place !== 0 || !wish.waitsForTickets) return false;
+    if (client.decisionOf(stored.name) !== undefined) return false;
+    const request = this.claims.route(stored) ?? stored;
+    if (!this.#canBeBooked(client, request)) return true;
+    if (request.place !== 0 || !request.waitsForTickets) return false;
     // BOOK4.
-    const { free, held, isReturning } = this.#supplyOf(client, wish.resource);
+    const { free, held, isReturning } = this.#supplyOf(client, request.resource);
     return free === 0 && held > 0 && !isReturning;
   }
 
-  #needsWork(client: GroupClient, wish: Wish): boolean {
+  #needsWork(client: RaftGroupClient, request: BookingRequest): boolean {
     // Only its author asks for a hold.
-    const isHold = wish.isHeld && !wish.isWanted && !wish.isWithdrawn;
-    if (isHold && wish.deviceId !== this.#asker.deviceId) return false;
-    return needsDecision(wish, client.wish(wish.name)) || unrecordedRelease(client, wish) !== undefined;
+    const isHold = request.isHeld && !request.isWanted && !request.isWithdrawn;
+    if (isHold && request.deviceId !== this.#asker.deviceId) return false;
+    return (
+      needsDecision(request, client.decisionOf(request.name)) ||
+      unrecordedRelease(client, request) !== undefined
+    );
   }
 
   /** Undefined if it cannot be submitted as the sheet is now. */
-  #requestOf(client: GroupClient, stored: Wish): OpenRequest | undefined {
-    const state = client.wish(stored.name);
+  #requestOf(client: RaftGroupClient, stored: BookingRequest): OpenRequest | undefined {
+    const state = client.decisionOf(stored.name);
     const place = this.#inheritedPlace(client, stored);
     const isInherited = place !== undefined;
-    const wish = state === undefined && !isInherited ? this.claims.route(stored) : stored;
-    if (wish === undefined) return undefined;
-    if (state === undefined && (wish.isWithdrawn || !this.#isBookable(client, wish))) return undefined;
+    const request = state === undefined && !isInherited ? this.claims.route(stored) : stored;
+    if (request === undefined) return undefined;
+    if (state === undefined && (request.isWithdrawn || !this.#canBeBooked(client, request))) return undefined;
     const progress =
-      this.#attempts.get(wish.name) ??
-      (!isInherited && this.#isLeftToAuthor(wish) ? 'left-to-author' : 'ready');
-    return { wish: isInherited ? { ...wish, place } : wish, state, isInherited, progress };
+      this.#attempts.get(request.name) ??
+      (!isInherited && this.#isLeftToAuthor(request) ? 'left-to-author' : 'ready');
+    return { wish: isInherited ? { ...request, place } : request, state, isInherited, progress };
   }
-  #inheritedPlace(client: GroupClient, { name, isWithdrawn }: Wish): number | undefined {
-    return isWithdrawn || client.wish(name) !== undefined ? undefined : this.#asker.placeBefore?.(name);
+  #inheritedPlace(client: RaftGroupClient, { name, isWithdrawn }: BookingRequest): number | undefined {
+    return isWithdrawn || client.decisionOf(name) !== undefined ? undefined : this.#asker.placeBefore?.(name);
   }
-  #isBookable(client: GroupClient, { place, resource }: Wish): boolean {
-    return place <= (this.#bookables.get(resource)?.places ?? -1) && client.hasRoom(resource);
+  #canBeBooked(client: RaftGroupClient, { place, resource }: BookingRequest): boolean {
+    return place <= (this.#slots.get(resource)?.places ?? -1) && client.hasRoom(resource);
   }
-  #isLeftToAuthor({ name, deviceId, isWanted, isWithdrawn }: Wish): boolean {
+  #isLeftToAuthor({ name, deviceId, isWanted, isWithdrawn }: BookingRequest): boolean {
     if (deviceId === this.#asker.deviceId || isGuestId(deviceId)) return false;
     return this.#isWithin([name, isWanted, isWithdrawn].join(), leftToAuthorMs);
   }
@@ -159,12 +164,13 @@ export class SheetDesk {
     return true;
   }
 
-  #supplyOf(client: GroupClient, resource: string): Supply {
-    const { places = 0, kind } = this.#bookables.get(resource) ?? {};
+  #supplyOf(client: RaftGroupClient, resource: string): Supply {
+    const { places = 0, kind } = this.#slots.get(resource) ?? {};
     const owners = client.owners(resource);
     const free = Math.max(0, places - owners.size);
     const devices = client.devices();
-    const held = kind === 'tickets' ? [...owners.values()].filter(name => !this.index.wishes.has(name)) : [];
+    const held =
+      kind === 'tickets' ? [...owners.values()].filter(name => !this.index.requests.has(name)) : [];
     // Devices return their tickets when fewer places are free than there are devices (AGREE21).
     const due = free < devices && hasOfflineSignUp(this.values.document) ? held : [];
     const returning = due.filter(
@@ -175,45 +181,46 @@ export class SheetDesk {
   }
 
   /** Returns the parts that must not be submitted now, and the edits of the sheet (together.ts). */
-  #advanceJointBookings(client: GroupClient): { postponed: Set<string>; edits: Edit[] } {
+  #advanceJointBookings(client: RaftGroupClient): { postponed: Set<string>; edits: Edit[] } {
     const postponed = new Set<string>();
     const edits: Edit[] = [];
     this.#joint = this.#joint.filter(parts => {
       const step = nextStep(
         parts,
-        name => client.wish(name),
-        wish => this.#isBookable(client, wish),
+        name => client.decisionOf(name),
+        request => this.#canBeBooked(client, request),
       );
       if (step.type === 'hold')
         for (const { name } of parts) if (name !== step.next.name) postponed.add(name);
       if (!('parts' in step)) return step.type !== 'ended';
       const isOwn = parts.every(({ deviceId }) => deviceId === this.#asker.deviceId);
       // Only its author commits to it. Anybody frees the places of one that has failed.
-      const mayEdit = isOwn || (step.type === 'withdraw' && !this.#isLeftToAuthor(step.parts[0] as Wish));
+      const mayEdit =
+        isOwn || (step.type === 'withdraw' && !this.#isLeftToAuthor(step.parts[0] as BookingRequest));
       for (const { name } of step.parts) {
         postponed.add(name);
         if (mayEdit)
-          edits.push(document => (step.type === 'want' ? confirmWish : withdrawWish)(document, name));
+          edits.push(document => (step.type === 'want' ? confirmRequest : markWithdrawn)(document, name));
       }
       return true;
     });
     return { postponed, edits };
   }
 
-  #send(client: GroupClient, { wish, state }: OpenRequest): void {
-    const { name, resource, place } = wish;
+  #send(client: RaftGroupClient, { wish: request, state }: OpenRequest): void {
+    const { name, resource, place } = request;
     const answered = ({ ok }: { readonly ok: boolean }): void =>
-      ok ? this.#finish(client, wish) : this.#backOff(name);
+      ok ? this.#finish(client, request) : this.#backOff(name);
     this.#attempts.set(name, 'in-flight');
     // This goes first, so that no booking is cancelled without a record of who released it.
-    const release = unrecordedRelease(client, wish);
+    const release = unrecordedRelease(client, request);
     if (release !== undefined) client.put(releaseKeyOf(name), release, answered);
-    if (wish.isWithdrawn) client.cancel(name, answered);
+    if (request.isWithdrawn) client.cancel(name, answered);
     else if (state !== undefined) client.confirm(name, answered);
     else {
-      const places = Math.max(place, this.#bookables.get(resource)?.places ?? 0);
-      const ttlMs = wish.isHeld && !wish.isWanted ? this.#asker.holdMs : undefined;
-      const supply = place === 0 && wish.waitsForTickets ? this.#supplyOf(client, resource) : undefined;
+      const places = Math.max(place, this.#slots.get(resource)?.places ?? 0);
+      const ttlMs = request.isHeld && !request.isWanted ? this.#asker.holdMs : undefined;
+      const supply = place === 0 && request.waitsForTickets ? this.#supplyOf(client, resource) : undefined;
       const ifFull =
         supply !== undefined && supply.held > 0 && supply.free < supply.devices ? 'wait' : 'refuse';
       bookWithinPlaces(client, ifFull, name, { resource, places, place, ttlMs }, answer =>
@@ -229,11 +236,11 @@ export class SheetDesk {
     });
   }
   /** An absent author gets the answer through the sheet, since older versions do not read the decider's record. */
-  #finish(client: GroupClient, { name, deviceId }: Wish): void {
+  #finish(client: RaftGroupClient, { name, deviceId }: BookingRequest): void {
     this.#attempts.delete(name);
     if (isOnline(this.#asker, deviceId)) return;
     const view = this.#asker.group.view();
-    const answer = answerIn(client.wish(name));
+    const answer = answerIn(client.decisionOf(name));
     if (view === undefined || answer === undefined) return;
     if (readAnswer(this.values.document, name, view)?.type === answer.type) return;
     this.values.transact(document => writeAnswer(document, name, answer, view));
@@ -241,13 +248,16 @@ export class SheetDesk {
 }
 
 /** The signed statement of who released it for its author, if the group lacks that. */
-function unrecordedRelease(client: GroupClient, { name, release }: Wish): Uint8Array | undefined {
-  if (release === undefined || client.wish(name) === undefined) return undefined;
+function unrecordedRelease(
+  client: RaftGroupClient,
+  { name, release }: BookingRequest,
+): Uint8Array | undefined {
+  if (release === undefined || client.decisionOf(name) === undefined) return undefined;
   return client.peek(releaseKeyOf(name)) === undefined ? release : undefined;
 }
 
 export function needsDecision(
-  { isWithdrawn, isHeld, isWanted }: Wish,
+  { isWithdrawn, isHeld, isWanted }: BookingRequest,
   state: WishState | undefined,
 ): boolean {
   // Even a withdrawn request may have been submitted, and must then be cancelled.

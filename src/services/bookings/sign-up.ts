@@ -19,13 +19,13 @@ export const sharesReplies = (document: Document): boolean =>
   questionOf(document) !== '' && lineOf(document.root.get(sharedQuestionKey)) === questionOf(document);
 
 /** A guest's reply is part of their stored answer instead, so that it is erased with them. */
-export function memberReplyOf(document: Document, wish: string): SheetReply {
-  const entry = document.map('wishes').map(wish);
+export function memberReplyOf(document: Document, requestId: string): SheetReply {
+  const entry = document.map('wishes').map(requestId);
   return { text: lineOf(entry.get('reply')), isShared: entry.get('replyShared') === true };
 }
-export function setMemberReply(document: Document, wish: string, { text, isShared }: SheetReply): void {
+export function setMemberReply(document: Document, requestId: string, { text, isShared }: SheetReply): void {
   if (lineOf(text) === '') return;
-  const entry = document.map('wishes').map(wish);
+  const entry = document.map('wishes').map(requestId);
   entry.set('reply', lineOf(text));
   if (isShared) entry.set('replyShared', true);
 }
@@ -34,16 +34,16 @@ export interface SignUpClosing {
   /** By the closer's clock. */
   readonly wallMs: number;
   /** Whether the closer had this request. */
-  readonly hadSeen: (wish: string) => boolean;
+  readonly hadSeen: (requestId: string) => boolean;
 }
 
 export const closingKey = 'signUpClosed';
-const tagOf = (wish: string): string => wish.slice(-6);
+const tagOf = (requestId: string): string => requestId.slice(-6);
 
 /** The value of `closingKey` that closes sign-up. Null reopens it. */
 export function closingValue(document: Document, wallMs: number): Value {
-  const wishes = document.map('wishes');
-  const standing = wishes.keys().filter(name => wishes.map(name).get('withdrawn') !== true);
+  const requests = document.map('wishes');
+  const standing = requests.keys().filter(name => requests.map(name).get('withdrawn') !== true);
   return [wallMs, standing.map(tagOf).join()];
 }
 
@@ -52,6 +52,6 @@ export function closingOf({ root }: Document): SignUpClosing | undefined {
   const value = root.get(closingKey);
   const [wallMs, seen] = Array.isArray(value) ? (value as readonly Value[]) : [];
   return typeof wallMs === 'number' && typeof seen === 'string'
-    ? { wallMs, hadSeen: wish => seen.includes(tagOf(wish)) }
+    ? { wallMs, hadSeen: requestId => seen.includes(tagOf(requestId)) }
     : undefined;
 }

@@ -2,7 +2,7 @@
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { WishState } from '../../replica/raft-group/client.ts';
-import type { GroupView } from '../../replica/raft-group/view.ts';
+import type { RaftGroupView } from '../../replica/raft-group/view.ts';
 
 export interface SheetValues {
   readonly document: Document;
@@ -28,19 +28,19 @@ export interface Timers {
 /** The device that submits. */
 export interface Asker {
   readonly deviceId: DeviceId;
-  readonly group: { view(): GroupView | undefined };
+  readonly group: { view(): RaftGroupView | undefined };
   readonly holdMs: number;
   /** Whether another device is online, and so hears from the group directly. */
   isHere(device: DeviceId): boolean;
   /** The place that an earlier epoch confirmed for a request, by the decider's record. */
-  placeBefore?(wish: string): number | undefined;
+  placeBefore?(requestId: string): number | undefined;
   /**
    * A request's outcome by the decider's record, if that is ahead of this device's member. Without a record, as in the
    * Lab, no lock can cut a decision off, and BOOK7 does not apply.
    */
-  readonly recorded?: (wish: string) => WishState | undefined;
+  readonly recorded?: (requestId: string) => WishState | undefined;
   /** The conflicts that the decider's record shows. */
-  conflicts?(): GroupView['conflicts'];
+  conflicts?(): RaftGroupView['conflicts'];
   /** The devices that a lock has removed, once all that they wrote before it has arrived. */
   removed?(): readonly DeviceId[];
   /** Milliseconds since 1970. This device promotes nobody from the waiting list of a slot that is over. */

@@ -8,18 +8,18 @@ import type { Document } from '../../crdt/document/document.ts';
 import { documentOf, syncAll } from '../../crdt/document/shared.testing.ts';
 import { EventHeap } from '../../base/event-heap.ts';
 import {
-  addBookable,
-  addWish,
+  addSlotNode,
+  addRequest,
   confirmedOf,
-  joinWishes,
-  readBookables,
-  readWishes,
+  joinRequests,
+  readShownSlots,
+  readRequests,
   sheetTree,
-  withdrawWish,
-  type Bookable,
+  markWithdrawn,
+  type SheetSlot,
 } from './booking-sheet.ts';
 import { nextStep } from './together.ts';
-import { WishDesk } from './request-submitter.ts';
+import { RequestSubmitter } from './request-submitter.ts';
 
 const sheetId = 'e'.repeat(32) as DocumentId;
 const holdMs = 10_000;
@@ -28,11 +28,11 @@ class Club {
   readonly random: SeededRandom;
   readonly bookings = new Bookings();
   readonly group = {
-    wish: (name: string) => this.bookings.wish(name),
+    decisionOf: (name: string) => this.bookings.wish(name),
     owners: (resource: string) => this.bookings.owners(resource),
   };
   readonly members: readonly Member[];
-  readonly slots: readonly Bookable[];
+  readonly slots: readonly SheetSlot[];
   nowMs = 0;
   /** Runs after each decision. */
   decided = (): void => undefined;
@@ -43,10 +43,10 @@ class Club {
     const documents = ['a1', 'b2', 'c3'].map(id => documentOf(id));
     const [first] = documents as [Document];
     first.transact(() => {
-      for (const title of ['Boat', 'Cabin', 'Sauna']) addBookable(first, { title, kind: 'slot', places: 1 });
+      for (const title of ['Boat', 'Cabin', 'Sauna']) addSlotNode(first, { title, kind: 'slot', places: 1 });
     });
     syncAll(...documents);
-    this.slots = readBookables(first, sheetId);
+    this.slots = readShownSlots(first, sheetId);
     for (const { resource } of this.slots) this.bookings.offer(resource, 1);
     this.members = documents.map((document, at) => new Member(this, document, at));
   }
@@ -61,16 +61,16 @@ class Club {
       }
       this.nowMs = untilMs;
       this.bookings.expire(this.nowMs);
-      const online = this.members.filter(({ desk }) => desk !== undefined);
+      const online = this.members.filter(({ submitter }) => submitter !== undefined);
       syncAll(...online.map(({ document }) => document));
       for (const member of online) member.changed();
     }
   }
   /** Who is shown as having each slot. */
   shown({ document }: Member): readonly (string | undefined)[] {
-    const wishes = new Map(readWishes(document, sheetId).map(wish => [wish.name, wish]));
+    const requests = new Map(readRequests(document, sheetId).map(request => [request.name, request]));
     return this.slots.map(
-      slot => wishes.get(confirmedOf(this.group, slot, name => wishes.get(name)).get(1) ?? '')?.who,
+      slot => requests.get(confirmedOf(this.group, slot, name => requests.get(name)).get(1) ?? '')?.who,
     );
   }
   get occupied(): number {
@@ -79,13 +79,13 @@ class Club {
 }
 
 class Member {
-  desk: WishDesk | undefined;
+  submitter: RequestSubmitter | undefined;
   changed = (): void => undefined;
   readonly document: Document;
   readonly name: string;
   readonly #club: Club;
   readonly #deviceId: DeviceId;
-  #wishes = 0;
+  #requests = 0;
 
   constructor(club: Club, document: Document, index: number) {
     this.#club = club;
@@ -102,23 +102,23 @@ class Member {
     const names: string[] = [];
     this.edit(document => {
       for (const at of slots) {
-        const wish = {
+        const request = {
           deviceId: this.#deviceId,
           who: this.name,
           colour: 1,
           place: 1,
           isHeld: slots.length > 1,
         };
-        const random = new Uint8Array(8).fill(++this.#wishes);
-        names.push(addWish(document, { ...wish, bookable: this.#club.slots[at]!, random }));
+        const random = new Uint8Array(8).fill(++this.#requests);
+        names.push(addRequest(document, { ...request, slot: this.#club.slots[at]!, random }));
       }
-      if (slots.length > 1) joinWishes(document, names);
+      if (slots.length > 1) joinRequests(document, names);
     });
     return names;
   }
   close(): void {
-    this.desk?.close();
-    this.desk = undefined;
+    this.submitter?.close();
+    this.submitter = undefined;
   }
   /** A new tab, which knows only the sheet. What a closed one had sent is lost half of the time. */
   open(): void {
@@ -126,16 +126,16 @@ class Member {
     const { bookings, random } = club;
     const submit = (decide: () => Result, done: (answer: unknown) => void): void =>
       club.after(random.below(400), () => {
-        if (this.desk !== desk && random.below(2) === 0) return;
+        if (this.submitter !== submitter && random.below(2) === 0) return;
         const value = decide();
         club.decided();
-        if (this.desk !== desk) return;
+        if (this.submitter !== submitter) return;
         done({ ok: true, value });
-        desk.look();
+        submitter.look();
       });
     type Done = (answer: unknown) => void;
     const client = {
-      wish: (name: string) => bookings.wish(name),
+      decisionOf: (name: string) => bookings.wish(name),
       hasRoom: () => true,
       setAlike: () => undefined,
       unsettled: () => [],
@@ -156,17 +156,17 @@ class Member {
       },
     };
     const view = { state: 'member', epoch: 1, leader: { isReachable: true } };
-    const desk: WishDesk = new WishDesk(
+    const submitter: RequestSubmitter = new RequestSubmitter(
       {
         list: () => [{ documentId: sheetId, isShown: true }],
         subscribe: () => () => undefined,
         valuesOf: () => values,
       },
       { deviceId: this.#deviceId, group: { view: () => view as never }, holdMs, isHere: () => true },
-      () => (this.desk === desk ? (client as never) : undefined),
+      () => (this.submitter === submitter ? (client as never) : undefined),
       { nowMs: () => club.nowMs, after: club.after },
     );
-    this.desk = desk;
+    this.submitter = submitter;
   }
 }
 
@@ -233,7 +233,7 @@ test('cancelling one part, as an older version does, cancels all', () => {
   const [boat = ''] = ana.book(0, 1);
   club.run(3000);
   expect(club.shown(ana)).toEqual(['Ana', 'Ana', undefined]);
-  ana.edit(document => withdrawWish(document, boat));
+  ana.edit(document => markWithdrawn(document, boat));
   club.run(2000);
   expect(club.occupied).toBe(0);
 });
@@ -245,7 +245,7 @@ test('if a slot is deleted before it is held, nothing is held', () => {
   ana.edit(document => document.tree(sheetTree).delete(club.slots[1]!.id));
   club.decided = () => expect.unreachable();
   club.run(2000);
-  expect(readWishes(ana.document, sheetId).map(({ isWithdrawn }) => isWithdrawn)).toEqual([true, false]);
+  expect(readRequests(ana.document, sheetId).map(({ isWithdrawn }) => isWithdrawn)).toEqual([true, false]);
 });
 
 test('a wish cannot join the booking of another device', () => {
@@ -265,7 +265,7 @@ test('a device that is behind does not cancel a confirmed booking of which a slo
   ana.book(0, 1);
   club.run(3000);
   const step = nextStep(
-    readWishes(ana.document, sheetId),
+    readRequests(ana.document, sheetId),
     () => undefined,
     ({ resource }) => resource === club.slots[0]!.resource,
   );

@@ -10,47 +10,47 @@
  *    that are confirmed already.
  */
 import type { WishState } from '../../replica/raft-group/client.ts';
-import type { Wish } from './booking-sheet.ts';
+import type { BookingRequest } from './booking-sheet.ts';
 
 /** Each part costs a round trip, and all must be held before the first hold runs out. */
 export const partsMax = 20;
 
-type StateOf = (wish: string) => WishState | undefined;
+type StateOf = (requestId: string) => WishState | undefined;
 
 /** The joint bookings among `wishes`, each with its parts in the order in which they are held. */
-export function jointBookings(wishes: readonly Wish[]): (readonly Wish[])[] {
-  const byFirst = new Map<string, Wish[]>();
-  for (const wish of wishes) {
-    const [first] = wish.parts;
-    if (first !== undefined) byFirst.set(first, [...(byFirst.get(first) ?? []), wish]);
+export function jointBookings(requests: readonly BookingRequest[]): (readonly BookingRequest[])[] {
+  const byFirst = new Map<string, BookingRequest[]>();
+  for (const request of requests) {
+    const [first] = request.parts;
+    if (first !== undefined) byFirst.set(first, [...(byFirst.get(first) ?? []), request]);
   }
-  const byPlace = (a: Wish, b: Wish): number =>
+  const byPlace = (a: BookingRequest, b: BookingRequest): number =>
     a.resource === b.resource ? a.place - b.place : a.resource < b.resource ? -1 : 1;
   return [...byFirst.values()].map(parts => parts.sort(byPlace));
 }
 
 export type JointStep =
   /** `next` may be held now; the parts after it wait. */
-  | { readonly type: 'hold'; readonly next: Wish }
+  | { readonly type: 'hold'; readonly next: BookingRequest }
   /** Mark these parts in the sheet. */
-  | { readonly type: 'want' | 'withdraw'; readonly parts: readonly Wish[] }
+  | { readonly type: 'want' | 'withdraw'; readonly parts: readonly BookingRequest[] }
   | { readonly type: 'confirming' | 'ended' };
 
 /** `isBookable`: the place still exists, and the group has room for it. */
 export function nextStep(
-  parts: readonly Wish[],
+  parts: readonly BookingRequest[],
   stateOf: StateOf,
-  isBookable: (wish: Wish) => boolean,
+  canBeBooked: (request: BookingRequest) => boolean,
 ): JointStep {
-  const typeOf = ({ name }: Wish) => stateOf(name)?.type;
-  const hasFailed = (part: Wish): boolean => {
+  const typeOf = ({ name }: BookingRequest) => stateOf(name)?.type;
+  const hasFailed = (part: BookingRequest): boolean => {
     const type = typeOf(part);
     // A wanted part has been held, so a device that knows nothing of it is only behind.
     return type === undefined
-      ? !part.isWanted && !isBookable(part)
+      ? !part.isWanted && !canBeBooked(part)
       : type !== 'reserved' && type !== 'confirmed';
   };
-  const isGivenUp = ({ isWithdrawn, isPutAway, isWanted }: Wish): boolean =>
+  const isGivenUp = ({ isWithdrawn, isPutAway, isWanted }: BookingRequest): boolean =>
     isWithdrawn || (isPutAway && !isWanted);
   if (parts.some(part => hasFailed(part) || isGivenUp(part))) {
     // The part that failed stays on the sheet, to tell its author why.

@@ -9,14 +9,14 @@ import { Bookings } from '../../consensus/machine/bookings.ts';
 import { restoreNode, trashNode } from '../../workspace/model/edits.ts';
 import type { Dated } from '../../base/time-span.ts';
 import {
-  addBookable,
-  addWish,
+  addSlotNode,
+  addRequest,
   confirmedOf,
-  readBookables,
+  readShownSlots,
   readBookings,
-  readWishes,
+  readRequests,
   sheetTree,
-  withdrawWish,
+  markWithdrawn,
 } from './booking-sheet.ts';
 import { fitOf, resourcesIn, slotEdits } from './dated-slots.ts';
 import { isWaiting, joinWaitingList, leaveWaitingList, moveUp, readWaiters } from './waiting-list.ts';
@@ -31,9 +31,16 @@ const hours = (count: number): Dated[] =>
     label: '',
   }));
 
+/** The group's machine, as the rules of a sheet see it. */
+class TestBookings extends Bookings {
+  decisionOf(requestId: string) {
+    return this.wish(requestId);
+  }
+}
+
 function club(places = 1) {
   const { ana, bo, meet } = twoDevices();
-  const group = new Bookings();
+  const group = new TestBookings();
   let count = 0;
   const values = (session: SpaceSession) => session.valuesOf(sheetId);
   const sheet = (session: SpaceSession) => readBookings(values(session).document, sheetId);
@@ -58,25 +65,25 @@ function club(places = 1) {
     run,
     offer: () =>
       run(ana, document =>
-        addBookable(document, { title: 'Boat', kind: places > 1 ? 'tickets' : 'slot', places }),
+        addSlotNode(document, { title: 'Boat', kind: places > 1 ? 'tickets' : 'slot', places }),
       ),
     book: (session: SpaceSession, who: string, at = 0) =>
       run(session, document =>
-        addWish(document, {
+        addRequest(document, {
           ...person(session, who),
-          bookable: sheet(session).bookables[at]!,
+          slot: sheet(session).slots[at]!,
           place: places > 1 ? 0 : 1,
           random: new Uint8Array(8).fill(count),
         }),
       ),
     /** `wish`: the name of a guest's single attempt. */
-    wait: (session: SpaceSession, who: string, wish?: string) =>
+    wait: (session: SpaceSession, who: string, requestId?: string) =>
       run(session, document =>
         joinWaitingList(
           document,
-          sheet(session).bookables[0]!,
+          sheet(session).slots[0]!,
           person(session, who),
-          wish ?? new Uint8Array(7).fill(count),
+          requestId ?? new Uint8Array(7).fill(count),
         ),
       ),
     promote: (session: SpaceSession, wallMs = 0) => {
@@ -86,17 +93,17 @@ function club(places = 1) {
     /** What every version does: it submits `wishes` for the top-level bookables. */
     submit: (session: SpaceSession) => {
       const { document } = values(session);
-      for (const { resource, places: all } of readBookables(document, sheetId))
-        for (const wish of readWishes(document, sheetId).filter(one => one.resource === resource)) {
+      for (const { resource, places: all } of readShownSlots(document, sheetId))
+        for (const request of readRequests(document, sheetId).filter(one => one.resource === resource)) {
           group.offer(resource, all);
-          if (wish.isWithdrawn) group.cancel(wish.name);
-          else group.want(wish.name, resource, wish.place);
+          if (request.isWithdrawn) group.cancel(request.name);
+          else group.want(request.name, resource, request.place);
         }
     },
     owners: (at = 0) => {
-      const { bookables, wishes } = sheet(ana);
-      const wishOf = (name: string) => wishes.find(one => one.name === name);
-      return [...confirmedOf(group, bookables[at]!, wishOf).values()].map(name => wishOf(name)?.who);
+      const { slots, requests } = sheet(ana);
+      const requestOf = (name: string) => requests.find(one => one.name === name);
+      return [...confirmedOf(group, slots[at]!, requestOf).values()].map(name => requestOf(name)?.who);
     },
     waiting: () =>
       readWaiters(values(ana).document, sheetId)
@@ -112,14 +119,14 @@ test('an entry is no wish, and two devices that promote it make one booking', ()
   wait(ana, 'Cleo');
   submit(ana);
   promote(ana);
-  expect([sheet(ana).wishes.length, waiting()]).toEqual([2, ['Cleo']]);
-  for (const ticket of tickets) run(ana, document => withdrawWish(document, ticket));
+  expect([sheet(ana).requests.length, waiting()]).toEqual([2, ['Cleo']]);
+  for (const ticket of tickets) run(ana, document => markWithdrawn(document, ticket));
   meet();
   submit(ana);
   for (const session of [ana, bo]) promote(session);
   for (const session of [ana, bo]) submit(session);
   meet();
-  expect([owners(), waiting(), sheet(bo).wishes.length]).toEqual([['Cleo'], [], 3]);
+  expect([owners(), waiting(), sheet(bo).requests.length]).toEqual([['Cleo'], [], 3]);
 });
 
 test('who loses the freed place to a quicker booking stays first in line', () => {
@@ -129,12 +136,12 @@ test('who loses the freed place to a quicker booking stays first in line', () =>
   wait(ana, 'Dev');
   promote(ana);
   const quick = book(ana, 'Quick');
-  group.offer(sheet(ana).bookables[0]!.resource, 1);
-  group.want(quick, sheet(ana).bookables[0]!.resource, 1);
+  group.offer(sheet(ana).slots[0]!.resource, 1);
+  group.want(quick, sheet(ana).slots[0]!.resource, 1);
   submit(ana);
   promote(ana);
   expect([owners(), waiting()]).toEqual([['Quick'], ['Cleo', 'Dev']]);
-  run(ana, document => withdrawWish(document, quick));
+  run(ana, document => markWithdrawn(document, quick));
   for (const step of [submit, promote, submit]) step(ana);
   expect([owners(), waiting()]).toEqual([['Cleo'], ['Dev']]);
 });
@@ -142,15 +149,15 @@ test('who loses the freed place to a quicker booking stays first in line', () =>
 test('[BOOK8] a single attempt has the name it was given, and is not spent on a place that an earlier request gets', () => {
   const { ana, offer, book, wait, promote, submit, owners, waiting, run, group } = club();
   offer();
-  const wish = `${ana.deviceId}.0123456789abcd00`;
+  const requestId = `${ana.deviceId}.0123456789abcd00`;
   const earlier = book(ana, 'Early');
-  wait(ana, 'Guest', wish);
+  wait(ana, 'Guest', requestId);
   wait(ana, 'Cleo');
   for (const step of [promote, submit, promote, submit]) step(ana);
   expect([owners(), waiting()]).toEqual([['Early'], ['Guest', 'Cleo']]);
-  run(ana, document => withdrawWish(document, earlier));
+  run(ana, document => markWithdrawn(document, earlier));
   for (const step of [submit, promote, submit]) step(ana);
-  expect([group.wish(wish)?.type, waiting()]).toEqual(['confirmed', ['Cleo']]);
+  expect([group.wish(requestId)?.type, waiting()]).toEqual(['confirmed', ['Cleo']]);
 });
 
 test('leaving the list while another device promotes the entry passes the place on', () => {
@@ -185,13 +192,13 @@ test(
         meet();
         for (const [at, [what, isAna]] of steps.entries()) {
           const session = isAna ? ana : bo;
-          const owner = sheet(session).wishes.find(({ name }) => group.wish(name)?.type === 'confirmed');
+          const owner = sheet(session).requests.find(({ name }) => group.wish(name)?.type === 'confirmed');
           if (what === 'wait') wait(session, String(at));
           else if (what !== 'cancel') ({ promote, submit, meet })[what](session);
-          else if (owner) run(session, document => withdrawWish(document, owner.name));
+          else if (owner) run(session, document => markWithdrawn(document, owner.name));
         }
         for (const settle of [meet, submit, promote, submit, promote, submit]) settle(ana);
-        const granted = sheet(ana).wishes.filter(({ name }) =>
+        const granted = sheet(ana).requests.filter(({ name }) =>
           /confirmed|cancelled/.test(group.wish(name)?.type ?? ''),
         );
         expect(new Set(granted.map(({ who }) => who)).size).toBe(granted.length);
@@ -219,21 +226,21 @@ test(
     const { ana, values, sheet, submit, group, run } = club();
     const count = resourcesMax + 76;
     for (const edit of slotEdits(hours(count), 1, true)) values(ana).transact(edit);
-    for (const [at, bookable] of sheet(ana).bookables.entries())
+    for (const [at, slot] of sheet(ana).slots.entries())
       run(ana, document =>
-        addWish(document, {
+        addRequest(document, {
           deviceId: ana.deviceId,
           who: 'Ana',
           colour: 1,
-          bookable,
+          slot,
           place: 1,
           random: Uint8Array.of(at >> 8, at, 0, 0, 0, 0, 0, 0),
         }),
       );
     submit(ana);
-    expect(
-      sheet(ana).bookables.filter(one => confirmedOf(group, one, () => undefined).size === 1),
-    ).toHaveLength(count);
+    expect(sheet(ana).slots.filter(one => confirmedOf(group, one, () => undefined).size === 1)).toHaveLength(
+      count,
+    );
     expect(resourcesIn(values(ana).document)).toBe(3);
   },
 );
@@ -241,19 +248,19 @@ test(
 test('a pooled slot and the seat that an older version shows for it are one place, also after a restore', () => {
   const { ana, values, sheet, submit, book, owners, run } = club();
   for (const edit of slotEdits(hours(3), 1, true)) values(ana).transact(edit);
-  const { id } = sheet(ana).bookables[1]!;
+  const { id } = sheet(ana).slots[1]!;
   run(ana, document =>
     trashNode(document.tree(sheetTree), id, { deviceId: ana.deviceId, name: 'Ana', colour: 1 }),
   );
   run(ana, document => restoreNode(document.tree(sheetTree), id, false));
-  const seen = readBookables(values(ana).document, sheetId);
+  const seen = readShownSlots(values(ana).document, sheetId);
   expect(seen).toMatchObject([{ kind: 'seats', places: 3 }]);
   run(ana, document =>
-    addWish(document, {
+    addRequest(document, {
       deviceId: ana.deviceId,
       who: 'Old',
       colour: 1,
-      bookable: seen[0]!,
+      slot: seen[0]!,
       place: 2,
       random: new Uint8Array(8),
     }),
@@ -269,6 +276,6 @@ test('the same dates added on two devices while apart are there once', () => {
   for (const session of [ana, bo])
     for (const edit of slotEdits(hours(3), 1, false)) values(session).transact(edit);
   meet();
-  expect(sheet(ana).bookables).toHaveLength(3);
-  expect(sheet(bo).bookables).toEqual(sheet(ana).bookables);
+  expect(sheet(ana).slots).toHaveLength(3);
+  expect(sheet(bo).slots).toEqual(sheet(ana).slots);
 });

@@ -13,17 +13,17 @@ import { toHex } from '../../base/bytes.ts';
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import {
-  addWish,
+  addRequest,
   deviceOf,
   ownersOf,
   profileOf,
-  putAwayWish,
+  dismissRequest,
   readSlots,
   resourceOf,
   turnOf,
   wallMsOf,
-  withdrawWish,
-  type Bookable,
+  markWithdrawn,
+  type SheetSlot,
   type Decisions,
 } from './booking-sheet.ts';
 
@@ -45,7 +45,7 @@ const attemptName = (name: string, attempt: number): string =>
 
 /** Released versions skip such an entry, since its name does not end in `00`. */
 const singleSuffix = '.single';
-export const singleEntryOf = (wish: string): string => wish + singleSuffix;
+export const singleEntryOf = (requestId: string): string => requestId + singleSuffix;
 /** Undefined for an entry with several attempts. */
 export const singleAttemptOf = (entry: string): string | undefined =>
   entry.endsWith(singleSuffix) ? entry.slice(0, -singleSuffix.length) : undefined;
@@ -61,7 +61,7 @@ const entries = (document: Document) => document.map('waiting');
 /** `random`: 7 bytes, or the name of the wish that is its single attempt. Returns the entry's name. */
 export function joinWaitingList(
   document: Document,
-  { key }: Bookable,
+  { key }: SheetSlot,
   { deviceId, who, colour, wallMs }: Pick<Waiter, 'deviceId' | 'who' | 'colour' | 'wallMs'>,
   random: Uint8Array | string,
 ): string {
@@ -100,7 +100,7 @@ export function readWaiters(document: Document, documentId: DocumentId): readonl
 
 /** The first attempt that was not taken. Undefined: all were. */
 function attemptOf(waiter: Waiter, group: Decisions): string | undefined {
-  for (const attempt of attemptsOf(waiter)) if (group.wish(attempt)?.type !== 'taken') return attempt;
+  for (const attempt of attemptsOf(waiter)) if (group.decisionOf(attempt)?.type !== 'taken') return attempt;
   return undefined;
 }
 
@@ -108,12 +108,12 @@ function attemptOf(waiter: Waiter, group: Decisions): string | undefined {
 export function isWaiting(document: Document, waiter: Waiter, group: Decisions): boolean {
   const attempt = attemptOf(waiter, group);
   if (waiter.hasLeft || attempt === undefined) return false;
-  return group.wish(attempt) === undefined && !document.map('wishes').has(attempt);
+  return group.decisionOf(attempt) === undefined && !document.map('wishes').has(attempt);
 }
 
 /** Whether this wish came from a waiting list. */
-export const isPromoted = (document: Document, wish: string): boolean =>
-  entries(document).has(attemptName(wish, 0)) || entries(document).has(singleEntryOf(wish));
+export const isPromoted = (document: Document, requestId: string): boolean =>
+  entries(document).has(attemptName(requestId, 0)) || entries(document).has(singleEntryOf(requestId));
 
 /** The transactions that move the lists of a sheet up. None once they have been applied. */
 export function moveUp(
@@ -124,41 +124,42 @@ export function moveUp(
 ): ((document: Document) => void)[] {
   const waiters = readWaiters(document, documentId);
   const steps: ((document: Document) => void)[] = [];
-  const wishes = document.map('wishes');
+  const requests = document.map('wishes');
   const lacks = (name: string, flag: string): boolean =>
-    wishes.has(name) && wishes.map(name).get(flag) !== true;
+    requests.has(name) && requests.map(name).get(flag) !== true;
   for (const waiter of waiters) {
     const current = attemptOf(waiter, group);
     // It left while another tab promoted it.
     if (waiter.hasLeft && current !== undefined && lacks(current, 'withdrawn'))
-      steps.push(edited => withdrawWish(edited, current));
+      steps.push(edited => markWithdrawn(edited, current));
     for (const lost of attemptsOf(waiter)) {
       if (lost === current) break;
-      if (lacks(lost, 'away')) steps.push(edited => putAwayWish(edited, lost));
+      if (lacks(lost, 'away')) steps.push(edited => dismissRequest(edited, lost));
     }
   }
   const waiting = waiters.filter(waiter => isWaiting(document, waiter, group));
   if (waiting.length === 0) return steps;
   const sheet = readSlots(document, documentId);
   const awaited = new Set(waiting.map(({ resource }) => resource));
-  for (const bookable of sheet.bookables) {
-    const { resource, places, kind, when } = bookable;
+  for (const slot of sheet.slots) {
+    const { resource, places, kind, when } = slot;
     if (!awaited.has(resource) || (when?.endMs ?? Infinity) < wallMs) continue;
-    const undecided = sheet.wishes.filter(
-      wish => wish.resource === resource && !wish.isWithdrawn && group.wish(wish.name) === undefined,
+    const undecided = sheet.requests.filter(
+      request =>
+        request.resource === resource && !request.isWithdrawn && group.decisionOf(request.name) === undefined,
     );
-    const free = places - ownersOf(group, bookable).size;
+    const free = places - ownersOf(group, slot).size;
     for (const [promoted, waiter] of waiting.filter(one => one.resource === resource).entries()) {
       // These are submitted first, so the attempt would be lost to them (BOOK8).
       const ahead = undecided.filter(
-        wish =>
-          isPromoted(document, wish.name) ||
-          (!wish.isHeld && wish.place <= places && turnOf(wish) <= waiter.wallMs),
+        request =>
+          isPromoted(document, request.name) ||
+          (!request.isHeld && request.place <= places && turnOf(request) <= waiter.wallMs),
       );
       if (promoted + ahead.length >= free) break;
       const random = attemptOf(waiter, group) ?? waiter.name;
       steps.push(
-        edited => void addWish(edited, { ...waiter, bookable, random, place: kind === 'slot' ? 1 : 0 }),
+        edited => void addRequest(edited, { ...waiter, slot, random, place: kind === 'slot' ? 1 : 0 }),
       );
     }
   }

@@ -6,7 +6,7 @@ import { concatBytes, toHex, utf8 } from '../../base/bytes.ts';
 import { guestIdPrefix, type DeviceId } from '../../base/ids.ts';
 import { isWeakKey } from '../../base/weak-keys.ts';
 import { parseAnswer, type GuestAnswer } from './answer.ts';
-import { derive, keyBytes, seal, signatureBytes, unseal, type LinkKeys, type Tools } from './keys.ts';
+import { derive, keyBytes, encrypt, signatureBytes, decrypt, type LinkKeys, type Tools } from './keys.ts';
 import { guestLimits } from './limits.ts';
 
 export interface SignedAnswer {
@@ -20,7 +20,7 @@ export interface SignedAnswer {
 export const guestIdOf = (signingKey: Uint8Array): DeviceId =>
   (guestIdPrefix + toHex(derive('id', signingKey))).slice(0, 32) as DeviceId;
 
-export const sealingSecretOf = (seed: Uint8Array, { publisher }: LinkKeys): Uint8Array =>
+export const encryptionSecretOf = (seed: Uint8Array, { publisher }: LinkKeys): Uint8Array =>
   derive('sealing', seed, publisher);
 
 /** Two keys, the seal's version, salt and tag, and the signature. */
@@ -29,7 +29,7 @@ const envelopeBytes = 3 * keyBytes + 1 + 16 + signatureBytes;
 export const fitsInbox = (answer: GuestAnswer): boolean =>
   utf8(JSON.stringify(answer)).length + envelopeBytes <= guestLimits.answerBytes;
 
-export async function sealAnswer(
+export async function encryptAnswer(
   tools: Tools,
   link: LinkKeys,
   seed: Uint8Array,
@@ -43,8 +43,11 @@ export async function sealAnswer(
     curves.sign(seed, derive('answer', link.publisher, json)),
     json,
   );
-  const secret = sealingSecretOf(seed, link);
-  return concatBytes(curves.sealingKeyOf(secret), await seal(tools, curves.agree(secret, inboxKey), signed));
+  const secret = encryptionSecretOf(seed, link);
+  return concatBytes(
+    curves.encryptionKeyOf(secret),
+    await encrypt(tools, curves.agree(secret, inboxKey), signed),
+  );
 }
 
 /** `agree`: returns the shared key, given the guest's public one. Undefined for anything that is no answer. */
@@ -55,7 +58,7 @@ export async function openAnswer(
   agree: (sealingKey: Uint8Array) => Uint8Array,
 ): Promise<SignedAnswer | undefined> {
   try {
-    const signed = await unseal(tools, agree(bytes.slice(0, keyBytes)), bytes.subarray(keyBytes));
+    const signed = await decrypt(tools, agree(bytes.slice(0, keyBytes)), bytes.subarray(keyBytes));
     const key = signed.slice(0, keyBytes);
     const signature = signed.slice(keyBytes, keyBytes + signatureBytes);
     const json = signed.subarray(keyBytes + signatureBytes);

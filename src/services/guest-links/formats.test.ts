@@ -5,8 +5,8 @@ import { nobleCrypto } from '../../base/crypto.ts';
 import { nobleCurves as curves } from '../../sync/access/noble-curves.ts';
 import { parseAnswer, type GuestAnswer } from './answer.ts';
 import { decodeFragment, encodeFragment } from './keys.ts';
-import { openAnswer, sealAnswer } from './encrypted-answer.ts';
-import { endingOf, openView, sealView, type View } from './view.ts';
+import { openAnswer, encryptAnswer } from './encrypted-answer.ts';
+import { endingOf, openView, encryptView, type View } from './view.ts';
 
 const keyOf = (byte: number) => new Uint8Array(32).fill(byte);
 const tools = { curves, cipher: aesGcm, randomBytes: () => keyOf(9) };
@@ -24,7 +24,7 @@ test('a link that is cut short or has grown is no link', () => {
 test('[GUEST3] only the publishing key makes a view or an ending', async () => {
   const view = { title: 'Party' } as View;
   const open = async (key: Uint8Array) => [
-    await openView(tools, link, await sealView(tools, link, key, view)),
+    await openView(tools, link, await encryptView(tools, link, key, view)),
     await openView(tools, link, endingOf(tools, key)),
   ];
   expect(await open(keyOf(2))).toEqual([view, 'ended']);
@@ -32,9 +32,9 @@ test('[GUEST3] only the publishing key makes a view or an ending', async () => {
 });
 
 test('[GUEST2] [GUEST4] an answer opens only whole, with the inbox’s key, and for its own link', async () => {
-  const bytes = await sealAnswer(tools, link, keyOf(4), curves.sealingKeyOf(keyOf(5)), answer);
-  const open = (sealed = bytes, secret = keyOf(5), keys = link) =>
-    openAnswer(tools, keys, sealed, key => curves.agree(secret, key));
+  const bytes = await encryptAnswer(tools, link, keyOf(4), curves.encryptionKeyOf(keyOf(5)), answer);
+  const open = (encrypted = bytes, secret = keyOf(5), keys = link) =>
+    openAnswer(tools, keys, encrypted, key => curves.agree(secret, key));
   expect((await open())?.answer).toEqual(answer);
   // Version 1 is released: these must not change.
   expect([(await open())?.id, toHex(nobleCrypto.sha256(bytes))]).toMatchInlineSnapshot(`

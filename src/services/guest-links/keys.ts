@@ -47,17 +47,17 @@ export function decodeFragment(fragment: string): LinkKeys | undefined {
 }
 
 /** The version, a salt that makes the key unique, and the ciphertext. */
-export async function seal(tools: Tools, key: Uint8Array, plain: Uint8Array): Promise<Uint8Array> {
+export async function encrypt(tools: Tools, key: Uint8Array, plain: Uint8Array): Promise<Uint8Array> {
   const head = concatBytes(Uint8Array.of(formatVersion), tools.randomBytes(keyBytes));
   return concatBytes(head, await tools.cipher('encrypt', derive('seal', key, head), plain));
 }
 
 /** Rejects unless it opens. */
-export async function unseal(tools: Tools, key: Uint8Array, sealed: Uint8Array): Promise<Uint8Array> {
-  if (sealed[0] !== formatVersion) throw new Error('another version');
+export async function decrypt(tools: Tools, key: Uint8Array, encrypted: Uint8Array): Promise<Uint8Array> {
+  if (encrypted[0] !== formatVersion) throw new Error('another version');
   return tools.cipher(
     'decrypt',
-    derive('seal', key, sealed.subarray(0, 1 + keyBytes)),
-    sealed.subarray(1 + keyBytes),
+    derive('seal', key, encrypted.subarray(0, 1 + keyBytes)),
+    encrypted.subarray(1 + keyBytes),
   );
 }

@@ -87,15 +87,15 @@ export function addGuestLink(
 }
 
 /** The locks in force that have ended invitations. */
-const endingLocks = (gate: Gate | undefined): string[] =>
-  gate?.access.locks.flatMap(({ keptLink, batch }) => (keptLink ? [] : batch.id)) ?? [];
-export const lockMarkOf = (gate: Gate | undefined): string => endingLocks(gate).join();
+const endingRotations = (gate: Gate | undefined): string[] =>
+  gate?.access.accessLists.flatMap(({ keptLink, batch }) => (keptLink ? [] : batch.id)) ?? [];
+export const rotationMarkOf = (gate: Gate | undefined): string => endingRotations(gate).join();
 
 /** GUEST11. It follows from the locks, so a lock by an older version ends links too. */
 export const isLive = (link: GuestLink, catalogue: Document, gate: Gate | undefined): boolean =>
   link.secret !== undefined &&
   link.endedMs === undefined &&
-  endingLocks(gate).every(id => link.lockMark.includes(id)) &&
+  endingRotations(gate).every(id => link.lockMark.includes(id)) &&
   catalogue.map('documents').map(link.documentId).get('removed') !== true;
 
 /** Leaves only what is needed to send the ending. */

@@ -4,7 +4,7 @@
  */
 import { toHex, utf8 } from '../../base/bytes.ts';
 import { isRequest, requestKeyOf, type GuestRequest } from './answer.ts';
-import { derive, seal, unseal, type LinkKeys, type Tools } from './keys.ts';
+import { derive, encrypt, decrypt, type LinkKeys, type Tools } from './keys.ts';
 import { fetchParts, HostFailure, idOf, signPut, store, type Host } from './parts.ts';
 import { receiptKeyOf } from './view.ts';
 
@@ -74,7 +74,11 @@ export class RequestQueue {
     const added = wanted.filter(one => !own.some(([, { entry }]) => isSame(entry, one)));
     // A part can only be replaced, so a cancellation leaves an empty one.
     for (const entry of added.length === 0 && replaces.length > 0 ? [undefined] : added) {
-      const bytes = await seal(this.#tools, this.#link.secret, utf8(JSON.stringify(entry ?? {}).padEnd(100)));
+      const bytes = await encrypt(
+        this.#tools,
+        this.#link.secret,
+        utf8(JSON.stringify(entry ?? {}).padEnd(100)),
+      );
       const put = signPut(curves, ownerSecret, this.#token, bytes, { isLock: false, replaces });
       try {
         await store(this.#host, put);
@@ -113,7 +117,7 @@ export class RequestQueue {
   async #open(bytes: Uint8Array): Promise<QueueEntry | undefined> {
     try {
       const entry = JSON.parse(
-        new TextDecoder().decode(await unseal(this.#tools, this.#link.secret, bytes)),
+        new TextDecoder().decode(await decrypt(this.#tools, this.#link.secret, bytes)),
       ) as QueueEntry;
       return typeof entry.guest === 'string' && isRequest(entry) ? entry : undefined;
     } catch {

@@ -31,9 +31,9 @@ const keyOf = (revision: number, hash: string): string => `${String(revision).pa
 const removal = 'removed';
 
 function carriedReplyIn(value: Value): [string, SheetReply][] {
-  const [wish, text, isShared] = Array.isArray(value) ? (value as readonly Value[]) : [];
-  return typeof wish === 'string' && typeof text === 'string'
-    ? [[wish, { text, isShared: isShared === true }]]
+  const [request, text, isShared] = Array.isArray(value) ? (value as readonly Value[]) : [];
+  return typeof request === 'string' && typeof text === 'string'
+    ? [[request, { text, isShared: isShared === true }]]
     : [];
 }
 
@@ -126,7 +126,7 @@ export function storeAnswer(
       receivedMs,
       askedMs,
       kept,
-      carriedReplies.map(([wish, { text, isShared }]) => [wish, text, isShared]),
+      carriedReplies.map(([requestId, { text, isShared }]) => [requestId, text, isShared]),
       enteredBy ?? null,
     ]);
 }
@@ -147,7 +147,7 @@ export function deleteSuperseded(document: Document, id: DeviceId): void {
 export function copyName(
   document: Document,
   guest: Guest,
-  wishes: readonly string[],
+  requestIds: readonly string[],
   entries: readonly string[] = [],
 ): void {
   const { who, colour } = profileOf(guest);
@@ -155,7 +155,7 @@ export function copyName(
   const names = document.map('names');
   if (isOutdated(names.get(guest.id))) names.set(guest.id, [who, colour]);
   const copies = [
-    ...wishes.map(name => document.map('wishes').map(name)),
+    ...requestIds.map(name => document.map('wishes').map(name)),
     ...entries.map(name => document.map('waiting').map(name)),
   ];
   for (const copy of copies) if (isOutdated(copy.get('who'))) copy.set('who', [who, colour]);

@@ -1,11 +1,19 @@
 /** Everything that a guest link shows (GUEST1), and its sealed form (GUEST3). */
 import { deflateSync, inflateSync } from 'fflate';
 import { concatBytes, utf8 } from '../../base/bytes.ts';
-import { mailboxLockBytesMax } from '../../base/limits.ts';
+import { mailboxAccessBytesMax } from '../../base/limits.ts';
 import type { Part } from '../mailbox/messages.ts';
 import type { TimeSpan } from '../../base/time-span.ts';
 import type { GuestRequest } from './answer.ts';
-import { derive, formatVersion, seal, signatureBytes, unseal, type LinkKeys, type Tools } from './keys.ts';
+import {
+  derive,
+  formatVersion,
+  encrypt,
+  signatureBytes,
+  decrypt,
+  type LinkKeys,
+  type Tools,
+} from './keys.ts';
 
 export interface Item {
   readonly id: string;
@@ -163,19 +171,19 @@ export const marksOf = (parts: readonly Part[]): string[] =>
   parts.slice(-300).map(({ id }) => id.slice(0, 5));
 
 /** The rest of a part is for the signature and the seal. */
-const packedBytesMax = mailboxLockBytesMax - 256;
+const packedBytesMax = mailboxAccessBytesMax - 256;
 const pack = (view: View): Uint8Array => deflateSync(utf8(JSON.stringify(view)));
 export const fits = (view: View): boolean => pack(view).length <= packedBytesMax;
 
 const signed = ({ curves }: Tools, publishingKey: Uint8Array, body: Uint8Array): Uint8Array =>
   concatBytes(curves.sign(publishingKey, derive('view', body)), body);
 
-export const sealView = async (
+export const encryptView = async (
   tools: Tools,
   { secret }: LinkKeys,
   publishingKey: Uint8Array,
   view: View,
-): Promise<Uint8Array> => signed(tools, publishingKey, await seal(tools, secret, pack(view)));
+): Promise<Uint8Array> => signed(tools, publishingKey, await encrypt(tools, secret, pack(view)));
 
 /** An ending is a view without a body. */
 export const endingOf = (tools: Tools, publishingKey: Uint8Array): Uint8Array =>
@@ -192,7 +200,7 @@ export async function openView(
       return 'damaged';
     if (body.length === 0) return 'ended';
     if (body[0] !== formatVersion) return 'newer';
-    return JSON.parse(new TextDecoder().decode(inflateSync(await unseal(tools, secret, body)))) as View;
+    return JSON.parse(new TextDecoder().decode(inflateSync(await decrypt(tools, secret, body)))) as View;
   } catch {
     return 'damaged';
   }

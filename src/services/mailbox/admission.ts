@@ -1,5 +1,5 @@
 /** What a host does with a request, as a function of a mailbox's list of parts (MAIL2 to MAIL5 in SPEC.md). */
-import { mailboxLockBytesMax, mailboxPageBytesMax, mailboxPartsMax } from '../../base/limits.ts';
+import { mailboxAccessBytesMax, mailboxPageBytesMax, mailboxPartsMax } from '../../base/limits.ts';
 import type { Fetch, Part, Put, Refusal } from './messages.ts';
 
 /** A file takes a block of the disk, however short it is. */
@@ -12,7 +12,7 @@ const blockBytes = 4096;
 export function* chargesOf<P extends Part>(parts: readonly P[]): Iterable<readonly [P, number]> {
   const owners = new Set<string>();
   for (const part of parts) {
-    const reserved = owners.has(part.owner) ? 0 : mailboxLockBytesMax;
+    const reserved = owners.has(part.owner) ? 0 : mailboxAccessBytesMax;
     owners.add(part.owner);
     yield [part, reserved + (part.isLock ? 0 : Math.max(blockBytes, part.size))];
   }

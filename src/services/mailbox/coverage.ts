@@ -49,7 +49,7 @@ export const countIn = (runs: readonly Run[]): number =>
 export const isLogged = (log: Pick<BatchLog, 'has'>, { last, replicaId, to }: Run): boolean =>
   log.has(last, { replicaId, sequence: to - 1 });
 
-interface Stretch {
+interface Range {
   readonly from: number;
   to: number;
 }
@@ -60,7 +60,7 @@ export class Coverage {
   readonly count: number = 0;
   readonly #log: BatchLog;
   /** By clock name: sequence numbers, ascending and with gaps between them. */
-  readonly #stretches = new Map<ReplicaId, Stretch[]>();
+  readonly #ranges = new Map<ReplicaId, Range[]>();
 
   /** The log must have the runs. */
   constructor(log: BatchLog, runs: readonly Run[]) {
@@ -68,16 +68,16 @@ export class Coverage {
     for (const { name, from, to } of runs
       .flatMap(run => this.#byBranch(run))
       .sort((a, b) => a.from - b.from)) {
-      const stretches = this.#stretches.get(name) ?? [];
-      this.#stretches.set(name, stretches);
-      const last = stretches.at(-1);
+      const ranges = this.#ranges.get(name) ?? [];
+      this.#ranges.set(name, ranges);
+      const last = ranges.at(-1);
       this.count += Math.max(0, to - Math.max(from, last?.to ?? 0));
       if (last !== undefined && from <= last.to) last.to = Math.max(last.to, to);
-      else stretches.push({ from, to });
+      else ranges.push({ from, to });
     }
   }
 
-  #byBranch({ replicaId, from, to, last }: Run): (Stretch & { readonly name: ReplicaId })[] {
+  #byBranch({ replicaId, from, to, last }: Run): (Range & { readonly name: ReplicaId })[] {
     const log = this.#log;
     const tip = log.nameOf({ replicaId, sequence: to - 1, id: last });
     return [tip, ...log.forebearsOf(tip)]
@@ -86,7 +86,7 @@ export class Coverage {
         from: Math.max(from, log.branchNamed(name)?.base ?? 0),
         to: Math.min(to, log.clock.get(name) ?? 0),
       }))
-      .filter(stretch => stretch.from < stretch.to);
+      .filter(range => range.from < range.to);
   }
 
   /** Whether it has all batches that `clock` counts, of a log that has not forked. */
@@ -94,34 +94,35 @@ export class Coverage {
     return [...clock].every(([name, to]) => to === 0 || this.#has(name, { from: 0, to }));
   }
   has(run: Run): boolean {
-    return this.#byBranch(run).every(stretch => this.#has(stretch.name, stretch));
+    return this.#byBranch(run).every(range => this.#has(range.name, range));
   }
-  #has(name: ReplicaId, { from, to }: Stretch): boolean {
-    return this.#stretches.get(name)?.some(stretch => stretch.from <= from && to <= stretch.to) === true;
+  #has(name: ReplicaId, { from, to }: Range): boolean {
+    return this.#ranges.get(name)?.some(range => range.from <= from && to <= range.to) === true;
   }
 
   /** The places of its batches, ascending. */
-  places(): Uint32Array {
-    return this.#placesOf([...this.#stretches]);
+  logIndexes(): Uint32Array {
+    return this.#logIndexesOf([...this.#ranges]);
   }
 
   /** The same for the batches that `clock` counts, and that it lacks. */
   gaps(clock: ReadonlyVectorClock): Uint32Array {
-    return this.#placesOf(
+    return this.#logIndexesOf(
       [...clock].map(([name, count]) => {
-        const held = this.#stretches.get(name) ?? [];
+        const held = this.#ranges.get(name) ?? [];
         const starts = [this.#log.branchNamed(name)?.base ?? 0, ...held.map(({ to }) => to)];
         return [name, starts.map((from, at) => ({ from, to: Math.min(count, held[at]?.from ?? count) }))];
       }),
     );
   }
 
-  #placesOf(byName: readonly (readonly [ReplicaId, readonly Stretch[]])[]): Uint32Array {
-    const places: number[] = [];
-    for (const [name, stretches] of byName)
-      for (const { from, to } of stretches)
-        for (let sequence = from; sequence < to; sequence++) places.push(this.#log.placeIn(name, sequence));
-    return Uint32Array.from(places).sort();
+  #logIndexesOf(byName: readonly (readonly [ReplicaId, readonly Range[]])[]): Uint32Array {
+    const logIndexes: number[] = [];
+    for (const [name, ranges] of byName)
+      for (const { from, to } of ranges)
+        for (let sequence = from; sequence < to; sequence++)
+          logIndexes.push(this.#log.logIndexIn(name, sequence));
+    return Uint32Array.from(logIndexes).sort();
   }
 }
 

@@ -25,8 +25,8 @@ export class EarlyStart {
     this.#inventory = inventory;
   }
 
-  get isPromised(): boolean {
-    return this.#ports.history?.()?.promised !== undefined;
+  get isUnverified(): boolean {
+    return this.#ports.history?.()?.unverified !== undefined;
   }
 
   /** The locks and listings must have been read. Does nothing for a member. */
@@ -40,7 +40,7 @@ export class EarlyStart {
         );
       yield* this.#give(offers.findLast(pieces => pieces?.length) ?? []);
     }
-    if (this.isPromised && this.#ports.isServedByPeer?.() !== true) yield* this.#giveHistory();
+    if (this.isUnverified && this.#ports.isServedByPeer?.() !== true) yield* this.#giveHistory();
   }
 
   *#giveHistory(): Steps<void> {
@@ -62,7 +62,7 @@ export class EarlyStart {
       ofKind('packs'),
       ofKind('singles'),
     ])
-      for (let at = 0; at < group.length && this.isPromised; at += partsAtOnce) {
+      for (let at = 0; at < group.length && this.isUnverified; at += partsAtOnce) {
         yield* this.#give(group.slice(at, at + partsAtOnce));
         yield* wait(this.#ports.verifyStored?.());
       }

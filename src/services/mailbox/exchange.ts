@@ -40,7 +40,7 @@ export class Exchange {
   readonly #log: Log;
   readonly #keys: MailboxKeys;
   /** From the lock parts that this fetch has read so far. */
-  readonly #lockRecords: Uint8Array[] = [];
+  readonly #accessRecords: Uint8Array[] = [];
   readonly #inventory: Inventory;
   readonly #uploader: Uploader;
   readonly archive: Archive;
@@ -97,9 +97,9 @@ export class Exchange {
 
   *fetch(isVisit: boolean): Steps<MailboxFailure | undefined> {
     const failure = yield* this.#fetchPages(isVisit);
-    if (this.#lockRecords.length === 0) return failure;
+    if (this.#accessRecords.length === 0) return failure;
     // Some lock parts did not come. Those that did still count.
-    yield* this.#hearLocks();
+    yield* this.#receiveAccessRecords();
     return (yield* wait(this.#ports.isKeyCurrent())) ? failure : 'locked';
   }
 
@@ -107,8 +107,9 @@ export class Exchange {
    * All lock parts are heard together: a stolen founder's lock alone would be
    * followed at once, although the owner's offer is in the next part (LOCK38).
    */
-  *#hearLocks(): Steps<void> {
-    if (this.#lockRecords.length > 0) yield* wait(this.#ports.hearLocks(this.#lockRecords.splice(0)));
+  *#receiveAccessRecords(): Steps<void> {
+    if (this.#accessRecords.length > 0)
+      yield* wait(this.#ports.receiveAccessRecords(this.#accessRecords.splice(0)));
   }
 
   *#fetchPages(isVisit: boolean): Steps<MailboxFailure | undefined> {
@@ -133,15 +134,15 @@ export class Exchange {
         else damaged.add(part.id);
       }
       const locks = this.parts.filter(({ isLock }) => isLock);
-      if (!locks.some(isUnread)) yield* this.#hearLocks();
+      if (!locks.some(isUnread)) yield* this.#receiveAccessRecords();
       if (locks.length > 0 && !(yield* wait(this.#ports.isKeyCurrent()))) return 'locked';
       const leading = this.parts.filter(part => (part.isLock || mayBeListing(part)) && isUnread(part));
       if (leading.some(mayBeListing)) this.#ports.expectPacks?.();
       if (leading.length === 0) yield* this.#earlyStart.run();
-      for (let hasMore = wantsBytes || !this.parts.some(isUnread); hasMore && !this.#earlyStart.isPromised;)
+      for (let hasMore = wantsBytes || !this.parts.some(isUnread); hasMore && !this.#earlyStart.isUnverified;)
         hasMore = yield* this.#settle();
       const isEarly =
-        this.#earlyStart.isPromised ||
+        this.#earlyStart.isUnverified ||
         (leading.some(mayBeListing) && this.#ports.wantsCheckpoint?.() === true);
       if (!isEarly) inventory.believeListings();
       const unread = isEarly ? leading : this.parts.filter(isUnread);
@@ -159,7 +160,7 @@ export class Exchange {
     const { device, batches, clock } = yield* openPart(this.#ports, this.#keys, owner, bytes);
     const listing = decodeListing(batches[0] ?? new Uint8Array());
     if (isLock && batches.length === 0 && clock !== undefined) this.#overflows.set(id, { device, clock });
-    else if (isLock) this.#lockRecords.push(...batches);
+    else if (isLock) this.#accessRecords.push(...batches);
     else if (listing.ok) this.#inventory.listings.set(id, listing.value);
     else {
       const decoded = batches.map(batch => decodeBatch(this.#ports.crypto, batch));
@@ -194,7 +195,7 @@ export class Exchange {
       .flatMap(([, { batches }]) => batches)
       .filter(batch => batch.body.type !== 'operations' && !log.has(batch.id, batch));
     if (records.length > 0) yield* wait(this.#ports.take(records.map(({ bytes }) => bytes)));
-    for (const pack of packs) yield* this.#takePack(pack);
+    for (const pack of packs) yield* this.#ingestPack(pack);
     // A lock counts only after those before it, which a pack may have brought.
     const early = records.filter(batch => !log.has(batch.id, batch));
     if (early.length > 0) yield* wait(this.#ports.take(early.map(({ bytes }) => bytes)));
@@ -211,10 +212,10 @@ export class Exchange {
     if (offered.size > 0) yield* wait(this.#ports.take([...offered].map(({ bytes }) => bytes)));
     for (const [id, part] of open) {
       const places = part.batches.flatMap(
-        batch => this.#inventory.batchLog.delivered.placeOf(batch.id, batch) ?? [],
+        batch => this.#inventory.batchLog.delivered.logIndexOf(batch.id, batch) ?? [],
       );
       // A peer's checkpoint has come meanwhile.
-      if (this.#earlyStart.isPromised) return false;
+      if (this.#earlyStart.isUnverified) return false;
       const ours = new Map((yield* this.#readAll(places)).map(batch => [batch.id, batch]));
       const genuine: Batch[] = [];
       for (const batch of part.batches) if (yield* this.#isGenuine(batch, ours)) genuine.push(batch);
@@ -228,9 +229,9 @@ export class Exchange {
     return packs.length > 0 && log.delivered.length > before;
   }
 
-  *#takePack(pack: Unsettled['packs'][number]): Steps<void> {
-    const { proven = [], count = 0 } = (yield* wait(this.#ports.takePack?.(pack.bytes))) ?? {};
-    if (this.#earlyStart.isPromised) return;
+  *#ingestPack(pack: Unsettled['packs'][number]): Steps<void> {
+    const { proven = [], count = 0 } = (yield* wait(this.#ports.ingestPack?.(pack.bytes))) ?? {};
+    if (this.#earlyStart.isUnverified) return;
     const held = proven.filter(batch => this.#log.has(batch.id, batch));
     [pack.runs, pack.isSettled] = [runsOf(held), held.length === count];
   }
@@ -342,7 +343,7 @@ export class Exchange {
   /** Every batch of these parts, from the log. Undefined if the disk lacks one. */
   *#contentsOf(parts: readonly Part[], packs: boolean): Steps<Content[] | undefined> {
     const inventory = this.#inventory;
-    const places = inventory.coverage(parts).places();
+    const places = inventory.coverage(parts).logIndexes();
     const isStored = (places.at(-1) ?? -1) < inventory.batchLog.firstBeyond(this.#log.durableClock);
     const contents = this.#uploader.itemsOf(yield* this.#readAll([...places]), packs).map(contentOf);
     return isStored && countIn(runsOfAll(contents)) === places.length ? contents : undefined;

@@ -49,10 +49,12 @@ export class FileParts {
     );
   }
 
-  *add(sealed: Uint8Array): Steps<Part | MailboxFailure> {
+  *add(encrypted: Uint8Array): Steps<Part | MailboxFailure> {
     if (!(yield* wait(this.#ports.isKeyCurrent()))) return 'locked';
     const { owner } = yield* wait(this.#ports.uploadKey(this.keys.name));
-    return this.listed.get(partIdOf(this.#ports.crypto, owner, sealed)) ?? (yield* this.#put(sealed, []));
+    return (
+      this.listed.get(partIdOf(this.#ports.crypto, owner, encrypted)) ?? (yield* this.#put(encrypted, []))
+    );
   }
 
   /** Deletes this device's listed parts, except `kept`. */

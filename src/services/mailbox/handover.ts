@@ -6,7 +6,7 @@
  * Doing it at each opening costs a request and an upload for every lock ever made. So the device notes where it has
  * finished, renews each of those in time, and otherwise checks a sample: a host loses its mailboxes together.
  */
-import { mailboxLockBytesMax } from '../../base/limits.ts';
+import { mailboxAccessBytesMax } from '../../base/limits.ts';
 import { mailboxKeysOf, type MailboxKeys } from './keys.ts';
 import { failureOf, isFull, openPart, putPart } from './parts.ts';
 import { wait, type Later, type MailboxFailure, type MailboxPorts, type Steps } from './ports.ts';
@@ -59,7 +59,7 @@ export interface HandoverPorts extends MailboxPorts {
 type Target = EarlierKey & { readonly keys: MailboxKeys };
 
 /** What a lock part needs beside its batches, with room for their clocks. */
-const lockOverheadBytes = 4096;
+const accessOverheadBytes = 4096;
 /** A lock is renewed after this share of the time for which the host keeps it. */
 const renewedAtShare = 0.1;
 const dayMs = 24 * 3_600_000;
@@ -70,7 +70,7 @@ export class Handover {
   readonly #ports: HandoverPorts;
   /** By name. A mailbox without an entry is not known to have the lock. */
   readonly #known = new Map<string, EarlierMailbox>();
-  readonly #readLocks = new Set<string>();
+  readonly #readAccessParts = new Set<string>();
   /** Of the records, as of the last run. */
   #digest: string | undefined;
 
@@ -146,8 +146,8 @@ export class Handover {
     return !(ageMs >= 0 && ageMs < renewedAtShare * this.#ports.keptDays() * dayMs);
   }
 
-  *#hearLocks(keys: MailboxKeys, parts: readonly Part[]): Steps<void> {
-    const known = parts.flatMap(({ id, isLock }) => (isLock && !this.#readLocks.has(id) ? [] : id));
+  *#receiveAccessRecords(keys: MailboxKeys, parts: readonly Part[]): Steps<void> {
+    const known = parts.flatMap(({ id, isLock }) => (isLock && !this.#readAccessParts.has(id) ? [] : id));
     if (known.length === parts.length) return;
     const reply = yield* wait(
       this.#ports.request({ type: 'fetch', token: keys.token, isVisit: false, wantsBytes: true, known }),
@@ -155,10 +155,10 @@ export class Handover {
     const records: Uint8Array[] = [];
     for (const { id, owner, isLock, bytes } of reply.type === 'parts' ? reply.parts : []) {
       if (bytes === undefined || !isLock) continue;
-      this.#readLocks.add(id);
+      this.#readAccessParts.add(id);
       records.push(...(yield* openPart(this.#ports, keys, owner, bytes)).batches);
     }
-    if (records.length > 0) yield* wait(this.#ports.hearLocks(records));
+    if (records.length > 0) yield* wait(this.#ports.receiveAccessRecords(records));
   }
 
   /** `lost`: it needs a lock, although the notes say that it does not. */
@@ -175,7 +175,7 @@ export class Handover {
       ports.request({ type: 'fetch', token, isVisit: isRenewal && isExpected, wantsBytes: false, known: [] }),
     );
     if (reply.type !== 'parts') return failureOf(reply);
-    if (mayHaveRivals) yield* this.#hearLocks(keys, reply.parts);
+    if (mayHaveRivals) yield* this.#receiveAccessRecords(keys, reply.parts);
 
     const data = reply.parts.filter(({ isLock }) => !isLock);
     const isNeeded = isExpected || data.length > 0 || known?.own === 'kept';
@@ -199,7 +199,7 @@ export class Handover {
       held = [...withdrawal.keptFiles].some(id => files.listed.has(id)) ? 'kept' : 'withdrawn';
     }
     if (isPutDue) {
-      const failure = yield* this.#putLock(
+      const failure = yield* this.#putAccessRecords(
         keys,
         records,
         withdrawal === undefined ? [] : own.map(({ id }) => id),
@@ -224,16 +224,16 @@ export class Handover {
     yield* wait(this.#ports.notes.storeEarlierMailboxes([]));
   }
 
-  *#putLock(
+  *#putAccessRecords(
     keys: MailboxKeys,
     records: readonly Uint8Array[],
     replaces: readonly string[],
   ): Steps<MailboxFailure | undefined> {
-    let left = mailboxLockBytesMax - lockOverheadBytes;
+    let left = mailboxAccessBytesMax - accessOverheadBytes;
     const fitting = records.filter(({ length }) => (left -= length) >= 0).map(bytes => ({ bytes, runs: [] }));
     const put = yield* putPart(this.#ports, keys, fitting, { isLock: true, replaces, seenLocks: [] });
     if (typeof put === 'string') return put;
-    this.#readLocks.add(put.id);
+    this.#readAccessParts.add(put.id);
     return undefined;
   }
 }

@@ -14,7 +14,7 @@ const signedLabel = (listing: Uint8Array): Uint8Array =>
   concatBytes(utf8('peerloom/mailbox-label/v1'), listing);
 
 /** Undefined if the part holds too many runs for a label. */
-export function* sealLabel(
+export function* encryptLabel(
   ports: MailboxPorts,
   keys: MailboxKeys,
   id: string,
@@ -23,7 +23,7 @@ export function* sealLabel(
   const listing = encodeListing({ isTight: false, summaries: new Map([[id, summary]]) });
   const batches = [listing, yield* wait(ports.signAsDevice(signedLabel(listing)))];
   const label = yield* wait(
-    ports.seal(keys.sealing, { spaceId: ports.spaceId, since: new Map(), clock: new Map(), batches }),
+    ports.encrypt(keys.sealing, { spaceId: ports.spaceId, since: new Map(), clock: new Map(), batches }),
   );
   return label.length <= labelBytesMax ? label : undefined;
 }

@@ -6,7 +6,7 @@ import { assertNever } from '../../base/assert.ts';
 import { toHex } from '../../base/bytes.ts';
 import { decode, Writer, type Decoded, type Reader } from '../../base/codec.ts';
 import {
-  mailboxLockBytesMax,
+  mailboxAccessBytesMax,
   mailboxPageBytesMax,
   mailboxPartBytesMax,
   mailboxPartsMax,
@@ -178,7 +178,7 @@ export function decodeRequest(bytes: Uint8Array): Decoded<Request> {
       isLock,
       replaces: readIds(reader),
       seenLocks: readIds(reader),
-      bytes: reader.varBytes(isLock ? mailboxLockBytesMax : mailboxPartBytesMax),
+      bytes: reader.varBytes(isLock ? mailboxAccessBytesMax : mailboxPartBytesMax),
       signature: reader.bytes(signatureBytes),
       ...(version > 1 && { label: reader.varBytes(labelBytesMax) }),
     };

@@ -8,7 +8,7 @@ import { maskDeviceKey, vouchedMessage, voucherBytes, type MailboxKeys } from '.
 import { partIdOf, signedPut, type Part, type Put } from './messages.ts';
 import { wait, type MailboxFailure, type MailboxPorts, type Reply, type Steps } from './ports.ts';
 import type { Item } from '../../sync/packs/items.ts';
-import { sealLabel } from './label.ts';
+import { encryptLabel } from './label.ts';
 import type { Summary } from './listing.ts';
 
 export const failureOf = (reply: Reply): MailboxFailure =>
@@ -53,18 +53,18 @@ export function* putPart(
     clock: clock ?? new Map(runs.map(({ replicaId, to }) => [replicaId, to])),
     batches: items.map(({ bytes }) => bytes).filter(({ length }) => length > 0),
   };
-  let sealed = yield* wait(ports.seal(keys.sealing, backup));
+  let encrypted = yield* wait(ports.encrypt(keys.sealing, backup));
   // Padding has a length of its own, and may begin another chunk.
-  for (let padding = 0; (voucherBytes + sealed.length) % sizeUnit > 0;) {
-    padding += sizeUnit - ((voucherBytes + sealed.length) % sizeUnit);
-    sealed = yield* wait(
-      ports.seal(keys.sealing, { ...backup, batches: [...backup.batches, new Uint8Array(padding)] }),
+  for (let padding = 0; (voucherBytes + encrypted.length) % sizeUnit > 0;) {
+    padding += sizeUnit - ((voucherBytes + encrypted.length) % sizeUnit);
+    encrypted = yield* wait(
+      ports.encrypt(keys.sealing, { ...backup, batches: [...backup.batches, new Uint8Array(padding)] }),
     );
   }
   const bytes = concatBytes(
     maskDeviceKey(crypto, keys, owner, deviceKey),
     yield* wait(ports.signAsDevice(vouchedMessage(crypto, keys, owner))),
-    sealed,
+    encrypted,
   );
   return yield* putBytes(ports, keys, bytes, terms);
 }
@@ -80,7 +80,7 @@ export function* putBytes(
   const id = partIdOf(ports.crypto, owner, bytes);
   const put = { type: 'put', token: keys.token, owner, bytes, ...terms } as const;
   const signature = yield* wait(key.sign(signedPut(put, id)));
-  const label = summary && (yield* sealLabel(ports, keys, id, summary));
+  const label = summary && (yield* encryptLabel(ports, keys, id, summary));
   const reply = yield* wait(ports.request({ ...put, signature, label }));
   return reply.type === 'stored' ? { id, owner, isLock: terms.isLock, size: bytes.length } : failureOf(reply);
 }

@@ -12,7 +12,7 @@ import type { Numbered } from '../../sync/branches.ts';
 import type { Deliveries } from '../../sync/delivery-order.ts';
 import type { Answer, Refusal, Request } from './messages.ts';
 import type { Batch } from '../../sync/batch.ts';
-import type { Item, TakenPack } from '../../sync/packs/items.ts';
+import type { Item, IngestedPack } from '../../sync/packs/items.ts';
 
 export type Later<T> = T | PromiseLike<T>;
 export type Steps<T> = Generator<unknown, T, unknown>;
@@ -51,7 +51,7 @@ export interface Log {
 /** What it reads of the replica's `History`. */
 interface LongLog {
   readonly unit: number;
-  readonly promised: object | undefined;
+  readonly unverified: object | undefined;
   share(accepts: (clock: ReadonlyVectorClock) => boolean): Later<Uint8Array[]>;
   readonly isCompacted: boolean;
   readonly summary: { readonly clock: ReadonlyVectorClock };
@@ -73,14 +73,14 @@ export interface MailboxPorts {
   verify(publicKey: Uint8Array, message: Uint8Array, signature: Uint8Array): Later<boolean>;
   /** The same for a mailbox's name each time, in all tabs of the device. */
   uploadKey(name: string): Later<UploadKey>;
-  seal(key: Uint8Array, backup: Backup): Later<Uint8Array>;
+  encrypt(key: Uint8Array, backup: Backup): Later<Uint8Array>;
   /** Undefined unless the whole file opens. */
   open(key: Uint8Array, file: Uint8Array): Later<Backup | undefined>;
   request(request: Request): Later<Reply>;
   /** Hands batches to the replica, and waits until it has checked them all. */
   take(batches: readonly Uint8Array[]): Later<unknown>;
   /** The same for one pack. Undefined if the replica refuses it. */
-  takePack?(bytes: Uint8Array): Later<TakenPack | undefined>;
+  ingestPack?(bytes: Uint8Array): Later<IngestedPack | undefined>;
   /** Undefined while the log is short. */
   history?(): LongLog | undefined;
   /** The replica is a guest's, and would start from a checkpoint. */
@@ -94,7 +94,7 @@ export interface MailboxPorts {
   /** As `History.readSome`. */
   readSome(places: readonly number[]): Later<(Batch | undefined)[]>;
   /** Untrusted bytes that claim to be locks. */
-  hearLocks(locks: readonly Uint8Array[]): Later<unknown>;
+  receiveAccessRecords(locks: readonly Uint8Array[]): Later<unknown>;
   /** False once any tab of the device has a lock that replaces this key, or that leaves it out. */
   isKeyCurrent(): Later<boolean>;
 }

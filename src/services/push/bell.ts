@@ -20,7 +20,7 @@ export interface Bell {
 /** Anybody may make a bell, so there is no secret to share. */
 const serverOf = (publicKey: Uint8Array): Recipient => ({ publicKey, authSecret: new Uint8Array(16) });
 
-export async function sealBell(
+export async function encryptBell(
   sealingKey: Uint8Array,
   { endpoint, message, expiresMs, isTest }: Bell,
 ): Promise<string> {
@@ -36,10 +36,14 @@ export async function sealBell(
 export async function openBell(
   sealingKey: Uint8Array,
   privateKey: CryptoKey,
-  sealed: string,
+  encrypted: string,
 ): Promise<Bell | undefined> {
   try {
-    const json = await decrypt(serverOf(sealingKey), privateKey, fromBase64Url(sealed) ?? new Uint8Array());
+    const json = await decrypt(
+      serverOf(sealingKey),
+      privateKey,
+      fromBase64Url(encrypted) ?? new Uint8Array(),
+    );
     const [format, endpoint, text, expiresMs, kind] = JSON.parse(json) as unknown[];
     const message = format === version && typeof text === 'string' ? fromBase64Url(text) : undefined;
     return message && typeof endpoint === 'string' && typeof expiresMs === 'number'

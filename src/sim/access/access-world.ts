@@ -4,7 +4,7 @@ import { firstPageIdOf, type BatchId, type DocumentId, type SpaceId } from '../.
 import { isReplaced, type Keyring } from '../../base/keyring.ts';
 import { encodeLinkFragment } from '../../base/space-keys.ts';
 import type { LinkId } from '../../net/transport.ts';
-import type { Keep } from '../../replica/replica-driver.ts';
+import type { CommitRequest } from '../../replica/replica-driver.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import type { StoreTransaction } from '../../storage/store.ts';
 import { unbundled } from '../../sync/bundle.ts';
@@ -22,42 +22,42 @@ import { TraceHash } from '../trace-hash.ts';
 import { batchesInPacks } from '../year/unpack.ts';
 import { VirtualWorld } from '../year/world.ts';
 import { Booker } from './booker.ts';
-import { LocksChecker, locksCheckers } from './checker.ts';
-import { LocksDevice } from './device.ts';
+import { AccessChecker, accessCheckers } from './checker.ts';
+import { AccessDevice } from './device.ts';
 import { History } from './history.ts';
 import type { LossyMesh } from './lossy-mesh.ts';
-import { ana, eli, type LocksPlan } from './plan.ts';
-import { Signaling, type Seat } from './signaling.ts';
+import { ana, eli, type AccessPlan } from './plan.ts';
+import { Signaling, type Occupant } from './signaling.ts';
 import { noSituations, type Situation } from './situations.ts';
 import { TabProcess } from './tab-process.ts';
 import type { TabView } from './tab-view.ts';
 
-export type LocksNode = Node<LocksDevice, TabProcess>;
+export type AccessNode = Node<AccessDevice, TabProcess>;
 
 const checkpointEvery = 1000;
 
-export class LocksWorld {
-  readonly plan: LocksPlan;
+export class AccessWorld {
+  readonly plan: AccessPlan;
   readonly virtual: VirtualWorld;
   readonly network: Network;
   readonly signaling: Signaling;
   /** The open ones, by session. */
   readonly meshes = new Map<LinkId, LossyMesh>();
-  readonly devices: readonly LocksDevice[];
-  readonly nodes: LocksNode[] = [];
+  readonly devices: readonly AccessDevice[];
+  readonly nodes: AccessNode[] = [];
   readonly spaceId: SpaceId;
   readonly documents: readonly DocumentId[];
   readonly history = new History();
   readonly ledger = new Ledger();
-  readonly checker: LocksChecker = new LocksChecker(this);
-  readonly watch = new Watch<TabView>(locksCheckers(this));
+  readonly checker: AccessChecker = new AccessChecker(this);
+  readonly watch = new Watch<TabView>(accessCheckers(this));
   readonly counts = noCounts();
   readonly situations = noSituations();
   readonly hash = new TraceHash();
   /** The locks of every secret but the first. */
   readonly secrets = new Map<string, readonly BatchId[]>();
   /** By slot: the wishes that their honest authors were shown as confirmed, and on which device. */
-  readonly owners = new Map<string, Map<string, LocksDevice>>();
+  readonly owners = new Map<string, Map<string, AccessDevice>>();
   /** The node that makes the locks in the end. */
   leader = ana;
   /** Until the liveness phase. */
@@ -68,7 +68,7 @@ export class LocksWorld {
   /** For each commit under way: what to check if it takes effect. */
   readonly #commits = new WeakMap<StoreTransaction, () => void>();
 
-  constructor(plan: LocksPlan, trace?: (line: string) => void) {
+  constructor(plan: AccessPlan, trace?: (line: string) => void) {
     this.plan = plan;
     this.#trace = trace;
     this.virtual = new VirtualWorld(`locks ${plan.seed}`);
@@ -78,7 +78,7 @@ export class LocksWorld {
     const [nearest, farthest] = plan.latencyMs;
     this.network = new Network(this, () => nearest + random.fraction() * (farthest - nearest), plan.weather);
     this.signaling = new Signaling(this.network);
-    this.devices = plan.parts.map((_, index) => new LocksDevice(this.virtual, plan, index));
+    this.devices = plan.parts.map((_, index) => new AccessDevice(this.virtual, plan, index));
     for (const { disk } of this.devices) {
       disk.commitMs = plan.disk.strictMs;
       disk.onCommit = transaction => this.check(() => this.#commits.get(transaction)?.());
@@ -95,8 +95,8 @@ export class LocksWorld {
     this.documents = pages.slice(0, plan.documents);
     for (const [index, { device: at, workload }] of plan.nodes.entries()) {
       const device = this.device(at);
-      const slot = nodesOf(this, device).length;
-      const node: LocksNode = new Node(index, device, slot, random.split(`node ${String(index)}`));
+      const tabIndex = nodesOf(this, device).length;
+      const node: AccessNode = new Node(index, device, tabIndex, random.split(`node ${String(index)}`));
       this.nodes.push(node);
       new Typist(this, node, workload).start();
       this.at(500 * random.fraction(), () => this.open(node));
@@ -118,8 +118,8 @@ export class LocksWorld {
 
   // ── Devices and tabs ──────────────────────────────────────────────────────────────────────────────────────
 
-  device(index: number): LocksDevice {
-    return this.devices[index] as LocksDevice;
+  device(index: number): AccessDevice {
+    return this.devices[index] as AccessDevice;
   }
   isHostile(deviceKey: Uint8Array): boolean {
     return this.devices.some(device => !device.isHonest && equalBytes(device.deviceKey, deviceKey));
@@ -137,7 +137,7 @@ export class LocksWorld {
     return isRunning && tab.node.isAwake && !tab.isMoving ? tab : undefined;
   }
 
-  open(node: LocksNode): void {
+  open(node: AccessNode): void {
     node.whenAwake(() => {
       if (node.process !== undefined || node.downs > 0 || node.device.state !== 'member') return;
       if (node.session++ > 0) this.counts.restarts++;
@@ -147,7 +147,7 @@ export class LocksWorld {
       node.process.start().catch((error: unknown) => this.fail(error));
     });
   }
-  stop(node: LocksNode, ending: Ending, isReload = false): void {
+  stop(node: AccessNode, ending: Ending, isReload = false): void {
     if (node.process === undefined) return;
     if (ending !== 'close') this.counts.crashes++;
     this.say(node.index, () => ending);
@@ -156,13 +156,13 @@ export class LocksWorld {
     node.forget();
   }
   /** The runtime has asked for it. */
-  reload(node: LocksNode): void {
+  reload(node: AccessNode): void {
     this.stop(node, 'close', true);
     this.open(node);
   }
 
   /** Undefined where nobody books, and for devices that are no members of the group. */
-  bookerFor({ device }: LocksNode, runtime: SpaceRuntime): Booker | undefined {
+  bookerFor({ device }: AccessNode, runtime: SpaceRuntime): Booker | undefined {
     const isMember = !/copy|cheat/.test(device.part);
     return isMember && this.plan.deeds.some(({ deed }) => deed.type === 'book')
       ? new Booker(runtime)
@@ -170,7 +170,7 @@ export class LocksWorld {
   }
   booked({ booker, node: { device } }: TabProcess): void {
     for (const { name, resource } of device.isHonest ? (booker?.confirmed() ?? []) : []) {
-      const owners = this.owners.get(resource) ?? new Map<string, LocksDevice>();
+      const owners = this.owners.get(resource) ?? new Map<string, AccessDevice>();
       if (!owners.has(name)) this.saw('bookings');
       this.owners.set(resource, owners.set(name, device));
     }
@@ -192,7 +192,7 @@ export class LocksWorld {
     });
   }
   /** Counts what has happened; with `at`, only on an honest device. */
-  saw(situation: Situation, at?: LocksDevice): void {
+  saw(situation: Situation, at?: AccessDevice): void {
     if (at?.isHonest !== false) this.situations[situation]++;
   }
 
@@ -212,12 +212,12 @@ export class LocksWorld {
       for (const message of unbundled(bytes)) this.watch.sending(tab, message, linkId);
     });
   }
-  sendNote(node: LocksNode, from: Seat, to: LinkId, text: string): void {
+  sendNote(node: AccessNode, from: Occupant, to: LinkId, text: string): void {
     this.check(() => this.checker.noted(node, bytesIn(text)));
     this.signaling.send(from, to, text);
   }
 
-  committing(tab: TabView, { transaction, sign }: Keep): void {
+  committing(tab: TabView, { transaction, sign }: CommitRequest): void {
     const under = this.secrets.get(tab.node.device.disk.keyring?.key?.secret ?? '') ?? [];
     const { batches = [], packs = [], packed } = transaction;
     // Packing drops outbox rows that the first one stands for (PACK4).
@@ -237,8 +237,8 @@ export class LocksWorld {
   keyringChanged(writer: TabProcess, before: Keyring | undefined, after: Keyring): void {
     const { node } = writer;
     // A second tab misses these events until the world heals, as if it slept through them.
-    for (const { process, slot } of nodesOf(this, node.device))
-      if (process !== writer && (slot === 0 || !this.isTyping))
+    for (const { process, tabIndex } of nodesOf(this, node.device))
+      if (process !== writer && (tabIndex === 0 || !this.isTyping))
         process?.after(1, () => process.onHostEvent?.('keyring'));
     const { key, under = [] } = after;
     if (key === undefined || key.secret === before?.key?.secret) return;

@@ -1,12 +1,17 @@
 /** A tab's group and booking services, on one sheet of slots. */
 import { catalogueIdOf, type DocumentId } from '../../base/ids.ts';
-import { addBookable, addWish, readBookables, readWishes } from '../../services/bookings/booking-sheet.ts';
+import {
+  addSlotNode,
+  addRequest,
+  readShownSlots,
+  readRequests,
+} from '../../services/bookings/booking-sheet.ts';
 import { conflictsIn } from '../../services/bookings/conflicts.ts';
-import type { GroupClient } from '../../replica/raft-group/client.ts';
+import type { RaftGroupClient } from '../../replica/raft-group/client.ts';
 import type { ValuesSession } from '../../space/documents.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { BookingService } from '../../space/services/bookings.ts';
-import { GroupService } from '../../space/services/raft-group.ts';
+import { RaftGroupService } from '../../space/services/raft-group.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { addDocument } from '../../workspace/model/catalogue.ts';
 
@@ -15,22 +20,22 @@ const slots = 3;
 
 export class Booker {
   readonly #runtime: SpaceRuntime;
-  readonly #client: GroupClient;
+  readonly #client: RaftGroupClient;
   readonly #sheet: ValuesSession;
 
   constructor(runtime: SpaceRuntime) {
-    const { documents, origin, seat, spaceId } = runtime;
-    const group = new GroupService(runtime);
+    const { documents, origin, memberStorage: seat, spaceId } = runtime;
+    const group = new RaftGroupService(runtime);
     new BookingService(runtime, group);
     this.#runtime = runtime;
     this.#client = group.client;
     this.#sheet = documents.valuesOf(sheetId);
-    if (!origin.isFounder || seat.seat > 0) return;
+    if (!origin.isFounder || seat.tabIndex > 0) return;
     documents
       .valuesOf(catalogueIdOf(nobleCrypto, spaceId))
       .transact(document => addDocument(document, sheetId, 'bookings', 'Slots'));
     this.#sheet.transact(document => {
-      for (let n = 0; n < slots; n++) addBookable(document, { title: String(n), kind: 'slot', places: 1 });
+      for (let n = 0; n < slots; n++) addSlotNode(document, { title: String(n), kind: 'slot', places: 1 });
     });
   }
 
@@ -45,12 +50,12 @@ export class Booker {
   /** False while the sheet is not here. */
   book(slot: number): boolean {
     const { replica, platform } = this.#runtime;
-    const bookable = readBookables(this.#sheet.document, sheetId)[slot];
-    if (bookable === undefined) return false;
-    const wish = { deviceId: replica.deviceId, who: '', colour: 1, bookable, place: 1 };
+    const sheetSlot = readShownSlots(this.#sheet.document, sheetId)[slot];
+    if (sheetSlot === undefined) return false;
+    const request = { deviceId: replica.deviceId, who: '', colour: 1, slot: sheetSlot, place: 1 };
     const wallMs = platform.clock.wallMs();
     const random = platform.randomBytes(8);
-    this.#sheet.transact(document => void addWish(document, { ...wish, wallMs, random }));
+    this.#sheet.transact(document => void addRequest(document, { ...request, wallMs, random }));
     return true;
   }
 
@@ -59,9 +64,9 @@ export class Booker {
     const { replica } = this.#runtime;
     const { group, deviceId } = replica;
     if (group?.machine === undefined || !group.hasStored(group.machine.index)) return [];
-    const wishes = readWishes(this.#sheet.document, sheetId).filter(
-      wish => wish.deviceId === deviceId && this.#client.wish(wish.name)?.type === 'confirmed',
+    const requests = readRequests(this.#sheet.document, sheetId).filter(
+      request => request.deviceId === deviceId && this.#client.decisionOf(request.name)?.type === 'confirmed',
     );
-    return wishes.length > 0 && replica.status().keeping.type === 'kept' ? wishes : [];
+    return requests.length > 0 && replica.status().keeping.type === 'kept' ? requests : [];
   }
 }

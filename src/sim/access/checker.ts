@@ -14,7 +14,7 @@ import type { StoreTransaction } from '../../storage/store.ts';
 import { decodeBatch } from '../../sync/batch.ts';
 import type { Access } from '../../sync/access/access.ts';
 import { bytesIn } from '../../sync/access/keyring.ts';
-import type { Lock, LockRecord } from '../../sync/access/records.ts';
+import type { AccessList, AccessRecord } from '../../sync/access/records.ts';
 import { rootIn } from '../../sync/access/key-rotation.ts';
 import { must, type Ending, type SyncChecker } from '../checker.ts';
 import { Causality, nameOf } from '../sync/checkers/causality.ts';
@@ -27,7 +27,7 @@ import type { Log } from '../sync/ledger.ts';
 import { codeOf } from '../sync/peek.ts';
 import type { Written } from './history.ts';
 import { marksPage, type TabView } from './tab-view.ts';
-import type { LocksNode, LocksWorld } from './access-world.ts';
+import type { AccessNode, AccessWorld } from './access-world.ts';
 
 export const rules = {
   same: '[LOCK1] those who stay have the same',
@@ -48,14 +48,14 @@ export const rules = {
 };
 
 /** What a device has read may be gone when it opens again: a removed device wrote it. */
-class SessionsUnderLocks extends Sessions {
+class SessionsUnderRotations extends Sessions {
   override opened(): void {
     return;
   }
 }
 
 /** A device that only reads now does not show what it once wrote, unless that counts. */
-class DurabilityUnderLocks extends Durability {
+class DurabilityUnderRotations extends Durability {
   override opened(tab: TabView): void {
     if (tab.replica.isReader) Object.assign(tab.confirmed, tab.seen);
     else super.opened(tab);
@@ -66,13 +66,13 @@ class DurabilityUnderLocks extends Durability {
   }
 }
 
-export function locksCheckers(world: LocksWorld): readonly SyncChecker<TabView>[] {
+export function accessCheckers(world: AccessWorld): readonly SyncChecker<TabView>[] {
   return [
     new Causality(world),
     world.checker,
-    new DurabilityUnderLocks(world),
+    new DurabilityUnderRotations(world),
     new Convergence(world),
-    new SessionsUnderLocks(world),
+    new SessionsUnderRotations(world),
     new Queues(),
     new ClaimedCopies(world),
   ];
@@ -80,16 +80,16 @@ export function locksCheckers(world: LocksWorld): readonly SyncChecker<TabView>[
 
 const short = (ids: readonly string[]): string => ids.map(id => id.slice(0, 8)).join(' and ');
 
-export class LocksChecker implements SyncChecker<TabView> {
+export class AccessChecker implements SyncChecker<TabView> {
   readonly invariant = rules.removed;
-  readonly #world: LocksWorld;
+  readonly #world: AccessWorld;
   /** For each tab, what was found to count there. Under one secret that only becomes more. */
   readonly #counting = new WeakMap<TabView, Set<BatchId>>();
   readonly #access = new WeakMap<TabView, Access>();
   /** The page of marks as each tab showed it when it was last typed in. */
   readonly #marks = new WeakMap<TabView, string>();
   /** The same of a node's tab that has closed for a lock. */
-  readonly #owed = new Map<LocksNode, string>();
+  readonly #owed = new Map<AccessNode, string>();
   readonly #aside = new Set<BatchId>();
   /**
    * What no lock prevents: a person has accepted the offer of a link to another root that lets Eli in,
@@ -98,7 +98,7 @@ export class LocksChecker implements SyncChecker<TabView> {
   #isGivenAway = false;
   #hasCheatRead = false;
 
-  constructor(world: LocksWorld) {
+  constructor(world: AccessWorld) {
     this.#world = world;
   }
 
@@ -203,12 +203,12 @@ export class LocksChecker implements SyncChecker<TabView> {
 
   // ── Locks and keys ────────────────────────────────────────────────────────────────────────────────────────
 
-  moved(node: LocksNode, before: Keyring | undefined, next: string, under: readonly BatchId[]): void {
+  moved(node: AccessNode, before: Keyring | undefined, next: string, under: readonly BatchId[]): void {
     const world = this.#world;
-    for (const [secret, locks] of world.secrets) {
-      const isSame = String(locks.toSorted()) === String(under.toSorted());
+    for (const [secret, accessLists] of world.secrets) {
+      const isSame = String(accessLists.toSorted()) === String(under.toSorted());
       const said = () =>
-        `node ${String(node.index)} follows ${short(under)}, and another followed ${short(locks)}`;
+        `node ${String(node.index)} follows ${short(under)}, and another followed ${short(accessLists)}`;
       if (isSame) must(secret === next, rules.same, () => `${said()} to another key`);
       else must(secret !== next, rules.twoLocks, () => `${said()} to the same key`);
     }
@@ -224,15 +224,17 @@ export class LocksChecker implements SyncChecker<TabView> {
     this.#isGivenAway ||= isOffer && this.#isEliOut(left) && !this.#isEliOut(under);
     if (under.length > 1) world.saw('movesToTwo');
     if (new Set(under.map(id => this.#isEliOut([id]))).size > 1) world.saw('movesToTwoAgainstEli');
-    const hasEntry = (lock: Lock) => world.history.writers([lock.batch.id]).size > lock.devices.length;
+    const hasEntry = (accessList: AccessList) =>
+      world.history.writers([accessList.batch.id]).size > accessList.devices.length;
     if (under.length > 1 && locks.some(hasEntry)) world.saw('movesToTwoPastAnEntry');
-    const isNext = (lock: Lock) => lock.before.length === 0 || String(lock.before) === String(left);
+    const isNext = (accessList: AccessList) =>
+      accessList.before.length === 0 || String(accessList.before) === String(left);
     if (under.length === 1 && !locks.every(isNext)) world.saw('movesOverALock');
   }
 
-  #mustBeFounders(node: LocksNode, id: BatchId): void {
+  #mustBeFounders(node: AccessNode, id: BatchId): void {
     const { history } = this.#world;
-    const first = history.locksOf([id]).map(lock => history.firstOf(lock))[0];
+    const first = history.locksOf([id]).map(accessList => history.firstOf(accessList))[0];
     const said = () => `node ${String(node.index)} goes by ${short([id])}`;
     must(first !== undefined, rules.founder, said);
     must(!this.#world.isHostile(fromHex(first?.signer ?? '')), rules.offer, said);
@@ -240,8 +242,11 @@ export class LocksChecker implements SyncChecker<TabView> {
 
   #isEliOut(under: readonly BatchId[]): boolean {
     const world = this.#world;
-    const lists = ({ devices }: Lock) => devices.some(({ deviceKey }) => world.isHostile(fromHex(deviceKey)));
-    return world.history.locksOf(under).some(lock => !lists(lock) && (!lock.keptLink || under.length > 1));
+    const lists = ({ devices }: AccessList) =>
+      devices.some(({ deviceKey }) => world.isHostile(fromHex(deviceKey)));
+    return world.history
+      .locksOf(under)
+      .some(accessList => !lists(accessList) && (!accessList.keptLink || under.length > 1));
   }
 
   kept(tab: TabView, { batches = [], snapshot }: StoreTransaction): void {
@@ -281,7 +286,7 @@ export class LocksChecker implements SyncChecker<TabView> {
     );
   }
 
-  #recorded(tab: TabView, record: LockRecord): void {
+  #recorded(tab: TabView, record: AccessRecord): void {
     const world = this.#world;
     const { history } = world;
     if (record.type === 'entry') {
@@ -315,7 +320,7 @@ export class LocksChecker implements SyncChecker<TabView> {
       );
   }
 
-  noted(node: LocksNode, bytes: Uint8Array): void {
+  noted(node: AccessNode, bytes: Uint8Array): void {
     const world = this.#world;
     if (!node.device.isHonest) return;
     world.saw('notes');
@@ -350,7 +355,7 @@ export class LocksChecker implements SyncChecker<TabView> {
     }
     const { history } = this.#world;
     const { acceptedBy } = tab;
-    const isAcceptance = (record: LockRecord): boolean =>
+    const isAcceptance = (record: AccessRecord): boolean =>
       record.type === 'receipt' &&
       deviceOf(record.signer) === acceptedBy &&
       history.locksOf(record.under).some(({ signer }) => signer !== record.signer);

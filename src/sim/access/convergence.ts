@@ -3,15 +3,15 @@ import { equalBytes, toHex } from '../../base/bytes.ts';
 import { covers } from '../../clocks/vector-clock.ts';
 import type { Replica } from '../../replica/replica.ts';
 import { nameOf } from '../sync/checkers/causality.ts';
-import type { LocksNode, LocksWorld } from './access-world.ts';
+import type { AccessNode, AccessWorld } from './access-world.ts';
 
 /** A replica that must reopen for its fork has done so by then. */
 const reopenedWithinMs = 5000;
 const turnMs = 30_000;
 
-const replicaOf = (node: LocksNode | undefined) => node?.process?.view?.replica;
+const replicaOf = (node: AccessNode | undefined) => node?.process?.view?.replica;
 
-export function hasConverged(nodes: readonly LocksNode[]): boolean {
+export function hasConverged(nodes: readonly AccessNode[]): boolean {
   const first = replicaOf(nodes[0]);
   return (
     first !== undefined &&
@@ -43,7 +43,7 @@ function acceptsRoot(replica: Replica, { durableRoot }: Replica): boolean {
   );
 }
 
-export function describe(nodes: readonly LocksNode[]): string {
+export function describe(nodes: readonly AccessNode[]): string {
   const lines = nodes.map(({ index, process }) => {
     if (process?.view === undefined) return `node ${String(index)} is down`;
     const { replica } = process.view;
@@ -54,7 +54,7 @@ export function describe(nodes: readonly LocksNode[]): string {
 }
 
 /** Peers link to only one of two copies with the same name, so each gets a turn alone. */
-export async function takeTurns(world: LocksWorld, nodes: readonly LocksNode[]): Promise<void> {
+export async function takeTurns(world: AccessWorld, nodes: readonly AccessNode[]): Promise<void> {
   await world.virtual.sleep(reopenedWithinMs);
   const names = nodes.map(node => replicaOf(node)?.replicaId);
   for (const name of new Set(names)) {

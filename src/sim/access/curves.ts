@@ -5,7 +5,7 @@
 import { toHex } from '../../base/bytes.ts';
 import type { Crypto } from '../../base/ports.ts';
 import type { Curves } from '../../sync/access/curves.ts';
-import { sealingKeyOf } from '../node.ts';
+import { encryptionKeyOf } from '../node.ts';
 import { isSignedBy, signatureOf } from '../signer.ts';
 
 /** What the owners of two sealing keys agree on. */
@@ -18,8 +18,8 @@ export function hashCurves(crypto: Crypto): Curves {
     verify: isSignedBy,
     sign: (secretKey, message) => signatureOf(curves.signingKeyOf(secretKey), message),
     signingKeyOf: secretKey => crypto.hashParts('signing', [secretKey]),
-    agree: (secretKey, sealingKey) => agreedBy(crypto, curves.sealingKeyOf(secretKey), sealingKey),
-    sealingKeyOf: secretKey => sealingKeyOf(crypto.hashParts('sealing', [secretKey])),
+    agree: (secretKey, sealingKey) => agreedBy(crypto, curves.encryptionKeyOf(secretKey), sealingKey),
+    encryptionKeyOf: secretKey => encryptionKeyOf(crypto.hashParts('sealing', [secretKey])),
   };
   return curves;
 }

@@ -14,9 +14,9 @@ import { encodeRecord } from '../../sync/access/records.ts';
 import { encodeSyncMessage } from '../../sync/messages.ts';
 import { nodesOf, setOnline } from '../sync/common-faults.ts';
 import { batchesInPacks } from '../year/unpack.ts';
-import type { LocksDevice } from './device.ts';
+import type { AccessDevice } from './device.ts';
 import { forgeriesOf } from './forgeries.ts';
-import type { LocksWorld } from './access-world.ts';
+import type { AccessWorld } from './access-world.ts';
 import { ana, bo, type Deed } from './plan.ts';
 import type { TabView } from './tab-view.ts';
 
@@ -24,7 +24,7 @@ const retryMs = 500;
 const floodEdits = 32;
 
 export class Deeds {
-  readonly #world: LocksWorld;
+  readonly #world: AccessWorld;
   /** Tabs that have been asked for a lock. */
   readonly #locking = new WeakSet<TabView>();
   /** Those of them whose runtime has yet to answer. */
@@ -32,7 +32,7 @@ export class Deeds {
   /** The key of a founder who was given up, and comes back. */
   #absentFounder: string | undefined;
 
-  constructor(world: LocksWorld) {
+  constructor(world: AccessWorld) {
     this.#world = world;
   }
 
@@ -134,7 +134,7 @@ export class Deeds {
       );
   }
 
-  #link(tab: TabView, to: LocksDevice, edits: boolean): boolean {
+  #link(tab: TabView, to: AccessDevice, edits: boolean): boolean {
     if (tab.replica.gate === undefined && to.state === 'member') return false;
     const link = linkOf(tab, edits);
     if (link !== undefined) this.#openLink(to, link, tab.under);
@@ -162,7 +162,7 @@ export class Deeds {
   }
 
   /** A link is opened by loading a page, here in each of the device's tabs. */
-  #openLink(device: LocksDevice, link: string, under: LocksDevice['invitedTo']): void {
+  #openLink(device: AccessDevice, link: string, under: AccessDevice['invitedTo']): void {
     const world = this.#world;
     const nodes = nodesOf(world, device);
     for (const node of nodes) world.stop(node, 'close');
@@ -173,7 +173,7 @@ export class Deeds {
     for (const node of nodes) world.open(node);
   }
 
-  #copy(device: LocksDevice, to: LocksDevice): boolean {
+  #copy(device: AccessDevice, to: AccessDevice): boolean {
     if (device.state !== 'member') return false;
     to.copyProfile(device);
     to.state = 'copied';
@@ -230,7 +230,7 @@ export class Deeds {
   }
 
   /** What Ana has built on counts under all her locks. */
-  #rot(device: LocksDevice, record: number | undefined): boolean {
+  #rot(device: AccessDevice, record: number | undefined): boolean {
     const world = this.#world;
     const { batch, pack } = device.store.rows;
     const keys = [...batch.keys(), ...pack.keys()];
@@ -258,7 +258,7 @@ export class Deeds {
       const own = [...world.history.batches.values()].filter(({ author }) => author === tab.device);
       const records = own.filter(({ batch }) => batch.body.type === 'record');
       const batches = records.map(({ batch }) => batch.bytes);
-      world.signaling.broadcast(tab.node, toBase64Url(encodeNote({ have: [], locks: batches })));
+      world.signaling.broadcast(tab.node, toBase64Url(encodeNote({ have: [], accessLists: batches })));
       if (tab.replica.gate === undefined || batches.length === 0) return;
       for (const { linkId } of tab.replica.links)
         tab.session?.send(linkId, 'data', encodeSyncMessage({ type: 'records', batches }));
@@ -267,7 +267,7 @@ export class Deeds {
   }
 
   /** First a link with the true root and a key of his own; then, once he has it, one to his own lock. */
-  #lure(tab: TabView, to: LocksDevice): boolean {
+  #lure(tab: TabView, to: AccessDevice): boolean {
     const world = this.#world;
     if (to.state !== 'member') return true;
     const isAlone = tab.line[0]?.signer === tab.device;
@@ -292,7 +292,7 @@ function linkOf({ runtime, replica }: TabView, edits: boolean): string | undefin
 }
 
 /** Its packs and single batches, whether they count or not. */
-async function readDisk({ store }: LocksDevice): Promise<Uint8Array[]> {
+async function readDisk({ store }: AccessDevice): Promise<Uint8Array[]> {
   const { batches, packs = [] } = await store.load();
   const rows = await store.readPacks(packs);
   return [...rows.filter(row => row !== undefined).filter(isPack), ...batches.map(({ bytes }) => bytes)];

@@ -5,9 +5,9 @@ import { DeviceClock } from '../device-clock.ts';
 import type { Machine } from '../node.ts';
 import { VirtualDevice } from '../year/device.ts';
 import type { VirtualWorld } from '../year/world.ts';
-import type { LocksPlan, Part } from './plan.ts';
+import type { AccessPlan, Part } from './plan.ts';
 
-export class LocksDevice extends VirtualDevice implements Machine {
+export class AccessDevice extends VirtualDevice implements Machine {
   readonly index: number;
   readonly part: Part;
   readonly clock: DeviceClock;
@@ -23,7 +23,7 @@ export class LocksDevice extends VirtualDevice implements Machine {
   epoch = 0;
   damaged = false;
 
-  constructor(world: VirtualWorld, { parts, nodes, skewMs = 0 }: LocksPlan, index: number) {
+  constructor(world: VirtualWorld, { parts, nodes, skewMs = 0 }: AccessPlan, index: number) {
     super(world, `device ${String(index)}`);
     const { random } = world;
     this.index = index;

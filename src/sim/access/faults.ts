@@ -3,14 +3,14 @@ import type { SeededRandom } from '../../base/random.ts';
 import { down, inflictCommon, nodesOf, revive, scheduleFaults, type Undo } from '../sync/common-faults.ts';
 import type { Harm } from '../sync/plan.ts';
 import type { VirtualDisk } from '../year/disk.ts';
-import type { LocksWorld } from './access-world.ts';
+import type { AccessWorld } from './access-world.ts';
 
 export class Faults {
-  readonly #world: LocksWorld;
+  readonly #world: AccessWorld;
   /** Each switches a link on again. */
   readonly #switches: (() => void)[] = [];
 
-  constructor(world: LocksWorld) {
+  constructor(world: AccessWorld) {
     this.#world = world;
     scheduleFaults(world, world.plan.faults, (harm, random) => this.#inflict(harm, random));
   }

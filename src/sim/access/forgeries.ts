@@ -4,17 +4,17 @@ import { Gate, type Arrival } from '../../replica/access/gate.ts';
 import { writersIn } from '../../replica/access/new-access-list.ts';
 import type { Batch } from '../../sync/batch.ts';
 import { idsOf, inForce } from '../../sync/access/access.ts';
-import { linkKeyOf, lockChanceBytes, makeEntry, makeLock } from '../../sync/access/key-rotation.ts';
-import { readRecord, type LockRecord, type RecordFields } from '../../sync/access/records.ts';
+import { linkKeyOf, rotationRandomBytes, makeEntry, rotateKey } from '../../sync/access/key-rotation.ts';
+import { readRecord, type AccessRecord, type RecordFields } from '../../sync/access/records.ts';
 import type { gateOf } from '../../space/access/opening.ts';
-import { SpaceLocks } from '../../space/access/space-access.ts';
+import { SpaceAccess } from '../../space/access/space-access.ts';
 import { ciphers } from '../year/device.ts';
 import type { TabView } from './tab-view.ts';
-import type { LocksWorld } from './access-world.ts';
+import type { AccessWorld } from './access-world.ts';
 
 /** It keeps its links after it has heard of its removal. */
-export class ChangedLocks extends SpaceLocks {
-  constructor(...[held, host]: ConstructorParameters<typeof SpaceLocks>) {
+export class ChangedAccessLists extends SpaceAccess {
+  constructor(...[held, host]: ConstructorParameters<typeof SpaceAccess>) {
     super(held, host, ciphers);
   }
   override get isShutOut(): boolean {
@@ -25,9 +25,9 @@ export class ChangedLocks extends SpaceLocks {
 /** It writes a log, lets everything pass, and tells its peers that every record counts. */
 class ChangedGate extends Gate {
   override readonly isReader = false;
-  readonly #all = new Map<BatchId, LockRecord>();
+  readonly #all = new Map<BatchId, AccessRecord>();
 
-  override get records(): readonly LockRecord[] {
+  override get records(): readonly AccessRecord[] {
     return [...super.records, ...this.#all.values()];
   }
   override note(batch: Batch): void {
@@ -51,7 +51,7 @@ export const changedGateOf: typeof gateOf = ({ spaceId, keyring }, deviceKey) =>
   new ChangedGate({ ...ciphers, spaceId, deviceKey, keyring: { ...keyring, key: keyring.key } });
 
 /** Records under the latest locks that the tab has heard of. */
-export function forgeriesOf(world: LocksWorld, { line, device, replica, node }: TabView): RecordFields[] {
+export function forgeriesOf(world: AccessWorld, { line, device, replica, node }: TabView): RecordFields[] {
   const { spaceId } = world;
   const [first] = line;
   if (first === undefined) return [];
@@ -59,10 +59,10 @@ export function forgeriesOf(world: LocksWorld, { line, device, replica, node }: 
   const own = { deviceKey: device, sealingKey: node.device.device.sealingKey };
   const devices = [own, ...writersIn({ delivered: replica.delivered, gate: undefined })];
   const lockBy = (signer: string) =>
-    makeLock(
+    rotateKey(
       ciphers,
       { signer, name: 'Ana', before: under, devices, older: [], keptSecret: undefined },
-      world.chance(lockChanceBytes),
+      world.chance(rotationRandomBytes),
     );
   const linkBy = (signer: string): RecordFields[] => {
     const seed = world.chance(16);

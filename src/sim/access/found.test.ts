@@ -1,8 +1,8 @@
 /** Stories of locks that once broke something, or that few seeds tell. */
 import { expect, test } from 'vitest';
 import type { Fault } from '../sync/plan.ts';
-import { ana, bo, cy, eli, type Deed, type LocksPlan, type Part } from './plan.ts';
-import { playLocks } from './play.ts';
+import { ana, bo, cy, eli, type Deed, type AccessPlan, type Part } from './plan.ts';
+import { runAccessPlan } from './play.ts';
 
 const workload = { editsPerS: 1, burst: 1, place: 'end', deletes: 0.2, lengthMax: 400, pastes: 0 } as const;
 
@@ -21,7 +21,7 @@ async function played(
   seed = 'found',
 ) {
   const parts: Part[] = ['ana', 'bo', 'cy', 'eli', ...others];
-  const plan: LocksPlan = {
+  const plan: AccessPlan = {
     seed,
     parts,
     isFounded: true,
@@ -37,7 +37,7 @@ async function played(
     deeds: deeds.map(([atMs, deed]) => ({ atMs, deed })),
     faults: faults.map(([atMs, forMs, harm]) => ({ atMs, forMs, draw: 0, harm })),
   };
-  const { violation, counts } = await playLocks(plan);
+  const { violation, counts } = await runAccessPlan(plan);
   expect(violation?.message, `seed ${seed}`).toBeUndefined();
   return counts;
 }

@@ -6,7 +6,7 @@
 import { fromHex } from '../../base/bytes.ts';
 import type { BatchId } from '../../base/ids.ts';
 import type { Batch } from '../../sync/batch.ts';
-import { entryMessage, readRecord, type Lock, type LockRecord } from '../../sync/access/records.ts';
+import { entryMessage, readRecord, type AccessList, type AccessRecord } from '../../sync/access/records.ts';
 import { isSignedBy } from '../signer.ts';
 
 export interface Written {
@@ -22,7 +22,7 @@ export interface Written {
 export class History {
   readonly batches = new Map<BatchId, Written>();
   /** Those whose signer is their author, the oldest first. */
-  readonly records = new Map<BatchId, LockRecord>();
+  readonly records = new Map<BatchId, AccessRecord>();
   /** By log and number: several where a log has forked. */
   readonly #places = new Map<string, Written[]>();
 
@@ -38,32 +38,35 @@ export class History {
     return this.#places.get(placeOf(place)) ?? [];
   }
 
-  get locks(): Lock[] {
+  get locks(): AccessList[] {
     return [...this.records.values()].filter(record => record.type === 'lock');
   }
-  locksOf(ids: readonly BatchId[]): Lock[] {
+  locksOf(ids: readonly BatchId[]): AccessList[] {
     return this.locks.filter(({ batch }) => ids.includes(batch.id));
   }
   /** The first lock that a lock goes back to, if one signer has made all on the way. */
-  firstOf(lock: Lock): Lock | undefined {
-    if (lock.before.length === 0) return lock;
-    const firsts = this.locksOf(lock.before).map(before => this.firstOf(before));
+  firstOf(accessList: AccessList): AccessList | undefined {
+    if (accessList.before.length === 0) return accessList;
+    const firsts = this.locksOf(accessList.before).map(before => this.firstOf(before));
     const isWhole =
-      firsts.length === lock.before.length && firsts.every(first => first?.signer === lock.signer);
+      firsts.length === accessList.before.length &&
+      firsts.every(first => first?.signer === accessList.signer);
     return isWhole ? firsts[0] : undefined;
   }
   /** The last locks after a first one, by id. */
-  inForce(first: Lock): BatchId[] {
-    const line = this.locks.filter(lock => this.firstOf(lock) === first);
+  inForce(first: AccessList): BatchId[] {
+    const line = this.locks.filter(accessList => this.firstOf(accessList) === first);
     const ids = line.map(({ batch }) => batch.id);
     return ids.filter(id => !line.some(({ before }) => before.includes(id))).sort();
   }
 
   writers(under: readonly BatchId[]): Set<string> {
-    const locks = this.locksOf(under);
-    const lists = locks.map(({ devices }) => devices.map(({ deviceKey }) => deviceKey));
+    const accessLists = this.locksOf(under);
+    const lists = accessLists.map(({ devices }) => devices.map(({ deviceKey }) => deviceKey));
     const writers = new Set(lists.flat().filter(device => lists.every(list => list.includes(device))));
-    const links = new Set(locks.length === 1 ? locks.flatMap(({ keptLink }) => keptLink?.link ?? []) : []);
+    const links = new Set(
+      accessLists.length === 1 ? accessLists.flatMap(({ keptLink }) => keptLink?.link ?? []) : [],
+    );
     // A link is written before its entries, and a newcomer's entry before its links.
     for (const record of this.records.values()) {
       const { signer, batch } = record;

@@ -7,8 +7,8 @@ import type { Lane, LinkId, SendResult, TransportEvent } from '../../net/transpo
 import type { Room } from '../../space/runtime/platform.ts';
 import type { RoomMesh } from '../../space/runtime/renewable-mesh.ts';
 import { Session } from '../network.ts';
-import type { LocksWorld } from './access-world.ts';
-import type { Seat } from './signaling.ts';
+import type { AccessWorld } from './access-world.ts';
+import type { Occupant } from './signaling.ts';
 import type { TabView } from './tab-view.ts';
 
 interface Link {
@@ -16,21 +16,21 @@ interface Link {
 }
 
 export class LossyMesh implements RoomMesh {
-  readonly #world: LocksWorld;
+  readonly #world: AccessWorld;
   readonly #tab: TabView;
   readonly #room: Room;
   readonly #session: Session;
-  readonly #seat: Seat;
+  readonly #occupant: Occupant;
   readonly #links = new Map<LinkId, Link>();
   readonly #subscribers = new Set<(event: TransportEvent) => void>();
 
-  constructor(world: LocksWorld, tab: TabView, room: Room) {
+  constructor(world: AccessWorld, tab: TabView, room: Room) {
     const { node } = tab;
     const { session, keys, onNote } = room;
     this.#world = world;
     this.#tab = tab;
     this.#room = room;
-    this.#seat = { node, session, topic: keys.topic, present: new Set(), onNote };
+    this.#occupant = { node, session, topic: keys.topic, present: new Set(), onNote };
     this.#session = new Session(world.network, node.index, session, node.random.split(session), {
       event: event => this.#onEvent(event),
       whenAwake: (lane, run) => node.whenAwake(run, lane),
@@ -53,7 +53,7 @@ export class LossyMesh implements RoomMesh {
     return this.#session.send(linkId, lane, bytes);
   }
   sendNote(to: LinkId, text: string): void {
-    this.#world.sendNote(this.#tab.node, this.#seat, to, text);
+    this.#world.sendNote(this.#tab.node, this.#occupant, to, text);
   }
   drop(linkId: LinkId, reason: string): void {
     this.#session.drop(linkId, reason);
@@ -69,14 +69,14 @@ export class LossyMesh implements RoomMesh {
   }
   setOnline(online: boolean): void {
     this.#session.setOnline(online);
-    this.#world.signaling.setSeated(this.#seat, online);
+    this.#world.signaling.setInRoom(this.#occupant, online);
   }
   tick(): void {
     this.#session.tick();
   }
   close(): void {
     this.#session.close();
-    this.#world.signaling.setSeated(this.#seat, false);
+    this.#world.signaling.setInRoom(this.#occupant, false);
     this.#world.meshes.delete(this.#session.id);
   }
 

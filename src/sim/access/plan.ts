@@ -53,7 +53,7 @@ export type Deed =
   /** The node goes on alone under a first lock of its own, and sends a member the link. */
   | { readonly type: 'lure'; readonly node: number; readonly to: number };
 
-export interface LocksPlan extends Plan {
+export interface AccessPlan extends Plan {
   /** By device. */
   readonly parts: readonly Part[];
   /** The secret names Ana's device; in an older space it does not. */
@@ -77,7 +77,7 @@ const extras: readonly (readonly [Part, oneIn: number])[] = [
 /** Deeds say who is copied and what may rot, and a wiped device would be a newcomer. */
 const leftOut: readonly HarmType[] = ['clone', 'wipe', 'corrupt'];
 
-export function drawLocks(seed: string, minutes: number): LocksPlan {
+export function pickAccessPlan(seed: string, minutes: number): AccessPlan {
   const plan = drawPlan(seed, { minutes });
   const { safetyMs } = plan;
   const random = new SeededRandom(`locks ${seed}`);

@@ -17,22 +17,22 @@ import { idsOf, isListed } from '../../sync/access/access.ts';
 import { rules } from './checker.ts';
 import { Deeds } from './deeds.ts';
 import { describe, hasConverged, takeTurns } from './convergence.ts';
-import type { LocksDevice } from './device.ts';
+import type { AccessDevice } from './device.ts';
 import { Faults } from './faults.ts';
-import { ana, type LocksPlan } from './plan.ts';
+import { ana, type AccessPlan } from './plan.ts';
 import type { Situations } from './situations.ts';
 import { marksPage, type TabView } from './tab-view.ts';
-import { LocksWorld, type LocksNode } from './access-world.ts';
+import { AccessWorld, type AccessNode } from './access-world.ts';
 
 const lookEveryMs = 500;
 /** Until then the founder's device may still go by the first lock that loses. */
 const greetedWithinMs = 8000;
 
-export async function playLocks(
-  plan: LocksPlan,
+export async function runAccessPlan(
+  plan: AccessPlan,
   trace?: (line: string) => void,
 ): Promise<Outcome<Situations>> {
-  const world = new LocksWorld(plan, trace);
+  const world = new AccessWorld(plan, trace);
   const violation = await violationIn(world.virtual, async () => {
     const deeds = new Deeds(world);
     const faults = new Faults(world);
@@ -56,11 +56,11 @@ export async function playLocks(
   };
 }
 
-async function live(world: LocksWorld, deeds: Deeds): Promise<void> {
+async function live(world: AccessWorld, deeds: Deeds): Promise<void> {
   await until(world, () => !deeds.isLocking);
   const honest = world.nodes.filter(({ device }) => device.isHonest && device.state === 'member');
   const { leader } = world;
-  const isCopy = ({ device }: LocksNode) => device.part === 'copy';
+  const isCopy = ({ device }: AccessNode) => device.part === 'copy';
   if (honest.some(isCopy)) await takeTurns(world, honest);
   if (world.situations.twoRoots > 0) await world.virtual.sleep(greetedWithinMs);
   const stayers = await settle(world, leader, last =>
@@ -89,9 +89,9 @@ async function live(world: LocksWorld, deeds: Deeds): Promise<void> {
 
 /** Whoever shares a room with a writer that it knows, and that has accepted an offer without it, stops. */
 async function tellLeftBehind(
-  world: LocksWorld,
-  stayers: readonly LocksNode[],
-  others: readonly LocksNode[],
+  world: AccessWorld,
+  stayers: readonly AccessNode[],
+  others: readonly AccessNode[],
 ): Promise<void> {
   const founder = tabsOf(world, others).filter(({ node }) => node.device.index === ana);
   const isUntold = (tab: TabView): boolean =>
@@ -116,7 +116,7 @@ async function tellLeftBehind(
 }
 
 /** All honest devices have met by now. */
-async function tellOwners(world: LocksWorld): Promise<void> {
+async function tellOwners(world: AccessWorld): Promise<void> {
   for (const [slot, owners] of world.owners) {
     const devices = new Set([...owners.values()].filter(device => device.state === 'member'));
     if (devices.size < 2) continue;
@@ -133,15 +133,15 @@ async function tellOwners(world: LocksWorld): Promise<void> {
   }
 }
 
-function tabsOf(world: LocksWorld, nodes: readonly LocksNode[]): TabView[] {
+function tabsOf(world: AccessWorld, nodes: readonly AccessNode[]): TabView[] {
   return nodes.flatMap(({ index }) => world.tab(index) ?? []);
 }
-function devicesOf(nodes: readonly LocksNode[]): LocksDevice[] {
+function devicesOf(nodes: readonly AccessNode[]): AccessDevice[] {
   return [...new Set(nodes.map(({ device }) => device))];
 }
 
 async function until(
-  world: LocksWorld,
+  world: AccessWorld,
   holds: () => boolean,
   said = () => 'the founder cannot act',
   rule = rules.same,
@@ -157,38 +157,39 @@ async function until(
  * The locks in force after the leader's last first lock. Of two that were signed at once, that is the
  * one that its device goes by. Undefined while it goes by none that it has signed.
  */
-function lastLocks(world: LocksWorld, leader: number): readonly BatchId[] | undefined {
+function lastLocks(world: AccessWorld, leader: number): readonly BatchId[] | undefined {
   const { history } = world;
   const tab = world.tab(leader);
   if (tab === undefined) return undefined;
-  const first = history.locksOf(tab.under).map(lock => history.firstOf(lock))[0];
+  const first = history.locksOf(tab.under).map(accessList => history.firstOf(accessList))[0];
   if (first?.signer !== tab.device && history.locks.some(({ signer }) => signer === tab.device))
     return undefined;
   return first === undefined ? [] : history.inForce(first);
 }
 
 /** It may write under these locks, or has the link that they keep, or was given one under them. */
-function isLetIn(world: LocksWorld, device: LocksDevice, last: readonly BatchId[]): boolean {
+function isLetIn(world: AccessWorld, device: AccessDevice, last: readonly BatchId[]): boolean {
   const { credentials, invitedTo } = device;
-  const [lock, second] = world.history.locksOf(last);
-  if (lock === undefined || (lock.keptLink && !second && credentials.secret)) return true;
+  const [accessList, second] = world.history.locksOf(last);
+  if (accessList === undefined || (accessList.keptLink && !second && credentials.secret)) return true;
   const key = toHex(device.deviceKey);
   // A guest that has met nobody yet gives up its key for the next link that it opens, even an older one.
   const hasKey =
-    isListed(lock, key) || String(world.secrets.get(credentials.keyring?.key?.secret ?? '')) === String(last);
+    isListed(accessList, key) ||
+    String(world.secrets.get(credentials.keyring?.key?.secret ?? '')) === String(last);
   return String(invitedTo) === String(last) || (hasKey && world.history.writers(last).has(key));
 }
 
 /** Nothing is promised to a device that shares no room with any that has the locks. */
 function stays(
-  world: LocksWorld,
-  honest: readonly LocksNode[],
-  node: LocksNode,
+  world: AccessWorld,
+  honest: readonly AccessNode[],
+  node: AccessNode,
   last: readonly BatchId[],
 ): boolean {
   if (!isLetIn(world, node.device, last)) return false;
   // A profile and its copy have one name, and never link: only a third can tell one of the other.
-  const isThird = ({ device }: LocksNode) =>
+  const isThird = ({ device }: AccessNode) =>
     device.deviceKey !== node.device.deviceKey && isLetIn(world, device, last);
   if (node.device.part === 'copy' && !honest.some(isThird)) return false;
   const tab = world.tab(node.index);
@@ -205,8 +206,10 @@ function stays(
  * The founder has signed two first locks, and neither line is sure to let in just a part of the other's
  * devices. Following either could undo a removal.
  */
-function isParted({ history }: LocksWorld, one: readonly BatchId[], other: readonly BatchId[]): boolean {
-  const [ours, theirs] = [one, other].map(ids => history.locksOf(ids).map(lock => history.firstOf(lock))[0]);
+function isParted({ history }: AccessWorld, one: readonly BatchId[], other: readonly BatchId[]): boolean {
+  const [ours, theirs] = [one, other].map(
+    ids => history.locksOf(ids).map(accessList => history.firstOf(accessList))[0],
+  );
   if (ours === undefined || theirs === undefined || ours === theirs || ours.signer !== theirs.signer)
     return false;
   const devices = new Set([...ours.devices, ...theirs.devices].map(({ deviceKey }) => deviceKey));
@@ -214,23 +217,23 @@ function isParted({ history }: LocksWorld, one: readonly BatchId[], other: reado
   return !isNested || [ours, theirs].some(first => !history.inForce(first).includes(first.batch.id));
 }
 
-function isUnder(tab: TabView | undefined, locks: readonly BatchId[]): boolean {
-  return tab !== undefined && String(tab.under) === String(locks);
+function isUnder(tab: TabView | undefined, accessLists: readonly BatchId[]): boolean {
+  return tab !== undefined && String(tab.under) === String(accessLists);
 }
 
 /** Waits until those who stay have the same, and judges that. */
 async function settle(
-  world: LocksWorld,
+  world: AccessWorld,
   leader: number,
-  stayersOf: (last: readonly BatchId[]) => LocksNode[],
-): Promise<LocksNode[]> {
-  let stayers: LocksNode[] = [];
+  stayersOf: (last: readonly BatchId[]) => AccessNode[],
+): Promise<AccessNode[]> {
+  let stayers: AccessNode[] = [];
   let last: readonly BatchId[] | undefined;
   const isSettled = (): boolean => {
-    const locks = (last = lastLocks(world, leader));
-    if (locks === undefined || !isUnder(world.tab(leader), locks)) return false;
-    stayers = stayersOf(locks);
-    return stayers.every(({ index }) => isUnder(world.tab(index), locks)) && hasConverged(stayers);
+    const accessLists = (last = lastLocks(world, leader));
+    if (accessLists === undefined || !isUnder(world.tab(leader), accessLists)) return false;
+    stayers = stayersOf(accessLists);
+    return stayers.every(({ index }) => isUnder(world.tab(index), accessLists)) && hasConverged(stayers);
   };
   await until(world, isSettled, () => {
     const behind = [leader, ...stayers.map(({ index }) => index)].filter(
@@ -246,7 +249,7 @@ async function settle(
   return stayers;
 }
 
-function judge(world: LocksWorld, tabs: readonly TabView[]): void {
+function judge(world: AccessWorld, tabs: readonly TabView[]): void {
   const { history } = world;
   const [first] = tabs;
   if (first === undefined) return;
@@ -272,7 +275,7 @@ function judge(world: LocksWorld, tabs: readonly TabView[]): void {
 }
 
 /** A replica without a gate, on a disk that has just what the tab's log has. */
-function replayed(world: LocksWorld, { replica, runtime }: TabView) {
+function replayed(world: AccessWorld, { replica, runtime }: TabView) {
   const disk = new Disk();
   const batches = [...world.history.batches.values()].filter(({ batch }) => replica.has(batch.id, batch));
   disk.commit({
@@ -283,7 +286,7 @@ function replayed(world: LocksWorld, { replica, runtime }: TabView) {
   const { device, clock, random } = runtime.platform;
   const config = {
     keys,
-    slot: 99,
+    tabIndex: 99,
     device,
     crypto: nobleCrypto,
     clock,

@@ -1,10 +1,10 @@
 /** `--scenario locks` (docs/simulation.md). */
 import { fromSeeds, type AsyncScenario } from '../scenario.ts';
-import { drawLocks } from './plan.ts';
-import { playLocks } from './play.ts';
+import { pickAccessPlan } from './plan.ts';
+import { runAccessPlan } from './play.ts';
 import { noSituations } from './situations.ts';
 
-export const locksScenario: AsyncScenario = {
+export const accessScenario: AsyncScenario = {
   name: 'locks',
   plays:
     'runtimes under the faults of sync, with locks, links, readers and a removed device that fights back',
@@ -19,5 +19,5 @@ export const locksScenario: AsyncScenario = {
     ...fromSeeds(0, 'stayers', 'messages', 'merges', 'commits'),
   },
   swarm: { seeds: 16, minutes: 0.5 },
-  run: (seed, minutes, trace) => playLocks(drawLocks(seed, minutes), trace),
+  run: (seed, minutes, trace) => runAccessPlan(pickAccessPlan(seed, minutes), trace),
 };

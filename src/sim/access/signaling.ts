@@ -6,7 +6,7 @@ import type { LinkId } from '../../net/transport.ts';
 import type { Network } from '../network.ts';
 import type { AnyNode } from '../node.ts';
 
-export interface Seat {
+export interface Occupant {
   readonly node: AnyNode;
   readonly topic: string;
   readonly session: LinkId;
@@ -18,43 +18,43 @@ export interface Seat {
 
 export class Signaling {
   readonly #network: Network;
-  readonly #seats = new Map<LinkId, Seat>();
+  readonly #occupants = new Map<LinkId, Occupant>();
 
   constructor(network: Network) {
     this.#network = network;
   }
 
-  setSeated(seat: Seat, isSeated: boolean): void {
-    if (isSeated) this.#seats.set(seat.session, seat);
-    else if (this.#seats.delete(seat.session)) {
-      seat.present.clear();
-      for (const other of this.#seats.values()) other.present.delete(seat.session);
+  setInRoom(occupant: Occupant, isInRoom: boolean): void {
+    if (isInRoom) this.#occupants.set(occupant.session, occupant);
+    else if (this.#occupants.delete(occupant.session)) {
+      occupant.present.clear();
+      for (const other of this.#occupants.values()) other.present.delete(occupant.session);
     }
   }
 
   /** Announces to this node's seats who has come into sight. */
   tick(node: AnyNode): void {
-    for (const seat of this.#seats.values()) {
-      if (seat.node !== node || seat.onPresent === undefined) continue;
-      for (const other of this.#seats.values()) {
-        if (other.topic !== seat.topic) continue;
-        if (!this.#reaches(seat, other)) seat.present.delete(other.session);
-        else if (!seat.present.has(other.session)) {
-          seat.present.add(other.session);
-          seat.onPresent(other.session);
+    for (const occupant of this.#occupants.values()) {
+      if (occupant.node !== node || occupant.onPresent === undefined) continue;
+      for (const other of this.#occupants.values()) {
+        if (other.topic !== occupant.topic) continue;
+        if (!this.#reaches(occupant, other)) occupant.present.delete(other.session);
+        else if (!occupant.present.has(other.session)) {
+          occupant.present.add(other.session);
+          occupant.onPresent(other.session);
         }
       }
     }
   }
 
-  send(from: Seat, session: LinkId, text: string): void {
-    const to = this.#seats.get(session);
+  send(from: Occupant, session: LinkId, text: string): void {
+    const to = this.#occupants.get(session);
     if (to?.topic !== from.topic || to.node === from.node) return;
     const { schedule } = this.#network;
     schedule.at(schedule.nowMs + 2 * this.#network.way(from.node.index, to.node.index).latencyMs, () => {
       if (this.#reaches(from, to))
         to.node.whenAwake(() => {
-          if (this.#seats.has(session)) to.onNote(from.session, text);
+          if (this.#occupants.has(session)) to.onNote(from.session, text);
         });
       else {
         from.present.delete(session);
@@ -65,15 +65,16 @@ export class Signaling {
 
   /** Sends a note to everybody in this node's rooms. */
   broadcast(node: AnyNode, text: string): void {
-    for (const seat of this.#seats.values())
-      if (seat.node === node) for (const session of this.#seats.keys()) this.send(seat, session, text);
+    for (const occupant of this.#occupants.values())
+      if (occupant.node === node)
+        for (const session of this.#occupants.keys()) this.send(occupant, session, text);
   }
 
-  #reaches(one: Seat, other: Seat): boolean {
+  #reaches(one: Occupant, other: Occupant): boolean {
     const network = this.#network;
     const from = one.node.index;
     const to = other.node.index;
     const isCut = !network.signalingUp || network.isCut(from, to) || network.isCut(to, from);
-    return from !== to && !isCut && this.#seats.has(one.session) && this.#seats.has(other.session);
+    return from !== to && !isCut && this.#occupants.has(one.session) && this.#occupants.has(other.session);
   }
 }

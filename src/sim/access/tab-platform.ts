@@ -4,8 +4,8 @@ import { isReplaced, type Keyring } from '../../base/keyring.ts';
 import { PeerNetwork } from '../../replica/peers/peer-network.ts';
 import type { EnterOldRoom } from '../../space/access/old-rooms.ts';
 import type { Disk, OpenedPlatform, System } from '../../space/runtime/platform.ts';
-import { changedGateOf, ChangedLocks } from './forgeries.ts';
-import type { LocksWorld } from './access-world.ts';
+import { changedGateOf, ChangedAccessLists } from './forgeries.ts';
+import type { AccessWorld } from './access-world.ts';
 import { LossyMesh } from './lossy-mesh.ts';
 import type { TabProcess } from './tab-process.ts';
 import type { TabView } from './tab-view.ts';
@@ -14,14 +14,14 @@ import { isSignedBy } from '../signer.ts';
 /** How soon a page notices that it is no longer throttled. */
 const throttleCheckMs = 1000;
 
-export async function openTabPlatform(world: LocksWorld, tab: TabProcess): Promise<OpenedPlatform> {
+export async function openTabPlatform(world: AccessWorld, tab: TabProcess): Promise<OpenedPlatform> {
   const { node } = tab;
-  const { platform, initial } = await node.device.openPlatform(node.slot, systemOf(world, tab));
+  const { platform, initial } = await node.device.openPlatform(node.tabIndex, systemOf(world, tab));
   const { network, host, load } = platform;
   const locks = {
     ...(await load.locks()),
     ...(node.device.part === 'cheat' && { gateOf: changedGateOf }),
-    ...(!node.device.isHonest && { SpaceLocks: ChangedLocks }),
+    ...(!node.device.isHonest && { SpaceLocks: ChangedAccessLists }),
     enterOldRoom: oldRoomsOf(world, tab),
   };
   return {
@@ -46,7 +46,7 @@ export async function openTabPlatform(world: LocksWorld, tab: TabProcess): Promi
   };
 }
 
-function systemOf(world: LocksWorld, tab: TabProcess): System {
+function systemOf(world: AccessWorld, tab: TabProcess): System {
   const { node } = tab;
   return {
     ...world.virtual.system,
@@ -65,22 +65,22 @@ function systemOf(world: LocksWorld, tab: TabProcess): System {
   };
 }
 
-function oldRoomsOf(world: LocksWorld, { node }: TabProcess): EnterOldRoom {
+function oldRoomsOf(world: AccessWorld, { node }: TabProcess): EnterOldRoom {
   return ({ topic }, _servers, events) => {
     const session = toHex(world.chance(16));
     const present = new Set<string>();
     const seat = { node, topic, session, present, onNote: events.note, onPresent: events.present };
     return {
       present,
-      setOnline: online => world.signaling.setSeated(seat, online),
+      setOnline: online => world.signaling.setInRoom(seat, online),
       send: (to, text) => world.sendNote(node, seat, to, text),
-      close: () => world.signaling.setSeated(seat, false),
+      close: () => world.signaling.setInRoom(seat, false),
       answerPasted: () => Promise.resolve(undefined),
     };
   };
 }
 
-function diskOf(world: LocksWorld, tab: TabProcess, disk: Disk): Disk {
+function diskOf(world: AccessWorld, tab: TabProcess, disk: Disk): Disk {
   const { node } = tab;
   const { device } = node;
   /** A frozen tab gets its answers late, and one that has ended gets none. */

@@ -8,7 +8,7 @@ import { must, type Ending } from '../checker.ts';
 import { Mirror } from '../sync/mirror.ts';
 import { lineOf } from '../sync/replica-process.ts';
 import type { Booker } from './booker.ts';
-import type { LocksNode, LocksWorld } from './access-world.ts';
+import type { AccessNode, AccessWorld } from './access-world.ts';
 import { openTabPlatform } from './tab-platform.ts';
 import { TabView } from './tab-view.ts';
 
@@ -22,14 +22,14 @@ const browserOptions: Partial<RuntimeOptions> = {
 };
 
 export class TabProcess {
-  readonly node: LocksNode;
+  readonly node: AccessNode;
   /** Undefined until the runtime starts. */
   view: TabView | undefined;
   /** By index of the log: how many batches were reported as stored when it last began to read its disk. */
   promisedAtRead: number[] = [];
   booker: Booker | undefined;
   onHostEvent: ((event: HostEvent) => void) | undefined;
-  readonly #world: LocksWorld;
+  readonly #world: AccessWorld;
   readonly #mirrors = new Map<DocumentId, Mirror>();
   #platform: Platform | undefined;
   #runtime: SpaceRuntime | undefined;
@@ -37,7 +37,7 @@ export class TabProcess {
   #isAsked = false;
   #isCheckDue = false;
 
-  constructor(world: LocksWorld, node: LocksNode) {
+  constructor(world: AccessWorld, node: AccessNode) {
     this.#world = world;
     this.node = node;
   }
@@ -78,11 +78,11 @@ export class TabProcess {
 
   /** Commits that are under way are lost. */
   stop(ending: Ending, isReload = false): void {
-    const { device, slot } = this.node;
+    const { device, tabIndex } = this.node;
     if (ending !== 'close') this.view?.session?.vanish();
     this.#isAlive = false;
     void (this.#runtime?.stop() ?? this.#platform?.disk.close(undefined));
-    if (ending !== 'close') device.disk.cleanEnds.delete(slot);
+    if (ending !== 'close') device.disk.cleanEnds.delete(tabIndex);
     this.#endView(ending, isReload);
   }
   setOnline(): void {

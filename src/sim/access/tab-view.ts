@@ -6,16 +6,16 @@ import type { TextChange } from '../../crdt/text/messages.ts';
 import type { Replica } from '../../replica/replica.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
-import type { LockChain } from '../../sync/access/access.ts';
+import type { AccessChain } from '../../sync/access/access.ts';
 import type { Session } from '../network.ts';
 import type { CheckedReplica } from '../sync/checkers/checked.ts';
-import type { LocksNode, LocksWorld } from './access-world.ts';
+import type { AccessNode, AccessWorld } from './access-world.ts';
 
 /** A page beside the typists', where each word is written once and none is deleted. */
 export const marksPage = 'e'.repeat(32) as DocumentId;
 
 export class TabView implements CheckedReplica {
-  readonly node: LocksNode;
+  readonly node: AccessNode;
   readonly runtime: SpaceRuntime;
   readonly replica: Replica;
   readonly mirrors: CheckedReplica['mirrors'];
@@ -32,9 +32,9 @@ export class TabView implements CheckedReplica {
   session: Session | undefined;
   /** The runtime has ended this replica for a new key. */
   hasMoved = false;
-  readonly #world: LocksWorld;
+  readonly #world: AccessWorld;
 
-  constructor(world: LocksWorld, node: LocksNode, runtime: SpaceRuntime, mirrors: TabView['mirrors']) {
+  constructor(world: AccessWorld, node: AccessNode, runtime: SpaceRuntime, mirrors: TabView['mirrors']) {
     const { keyring, secret = new Uint8Array() } = runtime.credentials;
     this.#world = world;
     this.node = node;
@@ -53,7 +53,7 @@ export class TabView implements CheckedReplica {
   get isStale(): boolean {
     return isReplaced(this.node.device.disk.keyring, this.replica.gate && this.secret);
   }
-  get line(): LockChain {
+  get line(): AccessChain {
     return this.runtime.locks.loaded?.admins.context.line() ?? [];
   }
   /** A known writer who has accepted an offer that leaves this device out. */

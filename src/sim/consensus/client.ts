@@ -14,7 +14,7 @@ import { Watch } from '../../consensus/machine/watch.ts';
 import { must } from '../checker.ts';
 import type { CasInput } from '../../toolkit/consistency/linearizability/models/compare-and-set.ts';
 import { told } from './oracle.ts';
-import type { KeptWish, Operations } from './operations.ts';
+import type { StoredRequest, Operations } from './operations.ts';
 
 /** Where a client runs. */
 export interface ClientDevice {
@@ -98,7 +98,7 @@ export class Client<D extends ClientDevice> {
     else if (drawn < 12) this.#swap();
     else if (drawn < 14) this.#pair();
     else if (drawn < 17) this.#lock();
-    else this.#wish();
+    else this.#request();
   }
   #askTooMuch(): void {
     let result: Result | undefined;
@@ -283,20 +283,20 @@ export class Client<D extends ClientDevice> {
     });
   }
 
-  #wish(): void {
+  #request(): void {
     const { operations, nowMs } = this.#world;
     const { index } = this.#device;
     // One of its author's, on whichever of its replicas: two devices share one person here.
-    const open = operations.wishes.filter(({ author }) => author >> 1 === index >> 1);
+    const open = operations.requests.filter(({ author }) => author >> 1 === index >> 1);
     const again = open[open.length - 1 - this.#random.below(4)];
     if (again !== undefined && this.#random.below(3) > 0) {
       this.#submit(again);
       return;
     }
     const resource = `slots ${Math.floor(nowMs / keyEveryMs)}`;
-    const wish = `wish ${this.#world.unique()}`;
-    const kept: KeptWish = {
-      wish,
+    const requestId = `wish ${this.#world.unique()}`;
+    const kept: StoredRequest = {
+      wish: requestId,
       author: index,
       resource,
       place: this.#random.below(4),
@@ -304,34 +304,34 @@ export class Client<D extends ClientDevice> {
       decidedAtMs: -1,
       cancelAsked: false,
     };
-    operations.wishes.push(kept);
+    operations.requests.push(kept);
     this.#ask({ type: 'offer', resource, places: 3 }, () => this.#submit(kept));
   }
-  #submit(kept: KeptWish): void {
-    const { wish, resource, place } = kept;
+  #submit(kept: StoredRequest): void {
+    const { wish: requestId, resource, place } = kept;
     const { operations } = this.#world;
     let askedAtMs = this.#world.nowMs;
     const then = (result: Result): void => {
       if (result.type === 'wish') operations.decided(kept, result.state, askedAtMs, this.#world.nowMs);
-      else this.#world.say(this.#device, () => `${wish}: ${told(result)}`);
+      else this.#world.say(this.#device, () => `${requestId}: ${told(result)}`);
     };
     const drawn = this.#random.below(10);
     if (drawn === 0 && kept.state?.type === 'confirmed') {
       kept.cancelAsked = true;
-      this.#ask({ type: 'cancel', wish }, result => {
+      this.#ask({ type: 'cancel', wish: requestId }, result => {
         then(result);
         this.#end();
       });
       return;
     }
     if (drawn < 7) {
-      this.#ask({ type: 'book', wish, resource, place }, result => {
+      this.#ask({ type: 'book', wish: requestId, resource, place }, result => {
         then(result);
         this.#end();
       });
       return;
     }
-    this.#ask({ type: 'reserve', wish, resource, place, ttlMs: 2000 }, result => {
+    this.#ask({ type: 'reserve', wish: requestId, resource, place, ttlMs: 2000 }, result => {
       then(result);
       if (result.type !== 'wish' || result.state.type !== 'reserved') {
         this.#end();
@@ -341,7 +341,7 @@ export class Client<D extends ClientDevice> {
       this.#world.later(this.#device, this.#random.below(3000), () => {
         if (turn !== this.#turn) return;
         askedAtMs = this.#world.nowMs;
-        this.#ask({ type: 'confirm', wish }, confirmed => {
+        this.#ask({ type: 'confirm', wish: requestId }, confirmed => {
           then(confirmed);
           this.#end();
         });

@@ -1,6 +1,6 @@
 /** What the leader does beside: it goes by the policy of voters, as a group of a space does. */
 import { VoterPolicy, type Candidate, type PolicyBounds } from '../../consensus/voters/policy.ts';
-import { groupTuningDefault } from '../../replica/raft-group/config.ts';
+import { raftGroupTuningDefault } from '../../replica/raft-group/config.ts';
 import type { RaftDevice, RaftWorld } from './raft-world.ts';
 
 /** What others know of a device by now. */
@@ -15,7 +15,7 @@ export class Governor {
   constructor(
     world: RaftWorld,
     seen: (device: RaftDevice) => Observation,
-    bounds = groupTuningDefault.bounds,
+    bounds = raftGroupTuningDefault.bounds,
   ) {
     this.#world = world;
     this.#seen = seen;

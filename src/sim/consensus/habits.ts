@@ -71,7 +71,7 @@ export interface Visit {
   readonly hiddenMs: number;
   readonly untilMs: number;
   /** Somebody books something. */
-  readonly wishMs: number;
+  readonly requestMs: number;
 }
 
 const minuteMs = 60_000;
@@ -118,8 +118,8 @@ export function visitsOf(
     for (const [beginsMs, stopsMs] of visited) {
       const [fromMs, endsMs] = [beginsMs / speed, stopsMs / speed];
       const hiddenMs = own.below(2) === 0 ? endsMs : Math.max(fromMs, endsMs - own.fraction() * hiddenMsMax);
-      const wishMs = fromMs + own.fraction() * (hiddenMs - fromMs);
-      all.push({ device, fromMs, hiddenMs, untilMs: endsMs, wishMs });
+      const requestMs = fromMs + own.fraction() * (hiddenMs - fromMs);
+      all.push({ device, fromMs, hiddenMs, untilMs: endsMs, requestMs });
     }
   }
   return all

@@ -15,7 +15,7 @@ import { HistoryRecorder } from '../../toolkit/consistency/linearizability/recor
 import type { Oracle } from './oracle.ts';
 
 /** A wish as it is kept in its author's document: it outlives every tab. */
-export interface KeptWish {
+export interface StoredRequest {
   readonly wish: string;
   readonly author: number;
   readonly resource: string;
@@ -38,11 +38,11 @@ const budget = 1 << 20;
 
 export class Operations {
   readonly history = new HistoryRecorder<CasInput, CasOutput>();
-  readonly wishes: KeptWish[] = [];
+  readonly requests: StoredRequest[] = [];
   readonly #oracle: Oracle;
   readonly #holders = new Map<string, Holder>();
   readonly #resources = new Map<string, { readonly fence: FencedResource; highest: number }>();
-  readonly #booked = new Map<string, KeptWish>();
+  readonly #booked = new Map<string, StoredRequest>();
   refused = 0;
   unknown = 0;
 
@@ -89,22 +89,22 @@ export class Operations {
   }
 
   /** A client was told so. */
-  decided(kept: KeptWish, state: WishState, askedAtMs: number, nowMs: number): void {
-    const { wish, resource } = kept;
-    const truth = this.#oracle.machine.wish(wish);
+  decided(kept: StoredRequest, state: WishState, askedAtMs: number, nowMs: number): void {
+    const { wish: requestId, resource } = kept;
+    const truth = this.#oracle.machine.wish(requestId);
     if (state.type === 'confirmed') {
       const place = `${resource}/${state.place}`;
       const owner = this.#booked.get(place);
       const isFree = owner === undefined || owner === kept || owner.cancelAsked;
-      must(isFree, 'a place is booked once', () => `${place}: ${owner?.wish ?? ''} and ${wish}`);
+      must(isFree, 'a place is booked once', () => `${place}: ${owner?.wish ?? ''} and ${requestId}`);
       const isTrue = truth?.type === 'confirmed' ? truth.place === state.place : truth?.type === 'cancelled';
-      must(isTrue, 'never confirmed early', () => `${wish} is ${truth?.type ?? 'unknown'}`);
+      must(isTrue, 'never confirmed early', () => `${requestId} is ${truth?.type ?? 'unknown'}`);
       this.#booked.set(place, kept);
     } else
       must(
         truth !== undefined,
         'never decided early',
-        () => `${wish} is unknown, and was told ${state.type}`,
+        () => `${requestId} is unknown, and was told ${state.type}`,
       );
     // What was asked before the last answer may have been carried out before it.
     if (askedAtMs <= kept.decidedAtMs) return;
@@ -115,13 +115,13 @@ export class Operations {
       must(
         same || kept.cancelAsked,
         'a wish is decided once',
-        () => `${wish}: ${before.type}, then ${state.type}`,
+        () => `${requestId}: ${before.type}, then ${state.type}`,
       );
     } else if (before !== undefined && before.type !== 'reserved')
       must(
         state.type === before.type,
         'a wish is decided once',
-        () => `${wish}: ${before.type}, then ${state.type}`,
+        () => `${requestId}: ${before.type}, then ${state.type}`,
       );
     kept.state = state;
   }

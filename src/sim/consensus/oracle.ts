@@ -89,8 +89,8 @@ export class Oracle {
       this.#owners.set(place, command.wish);
     }
   }
-  #isIts(wish: string, place: number): boolean {
-    const state = this.machine.wish(wish);
+  #isIts(requestId: string, place: number): boolean {
+    const state = this.machine.wish(requestId);
     return state !== undefined && 'place' in state && state.place === place;
   }
 

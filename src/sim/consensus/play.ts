@@ -41,7 +41,7 @@ export function playGroup(
   if (violation !== undefined)
     world.say(undefined, () => `VIOLATION ${violation.invariant}: ${violation.message}`);
   const { counts, nowMs, hash, operations, logs } = world;
-  counts.wishes = operations.wishes.length;
+  counts.wishes = operations.requests.length;
   counts.staleWritesRefused = operations.refused;
   counts.elections = logs.leaders;
   counts.unjudged = operations.unknown;

@@ -7,7 +7,7 @@
 import { SeededRandom } from '../../base/random.ts';
 import { emptyConfiguration, membersOf } from '../../consensus/raft/configuration.ts';
 import { attendanceStepMinutes, attendedOnceMore, noAttendance } from '../../consensus/voters/attendance.ts';
-import { groupTuningDefault } from '../../replica/raft-group/config.ts';
+import { raftGroupTuningDefault } from '../../replica/raft-group/config.ts';
 import { must } from '../checker.ts';
 import { calmPlan, minuteMs, playCalm, type CalmPlay } from './calm.ts';
 import { Governor } from './governor.ts';
@@ -23,19 +23,19 @@ export interface VisitCounts {
 }
 
 const soonMs = 10_000;
-const { hiddenMs } = groupTuningDefault;
+const { hiddenMs } = raftGroupTuningDefault;
 /** How late others hear that one has closed. */
 const presenceMs = 1000;
 const governsEveryMs = 250;
 const meetingMs = 2 * minuteMs;
 const tickets = { resource: 'tickets', places: 65_536 } as const;
 
-interface Wish {
+interface BookingRequest {
   readonly name: string;
   readonly askedMs: number;
 }
 interface Person {
-  readonly open: Set<Wish>;
+  readonly open: Set<BookingRequest>;
   closedMs: number;
   isVisible: boolean;
   attendance: typeof noAttendance;
@@ -48,7 +48,7 @@ class Visits implements CalmPlay {
   readonly #random: SeededRandom;
   readonly #governor: Governor;
   readonly #people = new Map<RaftDevice, Person>();
-  #wishes = 0;
+  #requests = 0;
   #isGoverning = false;
   #isMeeting = false;
 
@@ -56,7 +56,7 @@ class Visits implements CalmPlay {
     this.#habit = habit;
     this.#random = new SeededRandom(`endings ${seed}`);
     const devices = habit.visitsADay.length + (habit.hasServer ? 1 : 0);
-    this.world = new RaftWorld(calmPlan(seed, devices, minutes, groupTuningDefault), trace);
+    this.world = new RaftWorld(calmPlan(seed, devices, minutes, raftGroupTuningDefault), trace);
     this.#governor = new Governor(
       this.world,
       device => {
@@ -71,7 +71,7 @@ class Visits implements CalmPlay {
           thereMinutes: attendance.minutes,
         };
       },
-      groupTuningDefault.bounds,
+      raftGroupTuningDefault.bounds,
     );
     for (const visit of visitsOf(seed, habit, minutes * minuteMs)) this.#plan(visit);
     for (const device of this.world.devices) this.#begins(device);
@@ -88,7 +88,7 @@ class Visits implements CalmPlay {
     return person;
   }
 
-  #plan({ device: index, fromMs, hiddenMs: hidesMs, untilMs, wishMs }: Visit): void {
+  #plan({ device: index, fromMs, hiddenMs: hidesMs, untilMs, requestMs }: Visit): void {
     const { world } = this;
     const device = world.devices[index] as RaftDevice;
     const at = (atMs: number, run: () => void): void =>
@@ -101,7 +101,7 @@ class Visits implements CalmPlay {
         world.start(device);
         this.#begins(device);
       });
-    at(wishMs, () => this.#wish(device));
+    at(requestMs, () => this.#request(device));
     if (hidesMs + hiddenMs < untilMs) at(hidesMs + hiddenMs, () => this.#hides(device));
     at(untilMs, () => {
       world.kill(device, this.#random.below(2) === 0);
@@ -113,7 +113,7 @@ class Visits implements CalmPlay {
     person.isVisible = true;
     device.priority = undefined;
     device.driver?.setPriority(undefined);
-    for (const wish of person.open) this.#ask(device, wish);
+    for (const request of person.open) this.#ask(device, request);
     this.#attends(device, device.life);
     this.#govern();
   }
@@ -146,26 +146,26 @@ class Visits implements CalmPlay {
 
   // ── Wishes ────────────────────────────────────────────────────────────────────────────────────────────────
 
-  #wish(device: RaftDevice): void {
-    const wish = { name: `wish ${++this.#wishes}`, askedMs: this.world.nowMs };
+  #request(device: RaftDevice): void {
+    const request = { name: `wish ${++this.#requests}`, askedMs: this.world.nowMs };
     this.world.counts.wishes++;
-    this.#personOf(device).open.add(wish);
-    this.#ask(device, wish);
+    this.#personOf(device).open.add(request);
+    this.#ask(device, request);
   }
-  #ask(device: RaftDevice, wish: Wish): void {
+  #ask(device: RaftDevice, request: BookingRequest): void {
     const { world } = this;
     const { open } = this.#personOf(device);
     const { resource, places } = tickets;
     world.request(device, { type: 'offer', resource, places }, () => {
-      world.request(device, { type: 'book', wish: wish.name, resource, place: 0 }, outcome => {
-        if (!outcome.ok || outcome.result.type !== 'wish' || !open.delete(wish)) return;
+      world.request(device, { type: 'book', wish: request.name, resource, place: 0 }, outcome => {
+        if (!outcome.ok || outcome.result.type !== 'wish' || !open.delete(request)) return;
         must(
-          outcome.result.state.type === 'confirmed' && world.oracle.machine.wish(wish.name) !== undefined,
+          outcome.result.state.type === 'confirmed' && world.oracle.machine.wish(request.name) !== undefined,
           'never confirmed early',
-          () => wish.name,
+          () => request.name,
         );
         this.counts.answered++;
-        if (world.nowMs - wish.askedMs <= soonMs) this.counts.answeredSoon++;
+        if (world.nowMs - request.askedMs <= soonMs) this.counts.answeredSoon++;
       });
     });
   }

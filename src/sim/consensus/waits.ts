@@ -18,7 +18,7 @@ import {
 import type { MemberId } from '../../consensus/member.ts';
 import { attendanceStepMinutes, attendedOnceMore, noAttendance } from '../../consensus/voters/attendance.ts';
 import { VoterPolicy, type Candidate, type SoleVoter } from '../../consensus/voters/policy.ts';
-import { groupTuningDefault } from '../../replica/raft-group/config.ts';
+import { raftGroupTuningDefault } from '../../replica/raft-group/config.ts';
 import { must } from '../checker.ts';
 import { EventHeap } from '../../base/event-heap.ts';
 import { visitsOf, wakingMs, type Habit, type Visit } from './habits.ts';
@@ -32,7 +32,7 @@ const changeMs = 300;
 const looksMs = [250, 2100, 10_100, 45_300] as const;
 
 const placesInHand = 3;
-const { bounds, hiddenMs } = groupTuningDefault;
+const { bounds, hiddenMs } = raftGroupTuningDefault;
 
 /** How each wish was answered: after so many milliseconds, Infinity for never. */
 export interface Waits {
@@ -79,7 +79,7 @@ class Device {
   }
 }
 
-interface Wish {
+interface BookingRequest {
   readonly by: Device;
   readonly askedMs: number;
   readonly known: Set<Device>;
@@ -103,7 +103,7 @@ class Month {
   #leader: Device | undefined = undefined;
   #policy = new VoterPolicy(1, bounds);
   #elections = 0;
-  #open: Wish[] = [];
+  #open: BookingRequest[] = [];
   #nowMs = 0;
 
   constructor(habit: Habit, setting: Setting, visits: readonly Visit[], untilMs: number) {
@@ -117,7 +117,7 @@ class Month {
     for (const visit of visits) {
       const device = people[visit.device] as Device;
       this.#at(visit.fromMs, () => this.#opens(device));
-      this.#at(visit.wishMs, () => this.#wishes(device));
+      this.#at(visit.requestMs, () => this.#requests(device));
       if (visit.hiddenMs < visit.untilMs)
         this.#at(Math.min(visit.untilMs, visit.hiddenMs + hiddenMs), () => (device.isVisible = false));
       this.#at(visit.untilMs, () => this.#closes(device));
@@ -135,10 +135,10 @@ class Month {
       event.run();
       this.#follow();
     }
-    for (const wish of this.#open) {
-      if (!wish.isOwnDone) this.waits.own.push(Infinity);
-      if (!wish.isCarriedDone) this.waits.carried.push(Infinity);
-      if (!wish.isCarriedDone && !wish.isInHandDone) this.waits.inHand.push(Infinity);
+    for (const request of this.#open) {
+      if (!request.isOwnDone) this.waits.own.push(Infinity);
+      if (!request.isCarriedDone) this.waits.carried.push(Infinity);
+      if (!request.isCarriedDone && !request.isInHandDone) this.waits.inHand.push(Infinity);
     }
     this.waits.guests.push(...this.#guestsMs.map(() => Infinity));
     return this.waits;
@@ -164,7 +164,7 @@ class Month {
     device.isUp = device.isVisible = false;
     this.#looksSoon();
   }
-  #wishes(by: Device): void {
+  #requests(by: Device): void {
     const isInHandDone = by.inHand > 0;
     if (isInHandDone) {
       by.inHand--;
@@ -260,24 +260,24 @@ class Month {
       for (const device of up) if (members.has(device.member)) device.inHand = placesInHand;
     if (leader !== undefined) this.waits.guests.push(...this.#guestsMs.splice(0).map(ms => this.#nowMs - ms));
     const { hasMailbox } = this.#setting;
-    this.#open = this.#open.filter(wish => {
-      const { by, known } = wish;
+    this.#open = this.#open.filter(request => {
+      const { by, known } = request;
       if (hasMailbox || up.some(device => known.has(device))) for (const device of up) known.add(device);
-      if (leader !== undefined && known.has(leader)) wish.answered ??= new Set([leader]);
-      const { answered } = wish;
+      if (leader !== undefined && known.has(leader)) request.answered ??= new Set([leader]);
+      const { answered } = request;
       if (answered !== undefined && (hasMailbox || up.some(device => answered.has(device))))
         for (const device of up) answered.add(device);
-      const waitedMs = this.#nowMs - wish.askedMs;
-      if (!wish.isOwnDone && leader !== undefined && by.isUp && members.has(by.member)) {
-        wish.isOwnDone = true;
+      const waitedMs = this.#nowMs - request.askedMs;
+      if (!request.isOwnDone && leader !== undefined && by.isUp && members.has(by.member)) {
+        request.isOwnDone = true;
         this.waits.own.push(waitedMs);
       }
-      if (!wish.isCarriedDone && answered?.has(by) === true) {
-        wish.isCarriedDone = true;
+      if (!request.isCarriedDone && answered?.has(by) === true) {
+        request.isCarriedDone = true;
         this.waits.carried.push(waitedMs);
-        if (!wish.isInHandDone) this.waits.inHand.push(waitedMs);
+        if (!request.isInHandDone) this.waits.inHand.push(waitedMs);
       }
-      return !wish.isOwnDone || !wish.isCarriedDone;
+      return !request.isOwnDone || !request.isCarriedDone;
     });
   }
 }

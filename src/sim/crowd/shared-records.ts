@@ -11,11 +11,11 @@ const entriesMax = 2 ** 14;
 export function sharedRecords(): typeof decodeRecord {
   const table = new Array<SignedRecord | undefined>(entriesMax).fill(undefined);
   return (crypto, spaceId, bytes) => {
-    const slot = hashOf(bytes) % entriesMax;
-    const known = table[slot];
+    const tabIndex = hashOf(bytes) % entriesMax;
+    const known = table[tabIndex];
     if (known !== undefined && equalBytes(known.bytes, bytes)) return { ok: true, value: known };
     const decoded = decodeRecord(crypto, spaceId, bytes);
-    if (decoded.ok) table[slot] = decoded.value;
+    if (decoded.ok) table[tabIndex] = decoded.value;
     return decoded;
   };
 }

@@ -9,7 +9,7 @@ import type { LinkId } from '../../net/transport.ts';
 import type { VirtualDevice } from '../year/device.ts';
 
 export interface TabOptions {
-  readonly slot: number;
+  readonly tabIndex: number;
   readonly hasMailbox: boolean;
   readonly isOld: boolean;
   /** Sees each message, and returns what leaves in its place. */
@@ -29,7 +29,7 @@ export class Tab {
   constructor(device: VirtualDevice, options: TabOptions) {
     this.device = device;
     this.options = options;
-    this.name = options.slot === 0 ? device.name : `${device.name}’s second tab`;
+    this.name = options.tabIndex === 0 ? device.name : `${device.name}’s second tab`;
   }
 
   get page(): TextSession {
@@ -38,8 +38,8 @@ export class Tab {
 
   async open(): Promise<void> {
     if (this.isOpen) return;
-    const { slot, hasMailbox, isOld, sending } = this.options;
-    const { platform, initial } = await this.device.openPlatform(slot);
+    const { tabIndex, hasMailbox, isOld, sending } = this.options;
+    const { platform, initial } = await this.device.openPlatform(tabIndex);
     const { mesh } = platform.network;
     const send = mesh.send.bind(mesh);
     mesh.send = (linkId, lane, bytes) => send(linkId, lane, sending(this, linkId, bytes));
@@ -78,6 +78,6 @@ export class Tab {
     if (!this.isOpen) return;
     this.runtime.platform.network.mesh.close();
     await this.runtime.stop();
-    this.device.disk.cleanEnds.delete(this.options.slot);
+    this.device.disk.cleanEnds.delete(this.options.tabIndex);
   }
 }

@@ -120,7 +120,7 @@ export class Team {
       case 'secondTab':
         if (this.tabs.length >= tabsMax || this.#tabsOf(device).length > 1) return;
         announce(`${name} opens a second tab`);
-        return this.#add(new Tab(device, { ...tab.options, slot: 1 }));
+        return this.#add(new Tab(device, { ...tab.options, tabIndex: 1 }));
       case 'copyProfile':
         return this.#copy(tab, choice, announce);
       case 'forge':
@@ -149,7 +149,7 @@ export class Team {
     const { hasMailbox, hasOldPeer } = this.#plan;
     const device = new VirtualDevice(this.#world, people[this.#joined++] ?? '', link);
     const isOld = hasOldPeer && device.name === 'Cy';
-    return this.#add(new Tab(device, { slot: 0, hasMailbox, isOld, sending: this.#sending }));
+    return this.#add(new Tab(device, { tabIndex: 0, hasMailbox, isOld, sending: this.#sending }));
   }
   async #invite(announce: (sentence: string) => void): Promise<void> {
     const founder = this.#founder;

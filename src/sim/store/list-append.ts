@@ -137,7 +137,7 @@ export class ListAppendClients {
         this.#world.later(device, this.#random.below(100), () => proceed(transaction));
         return;
       }
-      const command = state && transaction.commit(state.machine, headPrefix + state.charterId);
+      const command = state && transaction.commit(state.machine, headPrefix + state.epochId);
       if (transaction.isReadOnly) end({ ok: true, value: undefined });
       else if (command === undefined) end({ ok: false, reason: 'conflict' });
       else

@@ -10,7 +10,7 @@ import { Driver, raft, type DriverEffect } from '../../consensus/raft/driver.ts'
 import type { LogChange } from '../../consensus/raft/log-change.ts';
 import type { MemoryLogStorage } from '../../consensus/raft/log-storage.ts';
 import type { Answer } from '../../replica/raft-group/client.ts';
-import { groupTuningDefault } from '../../replica/raft-group/config.ts';
+import { raftGroupTuningDefault } from '../../replica/raft-group/config.ts';
 import type { StoreBackend } from '../../replica/store/backend.ts';
 import { StoreSession } from '../../replica/store/session.ts';
 import { Transactor } from '../../replica/store/transactor.ts';
@@ -59,7 +59,7 @@ export class StoreProcess {
   readonly #waiting = new Map<string, Answered>();
 
   constructor(world: StoreWorld, device: StoreDevice, random: Random) {
-    const { tickMs, electionTicks } = groupTuningDefault;
+    const { tickMs, electionTicks } = raftGroupTuningDefault;
     const config = { id: device.member, random, tickMs, electionTicks, snapshotEveryEntries };
     const nowMs = device.clock.monotonicMs();
     this.#world = world;
@@ -82,7 +82,7 @@ export class StoreProcess {
       this.#world.input(this.#device, () => this.#effectsOf(space, effects));
     };
     return {
-      state: () => ({ machine: driver.machine, charterId: `space${space}`, rank: '0' }),
+      state: () => ({ machine: driver.machine, epochId: `space${space}`, rank: '0' }),
       canDecide: () => driver.leaderId !== 0,
       ask: (command, done) => {
         const { request, effects } = driver.request(command);

@@ -8,8 +8,8 @@ import type { TraceEvent } from '../../base/trace.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { TextChange } from '../../crdt/text/messages.ts';
 import type { TransportEvent } from '../../net/transport.ts';
-import type { GroupHost } from '../../replica/raft-group/config.ts';
-import type { Group } from '../../replica/raft-group/raft-group.ts';
+import type { RaftGroupHost } from '../../replica/raft-group/config.ts';
+import type { RaftGroup } from '../../replica/raft-group/raft-group.ts';
 import { PeerNetwork } from '../../replica/peers/peer-network.ts';
 import { documentEngine } from '../../replica/documents/document-engine.ts';
 import {
@@ -17,7 +17,7 @@ import {
   fillIn,
   type Committed,
   type ReplicaPorts,
-  type Keep,
+  type CommitRequest,
   type Shown,
 } from '../../replica/replica-driver.ts';
 import { CommitQueue } from '../../replica/disk/commit-queue.ts';
@@ -43,7 +43,7 @@ const idleMs = 20;
 /** From a Worker to its page and back. */
 const hopMs = 0.4;
 
-interface Asked extends Keep {
+interface Asked extends CommitRequest {
   readonly answer: (committed: Committed) => void;
 }
 
@@ -72,19 +72,19 @@ export class ReplicaProcess implements Process {
   #wakeToken = 0;
 
   constructor(world: World, node: Node) {
-    const { device, slot } = node;
+    const { device, tabIndex } = node;
     this.#world = world;
     this.node = node;
     this.#random = node.random.split('ports');
     const name = toHex(
       world.crypto.hashParts('session', [
         device.keys.deviceKey,
-        Uint8Array.of(slot, node.index, node.session),
+        Uint8Array.of(tabIndex, node.index, node.session),
       ]),
     ).slice(0, 32);
     const config = {
       keys: world.keys,
-      slot,
+      tabIndex,
       device: device.keys,
       crypto: world.crypto,
       documents: documentEngine,
@@ -118,7 +118,7 @@ export class ReplicaProcess implements Process {
   /** After the world has taken note of it. */
   start(): void {
     const { index } = this.node;
-    this.#driver.run(this.replica.meet(this.#world.peerNetworkOf?.(index) ?? PeerNetwork));
+    this.#driver.run(this.replica.attachNetwork(this.#world.peerNetworkOf?.(index) ?? PeerNetwork));
     this.act(() => this.replica.open({ name: `Node ${String(index)}`, colour: 1 + (index % 12) }));
     this.session.setOnline(this.node.online);
     this.#beat(this.#random.fraction() * tickEveryMs);
@@ -159,12 +159,12 @@ export class ReplicaProcess implements Process {
     this.act(() => this.replica.setProfile({ name, colour }));
   }
 
-  join(begin: (host: GroupHost) => Group): void {
+  join(begin: (host: RaftGroupHost) => RaftGroup): void {
     this.act(() => this.replica.join(begin));
   }
   /** Undefined where no group has been joined. */
-  withGroup<Value>(run: (group: Group) => Value): Value | undefined {
-    const value = this.#driver.withGroup(run);
+  withRaftGroup<Value>(run: (group: RaftGroup) => Value): Value | undefined {
+    const value = this.#driver.withRaftGroup(run);
     this.#world.handled(this);
     return value;
   }
@@ -273,11 +273,11 @@ export class ReplicaProcess implements Process {
         });
       },
       isClear: linkId => session.isClear(linkId),
-      keep: (commit, answer) => {
+      commit: (commit, answer) => {
         this.#world.watch.keeping(this, commit.transaction);
         commits.add({ ...commit, answer });
       },
-      keepRows: (transaction, answer) => {
+      storeRows: (transaction, answer) => {
         this.#answer(device.disk.strictMs, () => {
           answer(device.disk.commit(transaction));
         });
@@ -326,7 +326,7 @@ export class ReplicaProcess implements Process {
   }
 
   /** Takes a moment, in which a process that ends takes everything with it. */
-  #sign({ sign }: Keep, then: (signature: Uint8Array | undefined) => void): void {
+  #sign({ sign }: CommitRequest, then: (signature: Uint8Array | undefined) => void): void {
     if (sign === undefined) {
       then(undefined);
       return;

@@ -7,7 +7,7 @@ import { assert } from '../../base/assert.ts';
 import type { BatchId, DocumentId, ReplicaId } from '../../base/ids.ts';
 import { covers, type ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import type { TextChange } from '../../crdt/text/messages.ts';
-import { isOfGroup } from '../../replica/joined-raft-group.ts';
+import { isRaftGroupMessage } from '../../replica/joined-raft-group.ts';
 import type { Replica } from '../../replica/replica.ts';
 import { decodeBatch, type Batch } from '../../sync/batch.ts';
 import { isGossip } from '../../membership/codec.ts';
@@ -279,7 +279,7 @@ export class Scene {
     const from = process.node.index;
     const to = this.world.network.find(linkId)?.node;
     if (to !== undefined) this.onSend?.({ from, to, bytes });
-    if (isGossip(bytes) || isOfGroup(bytes)) return;
+    if (isGossip(bytes) || isRaftGroupMessage(bytes)) return;
     const message = decodeSyncMessage(bytes);
     assert(message.ok, 'a replica sends well-formed messages');
     const { value } = message;

@@ -67,7 +67,7 @@ class SmallReplica {
       dependencies: this.log.dependenciesFor(this.#id),
       stamp: noStamp,
       id: `${this.#id}${String(sequence).padStart(32, '0')}` as BatchId,
-      body: this.documents.takePending(),
+      body: this.documents.drainPending(),
       signature: new Uint8Array(),
       bytes: new Uint8Array(1),
     };

@@ -20,7 +20,7 @@ import {
 } from '../../sync/messages.ts';
 import { Author } from './author.ts';
 import { Session } from '../network.ts';
-import { sealingKeyOf } from '../node.ts';
+import { encryptionKeyOf } from '../node.ts';
 import type { StrangerKind } from './plan.ts';
 import type { World } from './world.ts';
 
@@ -55,7 +55,7 @@ export class Stranger {
     this.#kind = kind;
     this.#random = world.random.split(`stranger ${String(index)} ${kind}`);
     const name = (what: string) => world.crypto.sha256(utf8(`${what} of stranger ${String(index)}`));
-    const keys = { deviceKey: name('device'), sealingKey: sealingKeyOf(name('sealing')) };
+    const keys = { deviceKey: name('device'), sealingKey: encryptionKeyOf(name('sealing')) };
     this.#author = new Author(world.crypto, world.keys, keys);
     this.#twin = new Author(world.crypto, world.keys, keys);
     const id = name('session')
@@ -122,8 +122,8 @@ export class Stranger {
     if (gossip?.ok === true && gossip.value.message.type === 'neighbour') {
       // It stays a neighbour as long as it can. Two of them would accept each other's acceptance
       // for ever.
-      if (gossip.value.message.word === 'accept') return;
-      this.#sendBytes(linkId, encodeGossip({ type: 'neighbour', word: 'accept' }));
+      if (gossip.value.message.request === 'accept') return;
+      this.#sendBytes(linkId, encodeGossip({ type: 'neighbour', request: 'accept' }));
       return;
     }
     const decoded = decodeSyncMessage(bytes);

@@ -6,7 +6,7 @@ import { utf8 } from '../../base/bytes.ts';
 import type { ReplicaId } from '../../base/ids.ts';
 import { decodeBatch, type Batch } from '../../sync/batch.ts';
 import { Author } from './author.ts';
-import { sealingKeyOf, type Device } from '../node.ts';
+import { encryptionKeyOf, type Device } from '../node.ts';
 import type { World } from './world.ts';
 
 /** Its disk has had these for long; `own`: of this log it has written the last one. */
@@ -36,7 +36,7 @@ export function visited(world: World, devices: readonly Device[], visitors: numb
   const known = devices.map((): Batch[] => []);
   for (let n = 0; n < visitors; n++) {
     const name = (what: string): Uint8Array => world.crypto.sha256(utf8(`${what} of visitor ${String(n)}`));
-    const keys = { deviceKey: name('device'), sealingKey: sealingKeyOf(name('sealing')) };
+    const keys = { deviceKey: name('device'), sealingKey: encryptionKeyOf(name('sealing')) };
     const author = new Author(world.crypto, world.keys, keys);
     const read = decodeBatch(world.crypto, author.add(author.header(world.wallMs), author.certificateBody()));
     assert(read.ok, 'a certificate is well-formed');

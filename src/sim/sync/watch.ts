@@ -5,7 +5,7 @@ import type { DocumentId, ReplicaId } from '../../base/ids.ts';
 import type { TraceEvent } from '../../base/trace.ts';
 import type { TextChange } from '../../crdt/text/messages.ts';
 import type { LinkId, TransportEvent } from '../../net/transport.ts';
-import type { GroupTold } from '../../replica/raft-group/config.ts';
+import type { RaftGroupEvent } from '../../replica/raft-group/config.ts';
 import type { CommitResult, StoreTransaction } from '../../storage/store.ts';
 import type { Ending, SyncChecker } from '../checker.ts';
 import type { ReplicaProcess } from './replica-process.ts';
@@ -61,7 +61,7 @@ export class Watch<P = ReplicaProcess> {
   heard(process: P, event: TransportEvent): void {
     for (const checker of this.#by.heard) checker.heard?.(process, event);
   }
-  told(process: P, told: GroupTold): void {
+  told(process: P, told: RaftGroupEvent): void {
     for (const checker of this.#by.told) checker.told?.(process, told);
   }
   keeping(process: P, transaction: StoreTransaction): void {

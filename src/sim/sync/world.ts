@@ -187,9 +187,9 @@ export class World implements Schedule {
 
   addNode(deviceIndex: number): Node {
     const device = this.device(deviceIndex);
-    const slot = this.nodes.filter(node => node.device === device).length;
+    const tabIndex = this.nodes.filter(node => node.device === device).length;
     const index = this.nodes.length;
-    const node = new Node(index, device, slot, this.random.split(`node ${String(index)}`));
+    const node = new Node(index, device, tabIndex, this.random.split(`node ${String(index)}`));
     this.nodes.push(node);
     return node;
   }

@@ -1,15 +1,15 @@
 /** The club's booking sheet, and what "Confirmed" must mean. */
 import type { DocumentId } from '../../base/ids.ts';
 import {
-  addBookable,
-  addWish,
-  readBookables,
-  readWishes,
-  withdrawWish,
+  addSlotNode,
+  addRequest,
+  readShownSlots,
+  readRequests,
+  markWithdrawn,
 } from '../../services/bookings/booking-sheet.ts';
 import { conflictsIn } from '../../services/bookings/conflicts.ts';
 import { covers, type ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
-import type { Charter } from '../../replica/raft-group/epoch-record.ts';
+import type { SignedEpochRecord } from '../../replica/raft-group/epoch-record.ts';
 import { addDocument } from '../../workspace/model/catalogue.ts';
 import { must } from '../checker.ts';
 import type { Member } from './member.ts';
@@ -22,7 +22,7 @@ const visitMs = 20_000;
 const roundsMax = 4;
 
 const sheetOf = ({ runtime }: Member) => runtime.documents.valuesOf(sheetId);
-const hallOf = (member: Member) => readBookables(sheetOf(member).document, sheetId)[0];
+const hallOf = (member: Member) => readShownSlots(sheetOf(member).document, sheetId)[0];
 
 interface Booking {
   readonly member: Member;
@@ -46,7 +46,7 @@ export class Bookings {
   /** The places of which a booking was cancelled. */
   readonly #cancelled = new Set<number>();
   /** Epochs that have confirmed something, each with the clock of its leader then. */
-  readonly #epochs = new Map<Charter, ReadonlyVectorClock>();
+  readonly #epochs = new Map<SignedEpochRecord, ReadonlyVectorClock>();
   readonly #lostVoters = new Set<Member>();
   /** Then three devices may have come to vote. */
   #wasMailboxOff = false;
@@ -63,7 +63,7 @@ export class Bookings {
   async addSheet(founder: Member): Promise<void> {
     founder.catalogue.transact(document => addDocument(document, sheetId, 'bookings', 'Concert'));
     sheetOf(founder).transact(document =>
-      addBookable(document, { title: 'Hall', kind: 'seats', places: seats }),
+      addSlotNode(document, { title: 'Hall', kind: 'seats', places: seats }),
     );
     await this.#world.sleep(3000);
   }
@@ -77,18 +77,18 @@ export class Bookings {
     this.#request(member, place);
   }
   #request(member: Member, place: number): void {
-    const [bookable, { clock, randomBytes }] = [hallOf(member), this.#world.system];
+    const [slot, { clock, randomBytes }] = [hallOf(member), this.#world.system];
     const author = { deviceId: member.runtime.replica.deviceId, who: member.name, colour: 1 };
-    if (bookable !== undefined)
+    if (slot !== undefined)
       sheetOf(member).transact(document => {
-        const wish = addWish(document, {
+        const requestId = addRequest(document, {
           ...author,
-          bookable,
+          slot,
           place,
           wallMs: clock.wallMs(),
           random: randomBytes(8),
         });
-        this.#all.push({ member, wish, place, wasConfirmed: false });
+        this.#all.push({ member, wish: requestId, place, wasConfirmed: false });
       });
   }
   async cancel(member: Member): Promise<void> {
@@ -96,7 +96,7 @@ export class Bookings {
     if (booking === undefined) return;
     await member.visit();
     this.#cancelled.add(booking.place);
-    sheetOf(member).transact(document => withdrawWish(document, booking.wish));
+    sheetOf(member).transact(document => markWithdrawn(document, booking.wish));
   }
   /** Sooner than the app offers it, so the earlier decider is often still at work. */
   takeOver(member: Member): boolean {
@@ -112,7 +112,7 @@ export class Bookings {
     for (const booking of this.#all) {
       if (
         booking.wasConfirmed ||
-        !shown.some(({ decisions }) => decisions.wish(booking.wish)?.type === 'confirmed')
+        !shown.some(({ decisions }) => decisions.decisionOf(booking.wish)?.type === 'confirmed')
       )
         continue;
       const rival = this.#all.find(({ place, wasConfirmed }) => wasConfirmed && place === booking.place);
@@ -126,9 +126,9 @@ export class Bookings {
     }
   }
   answered(shown: readonly Member[]): void {
-    for (const { member, wish } of this.#all)
+    for (const { member, wish: requestId } of this.#all)
       must(
-        !shown.includes(member) || member.decisions.wish(wish) !== undefined,
+        !shown.includes(member) || member.decisions.decisionOf(requestId) !== undefined,
         'a frozen tab blocks nothing',
         () => `${member.name} waits for a decision`,
       );
@@ -136,22 +136,27 @@ export class Bookings {
 
   afterStep(all: readonly Member[]): void {
     for (const booking of this.#all) {
-      const { member, wish } = booking;
-      if (booking.wasConfirmed || !member.isOpen || member.decisions.wish(wish)?.type !== 'confirmed')
+      const { member, wish: requestId } = booking;
+      if (
+        booking.wasConfirmed ||
+        !member.isOpen ||
+        member.decisions.decisionOf(requestId)?.type !== 'confirmed'
+      )
         continue;
       booking.wasConfirmed = true;
       const { clock, group, isBatching } = member.runtime.replica;
-      const isDecidedHere = group?.view().role === 'leader' && group.machine?.wish(wish) !== undefined;
-      if (group?.charter !== undefined && isDecidedHere && !isBatching && !member.disk.isFull)
-        this.#epochs.set(group.charter, new Map(clock));
+      const isDecidedHere = group?.view().role === 'leader' && group.machine?.wish(requestId) !== undefined;
+      if (group?.epochRecord !== undefined && isDecidedHere && !isBatching && !member.disk.isFull)
+        this.#epochs.set(group.epochRecord, new Map(clock));
     }
     for (const { isOpen, mailbox, name, runtime } of all) {
       const { clock, group } = runtime.replica;
-      if (!isOpen || group?.charter === undefined) continue;
+      if (!isOpen || group?.epochRecord === undefined) continue;
       const { decides, epoch } = group.view();
       this.#wasMailboxOff ||= mailbox.status.wasEverOn && !mailbox.status.isOn;
-      for (const [{ locksHash, record }, news] of this.#epochs) {
-        if (locksHash !== group.charter.locksHash || record.epoch <= epoch || !covers(clock, news)) continue;
+      for (const [{ accessHash, record }, news] of this.#epochs) {
+        if (accessHash !== group.epochRecord.accessHash || record.epoch <= epoch || !covers(clock, news))
+          continue;
         this.#count('fenceChecks');
         must(
           !decides,
@@ -168,7 +173,8 @@ export class Bookings {
     await founder.mailbox.sync();
     founder.mailbox.setOn(true);
     this.#request(founder, seats);
-    const isAnswered = (): boolean => founder.decisions.wish(this.#all.at(-1)?.wish ?? '') !== undefined;
+    const isAnswered = (): boolean =>
+      founder.decisions.decisionOf(this.#all.at(-1)?.wish ?? '') !== undefined;
     const others = all.filter(member => member !== founder);
     for (let round = 0; ; round++) {
       for (let ms = 0; ms < visitMs && !isAnswered(); ms += 2000) await this.#world.sleep(2000);
@@ -219,15 +225,15 @@ export class Bookings {
         () => `${member.name} and ${String(first?.name)} differ`,
       );
     // A full disk may have lost a request.
-    const stored = new Set(first && readWishes(sheetOf(first).document, sheetId).map(({ name }) => name));
-    for (const { member, wish, place, wasConfirmed } of this.#all) {
+    const stored = new Set(first && readRequests(sheetOf(first).document, sheetId).map(({ name }) => name));
+    for (const { member, wish: requestId, place, wasConfirmed } of this.#all) {
       const owner = member.decisions.owners(resource).get(place);
       if (
         !wasConfirmed ||
-        owner === wish ||
+        owner === requestId ||
         !staying.includes(member) ||
         this.#cancelled.has(place) ||
-        !stored.has(wish)
+        !stored.has(requestId)
       )
         continue;
       this.#count('conflictChecks');
@@ -238,7 +244,7 @@ export class Bookings {
         const known = one.runtime.replica.group?.view().conflicts ?? [];
         const shown = conflictsIn(sheetOf(one).document, sheetId, known, name => one.decisions.owners(name));
         must(
-          shown.some(conflict => conflict.wish === wish),
+          shown.some(conflict => conflict.wish === requestId),
           'confirmed once, or both see the conflict',
           () =>
             `${member.name} has lost seat ${String(place)} to ${String(owner)}, and ${one.name} sees nothing`,

@@ -107,7 +107,7 @@ export class Checkers {
   async removal(member: Member, all: readonly Member[], endedLink: string): Promise<void> {
     const { name, mailbox, promises, runtime } = member;
     // A loss cannot be noticed without an answer from the host.
-    if (!promises.isLockHandedOver || (member.hasOutlivedFolder && !mailbox.status.isFetched)) return;
+    if (!promises.isAccessListHandedOver || (member.hasOutlivedFolder && !mailbox.status.isFetched)) return;
     this.#count('removalChecks');
     for (const other of mailbox.status.isOn ? all : []) {
       const isListed = runtime.locks.state.lock?.devices.some(

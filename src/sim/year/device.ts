@@ -34,8 +34,8 @@ export const goodLine: Line = { delayMs: 20, uploadBytesMax: Infinity };
 /** Real curves would take a third of a seed's time. */
 export const ciphers = { crypto: nobleCrypto, curves: hashCurves(nobleCrypto) };
 const signerOf = (key: Uint8Array) => (message: Uint8Array) => Promise.resolve(signatureOf(key, message));
-class SpaceLocks extends locks.SpaceLocks {
-  constructor(...[held, host]: ConstructorParameters<typeof locks.SpaceLocks>) {
+class SpaceAccess extends locks.SpaceAccess {
+  constructor(...[held, host]: ConstructorParameters<typeof locks.SpaceAccess>) {
     super(held, host, ciphers);
   }
 }
@@ -65,13 +65,13 @@ export class VirtualDevice {
   constructor(world: VirtualWorld, name: string, link?: string, device?: Device) {
     const { randomBytes } = world.system;
     const deviceKey = randomBytes(32);
-    const sealingSecret = randomBytes(32);
-    const agree = (theirs: Uint8Array) => Promise.resolve(ciphers.curves.agree(sealingSecret, theirs));
+    const encryptionSecret = randomBytes(32);
+    const agree = (theirs: Uint8Array) => Promise.resolve(ciphers.curves.agree(encryptionSecret, theirs));
     this.name = name;
     this.world = world;
     this.device = device ?? {
       deviceKey,
-      sealingKey: ciphers.curves.sealingKeyOf(sealingSecret),
+      sealingKey: ciphers.curves.encryptionKeyOf(encryptionSecret),
       sign: signerOf(deviceKey),
       agree,
     };
@@ -207,7 +207,7 @@ export class VirtualDevice {
         locks: () =>
           Promise.resolve({
             ...locks,
-            SpaceLocks,
+            SpaceLocks: SpaceAccess,
             loadMover: () => Promise.resolve(mover),
             gateOf: (held, key) => locks.gateOf(held, key, ciphers),
             enterOldRoom: world.network.enterOldRoom,

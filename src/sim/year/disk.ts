@@ -5,7 +5,7 @@
 import type { BatchId } from '../../base/ids.ts';
 import type { Keyring } from '../../base/keyring.ts';
 import { CommitQueue } from '../../replica/disk/commit-queue.ts';
-import type { Committed, Keep } from '../../replica/replica-driver.ts';
+import type { Committed, CommitRequest } from '../../replica/replica-driver.ts';
 import type { Device, Disk } from '../../space/runtime/platform.ts';
 import { storeDisk } from '../../space/runtime/store-disk.ts';
 import { MemoryStore } from '../../storage/memory-store.ts';
@@ -52,7 +52,7 @@ export class VirtualDisk {
       this.#connect(() => isClosed),
       device,
     );
-    const queue = new CommitQueue<Keep & { answer(committed: Committed): void }>(
+    const queue = new CommitQueue<CommitRequest & { answer(committed: Committed): void }>(
       {
         write: ([commit], done) =>
           void disk.commit(commit).then(committed => {
@@ -65,7 +65,7 @@ export class VirtualDisk {
     );
     return {
       ...disk,
-      slot,
+      tabIndex: slot,
       longLogBatches: this.#world.longLogBatches,
       commit: commit =>
         commit.follows === undefined

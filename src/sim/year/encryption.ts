@@ -5,7 +5,7 @@ import { isSignedBy, signatureOf } from '../signer.ts';
 
 /** A mailbox's part is sealed by the simulator's signature, and not encrypted. */
 export const sealing = {
-  seal: (key: Uint8Array, backup: Backup): Uint8Array => {
+  encrypt: (key: Uint8Array, backup: Backup): Uint8Array => {
     const plain = encodeBackup(backup);
     return concatBytes(signatureOf(key, plain), plain);
   },

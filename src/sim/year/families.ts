@@ -5,7 +5,7 @@
 import { assert, assertNever } from '../../base/assert.ts';
 import type { DocumentId } from '../../base/ids.ts';
 import { SeededRandom } from '../../base/random.ts';
-import { addBookable, readBookings, sheetTree } from '../../services/bookings/booking-sheet.ts';
+import { addSlotNode, readBookings, sheetTree } from '../../services/bookings/booking-sheet.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { GuestClient } from '../../guests/client.ts';
 import { forecastOf } from '../../guests/forecast.ts';
@@ -126,7 +126,7 @@ class Families {
     documents
       .valuesOf(shiftsId)
       .transact(document =>
-        slots.forEach(title => void addBookable(document, { title, kind: 'slot', places: 1 })),
+        slots.forEach(title => void addSlotNode(document, { title, kind: 'slot', places: 1 })),
       );
     this.#nodes = documents.valuesOf(shiftsId).document.tree(sheetTree).children();
     ana.catalogue.transact(catalogue => {
@@ -287,8 +287,8 @@ class Families {
       'the first to ask gets the place',
       () => `${name} reads ${String(request?.state)} for ${label}`,
     );
-    const { bookables } = readBookings(this.#ana.runtime.replica.document(shiftsId), shiftsId);
-    if (!isConfirmed || bookables.some(({ title }) => title === label)) return;
+    const { slots } = readBookings(this.#ana.runtime.replica.document(shiftsId), shiftsId);
+    if (!isConfirmed || slots.some(({ title }) => title === label)) return;
     this.#count('changeChecks');
     must(
       request.was === label,

@@ -255,19 +255,19 @@ export class Guests {
     );
     this.#count('guestChecks');
     if (documentId !== shiftsId) return;
-    const { wishes, bookables } = readBookings(runtime.replica.document(shiftsId), shiftsId);
-    const own = wishes.filter(
-      wish => isGuestId(wish.deviceId) && wish.who.startsWith(name) && !wish.isWithdrawn,
+    const { requests: bookingRequests, slots } = readBookings(runtime.replica.document(shiftsId), shiftsId);
+    const own = bookingRequests.filter(
+      request => isGuestId(request.deviceId) && request.who.startsWith(name) && !request.isWithdrawn,
     );
-    const decided = own.map(wish => decisions.wish(wish.name)?.type);
+    const decided = own.map(request => decisions.decisionOf(request.name)?.type);
     // No page shows or cancels a booking that is over. If an answer lacks one, it stays booked (GUEST17).
     const kept = readGuests(runtime.replica.document(shiftsId)).flatMap(guest => guest.kept ?? []);
-    const over = bookables.filter(slot => isPast(slot, this.#world.system.clock.wallMs()));
+    const over = slots.filter(slot => isPast(slot, this.#world.system.clock.wallMs()));
     const keptOver = own.filter(
-      wish =>
-        kept.includes(wish.name) &&
-        decisions.wish(wish.name)?.type === 'confirmed' &&
-        over.some(({ resource }) => resource === wish.resource),
+      request =>
+        kept.includes(request.name) &&
+        decisions.decisionOf(request.name)?.type === 'confirmed' &&
+        over.some(({ resource }) => resource === request.resource),
     );
     const shown = (wanted: string): number => requests.filter(request => request.state === wanted).length;
     for (const outcome of ['confirmed', 'taken']) {

@@ -5,7 +5,7 @@
 import { assert, assertNever } from '../../base/assert.ts';
 import type { DocumentId } from '../../base/ids.ts';
 import { SeededRandom } from '../../base/random.ts';
-import { addBookable, addWish, readBookables } from '../../services/bookings/booking-sheet.ts';
+import { addSlotNode, addRequest, readShownSlots } from '../../services/bookings/booking-sheet.ts';
 import { setOfflineSignUp } from '../../services/bookings/held-tickets.ts';
 import { serveUnattended } from '../../guests/members/unattended.ts';
 import { MailboxService } from '../../space/services/mailbox.ts';
@@ -74,7 +74,7 @@ class Lessons {
   #chosen: Member | 'majority';
   /** Those who were chosen since all last met. */
   #mayDecide = new Set<Member>();
-  readonly #wishes: string[] = [];
+  readonly #requests: string[] = [];
   readonly #shifts: string[] = [];
 
   constructor(world: VirtualWorld) {
@@ -109,9 +109,11 @@ class Lessons {
     const staying = this.#chosenDevices;
     const [first = this.#ana] = staying;
     for (const member of this.#members) if (!staying.includes(member)) await member.runtime.close();
-    while (this.#wishes.length < places) this.#book(first);
+    while (this.#requests.length < places) this.#book(first);
     await eventually(this.#world, 30_000, async () => {
-      const open = this.#wishes.filter(wish => first.decisions.wish(wish)?.type !== 'confirmed');
+      const open = this.#requests.filter(
+        requestId => first.decisions.decisionOf(requestId)?.type !== 'confirmed',
+      );
       must(open.length === 0, 'a free place is never refused', () => `${String(open.length)} got no place`);
       await this.#checkGuest('no clock cancels or hides a booking');
     });
@@ -123,13 +125,13 @@ class Lessons {
     const { documents, locks } = ana.runtime;
     documents.valuesOf(tripId).transact(document => {
       setOfflineSignUp(document, false);
-      addBookable(document, { title: 'Trip', kind: 'tickets', places });
+      addSlotNode(document, { title: 'Trip', kind: 'tickets', places });
     });
     for (const hours of [2, 4, 30, 32, 34, 10_000]) {
       const startMs = this.#world.system.clock.wallMs() + hours * hourMs;
       const when = { label: 'Shift', startMs, endMs: startMs + hourMs, zone: 'UTC', isAllDay: false };
       const shift = { title: datedTitle(when), kind: 'slot', places: 1, when } as const;
-      documents.valuesOf(shiftsId).transact(document => void addBookable(document, shift));
+      documents.valuesOf(shiftsId).transact(document => void addSlotNode(document, shift));
     }
     for (const id of [tripId, shiftsId])
       ana.catalogue.transact(catalogue => addDocument(catalogue, id, 'bookings', ''));
@@ -185,10 +187,10 @@ class Lessons {
   #book({ name: who, runtime }: Member): void {
     const { clock, randomBytes } = runtime.platform;
     runtime.documents.valuesOf(tripId).transact(document => {
-      const [bookable] = readBookables(document, tripId);
-      assert(bookable !== undefined, 'all have the sheet');
+      const [slot] = readShownSlots(document, tripId);
+      assert(slot !== undefined, 'all have the sheet');
       const author = { deviceId: runtime.replica.deviceId, who, colour: 1, wallMs: clock.wallMs() };
-      this.#wishes.push(addWish(document, { ...author, bookable, place: 0, random: randomBytes(8) }));
+      this.#requests.push(addRequest(document, { ...author, slot, place: 0, random: randomBytes(8) }));
     });
   }
   async #guestBooks(): Promise<void> {

@@ -1,7 +1,7 @@
 /** A member of the club: a device with the app's services, and what the checkers remember of it. */
 import { mailboxKeysOf } from '../../services/mailbox/keys.ts';
 import { promisesOf, type Promises } from '../../space/mailbox/promises.ts';
-import { GroupService } from '../../space/services/raft-group.ts';
+import { RaftGroupService } from '../../space/services/raft-group.ts';
 import { MailboxService } from '../../space/services/mailbox.ts';
 import { NamesService } from '../../space/services/names.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
@@ -23,7 +23,7 @@ export const wordsOf = ({ page }: VirtualDevice): string[] => page.text().match(
 export class Member extends VirtualDevice {
   mailbox!: MailboxService;
   files!: Files;
-  group!: GroupService;
+  group!: RaftGroupService;
   decisions!: KnownDecisions;
   guests!: GuestService;
   takeover!: Takeover;
@@ -76,7 +76,7 @@ export class Member extends VirtualDevice {
 
   #joinGroup(): void {
     const { runtime } = this;
-    const group = (this.group = new GroupService(runtime));
+    const group = (this.group = new RaftGroupService(runtime));
     const bookings = new BookingService(runtime, group);
     this.decisions = bookings.knownDecisions();
     this.guests = new GuestService(runtime, {
@@ -102,7 +102,11 @@ export class Member extends VirtualDevice {
   async answerPairing(): Promise<void> {
     const { gate, group } = this.runtime.replica;
     for (;;) {
-      await this.persons.look(group?.view().founderKey, gate?.access.writers, this.runtime.locks.keptPersons);
+      await this.persons.look(
+        group?.view().founderKey,
+        gate?.access.writers,
+        this.runtime.locks.storedPersons,
+      );
       if (this.persons.asker === undefined) return;
       await this.persons.answer(true);
     }

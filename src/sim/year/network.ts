@@ -11,7 +11,7 @@ const signalDelayMs = 20;
 /** Longer than a greeting takes, as with WebRTC. */
 const handshakeMs = 200;
 
-interface Seat {
+interface Occupant {
   readonly topic: string;
   readonly session: LinkId;
   readonly note: Room['onNote'];
@@ -23,7 +23,7 @@ export class VirtualNetwork {
   /** A partition cuts links, and leaves signaling alone. */
   links: MemoryNetwork;
   readonly #system: System;
-  readonly #seats = new Set<Seat>();
+  readonly #occupants = new Set<Occupant>();
 
   constructor(system: System) {
     this.#system = system;
@@ -40,11 +40,11 @@ export class VirtualNetwork {
     const prove = (): void =>
       void this.#system.after(handshakeMs, () => {
         room.identity.sign(new Uint8Array()).then(
-          () => mesh.setOnline(this.#seats.has(seat)),
+          () => mesh.setOnline(this.#occupants.has(occupant)),
           () => mesh.setOnline(false),
         );
       });
-    const seat: Seat = {
+    const occupant: Occupant = {
       topic: room.keys.topic,
       session: room.session,
       note: room.onNote,
@@ -60,17 +60,17 @@ export class VirtualNetwork {
         subscribers.push(notify);
         return mesh.subscribe(notify);
       },
-      sendNote: (to, text) => this.#send(seat, to, text),
+      sendNote: (to, text) => this.#send(occupant, to, text),
       drop: (linkId, reason) => {
         mesh.drop(linkId, reason);
         prove();
       },
       setOnline: online => {
-        this.#setSeated(seat, online);
+        this.#setInRoom(occupant, online);
         if (!online) mesh.setOnline(false);
       },
       close: () => {
-        this.#setSeated(seat, false);
+        this.#setInRoom(occupant, false);
         mesh.close();
       },
     };
@@ -78,7 +78,7 @@ export class VirtualNetwork {
 
   readonly enterOldRoom: EnterOldRoom = ({ topic }, _servers, events) => {
     const present = new Set<LinkId>();
-    const seat: Seat = {
+    const occupant: Occupant = {
       topic,
       session: toHex(this.#system.randomBytes(16)),
       note: events.note,
@@ -90,27 +90,29 @@ export class VirtualNetwork {
     };
     return {
       present,
-      setOnline: online => this.#setSeated(seat, online),
-      send: (to, text) => this.#send(seat, to, text),
-      close: () => this.#setSeated(seat, false),
+      setOnline: online => this.#setInRoom(occupant, online),
+      send: (to, text) => this.#send(occupant, to, text),
+      close: () => this.#setInRoom(occupant, false),
       answerPasted: () => Promise.resolve(undefined),
     };
   };
 
-  #setSeated(seat: Seat, isSeated: boolean): void {
-    if (this.#seats.has(seat) === isSeated) return;
-    this.#seats[isSeated ? 'add' : 'delete'](seat);
-    for (const other of this.#seats) {
-      if (other === seat || other.topic !== seat.topic) continue;
-      this.#signal(other, () => other[isSeated ? 'present' : 'absent'](seat.session));
-      if (isSeated) this.#signal(seat, () => seat.present(other.session));
+  #setInRoom(occupant: Occupant, isInRoom: boolean): void {
+    if (this.#occupants.has(occupant) === isInRoom) return;
+    this.#occupants[isInRoom ? 'add' : 'delete'](occupant);
+    for (const other of this.#occupants) {
+      if (other === occupant || other.topic !== occupant.topic) continue;
+      this.#signal(other, () => other[isInRoom ? 'present' : 'absent'](occupant.session));
+      if (isInRoom) this.#signal(occupant, () => occupant.present(other.session));
     }
   }
-  #send(from: Seat, session: LinkId, text: string): void {
-    const to = [...this.#seats].find(seat => seat.session === session && seat.topic === from.topic);
-    if (to !== undefined && this.#seats.has(from)) this.#signal(to, () => to.note(from.session, text));
+  #send(from: Occupant, session: LinkId, text: string): void {
+    const to = [...this.#occupants].find(
+      occupant => occupant.session === session && occupant.topic === from.topic,
+    );
+    if (to !== undefined && this.#occupants.has(from)) this.#signal(to, () => to.note(from.session, text));
   }
-  #signal(to: Seat, deliver: () => void): void {
-    this.#system.after(signalDelayMs, () => this.#seats.has(to) && deliver());
+  #signal(to: Occupant, deliver: () => void): void {
+    this.#system.after(signalDelayMs, () => this.#occupants.has(to) && deliver());
   }
 }

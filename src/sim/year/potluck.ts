@@ -6,7 +6,12 @@ import { assert, assertNever } from '../../base/assert.ts';
 import type { DeviceId } from '../../base/ids.ts';
 import { SeededRandom } from '../../base/random.ts';
 import type { SheetReply } from '../../base/sheet-reply.ts';
-import { addWish, readBookings, withdrawWish, type Bookable } from '../../services/bookings/booking-sheet.ts';
+import {
+  addRequest,
+  readBookings,
+  markWithdrawn,
+  type SheetSlot,
+} from '../../services/bookings/booking-sheet.ts';
 import { sharedQuestionKey, sharesReplies } from '../../services/bookings/sign-up.ts';
 import {
   isWaiting,
@@ -15,7 +20,7 @@ import {
   singleAttemptOf,
 } from '../../services/bookings/waiting-list.ts';
 import type { GuestClient } from '../../guests/client.ts';
-import { wishNameOf } from '../../guests/members/guest-requests.ts';
+import { requestIdOf } from '../../guests/members/guest-requests.ts';
 import { itemOf } from '../../guests/members/items.ts';
 import { bookFor, cancelFor } from '../../guests/members/on-behalf.ts';
 import { profileOf, readGuests } from '../../services/guest-links/records.ts';
@@ -80,8 +85,8 @@ interface Asked {
 }
 
 const documentOf = ({ runtime }: Member) => runtime.replica.document(shiftsId);
-function tableOf(member: Member): Bookable {
-  const slot = readBookings(documentOf(member), shiftsId).bookables.at(-1);
+function tableOf(member: Member): SheetSlot {
+  const slot = readBookings(documentOf(member), shiftsId).slots.at(-1);
   assert(slot !== undefined, 'every member has the sheet');
   return slot;
 }
@@ -93,18 +98,18 @@ function sheetIn({ view }: GuestClient): SheetContent {
 /** What a writer of 1.1 to 1.3 does with every stored answer: it knows wishes, and no guest's waiting list. */
 function reconcileAsReleased(member: Member): void {
   const { document, transact, nowMs } = targetOf(member, 'bookings', shiftsId);
-  const { wishes } = readBookings(document, shiftsId);
-  const bookable = tableOf(member);
+  const { requests } = readBookings(document, shiftsId);
+  const slot = tableOf(member);
   for (const guest of readGuests(document))
     transact(() => {
-      const asked = guest.requests.map(request => wishNameOf(guest, request));
-      for (const { name, deviceId, isWithdrawn } of wishes)
-        if (deviceId === guest.id && !isWithdrawn && !asked.includes(name)) withdrawWish(document, name);
+      const asked = guest.requests.map(request => requestIdOf(guest, request));
+      for (const { name, deviceId, isWithdrawn } of requests)
+        if (deviceId === guest.id && !isWithdrawn && !asked.includes(name)) markWithdrawn(document, name);
       for (const random of asked.filter(name => !document.map('wishes').has(name)))
-        addWish(document, {
+        addRequest(document, {
           ...profileOf(guest),
           deviceId: guest.id,
-          bookable,
+          slot,
           place: 0,
           wallMs: nowMs,
           random,
@@ -222,14 +227,16 @@ class Potluck {
       case 'waitFor': {
         const reply = { text, isShared: sharesReplies(document) };
         const entry = { name: `Caller ${String(at)}`, by: deviceId, random };
-        const wish = bookFor(sheet, entry, tableOf(member), 'waiting-list', reply);
-        assert(wish !== undefined, 'the sheet has room for a guest');
-        this.#asked.push({ wish, reply, waits: true, cook: undefined, isCancelled: false });
+        const requestId = bookFor(sheet, entry, tableOf(member), 'waiting-list', reply);
+        assert(requestId !== undefined, 'the sheet has room for a guest');
+        this.#asked.push({ wish: requestId, reply, waits: true, cook: undefined, isCancelled: false });
         return;
       }
       case 'cancelFor': {
         const known = readWaiters(document, shiftsId).map(({ name }) => singleAttemptOf(name));
-        const asked = this.#asked.find(({ wish, isCancelled }) => !isCancelled && known.includes(wish));
+        const asked = this.#asked.find(
+          ({ wish: requestId, isCancelled }) => !isCancelled && known.includes(requestId),
+        );
         if (asked === undefined) return;
         sheet.transact(() => cancelFor(document, asked.wish));
         asked.isCancelled = true;
@@ -256,8 +263,8 @@ class Potluck {
     await (waits ? page.wait(name, item, reply) : page.book(name, item, 0, reply));
     const request = page.requests.at(-1);
     assert(request !== undefined, 'a page shows the request that it has made');
-    const wish = wishNameOf({ id: page.person.id as DeviceId }, request);
-    this.#asked.push({ wish, reply, waits, cook, isCancelled: false });
+    const requestId = requestIdOf({ id: page.person.id as DeviceId }, request);
+    this.#asked.push({ wish: requestId, reply, waits, cook, isCancelled: false });
   }
 
   /** Whoever has a place is the more likely to give it up. */
@@ -267,8 +274,8 @@ class Potluck {
       const request = page.requests.find(one => (cook === who ? stands(one) : one.state === 'confirmed'));
       if (request === undefined) continue;
       await page.cancel(cooks[cook] ?? '', request);
-      const wish = wishNameOf({ id: page.person.id as DeviceId }, request);
-      for (const asked of this.#asked) asked.isCancelled ||= asked.wish === wish;
+      const requestId = requestIdOf({ id: page.person.id as DeviceId }, request);
+      for (const asked of this.#asked) asked.isCancelled ||= asked.wish === requestId;
       return;
     }
   }
@@ -284,10 +291,12 @@ class Potluck {
       'a free place goes to the waiting list',
       () => `${name} has ${String(owners.length)} owners, and ${String(waiting.length)} wait`,
     );
-    const positionOf = (wish: string): number => waiting.findIndex(one => singleAttemptOf(one.name) === wish);
+    const positionOf = (requestId: string): number =>
+      waiting.findIndex(one => singleAttemptOf(one.name) === requestId);
     const standing = this.#asked.filter(({ isCancelled }) => !isCancelled);
-    for (const { wish, waits, reply } of standing) {
-      const state = decisions.wish(wish)?.type ?? (positionOf(wish) >= 0 ? 'waiting' : 'lost');
+    for (const { wish: requestId, waits, reply } of standing) {
+      const state =
+        decisions.decisionOf(requestId)?.type ?? (positionOf(requestId) >= 0 ? 'waiting' : 'lost');
       const isRefusable = !waits || this.#hasReleasedTab;
       must(
         state === 'confirmed' || state === 'waiting' || (state === 'taken' && isRefusable),
@@ -300,14 +309,14 @@ class Potluck {
       owner => !this.#members.some(({ runtime }) => owner.startsWith(runtime.replica.deviceId)),
     );
     must(
-      guestOwners.every(owner => standing.some(({ wish }) => wish === owner)),
+      guestOwners.every(owner => standing.some(({ wish: requestId }) => requestId === owner)),
       'a guest has only the places that they ask for',
       () => `${name} has ${String(owners)}`,
     );
     if (this.#hasReleasedTab) return;
     // Those who have moved up count as before all who wait.
-    const positions = standing.flatMap(({ wish, waits, cook }) =>
-      waits && cook !== undefined ? positionOf(wish) : [],
+    const positions = standing.flatMap(({ wish: requestId, waits, cook }) =>
+      waits && cook !== undefined ? positionOf(requestId) : [],
     );
     must(
       positions.every((position, at) => position >= (positions[at - 1] ?? -1)),
@@ -325,10 +334,14 @@ class Potluck {
     for (const cook of cooks.keys()) {
       const { person, requests } = await this.#open(cook);
       for (const request of requests.filter(stands)) {
-        const wish = wishNameOf({ id: person.id as DeviceId }, request);
+        const requestId = requestIdOf({ id: person.id as DeviceId }, request);
         const seen = [request.state, request.position ?? 0, person.replyTo(request).text].join();
-        const reply = this.#asked.find(one => one.wish === wish)?.reply.text;
-        const expected = [decisions.wish(wish)?.type ?? 'received', waiting.indexOf(wish) + 1, reply].join();
+        const reply = this.#asked.find(one => one.wish === requestId)?.reply.text;
+        const expected = [
+          decisions.decisionOf(requestId)?.type ?? 'received',
+          waiting.indexOf(requestId) + 1,
+          reply,
+        ].join();
         must(
           seen === expected,
           'a guest sees their turn and their reply',
@@ -340,8 +353,8 @@ class Potluck {
     const dishes = (shown?.replies ?? []).filter(Boolean).sort();
     const shared = this.#asked
       .filter(
-        ({ wish, reply }) =>
-          reply.isShared && sharesReplies(document) && decisions.wish(wish)?.type === 'confirmed',
+        ({ wish: requestId, reply }) =>
+          reply.isShared && sharesReplies(document) && decisions.decisionOf(requestId)?.type === 'confirmed',
       )
       .map(({ reply }) => reply.text)
       .sort();

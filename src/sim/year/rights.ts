@@ -38,7 +38,7 @@ export class Rights {
     const code = this.#codes.get(member) ?? (await this.printCode(member));
     await member.mailbox.sync();
     await member.mailbox.sync();
-    const isOnServer = member.runtime.locks.loaded?.places.reachOf(code.key) === 'server';
+    const isOnServer = member.runtime.locks.loaded?.pointerHosts.reachOf(code.key) === 'server';
     const { isCurrent, isIncomplete } = member.mailbox.status;
     return isOnServer && isCurrent && !isIncomplete ? code : undefined;
   }

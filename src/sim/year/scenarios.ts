@@ -1,5 +1,5 @@
 /** The scenarios that run whole runtimes on the virtual platform. They need Node. */
-import { locksScenario } from '../access/scenario.ts';
+import { accessScenario } from '../access/scenario.ts';
 import { mailboxScenario } from '../mailbox/scenario.ts';
 import { packsScenario } from '../packs/scenario.ts';
 import type { AsyncScenario } from '../scenario.ts';
@@ -7,7 +7,7 @@ import { withArrival } from './checkpoints.ts';
 import { yearScenario } from './scenario.ts';
 
 export const runtimeScenarios: readonly AsyncScenario[] = [
-  locksScenario,
+  accessScenario,
   mailboxScenario,
   packsScenario,
   withArrival(yearScenario),

@@ -6,13 +6,13 @@ import { assert, assertNever } from '../../base/assert.ts';
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
 import { SeededRandom } from '../../base/random.ts';
 import type { Dated } from '../../base/time-span.ts';
-import { addBookable, deviceOf, readBookings, resourceOf } from '../../services/bookings/booking-sheet.ts';
+import { addSlotNode, deviceOf, readBookings, resourceOf } from '../../services/bookings/booking-sheet.ts';
 import { slotEdits } from '../../services/bookings/dated-slots.ts';
 import { releaseTickets } from '../../services/bookings/held-tickets.ts';
 import { keyOf } from '../../base/values.ts';
 import type { GuestClient } from '../../guests/client.ts';
 import { guestLimits } from '../../services/guest-links/limits.ts';
-import { wishNameOf } from '../../guests/members/guest-requests.ts';
+import { requestIdOf } from '../../guests/members/guest-requests.ts';
 import type { SheetContent, Slot } from '../../services/guest-links/view.ts';
 import { addDocument } from '../../workspace/model/catalogue.ts';
 import { must } from '../checker.ts';
@@ -110,7 +110,7 @@ class Season {
     const ana = this.#ana;
     await ana.visit();
     ana.runtime.documents.valuesOf(boatId).transact(document => {
-      const id = addBookable(document, { title: 'Regatta', kind: 'tickets', places: ticketCount });
+      const id = addSlotNode(document, { title: 'Regatta', kind: 'tickets', places: ticketCount });
       this.#tickets = resourceOf(boatId, keyOf(id));
     });
     ana.catalogue.transact(catalogue => addDocument(catalogue, boatId, 'bookings', 'Boat'));
@@ -131,8 +131,8 @@ class Season {
     this.#pages = await Promise.all(parents.map(() => openAsGuest(this.#world, fragment)));
   }
   #heldBy(member?: Member): string[] {
-    const wishes = this.#ana.runtime.replica.document(boatId).map('wishes');
-    const held = [...this.#ana.decisions.owners(this.#tickets).values()].filter(name => !wishes.has(name));
+    const requests = this.#ana.runtime.replica.document(boatId).map('wishes');
+    const held = [...this.#ana.decisions.owners(this.#tickets).values()].filter(name => !requests.has(name));
     return held.filter(name => member === undefined || deviceOf(name) === member.runtime.replica.deviceId);
   }
   #addSlots(count: number): void {
@@ -192,8 +192,8 @@ class Season {
         () => `refused in revision ${String(page.answer.revision)}`,
       );
       assert(request !== undefined, 'a request that was sent is listed');
-      const wish = wishNameOf({ id: page.person.id as DeviceId }, request);
-      this.#booked.push({ who, wish, item, endMs: when?.endMs ?? Infinity });
+      const requestId = requestIdOf({ id: page.person.id as DeviceId }, request);
+      this.#booked.push({ who, wish: requestId, item, endMs: when?.endMs ?? Infinity });
     }
   }
   async #cancel(who: number): Promise<void> {
@@ -245,8 +245,8 @@ class Season {
       await page.refresh();
       const listed = new Set(sheetIn(page).items.map(({ id }) => id));
       const shown = page.requests.filter(({ state, item }) => state === 'confirmed' && listed.has(item));
-      const names = shown.map(request => wishNameOf({ id: page.person.id as DeviceId }, request));
-      const hidden = this.#comingOf(who).filter(({ wish }) => !names.includes(wish));
+      const names = shown.map(request => requestIdOf({ id: page.person.id as DeviceId }, request));
+      const hidden = this.#comingOf(who).filter(({ wish: requestId }) => !names.includes(requestId));
       must(
         hidden.length === 0,
         'guests see their own bookings',
@@ -258,14 +258,18 @@ class Season {
   async #check(): Promise<void> {
     await this.#checkOwnBookings();
     const { decisions, runtime } = this.#ana;
-    const { wishes } = readBookings(runtime.replica.document(boatId), boatId);
-    const withdrawn = new Set(wishes.flatMap(({ name, isWithdrawn }) => (isWithdrawn ? name : [])));
-    for (const { wish } of this.#booked) {
-      const stands = decisions.wish(wish)?.type === 'confirmed' && !withdrawn.has(wish);
-      must(stands, 'only its guest cancels a booking', () => wish);
+    const { requests } = readBookings(runtime.replica.document(boatId), boatId);
+    const withdrawn = new Set(requests.flatMap(({ name, isWithdrawn }) => (isWithdrawn ? name : [])));
+    for (const { wish: requestId } of this.#booked) {
+      const stands = decisions.decisionOf(requestId)?.type === 'confirmed' && !withdrawn.has(requestId);
+      must(stands, 'only its guest cancels a booking', () => requestId);
     }
-    for (const wish of this.#cancelled)
-      must(decisions.wish(wish)?.type === 'cancelled', 'guests can always cancel', () => wish);
+    for (const requestId of this.#cancelled)
+      must(
+        decisions.decisionOf(requestId)?.type === 'cancelled',
+        'guests can always cancel',
+        () => requestId,
+      );
 
     const { items, reach } = sheetIn(this.#pageOf(0));
     const coming = this.#times.filter(({ endMs }) => endMs > this.#nowMs).map(({ startMs }) => startMs);

@@ -7,7 +7,7 @@ import type { DeviceId } from '../../base/ids.ts';
 import { SeededRandom } from '../../base/random.ts';
 import { deviceOf, readBookings } from '../../services/bookings/booking-sheet.ts';
 import { closingKey, closingOf, closingValue } from '../../services/bookings/sign-up.ts';
-import { isLate, replyOf, wishNameOf } from '../../guests/members/guest-requests.ts';
+import { isLate, replyOf, requestIdOf } from '../../guests/members/guest-requests.ts';
 import { itemOf } from '../../guests/members/items.ts';
 import { answerFor, bookFor } from '../../guests/members/on-behalf.ts';
 import { readGuest } from '../../services/guest-links/records.ts';
@@ -119,7 +119,7 @@ class SignUps {
         );
         return;
       case 'bookFor': {
-        const slot = readBookings(document, shiftsId).bookables.at(-1);
+        const slot = readBookings(document, shiftsId).slots.at(-1);
         this.#replies.set(
           (slot && bookFor(sheet, entry, slot, 0, { text: reply, isShared: false })) ?? name,
           reply,
@@ -152,30 +152,34 @@ class SignUps {
         () => `${name} has sent: ${String(isSent)}`,
       );
       const request = page.requests.at(-1);
-      if (isSent && request) this.#replies.set(wishNameOf(guest, request), reply);
+      if (isSent && request) this.#replies.set(requestIdOf(guest, request), reply);
       return;
     }
     const request = page.requests.find(stands);
     if (request === undefined) return;
     await page.cancel(name, request);
-    this.#replies.delete(wishNameOf(guest, request));
-    this.#cancelled.push(wishNameOf(guest, request));
+    this.#replies.delete(requestIdOf(guest, request));
+    this.#cancelled.push(requestIdOf(guest, request));
   }
 
   async #check(): Promise<void> {
     for (const { decisions, name, runtime } of this.#members) {
       const sheet = runtime.replica.document(shiftsId);
-      for (const [wish, reply] of this.#replies) {
-        const seen = [decisions.wish(wish)?.type, replyOf(sheet, wish)].join();
+      for (const [requestId, reply] of this.#replies) {
+        const seen = [decisions.decisionOf(requestId)?.type, replyOf(sheet, requestId)].join();
         must(seen === `confirmed,${reply}`, 'a booking keeps its reply', () => `${name} reads ${seen}`);
-        const isEntered = readGuest(sheet, deviceOf(wish) as DeviceId)?.enteredBy !== undefined;
-        must(!isEntered || !isLate(sheet, closingOf(sheet), wish), 'an organiser is never late', () => reply);
-      }
-      for (const wish of this.#cancelled)
+        const isEntered = readGuest(sheet, deviceOf(requestId) as DeviceId)?.enteredBy !== undefined;
         must(
-          decisions.wish(wish)?.type !== 'confirmed',
+          !isEntered || !isLate(sheet, closingOf(sheet), requestId),
+          'an organiser is never late',
+          () => reply,
+        );
+      }
+      for (const requestId of this.#cancelled)
+        must(
+          decisions.decisionOf(requestId)?.type !== 'confirmed',
           'guests can always cancel',
-          () => `${name} has ${wish}`,
+          () => `${name} has ${requestId}`,
         );
       const votes = readPoll(runtime.replica.document(pollId)).answers.flatMap(({ voters }) =>
         voters.map(voter => voter.name),
@@ -202,7 +206,7 @@ class SignUps {
     return ['Dish ', ...this.#guests().flatMap(id => Object.keys(readGuest(sheet, id)?.replies ?? {}))];
   }
   #guests(): DeviceId[] {
-    return [...new Set([...this.#replies.keys()].flatMap(wish => deviceOf(wish) ?? []))];
+    return [...new Set([...this.#replies.keys()].flatMap(requestId => deviceOf(requestId) ?? []))];
   }
   #search(contents: string, traces: readonly string[], invariant: string): void {
     const found = traces.find(trace => contents.includes(trace));

@@ -5,12 +5,12 @@ import type { Gate } from '../../replica/access/gate.ts';
 import type { Replica } from '../../replica/replica.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { isListed, rootOf } from '../../sync/access/access.ts';
-import type { Lock, PublicKey } from '../../sync/access/records.ts';
+import type { AccessList, PublicKey } from '../../sync/access/records.ts';
 import {
   isFounders,
   type Holder,
   type LeftBehind,
-  type LockTransition,
+  type AccessTransition,
   type Succession,
   firstOf,
 } from '../../sync/access/succession.ts';
@@ -26,7 +26,7 @@ export function deviceOf(key: PublicKey): DeviceId {
   return deviceIdOf(nobleCrypto, fromHex(key));
 }
 
-export function lockStateOf(
+export function accessStateOf(
   replica: Replica,
   holder: Holder,
   next: Succession,
@@ -47,7 +47,7 @@ export function lockStateOf(
     role: replica.isReader ? 'reader' : writes ? 'writer' : 'entering',
     isFounder: founder === replica.deviceId,
     founder,
-    lock: gate && lockInForceOf(gate, offeredMsOf(holder, next)),
+    lock: gate && accessListInForceOf(gate, offeredMsOf(holder, next)),
     links: gate === undefined ? [] : linksOf(gate),
     leftOut: leftOut && signedOf(leftOut),
     leftBehind: leftBehind && {
@@ -69,7 +69,7 @@ function founderOf(replica: Replica, holder: Holder, { line: [first] }: Successi
   return founderBySecret(replica, firstSecret, fromHex(device));
 }
 
-export function signedOf({ signer, name, batch }: Lock): LockSigner {
+export function signedOf({ signer, name, batch }: AccessList): LockSigner {
   return { deviceId: deviceOf(signer), name, wallMs: batch.stamp.wallMs };
 }
 
@@ -80,24 +80,27 @@ function offeredMsOf(holder: Holder, { line }: Succession): number | undefined {
   return holder.firstSecret !== undefined || first.older.length > 1 ? first.batch.stamp.wallMs : undefined;
 }
 
-function lockInForceOf(gate: Gate, offeredMs: number | undefined): LockInForce | undefined {
+function accessListInForceOf(gate: Gate, offeredMs: number | undefined): LockInForce | undefined {
   const {
-    access: { locks, writers, links },
+    access: { accessLists, writers, links },
     records,
   } = gate;
-  const [lock] = locks;
-  if (lock === undefined) return undefined;
+  const [accessList] = accessLists;
+  if (accessList === undefined) return undefined;
   // Whatever a device says under a lock, it says with the lock's key.
-  const have = new Set([lock.signer, ...records.filter(one => one.type !== 'lock').map(one => one.signer)]);
+  const have = new Set([
+    accessList.signer,
+    ...records.filter(one => one.type !== 'lock').map(one => one.signer),
+  ]);
   return {
-    ...signedOf(lock),
+    ...signedOf(accessList),
     devices: [...writers].map(key => ({ deviceId: deviceOf(key), hasLock: have.has(key) })),
-    keepsLink: [...links.values()].includes(lock),
-    isSeveral: locks.length > 1,
+    keepsLink: [...links.values()].includes(accessList),
+    isSeveral: accessLists.length > 1,
     offeredMs,
     ...(gate.generation > 0 && {
       erasure: {
-        isNew: locks.some(({ batch }) => gate.isErased(batch)),
+        isNew: accessLists.some(({ batch }) => gate.isErased(batch)),
         unmoved: [...writers].filter(key => !gate.hasMoved(key)).map(deviceOf),
       },
     }),
@@ -115,14 +118,14 @@ function linksOf({ access: { links, entries } }: Gate): EditingLink[] {
 }
 
 export function offerOf(
-  { line, locks }: LockTransition,
+  { line, accessLists }: AccessTransition,
   holder: Holder,
   known: KnownTerms,
   statements: Statements,
 ): Offer {
-  const lock = firstOf(locks);
-  const devices = lock.devices
-    .filter(({ deviceKey }) => locks.every(one => isListed(one, deviceKey)))
+  const accessList = firstOf(accessLists);
+  const devices = accessList.devices
+    .filter(({ deviceKey }) => accessLists.every(one => isListed(one, deviceKey)))
     .map(({ deviceKey }) => deviceOf(deviceKey));
   const terms = known.of(firstOf(line));
   const lost = ((terms?.lost.filter(isId) ?? []) as DeviceId[])
@@ -133,7 +136,7 @@ export function offerOf(
       isOwn: terms?.own.includes(deviceId) === true,
     }));
   return {
-    ...signedOf(lock),
+    ...signedOf(accessList),
     devices,
     ...(holder.adminRoots?.has(rootOf(firstOf(line))) === true && { isByAdmin: true }),
     ...(isFounders(holder, line) && { isByFounder: true }),

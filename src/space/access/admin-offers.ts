@@ -6,7 +6,7 @@ import { fromHex } from '../../base/bytes.ts';
 import type { BatchId } from '../../base/ids.ts';
 import { isFounderOf } from '../../base/space-keys.ts';
 import {
-  type LockChain,
+  type AccessChain,
   type Root,
   adminsIn,
   authorityOf,
@@ -14,7 +14,7 @@ import {
   rootOf,
   upTo,
 } from '../../sync/access/access.ts';
-import type { Lock, PublicKey } from '../../sync/access/records.ts';
+import type { AccessList, PublicKey } from '../../sync/access/records.ts';
 import type { Admins } from './admins.ts';
 import { deviceOf } from './access-state.ts';
 import type { KnownTerms } from './terms.ts';
@@ -23,8 +23,8 @@ import type { KnownTerms } from './terms.ts';
 export function rootsByAdmins(
   admins: Admins,
   terms: KnownTerms,
-  heard: readonly Lock[],
-  own: LockChain,
+  heard: readonly AccessList[],
+  own: AccessChain,
   under: readonly BatchId[],
 ): Set<Root> {
   const past = upTo(own, under).filter(({ batch }) => !under.includes(batch.id));
@@ -32,29 +32,35 @@ export function rootsByAdmins(
   const { ciphers, firstSecret, driver } = admins.context;
   const { gate, removedDevices } = driver.replica;
   /** Grows by the locks of each admin's root, whose admins may have signed a further one. */
-  const later = own.filter(lock => !past.includes(lock) && !current.includes(lock));
+  const later = own.filter(accessList => !past.includes(accessList) && !current.includes(accessList));
   const isFounder = (key: PublicKey): boolean =>
     gate === undefined && firstSecret !== undefined && isFounderOf(ciphers.crypto, firstSecret, fromHex(key));
-  const isAdminIn = (key: PublicKey, locks: readonly Lock[]): boolean =>
-    locks.length > 0 && locks.every(lock => adminsIn(lock).includes(key));
-  const isAdmins = (first: Lock): boolean => {
+  const isAdminIn = (key: PublicKey, accessLists: readonly AccessList[]): boolean =>
+    accessLists.length > 0 && accessLists.every(accessList => adminsIn(accessList).includes(key));
+  const isAdmins = (first: AccessList): boolean => {
     const { signer } = first;
-    if (isFounder(signer) || isAdminIn(signer, current) || later.some(lock => isAdminIn(signer, [lock])))
+    if (
+      isFounder(signer) ||
+      isAdminIn(signer, current) ||
+      later.some(accessList => isAdminIn(signer, [accessList]))
+    )
       return true;
     return [terms.of(first)?.grants, admins.grantsOf(signer)].some(grants => {
       const chain = admins.readChain(signer, grants);
       if (chain === undefined) return false;
       if (chain.before.length === 0) return isFounder(authorityOf(chain));
-      const locks = [...current, ...later].filter(({ batch }) => chain.before.includes(batch.id));
-      return locks.length === chain.before.length && isAdminIn(authorityOf(chain), locks);
+      const accessLists = [...current, ...later].filter(({ batch }) => chain.before.includes(batch.id));
+      return accessLists.length === chain.before.length && isAdminIn(authorityOf(chain), accessLists);
     });
   };
   const roots = new Set<Root>();
   // A root with fewer earlier keys is from a time that the device has left, and its admins may be removed.
   const firsts = heard
     .filter(
-      lock =>
-        lock.before.length === 0 && !own.includes(lock) && lock.older.length >= (own[0]?.older.length ?? 0),
+      accessList =>
+        accessList.before.length === 0 &&
+        !own.includes(accessList) &&
+        accessList.older.length >= (own[0]?.older.length ?? 0),
     )
     .filter(({ signer }) => !removedDevices.includes(deviceOf(signer)))
     .sort((a, b) => a.older.length - b.older.length);

@@ -13,7 +13,7 @@ import {
   inForce,
   isByAdmin,
   isUnder,
-  type LockChain,
+  type AccessChain,
 } from '../../sync/access/access.ts';
 import type { Ciphers } from '../../sync/access/key-rotation.ts';
 import {
@@ -25,7 +25,7 @@ import {
   writeGrants,
   writeIds,
   type Grant,
-  type Lock,
+  type AccessList,
   type PublicKey,
 } from '../../sync/access/records.ts';
 import type { Device, Platform } from '../runtime/platform.ts';
@@ -40,13 +40,13 @@ export interface AccessContext {
   readonly spaceId: SpaceId;
   readonly ciphers: Ciphers;
   readonly firstSecret: Uint8Array | undefined;
-  readonly line: () => LockChain;
+  readonly line: () => AccessChain;
 }
 
 /** In the catalogue, by the holder's key: the ids of the locks in force then, and the chain of grants. */
 const grantsMap = 'grants';
 
-type Chain = Required<Pick<Lock, 'signer' | 'before' | 'grants'>>;
+type Chain = Required<Pick<AccessList, 'signer' | 'before' | 'grants'>>;
 
 export class Admins {
   readonly context: AccessContext;
@@ -75,10 +75,10 @@ export class Admins {
     const inputs = [line, ...map.keys().map(key => map.get(key))];
     if (inputs.length === this.#inputs.length && inputs.every((one, at) => one === this.#inputs[at]))
       return this.#all;
-    const locks = inForce(line);
-    const chains = this.#chains().filter(({ before }) => isUnder(before, locks));
-    const listed = [this.#device, ...chains.map(authorityOf), ...locks.flatMap(adminsIn)]
-      .map((signer): Chain => ({ signer, before: idsOf(locks), grants: [] }))
+    const accessLists = inForce(line);
+    const chains = this.#chains().filter(({ before }) => isUnder(before, accessLists));
+    const listed = [this.#device, ...chains.map(authorityOf), ...accessLists.flatMap(adminsIn)]
+      .map((signer): Chain => ({ signer, before: idsOf(accessLists), grants: [] }))
       .filter(chain => this.#isAuthorized(chain));
     this.#inputs = inputs;
     return (this.#all = new Map([...chains, ...listed].map(({ signer, grants }) => [signer, grants])));

@@ -48,7 +48,7 @@ export async function readCandidates(
     edits.set(deviceId, own);
     own.push(batch);
   }
-  const locks = replica.gate?.access.locks ?? [];
+  const accessLists = replica.gate?.access.accessLists ?? [];
   return writersIn({ gate: replica.gate, delivered }).flatMap(({ deviceKey, firstMs, lastMs }) => {
     const deviceId = deviceOf(deviceKey);
     if (deviceId === replica.deviceId) return [];
@@ -59,7 +59,9 @@ export async function readCandidates(
       invitedBy: goodLinks().find(({ entered }) => entered.includes(deviceId))?.deviceId,
       link: links.get(entries.get(deviceId) ?? ''),
       // A lock that keeps the link lists everybody without asking.
-      wasKept: locks.length > 0 && locks.every(lock => !lock.keptLink && isListed(lock, deviceKey)),
+      wasKept:
+        accessLists.length > 0 &&
+        accessLists.every(accessList => !accessList.keptLink && isListed(accessList, deviceKey)),
       lastEdit: lastEditOf(edits.get(deviceId)?.slice(-lastBatches).flatMap(editsIn) ?? []),
     };
   });

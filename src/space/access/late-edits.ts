@@ -51,7 +51,7 @@ export async function lateEditsOf(
   const batches: Batch[] = [];
   let firstLate = Infinity;
   for await (const some of reader.stream(0, replica.delivered.length))
-    for (const { batch, place } of some) {
+    for (const { batch, logIndex: place } of some) {
       const { id, replicaId, sequence } = batch;
       if (sectionsOf(batch).some(({ kind }) => kind === documentSection)) batches.push(detached(batch));
       if (replica.deviceOf(replicaId) !== device || sequence < (known.get(replicaId) ?? 0)) continue;
@@ -92,10 +92,10 @@ const sectionsOf = ({ body }: Batch) => (body.type === 'operations' ? body.secti
 
 function textChanges(timeline: TextTimeline, late: ReadonlySet<BatchId>) {
   const theirs = timeline.moments().map(moment => ({ ...moment, texts: [] }));
-  const stretches = timeline.merge({ fork: 0, mine: theirs.filter(({ id }) => !late.has(id)), theirs });
+  const ranges = timeline.merge({ fork: 0, mine: theirs.filter(({ id }) => !late.has(id)), theirs });
   return {
-    inserted: stretches.filter(one => one.theirs && !one.mine),
-    deleted: stretches.filter(one => one.mine && !one.theirs),
+    inserted: ranges.filter(one => one.theirs && !one.mine),
+    deleted: ranges.filter(one => one.mine && !one.theirs),
   };
 }
 

@@ -22,7 +22,7 @@ export async function readLogEnds(
   const wanted = (): number[] => {
     const devices = new Map<DeviceId | undefined, { first: number[]; last: number[] }>();
     for (const name of log.clock.keys()) {
-      const { author, places } = log.branchNamed(name) as Branch;
+      const { author, logIndexes: places } = log.branchNamed(name) as Branch;
       const key = replica.keyOf(author);
       if (key === undefined || replica.gate?.mayWrite(key) === false) continue;
       const ends = devices.get(replica.deviceOf(name)) ?? { first: [], last: [] };
@@ -39,7 +39,7 @@ export async function readLogEnds(
     return [...new Set(all)].sort(ascending);
   };
   for await (const some of reader.read(wanted()))
-    for (const { place, batch } of some) found.set(place, detached(batch));
+    for (const { logIndex: place, batch } of some) found.set(place, detached(batch));
   return () => wanted().flatMap(place => found.get(place) ?? log.delivered.at(place) ?? []);
 }
 

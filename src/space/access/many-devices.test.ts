@@ -5,7 +5,7 @@ import { afterAll, expect, test, vi } from 'vitest';
 vi.resetModules();
 vi.doMock(import('../../base/limits.ts'), async original => ({
   ...(await original()),
-  lockDevicesMax: 2 as 512,
+  accessListDevicesMax: 2 as 512,
 }));
 const { Scene } = await import('../history/scene.testing.ts');
 afterAll(() => {

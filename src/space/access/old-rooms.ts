@@ -8,7 +8,7 @@ import type { Keyring } from '../../base/keyring.ts';
 import { spaceKeysOf } from '../../base/space-keys.ts';
 import type { OldRoom as WebOldRoom, Servers } from '../../net/webrtc/old-room.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
-import type { LockChain } from '../../sync/access/access.ts';
+import type { AccessChain } from '../../sync/access/access.ts';
 import { bytesIn } from '../../sync/access/keyring.ts';
 import { decodeNote, encodeNote, Notes, type Note } from '../../sync/access/notes.ts';
 import type { Evidence } from '../../sync/access/records.ts';
@@ -31,7 +31,7 @@ export interface OldRoomsContext {
   readonly enter: EnterOldRoom;
   readonly servers: Servers;
   /** The locks of the founder whom the device follows. */
-  readonly line: () => LockChain;
+  readonly line: () => AccessChain;
   readonly acceptances: () => readonly Evidence[];
   readonly isHeard: (id: BatchId) => boolean;
   readonly heard: (locks: readonly Uint8Array[]) => void;
@@ -102,8 +102,8 @@ export class OldRooms {
   }
 
   /** Passes on records that this device does not follow. */
-  tellInOwnRoom(session: string, records: readonly Evidence[]): void {
-    for (const note of new Notes().answers(session, { have: [], locks: [] }, [], records))
+  notifyOwnRoom(session: string, records: readonly Evidence[]): void {
+    for (const note of new Notes().answers(session, { have: [], accessLists: [] }, [], records))
       this.#context.send(session, textOf(note));
   }
   /** A note has come in the device's own room. */
@@ -124,7 +124,7 @@ export class OldRooms {
 
   /** The locks, for a pasted offer that was made under an earlier key. */
   async answerPasted(offer: string): Promise<string | undefined> {
-    const [note] = new Notes().answers('', { have: [], locks: [] }, this.#context.line());
+    const [note] = new Notes().answers('', { have: [], accessLists: [] }, this.#context.line());
     for (const room of this.#rooms.values()) {
       const answer = note && (await room.answerPasted(offer, textOf(note)));
       if (answer !== undefined) return answer;
@@ -157,7 +157,7 @@ export class OldRooms {
   }
 
   #answers(notes: Notes, from: string, note: Note): string[] {
-    this.#context.heard(note.locks);
+    this.#context.heard(note.accessLists);
     return notes.answers(from, note, this.#context.line(), this.#context.acceptances()).map(textOf);
   }
 }

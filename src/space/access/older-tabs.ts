@@ -13,7 +13,7 @@ import { within } from '../until.ts';
 const patienceMs = 3000;
 
 /** Resolves when it has reached all who are linked, since their links are about to end. */
-export async function tellOlderTabs(
+export async function notifyOlderTabs(
   system: System,
   driver: ReplicaDriver,
   spaceId: SpaceId,

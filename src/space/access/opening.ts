@@ -1,7 +1,7 @@
 /** What a device's keyring means for the opening of a space. */
 import type { SpaceId } from '../../base/ids.ts';
 import type { Keyring } from '../../base/keyring.ts';
-import { spaceKeysOf, type LockedLink, type SpaceKeys } from '../../base/space-keys.ts';
+import { spaceKeysOf, type RestrictedLink, type SpaceKeys } from '../../base/space-keys.ts';
 import { Gate } from '../../replica/access/gate.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { bytesIn, emptyKeyring, keyOf, withLink } from '../../sync/access/keyring.ts';
@@ -23,7 +23,7 @@ export interface SpaceCredentials {
 export function keyringWith(
   { keyring, secret: first }: SpaceCredentials,
   secret: Uint8Array,
-  { seed, generation = 0 }: LockedLink,
+  { seed, generation = 0 }: RestrictedLink,
 ): Keyring {
   // A newcomer has nothing to move.
   const isNew = first === undefined && generation > 0 && generation <= generationMax;
@@ -40,7 +40,7 @@ export function spaceIdOf({
   locked,
 }: {
   secret: Uint8Array;
-  locked?: LockedLink | undefined;
+  locked?: RestrictedLink | undefined;
 }): SpaceId {
   return locked?.spaceId ?? spaceKeysOf(nobleCrypto, secret).spaceId;
 }

@@ -12,7 +12,7 @@ import type { LockState, NewLock } from './api.ts';
 import type { Statements } from './statements.ts';
 import type { KnownTerms, Terms } from './terms.ts';
 
-export interface AccessParts {
+export interface RemovalContext {
   readonly admins: Admins;
   readonly codes: Codes;
   readonly statements: Statements;
@@ -35,7 +35,7 @@ export interface Pairing {
   readonly fingerprint: string | undefined;
 }
 
-export function codesAtStake({ codes }: AccessParts, goes: (device: DeviceId) => boolean): CodeAtStake[] {
+export function codesAtStake({ codes }: RemovalContext, goes: (device: DeviceId) => boolean): CodeAtStake[] {
   const stays = (key: PublicKey): boolean => codes.mayWrite(key) && !goes(deviceOf(key));
   const registered = codes.registered();
   const atStake = new Map<string, CodeAtStake>();
@@ -53,7 +53,7 @@ export function codesAtStake({ codes }: AccessParts, goes: (device: DeviceId) =>
 }
 
 /** Those that the lost devices have tied to their person, unless this device has vouched for them too. */
-export function pairingsOf(parts: AccessParts, lost: readonly DeviceId[]): Pairing[] {
+export function pairingsOf(parts: RemovalContext, lost: readonly DeviceId[]): Pairing[] {
   const { ties } = personsIn(parts);
   const { codes, admins } = parts;
   const isLost = (key: PublicKey): boolean => lost.includes(deviceOf(key));
@@ -78,7 +78,7 @@ export function pairingsOf(parts: AccessParts, lost: readonly DeviceId[]): Pairi
 
 /** Undefined if there is nothing to say. */
 export function termsFor(
-  parts: AccessParts,
+  parts: RemovalContext,
   { stay, lost = [], keepCodes, withdrawsAtOnce = false }: NewLock,
 ): Terms | undefined {
   const { admins, codes, terms } = parts;
@@ -94,7 +94,7 @@ export function termsFor(
   });
   const { ties } = personsIn(parts);
   const persons = new Set([
-    ...terms.keptPersons,
+    ...terms.storedPersons,
     ...ties
       .filter(({ keys, code }) => keys.some(key => key !== code && goes(deviceOf(key))))
       .map(({ id }) => id),
@@ -122,7 +122,7 @@ export function reportsIn({
   statements,
   codes,
   admins,
-}: AccessParts): NonNullable<LockState['reportedLost']> {
+}: RemovalContext): NonNullable<LockState['reportedLost']> {
   const found = statements.find({ type: 'found' });
   return statements.find({ type: 'lost' }).flatMap(({ signer, signature, body: { device } }) => {
     if (!isKey(device) || !codes.mayWrite(signer) || !codes.mayWrite(device)) return [];
@@ -139,7 +139,7 @@ export function reportsIn({
 }
 
 /** For an admin who keeps the device, or a reporter who has it again. */
-export async function dismissReports({ statements }: AccessParts, deviceId: DeviceId): Promise<void> {
+export async function dismissReports({ statements }: RemovalContext, deviceId: DeviceId): Promise<void> {
   for (const { signature, body } of statements.find({ type: 'lost' }))
     if (isKey(body.device) && deviceOf(body.device) === deviceId)
       statements.add(await statements.sign({ type: 'found', report: signature }));

@@ -7,13 +7,13 @@ import type { Replica } from '../../replica/replica.ts';
 import { generationUnder, accessOf, rootOf } from '../../sync/access/access.ts';
 import { bytesIn } from '../../sync/access/keyring.ts';
 import { isKeyOf, olderKeysOf, rootIn } from '../../sync/access/key-rotation.ts';
-import type { Lock } from '../../sync/access/records.ts';
+import type { AccessList } from '../../sync/access/records.ts';
 import {
   firstOf,
   moveOf,
   successionOf,
   type Holder,
-  type LockTransition,
+  type AccessTransition,
   type Succession,
 } from '../../sync/access/succession.ts';
 import type { Device } from '../runtime/platform.ts';
@@ -23,15 +23,15 @@ import type { Merged } from './sign-access-list.ts';
 export function readmits(
   { gate, removedDevices }: Replica,
   { keyring, writers }: Holder,
-  way: LockTransition,
+  way: AccessTransition,
 ): boolean {
   // Opening a link is a person's decision to join that side.
   if (gate === undefined || way.key !== undefined) return false;
   if (rootOf(firstOf(way.line)) === rootIn(bytesIn(keyring.key?.secret ?? ''))) return false;
-  const listed = accessOf([], way.locks).writers;
+  const listed = accessOf([], way.accessLists).writers;
   // A root that leaves out the remover disputes the removal, unless the person has already sided with it (LOCK39).
   const wasDeclined = keyring.declined.includes(rootOf(firstOf(way.line)));
-  if (!wasDeclined && !gate.access.locks.some(({ signer }) => listed.has(signer))) return false;
+  if (!wasDeclined && !gate.access.accessLists.some(({ signer }) => listed.has(signer))) return false;
   return [...listed].some(key => writers?.has(key) === false && removedDevices.includes(deviceOf(key)));
 }
 
@@ -39,7 +39,7 @@ export function readmits(
 export function successionWithoutRivals(
   replica: Replica,
   holder: Holder,
-  heard: readonly Lock[],
+  heard: readonly AccessList[],
 ): Succession {
   const next = successionOf(holder, heard);
   const rival = [next.follow, next.offer].find(way => way !== undefined && readmits(replica, holder, way));
@@ -52,21 +52,25 @@ export function successionWithoutRivals(
 export async function mergedWith(
   device: Device,
   holder: Holder,
-  way: LockTransition,
+  way: AccessTransition,
 ): Promise<Merged | undefined> {
-  const move = moveOf(holder, way, await Promise.all(way.locks.map(lock => device.agree(lock.ephemeral))));
+  const move = moveOf(
+    holder,
+    way,
+    await Promise.all(way.accessLists.map(accessList => device.agree(accessList.ephemeral))),
+  );
   if (move === undefined) return undefined;
   const [{ crypto }, secret] = [holder, bytesIn(move.key.secret)];
-  const older = way.locks.flatMap(lock =>
-    isKeyOf(crypto, lock, secret) ? olderKeysOf(crypto, lock, secret) : [],
+  const older = way.accessLists.flatMap(accessList =>
+    isKeyOf(crypto, accessList, secret) ? olderKeysOf(crypto, accessList, secret) : [],
   );
   return {
-    stay: [...accessOf([], way.locks).writers],
-    generation: generationUnder(way.locks),
+    stay: [...accessOf([], way.accessLists).writers],
+    generation: generationUnder(way.accessLists),
     storageKeys: [...older, spaceKeysOf(crypto, secret).storage],
   };
 }
 
 /** Following it would bring erased history back (ERASE8). */
-export const predatesErasure = ({ gate }: Replica, { locks }: LockTransition): boolean =>
-  generationUnder(locks) < (gate?.generation ?? 0);
+export const predatesErasure = ({ gate }: Replica, { accessLists }: AccessTransition): boolean =>
+  generationUnder(accessLists) < (gate?.generation ?? 0);

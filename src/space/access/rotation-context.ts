@@ -4,8 +4,8 @@ import type { Document } from '../../crdt/document/document.ts';
 import type { ReplicaDriver } from '../../replica/replica-driver.ts';
 import type { Replica } from '../../replica/replica.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
-import type { LockChain } from '../../sync/access/access.ts';
-import { decodeRecord, type LockRecord } from '../../sync/access/records.ts';
+import type { AccessChain } from '../../sync/access/access.ts';
+import { decodeRecord, type AccessRecord } from '../../sync/access/records.ts';
 
 /** By batch id: the locks of earlier roots, and the records by which devices came in under the last of them. */
 const lineageMap = 'lineage';
@@ -13,7 +13,7 @@ const lineageMap = 'lineage';
 export const cutsMap = 'removedAt';
 
 /** An absent member ignores an offer unless it can tell that its signer may write (LOCK23). */
-export function writeLineage(driver: ReplicaDriver, spaceId: SpaceId, line: LockChain): void {
+export function writeLineage(driver: ReplicaDriver, spaceId: SpaceId, line: AccessChain): void {
   const { entries = [], links } = driver.replica.gate?.access ?? {};
   for (const { batch } of new Set([
     ...line,
@@ -25,7 +25,7 @@ export function writeLineage(driver: ReplicaDriver, spaceId: SpaceId, line: Lock
 }
 
 /** Unverified, the oldest first. */
-export function lineageIn(replica: Replica, spaceId: SpaceId): LockRecord[] {
+export function lineageIn(replica: Replica, spaceId: SpaceId): AccessRecord[] {
   const map = replica.document(catalogueIdOf(nobleCrypto, spaceId)).map(lineageMap);
   return map
     .keys()

@@ -1,18 +1,18 @@
 /** Writes a new lock into the log. The device then follows it like any other. */
 import { toHex } from '../../base/bytes.ts';
 import { adminNote, type DeviceId } from '../../base/ids.ts';
-import { lockDevicesMax } from '../../base/limits.ts';
-import { newLock, writersIn } from '../../replica/access/new-access-list.ts';
-import { lockChanceBytes, keyHashOf } from '../../sync/access/key-rotation.ts';
+import { accessListDevicesMax } from '../../base/limits.ts';
+import { newAccessList, writersIn } from '../../replica/access/new-access-list.ts';
+import { rotationRandomBytes, keyHashOf } from '../../sync/access/key-rotation.ts';
 import type { PublicKey } from '../../sync/access/records.ts';
 import { within } from '../until.ts';
 import { writeCuts, writeLineage } from './rotation-context.ts';
 import { deviceOf } from './access-state.ts';
 import type { LockRefusal, LockState, NewLock } from './api.ts';
 import { readLogEnds } from './log-ends.ts';
-import { tellOlderTabs } from './older-tabs.ts';
+import { notifyOlderTabs } from './older-tabs.ts';
 import { keysOf, type SpaceCredentials } from './opening.ts';
-import { type AccessParts, termsFor } from './removal.ts';
+import { type RemovalContext, termsFor } from './removal.ts';
 import { ignoreExpected } from '../runtime/failures.ts';
 
 /** A device follows its own lock once that is stored, unless another lock outranks it. */
@@ -32,8 +32,8 @@ interface Request extends NewLock {
   readonly erases: boolean;
 }
 
-export async function signLock(
-  locks: AccessParts & { readonly state: LockState; isListedLater(deviceId: DeviceId): boolean },
+export async function signAccessList(
+  locks: RemovalContext & { readonly state: LockState; isListedLater(deviceId: DeviceId): boolean },
   request: Request,
 ): Promise<LockRefusal | 'unconfirmed' | undefined> {
   const { admins, codes, state, statements } = locks;
@@ -46,13 +46,14 @@ export async function signLock(
   const allWriters = () => writersIn({ gate: replica.gate, delivered: ends?.() ?? [] });
   const listWriters = () => allWriters().filter(({ deviceKey }) => stay.includes(deviceOf(deviceKey)));
   // A device that is not in yet may have come from a backup, with nobody left to let it in (LOCK15).
-  if (replica.isReader || replica.gate?.access.locks.length === 0) return 'reader';
+  if (replica.isReader || replica.gate?.access.accessLists.length === 0) return 'reader';
   if (hasMoved()) return 'moving';
   if (ends === undefined || isRefused()) return 'not-kept';
-  if (listWriters().length >= lockDevicesMax) return 'too-many';
-  if (erases || (admins.isOwn && !state.isFounder)) await tellOlderTabs(platform, driver, spaceId, adminNote);
-  else if (replica.gate === undefined) await tellOlderTabs(platform, driver, spaceId);
-  const chance = platform.randomBytes(lockChanceBytes);
+  if (listWriters().length >= accessListDevicesMax) return 'too-many';
+  if (erases || (admins.isOwn && !state.isFounder))
+    await notifyOlderTabs(platform, driver, spaceId, adminNote);
+  else if (replica.gate === undefined) await notifyOlderTabs(platform, driver, spaceId);
+  const chance = platform.randomBytes(rotationRandomBytes);
   const terms = termsFor(locks, request);
   const signedTerms =
     terms &&
@@ -63,7 +64,7 @@ export async function signLock(
   if (ends === undefined) return 'not-kept';
   // A device may have joined while the person chose, or just now.
   const writers = listWriters();
-  if (writers.length >= lockDevicesMax) return 'too-many';
+  if (writers.length >= accessListDevicesMax) return 'too-many';
   const gone = allWriters()
     .map(({ deviceKey }) => deviceOf(deviceKey))
     .filter(id => id !== replica.deviceId && !stay.includes(id));
@@ -77,7 +78,7 @@ export async function signLock(
   if (signedTerms !== undefined) statements.add(signedTerms);
   writeCuts(driver, spaceId, gone);
   if (grants === undefined) writeLineage(driver, spaceId, line);
-  const wish = {
+  const rotation = {
     own: platform.device,
     name,
     stay: writers,
@@ -88,7 +89,7 @@ export async function signLock(
     storageKeys: [...(merged?.storageKeys ?? []), ...(replica.gate?.olderKeys() ?? []), keysOf(held).storage],
     keptSecret: keepsLink && replica.gate === undefined ? held.secret : undefined,
   };
-  driver.record(newLock(ciphers, wish, chance));
+  driver.record(newAccessList(ciphers, rotation, chance));
   // It cannot be refused any more. If the disk refuses it, the status says so and it is tried again.
   const isSettled = await within(platform, followedWithinMs, driver, () => hasMoved() || isRefused());
   return isSettled ? undefined : 'unconfirmed';

@@ -59,9 +59,9 @@ class Program {
     await this.open();
   }
   async locks(stay: (id: string) => boolean, keepsLink = false): Promise<void> {
-    const { locks } = this.space;
-    const ids = (await locks.candidates()).map(({ deviceId }) => deviceId).filter(stay);
-    expect(await locks.lock({ stay: ids, name: this.name, keepsLink })).toEqual({ ok: true });
+    const { locks: access } = this.space;
+    const ids = (await access.candidates()).map(({ deviceId }) => deviceId).filter(stay);
+    expect(await access.lock({ stay: ids, name: this.name, keepsLink })).toEqual({ ok: true });
     await this.follows();
   }
   write(words: string): void {
@@ -182,11 +182,11 @@ test(
     bo.space.page.delete('Bo brings ca'.length, 2);
     bo.write('ke.');
     await ana.reads('Bo brings cake.');
-    const { locks } = ana.space;
-    expect(await locks.candidates()).toMatchObject([
+    const { locks: access } = ana.space;
+    expect(await access.candidates()).toMatchObject([
       { link: undefined, wasKept: false, lastEdit: { text: 'Bo brings cake.' } },
     ]);
-    expect(await locks.lock({ stay: [], leave: [], name: 'Ana' })).toEqual({
+    expect(await access.lock({ stay: [], leave: [], name: 'Ana' })).toEqual({
       ok: false,
       reason: 'new-device',
     });

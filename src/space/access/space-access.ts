@@ -10,7 +10,7 @@ import type { EarlierKey } from '../../services/mailbox/handover.ts';
 import type { ReplicaDriver, Shown } from '../../replica/replica-driver.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { accessOf, idsOf, rootOf, type Root, lineOf } from '../../sync/access/access.ts';
-import { HeardRecords, newsOf } from '../../sync/access/received.ts';
+import { ReceivedRecords, newsOf } from '../../sync/access/received.ts';
 import {
   bytesIn,
   emptyKeyring,
@@ -25,11 +25,11 @@ import {
 import { linkKeyOf } from '../../sync/access/key-rotation.ts';
 import {
   encodeRecord,
-  lockKeyBytes,
-  type LockRecord,
+  accessKeyBytes,
+  type AccessRecord,
   type Receipt,
   type Evidence,
-  type Lock,
+  type AccessList,
 } from '../../sync/access/records.ts';
 import {
   acceptancesOf,
@@ -40,16 +40,16 @@ import {
   type Holder,
   type LeftBehind,
   type Succession,
-  type LockTransition,
+  type AccessTransition,
   declinedOf,
   ownLineOf,
 } from '../../sync/access/succession.ts';
-import { Places } from '../recovery/pointer-hosts.ts';
+import { PointerHosts } from '../recovery/pointer-hosts.ts';
 import type { Platform } from '../runtime/platform.ts';
 import { until } from '../until.ts';
 import { rootsByAdmins } from './admin-offers.ts';
 import { readCandidates } from './candidates.ts';
-import { deviceOf, lockStateOf, offerOf, signedOf } from './access-state.ts';
+import { deviceOf, accessStateOf, offerOf, signedOf } from './access-state.ts';
 import type { Candidate, Locks, LockState, NewLock } from './api.ts';
 import { OldRooms, type EnterOldRoom } from './old-rooms.ts';
 import { ciphers, type SpaceCredentials } from './opening.ts';
@@ -59,7 +59,7 @@ import { Codes } from '../recovery/codes.ts';
 import { earlierKeysOf } from './earlier-keys.ts';
 import { reportsIn } from './removal.ts';
 import { mergedWith, predatesErasure, readmits, successionWithoutRivals } from './rivals.ts';
-import { signLock, type Merged } from './sign-access-list.ts';
+import { signAccessList, type Merged } from './sign-access-list.ts';
 import type { DeviceId } from '../../base/ids.ts';
 import { Statements } from './statements.ts';
 import { KnownTerms } from './terms.ts';
@@ -69,7 +69,7 @@ import { hasGoneOnAlone, splitOf } from './split.ts';
 /** A device has no links until its new key is stored, so a full disk is retried without backoff. */
 const storeKeyAgainMs = 2000;
 
-export interface LocksHost {
+export interface AccessHost {
   readonly driver: ReplicaDriver;
   readonly platform: Platform;
   /** Of the driver's current replica. */
@@ -86,25 +86,25 @@ export interface LocksHost {
 /** The signer's links stay for this long, so that the lock leaves on them. */
 const pushedWithinMs = 300;
 
-export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
+export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
   readonly admins: Admins;
   readonly codes: Codes;
-  readonly places: Places;
+  readonly pointerHosts: PointerHosts;
   readonly statements: Statements;
   readonly terms: KnownTerms;
-  readonly #host: LocksHost;
+  readonly #host: AccessHost;
   readonly ciphers: typeof ciphers;
   readonly #rooms: OldRooms;
-  readonly #heard: HeardRecords;
+  readonly #heard: ReceivedRecords;
   readonly #subscribers = new Set<() => void>();
   #held: SpaceCredentials;
   #keyring: Keyring;
   #next: Succession = { line: [] };
   #leftBehind: LeftBehind | undefined;
-  #split: Lock | undefined;
+  #split: AccessList | undefined;
   #adminRoots: ReadonlySet<Root> = new Set();
   /** The offer that could still be accepted (LOCK39). */
-  #declined: LockTransition | undefined;
+  #declined: AccessTransition | undefined;
   #acceptances: readonly Receipt[] = [];
   #state: LockState | undefined;
   /** What `#state` was derived from. A new device shows as a new log. */
@@ -116,13 +116,13 @@ export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
   #isClosed = false;
 
   /** `held`: with which the driver's replica was opened. */
-  constructor(held: SpaceCredentials, host: LocksHost, using = ciphers) {
+  constructor(held: SpaceCredentials, host: AccessHost, using = ciphers) {
     this.ciphers = using;
     const { network } = host.platform;
     this.#host = host;
     this.#held = held;
     this.#keyring = held.keyring ?? emptyKeyring;
-    this.#heard = new HeardRecords(this.ciphers, held.spaceId);
+    this.#heard = new ReceivedRecords(this.ciphers, held.spaceId);
     this.#rooms = new OldRooms({
       system: host.platform,
       enter: host.enterOldRoom,
@@ -130,7 +130,7 @@ export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
       line: () => this.#next.line,
       acceptances: () => this.#evidence,
       isHeard: id => this.#heard.has(id),
-      heard: locks => this.hear(locks),
+      heard: locks => this.receive(locks),
       send: (to, text) => network.mesh.sendNote(to, text),
     });
     const context = {
@@ -144,7 +144,7 @@ export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
     this.statements = new Statements(this.admins);
     this.terms = new KnownTerms(context, this.statements);
     this.codes = new Codes(context, this);
-    this.places = new Places(context, this.codes);
+    this.pointerHosts = new PointerHosts(context, this.codes);
     this.resume(held);
   }
 
@@ -156,7 +156,7 @@ export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
     for (const record of recordsIn(nobleCrypto, held.spaceId, this.#keyring))
       if (record.type === 'lock') this.#heard.add(record);
     for (const record of newsIn(nobleCrypto, held.spaceId, this.#keyring)) this.#heard.add(record);
-    this.terms.hear(this.#keyring.news?.map(bytesIn) ?? [], this.#heard.locks);
+    this.terms.receive(this.#keyring.news?.map(bytesIn) ?? [], this.#heard.accessLists);
     this.#accessChanged();
   }
 
@@ -179,7 +179,7 @@ export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
     if (this.#state !== undefined && inputs.every((input, at) => input === this.#inputs[at]))
       return this.#state;
     this.#inputs = inputs;
-    const describe = (way: LockTransition) => offerOf(way, this.#holder, this.terms, this.statements);
+    const describe = (way: AccessTransition) => offerOf(way, this.#holder, this.terms, this.statements);
     const offer = this.#next.offer && describe(this.#next.offer);
     const own = {
       isMoving: this.#isMoving,
@@ -190,7 +190,7 @@ export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
     const reportedLost = reportsIn(this);
     const admins = [...this.admins.all.keys()].filter(key => !this.codes.isCode(key)).map(deviceOf);
     const state = {
-      ...lockStateOf(replica, this.#holder, this.#next, own),
+      ...accessStateOf(replica, this.#holder, this.#next, own),
       ...(admins.length > 1 && { admins }),
       ...(this.#declined && {
         declined: { ...describe(this.#declined), canAccept: this.#canAccept(this.#declined) },
@@ -215,7 +215,7 @@ export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
     const key = held.keyring?.key;
     if (gate === undefined || key === undefined)
       return kind === 'edit' ? held.secret && linkOf(encodeLinkFragment(held.secret)) : undefined;
-    if (gate.access.locks.length > 1 || (kind === 'edit' && gate.isReader)) return undefined;
+    if (gate.access.accessLists.length > 1 || (kind === 'edit' && gate.isReader)) return undefined;
     // A device that is not in yet passes on the link by which it came.
     const seedOf = () =>
       this.state.role === 'writer' ? this.#ownSeed() : bytesIn(key.seed ?? this.#keyring.ownSeed ?? '');
@@ -234,13 +234,16 @@ export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
   /** The seed of this device's editing link. The first call makes the link. */
   #ownSeed(): Uint8Array {
     const ownSeed =
-      this.#keyring.ownSeed ?? toBase64Url(drawLinkSeed(() => this.#host.platform.randomBytes(lockKeyBytes)));
+      this.#keyring.ownSeed ??
+      toBase64Url(drawLinkSeed(() => this.#host.platform.randomBytes(accessKeyBytes)));
     if (ownSeed !== this.#keyring.ownSeed) this.#change(keyring => ({ ownSeed, ...keyring }));
     const { driver } = this.#host;
-    const { locks = [], links } = driver.replica.gate?.access ?? {};
+    const { accessLists = [], links } = driver.replica.gate?.access ?? {};
     const link = linkKeyOf(this.ciphers, bytesIn(ownSeed));
     if (links?.has(link) === false && !this.#hasWrittenLink)
-      driver.record(encodeRecord({ type: 'link', signer: this.#holder.device, under: idsOf(locks), link }));
+      driver.record(
+        encodeRecord({ type: 'link', signer: this.#holder.device, under: idsOf(accessLists), link }),
+      );
     this.#hasWrittenLink = true;
     return bytesIn(ownSeed);
   }
@@ -263,7 +266,7 @@ export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
     await this.#host.catchUp?.();
     const refusal = hasMoved()
       ? 'moving'
-      : await signLock(this, { ...wanted, held, hasMoved, merged, erases });
+      : await signAccessList(this, { ...wanted, held, hasMoved, merged, erases });
     if (refusal === 'unconfirmed') return { ok: false, reason: 'moving', isSigned: true };
     return refusal === undefined ? { ok: true } : { ok: false, reason: refusal };
   }
@@ -287,7 +290,7 @@ export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
   }
 
   /** Only an admin can merge a root that lists a removed device (LOCK27). */
-  #canAccept(way: LockTransition): boolean {
+  #canAccept(way: AccessTransition): boolean {
     return this.admins.isOwn || !readmits(this.#host.driver.replica, this.#holder, way);
   }
 
@@ -301,15 +304,15 @@ export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
   // ── What the space hands in ───────────────────────────────────────────────────────────────────────────────
 
   /** Bytes from anybody. */
-  hear(locks: readonly Uint8Array[]): void {
+  receive(locks: readonly Uint8Array[]): void {
     const isKnown = (signer: string): boolean =>
       this.#host.driver.replica.status().devices.some(({ deviceId }) => deviceId === deviceOf(signer));
-    const isNews = this.#heard.hear(locks, isKnown);
-    if (this.terms.hear(locks, this.#heard.locks) || isNews) this.#decide();
+    const isNews = this.#heard.receive(locks, isKnown);
+    if (this.terms.receive(locks, this.#heard.accessLists) || isNews) this.#decide();
   }
   /** Takes the effects that concern locks, and passes over the others. */
   onEffect(effect: Shown): void {
-    if (effect.type === 'lock-came') this.hear([effect.bytes]);
+    if (effect.type === 'lock-came') this.receive([effect.bytes]);
     else if (effect.type === 'access-changed') this.#accessChanged();
   }
   #accessChanged(): void {
@@ -348,7 +351,7 @@ export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
       this.#decide();
     }
     const known = new Set(records);
-    this.hear([...stored.records, ...(stored.news ?? [])].filter(text => !known.has(text)).map(bytesIn));
+    this.receive([...stored.records, ...(stored.news ?? [])].filter(text => !known.has(text)).map(bytesIn));
   }
   /** False once any tab of the device has a lock that replaces this key, or that leaves the device out, and while it is paused. */
   async isKeyCurrent(): Promise<boolean> {
@@ -366,7 +369,7 @@ export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
 
   tick(): void {
     this.#unlinkIfCutOff();
-    this.places.tick();
+    this.pointerHosts.tick();
     this.codes.tick();
     // A link that was given out before the move has no record that counts.
     if (this.#keyring.generation && this.#keyring.ownSeed && !this.state.hasEditLink && !this.#isMoving)
@@ -379,7 +382,7 @@ export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
     const { mesh } = platform.network;
     for (const session of mesh.present) {
       if (this.#greeted.has(session)) continue;
-      if (this.isPaused) this.#rooms.tellInOwnRoom(session, this.#withTerms(this.#offered));
+      if (this.isPaused) this.#rooms.notifyOwnRoom(session, this.#withTerms(this.#offered));
       else this.#rooms.greetInOwnRoom(session);
     }
     this.#greeted = new Set(mesh.present);
@@ -410,7 +413,7 @@ export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
   }
   close(): void {
     this.#isClosed = true;
-    this.places.close();
+    this.pointerHosts.close();
     this.#rooms.close();
   }
 
@@ -421,7 +424,7 @@ export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
     const [{ gate }, { admissions }] = [driver.replica, this.#heard];
     const access =
       gate && admissions.length > 0
-        ? accessOf([...gate.records, ...admissions], gate.access.locks)
+        ? accessOf([...gate.records, ...admissions], gate.access.accessLists)
         : gate?.access;
     return {
       crypto: nobleCrypto,
@@ -438,14 +441,14 @@ export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
     return [...this.terms.evidenceFor(this.#next.line), ...this.#acceptances, ...this.#withTerms(lineage)];
   }
 
-  #withTerms(records: readonly LockRecord[]): Evidence[] {
+  #withTerms(records: readonly AccessRecord[]): Evidence[] {
     return [...records, ...this.terms.evidenceFor(records)];
   }
 
   /** An admin's open or declined offer, with the locks that show that its signer is an admin. */
-  get #offered(): Lock[] {
+  get #offered(): AccessList[] {
     if (!this.isPaused && this.#declined === undefined) return [];
-    const others = [...this.#adminRoots].flatMap(root => lineOf(this.#heard.locks, root));
+    const others = [...this.#adminRoots].flatMap(root => lineOf(this.#heard.accessLists, root));
     return [...new Set([...this.#next.line, ...others, ...(this.#declined?.line ?? [])])];
   }
   #isOpen(): boolean {
@@ -456,27 +459,27 @@ export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
     if (this.#isMoving || this.#isClosed) return;
     const { driver, trustsLinks } = this.#host;
     this.#keepRecords();
-    const { locks, receipts } = this.#heard;
+    const { accessLists, receipts } = this.#heard;
     const wasPaused = this.isPaused;
     this.#adminRoots = rootsByAdmins(
       this.admins,
       this.terms,
-      locks,
-      ownLineOf(this.#holder, locks),
+      accessLists,
+      ownLineOf(this.#holder, accessLists),
       this.#keyring.under ?? [],
     );
-    this.#declined = declinedOf(this.#holder, locks);
+    this.#declined = declinedOf(this.#holder, accessLists);
     const next = (this.#next = this.admins.isOwn
-      ? successionOf(this.#holder, locks)
-      : successionWithoutRivals(driver.replica, this.#holder, locks));
-    const leftBehind = (this.#leftBehind = leftBehindOf(this.#holder, locks, receipts));
-    this.#split = splitOf(driver.replica, this.#held.spaceId, this.#holder, next.line, locks);
+      ? successionOf(this.#holder, accessLists)
+      : successionWithoutRivals(driver.replica, this.#holder, accessLists));
+    const leftBehind = (this.#leftBehind = leftBehindOf(this.#holder, accessLists, receipts));
+    this.#split = splitOf(driver.replica, this.#held.spaceId, this.#holder, next.line, accessLists);
     const needed = [...new Set([...newsOf(next, leftBehind), ...this.#offered].concat(this.#split ?? []))];
     const news = this.#withTerms(needed);
     this.#heard.trim([...next.line, ...needed]);
     if (this.isPaused !== wasPaused) queueMicrotask(() => this.#pauseChanged());
     // Not within the step that brought the news.
-    queueMicrotask(() => driver.pauseGroup(this.#leftBehind?.acceptance !== undefined));
+    queueMicrotask(() => driver.pauseRaftGroup(this.#leftBehind?.acceptance !== undefined));
     if (next.isInvitationOld === true) this.#change(withoutInvitation);
     const isTrusted =
       next.offer !== undefined &&
@@ -489,8 +492,8 @@ export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
       if (withNews(this.#keyring, news) !== this.#keyring) this.#change(keyring => withNews(keyring, news));
       this.#sit();
       // A guest with an old link meets no member, and learns here which lock its key belongs to.
-      if (driver.replica.gate?.access.locks.length === 0)
-        queueMicrotask(() => driver.takeRecords(next.line.map(({ batch }) => batch.bytes)));
+      if (driver.replica.gate?.access.accessLists.length === 0)
+        queueMicrotask(() => driver.ingestRecords(next.line.map(({ batch }) => batch.bytes)));
     }
     this.#tell();
   }
@@ -510,7 +513,7 @@ export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
 
   #keepRecords(): void {
     const { gate } = this.#host.driver.replica;
-    const [records, under] = [gate?.records ?? this.#next.line, idsOf(gate?.access.locks ?? [])];
+    const [records, under] = [gate?.records ?? this.#next.line, idsOf(gate?.access.accessLists ?? [])];
     const changed = (keyring: Keyring) => withRecords(keyring, this.#secret, under, records);
     const { records: all, under: known } = changed(this.#keyring);
     if (all.length > this.#keyring.records.length || String(known) !== String(this.#keyring.under))
@@ -535,32 +538,32 @@ export class SpaceLocks implements Omit<Locks, 'eraseHistory'> {
     });
   }
 
-  #startFollowing(way: LockTransition): void {
+  #startFollowing(way: AccessTransition): void {
     void this.#host.jobs().attempt('following a lock', () => this.#follow(way));
   }
-  async #follow(way: LockTransition): Promise<void> {
+  async #follow(way: AccessTransition): Promise<void> {
     if (this.#isMoving) return;
     const { replica } = this.#host.driver;
     if (readmits(replica, this.#holder, way) || predatesErasure(replica, way)) return this.#merge(way);
     this.#isMoving = true;
     const holder = this.#holder;
     const { clock, device } = this.#host.platform;
-    const agreed = await Promise.all(way.locks.map(lock => device.agree(lock.ephemeral)));
+    const agreed = await Promise.all(way.accessLists.map(accessList => device.agree(accessList.ephemeral)));
     const move = moveOf(holder, way, agreed);
     if (move === undefined) {
       // It lists this device and holds no key for it, which comes to the same as leaving it out.
       this.#isMoving = false;
-      this.#next = { line: this.#next.line, leftOut: firstOf(way.locks) };
+      this.#next = { line: this.#next.line, leftOut: firstOf(way.accessLists) };
       this.#tell();
       return;
     }
-    if (way.locks.some(({ signer }) => signer === holder.device)) await this.#pause(pushedWithinMs);
+    if (way.accessLists.some(({ signer }) => signer === holder.device)) await this.#pause(pushedWithinMs);
     await this.#leave((keyring = emptyKeyring) =>
       withMove(keyring, move, holder.firstSecret, clock.wallMs()),
     );
   }
 
-  async #merge(way: LockTransition): Promise<void> {
+  async #merge(way: AccessTransition): Promise<void> {
     if (this.#isMerging) return;
     this.#isMerging = true;
     try {

@@ -4,14 +4,14 @@
  */
 import type { SpaceId } from '../../base/ids.ts';
 import type { Replica } from '../../replica/replica.ts';
-import type { LockChain } from '../../sync/access/access.ts';
-import type { Lock } from '../../sync/access/records.ts';
+import type { AccessChain } from '../../sync/access/access.ts';
+import type { AccessList } from '../../sync/access/records.ts';
 import { isFounders, type Holder } from '../../sync/access/succession.ts';
 import { lineageIn } from './rotation-context.ts';
 import { deviceOf } from './access-state.ts';
 
 /** This device has started a root that does not go back to the founder. */
-export const hasGoneOnAlone = (holder: Holder, line: LockChain): boolean =>
+export const hasGoneOnAlone = (holder: Holder, line: AccessChain): boolean =>
   line[0]?.signer === holder.device && !isFounders(holder, line);
 
 /** The first lock of the other copy. Anybody with an old link could sign one, so it is only shown. */
@@ -19,16 +19,18 @@ export function splitOf(
   replica: Replica,
   spaceId: SpaceId,
   holder: Holder,
-  line: LockChain,
-  heard: readonly Lock[],
-): Lock | undefined {
+  line: AccessChain,
+  heard: readonly AccessList[],
+): AccessList | undefined {
   if (!hasGoneOnAlone(holder, line)) return undefined;
   const members = new Set(replica.status().devices.map(({ deviceId }) => deviceId));
-  const isStranger = ({ signer }: Lock): boolean =>
+  const isStranger = ({ signer }: AccessList): boolean =>
     holder.writers?.has(signer) === false &&
     !members.has(deviceOf(signer)) &&
     !replica.removedDevices.includes(deviceOf(signer));
-  const isEarlierRoot = ({ batch }: Lock): boolean =>
+  const isEarlierRoot = ({ batch }: AccessList): boolean =>
     lineageIn(replica, spaceId).some(one => one.batch.id === batch.id);
-  return heard.findLast(lock => lock.before.length === 0 && isStranger(lock) && !isEarlierRoot(lock));
+  return heard.findLast(
+    accessList => accessList.before.length === 0 && isStranger(accessList) && !isEarlierRoot(accessList),
+  );
 }

@@ -4,9 +4,9 @@
  */
 import { toHex, utf8 } from '../../base/bytes.ts';
 import type { BatchId } from '../../base/ids.ts';
-import { lockRecordsMax } from '../../base/limits.ts';
+import { accessRecordsMax } from '../../base/limits.ts';
 import { idsOf, upTo } from '../../sync/access/access.ts';
-import type { Evidence, Lock, LockRecord } from '../../sync/access/records.ts';
+import type { Evidence, AccessList, AccessRecord } from '../../sync/access/records.ts';
 import type { AccessContext } from './admins.ts';
 import { type DeviceKind, readKind } from './device-kind.ts';
 import {
@@ -33,8 +33,8 @@ export interface Terms {
   readonly withdraws: boolean;
 }
 
-export const isTermsOf = (lock: Lock, { signer, body }: SignedStatement): boolean =>
-  signer === lock.signer && body.type === 'terms' && body.lock === toHex(lock.keyHash);
+export const isTermsOf = (accessList: AccessList, { signer, body }: SignedStatement): boolean =>
+  signer === accessList.signer && body.type === 'terms' && body.lock === toHex(accessList.keyHash);
 
 export const readTerms = ({ body }: SignedStatement): Terms => ({
   codes: stringsIn(body.codes),
@@ -58,37 +58,39 @@ export class KnownTerms {
   }
 
   /** Takes untrusted bytes. False unless they have new terms of one of `locks`. */
-  hear(items: readonly Uint8Array[], locks: readonly Lock[]): boolean {
+  receive(items: readonly Uint8Array[], accessLists: readonly AccessList[]): boolean {
     const { ciphers, spaceId } = this.#context;
     const { size } = this.#known;
     for (const statement of items.flatMap(item => parseStatement(new TextDecoder().decode(item)) ?? [])) {
-      const lock = locks.find(one => !this.#known.has(one.batch.id) && isTermsOf(one, statement));
-      if (lock && verifyStatement(ciphers, spaceId, statement.text))
-        this.#known.set(lock.batch.id, statement);
+      const accessList = accessLists.find(one => !this.#known.has(one.batch.id) && isTermsOf(one, statement));
+      if (accessList && verifyStatement(ciphers, spaceId, statement.text))
+        this.#known.set(accessList.batch.id, statement);
     }
     const isNews = this.#known.size > size;
-    for (const id of this.#known.keys()) if (this.#known.size > lockRecordsMax) this.#known.delete(id);
+    for (const id of this.#known.keys()) if (this.#known.size > accessRecordsMax) this.#known.delete(id);
     return isNews;
   }
 
-  of(lock: Lock): Terms | undefined {
-    const statement = this.#statementOf(lock);
+  of(accessList: AccessList): Terms | undefined {
+    const statement = this.#statementOf(accessList);
     return statement && readTerms(statement);
   }
 
   /** One for each lock in force. */
   get inForce(): (Terms | undefined)[] {
-    return this.#context.driver.replica.gate?.access.locks.map(lock => this.of(lock)) ?? [];
+    return this.#context.driver.replica.gate?.access.accessLists.map(accessList => this.of(accessList)) ?? [];
   }
 
   /** A lock of a released version has no terms, and takes nothing from a person. */
-  get keptPersons(): ReadonlySet<string> {
-    const under = idsOf(this.#context.driver.replica.gate?.access.locks ?? []);
-    return new Set(upTo(this.#context.line(), under).flatMap(lock => this.of(lock)?.persons ?? []));
+  get storedPersons(): ReadonlySet<string> {
+    const under = idsOf(this.#context.driver.replica.gate?.access.accessLists ?? []);
+    return new Set(
+      upTo(this.#context.line(), under).flatMap(accessList => this.of(accessList)?.persons ?? []),
+    );
   }
 
   /** The terms of the first locks among `records`, to be passed on after them. */
-  evidenceFor(records: readonly LockRecord[]): Evidence[] {
+  evidenceFor(records: readonly AccessRecord[]): Evidence[] {
     return records.flatMap(record => {
       const statement =
         record.type === 'lock' && record.before.length === 0 ? this.#statementOf(record) : undefined;
@@ -98,11 +100,13 @@ export class KnownTerms {
     });
   }
 
-  #statementOf(lock: Lock): SignedStatement | undefined {
+  #statementOf(accessList: AccessList): SignedStatement | undefined {
     const statement =
-      this.#known.get(lock.batch.id) ??
-      this.#statements.find({ type: 'terms', lock: toHex(lock.keyHash) }).find(one => isTermsOf(lock, one));
-    if (statement !== undefined) this.#known.set(lock.batch.id, statement);
+      this.#known.get(accessList.batch.id) ??
+      this.#statements
+        .find({ type: 'terms', lock: toHex(accessList.keyHash) })
+        .find(one => isTermsOf(accessList, one));
+    if (statement !== undefined) this.#known.set(accessList.batch.id, statement);
     return statement;
   }
 }

@@ -8,36 +8,37 @@ import { decode, Writer } from '../../base/codec.ts';
 
 const magics = { locks: utf8('PLLOCKS'), pointers: utf8('PLCODES') };
 const version = 1;
-const lockFilesMax = 4096;
+const accessFilesMax = 4096;
 
-export interface BackupWithLocks {
-  readonly lockFiles: readonly Uint8Array[];
+export interface BackupWithAccess {
+  readonly accessFiles: readonly Uint8Array[];
   readonly backup: Uint8Array;
 }
 
-export const encodeBackupWithLocks = (file: BackupWithLocks) => join(magics.locks, file);
+export const encodeBackupWithAccess = (file: BackupWithAccess) => join(magics.locks, file);
 /** Anything else is returned as a backup without locks, for its own decoder to judge. */
-export const decodeBackupWithLocks = (bytes: Uint8Array): BackupWithLocks =>
+export const decodeBackupWithAccess = (bytes: Uint8Array): BackupWithAccess =>
   split(magics.locks, split(magics.pointers, bytes).backup);
 
 /** What goes before a backup so that these codes open it. */
 export const encodePointers = (pointers: readonly Uint8Array[]) =>
-  join(magics.pointers, { lockFiles: pointers, backup: new Uint8Array() });
-export const pointersIn = (file: Uint8Array): readonly Uint8Array[] => split(magics.pointers, file).lockFiles;
+  join(magics.pointers, { accessFiles: pointers, backup: new Uint8Array() });
+export const pointersIn = (file: Uint8Array): readonly Uint8Array[] =>
+  split(magics.pointers, file).accessFiles;
 
-function join(magic: Uint8Array, { lockFiles, backup }: BackupWithLocks): Uint8Array<ArrayBuffer> {
-  const writer = new Writer().bytes(magic).byte(version).varUint(lockFiles.length);
-  for (const file of lockFiles) writer.varBytes(file);
+function join(magic: Uint8Array, { accessFiles, backup }: BackupWithAccess): Uint8Array<ArrayBuffer> {
+  const writer = new Writer().bytes(magic).byte(version).varUint(accessFiles.length);
+  for (const file of accessFiles) writer.varBytes(file);
   return writer.bytes(backup).finish();
 }
 
-function split(magic: Uint8Array, bytes: Uint8Array): BackupWithLocks {
+function split(magic: Uint8Array, bytes: Uint8Array): BackupWithAccess {
   const read = decode(bytes, reader => {
     if (!equalBytes(reader.bytes(magic.length), magic) || reader.byte() !== version) reader.fail('no locks');
-    const lockFiles = Array.from({ length: reader.varUint(lockFilesMax) }, () =>
+    const accessFiles = Array.from({ length: reader.varUint(accessFilesMax) }, () =>
       reader.varBytes(reader.left),
     );
-    return { lockFiles, backup: reader.bytes(reader.left) };
+    return { accessFiles, backup: reader.bytes(reader.left) };
   });
-  return read.ok ? read.value : { lockFiles: [], backup: bytes };
+  return read.ok ? read.value : { accessFiles: [], backup: bytes };
 }

@@ -9,7 +9,7 @@ import { nobleCrypto } from '../../base/crypto.ts';
 import type { Item } from '../../sync/packs/items.ts';
 import { LogReader, UnreadableLog } from '../reading/log-reader.ts';
 import type { Watched } from '../until.ts';
-import { sealBlob } from './encrypted-backup.ts';
+import { encryptBlob } from './encrypted-backup.ts';
 
 /**
  * In the clock of an incomplete file, this entry counts the missing batches. No log has that id, so no
@@ -40,7 +40,7 @@ export async function copyLog(source: LogSource, since: ReadonlyVectorClock = ne
  * The same as a sealed file. A browser keeps the parts of a `Blob` outside the page, and on disk if they are
  * large. `progress` gets the share that is done, from 0 to 1.
  */
-export async function sealLog(
+export async function encryptLog(
   source: LogSource,
   since: ReadonlyVectorClock,
   progress?: (share: number) => void,
@@ -56,7 +56,7 @@ export async function sealLog(
   });
   const plain = new Blob([encodeBackupHead(head, count), ...parts]);
   return {
-    file: await sealBlob(nobleCrypto, source.keys.storage, plain, hasPacks),
+    file: await encryptBlob(nobleCrypto, source.keys.storage, plain, hasPacks),
     clock: head.clock,
     missing,
   };

@@ -11,7 +11,7 @@ import {
   saltBytes,
   type Backup,
   type FileRefusal,
-  type SealedChunk,
+  type EncryptedChunk,
   chunkBytes,
   chunkNonce,
 } from '../../sync/backup.ts';
@@ -27,34 +27,34 @@ export type OpenedBackup =
   | { readonly ok: true; readonly backup: Backup }
   | { readonly ok: false; readonly reason: BackupRefusal };
 
-export async function sealBackup(
+export async function encryptBackup(
   port: Crypto,
   storageKey: Uint8Array,
   backup: Backup,
 ): Promise<Uint8Array<ArrayBuffer>> {
-  const { header, seal } = await beginFile(port, storageKey, backup.batches.some(isPack));
-  return concatBytes(header, ...(await Promise.all(chunksOf(encodeBackup(backup)).map(seal))));
+  const { header, encrypt } = await beginFile(port, storageKey, backup.batches.some(isPack));
+  return concatBytes(header, ...(await Promise.all(chunksOf(encodeBackup(backup)).map(encrypt))));
 }
 
 /** Chunks that are read from a `Blob` at once. */
 const chunksAtOnce = 64;
 
 /** The same for an encoded backup that need not fit into memory. */
-export async function sealBlob(
+export async function encryptBlob(
   port: Crypto,
   storageKey: Uint8Array,
   plain: Blob,
   hasPacks: boolean,
 ): Promise<Blob> {
-  const { header, seal } = await beginFile(port, storageKey, hasPacks);
+  const { header, encrypt } = await beginFile(port, storageKey, hasPacks);
   const count = Math.ceil(plain.size / chunkBytes);
   const parts = [new Blob([header])];
   for (let first = 0; first < count; first += chunksAtOnce) {
     const read = await plain.slice(first * chunkBytes, (first + chunksAtOnce) * chunkBytes).arrayBuffer();
-    const sealed = chunksOf(new Uint8Array(read)).map(({ bytes }, n) =>
-      seal({ bytes, nonce: chunkNonce(first + n, first + n === count - 1) }),
+    const encrypted = chunksOf(new Uint8Array(read)).map(({ bytes }, n) =>
+      encrypt({ bytes, nonce: chunkNonce(first + n, first + n === count - 1) }),
     );
-    parts.push(new Blob(await Promise.all(sealed)));
+    parts.push(new Blob(await Promise.all(encrypted)));
   }
   return new Blob(parts, { type: 'application/octet-stream' });
 }
@@ -63,15 +63,15 @@ async function beginFile(port: Crypto, storageKey: Uint8Array, hasPacks: boolean
   const salt = crypto.getRandomValues(new Uint8Array(saltBytes));
   const header = encodeFileHeader(port, storageKey, salt, hasPacks);
   const key = await importedKey(fileKeyOf(port, storageKey, salt), 'encrypt');
-  const seal = async ({ nonce: iv, bytes }: SealedChunk) =>
+  const encrypt = async ({ nonce: iv, bytes }: EncryptedChunk) =>
     new Uint8Array(
       await crypto.subtle.encrypt({ name: 'AES-GCM', iv, additionalData: header }, key, exact(bytes)),
     );
-  return { header, seal };
+  return { header, encrypt };
 }
 
 /** Whether a file was sealed with this key. `start`: at least its first kilobyte, or all of it. */
-export const isSealedWith = (port: Crypto, storageKey: Uint8Array, start: Uint8Array): boolean =>
+export const isEncryptedWith = (port: Crypto, storageKey: Uint8Array, start: Uint8Array): boolean =>
   decodeFile(port, storageKey, start).ok;
 
 /** All or nothing: if any part does not open, nothing is read. */

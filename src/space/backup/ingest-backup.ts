@@ -5,8 +5,8 @@
 import type { Crypto } from '../../base/ports.ts';
 import type { SpaceKeys } from '../../base/space-keys.ts';
 import { countAhead, covers, type ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
-import { decodeBackupWithLocks } from './backup-with-access.ts';
-import { isSealedWith, openBackup, type BackupRefusal } from './encrypted-backup.ts';
+import { decodeBackupWithAccess } from './backup-with-access.ts';
+import { isEncryptedWith, openBackup, type BackupRefusal } from './encrypted-backup.ts';
 import type { Backup } from '../../sync/backup.ts';
 import { decodeBatch, isPack, recordKinds } from '../../sync/batch.ts';
 import { until, type Watched } from '../until.ts';
@@ -29,8 +29,8 @@ export interface Taking<Effects> {
     /** Under a lock. */
     readonly gate?: { olderKeys(): readonly Uint8Array[] } | undefined;
     loadIndex?(): Promise<void> | undefined;
-    takeRecords(batches: readonly Uint8Array[]): Effects;
-    take(batches: readonly Uint8Array[]): Effects;
+    ingestRecords(batches: readonly Uint8Array[]): Effects;
+    ingest(batches: readonly Uint8Array[]): Effects;
   };
   readonly driver: Watched;
   readonly run: (effects: Effects) => void;
@@ -52,14 +52,14 @@ export type Taken =
       readonly added: number;
     };
 
-export async function takeBackup<Effects>(
+export async function ingestBackup<Effects>(
   crypto: Crypto,
   keys: SpaceKeys,
   file: Uint8Array,
   { replica, driver, run, patienceMs, opened: onOpened }: Taking<Effects>,
 ): Promise<Taken> {
-  const bytes = decodeBackupWithLocks(file).backup;
-  const older = replica.gate?.olderKeys().find(key => isSealedWith(crypto, key, bytes));
+  const bytes = decodeBackupWithAccess(file).backup;
+  const older = replica.gate?.olderKeys().find(key => isEncryptedWith(crypto, key, bytes));
   const opened = await openBackup(crypto, older ?? keys.storage, bytes);
   if (!opened.ok) return { ...opened, added: 0 };
   const { spaceId, clock, batches } = opened.backup;
@@ -90,10 +90,10 @@ export async function feedBatches<Effects>(
   };
   const loading = replica.loadIndex?.();
   if (loading) await loading;
-  run(replica.takeRecords(batches));
+  run(replica.ingestRecords(batches));
   for (let from = 0, to = 0; from < batches.length; from = to) {
     for (let bytes = 0; to < batches.length && bytes < bytesAtOnce; to++) bytes += batches[to]?.length ?? 0;
-    run(replica.take(batches.slice(from, to)));
+    run(replica.ingest(batches.slice(from, to)));
     // What follows a pack builds on it, and only some thousand batches may wait.
     const isReady = batches.slice(from, to).some(isPack) ? () => replica.held.verifyingBytes === 0 : hasRoom;
     if (!(await until(driver, isReady)) || driver.isClosed) return;
@@ -101,7 +101,7 @@ export async function feedBatches<Effects>(
 }
 
 /** The batches of a backup that are locks. */
-export function locksIn(crypto: Crypto, { batches }: Backup): Uint8Array[] {
+export function accessRecordsIn(crypto: Crypto, { batches }: Backup): Uint8Array[] {
   return batches.filter(bytes => {
     const batch = decodeBatch(crypto, bytes);
     const body = batch.ok ? batch.value.body : undefined;

@@ -26,9 +26,9 @@ import {
   changesForPage,
   heldChanges,
   heldOf,
-  pagePlace,
+  pagePosition,
   setHeld,
-  shownPlace,
+  shownPosition,
   splitAt,
   type HeldChanges,
 } from './held-changes.ts';
@@ -87,7 +87,7 @@ function reportSelectionTo(page: BoundText): Extension {
     );
     if (!selected && !update.focusChanged) return;
     const { anchor, head } = update.state.selection.main;
-    const selection = { anchor: pagePlace(update.state, anchor), head: pagePlace(update.state, head) };
+    const selection = { anchor: pagePosition(update.state, anchor), head: pagePosition(update.state, head) };
     // A widget's field, such as a table's cell, counts as the editor.
     const { hasFocus, contentDOM, root } = update.view;
     const isInField = root.activeElement !== contentDOM && contentDOM.contains(root.activeElement);
@@ -114,8 +114,8 @@ function cursorsOf(page: BoundText, held: HeldChanges | undefined): readonly Rem
   if (held === undefined) return cursors;
   return cursors.map(cursor => ({
     ...cursor,
-    anchor: shownPlace(held, cursor.anchor),
-    head: shownPlace(held, cursor.head),
+    anchor: shownPosition(held, cursor.anchor),
+    head: shownPosition(held, cursor.head),
   }));
 }
 
@@ -174,18 +174,18 @@ export function showFrom(page: BoundText, view: EditorView): () => void {
     const before = heldOf(view.state);
     const changes = composedChanges(list, before?.changes.newLength ?? doc.length);
     const composing = view.plugin(composition);
-    const stretch = composing?.stretch;
+    const range = composing?.range;
     const all = before?.changes.compose(changes) ?? changes;
     if (isPack === true && !view.state.readOnly) {
       show(page, view, view.state.changes(), undefined, { changes: all, author: undefined });
       unpacking = setTimeout(() => receive([], author, false), unpackedAfterMs);
       return;
     }
-    if ((before === undefined || wasUnpacking) && stretch === undefined) {
+    if ((before === undefined || wasUnpacking) && range === undefined) {
       show(page, view, all, author);
       return;
     }
-    const [elsewhere, here] = splitAt(all, stretch ?? doc.lineAt(view.state.selection.main.head));
+    const [elsewhere, here] = splitAt(all, range ?? doc.lineAt(view.state.selection.main.head));
     const isOne = before === undefined || before.author?.colour === author?.colour;
     const held = here.empty ? undefined : { changes: here, author: isOne ? author : undefined };
     show(page, view, elsewhere, author, held);

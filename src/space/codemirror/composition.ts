@@ -8,7 +8,7 @@
 import { ViewPlugin, type EditorView, type ViewUpdate } from '@codemirror/view';
 
 /** A stretch of the shown text. */
-export interface Stretch {
+export interface TextSpan {
   readonly from: number;
   readonly to: number;
 }
@@ -25,9 +25,9 @@ const wordUnitsMax = 200;
 
 interface Composing {
   /** The line with the word. */
-  readonly stretch: Stretch | undefined;
+  readonly range: TextSpan | undefined;
   /** Calls `over` once no word is being composed in a stretch that `matters`. */
-  wait(matters: (stretch: Stretch) => boolean, over: () => void): void;
+  wait(matters: (range: TextSpan) => boolean, over: () => void): void;
 }
 
 export const composition: ViewPlugin<Composing> = ViewPlugin.fromClass(
@@ -55,7 +55,7 @@ export const composition: ViewPlugin<Composing> = ViewPlugin.fromClass(
       return 'editContext' in contentDOM && contentDOM.editContext !== null;
     }
 
-    get stretch(): Stretch | undefined {
+    get range(): TextSpan | undefined {
       const { composing, state } = this.#view;
       if (!composing) return undefined;
       const { from, to } = state.doc.lineAt(state.selection.main.head);
@@ -65,18 +65,18 @@ export const composition: ViewPlugin<Composing> = ViewPlugin.fromClass(
       return this.#isBeside && length - to < wordUnitsMax ? { from: 0, to: length } : { from, to };
     }
 
-    wait(matters: (stretch: Stretch) => boolean, over: () => void): void {
+    wait(matters: (range: TextSpan) => boolean, over: () => void): void {
       if (this.#timer !== undefined) return;
       const patience = this.#isBeside ? patienceOnAndroidMs : patienceMs;
       let looks = 0;
       const look = (): void => {
-        const { stretch } = this;
+        const { range } = this;
         const isFinished = performance.now() - this.#typedMs > patience;
-        looks = stretch !== undefined && matters(stretch) && !isFinished ? 0 : looks + 1;
+        looks = range !== undefined && matters(range) && !isFinished ? 0 : looks + 1;
         if (looks < looksAfterEnd) return;
         window.clearInterval(this.#timer);
         this.#timer = undefined;
-        if (stretch !== undefined) this.#finish();
+        if (range !== undefined) this.#finish();
         over();
       };
       this.#timer = window.setInterval(look, lookEveryMs);

@@ -24,7 +24,7 @@ import {
 } from '@codemirror/state';
 import type { TextChange } from '../../crdt/text/messages.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
-import type { Stretch } from './composition.ts';
+import type { TextSpan } from './composition.ts';
 import { composedChanges, sequentialChanges } from './text-changes.ts';
 
 export interface HeldChanges {
@@ -72,7 +72,7 @@ export function changesForPage(transaction: Transaction): TextChange[] {
  */
 export function splitAt(
   changes: ChangeSet,
-  { from, to }: Stretch,
+  { from, to }: TextSpan,
 ): readonly [elsewhere: ChangeSet, here: ChangeSet] {
   const elsewhere: { from: number; to: number; insert: Text }[] = [];
   const here: typeof elsewhere = [];
@@ -84,16 +84,16 @@ export function splitAt(
 }
 
 /** Where a place of the shown text is in the page's text. */
-export function pagePlace(state: EditorState, place: number): number {
-  return heldOf(state)?.changes.mapPos(place, -1) ?? place;
+export function pagePosition(state: EditorState, position: number): number {
+  return heldOf(state)?.changes.mapPos(position, -1) ?? position;
 }
 /** Where a place of the page's text is in the shown text. */
-export function shownPlace(held: HeldChanges | undefined, place: number): number {
-  return held?.changes.invertedDesc.mapPos(place, -1) ?? place;
+export function shownPosition(held: HeldChanges | undefined, position: number): number {
+  return held?.changes.invertedDesc.mapPos(position, -1) ?? position;
 }
 /** The same for anything that has a stretch of the text. */
-export function shownStretch<Place extends Stretch>(state: EditorState, place: Place): Place {
+export function shownRange<Position extends TextSpan>(state: EditorState, position: Position): Position {
   const held = heldOf(state);
-  if (held === undefined) return place;
-  return { ...place, from: shownPlace(held, place.from), to: shownPlace(held, place.to) };
+  if (held === undefined) return position;
+  return { ...position, from: shownPosition(held, position.from), to: shownPosition(held, position.to) };
 }

@@ -104,10 +104,10 @@ class CaretMarker implements LayerMarker {
   readonly #place: RectangleMarker;
   readonly #leftwards: boolean;
 
-  constructor(shown: Shown, name: string, place: RectangleMarker, leftwards: boolean) {
+  constructor(shown: Shown, name: string, position: RectangleMarker, leftwards: boolean) {
     this.#shown = shown;
     this.#name = name;
-    this.#place = place;
+    this.#place = position;
     this.#leftwards = leftwards;
   }
   eq(other: LayerMarker): boolean {
@@ -194,7 +194,7 @@ function carets(view: EditorView): CaretMarker[] {
     const range = EditorSelection.cursor(shown.head, shown.head === view.state.doc.length ? -1 : 1);
     const name = view.state.facet(caretNames)(shown.cursor.profile.name);
     return markersOf(view, '', range).map(
-      place => new CaretMarker(shown, name, place, place.left > width - tagWidthMax),
+      position => new CaretMarker(shown, name, position, position.left > width - tagWidthMax),
     );
   });
 }

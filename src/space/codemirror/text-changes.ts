@@ -9,9 +9,9 @@ import type { TextChange } from '../../crdt/text/messages.ts';
 const lineBreak = '\n';
 
 /** Whether `place` lies between the two halves of a character beyond the basic plane. */
-function splitsPair(text: Text, place: number): boolean {
-  if (place === 0 || place === text.length) return false;
-  return /^[\ud800-\udbff][\udc00-\udfff]$/.test(text.sliceString(place - 1, place + 1, lineBreak));
+function splitsPair(text: Text, position: number): boolean {
+  if (position === 0 || position === text.length) return false;
+  return /^[\ud800-\udbff][\udc00-\udfff]$/.test(text.sliceString(position - 1, position + 1, lineBreak));
 }
 
 /**

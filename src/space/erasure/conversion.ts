@@ -13,7 +13,7 @@ import { Blanker } from './blank.ts';
 import { contentsOf } from './contents.ts';
 import { deleteCopies } from './copies.ts';
 import type { Digest } from './digest.ts';
-import { keepUnmerged, offerHidden } from './offer.ts';
+import { storeUnmerged, offerHidden } from './offer.ts';
 import { apply, byDocument, changesIn, joined, streamOf, type Change, ownChangesIn } from './operations.ts';
 import { hasUnknownKind } from './tidy.ts';
 import { ignoresForks, rivalsFor } from './forks.ts';
@@ -69,7 +69,7 @@ export class Conversion {
     const isOld = this.#isOld;
     if (digest !== undefined) {
       for (const [name, { places, tail }] of digest.logs) log.resume(name, places, tail);
-      log.delivered.useShelf(digest.shelf);
+      log.delivered.useStoredIndex(digest.storedIndex);
       this.stamps.observe(digest.stamp, wallMs);
     }
     const delivered: Batch[] = [];
@@ -113,7 +113,7 @@ export class Conversion {
     const catalogueId = catalogueIdOf(nobleCrypto, spaceId);
     const changes = { old: byDocument(old), current: byDocument(current), lacking: byDocument(lacking) };
     if (current.length > 0) deleteCopies(merged, catalogueId, changes);
-    while (merged.hasPending) this.deletions.push(merged.takePending());
+    while (merged.hasPending) this.deletions.push(merged.drainPending());
     yield* this.#blank(changes.current, changes.lacking, catalogueId);
     if (lacking.some(isUnknown) || hasUnknownKind(merged.document(catalogueId))) this.isBlanked = false;
 
@@ -127,7 +127,7 @@ export class Conversion {
     offerHidden(sides, lacking.filter(isOwn));
     const invalid = isUnverified === true ? this.#invalid : [];
     for (const change of invalid) refused.add(change);
-    keepUnmerged(sides, old.concat(invalid).filter(isOwn), refused, replicaId as string as DocumentId);
+    storeUnmerged(sides, old.concat(invalid).filter(isOwn), refused, replicaId as string as DocumentId);
   }
 
   #newDocuments(): Documents {

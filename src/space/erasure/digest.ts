@@ -7,7 +7,7 @@ import { HybridLogicalClock, type HybridTime } from '../../clocks/hybrid-logical
 import type { Replica } from '../../replica/replica.ts';
 import type { Batch } from '../../sync/batch.ts';
 import type { LogTail } from '../../sync/branches.ts';
-import type { Shelf } from '../../sync/delivery-order.ts';
+import type { StoredIndex } from '../../sync/delivery-order.ts';
 import { generationOf } from '../../sync/generation.ts';
 import { Numbers } from '../../sync/numbers.ts';
 import { rangesOf } from '../../sync/packs/key.ts';
@@ -19,7 +19,7 @@ import { apply, changesIn, joined, streamOf, type Change } from './operations.ts
 
 /** The first `shelf.size` batches of a replica's log. All of them count, are stored, and will be erased. */
 export interface Digest {
-  readonly shelf: Shelf;
+  readonly storedIndex: StoredIndex;
   readonly logs: ReadonlyMap<ReplicaId, { readonly places: Numbers; tail: LogTail }>;
   /** Those that were not refused. Each document's are in causal order. */
   readonly changes: readonly Change[];
@@ -42,12 +42,12 @@ export async function readDigest(
   const reader = await LogReader.open(driver, replica);
   const { log } = reader;
   const size = [...log.clock.keys()]
-    .map(name => log.placeIn(name, 0))
+    .map(name => log.logIndexIn(name, 0))
     .filter(place => generationOf(log.at(place)) >= generation)
     .reduce((least, place) => Math.min(least, place), replica.history.summary.count);
   const isWithin = (key: string): boolean =>
     rangesOf(key).every(
-      ({ replicaId, from, count }) => from > 0 && log.placeIn(replicaId, from + count - 1) < size,
+      ({ replicaId, from, count }) => from > 0 && log.logIndexIn(replicaId, from + count - 1) < size,
     );
   const boundaries = boundariesIn(await readLog(platform, keys, isWithin), generation, replica);
   if (boundaries === undefined) return undefined;
@@ -64,7 +64,7 @@ export async function readDigest(
   for await (const some of reader.stream(0, size)) {
     // Single keys take much memory, so none are kept beyond one read.
     const unjoined = new Map<DocumentId, Change[]>();
-    for (const { batch, place } of some) {
+    for (const { batch, logIndex: place } of some) {
       const { places = new Numbers(), tail } = logs.get(batch.replicaId) ?? {};
       places.push(place);
       logs.set(batch.replicaId, {
@@ -93,12 +93,12 @@ export async function readDigest(
     isWithin(key) && counts.get(key) === rangesOf(key).reduce((sum, { count }) => sum + count, 0);
   const rest = await readLog(platform, keys, isDigested);
   if (boundariesIn(rest, generation, replica)?.size !== boundaries.size) return undefined;
-  const shelf: Shelf = {
+  const storedIndex: StoredIndex = {
     size,
     at: place => log.at(place),
-    placeOf: (id, batch) => [log.delivered.placeOf(id, batch)].find((place = size) => place < size),
+    logIndexOf: (id, batch) => [log.delivered.logIndexOf(id, batch)].find((place = size) => place < size),
   };
-  return { digest: { shelf, logs, changes, records, stamp: stamps.last }, rest };
+  return { digest: { storedIndex, logs, changes, records, stamp: stamps.last }, rest };
 }
 
 const endOf = (change: Change): string => `${streamOf(change)} ${String(change.end)}`;

@@ -9,7 +9,7 @@ import type { Batch } from '../../sync/batch.ts';
 import { decodeList } from '../../sync/access/carried.ts';
 import { emptyKeyring } from '../../sync/access/keyring.ts';
 import type { ErasureOutcome } from '../access/api.ts';
-import type { SpaceLocks } from '../access/space-access.ts';
+import type { SpaceAccess } from '../access/space-access.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { until, within } from '../until.ts';
 import type * as Mover from './move.ts';
@@ -38,7 +38,7 @@ export class Erasure {
   /** How much of the history the last erasure has read, from 0 to 1. It reads it twice: to check, and to move. */
   progress = 0;
   readonly #runtime: SpaceRuntime;
-  readonly #locks: SpaceLocks;
+  readonly #access: SpaceAccess;
   readonly #load: () => Promise<typeof Mover>;
   #mover: typeof Mover | undefined;
   #request: string | undefined;
@@ -51,9 +51,9 @@ export class Erasure {
   #moved: { readonly replicaId: ReplicaId; readonly read: ReadonlySet<BatchId> } | undefined;
   #running: Promise<ErasureOutcome> | undefined;
 
-  constructor(runtime: SpaceRuntime, locks: SpaceLocks, load: () => Promise<typeof Mover>) {
+  constructor(runtime: SpaceRuntime, access: SpaceAccess, load: () => Promise<typeof Mover>) {
     this.#runtime = runtime;
-    this.#locks = locks;
+    this.#access = access;
     this.#load = async () => (this.#mover ??= await load());
     this.#request = runtime.credentials.keyring?.erasure;
   }
@@ -83,7 +83,7 @@ export class Erasure {
     const generation = runtime.replica.gate?.generation ?? 0;
     const hasMoved = (): boolean => this.#reached > generation;
     const isStuck = (): boolean =>
-      this.#failures > 0 || driver.failure !== undefined || runtime.mustReopen || this.#locks.isShutOut;
+      this.#failures > 0 || driver.failure !== undefined || runtime.mustReopen || this.#access.isShutOut;
     const signed = await runtime.jobs.attempt('erasing history', () => this.#sign(erasure, name));
     if (signed.ok && signed.value)
       await within(
@@ -111,19 +111,19 @@ export class Erasure {
     return refusal ?? (this.#isSteady ? undefined : 'moving');
   }
   get #mayErase(): boolean {
-    return this.#locks.admins.isOwn && this.#locks.state.role === 'writer' && !this.#locks.isShutOut;
+    return this.#access.admins.isOwn && this.#access.state.role === 'writer' && !this.#access.isShutOut;
   }
   get #isSteady(): boolean {
-    return this.#runtime.state === 'running' && !this.#runtime.mustReopen && !this.#locks.state.isMoving;
+    return this.#runtime.state === 'running' && !this.#runtime.mustReopen && !this.#access.state.isMoving;
   }
 
   async #sign(request: string, name: string): Promise<boolean> {
     const { driver, replica } = this.#runtime;
-    const stay = (await this.#locks.candidates()).map(({ deviceId }) => deviceId);
+    const stay = (await this.#access.candidates()).map(({ deviceId }) => deviceId);
     if (!this.#isSteady || driver.replica !== replica) return false;
     this.#mover?.prepare(this.#runtime, request);
     await until(driver, () => !replica.isBatching || driver.failure !== undefined);
-    return (await this.#locks.lock({ stay, leave: [], name }, undefined, true)).ok;
+    return (await this.#access.lock({ stay, leave: [], name }, undefined, true)).ok;
   }
 
   tick(): void {
@@ -165,7 +165,8 @@ export class Erasure {
     const turn = new Set(
       bases.map(({ replicaId }) => replica.deviceOf(replicaId) ?? '').filter(id => id < replica.deviceId),
     ).size;
-    if (nowMs - this.#state.sinceMs >= (turn + platform.disk.slot) * turnMs) void this.#eraseAgain(request);
+    if (nowMs - this.#state.sinceMs >= (turn + platform.disk.tabIndex) * turnMs)
+      void this.#eraseAgain(request);
   }
 
   async #eraseAgain(request: string): Promise<void> {

@@ -66,10 +66,10 @@ async function judge({ platform, replica, credentials }: SpaceRuntime, log: Disk
   // A gate that is behind lets old batches of the disk pass.
   const keyring = credentials.keyring && { ...credentials.keyring, generation: 0 };
   const gate = (await platform.load.locks()).gateOf({ ...credentials, keyring }, platform.device.deviceKey);
-  gate?.hear(replica.gate?.records.map(({ batch }) => batch.bytes) ?? []);
-  const { records = [], shelf } = digest ?? {};
+  gate?.receive(replica.gate?.records.map(({ batch }) => batch.bytes) ?? []);
+  const { records = [], storedIndex } = digest ?? {};
   for (const record of records) gate?.note(record);
-  const rest = log.all.filter(batch => shelf?.placeOf(batch.id, batch) === undefined);
+  const rest = log.all.filter(batch => storedIndex?.logIndexOf(batch.id, batch) === undefined);
   return { ...log, gate, digest, counting: records.concat(gate?.open(rest) ?? rest) };
 }
 
@@ -88,7 +88,7 @@ async function convert(
     generation,
     randomBytes(4).reduce((sum, byte) => 256 * sum + byte),
   );
-  const replicaId = replicaIdOf(nobleCrypto, deviceKey, spaceId, disk.slot, incarnation);
+  const replicaId = replicaIdOf(nobleCrypto, deviceKey, spaceId, disk.tabIndex, incarnation);
   const steps = Conversion.of(
     {
       spaceId,
@@ -169,7 +169,7 @@ export async function move(runtime: SpaceRuntime, progress: Progress): Promise<R
     ))
       bodies.push({ type: 'operations', firstCounter: 0, sections: [encodeCarried(some)] });
   bodies.push(...conversion.deletions);
-  while (merged.hasPending) bodies.push(merged.takePending());
+  while (merged.hasPending) bodies.push(merged.drainPending());
   const requests = merged.document(catalogueIdOf(nobleCrypto, spaceId)).map(requestsMap);
   if (!hasBase)
     bodies.push(
@@ -195,7 +195,7 @@ export async function move(runtime: SpaceRuntime, progress: Progress): Promise<R
     keys,
     writer.replicaId,
     platform.device,
-    platform.disk.slot,
+    platform.disk.tabIndex,
   );
   const isNeeded = !gate.isReader && (bodies.length > 0 || runtime.replica.gate?.isBehind === true);
   for (const body of isNeeded ? [certificate, ...bodies] : []) {

@@ -102,7 +102,7 @@ function characterOf(text: Text, id: OpId): string {
  * Puts on a new page what could not be merged: it builds on a damaged record, or a copy of this device's
  * profile has used the same ids for other text. `own`: all old changes of this device.
  */
-export function keepUnmerged(
+export function storeUnmerged(
   { before, merged, catalogueId }: Sides,
   own: readonly Change[],
   refused: ReadonlySet<Change>,

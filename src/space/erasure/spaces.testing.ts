@@ -17,7 +17,7 @@ export async function eraseAndMeet(network: TestNetwork, admin: Space, other: Sp
   expect(await admin.locks.eraseHistory('Ana')).toEqual({ ok: true });
   network.heal();
   // A test network has no old rooms to hand the lock out in.
-  (await other.runtime.locks.load()).hear(
+  (await other.runtime.locks.load()).receive(
     admin.runtime.replica.gate?.records.map(({ batch }) => batch.bytes) ?? [],
   );
   await expect.poll(() => admin.locks.state.lock?.erasure?.unmoved, soon).toEqual([]);

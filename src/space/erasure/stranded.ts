@@ -144,9 +144,9 @@ function bodyOf({ body, bytes }: Batch, renamed: (id: BatchId | undefined) => Ba
   // Keyrings name a lock by the id of its batch.
   if (body.type === 'record' && body.kind === recordKinds.lock) return encodeList('carried', [bytes]);
   if (body.type !== 'certificate') return body;
-  const { seals, ...certificate } = body;
-  const sealed = renamed(seals);
-  return sealed === undefined ? certificate : { ...certificate, seals: sealed };
+  const { closes, ...certificate } = body;
+  const closed = renamed(closes);
+  return closed === undefined ? certificate : { ...certificate, closes: closed };
 }
 
 /** Deletes every stranded batch, and stores the new form of our own. Other devices send theirs. */

@@ -7,7 +7,7 @@ import type { Link } from '../../replica/peers/peers.ts';
 import type { StoreTransaction } from '../../storage/store.ts';
 import { signedMessage, type Batch } from '../../sync/batch.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
-import type { PromisedHistory } from './joiner/unverified-history.ts';
+import type { UnverifiedHistory } from './joiner/unverified-history.ts';
 import type { StoredLog } from './stored-log.ts';
 import { joinChanges } from './join-changes.ts';
 import { TransientFailure } from '../runtime/failures.ts';
@@ -18,9 +18,9 @@ export interface SharedState extends Pick<
   'isCompacted' | 'isLost' | 'loadIndex' | 'signatureSource' | 'share'
 > {
   readonly port: HistoryPort;
-  promised: PromisedHistory | undefined;
+  unverified: UnverifiedHistory | undefined;
   /** A piece of a shared checkpoint has come. */
-  takePiece(piece: Uint8Array, from: ReplicaId): Promise<void>;
+  ingestPiece(piece: Uint8Array, from: ReplicaId): Promise<void>;
   readonly log: StoredLog;
   readonly summary: Summary;
   /** `longLogBatches`, or less in a simulation. */

@@ -17,26 +17,29 @@ export async function replayPrefix(context: Context, count: number): Promise<Pre
   const { port, log, unit } = context.state;
   const documents = port.newDocuments();
   for (let next = 0; next < count;) {
-    const places = log.slice(span(next, Math.min(count, next + 2 * unit)));
-    const batches = await log.read(places);
-    if (!context.isOpen || batches.length < places.length)
+    const logIndexes = log.slice(span(next, Math.min(count, next + 2 * unit)));
+    const batches = await log.read(logIndexes);
+    if (!context.isOpen || batches.length < logIndexes.length)
       throw new TransientFailure('the history cannot be read');
     for (const batch of batches) documents.apply(batch, ignore, ignore, port.log.readingOf(batch));
-    next += places.length;
+    next += logIndexes.length;
   }
   return { count, documents: documents.save() };
 }
 
 /** The batches before `place` in its log, back to the last edit. They say with which counter a branch begins. */
-export async function readPredecessors({ state: { port, log } }: Context, place: number): Promise<Batch[]> {
+export async function readPredecessors(
+  { state: { port, log } }: Context,
+  logIndex: number,
+): Promise<Batch[]> {
   const found: Batch[] = [];
   for (
-    let branch: Branch | undefined = port.log.branchAt(place);
+    let branch: Branch | undefined = port.log.branchAt(logIndex);
     branch !== undefined;
     branch = branch.parent
   )
-    for (let at = branch.places.countBelow(place) - 1; at >= 0; at--) {
-      const [batch] = await log.read([branch.places.at(at) as number]);
+    for (let at = branch.logIndexes.countBelow(logIndex) - 1; at >= 0; at--) {
+      const [batch] = await log.read([branch.logIndexes.at(at) as number]);
       if (batch === undefined) throw new TransientFailure('the history cannot be read');
       found.push(batch);
       if (batch.body.type === 'operations') return found;

@@ -439,7 +439,7 @@ for (const fault of ['whole', 'missing', 'damaged'])
         else if (fault === 'damaged') ana.store.rows.pack.get(key)?.record.fill(7, 40, 44);
       const { driver, replica } = await ana.open();
       expect([replica.verification.type, await isIndexLoaded(ana)]).toEqual(['verified', false]);
-      driver.run(replica.take(edit));
+      driver.run(replica.ingest(edit));
       await until(driver, () => replica.held.waitingBatches === 1);
       await scene.settle();
       expect(ana.page.text()).toContain('b');

@@ -50,9 +50,9 @@ export class IndexBlocks {
   async #rebuild(from: number, to: number): Promise<void> {
     const { log, port } = this.#context.state;
     for (let next = from; next < to;) {
-      const places = log.slice(span(next, to));
-      for (const batch of await log.read(places)) this.#index.learn(batch);
-      next += places.length;
+      const logIndexes = log.slice(span(next, to));
+      for (const batch of await log.read(logIndexes)) this.#index.learn(batch);
+      next += logIndexes.length;
     }
     // If it stays missing, it is rebuilt at the next opening.
     if (log.lost.size === 0 && port.config.gate?.isBehind !== true)
@@ -81,7 +81,7 @@ export class IndexBlocks {
     // Each index has its own hash key, so a replay of the log leaves the blocks of an earlier one behind.
     const ours = new Set(index.blocks.map(({ key }) => key));
     const droppedPacks = (await log.disk.packKeys()).filter(key => isBlockKey(key) && !ours.has(key));
-    if (port.config.slot === 0 && droppedPacks.length > 0) await context.commit({ droppedPacks });
+    if (port.config.tabIndex === 0 && droppedPacks.length > 0) await context.commit({ droppedPacks });
     return false;
   }
 

@@ -7,7 +7,7 @@ import { certificateHolds } from '../../sync/certificate.ts';
 import { decodePack, encodePack, proofsIn, runsIn } from '../../sync/packs/pack.ts';
 import { within } from '../until.ts';
 import type { Context } from './context.ts';
-import type { TakenPack } from '../../sync/packs/items.ts';
+import type { IngestedPack } from '../../sync/packs/items.ts';
 
 /** A certificate that came just before a pack may still be waiting for its own signature check. */
 const certificateWithinMs = 1000;
@@ -15,30 +15,30 @@ const certificateWithinMs = 1000;
 const diskWithinMs = 200;
 
 /** Takes the oldest pack of the inbox. False if there is none. */
-export async function takeNextPack(context: Context): Promise<boolean> {
+export async function ingestNextPack(context: Context): Promise<boolean> {
   const { port } = context.state;
   const [next] = port.inbox.packs;
   if (next === undefined) return false;
-  await takePack(context, next.bytes, next.from).finally(() => port.finishPack());
+  await ingestPack(context, next.bytes, next.from).finally(() => port.finishPack());
   context.flush();
   return true;
 }
 
 /** Undefined if it is refused, or belongs to a guest's checkpoint. */
-export async function takePack(
+export async function ingestPack(
   context: Context,
   bytes: Uint8Array,
   from: ReplicaId,
-): Promise<TakenPack | undefined> {
-  if (bytes[0] === checkpointMessage) return context.state.takePiece(bytes, from).then(() => undefined);
-  if ((await context.state.promised?.takePack(context, bytes)) === true) return undefined;
+): Promise<IngestedPack | undefined> {
+  if (bytes[0] === checkpointMessage) return context.state.ingestPiece(bytes, from).then(() => undefined);
+  if ((await context.state.unverified?.ingestPack(context, bytes)) === true) return undefined;
   const taken = await take(context, bytes, from);
   if (typeof taken !== 'string') return taken;
   context.state.port.refuse(`pack: ${taken}`, from);
   return undefined;
 }
 
-async function take(context: Context, bytes: Uint8Array, from: ReplicaId): Promise<TakenPack | string> {
+async function take(context: Context, bytes: Uint8Array, from: ReplicaId): Promise<IngestedPack | string> {
   const { port } = context.state;
   const { config, log, devices, writeQueue, inbox } = port;
   const { crypto, keys, gate } = config;
@@ -79,7 +79,7 @@ async function take(context: Context, bytes: Uint8Array, from: ReplicaId): Promi
   // What is stored is trusted at the next opening, so it must hold nothing unproven.
   const pack = batches.length > 0 && batches.length < all.length ? encodePack(crypto, batches) : undefined;
   // As for any file: who may write is known before their batches are judged.
-  port.takeRecords(checked.flatMap(proof => (proof.body.type === 'record' ? [proof.bytes] : [])));
+  port.ingestRecords(checked.flatMap(proof => (proof.body.type === 'record' ? [proof.bytes] : [])));
   for (const batch of batches) {
     if (pack !== undefined) batch.pack = pack;
     if (isLost(batch)) port.rewrite(batch);

@@ -20,7 +20,7 @@ import type { PackReader } from '../../storage/store.ts';
 import { isSigned, signatureBytes, type Batch } from '../../sync/batch.ts';
 import { span } from '../../sync/numbers.ts';
 import { type Range, signaturesKeyOf } from '../../sync/packs/key.ts';
-import { itemsOf, type Item, type TakenPack } from '../../sync/packs/items.ts';
+import { itemsOf, type Item, type IngestedPack } from '../../sync/packs/items.ts';
 import type { Platform } from '../runtime/platform.ts';
 import { inSlices } from '../runtime/in-slices.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
@@ -28,12 +28,12 @@ import { until, within } from '../until.ts';
 import { compact, dropSignatures, hasFormerFounderCompacted, isFounder, isRecordOf } from './compaction.ts';
 import { Context } from './context.ts';
 import { readPredecessors, replayPrefix } from './fork-replay.ts';
-import type { PromisedHistory } from './joiner/unverified-history.ts';
+import type { UnverifiedHistory } from './joiner/unverified-history.ts';
 import { salvage } from './joiner/salvage.ts';
 import { signCheckpoint, startFrom } from './joiner/start.ts';
 import { decodeUnverifiedNote } from './joiner/unverified-note.ts';
 import { IndexBlocks } from './index-blocks.ts';
-import { takeNextPack, takePack } from './intake.ts';
+import { ingestNextPack, ingestPack } from './intake.ts';
 import { Packer } from './packer.ts';
 import { countLacked, Scrubber } from './scrubber.ts';
 import { Sender } from './sender.ts';
@@ -70,7 +70,7 @@ export class LongHistory implements History {
   readonly unit: number;
   readonly index: BatchIndex;
   readonly segments: Segments;
-  promised: PromisedHistory | undefined;
+  unverified: UnverifiedHistory | undefined;
   /** By sender, the pieces of a shared checkpoint so far. */
   readonly #pieces = new Map<ReplicaId, Uint8Array[]>();
   /** A shared checkpoint is being stored, which none of our own may replace. */
@@ -85,7 +85,7 @@ export class LongHistory implements History {
   /** From which place on somebody wants the log in memory, and when they last asked. */
   #wanted = { from: Infinity, atMs: -Infinity };
   /** The places at which batches wait to fork a log. While there are any, memory drops nothing. */
-  readonly #forkPlaces = new Set<number>();
+  readonly #forkIndexes = new Set<number>();
   #hasForkFailed = false;
   /** Set only while the waiting batches are released. */
   forkPrefix: Prefix | undefined;
@@ -115,13 +115,13 @@ export class LongHistory implements History {
       port,
       directory,
       isCompacted: () => this.isCompacted,
-      promisedFrom: () => this.promised?.firsts,
+      unverifiedFrom: () => this.unverified?.firsts,
       isReceiving: () =>
-        this.promised !== undefined ||
+        this.unverified !== undefined ||
         this.index.loadedFrom > 0 ||
         port.config.clock.monotonicMs() - this.#busyMs < treeAfterMs,
       needsMerkleRoot: () =>
-        this.summary.count < this.unit || port.links().some(link => !port.takesPacks(link)),
+        this.summary.count < this.unit || port.links().some(link => !port.acceptsPacks(link)),
     });
     port.attach(this, this.index);
   }
@@ -130,7 +130,7 @@ export class LongHistory implements History {
   run(runtime: SpaceRuntime): void {
     const isFirst = this.#jobs === undefined;
     const { context, sender, signatures } = (this.#jobs ??= jobsOf(new Context(this, runtime), this.index));
-    if (isFirst) this.#mayNeedSalvage = this.promised === undefined && this.log.directory.hasUnverifiedNote;
+    if (isFirst) this.#mayNeedSalvage = this.unverified === undefined && this.log.directory.hasUnverifiedNote;
     const hasPacks = this.port.inbox.packs.length > 0;
     const { delivered } = this.port.log;
     if (isFirst || (delivered.length > this.#length && delivered.at(-1)?.pack)) this.#busyMs = context.nowMs;
@@ -148,16 +148,16 @@ export class LongHistory implements History {
       context.run('compacting', () => this.compact().then(() => false));
     // Another tab may have packed before this history began.
     if (isFirst) context.run('listing', () => this.log.refresh().then(() => false));
-    this.promised?.run(context);
+    this.unverified?.run(context);
     if (this.#mayNeedSalvage) context.run('salvaging', () => this.#salvage());
-    if (hasPacks) context.run('unpacking', () => takeNextPack(context));
+    if (hasPacks) context.run('unpacking', () => ingestNextPack(context));
     if (sender.isDue) context.run('sending', () => sender.step());
     if (signatures.requests.size > 0) context.run('sending signatures', () => signatures.answerNext());
   }
 
   tick(isClosing = false): void {
     // While history is promised, the disk keeps the shared checkpoint, and nothing can be read back.
-    if (this.#jobs === undefined || this.promised !== undefined || this.#isAdopting) return;
+    if (this.#jobs === undefined || this.unverified !== undefined || this.#isAdopting) return;
     const { context, packer, scrubber, signatures, blocks } = this.#jobs;
     const { port, log, summary } = this;
     const { packs, unsigned, damaged } = log.directory;
@@ -171,7 +171,7 @@ export class LongHistory implements History {
     if (isClosing) return;
     if (this.index.loadedFrom > 0 && (isCalm || port.log.waitingCount > 0))
       context.run('loading the index', () => blocks.load().then(() => false));
-    if (this.#forkPlaces.size > 0) context.run('forking', () => this.#fork());
+    if (this.#forkIndexes.size > 0) context.run('forking', () => this.#fork());
     // The move deletes this log. A job would store parts of it again, or report them as lost.
     if (port.config.gate?.isBehind === true) return;
     if (!isCalm || this.index.loadedFrom > 0) return;
@@ -210,26 +210,26 @@ export class LongHistory implements History {
       // A lock may have cut it off when the pack's signatures were fetched.
       if (!isSigned(batch)) log.directory.setSigned(batch.pack.key, false);
     }
-    if (isRepair && this.promised !== undefined) {
-      this.promised.stored();
+    if (isRepair && this.unverified !== undefined) {
+      this.unverified.stored();
       return;
     }
     if (isRepair) {
-      log.lost.delete(this.port.log.delivered.placeOf(batch.id, batch) ?? -1);
+      log.lost.delete(this.port.log.delivered.logIndexOf(batch.id, batch) ?? -1);
       this.index.learn(batch);
       summary.building?.tree.add(batch.id);
       return;
     }
     this.index.add(batch);
     if (isRecord(batch)) this.records.push(batch);
-    const place = summary.count++;
+    const logIndex = summary.count++;
     if (summary.count % this.unit === 0)
       this.segments.learn(
         summary.count / this.unit - 1,
         span(summary.count - this.unit, summary.count).map(at => this.port.log.delivered.at(at)),
       );
     // Whole packs are added in idle time.
-    if (summary.building?.count !== place || batch.pack !== undefined) return;
+    if (summary.building?.count !== logIndex || batch.pack !== undefined) return;
     summary.building.tree.add(batch.id);
     summary.building.count++;
   }
@@ -245,12 +245,12 @@ export class LongHistory implements History {
     );
   }
   hasLost(from: number, to: number): boolean {
-    return [...this.log.lost].some(place => from <= place && place < to);
+    return [...this.log.lost].some(logIndex => from <= logIndex && logIndex < to);
   }
   isLost(batch: Batch): boolean {
-    if (this.promised !== undefined) return this.promised.lacks(batch);
+    if (this.unverified !== undefined) return this.unverified.lacks(batch);
     return (
-      this.log.lost.size > 0 && this.log.lost.has(this.port.log.delivered.placeOf(batch.id, batch) ?? -1)
+      this.log.lost.size > 0 && this.log.lost.has(this.port.log.delivered.logIndexOf(batch.id, batch) ?? -1)
     );
   }
 
@@ -268,7 +268,7 @@ export class LongHistory implements History {
   trimMemory(): void {
     const { delivered } = this.port.log;
     const count = Math.min(this.summary.count, this.#keptFrom, delivered.heldFrom + 32 * this.unit);
-    if (!this.#isPlain || this.#forkPlaces.size > 0) return;
+    if (!this.#isPlain || this.#forkIndexes.size > 0) return;
     const proofs = this.port.log.proofsOfForks().flat();
     this.port.log.pasts.update();
     // A guest's certificate comes before all history, which uploading it would otherwise read back.
@@ -279,7 +279,7 @@ export class LongHistory implements History {
   }
 
   readFurther(): boolean {
-    if (this.promised !== undefined) return true;
+    if (this.unverified !== undefined) return true;
     // A new generation builds on nothing, so a search for where it parted would read all that is about to be erased.
     if (this.port.config.gate?.isBehind === true) return false;
     const { heldFrom, length } = this.port.log.delivered;
@@ -302,11 +302,11 @@ export class LongHistory implements History {
     return false;
   }
 
-  async readSome(places: readonly number[]): Promise<(Batch | undefined)[]> {
-    const some = this.log.slice(places);
-    if (some.some(place => this.promised?.has(place)))
+  async readSome(logIndexes: readonly number[]): Promise<(Batch | undefined)[]> {
+    const some = this.log.slice(logIndexes);
+    if (some.some(logIndex => this.unverified?.has(logIndex)))
       throw new TransientFailure('the history is not verified yet');
-    if (some.some(place => this.port.log.delivered.at(place) === undefined)) {
+    if (some.some(logIndex => this.port.log.delivered.at(logIndex) === undefined)) {
       await this.loadIndex();
       if (this.#jobs?.context.isOpen === false) throw new TransientFailure('the replica is closed');
     }
@@ -319,7 +319,7 @@ export class LongHistory implements History {
     return signCheckpoint(this.#context, this, accepts);
   }
 
-  async takePiece(piece: Uint8Array, from: ReplicaId): Promise<void> {
+  async ingestPiece(piece: Uint8Array, from: ReplicaId): Promise<void> {
     const { runtime } = this.#context;
     if (!runtime.wantsCheckpoint || this.#isAdopting) return;
     const pieces = this.#pieces.get(from) ?? [];
@@ -328,8 +328,8 @@ export class LongHistory implements History {
     if (signed === undefined) return;
     this.#isAdopting = true;
     try {
-      const refusal = await startFrom(this.#context, this, signed, promised => {
-        this.promised = promised;
+      const refusal = await startFrom(this.#context, this, signed, unverified => {
+        this.unverified = unverified;
         this.summary.count = this.index.size;
         this.summary.building = undefined;
       });
@@ -345,7 +345,7 @@ export class LongHistory implements History {
     const context = this.#context;
     const { driver, platform } = context.runtime;
     await within(platform, repairEveryMs, driver, () => !this.port.writeQueue.isRewriting);
-    await this.promised?.advance(context);
+    await this.unverified?.advance(context);
   }
 
   async #salvage(): Promise<boolean> {
@@ -361,7 +361,7 @@ export class LongHistory implements History {
   packsOfBranches(): string[] {
     const { log } = this.port;
     const isCounted = ({ replicaId, from, count }: Range): boolean =>
-      log.branchesOf(replicaId).some(({ base, places }) => from + count <= base + places.length);
+      log.branchesOf(replicaId).some(({ base, logIndexes }) => from + count <= base + logIndexes.length);
     const hasBranch = ({ replicaId, from, count }: Range): boolean =>
       from + count > (log.clock.get(replicaId) ?? 0);
     // A number does not say in which branch a batch is that waits.
@@ -371,37 +371,37 @@ export class LongHistory implements History {
     );
   }
 
-  prepareFork(place: number): boolean {
-    const isReady = this.forkPrefix ? this.#forkPlaces.has(place) : this.port.log.delivered.isWhole;
+  prepareFork(logIndex: number): boolean {
+    const isReady = this.forkPrefix ? this.#forkIndexes.has(logIndex) : this.port.log.delivered.isWhole;
     if (isReady || this.forkPrefix) return isReady;
-    this.#forkPlaces.add(place);
-    if (this.promised === undefined) this.#jobs?.context.run('forking', () => this.#fork());
+    this.#forkIndexes.add(logIndex);
+    if (this.unverified === undefined) this.#jobs?.context.run('forking', () => this.#fork());
     return false;
   }
   get isPreparingFork(): boolean {
-    return this.#forkPlaces.size > 0 && !this.#hasForkFailed && this.promised === undefined;
+    return this.#forkIndexes.size > 0 && !this.#hasForkFailed && this.unverified === undefined;
   }
 
   async #fork(): Promise<boolean> {
     const context = this.#context;
     const { log } = this.port;
     const { splits } = log;
-    const places = [...this.#forkPlaces];
-    const first = Math.min(...places);
-    if (places.length === 0) return false;
+    const logIndexes = [...this.#forkIndexes];
+    const first = Math.min(...logIndexes);
+    if (logIndexes.length === 0) return false;
     try {
       await this.#recall(first);
       if (log.delivered.heldFrom > first) throw new TransientFailure('a part of the history is lost');
-      for (const place of places) log.delivered.putBack(await readPredecessors(context, place));
+      for (const logIndex of logIndexes) log.delivered.putBack(await readPredecessors(context, logIndex));
       const prefix = await replayPrefix(context, first);
       // Pending edits hold a fork back too, and the replay would have been in vain.
       const isDue = (): boolean => !context.isOpen || !context.runtime.replica.isBatching;
       while (!isDue()) await until(context.runtime.driver, isDue);
-      if (!context.isOpen || log.splits !== splits || this.#forkPlaces.size > places.length) return true;
+      if (!context.isOpen || log.splits !== splits || this.#forkIndexes.size > logIndexes.length) return true;
       this.forkPrefix = prefix;
       this.port.releaseWaiting();
       this.forkPrefix = undefined;
-      this.#forkPlaces.clear();
+      this.#forkIndexes.clear();
       this.#hasForkFailed = false;
       // One fork may have uncovered another.
       this.port.releaseWaiting();
@@ -417,20 +417,20 @@ export class LongHistory implements History {
   async #buildTree(): Promise<boolean> {
     const { building, count } = this.summary;
     if (building === undefined || building.count === count) return false;
-    const places = this.log.slice(span(building.count, Math.min(count, building.count + this.unit)));
+    const logIndexes = this.log.slice(span(building.count, Math.min(count, building.count + this.unit)));
     await this.#context.idle();
-    for (const { id } of await this.log.read(places)) building.tree.add(id);
+    for (const { id } of await this.log.read(logIndexes)) building.tree.add(id);
     // Hash before the count marks the tree as complete: the next caller would hash all of it in one task.
-    if (building.count + places.length === count)
+    if (building.count + logIndexes.length === count)
       await inSlices(this.#context.runtime.platform, this.summary.hashTree());
-    building.count += places.length;
+    building.count += logIndexes.length;
     return true;
   }
 
   // ── Peers and files ───────────────────────────────────────────────────────────────────────────────────────
 
-  give(link: Link, places: readonly number[], given: () => void): void {
-    this.#jobs?.sender.add({ link, places, given });
+  give(link: Link, logIndexes: readonly number[], given: () => void): void {
+    this.#jobs?.sender.add({ link, logIndexes, given });
   }
   message(link: Link, bytes: Uint8Array): void {
     this.#jobs?.signatures.message(link, bytes);
@@ -440,9 +440,9 @@ export class LongHistory implements History {
     return itemsOf(this.port.config.crypto, batches, packs ? exportedPackMin : Infinity);
   }
   /** For a mailbox, which must know what each pack has proved to hold. */
-  takePack(bytes: Uint8Array): Promise<TakenPack | undefined> {
+  ingestPack(bytes: Uint8Array): Promise<IngestedPack | undefined> {
     const context = this.#context;
-    return takePack(context, bytes, this.port.config.replicaId).finally(() => context.flush());
+    return ingestPack(context, bytes, this.port.config.replicaId).finally(() => context.flush());
   }
 
   // ── Compaction ────────────────────────────────────────────────────────────────────────────────────────────

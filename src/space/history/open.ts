@@ -14,7 +14,7 @@ import { signaturesKeyOf } from '../../sync/packs/key.ts';
 import { decodePack } from '../../sync/packs/pack.ts';
 import type { Platform } from '../runtime/platform.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
-import { PromisedHistory } from './joiner/unverified-history.ts';
+import { UnverifiedHistory } from './joiner/unverified-history.ts';
 import { LongHistory } from './long-history.ts';
 import { readPack } from './stored-log.ts';
 
@@ -153,7 +153,7 @@ function restoreShared(history: LongHistory, signed: Uint8Array): SpaceState | u
   if (!shared.ok) return undefined;
   const adopt = port.planAdoption(shared.value, history);
   if (typeof adopt === 'string') return undefined;
-  history.promised = new PromisedHistory(port, index, shared.value, signed, adopt());
+  history.unverified = new UnverifiedHistory(port, index, shared.value, signed, adopt());
   return shared.value.state;
 }
 
@@ -169,11 +169,11 @@ function addReceived({ directory, packed }: Unpacked, journal: readonly StoreTra
 }
 
 /** Whether a move may have deleted batches of this checkpoint (ERASE12). It deletes all old packs at once, and most batches are in those. */
-function isErased({ port, index, log, promised }: LongHistory, state: SpaceState): boolean {
+function isErased({ port, index, log, unverified }: LongHistory, state: SpaceState): boolean {
   const { gate } = port.config;
   if (gate?.hasErased(index.logs, port.log) !== true) return false;
   // Nobody sends erased history.
-  if (promised !== undefined) return true;
+  if (unverified !== undefined) return true;
   const packed = [...log.directory.packs.values()]
     .flat()
     .filter(({ replicaId, from, count }) => from + count <= (port.log.clock.get(replicaId) ?? 0))

@@ -26,14 +26,14 @@ export class Packer {
     const { port, log, summary } = context.state;
     this.#next = this.#inherited = summary.count;
     for (const name of port.log.clock.keys())
-      this.#next = Math.min(this.#next, port.log.placeIn(name, log.directory.firstLoose(name)));
+      this.#next = Math.min(this.#next, port.log.logIndexIn(name, log.directory.firstLoose(name)));
   }
 
   get isDue(): boolean {
     const { nowMs, state } = this.#context;
     const { summary, unit, port } = state;
     // Tabs share the disk. The first gets a head start, so that they seldom pack the same batches.
-    const lag = port.config.slot * (unit / 4);
+    const lag = port.config.tabIndex * (unit / 4);
     // One early loose batch must not make a single tick walk through the whole log.
     const end = Math.min(summary.count, this.#next + 32 * unit);
     for (; this.#next < end && this.#loose.length < 2 * unit + lag; this.#next++) {
@@ -44,7 +44,7 @@ export class Packer {
     const count = this.#loose.length - lag;
     return (
       count >= 2 * unit ||
-      (nowMs - this.#grownMs >= quietMs * (1 + port.config.slot) && (count >= unit || isInherited))
+      (nowMs - this.#grownMs >= quietMs * (1 + port.config.tabIndex) && (count >= unit || isInherited))
     );
   }
 
@@ -54,14 +54,14 @@ export class Packer {
     const { log, port, unit } = context.state;
     const { crypto } = port.config;
     await log.refresh();
-    this.#loose = this.#loose.filter(place => this.#isLoose(place));
+    this.#loose = this.#loose.filter(logIndex => this.#isLoose(logIndex));
     if (!this.isDue || context.runtime.state !== 'running') return false;
-    const places = log.slice(this.#loose.slice(0, 2 * unit));
-    const read = (await log.read(places)).filter(isSigned);
+    const logIndexes = log.slice(this.#loose.slice(0, 2 * unit));
+    const read = (await log.read(logIndexes)).filter(isSigned);
     const batches = read.slice(0, countFitting(read));
     if (batches.length === 0) {
       // They are lost, or the first is too large.
-      this.#loose.splice(0, read.length === 0 ? places.length : 1);
+      this.#loose.splice(0, read.length === 0 ? logIndexes.length : 1);
       return true;
     }
     await context.idle();
@@ -98,9 +98,9 @@ export class Packer {
     return false;
   }
 
-  #isLoose(place: number): boolean {
+  #isLoose(logIndex: number): boolean {
     const { log, port } = this.#context.state;
-    return log.directory.keyAt(port.log.at(place)) === undefined;
+    return log.directory.keyAt(port.log.at(logIndex)) === undefined;
   }
 
   /** A person who writes alone has an outbox row for every batch. The first of each log says as much. */

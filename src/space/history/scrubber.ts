@@ -27,11 +27,11 @@ export class Scrubber {
     const { log, summary, unit } = context.state;
     await context.idle();
     if (this.#readInPass === 0) await this.#checkHeads();
-    const places = log.slice(span(this.#next, Math.min(summary.count, this.#next + unit)));
+    const logIndexes = log.slice(span(this.#next, Math.min(summary.count, this.#next + unit)));
     log.dropCache();
-    await log.readDisk(places);
-    this.#next = (this.#next + places.length) % Math.max(1, summary.count);
-    this.#readInPass += places.length;
+    await log.readDisk(logIndexes);
+    this.#next = (this.#next + logIndexes.length) % Math.max(1, summary.count);
+    this.#readInPass += logIndexes.length;
     if (this.#readInPass >= summary.count) this.#readInPass = 0;
     this.dueMs = context.nowMs + (this.#readInPass === 0 ? scrubRestMs : scrubEveryMs);
     return false;
@@ -48,19 +48,20 @@ export class Scrubber {
     const { log, port, summary } = context.state;
     // A damaged pack is deleted only once the disk has all of its batches again.
     for (const key of [...log.directory.damaged]) {
-      const places = rangesOf(key).flatMap(range => log.placesOf(range));
-      if (places.some(place => place >= summary.count || log.lost.has(place))) continue;
-      const found = await log.readDisk(places);
-      const isWhole = countLacked(context.state, key) === 0 && places.every(place => found.has(place));
+      const logIndexes = rangesOf(key).flatMap(range => log.logIndexesOf(range));
+      if (logIndexes.some(logIndex => logIndex >= summary.count || log.lost.has(logIndex))) continue;
+      const found = await log.readDisk(logIndexes);
+      const isWhole =
+        countLacked(context.state, key) === 0 && logIndexes.every(logIndex => found.has(logIndex));
       if (!isWhole || !log.directory.damaged.has(key)) continue;
       await context.commit({ droppedPacks: [key, signaturesKeyOf(key)] });
       log.directory.setRepaired(key);
     }
     const from = new Map<ReplicaId, number>();
-    for (const place of log.lost) {
-      const name = port.log.nameAt(place);
+    for (const logIndex of log.lost) {
+      const name = port.log.nameAt(logIndex);
       if (from.size < clockToldMax)
-        from.set(name, Math.min(port.log.at(place).sequence, from.get(name) ?? Infinity));
+        from.set(name, Math.min(port.log.at(logIndex).sequence, from.get(name) ?? Infinity));
     }
     const links = port.links();
     const link = links[this.#repairs++ % links.length];

@@ -11,7 +11,7 @@ const waitingMax = 16;
 
 interface Answer {
   readonly link: Link;
-  readonly places: readonly number[];
+  readonly logIndexes: readonly number[];
   readonly given: () => void;
 }
 
@@ -43,34 +43,36 @@ export class Sender {
     const answer = this.#queue.shift();
     if (answer === undefined) return false;
     if (!port.links().includes(answer.link)) return true;
-    const { link, places } = answer;
-    const { promised, unit } = this.#context.state;
+    const { link, logIndexes } = answer;
+    const { unverified, unit } = this.#context.state;
     if (port.wantsCheckpoint(link) && link.clock.behind >= unit && !this.#offered.has(link)) {
       this.#offered.add(link);
       this.#send(link, await this.#context.state.share());
     }
-    const held = promised ? { ...answer, places: places.filter(place => !promised.has(place)) } : answer;
-    const isSent = await (port.takesPacks(link) ? this.#sendPacked(held) : this.#sendSigned(held));
-    if (isSent && held.places.length === places.length) answer.given();
+    const held = unverified
+      ? { ...answer, logIndexes: logIndexes.filter(logIndex => !unverified.has(logIndex)) }
+      : answer;
+    const isSent = await (port.acceptsPacks(link) ? this.#sendPacked(held) : this.#sendSigned(held));
+    if (isSent && held.logIndexes.length === logIndexes.length) answer.given();
     this.#context.flush();
     return true;
   }
 
   /** For versions without packs (PACK5). */
-  async #sendSigned({ link, places }: Answer): Promise<boolean> {
-    const batches = await this.#context.state.log.read(places);
+  async #sendSigned({ link, logIndexes }: Answer): Promise<boolean> {
+    const batches = await this.#context.state.log.read(logIndexes);
     const end = batches.findIndex(batch => !isSigned(batch));
     this.#send(
       link,
       (end === -1 ? batches : batches.slice(0, end)).map(({ bytes }) => bytes),
     );
     if (end !== -1 && this.#context.state.isCompacted) this.#context.state.port.askToUpdate(link);
-    return end === -1 && batches.length === places.length;
+    return end === -1 && batches.length === logIndexes.length;
   }
 
-  async #sendPacked({ link, places }: Answer): Promise<boolean> {
+  async #sendPacked({ link, logIndexes }: Answer): Promise<boolean> {
     const { port, log, unit } = this.#context.state;
-    const sent = this.#sentOn(link, places);
+    const sent = this.#sentOn(link, logIndexes);
     // A few batches go with their signatures, which saves the peer a second request.
     const packedMin = unit / 4;
     const { hasForkAside } = port;
@@ -84,21 +86,21 @@ export class Sender {
         itemsOf(port.config.crypto, batches, packedMin).map(({ bytes }) => bytes),
       );
     };
-    for (const place of places) {
-      const position = port.log.at(place);
+    for (const logIndex of logIndexes) {
+      const position = port.log.at(logIndex);
       // A pack with this number may hold another branch.
-      const isAmbiguous = hasForkAside || port.log.nameAt(place) !== position.replicaId;
+      const isAmbiguous = hasForkAside || port.log.nameAt(logIndex) !== position.replicaId;
       const key = isAmbiguous ? undefined : log.directory.keyAt(position);
       if (key !== undefined && sent.has(key)) continue;
-      if (key === undefined || places.length < packedMin) {
-        loose.push(place);
+      if (key === undefined || logIndexes.length < packedMin) {
+        loose.push(logIndex);
         continue;
       }
       await sendLoose();
       const [pack] = await log.disk.readPacks([key]);
       if (pack === undefined) {
         log.directory.setDamaged(key);
-        loose.push(place);
+        loose.push(logIndex);
       } else {
         sent.add(key);
         this.#send(link, [pack]);
@@ -109,11 +111,12 @@ export class Sender {
   }
 
   /** Begins anew if the peer asks for something again, or after a pause. */
-  #sentOn(link: Link, places: readonly number[]): Set<string> {
+  #sentOn(link: Link, logIndexes: readonly number[]): Set<string> {
     const [before, atMs] = [this.#progress.get(link), this.#context.nowMs];
-    const goesOn = before !== undefined && (places[0] ?? Infinity) > before.last && atMs - before.atMs < 3000;
+    const goesOn =
+      before !== undefined && (logIndexes[0] ?? Infinity) > before.last && atMs - before.atMs < 3000;
     const sent = goesOn ? before.sent : new Set<string>();
-    this.#progress.set(link, { sent, last: places.at(-1) ?? Infinity, atMs });
+    this.#progress.set(link, { sent, last: logIndexes.at(-1) ?? Infinity, atMs });
     return sent;
   }
 

@@ -80,12 +80,12 @@ export class Signatures {
     const { port, log } = this.#context.state;
     await this.#context.state.loadIndex();
     const end = port.log.find(last);
-    if (end === undefined || this.#context.state.promised !== undefined || end.sequence + 1 < count)
+    if (end === undefined || this.#context.state.unverified !== undefined || end.sequence + 1 < count)
       return [];
     const name = port.log.nameOf(end);
     const line = [name, ...port.log.forebearsOf(name)];
-    const places = log.placesOf({ replicaId: end.replicaId, from: end.sequence + 1 - count, count });
-    return log.read(log.slice(places.filter(place => line.includes(port.log.nameAt(place)))));
+    const logIndexes = log.logIndexesOf({ replicaId: end.replicaId, from: end.sequence + 1 - count, count });
+    return log.read(log.slice(logIndexes.filter(logIndex => line.includes(port.log.nameAt(logIndex)))));
   }
 
   /** Completes one pack. False if none can be completed now. */
@@ -93,7 +93,7 @@ export class Signatures {
     const context = this.#context;
     const { port, log, isCompacted } = context.state;
     if (isCompacted || port.inbox.packs.length > 0) return false;
-    const links = port.links().filter(link => port.takesPacks(link) && !link.silent);
+    const links = port.links().filter(link => port.acceptsPacks(link) && !link.silent);
     links.sort((a, b) => a.clock.behind - b.clock.behind);
     for (const source of [links, context.state.signatureSource ?? []].flat()) {
       const retries = this.#retries.get(source) ?? new Map<string, { atMs: number; afterMs: number }>();

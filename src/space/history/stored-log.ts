@@ -76,50 +76,50 @@ export class StoredLog {
   }
 
   /** As many of the first `places` as one read should take. */
-  slice(places: readonly number[]): number[] {
+  slice(logIndexes: readonly number[]): number[] {
     let bytes = 0;
-    return places.filter(
-      (place, at) => (bytes += this.#port.log.at(place).length) <= sliceBytesMax || at === 0,
+    return logIndexes.filter(
+      (logIndex, at) => (bytes += this.#port.log.at(logIndex).length) <= sliceBytesMax || at === 0,
     );
   }
 
   /** The places of those batches that the log has, in all branches. */
-  placesOf({ replicaId, from, count }: Range): number[] {
+  logIndexesOf({ replicaId, from, count }: Range): number[] {
     return this.#port.log
       .branchesOf(replicaId)
-      .flatMap(({ base, places }) =>
-        span(Math.max(base, from), from + count).flatMap(sequence => places.at(sequence - base) ?? []),
+      .flatMap(({ base, logIndexes }) =>
+        span(Math.max(base, from), from + count).flatMap(sequence => logIndexes.at(sequence - base) ?? []),
       );
   }
 
   /** In the order of `places`, without those that are lost. */
-  async read(places: readonly number[]): Promise<Batch[]> {
-    return (await this.readEach(places)).filter(batch => batch !== undefined);
+  async read(logIndexes: readonly number[]): Promise<Batch[]> {
+    return (await this.readEach(logIndexes)).filter(batch => batch !== undefined);
   }
-  async readEach(places: readonly number[]): Promise<(Batch | undefined)[]> {
-    const inMemory = places.map(place => this.#port.log.delivered.at(place));
-    const found = await this.readDisk(places.filter((_, at) => inMemory[at] === undefined));
-    return places.map((place, at) => inMemory[at] ?? found.get(place));
+  async readEach(logIndexes: readonly number[]): Promise<(Batch | undefined)[]> {
+    const inMemory = logIndexes.map(logIndex => this.#port.log.delivered.at(logIndex));
+    const found = await this.readDisk(logIndexes.filter((_, at) => inMemory[at] === undefined));
+    return logIndexes.map((logIndex, at) => inMemory[at] ?? found.get(logIndex));
   }
 
   /** What the disk lacks of these is written again from memory, or else counts as lost. */
-  async readDisk(places: readonly number[]): Promise<Map<number, Batch>> {
+  async readDisk(logIndexes: readonly number[]): Promise<Map<number, Batch>> {
     const { log } = this.#port;
     const found = new Map<number, Batch>();
-    const missing = (): number[] => places.filter(place => !found.has(place));
-    await this.#readPacks(places, found);
+    const missing = (): number[] => logIndexes.filter(logIndex => !found.has(logIndex));
+    await this.#readPacks(logIndexes, found);
     await this.#readRecords(missing(), found);
     if (missing().length > 0) {
       // The records may have been packed since we last looked.
       await this.refresh();
       await this.#readPacks(missing(), found);
     }
-    for (const place of missing()) {
-      const batch = log.delivered.at(place);
-      if (batch === undefined) this.lost.add(place);
+    for (const logIndex of missing()) {
+      const batch = log.delivered.at(logIndex);
+      if (batch === undefined) this.lost.add(logIndex);
       else this.#port.rewrite(batch);
     }
-    if (this.lost.size > 0) for (const place of found.keys()) this.lost.delete(place);
+    if (this.lost.size > 0) for (const logIndex of found.keys()) this.lost.delete(logIndex);
     return found;
   }
 
@@ -135,26 +135,26 @@ export class StoredLog {
     await this.refresh();
     for (const key of new Set([...unsigned.values()].flatMap(batch => this.directory.keysAt(batch))))
       this.#note((await this.unpack(key)).filter(isSigned), signed);
-    for (const [place, { bytes }] of unsigned) {
-      const copy = signed.get(place);
+    for (const [logIndex, { bytes }] of unsigned) {
+      const copy = signed.get(logIndex);
       if (copy !== undefined) fillSignature(bytes, copy.signature);
     }
   }
 
-  async #readPacks(places: readonly number[], found: Map<number, Batch>): Promise<void> {
+  async #readPacks(logIndexes: readonly number[], found: Map<number, Batch>): Promise<void> {
     const tried = new Set<string>();
-    for (const place of places)
-      for (const key of found.has(place) ? [] : this.directory.keysAt(this.#port.log.at(place))) {
-        if (tried.has(key) || found.has(place)) continue;
+    for (const logIndex of logIndexes)
+      for (const key of found.has(logIndex) ? [] : this.directory.keysAt(this.#port.log.at(logIndex))) {
+        if (tried.has(key) || found.has(logIndex)) continue;
         tried.add(key);
         this.#note(await this.unpack(key), found);
       }
   }
 
-  async #readRecords(places: readonly number[], found: Map<number, Batch>): Promise<void> {
+  async #readRecords(logIndexes: readonly number[], found: Map<number, Batch>): Promise<void> {
     const { log, config } = this.#port;
     const ranges = new Map<Range['replicaId'], { from: number; to: number }>();
-    for (const { replicaId, sequence } of places.map(place => log.at(place))) {
+    for (const { replicaId, sequence } of logIndexes.map(logIndex => log.at(logIndex))) {
       const { from = sequence, to = sequence } = ranges.get(replicaId) ?? {};
       ranges.set(replicaId, { from: Math.min(from, sequence), to: Math.max(to, sequence) });
     }
@@ -162,7 +162,7 @@ export class StoredLog {
       let after: BatchKey | undefined = { replicaId, sequence: from, batchId: firstId };
       // A fork has several records with one number.
       while (after?.replicaId === replicaId && after.sequence <= to) {
-        const step = await this.disk.scrub(after, Math.min(places.length, to - after.sequence) + 2);
+        const step = await this.disk.scrub(after, Math.min(logIndexes.length, to - after.sequence) + 2);
         if (!step.ok) throw new TransientFailure(`the disk cannot be read: ${step.reason}`);
         this.#note(decodeStored(config, step.whole).batches, found);
         after = step.next;
@@ -172,8 +172,8 @@ export class StoredLog {
 
   #note(batches: readonly Batch[], found: Map<number, Batch>): void {
     for (const batch of batches) {
-      const place = this.#port.log.delivered.placeOf(batch.id, batch);
-      if (place !== undefined) found.set(place, batch);
+      const logIndex = this.#port.log.delivered.logIndexOf(batch.id, batch);
+      if (logIndex !== undefined) found.set(logIndex, batch);
     }
   }
 }

@@ -124,7 +124,7 @@ export class KeyExchange {
     return isIdle && this.opened !== undefined && this.#run(this.opened.exchange.archive.step());
   }
 
-  async hear({ id, label }: Announcement): Promise<void> {
+  async receive({ id, label }: Announcement): Promise<void> {
     if (this.opened !== undefined && label !== undefined)
       await this.#run(this.opened.exchange.hearLabel(id, label));
   }
@@ -197,21 +197,21 @@ export class KeyExchange {
     const { exchange, files, handover, ports } = opened;
     const { mayPut } = setting;
     const wasEmptied = exchange.parts.length === 0 && setting.isOn;
-    if (mayPut) await handover.leaveLock(isInDoubt);
+    if (mayPut) await handover.uploadAccessList(isInDoubt);
     if (mayPut && setting.isOn) await handover.readEarlier();
 
-    const locks = setting.hasCodes ? await runtime.locks.load() : undefined;
-    await locks?.codes.renew();
+    const access = setting.hasCodes ? await runtime.locks.load() : undefined;
+    await access?.codes.renew();
     jobs.signal.throwIfAborted();
     // Their links are in the log by now, so the upload includes them.
-    const pointers = new Set(locks?.codes.pointers().keys());
+    const pointers = new Set(access?.codes.pointers().keys());
     const upload = setting.uploads ? await this.#upload(opened, uploading) : undefined;
     if (upload?.isFilled === true) handover.markFilled(pointers);
     const changesFailure = upload?.failure ?? (await this.#uploadSwitchOff(opened));
     const filesFailure = await this.#listFiles(opened);
 
-    if (isInDoubt || wasEmptied) locks?.places.doubt();
-    const pointersFailure = await locks?.places.deposit(
+    if (isInDoubt || wasEmptied) access?.pointerHosts.doubt();
+    const pointersFailure = await access?.pointerHosts.deposit(
       ports,
       handover.movable(pointers),
       connection.keptDays,
@@ -259,7 +259,7 @@ export class KeyExchange {
 
   #storeNotes({ exchange, notes }: Opened): Promise<void> {
     this.#context.jobs.signal.throwIfAborted();
-    return notes.keepSummaries(this.keys.name, exchange.summaries);
+    return notes.storeSummaries(this.keys.name, exchange.summaries);
   }
 
   #run<Value>(steps: Steps<Value>): Promise<Value> {

@@ -10,7 +10,7 @@ import { Handover, type HandoverPorts, type Withdrawal } from '../../services/ma
 import { mailboxKeysOf, type MailboxKeys } from '../../services/mailbox/keys.ts';
 import type { MailboxFailure } from '../../services/mailbox/ports.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
-import type { Lock } from '../../sync/access/records.ts';
+import type { AccessList } from '../../sync/access/records.ts';
 import type { MailboxContext } from './context.ts';
 import { run } from './ports.ts';
 
@@ -54,7 +54,7 @@ export class KeyHandover {
   }
 
   /** Also while the mailbox is off: an earlier one may still hold the space. */
-  leaveLock(isInDoubt: boolean): Promise<void> {
+  uploadAccessList(isInDoubt: boolean): Promise<void> {
     return this.#visitEarlier(isInDoubt, undefined);
   }
 
@@ -62,7 +62,10 @@ export class KeyHandover {
   async readEarlier(): Promise<void> {
     const { replica } = this.#context;
     const { gate } = replica;
-    if (this.#hasReadEarlier || gate?.access.locks.every(lock => gate.isLogged(lock, replica)) !== false)
+    if (
+      this.#hasReadEarlier ||
+      gate?.access.accessLists.every(accessList => gate.isLogged(accessList, replica)) !== false
+    )
       return;
     for (const keys of this.earlierKeys.slice(0, earlierReadMax).reverse())
       if ((await this.readEnded(keys)) !== undefined) return;
@@ -72,7 +75,7 @@ export class KeyHandover {
   /** Takes what a mailbox holds, although a lock has ended its key. */
   readEnded(keys: MailboxKeys): Promise<MailboxFailure | undefined> {
     const { jobs, replica } = this.#context;
-    const ports = { ...this.#ports, isKeyCurrent: () => true, hearLocks: () => undefined };
+    const ports = { ...this.#ports, isKeyCurrent: () => true, receiveAccessRecords: () => undefined };
     return run(new Exchange(ports, replica, keys).fetch(false), jobs.signal);
   }
 
@@ -118,12 +121,12 @@ export class KeyHandover {
   }
 
   /** The lock in force, if it erases history and the mailbox has no base yet. Nobody could follow it. */
-  get #erasingLock(): Lock | undefined {
+  get #erasingLock(): AccessList | undefined {
     const { gate } = this.#context.replica;
-    if (gate?.access.locks.length !== 1) return undefined;
+    if (gate?.access.accessLists.length !== 1) return undefined;
     const hasBase = gate.bases.some(({ replicaId, sequence }) =>
       this.#exchange.holds(new Map([[replicaId, sequence + 1]])),
     );
-    return hasBase ? undefined : gate.access.locks.find(({ batch }) => gate.isErased(batch));
+    return hasBase ? undefined : gate.access.accessLists.find(({ batch }) => gate.isErased(batch));
   }
 }

@@ -322,9 +322,11 @@ export class MailboxFiles {
     if (typeof fetched === 'string') return fetched;
     if (missing.length === 0) this.#retryAtMs.set(id, this.#nowMs + retryMs);
     for (const [index, part] of missing) {
-      const sealed = fetched.get(part);
-      if (sealed === undefined) return from.listed.has(part) ? 'unreachable' : undefined;
-      const piece = await this.#ports.cipher('decrypt', from.keyOf(id, index), sealed).catch(ignoreExpected);
+      const encrypted = fetched.get(part);
+      if (encrypted === undefined) return from.listed.has(part) ? 'unreachable' : undefined;
+      const piece = await this.#ports
+        .cipher('decrypt', from.keyOf(id, index), encrypted)
+        .catch(ignoreExpected);
       const outcome =
         piece && (await new Promise<StoreOutcome>(answer => copies.store(id, index, piece, answer)));
       if (outcome === 'done') continue;

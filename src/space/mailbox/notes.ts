@@ -61,7 +61,7 @@ export class MailboxNotes {
     return notes.name === name ? notes.parts : [];
   }
 
-  async keepSummaries(name: string, parts: [string, Summary][]): Promise<void> {
+  async storeSummaries(name: string, parts: [string, Summary][]): Promise<void> {
     const ids = parts.map(([id]) => id).join();
     if (ids === this.#kept) return;
     this.#kept = ids;

@@ -9,7 +9,7 @@ import type { NotesAdapter } from './notes.ts';
 import { TransientFailure } from '../runtime/failures.ts';
 
 /** The platform's part of a mailbox. */
-export interface MailboxAdapter extends NotesAdapter, Pick<MailboxPorts, 'verify' | 'seal' | 'open'> {
+export interface MailboxAdapter extends NotesAdapter, Pick<MailboxPorts, 'verify' | 'encrypt' | 'open'> {
   /** AES-GCM for a key that is used for one plaintext only. Decrypting rejects if a byte has changed. */
   cipher(operation: 'encrypt' | 'decrypt', key: Uint8Array, bytes: Uint8Array): Promise<Uint8Array>;
   /** `server`: the address of its signaling socket. Never rejects. */
@@ -19,7 +19,7 @@ export interface MailboxAdapter extends NotesAdapter, Pick<MailboxPorts, 'verify
 /** For the runtime's current replica. */
 export function portsOf(
   runtime: SpaceRuntime,
-  outside: Pick<MailboxPorts, 'verify' | 'seal' | 'open' | 'request' | 'uploadKey'>,
+  outside: Pick<MailboxPorts, 'verify' | 'encrypt' | 'open' | 'request' | 'uploadKey'>,
 ): MailboxPorts {
   const { driver, replica, locks, spaceId } = runtime;
   const { device } = runtime.platform;
@@ -44,9 +44,9 @@ export function portsOf(
       await until(watched, () => replica.held.verifyingBytes === 0);
       await forksDelivered();
     },
-    takePack: async bytes => {
+    ingestPack: async bytes => {
       const history = await runtime.history();
-      const taken = isOpen() ? await history.takePack(bytes) : undefined;
+      const taken = isOpen() ? await history.ingestPack(bytes) : undefined;
       await forksDelivered();
       if (!isOpen()) throw new TransientFailure('the replica is closed');
       return taken;
@@ -62,7 +62,7 @@ export function portsOf(
     },
     verifyStored: async () => (await runtime.history()).verifyStored(),
     readSome: places => replica.history?.readSome(places) ?? places.map(place => replica.delivered.at(place)),
-    hearLocks: async records => (await locks.load()).hear(records),
+    receiveAccessRecords: async records => (await locks.load()).receive(records),
     isKeyCurrent: async () => {
       await locks.current();
       return (await locks.loaded?.isKeyCurrent()) !== false && driver.replica === replica;

@@ -6,7 +6,7 @@ export interface Promises {
   /** A guest gets all documents and files from the mailbox alone, and it is not known to lack anybody's changes. */
   readonly canClose: boolean;
   /** Absent members find the latest lock in their mailbox, and a link that it has ended opens nothing there. */
-  readonly isLockHandedOver: boolean;
+  readonly isAccessListHandedOver: boolean;
   /** Everybody who has joined through the mailbox is known here, so a lock can list them. */
   readonly areGuestsKnown: boolean;
 }
@@ -16,13 +16,16 @@ export function promisesOf(status: MailboxStatus): Promises {
     status;
   return {
     canClose: isCurrent && failure === undefined && !isIncomplete && status.filesLeftOut.length === 0,
-    isLockHandedOver: !isLockPending && !isLockRefused && !status.keepsEarlier,
+    isAccessListHandedOver: !isLockPending && !isLockRefused && !status.keepsEarlier,
     areGuestsKnown: isFetched || !wasEverOn || isOffered === false,
   };
 }
 
 /** This device has signed the lock in force, and those who need it could not get it if the device closed now. */
-export function isLockUnsent({ locks, replica }: SpaceRuntime, status: MailboxStatus | undefined): boolean {
+export function isAccessListUnsent(
+  { locks, replica }: SpaceRuntime,
+  status: MailboxStatus | undefined,
+): boolean {
   const { lock, removed } = locks.state;
   if (lock?.deviceId !== replica.deviceId || lock.keepsLink) return false;
   if (status?.wasEverOn === true && status.isOffered !== false) return status.isLockPending;

@@ -169,7 +169,7 @@ export class MailboxSchedule {
   #onAnnouncement(announcement: Announcement): void {
     const { jobs } = this.#context;
     const exchange = this.#exchange;
-    void jobs.attempt('reading a label', () => exchange.hear(announcement));
+    void jobs.attempt('reading a label', () => exchange.receive(announcement));
     if (this.#announced.push(announcement) > 1) return;
     jobs.after(announcedMs, () =>
       this.#fetchIf(() => this.#announced.splice(0).some(({ id }) => exchange.isNews(id))),
@@ -190,5 +190,5 @@ const factsOf = ({ replica: { delivered, history, isBatching, isOnline } }: Mail
   length: delivered.length,
   isOnline,
   isBatching,
-  isPromised: history?.promised !== undefined,
+  isPromised: history?.unverified !== undefined,
 });

@@ -38,7 +38,7 @@ export class MailboxSetting {
   get mayPut(): boolean {
     const { isReader, gate, history } = this.#runtime.replica;
     // What builds on promised history could be useless to everybody else (MAIL18).
-    return !isReader && history?.promised === undefined && gate?.isBehind !== true;
+    return !isReader && history?.unverified === undefined && gate?.isBehind !== true;
   }
 
   /** `entry`: the server's address, or false for off. */

@@ -32,7 +32,9 @@ export function statusOf(
     ...(localError !== undefined && { localError }),
     isFetched,
     isIncomplete:
-      exchange?.isIncomplete === true || lacksLock(context) || replica.history?.promised !== undefined,
+      exchange?.isIncomplete === true ||
+      lacksAccessList(context) ||
+      replica.history?.unverified !== undefined,
     isLockRefused: handover?.earlier.state === 'refused',
     isLockPending: !isHandedOver && wasEverOn && replica.gate !== undefined && isOffered !== false,
     hasLeftovers: handover?.earlier.hasLeftovers === true,
@@ -41,12 +43,12 @@ export function statusOf(
 }
 
 /** Records can arrive ahead of the log, or never. A guest who lacks them ignores the changes that they admit. */
-function lacksLock({ replica, runtime }: MailboxContext): boolean {
+function lacksAccessList({ replica, runtime }: MailboxContext): boolean {
   const { gate } = replica;
   if (gate === undefined) return false;
-  const { locks, links, entries } = gate.access;
+  const { accessLists, links, entries } = gate.access;
   const lacksBase = gate.generation > 0 && !gate.bases.some(({ id }) => replica.has(id));
-  const lacksRecord = [...locks, ...links.values(), ...entries].some(
+  const lacksRecord = [...accessLists, ...links.values(), ...entries].some(
     record => !gate.isLogged(record, replica),
   );
   return lacksBase || lacksRecord || runtime.locks.loaded?.state.role === 'entering';

@@ -6,7 +6,7 @@
 import { utf8 } from '../../base/bytes.ts';
 import { crc32c } from '../../storage/crc32c.ts';
 
-export function sealJson(json: string): string {
+export function checksummedJson(json: string): string {
   const bits = crc32c(utf8(json)).toString(2).padStart(32, '0');
   return `${json}\n${bits.replaceAll('0', ' ').replaceAll('1', '\t')}\n`;
 }
@@ -14,10 +14,10 @@ export function sealJson(json: string): string {
 /** Whether it has a checksum, and fails it. Files of earlier versions have none. */
 export function isDamagedJson(text: string): boolean {
   const json = text.replace(/\n[ \t]{32}\n$/, '');
-  return json !== text && sealJson(json) !== text;
+  return json !== text && checksummedJson(json) !== text;
 }
 
-export function parseSealedJson(text: string): unknown {
+export function parseChecksummedJson(text: string): unknown {
   if (isDamagedJson(text)) throw new SyntaxError('the file is damaged: it fails its checksum');
   return JSON.parse(text);
 }

@@ -9,7 +9,7 @@ import { fromBase64Url, toBase64Url } from '../../base/bytes.ts';
 import { nobodyThere, type Reach } from '../../storage/failpoints.ts';
 import type { WebDeviceKeys } from '../web/device.ts';
 import { createDurably, unlessMissing, writeDurably } from './durable-files.ts';
-import { parseSealedJson, sealJson } from './checksummed-json.ts';
+import { parseChecksummedJson, checksummedJson } from './checksummed-json.ts';
 
 /** The content of `device.json` is invalid. The file is left as it is. */
 export class DeviceUnreadable extends Error {
@@ -34,7 +34,7 @@ export async function openDevice(folder: string, reach: Reach = nobodyThere): Pr
   await reach('device.read');
   const kept = await readFile(file, 'utf8').catch(unlessMissing);
   if (kept !== undefined) return deviceOf(kept, file);
-  const text = sealJson(JSON.stringify(await newDeviceFile()));
+  const text = checksummedJson(JSON.stringify(await newDeviceFile()));
   await reach('device.made');
   await createDurably(file, text, point => reach(`device.${point}`));
   return deviceOf(await readFile(file, 'utf8'), file);
@@ -46,7 +46,7 @@ export async function newDevice(): Promise<WebDeviceKeys> {
 }
 
 /** Whole or not at all. */
-export function keepFile(file: string, text: string): Promise<void> {
+export function storeFile(file: string, text: string): Promise<void> {
   return writeDurably(file, `${file}.new`, text);
 }
 
@@ -65,7 +65,7 @@ async function exported({ privateKey, publicKey }: CryptoKeyPair): Promise<KeyPa
 
 async function deviceOf(text: string, file: string): Promise<WebDeviceKeys> {
   try {
-    const { version, signing, sealing } = parseSealedJson(text) as DeviceFile;
+    const { version, signing, sealing } = parseChecksummedJson(text) as DeviceFile;
     if ((version as number) !== 1) throw new DeviceUnreadable(`${file} is of a later version`);
     const algorithm = 'Ed25519';
     const signingKey = await crypto.subtle.importKey('pkcs8', bytesOf(signing.private), algorithm, false, [

@@ -96,7 +96,7 @@ diskFaultSuite('a keyring', 'refuses', async folder => {
   const store = await KeyringFile.open(folder, id as SpaceId);
   return {
     write: n =>
-      store.keep(old => ({
+      store.persist(old => ({
         version: 1,
         rooms: [],
         declined: [],

@@ -11,8 +11,8 @@ import { isBatchId as isHash } from '../../base/ids.ts';
 import { standardLayout } from '../../services/files/layout.ts';
 import { applyChange } from '../../storage/file-store.ts';
 import type { CopyChange, CopyRecord, FileId, FileStore, UpdateResult } from '../../storage/file-store.ts';
-import { keepFile } from './device.ts';
-import { parseSealedJson, sealJson } from './checksummed-json.ts';
+import { storeFile } from './device.ts';
+import { parseChecksummedJson, checksummedJson } from './checksummed-json.ts';
 
 /** The log is on the same disk. */
 const reserveBytes = 200 * 1024 * 1024;
@@ -36,7 +36,7 @@ export class FolderFileStore implements FileStore<Blob> {
     for (const id of (await readdir(folder)).filter(isHash)) {
       // Without a readable record the file is fetched again, over what is there.
       const record = await readFile(join(folder, id, 'record.json'), 'utf8')
-        .then(text => parseSealedJson(text) as Omit<CopyRecord, 'bitmap'> & { bitmap: string })
+        .then(text => parseChecksummedJson(text) as Omit<CopyRecord, 'bitmap'> & { bitmap: string })
         .then(read => ({ ...read, bitmap: fromHex(read.bitmap) }))
         .catch(() => undefined);
       if (record?.id === id) store.#records.set(id, record);
@@ -75,7 +75,7 @@ export class FolderFileStore implements FileStore<Blob> {
     if (record === undefined) return { type: 'done', record };
     await mkdir(folder, { recursive: true, mode: 0o700 });
     if (change.type === 'piece') await this.#write(id, change.index, change.bytes);
-    await keepFile(recordFile, sealJson(JSON.stringify({ ...record, bitmap: toHex(record.bitmap) })));
+    await storeFile(recordFile, checksummedJson(JSON.stringify({ ...record, bitmap: toHex(record.bitmap) })));
     this.#records.set(id, record);
     return { type: 'done', record };
   }

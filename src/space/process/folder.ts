@@ -1,6 +1,6 @@
 /** Opens a runtime in Node, with a folder as its disk: for the library and for always-on copies. */
 import { join } from 'node:path';
-import type { LockedLink } from '../../base/space-keys.ts';
+import type { RestrictedLink } from '../../base/space-keys.ts';
 import { nodeFetch } from '../../net/node-webrtc/node-fetch.ts';
 import { relayPlatform } from '../../net/node-webrtc/relay-platform.ts';
 import { Running } from '../files/running.ts';
@@ -27,7 +27,7 @@ import { loadWebRtc } from './webrtc.ts';
 export interface FolderOptions extends Pick<NetworkConfig, 'signalingUrls' | 'connect'> {
   /** From the space's link; without one a new space begins. A stored keyring overrides it. */
   readonly secret: Uint8Array | undefined;
-  readonly locked?: LockedLink | undefined;
+  readonly locked?: RestrictedLink | undefined;
   readonly dataDir: string;
   /** Meets nobody: for working only with the local copy. */
   readonly offline?: boolean;
@@ -58,11 +58,11 @@ export async function openFolder(
   const store = await LevelStore.open(folder);
   try {
     const keyring = await KeyringFile.open(dataDir, spaceId);
-    if (locked) await keyring.keep(held => locks.keyringWith({ spaceId, keyring: held }, secret, locked));
+    if (locked) await keyring.persist(held => locks.keyringWith({ spaceId, keyring: held }, secret, locked));
     // Nobody hears a member that is offline, so it need not have a seat of its own.
     const { stored, isCopy, isOriginal } = offline
       ? { stored: await store.resume(), isCopy: false, isOriginal: false }
-      : await loadOwn(store, folder, { seat: 0, moved });
+      : await loadOwn(store, folder, { tabIndex: 0, moved });
     const founder = new FounderMark(dataDir, spaceId);
     if (isCopy) founder.clear();
     if (given === undefined) await founder.set();
@@ -79,7 +79,7 @@ export async function openFolder(
       ...storeDisk(store, device),
       dataDir,
       readKeyring: () => Promise.resolve(keyring.keyring),
-      updateKeyring: change => keyring.keep(change),
+      updateKeyring: change => keyring.persist(change),
       markFounded: () => founder.clear(),
       close: async cleanEnd => {
         await keyring.closed();

@@ -5,7 +5,7 @@
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { SpaceId } from '../../base/ids.ts';
-import { keepFile } from './device.ts';
+import { storeFile } from './device.ts';
 
 export class FounderMark {
   readonly #file: string;
@@ -18,7 +18,7 @@ export class FounderMark {
     return existsSync(this.#file);
   }
   set(): Promise<void> {
-    return keepFile(this.#file, '');
+    return storeFile(this.#file, '');
   }
   clear(): void {
     try {

@@ -6,8 +6,8 @@ import { mkdir, readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { SpaceId } from '../../base/ids.ts';
 import type { Keyring } from '../../base/keyring.ts';
-import { keepFile } from './device.ts';
-import { parseSealedJson, sealJson } from './checksummed-json.ts';
+import { storeFile } from './device.ts';
+import { parseChecksummedJson, checksummedJson } from './checksummed-json.ts';
 
 /** The file is left as it is: without it the device would go back into a room that it has left. */
 export class KeyringUnreadable extends Error {
@@ -39,13 +39,13 @@ export class KeyringFile {
   }
 
   /** Changes take effect in the order of the calls. */
-  keep(change: (keyring: Keyring | undefined) => Keyring): Promise<Keyring> {
+  persist(change: (keyring: Keyring | undefined) => Keyring): Promise<Keyring> {
     const written = this.#writing.then(async () => {
       const keyring = change(this.#keyring);
       const text = JSON.stringify(keyring);
       if (text === JSON.stringify(this.#keyring)) return keyring;
       await mkdir(dirname(this.#file), { recursive: true, mode: 0o700 });
-      await keepFile(this.#file, sealJson(text));
+      await storeFile(this.#file, checksummedJson(text));
       return (this.#keyring = keyring);
     });
     this.#writing = written.catch(() => undefined);
@@ -60,7 +60,7 @@ export class KeyringFile {
 
 function keyringOf(text: string, file: string): Keyring {
   try {
-    const keyring = parseSealedJson(text) as Keyring;
+    const keyring = parseChecksummedJson(text) as Keyring;
     const { version, records, rooms, declined } = keyring;
     if ((version as number) === 1 && [records, rooms, declined].every(list => Array.isArray(list)))
       return keyring;

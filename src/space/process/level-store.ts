@@ -31,7 +31,7 @@ import {
   readHeadKey,
   readRowKey,
   rowKeyBytes,
-  sealRecord,
+  checksumRecord,
   snapshotKeyBytes,
   type AnyRecordKind,
 } from '../../storage/records.ts';
@@ -254,7 +254,7 @@ export class LevelStore implements Store, PackReader {
     const { batches, heads, outbox, settled, agreement, forgotten, snapshot, durability } = change;
     // This runs before any wait, so the caller may reuse its bytes.
     const put = (kind: Kind, key: Uint8Array, value?: Uint8Array) => {
-      return { type: 'put' as const, key: keyed(kind, key), value: sealRecord(kind, key, value) };
+      return { type: 'put' as const, key: keyed(kind, key), value: checksumRecord(kind, key, value) };
     };
     const writes = [
       ...(batches ?? []).map(batch => put('batch', batchKeyBytes(batch), batch.bytes)),
@@ -372,7 +372,7 @@ function packWritesOf({ packs = [], packed = [], droppedPacks = [] }: StoreTrans
       {
         type: 'put' as const,
         key: keyed('pack', fromHex(key)),
-        value: sealRecord('pack', fromHex(key), bytes),
+        value: checksumRecord('pack', fromHex(key), bytes),
       },
       { type: 'put' as const, key: listed(key), value: new Uint8Array() },
     ]),

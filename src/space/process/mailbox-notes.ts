@@ -2,9 +2,9 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { SpaceId } from '../../base/ids.ts';
-import { keepFile } from './device.ts';
+import { storeFile } from './device.ts';
 import { unlessMissing } from './durable-files.ts';
-import { isDamagedJson, sealJson } from './checksummed-json.ts';
+import { isDamagedJson, checksummedJson } from './checksummed-json.ts';
 
 /** Call one method at a time. */
 export function mailboxNotesIn(dataDir: string, spaceId: SpaceId) {
@@ -16,7 +16,7 @@ export function mailboxNotesIn(dataDir: string, spaceId: SpaceId) {
     read,
     update: async (change: (text: string | undefined) => string): Promise<string> => {
       const text = change(await read());
-      await keepFile(file, sealJson(text));
+      await storeFile(file, checksummedJson(text));
       return text;
     },
   };

@@ -8,7 +8,7 @@ import { dirname, join } from 'node:path';
 import { deserialize } from 'node:v8';
 import { utf8 } from '../../base/bytes.ts';
 import type { MemberStorage } from '../../storage/member-storage.ts';
-import { openRecord, sealRecord } from '../../storage/records.ts';
+import { openRecord, checksumRecord } from '../../storage/records.ts';
 import { syncFolder, unlessMissing, writeDurably } from './durable-files.ts';
 import { verifyLevelFiles } from './level-checksums.ts';
 import type { LevelStore } from './level-store.ts';
@@ -48,7 +48,7 @@ export async function openMemberStorage(dataDir: string, name: string): Promise<
 
 async function openWitness(path: string) {
   const key = utf8(witnessName);
-  const seal = (commits: number) => sealRecord('agreement', key, utf8(String(commits).padStart(16, '0')));
+  const seal = (commits: number) => checksumRecord('agreement', key, utf8(String(commits).padStart(16, '0')));
   const stored = await readFile(path).catch(unlessMissing);
   if (stored === undefined) await writeDurably(path, `${path}.new`, seal(0));
   const record = openRecord('agreement', key, stored ?? seal(0));

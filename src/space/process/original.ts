@@ -15,7 +15,7 @@ import { open, readFile, rm, stat } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { nonceBytes } from '../../replica/raft-group/epoch-record.ts';
-import { renewSeat } from '../../replica/raft-group/rows.ts';
+import { renewMemberState } from '../../replica/raft-group/rows.ts';
 import type { StoredSpace } from '../../storage/store.ts';
 import type { LevelStore } from './level-store.ts';
 
@@ -70,7 +70,7 @@ export interface OwnStored {
 export async function loadOwn(
   store: LevelStore,
   folder: string,
-  { seat, moved }: { readonly seat: number; readonly moved: boolean },
+  { tabIndex, moved }: { readonly tabIndex: number; readonly moved: boolean },
 ): Promise<OwnStored> {
   const found = await originOf(folder);
   const isCopy = found === 'copy' && !moved;
@@ -78,7 +78,7 @@ export async function loadOwn(
   // If there is no member yet, there is none to copy.
   const isOriginal = found === 'original' || isCopy || stored.agreement.length === 0;
   const nonce = crypto.getRandomValues(new Uint8Array(nonceBytes));
-  const renewal = isCopy ? renewSeat(stored, seat, nonce) : undefined;
+  const renewal = isCopy ? renewMemberState(stored, tabIndex, nonce) : undefined;
   if (renewal !== undefined) {
     const kept = await store.commit(renewal);
     if (!kept.ok) throw new Error(`this copy cannot be made a member of its own: the disk is ${kept.reason}`);

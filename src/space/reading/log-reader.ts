@@ -27,7 +27,7 @@ class HistoryAwaited extends UnreadableLog {
 
 export interface Placed {
   /** In the order of delivery. */
-  readonly place: number;
+  readonly logIndex: number;
   readonly batch: Batch;
 }
 
@@ -61,15 +61,17 @@ export class LogReader {
   }
 
   /** The batches at these places, some at a time. */
-  async *read(places: readonly number[]): AsyncGenerator<Placed[]> {
+  async *read(logIndexes: readonly number[]): AsyncGenerator<Placed[]> {
     const { history, delivered } = this.replica;
-    for (let done = 0; done < places.length;) {
-      const some = places.slice(done, done + packBatchesMax);
+    for (let done = 0; done < logIndexes.length;) {
+      const some = logIndexes.slice(done, done + packBatchesMax);
       const batches =
         (await history?.readSome(some).catch((cause: unknown) => Promise.reject(unreadable(cause)))) ??
-        some.map(place => delivered.at(place));
+        some.map(logIndex => delivered.at(logIndex));
       done += batches.length;
-      yield batches.flatMap((batch, at) => (batch === undefined ? [] : { place: some[at] as number, batch }));
+      yield batches.flatMap((batch, at) =>
+        batch === undefined ? [] : { logIndex: some[at] as number, batch },
+      );
     }
   }
 
@@ -108,8 +110,8 @@ export class LogReader {
 
   /** The batch with this text operation. Undefined if it is in no batch yet, or from before an erasure. */
   async batchWith(id: OpId): Promise<Batch | undefined> {
-    const place = this.log.branchNamed(id.replicaId)?.places.at(await this.#positionOf(id));
-    return place === undefined ? undefined : this.#at(place);
+    const logIndex = this.log.branchNamed(id.replicaId)?.logIndexes.at(await this.#positionOf(id));
+    return logIndex === undefined ? undefined : this.#at(logIndex);
   }
 
   /** The batch in which the character at `index` was written. */
@@ -124,16 +126,16 @@ export class LogReader {
     const readTo = new Map<ReplicaId, { counter: number; at: number }>();
     const size = 2 * this.#segmentSize;
     for (const id of ids.toSorted((a, b) => a.counter - b.counter)) {
-      const places = this.log.branchNamed(id.replicaId)?.places;
+      const logIndexes = this.log.branchNamed(id.replicaId)?.logIndexes;
       let last = readTo.get(id.replicaId);
-      while (places !== undefined && id.counter >= (last?.counter ?? 0)) {
+      while (logIndexes !== undefined && id.counter >= (last?.counter ?? 0)) {
         // Letters that were deleted together were mostly typed together, so reading on is cheaper than a search.
         const near = last !== undefined && id.counter - last.counter < size ? last : undefined;
         const from = near?.at ?? Math.max(last?.at ?? 0, await this.#positionOf(id));
-        if (from >= places.length) break;
-        last = { counter: last?.counter ?? 0, at: Math.min(places.length, from + (near ? size : 1)) };
+        if (from >= logIndexes.length) break;
+        last = { counter: last?.counter ?? 0, at: Math.min(logIndexes.length, from + (near ? size : 1)) };
         readTo.set(id.replicaId, last);
-        for await (const some of this.read(span(from, last.at).map(at => places.at(at) as number))) {
+        for await (const some of this.read(span(from, last.at).map(at => logIndexes.at(at) as number))) {
           last.counter = Math.max(last.counter, ...some.map(({ batch }) => counterEndOf(batch) ?? 0));
           yield some;
         }
@@ -143,17 +145,18 @@ export class LogReader {
 
   /** Where in its log the batch with this operation is. Beyond the end if there is none. */
   async #positionOf({ replicaId, counter }: OpId): Promise<number> {
-    const { places, tail } = this.log.branchNamed(replicaId) ?? {};
-    if (places === undefined || counter >= (tail?.nextCounter ?? 0)) return Infinity;
+    const { logIndexes, tail } = this.log.branchNamed(replicaId) ?? {};
+    if (logIndexes === undefined || counter >= (tail?.nextCounter ?? 0)) return Infinity;
     let low = 0;
-    let high = places.length;
+    let high = logIndexes.length;
     let found = high;
     while (low < high) {
       const middle = (low + high) >> 1;
       let probe = middle - 1;
       let end: number | undefined;
       // Records have no counters.
-      while (end === undefined && ++probe < high) end = await this.#counterEndAt(places.at(probe) as number);
+      while (end === undefined && ++probe < high)
+        end = await this.#counterEndAt(logIndexes.at(probe) as number);
       if (end !== undefined && end <= counter) low = probe + 1;
       else high = middle;
       if (end !== undefined && end > counter) found = probe;
@@ -161,13 +164,13 @@ export class LogReader {
     return found;
   }
 
-  async #counterEndAt(place: number): Promise<number | undefined> {
-    if (!this.#ends.has(place)) this.#ends.set(place, counterEndOf(await this.#at(place)));
-    return this.#ends.get(place);
+  async #counterEndAt(logIndex: number): Promise<number | undefined> {
+    if (!this.#ends.has(logIndex)) this.#ends.set(logIndex, counterEndOf(await this.#at(logIndex)));
+    return this.#ends.get(logIndex);
   }
 
-  async #at(place: number): Promise<Batch | undefined> {
-    for await (const [first] of this.read([place])) return first?.batch;
+  async #at(logIndex: number): Promise<Batch | undefined> {
+    for await (const [first] of this.read([logIndex])) return first?.batch;
     return undefined;
   }
 }

@@ -29,16 +29,16 @@ export async function catchUp(reader: LogReader, timeline: TextTimeline): Promis
     const from = timeline.read;
     const to = delivered.length;
     for await (const some of reader.stream(from, to, documentId))
-      for (const { batch, place } of some) timeline.take(batch, place);
+      for (const { batch, logIndex } of some) timeline.take(batch, logIndex);
     if (history?.hasLost(from, to) === true) throw new UnreadableLog('a part of the history is damaged');
     timeline.skipTo(to);
 
     for await (const some of reader.around(timeline.missingLetters()))
-      for (const { batch } of some) timeline.takeLetters(batch);
+      for (const { batch } of some) timeline.ingestLetters(batch);
     if (timeline.missingLetters().length === 0) continue;
     // What was written before an erasure is in a carrier, near the log's beginning.
     for await (const some of reader.stream(0, timeline.from, documentId)) {
-      for (const { batch } of some) timeline.takeLetters(batch);
+      for (const { batch } of some) timeline.ingestLetters(batch);
       if (timeline.missingLetters().length === 0) break;
     }
     if (timeline.missingLetters().length > 0) throw new UnreadableLog('a part of the history is damaged');
@@ -61,7 +61,7 @@ export async function readVersion(
     from,
   );
   for await (const some of reader.stream(0, from, documentId))
-    for (const { batch, place } of some) earlier.take(batch, place);
+    for (const { batch, logIndex } of some) earlier.take(batch, logIndex);
   if (reader.replica.history?.hasLost(0, from) === true)
     throw new UnreadableLog('a part of the history is damaged');
   return new Map([...earlier.versionAt(Infinity), ...later]);

@@ -18,7 +18,7 @@ import type { Reply, Later, MailboxFailure } from '../../services/mailbox/ports.
 import { nobleCrypto } from '../../base/crypto.ts';
 import type { Ciphers } from '../../sync/access/key-rotation.ts';
 import { type RecoveryKey, placeOf } from './code.ts';
-import { type Sealing, sealBox } from './encrypted-box.ts';
+import { type BoxCipher, encryptBox } from './encrypted-box.ts';
 
 export type Send = (request: Request) => Later<Reply>;
 
@@ -50,7 +50,7 @@ export function putOf(
 }
 
 /** Lock parts mean nothing in these mailboxes, and must not block a put. */
-export const despiteLocks = (put: Put, parts: readonly Part[]): Put => ({
+export const despiteRotations = (put: Put, parts: readonly Part[]): Put => ({
   ...put,
   seenLocks: parts.flatMap(({ id, isLock }) => (isLock ? id : [])),
 });
@@ -85,8 +85,8 @@ const indexSecretOf = (key: RecoveryKey): Uint8Array => fromHex(placeOf(key, 'in
 export const indexTokenOf = ({ crypto, curves }: Ciphers, key: RecoveryKey): Uint8Array =>
   ownedTokenOf(crypto, toHex(curves.signingKeyOf(indexSecretOf(key))));
 
-export async function listingOf(tools: Sealing, key: RecoveryKey, spaceId: SpaceId): Promise<string> {
-  const bytes = await sealBox(tools, fromHex(key.sealingKey), { spaceId });
+export async function listingOf(tools: BoxCipher, key: RecoveryKey, spaceId: SpaceId): Promise<string> {
+  const bytes = await encryptBox(tools, fromHex(key.sealingKey), { spaceId });
   return toBase64Url(
     encodeRequest(putOf(tools, indexSecretOf(key), { token: indexTokenOf(tools, key), bytes, replaces: [] })),
   );

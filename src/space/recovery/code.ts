@@ -1,7 +1,7 @@
 /** A recovery code, and the keys that derive from it (docs/protocols/recovery.md). */
 import { concatBytes, equalBytes, fromHex, toHex, utf8 } from '../../base/bytes.ts';
 import type { SpaceId } from '../../base/ids.ts';
-import { isWeakKey, isWeakSealingKey } from '../../base/weak-keys.ts';
+import { isWeakKey, isWeakEncryptionKey } from '../../base/weak-keys.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import type { Ciphers } from '../../sync/access/key-rotation.ts';
 import type { Device } from '../runtime/platform.ts';
@@ -77,7 +77,7 @@ export function recoveryCodeOf(
   const derive = (use: string): Uint8Array => crypto.hashParts(labelOf(use, version), [secret]);
   const [deviceKey, sealingKey] = [
     curves.signingKeyOf(derive('signing')),
-    curves.sealingKeyOf(derive('sealing')),
+    curves.encryptionKeyOf(derive('sealing')),
   ];
   return {
     version,
@@ -95,8 +95,8 @@ export const isKey = (value: unknown): value is string =>
 export function isRecoveryKey(value: unknown): value is RecoveryKey {
   const { signingKey, sealingKey, place } = (value ?? {}) as Record<string, unknown>;
   if (!isKey(signingKey) || !isKey(sealingKey) || !isKey(place)) return false;
-  return !isWeakKey(fromHex(signingKey)) && !isWeakSealingKey(fromHex(sealingKey));
+  return !isWeakKey(fromHex(signingKey)) && !isWeakEncryptionKey(fromHex(sealingKey));
 }
 
-export const isSealingKey = (value: unknown): value is string =>
-  isKey(value) && !isWeakSealingKey(fromHex(value));
+export const isEncryptionKey = (value: unknown): value is string =>
+  isKey(value) && !isWeakEncryptionKey(fromHex(value));

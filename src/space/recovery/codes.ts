@@ -17,14 +17,14 @@ import type { PublicKey } from '../../sync/access/records.ts';
 import type { AccessContext } from '../access/admins.ts';
 import { deviceOf } from '../access/access-state.ts';
 import type { Locks } from '../access/api.ts';
-import type { AccessParts } from '../access/removal.ts';
+import type { RemovalContext } from '../access/removal.ts';
 import { type SignedStatement, parseStatement } from '../access/statements.ts';
 import { type Anchor, type OwnCode, isChained, readAnchor, signMine } from './anchor.ts';
 import { listingOf } from './boxes.ts';
 import { isKey, isRecoveryKey, type RecoveryCode, type RecoveryKey, codeIdOf, placeOf } from './code.ts';
 import { proofOf, spaceNameOf } from './pointer.ts';
 import { writeSamePerson, fieldsOf } from './same-person.ts';
-import { sealBox, type Sealing } from './encrypted-box.ts';
+import { encryptBox, type BoxCipher } from './encrypted-box.ts';
 
 /** In the catalogue: registrations by `code/device`, pointers by code, and the set of ended codes. */
 const [registrationsMap, pointersMap, endedSet] = ['recovery', 'recoveryPointers', 'recoveryEnded'];
@@ -42,7 +42,7 @@ export interface Registration {
   readonly anchor?: Anchor;
 }
 
-type Owner = Pick<Locks, 'link' | 'state'> & Omit<AccessParts, 'codes'>;
+type Owner = Pick<Locks, 'link' | 'state'> & Omit<RemovalContext, 'codes'>;
 
 export class Codes {
   readonly #context: AccessContext;
@@ -247,7 +247,7 @@ export class Codes {
       );
   }
 
-  async #tools(): Promise<Sealing> {
+  async #tools(): Promise<BoxCipher> {
     const { ciphers, platform, spaceId } = this.#context;
     return { ...ciphers, ...platform, ...(await platform.load.mailbox(spaceId)) };
   }
@@ -288,7 +288,7 @@ export class Codes {
   }
 
   get #under(): string {
-    return idsOf(this.#context.driver.replica.gate?.access.locks ?? []).join();
+    return idsOf(this.#context.driver.replica.gate?.access.accessLists ?? []).join();
   }
   /** Whether this device may write and hand out pointers. */
   get isActive(): boolean {
@@ -316,7 +316,9 @@ export class Codes {
     const isDue = (): boolean =>
       this.isActive &&
       driver.replica === replica &&
-      replica.gate?.access.locks.every(lock => replica.gate?.isLogged(lock, replica) === true) !== false;
+      replica.gate?.access.accessLists.every(
+        accessList => replica.gate?.isLogged(accessList, replica) === true,
+      ) !== false;
     for (const { device, anchor } of this.all())
       if (device === this.#device && anchor && !this.#isCurrent(anchor) && isDue())
         statements.add(await statements.sign({ ...parseStatement(anchor.text)?.body, ...this.#standing }));
@@ -355,18 +357,18 @@ export class Codes {
   async #newEntry({ key, anchor }: Registration): Promise<Value | undefined> {
     const link = this.#locks.link('edit');
     if (link === undefined) return undefined;
-    const lock = this.#context.driver.replica.gate?.access.locks[0];
-    const proof = lock
-      ? proofOf(this.#context.line(), lock).map(({ batch }) => toBase64Url(batch.bytes))
+    const accessList = this.#context.driver.replica.gate?.access.accessLists[0];
+    const proof = accessList
+      ? proofOf(this.#context.line(), accessList).map(({ batch }) => toBase64Url(batch.bytes))
       : [];
     const pointer = {
       link: link.slice(link.indexOf('#') + 1),
 
       ...(anchor
         ? { version: 2, name: spaceNameOf(this.#locks.admins), anchor: anchor.text, locks: proof }
-        : { version: 1, generation: lock?.older.length ?? 0 }),
+        : { version: 1, generation: accessList?.older.length ?? 0 }),
     };
-    const box = await sealBox(await this.#tools(), fromHex(key.sealingKey), pointer);
+    const box = await encryptBox(await this.#tools(), fromHex(key.sealingKey), pointer);
     return [this.#under, toBase64Url(box), ...(anchor ? [this.#isCurrent(anchor)] : [])];
   }
 

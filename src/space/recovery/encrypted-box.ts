@@ -4,21 +4,25 @@ import type { Ciphers } from '../../sync/access/key-rotation.ts';
 import type { MailboxAdapter } from '../mailbox/ports.ts';
 import type { Device, System } from '../runtime/platform.ts';
 
-export type Sealing = Ciphers & Pick<MailboxAdapter, 'cipher'> & Pick<System, 'randomBytes'>;
+export type BoxCipher = Ciphers & Pick<MailboxAdapter, 'cipher'> & Pick<System, 'randomBytes'>;
 
 const label = 'peerloom/sealed-box';
 
-export async function sealBox(tools: Sealing, sealingKey: Uint8Array, value: object): Promise<Uint8Array> {
+export async function encryptBox(
+  tools: BoxCipher,
+  sealingKey: Uint8Array,
+  value: object,
+): Promise<Uint8Array> {
   const { crypto, curves } = tools;
   const secret = tools.randomBytes(32);
-  const ephemeral = curves.sealingKeyOf(secret);
+  const ephemeral = curves.encryptionKeyOf(secret);
   const key = crypto.hashParts(label, [curves.agree(secret, sealingKey), ephemeral, sealingKey]);
   return concatBytes(ephemeral, await tools.cipher('encrypt', key, utf8(JSON.stringify(value))));
 }
 
 /** Empty unless it opens. */
 export async function openBox(
-  tools: Sealing,
+  tools: BoxCipher,
   { agree, sealingKey }: Device,
   box: Uint8Array,
 ): Promise<Record<string, unknown>> {

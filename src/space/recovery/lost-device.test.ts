@@ -16,7 +16,7 @@ import { indexTokenOf, putOf } from './boxes.ts';
 import { fingerprintOf, formatCode, newCodeSecret, parseCode, recoveryCodeOf } from './code.ts';
 import { lossStateOf } from './lost-device.ts';
 import { openPointer } from './pointer.ts';
-import { openBox, sealBox } from './encrypted-box.ts';
+import { openBox, encryptBox } from './encrypted-box.ts';
 import { clubOn, found, locksOn, paired, recovered, reported, story, visit } from './stories.testing.ts';
 
 const rest = { tags: 'rest' };
@@ -106,7 +106,7 @@ test(
     const { tools } = bo.person;
     const genuine = await openBox(tools, code, bytesIn(codes.pointerOf(key)!));
     const opens = async (changed: object) =>
-      (await openPointer(tools, code, await sealBox(tools, code.sealingKey, { ...genuine, ...changed })))
+      (await openPointer(tools, code, await encryptBox(tools, code.sealingKey, { ...genuine, ...changed })))
         ?.generation;
     const { secret, locked } = invitationOf(String(genuine.link));
     const links = [

@@ -4,12 +4,12 @@ import type { PublicKey } from '../../sync/access/records.ts';
 import { deviceOf } from '../access/access-state.ts';
 import type { LockRefusal } from '../access/api.ts';
 import { codesAtStake, pairingsOf } from '../access/removal.ts';
-import type { SpaceLocks } from '../access/space-access.ts';
+import type { SpaceAccess } from '../access/space-access.ts';
 import type { MailboxStatus } from '../mailbox/mailbox.ts';
-import { isLockUnsent } from '../mailbox/promises.ts';
+import { isAccessListUnsent } from '../mailbox/promises.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { fingerprintOf, isRecoveryKey } from './code.ts';
-import { takeCopiesIn } from './person-sync.ts';
+import { ingestCopies } from './person-sync.ts';
 import type { Person } from './person.ts';
 import { personsIn, tiedTo } from './same-person.ts';
 
@@ -21,11 +21,11 @@ import { personsIn, tiedTo } from './same-person.ts';
 export type LossState = 'absent' | 'in' | 'offered' | 'unable' | 'unsent' | 'asked' | 'spreading' | 'out';
 
 /** The other devices of this one's person that may write. */
-export function ownDevicesIn(locks: SpaceLocks): PublicKey[] {
-  const self = toHex(locks.admins.context.platform.device.deviceKey);
-  const { ties } = personsIn(locks);
+export function ownDevicesIn(access: SpaceAccess): PublicKey[] {
+  const self = toHex(access.admins.context.platform.device.deviceKey);
+  const { ties } = personsIn(access);
   return [...tiedTo(self, ties)].filter(
-    key => key !== self && locks.codes.mayWrite(key) && !ties.some(({ code }) => code === key),
+    key => key !== self && access.codes.mayWrite(key) && !ties.some(({ code }) => code === key),
   );
 }
 
@@ -51,7 +51,7 @@ export interface Loss {
 }
 
 /** The other devices that the record or one of the spaces counts as the person's. */
-export const devicesOf = ({ record }: Person, spaces: readonly SpaceLocks[]): PublicKey[] => [
+export const devicesOf = ({ record }: Person, spaces: readonly SpaceAccess[]): PublicKey[] => [
   ...new Set([...record.devices.map(({ key }) => key), ...spaces.flatMap(ownDevicesIn)]),
 ];
 
@@ -64,13 +64,13 @@ export interface Doubts {
 
 export function doubtsAbout(
   person: Person,
-  spaces: readonly SpaceLocks[],
+  spaces: readonly SpaceAccess[],
   lost: readonly PublicKey[],
 ): Doubts {
   const { record, key: self } = person;
   const lostIds = lost.map(deviceOf);
   const tied = spaces.flatMap(ownDevicesIn);
-  const paired = spaces.flatMap(locks => pairingsOf(locks, lostIds)).map(({ deviceId }) => deviceId);
+  const paired = spaces.flatMap(access => pairingsOf(access, lostIds)).map(({ deviceId }) => deviceId);
   const isVouched = (key: PublicKey): boolean =>
     tied.includes(key) || record.devices.some(one => one.key === key && one.addedBy.includes(self));
   const devices = devicesOf(person, spaces).filter(
@@ -82,7 +82,7 @@ export function doubtsAbout(
 
   const current = record.current && fingerprintOf(record.current.key);
   const atStake = spaces
-    .flatMap(locks => codesAtStake(locks, id => lostIds.includes(id)))
+    .flatMap(access => codesAtStake(access, id => lostIds.includes(id)))
     .flatMap(({ reason, fingerprint }) => (reason === 'kept' ? [] : fingerprint));
   const isOwnChoice = record
     .of('code', self)
@@ -99,7 +99,7 @@ export function doubtsAbout(
 /** Puts the person's answers into their record. This comes before any removal (LOCK40). */
 export async function recordLoss(
   person: Person,
-  spaces: readonly SpaceLocks[],
+  spaces: readonly SpaceAccess[],
   { lost, strangers, recognized, fingerprint }: Loss,
 ): Promise<void> {
   const own = devicesOf(person, spaces);
@@ -110,7 +110,7 @@ export async function recordLoss(
   await person.addDevices(recognized);
   const printed = () => person.record.codes.find(({ key }) => fingerprintOf(key) === fingerprint);
   if (fingerprint !== undefined && printed() === undefined)
-    for (const locks of spaces) await takeCopiesIn(person, locks);
+    for (const access of spaces) await ingestCopies(person, access);
 
   const { record, withheld } = person;
   const code = printed();
@@ -127,15 +127,15 @@ export async function removeLost(
   { lost, strangers, fingerprint, name }: Loss,
   hadLink: boolean,
 ): Promise<LockRefusal | undefined> {
-  const locks = await runtime.locks.load();
-  const candidates = await locks.candidates();
-  const { statements, state } = locks;
+  const access = await runtime.locks.load();
+  const candidates = await access.candidates();
+  const { statements, state } = access;
   const going = stillIn(runtime, [...lost, ...strangers]);
   const isUnseen = hadLink && !lost.some(key => state.removed.includes(deviceOf(key)));
-  if ((going.length === 0 && !isUnseen) || state.role === 'reader' || locks.isShutOut) return undefined;
+  if ((going.length === 0 && !isUnseen) || state.role === 'reader' || access.isShutOut) return undefined;
   // A second offer would split the members.
   if (isOffered(runtime, lost)) return undefined;
-  if (!locks.admins.isOwn) {
+  if (!access.admins.isOwn) {
     for (const device of going.length > 0 ? going : lost)
       if (!isReported(runtime, device))
         statements.add(
@@ -144,10 +144,10 @@ export async function removeLost(
     return undefined;
   }
   const leave = going.map(deviceOf);
-  const kept = codesAtStake(locks, device => leave.includes(device)).filter(
+  const kept = codesAtStake(access, device => leave.includes(device)).filter(
     code => code.reason === 'kept' || code.fingerprint === fingerprint,
   );
-  const made = await locks.lock({
+  const made = await access.lock({
     name,
     leave,
     stay: candidates.map(({ deviceId }) => deviceId).filter(device => !leave.includes(device)),
@@ -187,6 +187,6 @@ export function lossStateOf(
     ...(runtime.locks.loaded?.terms.inForce.flatMap(terms => terms?.lost ?? []) ?? []),
   ];
   if (lock === undefined || !lost.some(key => gone.includes(deviceOf(key)))) return 'absent';
-  if (isLockUnsent(runtime, mailbox)) return 'unsent';
+  if (isAccessListUnsent(runtime, mailbox)) return 'unsent';
   return lock.devices.every(({ hasLock }) => hasLock) ? 'out' : 'spreading';
 }

@@ -12,7 +12,7 @@ export function recoverableUntilMs(
   mailbox: MailboxStatus | undefined,
   key: RecoveryKey,
 ): number | undefined {
-  const places = locks.loaded?.places;
+  const places = locks.loaded?.pointerHosts;
   if (mailbox?.isCurrent !== true || mailbox.isIncomplete || places?.reachOf(key) !== 'server')
     return undefined;
   const untilMs = (places.expiryMsOf(key) ?? 0) - marginMs;

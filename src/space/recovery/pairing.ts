@@ -13,7 +13,7 @@
 import { equalBytes, fromHex, toHex } from '../../base/bytes.ts';
 import { isId, type SpaceId } from '../../base/ids.ts';
 import { spaceKeysOf } from '../../base/space-keys.ts';
-import { isWeakKey, isWeakSealingKey } from '../../base/weak-keys.ts';
+import { isWeakKey, isWeakEncryptionKey } from '../../base/weak-keys.ts';
 import { messageOf, type Statement } from '../../replica/raft-group/person-records.ts';
 import { deviceOf } from '../access/access-state.ts';
 import { dismissReports } from '../access/removal.ts';
@@ -22,7 +22,7 @@ import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { isKey } from './code.ts';
 import type { Rendezvous } from './recover.ts';
 import { writeSamePerson } from './same-person.ts';
-import { openBox, sealBox } from './encrypted-box.ts';
+import { openBox, encryptBox } from './encrypted-box.ts';
 
 /** A message must fit into one signal. */
 export const pairedSpacesMax = 64;
@@ -144,7 +144,7 @@ export async function addDevice(
   onSecret(toHex(secret));
   const hello = await channel.next('hello');
   const [deviceKey, sealingKey] = [bytesOf(hello.deviceKey, 32), bytesOf(hello.sealingKey, 32)];
-  if (isWeakKey(deviceKey) || isWeakSealingKey(sealingKey)) throw new PairingFailure('invalid');
+  if (isWeakKey(deviceKey) || isWeakEncryptionKey(sealingKey)) throw new PairingFailure('invalid');
   channel.send({ type: 'offer', nonce: toHex(nonce), deviceKey: toHex(device.deviceKey), spaceIds });
   channel.require(await side.confirm(numberOf(tools, nonce, deviceKey, sealingKey)));
   const consent = await channel.next('consent');
@@ -168,7 +168,7 @@ export async function addDevice(
     await dismissReports(loaded, deviceOf(toHex(deviceKey)));
     links.set(spaceId, link.slice(link.indexOf('#') + 1));
   }
-  const box = await sealBox(tools, sealingKey, {
+  const box = await encryptBox(tools, sealingKey, {
     links: [...links.values()],
     settings: await settings(deviceKey),
   });

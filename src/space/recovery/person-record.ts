@@ -11,7 +11,14 @@ import type { PublicKey } from '../../sync/access/records.ts';
 import { type DeviceKind, readKind } from '../access/device-kind.ts';
 import { type SignedStatement, stringsIn } from '../access/statements.ts';
 import type { OwnCode } from './anchor.ts';
-import { type CodeVersion, type RecoveryKey, codeIdOf, isKey, isRecoveryKey, isSealingKey } from './code.ts';
+import {
+  type CodeVersion,
+  type RecoveryKey,
+  codeIdOf,
+  isKey,
+  isRecoveryKey,
+  isEncryptionKey,
+} from './code.ts';
 
 export interface RecordedDevice {
   readonly key: PublicKey;
@@ -142,7 +149,7 @@ export class PersonRecord {
         isLost: !this.isTrusted(key),
         addedBy: this.of('add').flatMap(({ signer, body }) => (body.device === key ? signer : [])),
         spaceIds: this.spacesOf(key),
-        inbox: isKey(inbox) && isSealingKey(sealingKey) ? { secret: inbox, sealingKey } : undefined,
+        inbox: isKey(inbox) && isEncryptionKey(sealingKey) ? { secret: inbox, sealingKey } : undefined,
       };
     });
   }

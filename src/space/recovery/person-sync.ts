@@ -11,30 +11,30 @@ import { bytesIn } from '../../sync/access/keyring.ts';
 import type { PublicKey } from '../../sync/access/records.ts';
 import { ownKind } from '../access/device-kind.ts';
 import { deviceOf } from '../access/access-state.ts';
-import type { SpaceLocks } from '../access/space-access.ts';
+import type { SpaceAccess } from '../access/space-access.ts';
 import { signStatement, verifyStatement } from '../access/statements.ts';
 import type { Service } from '../runtime/service.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { personScope } from './anchor.ts';
-import { despiteLocks, putOf, readBoxes, tokenOf, visitOf } from './boxes.ts';
-import { type RecoveryKey, codeIdOf, isKey, isSealingKey } from './code.ts';
+import { despiteRotations, putOf, readBoxes, tokenOf, visitOf } from './boxes.ts';
+import { type RecoveryKey, codeIdOf, isKey, isEncryptionKey } from './code.ts';
 import type { Person } from './person.ts';
 import { fieldsOf, personsIn } from './same-person.ts';
-import { openBox, sealBox } from './encrypted-box.ts';
+import { openBox, encryptBox } from './encrypted-box.ts';
 
 /** In the catalogue, by `recipient/sender`: a digest of the record, and the sealed copy. */
 const copiesMap = 'personRecords';
 const checkEveryMs = 1000;
 
-async function sealRecord({ tools, device, record }: Person, sealingKey: string): Promise<Uint8Array> {
+async function encryptRecord({ tools, device, record }: Person, sealingKey: string): Promise<Uint8Array> {
   const copy = await signStatement(device, personScope, {
     type: 'copy',
     statements: record.statements.map(({ text }) => text),
   });
-  return sealBox(tools, fromHex(sealingKey), { copy });
+  return encryptBox(tools, fromHex(sealingKey), { copy });
 }
 
-async function takeCopy(person: Person, box: Uint8Array): Promise<void> {
+async function ingestCopy(person: Person, box: Uint8Array): Promise<void> {
   const copy = verifyStatement(
     person.tools,
     personScope,
@@ -45,16 +45,16 @@ async function takeCopy(person: Person, box: Uint8Array): Promise<void> {
 }
 
 /** Reads the copies that a space has for this device, except those in `taken`, to which it adds them. */
-export async function takeCopiesIn(
+export async function ingestCopies(
   person: Person,
-  { admins }: SpaceLocks,
+  { admins }: SpaceAccess,
   taken = new Set<Value>(),
 ): Promise<void> {
   const copies = admins.catalogue.map(copiesMap);
   for (const { key, isLost } of person.record.devices) {
     const [, box] = fieldsOf(copies.get(`${person.key}/${key}`));
     if (isLost || typeof box !== 'string' || taken.has(box)) continue;
-    await takeCopy(person, bytesIn(box));
+    await ingestCopy(person, bytesIn(box));
     taken.add(box);
   }
 }
@@ -69,7 +69,7 @@ export async function fetchRecord(person: Person, signal: AbortSignal): Promise<
       request => tools.request(server, request, signal),
       tokenOf(inbox),
       new Set(),
-      box => takeCopy(person, box),
+      box => ingestCopy(person, box),
     );
 }
 
@@ -92,9 +92,9 @@ export async function sendRecord(person: Person, signal: AbortSignal): Promise<b
         const put = putOf(tools, secret, {
           token,
           replaces,
-          bytes: await sealRecord(person, inbox.sealingKey),
+          bytes: await encryptRecord(person, inbox.sealingKey),
         });
-        reply = await tools.request(server, despiteLocks(put, reply.parts), signal);
+        reply = await tools.request(server, despiteRotations(put, reply.parts), signal);
       }
       isSent &&= reply.type !== 'refused' || reply.reason === 'not-offered';
     }
@@ -146,12 +146,12 @@ export class PersonService implements Service {
   async #apply(): Promise<void> {
     const person = this.#person;
     const { spaceId, platform } = this.#runtime;
-    const locks = await this.#runtime.locks.load();
-    const { codes, statements } = locks;
+    const access = await this.#runtime.locks.load();
+    const { codes, statements } = access;
     // The start page's empty space would show in every later recovery.
     if (this.#runtime.replica.isReader || isBlank(this.#runtime)) return;
-    await person.addDevices(this.#partners(locks));
-    await takeCopiesIn(person, locks, this.#taken);
+    await person.addDevices(this.#partners(access));
+    await ingestCopies(person, access, this.#taken);
     await person.noteSpaces([spaceId]);
     if (!statements.find({ type: 'device' }).some(({ signer }) => signer === person.key))
       statements.add(
@@ -169,29 +169,29 @@ export class PersonService implements Service {
     // Also where it counts already: our registration would keep a thief's code alive after the thief is removed.
     const wanted = current && !withheld.includes(spaceId) ? record.heldBy(person.key, current) : undefined;
     await codes.register(wanted, person.replaced.filter(counts));
-    await this.#leaveCopies(locks);
+    await this.#leaveCopies(access);
   }
 
   /** The devices that this space shows to be the person's, beyond doubt. */
-  #partners(locks: SpaceLocks): PublicKey[] {
+  #partners(access: SpaceAccess): PublicKey[] {
     const { record, key: self } = this.#person;
     const { current } = record;
-    const unknown = locks.codes
+    const unknown = access.codes
       .registered()
       .filter(({ key, device }) => !record.isTrusted(device) && record.has(key));
     const isPaired = (device: PublicKey): boolean =>
-      personsIn(locks).persons.pairedWith(deviceOf(self)).includes(deviceOf(device));
+      personsIn(access).persons.pairedWith(deviceOf(self)).includes(deviceOf(device));
     // A recovered device may have replaced the code before this one came online.
     const wasValidFor = (device: PublicKey, key: RecoveryKey): boolean => {
-      const enders = new Set(locks.codes.endersOf(key));
-      return !locks.codes.isEnded(key) || (enders.size === 1 && enders.has(device));
+      const enders = new Set(access.codes.endersOf(key));
+      return !access.codes.isEnded(key) || (enders.size === 1 && enders.has(device));
     };
     return (
       unknown
         // Anybody can register a code of version 1, but version 1.0 gave it only to the devices that it paired.
         .filter(
           ({ key, device, anchor }) =>
-            locks.codes.mayWrite(device) &&
+            access.codes.mayWrite(device) &&
             (anchor
               ? anchor.isDirect && key.signingKey === current?.key.signingKey && wasValidFor(device, key)
               : isPaired(device)),
@@ -200,7 +200,7 @@ export class PersonService implements Service {
     );
   }
 
-  async #leaveCopies({ admins, statements, codes }: SpaceLocks): Promise<void> {
+  async #leaveCopies({ admins, statements, codes }: SpaceAccess): Promise<void> {
     const person = this.#person;
     const { record } = person;
     const { driver } = this.#runtime;
@@ -212,7 +212,7 @@ export class PersonService implements Service {
         signer === person.key ||
         !record.isTrusted(signer) ||
         !codes.mayWrite(signer) ||
-        !isSealingKey(body.sealingKey)
+        !isEncryptionKey(body.sealingKey)
       )
         continue;
       const name = `${signer}/${person.key}`;
@@ -223,7 +223,7 @@ export class PersonService implements Service {
         )
       )
         continue;
-      const box = toBase64Url(await sealRecord(person, body.sealingKey));
+      const box = toBase64Url(await encryptRecord(person, body.sealingKey));
       if (!driver.isClosed)
         driver.transact(admins.catalogueId, document => document.map(copiesMap).set(name, [digest, box]));
     }

@@ -41,7 +41,7 @@ export class Person {
   readonly #kind: DeviceKind;
   readonly #clock: Platform['clock'];
   readonly #store: PersonStore;
-  #shelf: readonly SpaceId[] = [];
+  #spaceList: readonly SpaceId[] = [];
   #read: { readonly text: string | undefined; readonly state: State } | undefined;
 
   constructor(tools: Rendezvous, platform: Platform, store: PersonStore) {
@@ -103,7 +103,9 @@ export class Person {
     const record = before.with(texts.flatMap(text => parseStatement(text) ?? []));
     const { current } = record;
     const isSame = (current && codeIdOf(current.key)) === (before.current && codeIdOf(before.current.key));
-    const withheld = isSame ? this.withheld : [...new Set([...record.spacesOf(this.key), ...this.#shelf])];
+    const withheld = isSame
+      ? this.withheld
+      : [...new Set([...record.spacesOf(this.key), ...this.#spaceList])];
     const dropped = before.codes
       .filter(code => !record.has(code.key) || !record.heldBy(this.key, code))
       .flatMap(code => before.heldBy(this.key, code) ?? []);
@@ -153,8 +155,8 @@ export class Person {
   }
 
   /** Spaces of this device that the record may not list, since they were not opened lately. */
-  noteShelf(spaceIds: readonly SpaceId[]): void {
-    this.#shelf = spaceIds;
+  noteSpaceList(spaceIds: readonly SpaceId[]): void {
+    this.#spaceList = spaceIds;
   }
 
   async noteSpaces(spaceIds: readonly SpaceId[]): Promise<void> {

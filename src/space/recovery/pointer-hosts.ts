@@ -10,7 +10,7 @@ import type { AccessContext } from '../access/admins.ts';
 import type { EnterOldRoom } from '../access/old-rooms.ts';
 import { run } from '../mailbox/ports.ts';
 import type { Anchor } from './anchor.ts';
-import { despiteLocks, visitOf } from './boxes.ts';
+import { despiteRotations, visitOf } from './boxes.ts';
 import type { RecoveryKey } from './code.ts';
 import type { Codes, Registration } from './codes.ts';
 
@@ -26,7 +26,7 @@ type Context = AccessContext & { readonly enterOldRoom: EnterOldRoom };
 
 export type Reach = 'server' | 'members' | 'nowhere';
 
-export class Places {
+export class PointerHosts {
   /** For how long the host keeps a mailbox that nobody visits. The default is that of released hosts, which do not say. */
   keptDays = 60;
   readonly #context: Context;
@@ -136,6 +136,6 @@ async function putListing(ports: MailboxPorts, { listing }: Anchor): Promise<Mai
   const listed = await ports.request(visitOf(put.token));
   if (listed.type !== 'parts') return failureOf(listed);
   if (listed.parts.some(({ id }) => id === partIdOf(ports.crypto, put.owner, put.bytes))) return undefined;
-  const reply = await ports.request(despiteLocks(put, listed.parts));
+  const reply = await ports.request(despiteRotations(put, listed.parts));
   return reply.type === 'stored' ? undefined : failureOf(reply);
 }

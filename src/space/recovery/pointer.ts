@@ -5,7 +5,7 @@ import { olderKeysMax } from '../../base/limits.ts';
 import { decodeLinkFragment } from '../../base/space-keys.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import {
-  type LockChain,
+  type AccessChain,
   adminsIn,
   authorityOf,
   generationUnder,
@@ -14,14 +14,14 @@ import {
 } from '../../sync/access/access.ts';
 import { bytesIn } from '../../sync/access/keyring.ts';
 import { type Ciphers, isKeyOf, rootIn } from '../../sync/access/key-rotation.ts';
-import { isSigned, type Lock, decodeRecord } from '../../sync/access/records.ts';
+import { isSigned, type AccessList, decodeRecord } from '../../sync/access/records.ts';
 import type { Admins } from '../access/admins.ts';
 import { deviceOf } from '../access/access-state.ts';
 import { spaceIdOf } from '../access/opening.ts';
 import { stringsIn, verifyStatement } from '../access/statements.ts';
 import { type Anchor, readAnchor } from './anchor.ts';
 import { type RecoveryCode, codeIdOf } from './code.ts';
-import { type Sealing, openBox } from './encrypted-box.ts';
+import { type BoxCipher, openBox } from './encrypted-box.ts';
 
 export interface Pointer {
   readonly spaceId: SpaceId;
@@ -34,33 +34,39 @@ export interface Pointer {
   /** Only in version 2. */
   readonly anchor?: Anchor;
   /** Only in version 2, in a space with a lock: the first lock of the link's root. */
-  readonly first?: Lock | undefined;
+  readonly first?: AccessList | undefined;
 }
 
 /** From the root to `lock`: each lists the admin behind the next. The whole line would not fit into a part. */
-export function proofOf(line: LockChain, lock: Lock): Lock[] {
-  const earlier = upTo(line, lock.before).find(one => adminsIn(one).includes(authorityOf(lock)));
-  return earlier === undefined ? [lock] : [...proofOf(line, earlier), lock];
+export function proofOf(line: AccessChain, accessList: AccessList): AccessList[] {
+  const earlier = upTo(line, accessList.before).find(one => adminsIn(one).includes(authorityOf(accessList)));
+  return earlier === undefined ? [accessList] : [...proofOf(line, earlier), accessList];
 }
 
 /** Under one root an admin stays one (LOCK26). A lock of an earlier root has fewer keys before it, so it cannot be spliced in. */
-function isProof({ crypto, curves }: Ciphers, locks: readonly Lock[], secret: Uint8Array): boolean {
-  const last = locks.at(-1);
-  const follows = (lock: Lock, earlier: Lock | undefined): boolean =>
+function isProof(
+  { crypto, curves }: Ciphers,
+  accessLists: readonly AccessList[],
+  secret: Uint8Array,
+): boolean {
+  const last = accessLists.at(-1);
+  const follows = (accessList: AccessList, earlier: AccessList | undefined): boolean =>
     earlier === undefined
-      ? lock.before.length === 0 && rootOf(lock) === rootIn(secret)
-      : adminsIn(earlier).includes(authorityOf(lock)) &&
-        lock.older.length >= Math.min(olderKeysMax, earlier.older.length + 1);
+      ? accessList.before.length === 0 && rootOf(accessList) === rootIn(secret)
+      : adminsIn(earlier).includes(authorityOf(accessList)) &&
+        accessList.older.length >= Math.min(olderKeysMax, earlier.older.length + 1);
   return (
     last !== undefined &&
     isKeyOf(crypto, last, secret) &&
-    locks.every((lock, at) => follows(lock, locks[at - 1]) && isSigned(curves, lock))
+    accessLists.every(
+      (accessList, at) => follows(accessList, accessLists[at - 1]) && isSigned(curves, accessList),
+    )
   );
 }
 
 /** Undefined unless it is for this code, and its proof holds. */
 export async function openPointer(
-  tools: Sealing,
+  tools: BoxCipher,
   code: RecoveryCode,
   box: Uint8Array,
 ): Promise<Pointer | undefined> {
@@ -78,12 +84,19 @@ export async function openPointer(
   if (anchor === undefined || codeIdOf(anchor.key) !== codeIdOf(code.key)) return undefined;
   // Without a lock, the secret determines the space's id.
   if (read.locked === undefined) return { spaceId, link, name, anchor, generation: 0 };
-  const locks = stringsIn(fields.locks)
+  const accessLists = stringsIn(fields.locks)
     .map(text => decodeRecord(tools.crypto, spaceId, bytesIn(text)))
     .filter(record => record?.type === 'lock');
-  if (!isProof(tools, locks, read.secret) || read.locked.seed === undefined) return undefined;
-  if ((read.locked.generation ?? 0) !== generationUnder(locks.slice(-1))) return undefined;
-  return { spaceId, link, name, anchor, first: locks[0], generation: locks.at(-1)?.older.length ?? 0 };
+  if (!isProof(tools, accessLists, read.secret) || read.locked.seed === undefined) return undefined;
+  if ((read.locked.generation ?? 0) !== generationUnder(accessLists.slice(-1))) return undefined;
+  return {
+    spaceId,
+    link,
+    name,
+    anchor,
+    first: accessLists[0],
+    generation: accessLists.at(-1)?.older.length ?? 0,
+  };
 }
 
 const depthOf = ({ first }: Pointer): number => first?.older.length ?? 0;

@@ -15,13 +15,13 @@ import { type RecoveryCode, placeOf } from './code.ts';
 import type { Registration } from './codes.ts';
 import { pointerWanted } from './pointer-hosts.ts';
 import { type Pointer, openPointer } from './pointer.ts';
-import { openBox, sealBox, type Sealing } from './encrypted-box.ts';
+import { openBox, encryptBox, type BoxCipher } from './encrypted-box.ts';
 import type { Replica } from '../../replica/replica.ts';
 import { entryOf, liveLinks } from '../../services/guest-links/links.ts';
 
 /** What a device needs before it has the space. */
 export interface Rendezvous
-  extends Sealing, Pick<MailboxAdapter, 'request'>, Pick<System, 'after' | 'clock'> {
+  extends BoxCipher, Pick<MailboxAdapter, 'request'>, Pick<System, 'after' | 'clock'> {
   readonly servers: Servers;
   readonly enterOldRoom: EnterOldRoom;
 }
@@ -124,7 +124,7 @@ export async function claimSpace(
   code: RecoveryCode,
   signal: AbortSignal,
 ): Promise<readonly Registration[] | 'ended' | 'aborted'> {
-  const { admins, codes, places } = await runtime.locks.load();
+  const { admins, codes, pointerHosts: places } = await runtime.locks.load();
   const earlier = () => codes.all().filter(({ key }) => key.signingKey === code.key.signingKey);
   const isEnded = (): boolean => runtime.locks.isRemoved || codes.isEnded(code.key);
   const isHere = (): boolean => {
@@ -150,7 +150,7 @@ async function inheritGuestLinks(runtime: SpaceRuntime, code: RecoveryCode): Pro
   for (const { id } of liveLinks(catalogue.document, replica.gate)) {
     const box = entryOf(catalogue.document, id).get(`key/${code.key.signingKey}`);
     if (!(box instanceof Uint8Array)) continue;
-    const own = await sealBox(tools, platform.device.sealingKey, await openBox(tools, code, box));
+    const own = await encryptBox(tools, platform.device.sealingKey, await openBox(tools, code, box));
     catalogue.transact(document => void entryOf(document, id).set(`key/${replica.deviceId}`, own));
   }
 }

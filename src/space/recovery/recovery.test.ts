@@ -1,7 +1,7 @@
 /** Admins, added devices and recovery codes, on whole runtimes in virtual time. */
 import { expect, test } from 'vitest';
 import { toHex } from '../../base/bytes.ts';
-import { newLock } from '../../replica/access/new-access-list.ts';
+import { newAccessList } from '../../replica/access/new-access-list.ts';
 import { ciphers } from '../../sim/year/device.ts';
 import { Member } from '../../sim/year/member.ts';
 import { claim, linkBy, pairedDevice } from '../../sim/year/newcomers.ts';
@@ -73,7 +73,7 @@ test.each(['no grant', 'a made-up grant', 'the rights of a removed admin'])(
       const grants = kind.includes('made-up')
         ? [{ issuer: toHex(ana.device.deviceKey), signature: new Uint8Array(64) }]
         : [];
-      const wish = {
+      const request = {
         own: eli.device,
         name: '',
         stay: [],
@@ -81,9 +81,9 @@ test.each(['no grant', 'a made-up grant', 'the rights of a removed admin'])(
         grants,
         line: (await locks.load()).admins.context.line(),
       };
-      driver.record(newLock(ciphers, wish, world.system.randomBytes(48)));
+      driver.record(newAccessList(ciphers, request, world.system.randomBytes(48)));
       await world.sleep(100);
-      ana.runtime.locks.loaded?.hear([...replica.batchesBeyond(new Map())]);
+      ana.runtime.locks.loaded?.receive([...replica.batchesBeyond(new Map())]);
       await world.sleep(2000);
       expect([ana.mailboxName, ana.runtime.locks.isRemoved]).toEqual([before, false]);
     }),

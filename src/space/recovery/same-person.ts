@@ -13,7 +13,7 @@ import { Persons, personRecordsMax } from '../../replica/raft-group/persons.ts';
 import type { PublicKey } from '../../sync/access/records.ts';
 import type { Admins } from '../access/admins.ts';
 import { deviceOf } from '../access/access-state.ts';
-import type { AccessParts } from '../access/removal.ts';
+import type { RemovalContext } from '../access/removal.ts';
 
 /** Writes a statement that has both its signatures into the catalogue (AGREE22). */
 export function writeSamePerson({ context, catalogueId }: Admins, record: PersonRecord): void {
@@ -34,7 +34,7 @@ export interface Tie {
 }
 
 /** Who is whose, by the statements of the catalogue that count. Checks every signature, so it is for rare tasks. */
-export function personsIn({ admins, terms }: Pick<AccessParts, 'admins' | 'terms'>): {
+export function personsIn({ admins, terms }: Pick<RemovalContext, 'admins' | 'terms'>): {
   persons: Persons;
   ties: Tie[];
 } {
@@ -59,7 +59,7 @@ export function personsIn({ admins, terms }: Pick<AccessParts, 'admins' | 'terms
     spaceId,
     holds: ({ deviceKey, message, signature }) => curves.verify(deviceKey, message, signature),
     writers: driver.replica.gate?.access.writers,
-    kept: terms.keptPersons,
+    kept: terms.storedPersons,
   });
   const ties = versions.flatMap(({ key, value }) => {
     const id = persons.threadIds.find(one => personKeyOf(one) === key);

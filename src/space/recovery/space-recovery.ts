@@ -2,7 +2,7 @@
 import { toBase64Url } from '../../base/bytes.ts';
 import type { SpaceId } from '../../base/ids.ts';
 import { type Root, rootOf } from '../../sync/access/access.ts';
-import type { Lock } from '../../sync/access/records.ts';
+import type { AccessList } from '../../sync/access/records.ts';
 import { invitationOf } from '../link.ts';
 import { deviceOf } from '../access/access-state.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
@@ -33,7 +33,7 @@ export interface RecoveryHost<Space extends Joined> {
   /** Opens the link on this device. */
   join(pointer: Pointer): Promise<Space>;
   /** Asks whether to follow a root that the person's devices never saw. */
-  confirm(first: Lock, name: string): Promise<boolean>;
+  confirm(first: AccessList, name: string): Promise<boolean>;
   report(pointer: Pointer, state: Recovered<Space>): Promise<void>;
 }
 
@@ -120,24 +120,24 @@ class SpaceRecovery<Space extends Joined> {
     await host.report(pointer, { type: 'arriving' });
     const space = await host.join(pointer);
     const { runtime } = space;
-    const locks = await runtime.locks.load();
+    const access = await runtime.locks.load();
     this.#giveWay(pointer, runtime, ended);
     // A copy from an earlier pointer moves to this one's root only as an offer, which was settled above.
     const secret = toBase64Url(invitationOf(pointer.link).secret);
     const isInvited = (): boolean => runtime.credentials.keyring?.invited?.secret === secret;
     if (
       isInvited() &&
-      (await until(runtime.driver, () => !locks.state.isInvited || !isInvited(), ended.signal))
+      (await until(runtime.driver, () => !access.state.isInvited || !isInvited(), ended.signal))
     ) {
-      if (first !== undefined && isInvited() && locks.state.offer !== undefined) locks.answer(true);
-      await until(runtime.driver, () => !locks.state.isMoving, ended.signal);
+      if (first !== undefined && isInvited() && access.state.offer !== undefined) access.answer(true);
+      await until(runtime.driver, () => !access.state.isMoving, ended.signal);
     }
     if (ended.signal.aborted) return undefined;
     let outcome = await claimSpace(runtime, host.code, ended.signal);
     if (outcome === 'ended' && runtime.locks.isRemoved) {
       await space.mailbox?.salvage();
-      const earlier = locks.codes.all().filter(({ key }) => key.signingKey === host.code.key.signingKey);
-      if (locks.isShutOut && earlier.some(({ device }) => locks.isListedLater(deviceOf(device))))
+      const earlier = access.codes.all().filter(({ key }) => key.signingKey === host.code.key.signingKey);
+      if (access.isShutOut && earlier.some(({ device }) => access.isListedLater(deviceOf(device))))
         return { type: 'copy', space, earlier };
       outcome = await claimSpace(runtime, host.code, ended.signal);
     }

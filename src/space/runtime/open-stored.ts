@@ -9,7 +9,7 @@ import { isEmpty, type StoredSpace, type StoreTransaction } from '../../storage/
 import { nobleCrypto } from '../../base/crypto.ts';
 import type { HistoryEngine } from '../history/open.ts';
 import type { SpaceCredentials } from '../access/opening.ts';
-import type { InitialState, LocksChunk, OpenedPlatform, Platform } from './platform.ts';
+import type { InitialState, AccessChunk, OpenedPlatform, Platform } from './platform.ts';
 import type { RuntimeOptions } from './space-runtime.ts';
 import { ignoreExpected, isExpected, JobFailure } from './failures.ts';
 
@@ -18,7 +18,7 @@ export type Config = Omit<ReplicaConfig, 'replicaId' | 'incarnation'>;
 export interface OpenedReplica {
   readonly replica: Replica;
   readonly config: Config;
-  readonly chunk: LocksChunk | undefined;
+  readonly chunk: AccessChunk | undefined;
   /** The disk has packs or a checkpoint. */
   readonly isLong: boolean;
 }
@@ -96,14 +96,14 @@ export function configOf(
   { clock, random, randomBytes, device: { deviceKey, sealingKey }, disk, network, commits }: Platform,
   { replica }: RuntimeOptions,
   credentials: SpaceCredentials,
-  chunk: LocksChunk | undefined,
+  chunk: AccessChunk | undefined,
 ): Config {
   return {
     ...{ packs: true, ...replica, ...commits, clock, random, crypto: nobleCrypto },
     keys: chunk?.keysOf(credentials) ?? spaceKeysOf(nobleCrypto, credentials.secret ?? new Uint8Array()),
     gate: chunk?.gateOf(credentials, deviceKey),
     device: { deviceKey, sealingKey },
-    slot: disk.slot,
+    tabIndex: disk.tabIndex,
     session: network.session ?? toHex(randomBytes(16)),
   };
 }

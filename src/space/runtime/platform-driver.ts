@@ -1,6 +1,11 @@
 /** Connects a replica's driver to a platform's disk, mesh and timers. */
 import { isFileMessage, type TransportEvent } from '../../net/transport.ts';
-import { ReplicaDriver, type Committed, type Keep, type Shown } from '../../replica/replica-driver.ts';
+import {
+  ReplicaDriver,
+  type Committed,
+  type CommitRequest,
+  type Shown,
+} from '../../replica/replica-driver.ts';
 import type { Replica } from '../../replica/replica.ts';
 import type { CommitResult, StoreTransaction } from '../../storage/store.ts';
 import type { Device, Disk, Host, Platform } from './platform.ts';
@@ -45,14 +50,14 @@ export class PlatformDriver extends ReplicaDriver {
       verify,
       idle: scheduler.idle,
       sign: (message, answer) => void device.sign(message).then(answer, () => answer(undefined)),
-      keep: (commit, answer) =>
+      commit: (commit, answer) =>
         this.#commit(commit, committed => {
           const [{ frame }, { result, sent }] = [commit, committed];
           if (frame !== undefined) for (const linkId of sent) mesh.leftOnOutbox?.(linkId, frame);
           this.failure = result.ok ? undefined : result;
           answer(committed);
         }),
-      keepRows: (transaction, answer) => this.store(transaction, answer),
+      storeRows: (transaction, answer) => this.store(transaction, answer),
       scrub: (after, recordsMax, answer) => void disk.scrub(after, recordsMax).then(answer),
       isClear: linkId => mesh.isClear?.(linkId) === true,
       send: (linkId, lane, bytes) => void mesh.send(linkId, lane, bytes),
@@ -83,7 +88,7 @@ export class PlatformDriver extends ReplicaDriver {
     );
   }
 
-  #commit(commit: Keep, answer: (committed: Committed) => void): void {
+  #commit(commit: CommitRequest, answer: (committed: Committed) => void): void {
     this.#commitsInFlight++;
     void this.#platform.disk.commit(commit).then(committed => {
       this.#commitsInFlight--;

@@ -10,10 +10,10 @@ import type { LinkId } from '../../net/transport.ts';
 import type { Servers } from '../../net/webrtc/old-room.ts';
 import type { LinkIdentity } from '../../net/webrtc/proven-link.ts';
 import type { ReplicaConfig } from '../../replica/config.ts';
-import type { GroupConfig } from '../../replica/raft-group/config.ts';
+import type { RaftGroupConfig } from '../../replica/raft-group/config.ts';
 import type { VerifierSetup } from '../../replica/history/verifier.ts';
 import type { PeerNetwork } from '../../replica/peers/peer-network.ts';
-import type { Committed, Keep, ReplicaPorts } from '../../replica/replica-driver.ts';
+import type { Committed, CommitRequest, ReplicaPorts } from '../../replica/replica-driver.ts';
 import type { Store, StoredSpace } from '../../storage/store.ts';
 import type { FileEngine } from '../files/file-driver.ts';
 import type { VerifierPort } from '../history/joiner/verifier-port.ts';
@@ -25,7 +25,7 @@ import type { RenewableMesh } from './renewable-mesh.ts';
 import type { resumeReplica } from '../../replica/resume-replica.ts';
 import type { HistoryEngine } from '../history/open.ts';
 
-export type LocksChunk = typeof Locks;
+export type AccessChunk = typeof Locks;
 
 /** Time, randomness, and the error log. */
 export interface System {
@@ -49,23 +49,23 @@ export interface Device {
 }
 
 /** Where this replica's member of the group is stored. The tabs of a device have one seat each. */
-export type Seat = Pick<GroupConfig, 'stored' | 'seat' | 'isTakenOver'>;
+export type MemberStorage = Pick<RaftGroupConfig, 'stored' | 'tabIndex' | 'isTakenOver'>;
 
 /** For the tabs of one disk to agree on who has the first seat (AGREE35 to AGREE39). */
 export interface SharedDisk {
   readonly locks: TabLocks;
   /** Of the slot that this tab opened in. */
-  readonly seatLock: TabLock;
+  readonly memberLock: TabLock;
   readToken(): Promise<number>;
-  readSeats(): Promise<Seat['stored']>;
+  readMemberStates(): Promise<MemberStorage['stored']>;
   /** Raises the fencing token and reads the seats, in one transaction. */
-  raiseToken(): Promise<{ readonly token: number; readonly stored: Seat['stored'] }>;
+  raiseToken(): Promise<{ readonly token: number; readonly stored: MemberStorage['stored'] }>;
 }
 
 /** This device's copy of one space, claimed for one replica. */
 export interface Disk extends Pick<Store, 'load' | 'resume' | 'scrub'> {
   /** No two open replicas of a device have the same one. */
-  readonly slot: number;
+  readonly tabIndex: number;
   /** In Node, the device's folder. */
   readonly dataDir?: string;
   /** A simulation lowers it, to get packs from a few edits. A multiple of 4. */
@@ -74,7 +74,7 @@ export interface Disk extends Pick<Store, 'load' | 'resume' | 'scrub'> {
   loadResume(): Promise<{ readonly resumeReplica: typeof resumeReplica }>;
   loadHistory(): Promise<HistoryEngine>;
   /** Signs and stores, also before the runtime has started. Never rejects. */
-  commit(commit: Keep): Promise<Committed>;
+  commit(commit: CommitRequest): Promise<Committed>;
   /** What the disk has now: other tabs write there too. */
   readKeyring(): Promise<Keyring | undefined>;
   /** Atomic. Resolves with the result once it is stored. */
@@ -147,13 +147,13 @@ export interface Host {
   isOnline(): boolean;
   isVisible(): boolean;
   /** What the group's leader weighs when it chooses voters. */
-  traits(): Omit<GroupConfig['traits'], 'isVisible' | 'isPersisted'>;
+  traits(): Omit<RaftGroupConfig['traits'], 'isVisible' | 'isPersisted'>;
   watch?(notify: (event: HostEvent) => void, signal: AbortSignal): void;
 }
 
 /** Adapters that only some spaces need. In a page each is a chunk, which may fail to load. */
 export interface LazyAdapters {
-  readonly locks: () => Promise<LocksChunk>;
+  readonly locks: () => Promise<AccessChunk>;
   readonly files: (spaceId: SpaceId) => Promise<FileEngine>;
   /** Without it, the history behind a shared checkpoint is verified in this thread. */
   readonly verifier?: (setup: VerifierSetup) => Promise<VerifierPort>;

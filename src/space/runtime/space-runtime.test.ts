@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { toHex } from '../../base/bytes.ts';
 import { whenDelivered } from '../services/delivery.ts';
-import { GroupService } from '../services/raft-group.ts';
+import { RaftGroupService } from '../services/raft-group.ts';
 import { MailboxService } from '../services/mailbox.ts';
 import { NamesService } from '../services/names.ts';
 import { until } from '../until.ts';
@@ -129,7 +129,7 @@ async function visits({ ana, bo, cy, world }: Club): Promise<string> {
     const names = new NamesService(device.runtime);
     mailboxes.set(device, (names.mailbox = new MailboxService(device.runtime, { isOnByDefault: true })));
     names.setName(device.name);
-    new GroupService(device.runtime);
+    new RaftGroupService(device.runtime);
   };
   const ensureOpen = async (device: VirtualDevice): Promise<void> => {
     if (device.runtime.state === 'closed') await device.open().then(() => serve(device));

@@ -18,7 +18,7 @@ import type { StoredSpace, StoreTransaction } from '../../storage/store.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { SpaceDocuments } from '../documents.ts';
 import type { SpaceCredentials } from '../access/opening.ts';
-import { LocksService } from '../services/access.ts';
+import { AccessService } from '../services/access.ts';
 import { until, within } from '../until.ts';
 import { CloseFailure, TransientFailure } from './failures.ts';
 import { withJournal } from './journal.ts';
@@ -31,7 +31,7 @@ import {
   type OpenedReplica,
 } from './open-stored.ts';
 import { PlatformDriver } from './platform-driver.ts';
-import type { HostEvent, InitialState, OpenedPlatform, Platform, Seat } from './platform.ts';
+import type { HostEvent, InitialState, OpenedPlatform, Platform, MemberStorage } from './platform.ts';
 import type { ReopenReason, Service } from './service.ts';
 import { longLogBatches, wantsCheckpointField } from '../../replica/history/history.ts';
 import type { HistoryEngine } from '../history/open.ts';
@@ -64,7 +64,7 @@ export class SpaceRuntime {
   readonly spaceId: SpaceId;
   readonly driver: PlatformDriver;
   readonly documents: SpaceDocuments;
-  readonly locks: LocksService;
+  readonly locks: AccessService;
   readonly origin: Pick<InitialState, 'isFounder' | 'isOriginal'>;
   readonly #options: RuntimeOptions;
   readonly #services = new Set<Service>();
@@ -72,7 +72,7 @@ export class SpaceRuntime {
   #jobs: Jobs;
   #config: Config;
   #credentials: SpaceCredentials;
-  #seat: Seat;
+  #memberStorage: MemberStorage;
   #state: RuntimeState = 'opening';
   #profile: Profile;
   #isSwitchedOn = true;
@@ -115,7 +115,7 @@ export class SpaceRuntime {
     this.#jobs = new Jobs(platform);
     this.#config = config;
     this.#credentials = credentials;
-    this.#seat = seatOf(platform, stored);
+    this.#memberStorage = memberStorageOf(platform, stored);
     this.#profile = options.profile;
     this.#isTailInDoubt = isTailInDoubt(initial);
     this.#isNewcomer =
@@ -125,7 +125,7 @@ export class SpaceRuntime {
       replica.status().devices.length === 0;
     this.driver = new PlatformDriver(replica, platform, effect => this.#onEffect(effect));
     this.documents = this.use(new SpaceDocuments(this.driver, platform.clock));
-    this.locks = this.use(new LocksService(this, chunk, options));
+    this.locks = this.use(new AccessService(this, chunk, options));
     this.driver.subscribe(() => this.#runHistory());
   }
 
@@ -186,8 +186,8 @@ export class SpaceRuntime {
     return this.#credentials;
   }
   /** The group's rows as they were when the replica opened. */
-  get seat(): Seat {
-    return this.#seat;
+  get memberStorage(): MemberStorage {
+    return this.#memberStorage;
   }
   /** The runtime cannot continue: close it and open another. Edits are still stored. */
   get mustReopen(): boolean {
@@ -251,7 +251,7 @@ export class SpaceRuntime {
     platform.host.watch?.(event => this.#onHostEvent(event), this.stopped);
     this.#connect();
     if (!(await until(driver, () => !replica.isRecovering))) return;
-    const hadLostTail = replica.inspect(({ own }) => own.recovery.takenBack.size > 0);
+    const hadLostTail = replica.inspect(({ ownLog: own }) => own.recovery.takenBack.size > 0);
     if (hadLostTail) await until(driver, () => replica.status().whole || driver.failure !== undefined);
     if (platform.network.canMeet) this.#isTailInDoubt = false;
     if (this.state === 'recovering' && hadLostTail && replica.status().whole)
@@ -279,12 +279,12 @@ export class SpaceRuntime {
       replicaId: replica.replicaId,
       identity: {
         ...{ crypto: nobleCrypto, spaceId, topic, authentication, ...this.#config.device },
-        slot: disk.slot,
+        tabIndex: disk.tabIndex,
         incarnation: replica.incarnation,
         sign: message => locks.signHandshake(message),
       },
       onNote: (from, text) => locks.onNote(from, text),
-      onNetworkReady: Peers => driver.meet(Peers),
+      onNetworkReady: Peers => driver.attachNetwork(Peers),
     });
     this.setOnline(this.#isSwitchedOn);
   }
@@ -388,7 +388,7 @@ export class SpaceRuntime {
       this.#jobs = new Jobs(platform);
       this.#config = config;
       this.#credentials = credentials;
-      this.#seat = seatOf(platform, stored);
+      this.#memberStorage = memberStorageOf(platform, stored);
       this.#state = 'running';
       this.#reopening = undefined;
       driver.replace(next);
@@ -402,7 +402,7 @@ export class SpaceRuntime {
   }
 
   /** A second replica that shows everything on the disk, including what locks exclude. It is only read. */
-  async replayWithoutLocks(): Promise<Replica> {
+  async replayWithoutAccessLists(): Promise<Replica> {
     const stored = await this.platform.disk.load();
     return (await openerOf(this.platform, stored))(
       { ...this.#config, gate: undefined },
@@ -472,7 +472,7 @@ export class SpaceRuntime {
   }
 }
 
-const seatOf = ({ disk }: Platform, { agreement, damaged }: StoredSpace): Seat => ({
-  seat: disk.slot,
+const memberStorageOf = ({ disk }: Platform, { agreement, damaged }: StoredSpace): MemberStorage => ({
+  tabIndex: disk.tabIndex,
   stored: { agreement, damaged },
 });

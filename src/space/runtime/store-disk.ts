@@ -21,7 +21,7 @@ export function storeDisk(
     return signature;
   };
   return {
-    slot: 0,
+    tabIndex: 0,
     loadResume: () => Promise.resolve({ resumeReplica }),
     loadHistory: () => Promise.resolve(new HistoryEngine(store)),
     load: () => store.load(),

@@ -24,43 +24,43 @@ export interface TabLocks {
   inspect(name: string): Promise<{ readonly tabs: number; readonly isStealable: boolean }>;
 }
 
-const slotsMax = 64;
+const tabsMax = 64;
 
-export interface Slot {
+export interface TabClaim {
   readonly number: number;
   /** Guards the slot's seat in the group. For released versions it guards the log too. */
-  readonly seatLock: TabLock;
+  readonly memberLock: TabLock;
   release(): void;
 }
 
-export const slotLockOf = (spaceId: SpaceId, number: number): string =>
+export const tabLockOf = (spaceId: SpaceId, number: number): string =>
   `peerloom/${spaceId}/${String(number)}`;
 
 /**
  * A tab claims the lowest free slot, and holds it while it lives. So reopening gives the same replica, and
  * two tabs never write one log. Undefined if every slot is taken.
  */
-export async function claimSlot(locks: TabLocks, spaceId: SpaceId): Promise<Slot | undefined> {
-  for (let number = 0; number < slotsMax; number++) {
-    const slot = await tryClaimSlot(locks, spaceId, number);
-    if (slot !== undefined) return slot;
+export async function claimTabIndex(locks: TabLocks, spaceId: SpaceId): Promise<TabClaim | undefined> {
+  for (let number = 0; number < tabsMax; number++) {
+    const tabClaim = await tryClaimTabIndex(locks, spaceId, number);
+    if (tabClaim !== undefined) return tabClaim;
   }
   return undefined;
 }
 
 /** Undefined if this slot is taken. */
-export async function tryClaimSlot(
+export async function tryClaimTabIndex(
   locks: TabLocks,
   spaceId: SpaceId,
   number: number,
-): Promise<Slot | undefined> {
+): Promise<TabClaim | undefined> {
   // Nobody steals this one, so a frozen tab finds its log as it left it (AGREE38).
   const logLock = await locks.request(`peerloom/${spaceId}/log/${String(number)}`, { ifAvailable: true });
-  const seatLock = logLock && (await locks.request(slotLockOf(spaceId, number), { ifAvailable: true }));
+  const memberLock = logLock && (await locks.request(tabLockOf(spaceId, number), { ifAvailable: true }));
   const release = (): void => {
     logLock?.release();
-    seatLock?.release();
+    memberLock?.release();
   };
-  if (seatLock === undefined) release();
-  return seatLock && { number, seatLock, release };
+  if (memberLock === undefined) release();
+  return memberLock && { number, memberLock, release };
 }

@@ -1,7 +1,7 @@
 /** Bookings, files, persons and locks among members who are never online together. */
 import { expect, test } from 'vitest';
 import type { DocumentId } from '../../base/ids.ts';
-import { addBookable, addWish, readBookables } from '../../services/bookings/booking-sheet.ts';
+import { addSlotNode, addRequest, readShownSlots } from '../../services/bookings/booking-sheet.ts';
 import { conflictsIn } from '../../services/bookings/conflicts.ts';
 import { MemoryBlob } from '../../sim/year/file-store.ts';
 import { Member } from '../../sim/year/member.ts';
@@ -18,20 +18,21 @@ const idOf = ({ runtime }: Member) => runtime.replica.deviceId;
 
 function addSheet(member: Member): void {
   member.catalogue.transact(document => addDocument(document, sheetId, 'bookings', ''));
-  sheetOf(member).transact(document => addBookable(document, { title: 'Hall', kind: 'seats', places: 9 }));
+  sheetOf(member).transact(document => addSlotNode(document, { title: 'Hall', kind: 'seats', places: 9 }));
 }
 /** Returns a function that reads the request's state. */
 async function book(world: VirtualWorld, member: Member, place: number) {
   await member.visit();
   await world.sleep(2000);
   const request = { deviceId: idOf(member), who: '', colour: 1, place, random: world.system.randomBytes(8) };
-  let wish = '';
+  let requestId = '';
   sheetOf(member).transact(
-    document => (wish = addWish(document, { ...request, bookable: readBookables(document, sheetId)[0]! })),
+    document =>
+      (requestId = addRequest(document, { ...request, slot: readShownSlots(document, sheetId)[0]! })),
   );
   await world.sleep(16_000);
   await member.runtime.close();
-  return () => member.decisions.wish(wish)?.type;
+  return () => member.decisions.decisionOf(requestId)?.type;
 }
 async function takeOver(world: VirtualWorld, member: Member): Promise<void> {
   await member.visit();
@@ -206,8 +207,8 @@ test(
       await eli.visit();
       eli.page.write([{ from: 0, to: 7, insert: 'Milk' }]);
       sheetOf(eli).transact(document => {
-        document.tree('bookables').delete(readBookables(document, sheetId)[0]!.id);
-        addBookable(document, { title: 'Sofa', kind: 'slot', places: 1 });
+        document.tree('bookables').delete(readShownSlots(document, sheetId)[0]!.id);
+        addSlotNode(document, { title: 'Sofa', kind: 'slot', places: 1 });
         document.root.set('limit', 1);
       });
       await visit(world, bo, '!');
@@ -221,13 +222,13 @@ test(
         ['Hall', 'Sofa'],
       ]);
       for (const { documentId, text, undo } of edits) {
-        documents.textOf(documentId).takeBack(text, false);
+        documents.textOf(documentId).revertEdit(text, false);
         for (const step of undo) documents.valuesOf(documentId).transact(step);
       }
       const { document } = sheetOf(ana);
       expect([ana.page.text().replace('!', ''), ana.page.text().length]).toEqual(['# notes', 8]);
       expect([
-        readBookables(document, sheetId).map(({ title }) => title),
+        readShownSlots(document, sheetId).map(({ title }) => title),
         document.root.get('limit'),
       ]).toEqual([['Hall'], undefined]);
     }),

@@ -6,17 +6,17 @@ import { encodeLinkFragment } from '../../base/space-keys.ts';
 import type { Shown } from '../../replica/replica-driver.ts';
 import { founderBySecret } from '../access/founder.ts';
 import type { Locks, LockState, NewLock } from '../access/api.ts';
-import type { SpaceLocks } from '../access/space-access.ts';
-import type { HostEvent, LocksChunk } from '../runtime/platform.ts';
+import type { SpaceAccess } from '../access/space-access.ts';
+import type { HostEvent, AccessChunk } from '../runtime/platform.ts';
 import type { Service } from '../runtime/service.ts';
 import type { RuntimeOptions, SpaceRuntime } from '../runtime/space-runtime.ts';
 import type { Erasure } from '../erasure/erasure.ts';
 
-export class LocksService implements Locks, Service {
+export class AccessService implements Locks, Service {
   /** @internal Keeps Vue from wrapping it in a proxy, which would lack its private fields. */
   readonly [Symbol.toStringTag] = 'Locks';
   /** Undefined until the code is loaded. */
-  loaded: SpaceLocks | undefined;
+  loaded: SpaceAccess | undefined;
   erasure: Erasure | undefined;
   /** Fetches what waits in the mailbox, before a lock is made. */
   catchUp: (() => Promise<unknown>) | undefined;
@@ -27,30 +27,30 @@ export class LocksService implements Locks, Service {
   /** Settles once all news so far has been handed over. */
   #news: Promise<unknown> | undefined;
   /** News that came while the code did not load, in order. It concerns the next replica too. */
-  readonly #missed: ((locks: SpaceLocks) => void)[] = [];
+  readonly #missed: ((locks: SpaceAccess) => void)[] = [];
   #linksHeld: Promise<unknown> | undefined;
   #state: LockState | undefined;
   /** What `#state` was derived from: the loaded locks' state, or the number of logs. */
   #input: LockState | number | undefined;
 
   /** `chunk` is needed if the device has a keyring. */
-  constructor(runtime: SpaceRuntime, chunk: LocksChunk | undefined, options: RuntimeOptions) {
+  constructor(runtime: SpaceRuntime, chunk: AccessChunk | undefined, options: RuntimeOptions) {
     this.#runtime = runtime;
     this.#options = options;
     if (chunk !== undefined) this.#create(chunk);
   }
 
-  async load(): Promise<SpaceLocks> {
+  async load(): Promise<SpaceAccess> {
     return this.loaded ?? this.#create(await this.#runtime.platform.load.locks());
   }
-  #create({ SpaceLocks, Erasure, enterOldRoom, loadMover }: LocksChunk): SpaceLocks {
+  #create({ SpaceAccess: SpaceAccessClass, Erasure, enterOldRoom, loadMover }: AccessChunk): SpaceAccess {
     if (this.loaded !== undefined) return this.loaded;
     const runtime = this.#runtime;
     const { driver, platform, credentials } = runtime;
     const notifyAll = (): void => {
       for (const notify of [...this.#subscribers]) notify();
     };
-    const locks = (this.loaded = new SpaceLocks(credentials, {
+    const locks = (this.loaded = new SpaceAccessClass(credentials, {
       driver,
       platform,
       jobs: () => runtime.jobs,
@@ -79,8 +79,8 @@ export class LocksService implements Locks, Service {
     return this.loaded?.state.leftOut !== undefined;
   }
   /** For `Persons`: the statements that count although a signer was removed. */
-  get keptPersons(): ReadonlySet<string> | undefined {
-    return this.loaded?.terms.keptPersons;
+  get storedPersons(): ReadonlySet<string> | undefined {
+    return this.loaded?.terms.storedPersons;
   }
 
   get state(): LockState {
@@ -203,12 +203,12 @@ export class LocksService implements Locks, Service {
   #rereadInBackground(): void {
     void this.#runtime.jobs.attempt('reading the keyring', () => this.reread());
   }
-  #handOver(news: (locks: SpaceLocks) => void): void {
+  #handOver(news: (locks: SpaceAccess) => void): void {
     this.#news = this.#runtime.jobs.attempt('reading a lock', () =>
       this.load().then(news, (error: unknown) => this.#failedToLoad(error, news)),
     );
   }
-  #failedToLoad(error: unknown, news: (locks: SpaceLocks) => void): void {
+  #failedToLoad(error: unknown, news: (locks: SpaceAccess) => void): void {
     const runtime = this.#runtime;
     if (this.#options.retriesLocks === true) this.#missed.push(news);
     else {

@@ -2,33 +2,33 @@
 import { fromHex } from '../../base/bytes.ts';
 import { catalogueIdOf, deviceIdOf, isId, type DocumentId } from '../../base/ids.ts';
 import type { Asker, Sheets } from '../../services/bookings/submitter-ports.ts';
-import { isAmong, WishDesk } from '../../services/bookings/request-submitter.ts';
+import { isAmong, RequestSubmitter } from '../../services/bookings/request-submitter.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import type { Service } from '../runtime/service.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
-import type { GroupService } from './raft-group.ts';
-import { DecidedWishes } from '../../services/bookings/decided-requests.ts';
+import type { RaftGroupService } from './raft-group.ts';
+import { DecidedRequests } from '../../services/bookings/decided-requests.ts';
 import { KnownDecisions } from '../../services/bookings/known-decisions.ts';
 
 export class BookingService implements Service {
   /** Undefined on a reader. */
-  desk: WishDesk | undefined;
+  submitter: RequestSubmitter | undefined;
   #sheets: Sheets | undefined;
   /** The sheets or the group have changed since the deciders were recorded. */
   #isChanged = true;
   #wasPromised = false;
   readonly #catalogue: ReturnType<Sheets['valuesOf']>;
   readonly #runtime: SpaceRuntime;
-  readonly #group: GroupService;
+  readonly #group: RaftGroupService;
 
-  constructor(runtime: SpaceRuntime, group: GroupService) {
+  constructor(runtime: SpaceRuntime, group: RaftGroupService) {
     this.#runtime = runtime;
     this.#group = group;
     group.confirmers.handlesSheets = true;
     this.#catalogue = runtime.documents.valuesOf(catalogueIdOf(nobleCrypto, runtime.spaceId));
     for (const source of [group, this.#catalogue]) source.subscribe(() => (this.#isChanged = true));
-    group.subscribe(() => this.desk?.look());
-    runtime.documents.valuesOf(group.decisions.record.documentId).subscribe(() => this.desk?.look());
+    group.subscribe(() => this.submitter?.look());
+    runtime.documents.valuesOf(group.decisions.record.documentId).subscribe(() => this.submitter?.look());
     runtime.use(this).attach();
   }
 
@@ -42,34 +42,39 @@ export class BookingService implements Service {
       holdMs: tuning.holdMs,
       isHere: device => isAmong(replica.status().peers, device),
       wallMs: () => platform.clock.wallMs(),
-      placeBefore: wish => decisions.record.placeBefore(wish),
-      recorded: wish => decisions.record.wish(wish),
+      placeBefore: requestId => decisions.record.placeBefore(requestId),
+      recorded: requestId => decisions.record.decisionOf(requestId),
       removed: () => {
-        const hasLocks = replica.gate?.access.locks.every(({ batch }) => replica.has(batch.id));
+        const hasLocks = replica.gate?.access.accessLists.every(({ batch }) => replica.has(batch.id));
         return hasLocks === true ? replica.removedDevices : [];
       },
       conflicts: () => decisions.record.conflicts(),
     };
     const sheets = (this.#sheets = sheetsOf(this.#catalogue, documents));
     // Nothing is decided on the word of a checkpoint's signer.
-    this.desk = new WishDesk(sheets, asker, () => (replica.history?.promised ? undefined : client), {
-      nowMs: () => platform.clock.monotonicMs(),
-      after: (ms, run) => void jobs.after(ms, run),
-    });
+    this.submitter = new RequestSubmitter(
+      sheets,
+      asker,
+      () => (replica.history?.unverified ? undefined : client),
+      {
+        nowMs: () => platform.clock.monotonicMs(),
+        after: (ms, run) => void jobs.after(ms, run),
+      },
+    );
   }
   /** For a caller that asks again by itself: a decision shows once it is stored. */
   knownDecisions(): KnownDecisions {
     const group = () => this.#runtime.replica.group;
     return new KnownDecisions({
       group,
-      decided: new DecidedWishes(group, () => undefined),
+      decided: new DecidedRequests(group, () => undefined),
       record: () => this.#group.decisions.record,
-      desk: () => this.desk,
+      submitter: () => this.submitter,
     });
   }
   tick(): void {
-    const isPromised = this.#runtime.replica.history?.promised !== undefined;
-    if (this.#wasPromised && !isPromised) this.desk?.look();
+    const isPromised = this.#runtime.replica.history?.unverified !== undefined;
+    if (this.#wasPromised && !isPromised) this.submitter?.look();
     this.#wasPromised = isPromised;
     const { group } = this.#runtime.replica;
     if (!this.#isChanged || group === undefined) return;
@@ -78,11 +83,11 @@ export class BookingService implements Service {
   }
   #recordDeciders(): void {
     const { group, gate, deviceId } = this.#runtime.replica;
-    if (group?.charter === undefined) return;
+    if (group?.epochRecord === undefined) return;
     const { role, voters, isPaused } = group.view();
     if (isPaused) return;
     const { record } = this.#group.decisions;
-    const { epoch, member, signer } = group.charter.record;
+    const { epoch, member, signer } = group.epochRecord.record;
     const devices = voters.flatMap(voter => voter.deviceId ?? []);
     if (role === 'leader') {
       const isFounder = epoch === 1 && member === voters[0]?.member;
@@ -98,8 +103,8 @@ export class BookingService implements Service {
     this.close();
   }
   close(): void {
-    this.desk?.close();
-    this.desk = undefined;
+    this.submitter?.close();
+    this.submitter = undefined;
   }
 }
 

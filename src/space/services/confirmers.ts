@@ -81,7 +81,7 @@ export class ConfirmerService implements Service {
       replica.automatically(() => this.#catalogue.transact(catalogue => markFollowed(catalogue, deviceId)));
     if (choice !== 'majority' && document.root.has('persons'))
       void jobs.attempt('reading whose devices are whose', async () => {
-        if (await this.#persons.read(group.view().founderKey, gate?.access.writers, locks.keptPersons))
+        if (await this.#persons.read(group.view().founderKey, gate?.access.writers, locks.storedPersons))
           this.#isStale = true;
       });
   }

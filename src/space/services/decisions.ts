@@ -38,7 +38,7 @@ export class DecisionService implements Service {
     if (driver.isClosed) return;
     const later = this.record.laterEpoch();
     if (JSON.stringify(later) !== JSON.stringify(driver.replica.group?.supersededBy))
-      driver.withGroup(group => group.supersede(later));
+      driver.withRaftGroup(group => group.supersede(later));
     this.#dueMs = nowMs + (this.record.write(nowMs, platform.clock.wallMs()) ?? Infinity);
   }
 }

@@ -8,7 +8,7 @@ import { Rights } from '../../sim/year/rights.ts';
 import { Exchange } from '../../services/mailbox/exchange.ts';
 import { toHex } from '../../base/bytes.ts';
 import { mailboxKeysOf } from '../../services/mailbox/keys.ts';
-import { sealLabel } from '../../services/mailbox/label.ts';
+import { encryptLabel } from '../../services/mailbox/label.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { portsOf, run } from '../mailbox/ports.ts';
 
@@ -49,10 +49,10 @@ test('nothing is promised about a removal while the host does not answer', { tag
     await ana.runtime.locks.candidates();
     expect(ana.promises.areGuestsKnown).toBe(false);
     await keepOnly(world, ana, bo);
-    expect(ana.promises).toMatchObject({ isLockHandedOver: false, canClose: false });
+    expect(ana.promises).toMatchObject({ isAccessListHandedOver: false, canClose: false });
     world.host.isDown = false;
     await ana.mailbox.sync();
-    expect(ana.promises).toEqual({ isLockHandedOver: true, canClose: true, areGuestsKnown: true });
+    expect(ana.promises).toEqual({ isAccessListHandedOver: true, canClose: true, areGuestsKnown: true });
   }),
 );
 
@@ -288,7 +288,9 @@ test(
       const counts = async (named: Member, signer: Member, announced = id) => {
         const exchange = new Exchange(ports, replica, keys);
         const summary = { device: toHex(named.device.deviceKey), runs: [] };
-        const label = await run(sealLabel({ ...ports, signAsDevice: signer.device.sign }, keys, id, summary));
+        const label = await run(
+          encryptLabel({ ...ports, signAsDevice: signer.device.sign }, keys, id, summary),
+        );
         await run(exchange.hearLabel(announced, label!));
         return !exchange.isNews(announced);
       };

@@ -3,7 +3,7 @@
  * thaws runs before it hears that its lock was stolen. See Kleppmann, "How to do distributed locking" (2016).
  */
 import type { Effect } from '../../replica/effects.ts';
-import type { GroupHost } from '../../replica/raft-group/config.ts';
+import type { RaftGroupHost } from '../../replica/raft-group/config.ts';
 import type { Jobs } from '../runtime/jobs.ts';
 import type { SharedDisk } from '../runtime/platform.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
@@ -15,7 +15,7 @@ const recheckEveryMs = 10_000;
 /** Beyond this many, only what is never repeated is held. */
 const heldMax = 256;
 
-export class SeatFence {
+export class MemberFence {
   readonly #runtime: SpaceRuntime;
   readonly #shared: SharedDisk;
   /** Cancelled once the seat is lost. */
@@ -27,7 +27,7 @@ export class SeatFence {
   /** When this tab last ran. The monotonic clock may stop while a device sleeps. */
   #ran: { readonly monotonicMs: number; readonly wallMs: number };
   #checkedMs = 0;
-  #emit: GroupHost['emit'] | undefined;
+  #emit: RaftGroupHost['emit'] | undefined;
   readonly #held: Effect[] = [];
 
   constructor(runtime: SpaceRuntime, shared: SharedDisk, tenure: Jobs) {
@@ -37,7 +37,7 @@ export class SeatFence {
     this.#ran = this.#now();
   }
 
-  around(host: GroupHost): GroupHost {
+  around(host: RaftGroupHost): RaftGroupHost {
     this.#emit = effect => host.emit(effect);
     return { ...host, emit: effect => this.#pass(effect) };
   }
@@ -78,7 +78,7 @@ export class SeatFence {
 
   #flush(): void {
     if (this.#runtime.driver.isClosed) return;
-    this.#runtime.driver.withGroup(() => {
+    this.#runtime.driver.withRaftGroup(() => {
       for (const effect of this.#held.splice(0)) this.#pass(effect);
     });
   }

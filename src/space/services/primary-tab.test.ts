@@ -5,7 +5,7 @@ import { Freezer } from '../../sim/year/tabs/freezer.ts';
 import { LockManager } from '../../sim/year/tabs/lock-manager.ts';
 import { Tab } from '../../sim/year/tabs/tab.ts';
 import { VirtualWorld } from '../../sim/year/world.ts';
-import { slotLockOf } from '../runtime/tab-locks.ts';
+import { tabLockOf } from '../runtime/tab-locks.ts';
 
 function inBrowser(story: (first: Tab, open: () => Promise<Tab>, world: VirtualWorld) => Promise<void>) {
   const world = new VirtualWorld(1);
@@ -25,7 +25,7 @@ const get = ({ group }: Tab) => new Promise(done => group.client.get('key', done
 test('[AGREE35] a tab that answers keeps the first seat', { tags: 'rest' }, () =>
   inBrowser(async (first, open) => {
     const second = await open();
-    expect([first.group.seat, second.group.seat, first.browser.locks.thefts]).toEqual([0, 1, 0]);
+    expect([first.group.tabIndex, second.group.tabIndex, first.browser.locks.thefts]).toEqual([0, 1, 0]);
   }),
 );
 
@@ -41,11 +41,11 @@ test(
       expect(await put(second, 2)).toMatchObject({ ok: true });
       await second.runtime.close();
       const third = await open();
-      expect([third.runtime.platform.disk.slot, third.group.seat]).toEqual([1, 0]);
+      expect([third.runtime.platform.disk.tabIndex, third.group.tabIndex]).toEqual([1, 0]);
       first.freezer.thaw();
       expect(await get(first)).toEqual({ ok: false, reason: 'in-doubt' });
       await world.sleep(15_000);
-      expect([first.group.seat, third.page.text()]).toEqual([2, '<1>']);
+      expect([first.group.tabIndex, third.page.text()]).toEqual([2, '<1>']);
       expect(await get(first)).toMatchObject({ ok: true, value: { value: Uint8Array.of(2) } });
     }),
 );
@@ -63,10 +63,10 @@ test('[AGREE39] nothing is stolen from a released tab, which is named until it c
     const { locks } = first.browser;
     const released = new Freezer(world);
     await first.runtime.close();
-    await locks.locksOf(released, true).request(slotLockOf(first.runtime.spaceId, 0), {});
+    await locks.locksOf(released, true).request(tabLockOf(first.runtime.spaceId, 0), {});
     const { group } = await open();
-    expect([group.seat, group.tabInTheWay]).toEqual([1, 'older-version']);
+    expect([group.tabIndex, group.tabInTheWay]).toEqual([1, 'older-version']);
     locks.closed(released);
     await world.sleep(1000);
-    expect([group.seat, group.tabInTheWay]).toEqual([0, undefined]);
+    expect([group.tabIndex, group.tabInTheWay]).toEqual([0, undefined]);
   }));

@@ -5,15 +5,15 @@
  *     own seat ──▶ slot 0's lock, given or stolen ──▶ token raised ──▶ first seat ──▶ lock or token lost ──▶ own seat
  */
 import { equalBytes } from '../../base/bytes.ts';
-import { rowsOfSeat } from '../../replica/raft-group/rows.ts';
+import { rowsOfTab } from '../../replica/raft-group/rows.ts';
 import { TransientFailure } from '../runtime/failures.ts';
 import { aborted, acquire, type Holder } from '../runtime/frozen-tabs.ts';
 import { Jobs } from '../runtime/jobs.ts';
-import type { Seat, SharedDisk } from '../runtime/platform.ts';
+import type { MemberStorage, SharedDisk } from '../runtime/platform.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
-import { claimSlot, slotLockOf, type TabLock } from '../runtime/tab-locks.ts';
+import { claimTabIndex, tabLockOf, type TabLock } from '../runtime/tab-locks.ts';
 import { until } from '../until.ts';
-import { SeatFence, stallMs } from './member-fence.ts';
+import { MemberFence, stallMs } from './member-fence.ts';
 
 const theftGraceMs = stallMs + 500;
 /** A transaction of a few rows that takes longer is waiting for another tab's. */
@@ -24,36 +24,40 @@ const unlinkedProbesMax = 3;
 /** Another tab that only a person can get out of the way. */
 export type TabInTheWay = 'older-version' | 'frozen-transaction';
 
-export class SeatChooser {
+export class PrimaryTabChooser {
   inTheWay: TabInTheWay | undefined;
   readonly #runtime: SpaceRuntime;
   readonly #shared: SharedDisk;
   readonly #lockName: string;
-  readonly #join: (seat: Seat, fence?: SeatFence) => void;
+  readonly #join: (memberStorage: MemberStorage, fence?: MemberFence) => void;
   /** Slot 0's lock, if the tab opened with it and has not lost it. It outlasts a change of key. */
   #openedWith: TabLock | undefined;
   #unlinkedProbes = 0;
 
-  constructor(runtime: SpaceRuntime, shared: SharedDisk, join: (seat: Seat, fence?: SeatFence) => void) {
+  constructor(
+    runtime: SpaceRuntime,
+    shared: SharedDisk,
+    join: (memberStorage: MemberStorage, fence?: MemberFence) => void,
+  ) {
     this.#runtime = runtime;
     this.#shared = shared;
-    this.#lockName = slotLockOf(runtime.spaceId, 0);
+    this.#lockName = tabLockOf(runtime.spaceId, 0);
     this.#join = join;
-    this.#openedWith = runtime.platform.disk.slot === 0 ? shared.seatLock : undefined;
+    this.#openedWith = runtime.platform.disk.tabIndex === 0 ? shared.memberLock : undefined;
   }
 
   /** Runs until `jobs` are cancelled. A tab that has not lost its seat joins before this returns. */
   start(jobs: Jobs): void {
-    const { platform, seat } = this.#runtime;
-    let isInOwnSeat = seat.seat !== 0;
-    if (isInOwnSeat) this.#join(seat);
+    const { platform, memberStorage } = this.#runtime;
+    let isOwnTab = memberStorage.tabIndex !== 0;
+    if (isOwnTab) this.#join(memberStorage);
     void jobs.retry('taking the first seat', async signal => {
-      if (this.#openedWith !== undefined) await this.#keep(this.#openedWith, seat, jobs);
+      if (this.#openedWith !== undefined) await this.#keep(this.#openedWith, memberStorage, jobs);
       while (!signal.aborted) {
         const tenure = new Jobs(platform, signal);
         try {
-          if (!isInOwnSeat) await this.#joinOwnSeat(tenure);
-          isInOwnSeat = false;
+          if (!isOwnTab) await this.#joinAsOwnTab(tenure);
+          isOwnTab = false;
           await this.#takeOver(tenure);
         } finally {
           tenure.cancel();
@@ -63,18 +67,18 @@ export class SeatChooser {
   }
 
   /** Starts from the rows that the tab opened with, so that screens need not wait for a write. */
-  async #keep(lock: TabLock, seat: Seat, jobs: Jobs): Promise<void> {
+  async #keep(lock: TabLock, memberStorage: MemberStorage, jobs: Jobs): Promise<void> {
     const tenure = new Jobs(this.#runtime.platform, jobs.signal);
-    let fence = new SeatFence(this.#runtime, this.#shared, tenure);
-    this.#join(seat, fence);
+    let fence = new MemberFence(this.#runtime, this.#shared, tenure);
+    this.#join(memberStorage, fence);
     if (lock.stolen.aborted) tenure.cancel();
     lock.stolen.addEventListener('abort', () => tenure.cancel());
     void tenure.retry('raising the fencing token', async signal => {
       const { token, stored } = await this.#shared.raiseToken();
       signal.throwIfAborted();
-      if (!isUnchanged(seat.stored, stored)) {
-        fence = new SeatFence(this.#runtime, this.#shared, tenure);
-        this.#join({ seat: 0, stored }, fence);
+      if (!isUnchanged(memberStorage.stored, stored)) {
+        fence = new MemberFence(this.#runtime, this.#shared, tenure);
+        this.#join({ tabIndex: 0, stored }, fence);
       }
       fence.begin(token);
     });
@@ -84,21 +88,21 @@ export class SeatChooser {
     lock.release();
   }
 
-  async #joinOwnSeat({ signal }: Jobs): Promise<void> {
+  async #joinAsOwnTab({ signal }: Jobs): Promise<void> {
     const { driver, locks, platform, spaceId } = this.#runtime;
-    let seat = platform.disk.slot;
-    if (seat === 0) {
-      const free = await claimSlot(this.#shared.locks, spaceId);
+    let tabIndex = platform.disk.tabIndex;
+    if (tabIndex === 0) {
+      const free = await claimTabIndex(this.#shared.locks, spaceId);
       if (free === undefined) throw new TransientFailure('every slot is taken');
       // The seat's writes have ended by the time that the first seat is lost again.
       void aborted(signal).then(() => free.release());
-      seat = free.number;
+      tabIndex = free.number;
     }
     await until(driver, () => driver.isAtRest, signal);
-    const stored = await this.#shared.readSeats();
+    const stored = await this.#shared.readMemberStates();
     await locks.settled();
     signal.throwIfAborted();
-    this.#join({ seat, stored });
+    this.#join({ tabIndex, stored });
   }
 
   /** Resolves when the first seat has been taken and lost again. */
@@ -118,8 +122,8 @@ export class SeatChooser {
       // The tab that had the seat may have left rows from under a later lock (LOCK19).
       await locks.settled();
       signal.throwIfAborted();
-      const fence = new SeatFence(this.#runtime, this.#shared, tenure);
-      this.#join({ seat: 0, stored, isTakenOver: true }, fence);
+      const fence = new MemberFence(this.#runtime, this.#shared, tenure);
+      this.#join({ tabIndex: 0, stored, isTakenOver: true }, fence);
       fence.begin(token);
     };
     tenure.after(lock.isTheft ? theftGraceMs : 0, () => void tenure.retry('raising the fencing token', take));
@@ -146,8 +150,9 @@ export class SeatChooser {
   }
 }
 
-function isUnchanged(before: Seat['stored'], now: Seat['stored']): boolean {
-  const bytesOf = (stored: Seat['stored']) => rowsOfSeat(stored, 0).flatMap(({ key, value }) => [key, value]);
+function isUnchanged(before: MemberStorage['stored'], now: MemberStorage['stored']): boolean {
+  const bytesOf = (stored: MemberStorage['stored']) =>
+    rowsOfTab(stored, 0).flatMap(({ key, value }) => [key, value]);
   const earlier = bytesOf(before);
   const later = bytesOf(now);
   return (

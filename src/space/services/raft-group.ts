@@ -1,51 +1,53 @@
 /** This replica's member of the space's Raft group. One client serves all seats and all keys. */
-import { GroupClient } from '../../replica/raft-group/client.ts';
-import { groupTuningDefault, type GroupTuning } from '../../replica/raft-group/config.ts';
-import { Group } from '../../replica/raft-group/raft-group.ts';
+import { RaftGroupClient } from '../../replica/raft-group/client.ts';
+import { raftGroupTuningDefault, type RaftGroupTuning } from '../../replica/raft-group/config.ts';
+import { RaftGroup } from '../../replica/raft-group/raft-group.ts';
 import type { Shown } from '../../replica/replica-driver.ts';
-import type { HostEvent, Seat } from '../runtime/platform.ts';
+import type { HostEvent, MemberStorage } from '../runtime/platform.ts';
 import type { Service } from '../runtime/service.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { ConfirmerService } from './confirmers.ts';
 import { DecisionService } from './decisions.ts';
 import { Jobs } from '../runtime/jobs.ts';
-import { SeatChooser, type TabInTheWay } from './primary-tab.ts';
-import type { SeatFence } from './member-fence.ts';
+import { PrimaryTabChooser, type TabInTheWay } from './primary-tab.ts';
+import type { MemberFence } from './member-fence.ts';
 
 declare global {
   /** Tests wait less long for voters (e2e/bookings/group-tuning.ts). */
-  var peerloomGroupTuning: ((tuning: GroupTuning) => GroupTuning) | undefined;
+  var peerloomGroupTuning: ((tuning: RaftGroupTuning) => RaftGroupTuning) | undefined;
 }
 
-export class GroupService implements Service {
-  readonly client: GroupClient;
+export class RaftGroupService implements Service {
+  readonly client: RaftGroupClient;
   /** Every member may come to decide, so every member keeps the record. */
   readonly decisions: DecisionService;
   readonly confirmers: ConfirmerService;
-  readonly tuning: GroupTuning;
+  readonly tuning: RaftGroupTuning;
   /** Undefined on a reader, which is no member. */
-  seat: number | undefined;
+  tabIndex: number | undefined;
   readonly #runtime: SpaceRuntime;
   readonly #subscribers = new Set<() => void>();
   /** Gives up the first seat, or the wait for it. */
-  #seated: Jobs | undefined;
+  #memberJobs: Jobs | undefined;
   /** Undefined if no other tab shares the disk. */
-  readonly #chooser: SeatChooser | undefined;
-  #fence: SeatFence | undefined;
+  readonly #chooser: PrimaryTabChooser | undefined;
+  #fence: MemberFence | undefined;
   #isFounded = false;
 
-  constructor(runtime: SpaceRuntime, tuning = globalThis.peerloomGroupTuning?.(groupTuningDefault)) {
+  constructor(runtime: SpaceRuntime, tuning = globalThis.peerloomGroupTuning?.(raftGroupTuningDefault)) {
     this.#runtime = runtime;
-    this.tuning = tuning ?? groupTuningDefault;
-    this.client = new GroupClient(
-      call => runtime.driver.withGroup(call),
+    this.tuning = tuning ?? raftGroupTuningDefault;
+    this.client = new RaftGroupClient(
+      call => runtime.driver.withRaftGroup(call),
       runtime.platform.clock,
       read => runtime.replica.group && read(runtime.replica.group),
     );
     this.decisions = new DecisionService(runtime);
     this.confirmers = new ConfirmerService(runtime, this.decisions.record);
     const { shared } = runtime.platform.disk;
-    this.#chooser = shared && new SeatChooser(runtime, shared, (seat, fence) => this.#join(seat, fence));
+    this.#chooser =
+      shared &&
+      new PrimaryTabChooser(runtime, shared, (memberStorage, fence) => this.#join(memberStorage, fence));
     runtime.use(this);
     this.attach();
   }
@@ -61,24 +63,24 @@ export class GroupService implements Service {
   }
 
   attach(): void {
-    const { driver, jobs, platform, replica, seat } = this.#runtime;
+    const { driver, jobs, platform, replica, memberStorage } = this.#runtime;
     if (replica.isReader || driver.isClosed) return;
-    this.#seated = new Jobs(platform, jobs.signal);
-    if (this.#chooser === undefined) this.#join(seat);
-    else this.#chooser.start(this.#seated);
+    this.#memberJobs = new Jobs(platform, jobs.signal);
+    if (this.#chooser === undefined) this.#join(memberStorage);
+    else this.#chooser.start(this.#memberJobs);
   }
-  #join(seat: Seat, fence?: SeatFence): void {
+  #join(memberStorage: MemberStorage, fence?: MemberFence): void {
     const { driver, origin, isProtected, platform } = this.#runtime;
     const { host, random } = platform;
     const traits = { ...host.traits(), isVisible: host.isVisible(), isPersisted: isProtected };
     // Two tabs that found at the same time would found two groups.
-    const isFounder = origin.isFounder && !this.#isFounded && seat.seat === 0;
-    const config = { ...seat, ...origin, isFounder, traits, random, tuning: this.tuning };
-    this.seat = seat.seat;
+    const isFounder = origin.isFounder && !this.#isFounded && memberStorage.tabIndex === 0;
+    const config = { ...memberStorage, ...origin, isFounder, traits, random, tuning: this.tuning };
+    this.tabIndex = memberStorage.tabIndex;
     this.#fence?.close();
     this.#fence = fence;
-    driver.join(groupHost => new Group(fence?.around(groupHost) ?? groupHost, config));
-    if (!traits.isVisible) driver.withGroup(group => group.setAway(true));
+    driver.join(groupHost => new RaftGroup(fence?.around(groupHost) ?? groupHost, config));
+    if (!traits.isVisible) driver.withRaftGroup(group => group.setAway(true));
   }
 
   tick(): void {
@@ -87,7 +89,7 @@ export class GroupService implements Service {
   onEffect(effect: Shown): void {
     if (effect.type !== 'group') return;
     queueMicrotask(() => {
-      this.client.told(effect.told);
+      this.client.onEvent(effect.told);
       for (const notify of this.#subscribers) notify();
       if (this.#isFounded || (this.#runtime.replica.group?.view().state ?? 'none') === 'none') return;
       this.#isFounded = true;
@@ -99,7 +101,7 @@ export class GroupService implements Service {
   }
   /** Requests that are still unanswered end as in doubt. */
   detach(): void {
-    this.#runtime.driver.withGroup(group => group.close());
+    this.#runtime.driver.withRaftGroup(group => group.close());
     this.#fence?.close();
     this.#fence = undefined;
     this.close();
@@ -109,10 +111,10 @@ export class GroupService implements Service {
   }
   /** If this member leads, its successor need not wait for its silence. */
   #handOver(): void {
-    this.#runtime.driver.withGroup(group => group.freezing());
+    this.#runtime.driver.withRaftGroup(group => group.freezing());
   }
   close(): void {
-    this.seat = undefined;
-    this.#seated?.cancel();
+    this.tabIndex = undefined;
+    this.#memberJobs?.cancel();
   }
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { addWish, readBookings } from '../../services/bookings/booking-sheet.ts';
+import { addRequest, readBookings } from '../../services/bookings/booking-sheet.ts';
 import { conflictsIn } from '../../services/bookings/conflicts.ts';
 import { goodLine } from '../../sim/year/device.ts';
 import { addGuestDocuments, shiftsId } from '../../sim/year/guests.ts';
@@ -7,14 +7,14 @@ import type { Member } from '../../sim/year/member.ts';
 import { inClub, keepOnly } from './club.testing.ts';
 
 function request({ name: who, runtime }: Member, at: number): string {
-  let wish = '';
+  let requestId = '';
   runtime.documents.valuesOf(shiftsId).transact(document => {
-    const bookable = readBookings(document, shiftsId).bookables[at]!;
-    const place = bookable.kind === 'slot' ? 1 : 0;
+    const slot = readBookings(document, shiftsId).slots[at]!;
+    const place = slot.kind === 'slot' ? 1 : 0;
     const { deviceId } = runtime.replica;
-    wish = addWish(document, { deviceId, who, colour: 1, bookable, place, random: new Uint8Array(8) });
+    requestId = addRequest(document, { deviceId, who, colour: 1, slot, place, random: new Uint8Array(8) });
   });
-  return wish;
+  return requestId;
 }
 
 test.for([
@@ -34,7 +34,7 @@ test.for([
       for (const member of [bo, eli]) member.line = { ...goodLine, uploadBytesMax: 0 };
       const lost = request(eli, at);
       await world.sleep(15_000);
-      expect(eli.decisions.wish(lost)?.type).toBe('confirmed');
+      expect(eli.decisions.decisionOf(lost)?.type).toBe('confirmed');
       for (const member of [bo, eli]) await member.runtime.close();
       eli.line = goodLine;
 

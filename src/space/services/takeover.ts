@@ -7,7 +7,7 @@ import type { RecoveryRefusal } from '../../replica/raft-group/view.ts';
 import type { Service } from '../runtime/service.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import type { BookingService } from './bookings.ts';
-import type { GroupService } from './raft-group.ts';
+import type { RaftGroupService } from './raft-group.ts';
 
 /** How long a device listens first. Charters are sent every 2 s, and a renewal after a lock takes up to 8 s. */
 const listenMs = 10_000;
@@ -22,13 +22,13 @@ export interface RestoreMark {
 
 export class Takeover implements Service {
   readonly #runtime: SpaceRuntime;
-  readonly #group: GroupService;
+  readonly #group: RaftGroupService;
   readonly #bookings: BookingService;
   readonly #mark: RestoreMark;
   #checkedMs = -Infinity;
   #dueSinceMs: number | undefined;
 
-  constructor(runtime: SpaceRuntime, group: GroupService, bookings: BookingService, mark: RestoreMark) {
+  constructor(runtime: SpaceRuntime, group: RaftGroupService, bookings: BookingService, mark: RestoreMark) {
     this.#runtime = runtime;
     this.#group = group;
     this.#bookings = bookings;
@@ -49,14 +49,14 @@ export class Takeover implements Service {
   tick(): void {
     const nowMs = this.#runtime.platform.clock.monotonicMs();
     // One tab acts for the device.
-    if (this.#group.seat !== 0 || nowMs - this.#checkedMs < checkEveryMs) return;
+    if (this.#group.tabIndex !== 0 || nowMs - this.#checkedMs < checkEveryMs) return;
     this.#checkedMs = nowMs;
     this.#dueSinceMs = this.#replacesRemoved() ? (this.#dueSinceMs ?? nowMs) : undefined;
     if (nowMs - (this.#dueSinceMs ?? nowMs) >= listenMs) this.recover();
   }
   #isAwaited(): boolean {
     const { record } = this.#group.decisions;
-    return this.#bookings.desk?.isAwaited(wish => record.wish(wish)) === true;
+    return this.#bookings.submitter?.isAwaited(requestId => record.decisionOf(requestId)) === true;
   }
   /** A member with current state renews the group by itself (AGREE28). This is for a lock's signer without it. */
   #replacesRemoved(): boolean {
@@ -69,8 +69,8 @@ export class Takeover implements Service {
 
   /** The record is the last resort: it holds only bookings. */
   get #startsFromRecord(): boolean {
-    const standings = this.#runtime.replica.group?.view().standings.values() ?? [];
-    return this.isRestored || (!this.#hasState && ![...standings].some(({ commitIndex }) => commitIndex > 0));
+    const statuses = this.#runtime.replica.group?.view().statuses.values() ?? [];
+    return this.isRestored || (!this.#hasState && ![...statuses].some(({ commitIndex }) => commitIndex > 0));
   }
   recoverable(): RecoveryRefusal | undefined {
     const { group } = this.#runtime.replica;
@@ -81,9 +81,9 @@ export class Takeover implements Service {
     let refusal = { reason: 'under-way' } as RecoveryRefusal | undefined;
     const { decisions, epochBefore } = this.#group.decisions.record.inheritance();
     // A ticket without a wish was in the hand of a lost device, and is free again.
-    const wished = new Set(this.#bookings.desk?.wishes().map(({ name }) => name));
-    const inherited = decisions.filter(({ wish }) => wished.has(wish));
-    this.#runtime.driver.withGroup(group => {
+    const requested = new Set(this.#bookings.submitter?.requests().map(({ name }) => name));
+    const inherited = decisions.filter(({ wish: requestId }) => requested.has(requestId));
+    this.#runtime.driver.withRaftGroup(group => {
       refusal = this.#startsFromRecord ? group.restore(inherited, epochBefore) : group.recover();
     });
     if (refusal === undefined) this.#group.confirmers.replaceChosenPerson();

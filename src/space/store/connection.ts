@@ -8,7 +8,7 @@ import { SpaceClosed } from '../edits.ts';
 import { ReadOnly } from '../read-only.ts';
 import type { Service } from '../runtime/service.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
-import { GroupService } from '../services/raft-group.ts';
+import { RaftGroupService } from '../services/raft-group.ts';
 import { within } from '../until.ts';
 import { StoreFailure } from './failure.ts';
 
@@ -27,7 +27,7 @@ const settleMs = 1000;
 /** @internal */
 export class StoreConnection implements Service {
   readonly runtime: SpaceRuntime;
-  readonly group: GroupService;
+  readonly group: RaftGroupService;
   readonly session: StoreSession;
   readonly transactor: Transactor;
   /** When the current replica's member began to listen. */
@@ -41,7 +41,7 @@ export class StoreConnection implements Service {
   constructor(runtime: SpaceRuntime) {
     const { locks, platform } = runtime;
     this.runtime = runtime;
-    this.group = new GroupService(runtime);
+    this.group = new RaftGroupService(runtime);
     const backend = groupBackend(this.group.client, () => runtime.replica.group);
     // A command that is sent just before a key change would be in doubt.
     const canDecide = (): boolean =>

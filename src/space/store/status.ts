@@ -45,6 +45,6 @@ export function storeStatusOf(replica: Replica, names: Map<string, string>, hasE
       isReachable: member.isReachable,
     },
     voters: { reachable: view.reachable, total: view.voters.length },
-    epoch: replica.group?.charterId,
+    epoch: replica.group?.epochId,
   };
 }

@@ -21,25 +21,25 @@ const listenMs = 5000;
 export function takeOver(connection: StoreConnection, done: Done<TakeOverResult>): Cancel {
   const { session, runtime, joinedAtMs } = connection;
   const { driver } = runtime;
-  let begunFrom: { readonly charterId: string | undefined } | undefined;
+  let begunFrom: { readonly epochId: string | undefined } | undefined;
   const step = (): TakeOverResult | undefined => {
     const { group } = driver.replica;
     if (group === undefined) return undefined;
     const view = group.view();
     if (begunFrom !== undefined) {
-      if (group.charterId === begunFrom.charterId || !view.decides) return undefined;
+      if (group.epochId === begunFrom.epochId || !view.decides) return undefined;
       return view.leader?.isSelf === true ? { ok: true } : { ok: false, reason: 'outranked' };
     }
     if (view.decides) return { ok: false, reason: 'not-needed' };
     if (session.clock.monotonicMs() - joinedAtMs < listenMs) return undefined;
-    const { charterId } = group;
-    const refusal: RecoveryRefusal | undefined = driver.withGroup(() => {
+    const { epochId } = group;
+    const refusal: RecoveryRefusal | undefined = driver.withRaftGroup(() => {
       if (view.state !== 'none') return group.recover();
       // Bookings that the app has confirmed under a lost group stay confirmed.
       const { decisions, epochBefore } = connection.group.decisions.record.inheritance();
       return group.restore(decisions, epochBefore);
     });
-    if (refusal === undefined) begunFrom = { charterId };
+    if (refusal === undefined) begunFrom = { epochId };
     else if (refusal.reason !== 'under-way') return { ok: false, reason: refusal.reason };
     return undefined;
   };

@@ -21,7 +21,7 @@ const nameBytesMax = 128;
 
 export function encodeToken(spaceId: SpaceId, { documents, store }: SpaceToken): string {
   const writer = new Writer().byte(version).varString(spaceId).varBytes(encodeSessionToken(documents));
-  if (store !== undefined) writer.varString(store.charterId).varUint(store.revision).varString(store.rank);
+  if (store !== undefined) writer.varString(store.epochId).varUint(store.revision).varString(store.rank);
   return toBase64Url(writer.finish());
 }
 
@@ -34,11 +34,11 @@ export function decodeToken(spaceId: SpaceId, text: unknown): SpaceToken {
     const documents = decodeSessionToken(reader.varBytes(reader.left));
     if (!documents.ok) return reader.fail(documents.reason);
     if (reader.left === 0) return { space, documents: documents.value, store: undefined };
-    const [charterId, revision] = [reader.varString(nameBytesMax), reader.varUint(counterMax)];
+    const [epochId, revision] = [reader.varString(nameBytesMax), reader.varUint(counterMax)];
     return {
       space,
       documents: documents.value,
-      store: { charterId, revision, rank: reader.varString(nameBytesMax) },
+      store: { epochId, revision, rank: reader.varString(nameBytesMax) },
     };
   });
   if (!read.ok) throw new TypeError('this is not a session token; use space.token() or space.store.token');

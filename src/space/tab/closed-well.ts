@@ -6,15 +6,16 @@
  */
 import type { BatchId, SpaceId } from '../../base/ids.ts';
 
-const keyOf = (spaceId: SpaceId, slot: number): string => `peerloom/closed/${spaceId}/${String(slot)}`;
+const keyOf = (spaceId: SpaceId, tabIndex: number): string =>
+  `peerloom/closed/${spaceId}/${String(tabIndex)}`;
 
 /**
  * Ask only once: if the page is killed after that, it leaves no note. `ends`: the ends of this
  * device's logs.
  */
-export function wasClosedWell(spaceId: SpaceId, slot: number, ends: readonly BatchId[]): boolean {
+export function wasClosedWell(spaceId: SpaceId, tabIndex: number, ends: readonly BatchId[]): boolean {
   try {
-    const key = keyOf(spaceId, slot);
+    const key = keyOf(spaceId, tabIndex);
     const end = localStorage.getItem(key);
     localStorage.removeItem(key);
     return end !== null && (ends as readonly string[]).includes(end);
@@ -23,9 +24,9 @@ export function wasClosedWell(spaceId: SpaceId, slot: number, ends: readonly Bat
   }
 }
 
-export function closedWell(spaceId: SpaceId, slot: number, end: BatchId | undefined): void {
+export function closedWell(spaceId: SpaceId, tabIndex: number, end: BatchId | undefined): void {
   try {
-    if (end !== undefined) localStorage.setItem(keyOf(spaceId, slot), end);
+    if (end !== undefined) localStorage.setItem(keyOf(spaceId, tabIndex), end);
   } catch {
     // Then the replica will ask others when it next opens.
   }

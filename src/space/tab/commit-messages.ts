@@ -1,7 +1,7 @@
 /** What the page and its courier say to each other. */
 import type { SpaceId } from '../../base/ids.ts';
 import type { LinkId } from '../../net/transport.ts';
-import type { Committed, Keep } from '../../replica/replica-driver.ts';
+import type { Committed, CommitRequest } from '../../replica/replica-driver.ts';
 import type { BatchKey, ScrubStep } from '../../storage/store.ts';
 
 /** Something that a device claims to have signed. */
@@ -11,7 +11,7 @@ export interface Signed {
   readonly signature: Uint8Array;
 }
 
-export type ToCourier =
+export type ToCommitWorker =
   /** The first message, sent once. */
   | { readonly type: 'open'; readonly spaceId: SpaceId; readonly signingKey: CryptoKey }
   /** The key under which the tab works, as in `isReplaced`. */
@@ -20,7 +20,7 @@ export type ToCourier =
    * The frame leaves on the outbox lane of each link as soon as the signed transaction is on the
    * disk.
    */
-  | { readonly type: 'commit'; readonly number: number; readonly commit: Keep }
+  | { readonly type: 'commit'; readonly number: number; readonly commit: CommitRequest }
   | {
       readonly type: 'scrub';
       readonly number: number;
@@ -37,7 +37,7 @@ export type ToCourier =
   | { readonly type: 'pace'; readonly isSlow: boolean }
   | { readonly type: 'close' };
 
-export type FromCourier =
+export type FromCommitWorker =
   /** Sent four times a second, or twice at the slow pace, even while the tab is hidden. */
   | { readonly type: 'tick' }
   /** Another tab has replaced that key. It comes before the answer to the commit that found out. */

@@ -5,17 +5,17 @@
 import type { SpaceId } from '../../base/ids.ts';
 import type { LinkId } from '../../net/transport.ts';
 import type { OutboxCarrier } from '../../net/webrtc/mesh.ts';
-import type { Committed, Keep } from '../../replica/replica-driver.ts';
+import type { Committed, CommitRequest } from '../../replica/replica-driver.ts';
 import type { BatchKey, ScrubStep } from '../../storage/store.ts';
-import type { FromCourier, Signed, ToCourier } from './commit-messages.ts';
+import type { FromCommitWorker, Signed, ToCommitWorker } from './commit-messages.ts';
 
 /** How long after a Worker has failed the next one starts. */
 const restartAfterMs = 2000;
 
 /** Messages whose last value every new Worker needs. */
-type Setting = Extract<ToCourier, { type: 'open' | 'key' | 'pace' }>;
+type Setting = Extract<ToCommitWorker, { type: 'open' | 'key' | 'pace' }>;
 
-export class Courier implements OutboxCarrier {
+export class CommitWorkerClient implements OutboxCarrier {
   #tick: (() => void) | undefined;
   readonly #start: () => Worker;
   #worker: Worker | undefined;
@@ -51,7 +51,7 @@ export class Courier implements OutboxCarrier {
     this.#asked = undefined;
     clearTimeout(this.#restart);
     this.#worker = this.#start();
-    this.#worker.onmessage = ({ data: message }: MessageEvent<FromCourier>) => {
+    this.#worker.onmessage = ({ data: message }: MessageEvent<FromCommitWorker>) => {
       if (message.type === 'tick') this.#tick?.();
       else if (message.type === 'key-replaced') this.#keyReplaced?.();
       else if (message.type === 'scrubbed') this.#scrubbed(message.number, message.step);
@@ -104,7 +104,7 @@ export class Courier implements OutboxCarrier {
   }
 
   /** Signs, keeps, then sends. Never rejects. */
-  commit(commit: Keep): Promise<Committed> {
+  commit(commit: CommitRequest): Promise<Committed> {
     // The app starts the Worker once its page shows, but a repair of the disk comes before that.
     if (!this.#settings.has('key')) this.begin();
     const number = ++this.#lastNumber;
@@ -178,7 +178,7 @@ export class Courier implements OutboxCarrier {
     this.#settings.set(setting.type, setting);
     this.#tell(setting);
   }
-  #tell(message: ToCourier, transferred: Transferable[] = []): void {
+  #tell(message: ToCommitWorker, transferred: Transferable[] = []): void {
     if (this.#asked === undefined) this.#worker?.postMessage(message, transferred);
     else this.#asked.push(() => this.#tell(message, transferred));
   }

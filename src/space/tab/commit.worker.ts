@@ -14,9 +14,9 @@ import { OutboxLane } from '../../net/webrtc/outbox-lane.ts';
 import { IndexedDbStore } from '../../storage/indexeddb/indexeddb-store.ts';
 import { keyringReader } from '../../storage/indexeddb/keyring-reader.ts';
 import { CommitQueue } from '../../replica/disk/commit-queue.ts';
-import { fillIn, type Committed, type Keep } from '../../replica/replica-driver.ts';
+import { fillIn, type Committed, type CommitRequest } from '../../replica/replica-driver.ts';
 import type { CommitResult } from '../../storage/store.ts';
-import type { FromCourier, ToCourier } from './commit-messages.ts';
+import type { FromCommitWorker, ToCommitWorker } from './commit-messages.ts';
 
 const tickEveryMs = 250;
 
@@ -27,7 +27,7 @@ let signingKey: CryptoKey | undefined;
 let secret: string | undefined;
 let isKeyReplaced = (): Promise<boolean> => Promise.resolve(false);
 
-interface Asked extends Keep {
+interface Asked extends CommitRequest {
   readonly number: number;
   /** Its links, without those that were recalled. */
   readonly to: Set<LinkId>;
@@ -38,7 +38,7 @@ const commits = new CommitQueue<Asked>({
   refuse: (asked, result) => answer(asked, { result, signature: undefined, sent: [] }),
 });
 
-const say = (message: FromCourier): void => {
+const say = (message: FromCommitWorker): void => {
   self.postMessage(message);
 };
 
@@ -74,13 +74,17 @@ function answer(asked: Asked, committed: Committed): void {
   say({ type: 'committed', number: asked.number, committed });
 }
 
-async function scrub({ number, after, recordsMax }: Extract<ToCourier, { type: 'scrub' }>): Promise<void> {
+async function scrub({
+  number,
+  after,
+  recordsMax,
+}: Extract<ToCommitWorker, { type: 'scrub' }>): Promise<void> {
   const store = await opening;
   const step = (await store?.scrub(after, recordsMax)) ?? { ok: false, reason: 'closed' };
   say({ type: 'scrubbed', number, step });
 }
 
-async function verify({ number, signed }: Extract<ToCourier, { type: 'verify' }>): Promise<void> {
+async function verify({ number, signed }: Extract<ToCommitWorker, { type: 'verify' }>): Promise<void> {
   const holds = await Promise.all(
     signed.map(({ deviceKey, message, signature }) => verifier.verify(deviceKey, message, signature)),
   );
@@ -100,7 +104,7 @@ async function signed(message: Uint8Array): Promise<Uint8Array | undefined> {
 /** A batch that cannot be signed is not kept: without its signature it belongs to nobody. */
 async function keep(
   store: IndexedDbStore | undefined,
-  group: readonly [Keep, ...Keep[]],
+  group: readonly [CommitRequest, ...CommitRequest[]],
   signatures: readonly (Uint8Array | undefined)[],
 ): Promise<CommitResult> {
   const isUnsigned = group.some(({ sign }, at) => sign !== undefined && signatures[at] === undefined);
@@ -112,7 +116,7 @@ async function keep(
   return store.commit(...group.map(({ transaction }) => transaction));
 }
 
-self.onmessage = ({ data: message }: MessageEvent<ToCourier>) => {
+self.onmessage = ({ data: message }: MessageEvent<ToCommitWorker>) => {
   switch (message.type) {
     case 'open': {
       const { spaceId } = message;

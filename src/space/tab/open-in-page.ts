@@ -13,9 +13,9 @@ import type { LazyAdapters } from '../runtime/platform.ts';
 import { SpaceRuntime, type RuntimeOptions } from '../runtime/space-runtime.ts';
 import { until } from '../until.ts';
 import { webNetwork } from '../web/network.ts';
-import { Courier } from './commit-worker-client.ts';
+import { CommitWorkerClient } from './commit-worker-client.ts';
 import CourierWorker from './commit.worker.ts?worker&inline';
-import { claimSlot, type Slot } from '../runtime/tab-locks.ts';
+import { claimTabIndex, type TabClaim } from '../runtime/tab-locks.ts';
 import { openTabPlatform, readSpace, type TabStorage } from './tab-platform.ts';
 import { webLocks } from './web-locks.ts';
 
@@ -42,13 +42,13 @@ export async function openInPage(
     .persisted()
     .catch(() => false);
   const storage = await openStorage(invitation);
-  const { profiles, record, slot } = storage;
-  const courier = new Courier(() => new CourierWorker());
+  const { profiles, record, tabClaim } = storage;
+  const commitWorker = new CommitWorkerClient(() => new CourierWorker());
   try {
-    courier.begin();
-    const network = webNetwork({ webRtc: browserPlatform, signalingUrls, outbox: courier });
+    commitWorker.begin();
+    const network = webNetwork({ webRtc: browserPlatform, signalingUrls, outbox: commitWorker });
     const runtime = await SpaceRuntime.open(
-      await openTabPlatform(storage, { courier, network, load }),
+      await openTabPlatform(storage, { commitWorker, network, load }),
       options,
     );
     runtime.setProtected(await persisted);
@@ -56,8 +56,8 @@ export async function openInPage(
     if (record.place === undefined) markShown(runtime, profiles).catch(() => undefined);
     return runtime;
   } catch (error) {
-    courier.close();
-    slot.release();
+    commitWorker.close();
+    tabClaim.release();
     throw error;
   }
 }
@@ -66,26 +66,26 @@ export async function openInPage(
 async function markShown({ driver, spaceId }: SpaceRuntime, profiles: ProfileStore): Promise<void> {
   const place = { lastDocument: firstPageIdOf(nobleCrypto, spaceId), name: '', documents: 0 };
   if (await until(driver, () => driver.replica.durableClock.size > 0))
-    await profiles.keepPlace(spaceId, place);
+    await profiles.storePosition(spaceId, place);
 }
 
 async function openStorage(invitation: SpaceLink | undefined): Promise<TabStorage> {
   const locks = invitation?.locked && (await load.locks());
-  let slot: Slot | undefined;
+  let tabClaim: TabClaim | undefined;
   try {
     const profiles = await ProfileStore.open();
     const keys = await profiles.deviceKeys();
     const device = await publicKeysOf(keys);
     const { secret, locked } = invitation ?? { secret: await newSecret(device.deviceKey) };
     const spaceId = locked?.spaceId ?? spaceKeysOf(nobleCrypto, secret).spaceId;
-    slot = await claimSlot(webLocks, spaceId);
-    if (slot === undefined) throw new OpenFailure('busy');
+    tabClaim = await claimTabIndex(webLocks, spaceId);
+    if (tabClaim === undefined) throw new OpenFailure('busy');
     if (locked && locks) await profiles.keepKeyring(spaceId, held => locks.keyringWith(held, secret, locked));
     const space = { spaceId, ...(locked === undefined && { secret }), openedMs: Date.now() };
     const record = await profiles.keepSpace(invitation === undefined ? { ...space, founds: true } : space);
-    return { profiles, keys, device, record, slot, stored: await readSpace(spaceId, 'resume') };
+    return { profiles, keys, device, record, tabClaim, stored: await readSpace(spaceId, 'resume') };
   } catch (cause) {
-    slot?.release();
+    tabClaim?.release();
     if (cause instanceof OpenFailure) throw cause;
     throw new OpenFailure(cause instanceof MissingInBrowser ? 'unsupported' : 'disk', cause);
   }

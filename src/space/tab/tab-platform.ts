@@ -13,9 +13,9 @@ import type { Disk, Host, OpenedPlatform, Platform, Scheduler } from '../runtime
 import { webDevice } from '../web/device.ts';
 import { webSystem } from '../web/system.ts';
 import { closedWell, wasClosedWell } from './closed-well.ts';
-import type { Courier } from './commit-worker-client.ts';
-import type { Slot } from '../runtime/tab-locks.ts';
-import { SeatStore } from '../../storage/indexeddb/member-state-store.ts';
+import type { CommitWorkerClient } from './commit-worker-client.ts';
+import type { TabClaim } from '../runtime/tab-locks.ts';
+import { MemberStateStore } from '../../storage/indexeddb/member-state-store.ts';
 import { webLocks } from './web-locks.ts';
 import { Verifying } from './verifying.ts';
 import { nextTask, whenIdle } from './when-idle.ts';
@@ -27,12 +27,12 @@ export interface TabStorage {
   readonly device: PublicKeys;
   readonly record: SpaceRecord;
   /** Released when the space closes. */
-  readonly slot: Slot;
+  readonly tabClaim: TabClaim;
   readonly stored: StoredSpace;
 }
 
-export interface TabParts extends Pick<Platform, 'network' | 'load'>, Pick<Scheduler, 'turns'> {
-  readonly courier: Courier;
+export interface TabAdapters extends Pick<Platform, 'network' | 'load'>, Pick<Scheduler, 'turns'> {
+  readonly commitWorker: CommitWorkerClient;
 }
 
 /** The space was shown here before, but the browser has cleared it, or dropped what it could not read. */
@@ -41,16 +41,16 @@ export const wasCleared = ({ record, stored }: TabStorage): boolean =>
 
 export async function openTabPlatform(
   storage: TabStorage,
-  { courier, network, load, turns }: TabParts,
+  { commitWorker, network, load, turns }: TabAdapters,
 ): Promise<OpenedPlatform> {
-  const { keys, device, record, slot, stored } = storage;
+  const { keys, device, record, tabClaim, stored } = storage;
   const { spaceId } = record;
   const ends = stored.heads.map(({ batchId }) => batchId);
-  const wasClosedCleanly = wasClosedWell(spaceId, slot.number, ends);
+  const wasClosedCleanly = wasClosedWell(spaceId, tabClaim.number, ends);
   // After the page's own first reads and writes.
   if (!wasClosedCleanly && !isEmpty(stored)) whenIdle(() => void beginNewLog().catch(() => undefined));
-  const verifying = new Verifying(courier);
-  courier.open(spaceId, keys.signing.privateKey);
+  const verifying = new Verifying(commitWorker);
+  commitWorker.open(spaceId, keys.signing.privateKey);
   return {
     initial: {
       credentials: record,
@@ -67,12 +67,12 @@ export async function openTabPlatform(
         unsealingKey: keys.sealing.privateKey,
       }),
       verify: (signed, answer) => verifying.verify(signed, answer),
-      disk: diskOf(storage, courier),
+      disk: diskOf(storage, commitWorker),
       host: hostOf(spaceId),
       commits: { coalesces: true, pipelines: true },
       scheduler: {
-        startTicks: tick => courier.onTick(tick),
-        setSlowTicks: isSlow => courier.setSlow(isSlow),
+        startTicks: tick => commitWorker.onTick(tick),
+        setSlowTicks: isSlow => commitWorker.setSlow(isSlow),
         idle: whenIdle,
         nextTask,
         turns,
@@ -82,12 +82,15 @@ export async function openTabPlatform(
 }
 
 async function incarnationMinOf(storage: TabStorage): Promise<number> {
-  const { profiles, device, record, slot, stored } = storage;
+  const { profiles, device, record, tabClaim, stored } = storage;
   const { spaceId, losses = 0, founds = false } = record;
   // Our logs went with what was cleared, and others may have them.
   if (wasCleared(storage)) return profiles.countLoss(spaceId);
   if (losses > 0 || !isEmpty(stored)) return losses;
-  const first = firstIncarnation({ crypto: nobleCrypto, device, keys: record, slot: slot.number }, founds);
+  const first = firstIncarnation(
+    { crypto: nobleCrypto, device, keys: record, tabIndex: tabClaim.number },
+    founds,
+  );
   void profiles.beginAt(spaceId, first).catch(ignoreExpected);
   return first;
 }
@@ -98,36 +101,39 @@ export async function readSpace(spaceId: SpaceId, how: 'load' | 'resume'): Promi
   return store[how]().finally(() => store.close());
 }
 
-function diskOf({ profiles, slot, record: { spaceId } }: TabStorage, courier: Courier): Disk {
-  const seats = new SeatStore(spaceId);
+function diskOf(
+  { profiles, tabClaim, record: { spaceId } }: TabStorage,
+  commitWorker: CommitWorkerClient,
+): Disk {
+  const seats = new MemberStateStore(spaceId);
   return {
-    slot: slot.number,
+    tabIndex: tabClaim.number,
     loadResume: () => import('../../replica/resume-replica.ts'),
     loadHistory: async () => (await import('./tab-history.ts')).tabHistory(spaceId),
     load: () => readSpace(spaceId, 'load'),
     resume: () => readSpace(spaceId, 'resume'),
-    scrub: (after, recordsMax) => courier.scrub(after, recordsMax),
+    scrub: (after, recordsMax) => commitWorker.scrub(after, recordsMax),
     commit: commit => {
-      if (commit.sign !== undefined) profiles.postponePlace(spaceId);
-      return courier.commit(commit);
+      if (commit.sign !== undefined) profiles.postponePosition(spaceId);
+      return commitWorker.commit(commit);
     },
     readKeyring: () => profiles.keyring(spaceId),
     updateKeyring: async change =>
       (await profiles.keepKeyring(spaceId, held => change(held.keyring))).keyring,
-    guardKey: (secret, replaced) => courier.worksUnder(secret, replaced),
+    guardKey: (secret, replaced) => commitWorker.worksUnder(secret, replaced),
     markFounded: () => void profiles.founded(spaceId).catch(ignoreExpected),
     shared: {
       locks: webLocks,
-      seatLock: slot.seatLock,
+      memberLock: tabClaim.memberLock,
       readToken: () => seats.readToken(),
-      readSeats: () => seats.readSeats(),
+      readMemberStates: () => seats.readMemberStates(),
       raiseToken: () => seats.raiseToken(),
     },
     close: cleanEnd => {
-      closedWell(spaceId, slot.number, cleanEnd);
-      courier.close();
+      closedWell(spaceId, tabClaim.number, cleanEnd);
+      commitWorker.close();
       seats.close();
-      slot.release();
+      tabClaim.release();
       return Promise.resolve();
     },
   };

@@ -5,7 +5,7 @@
  */
 import { Ed25519Verifier } from '../../net/webrtc/ed25519.ts';
 import type { Signed } from './commit-messages.ts';
-import type { Courier } from './commit-worker-client.ts';
+import type { CommitWorkerClient } from './commit-worker-client.ts';
 
 /** Fewer than this are known sooner if we ask here. */
 const manyMin = 16;
@@ -16,7 +16,7 @@ interface Due {
 }
 
 export class Verifying {
-  readonly #courier: Pick<Courier, 'verify'>;
+  readonly #commitWorker: Pick<CommitWorkerClient, 'verify'>;
   readonly #verifier = new Ed25519Verifier();
   /**
    * A separate copy of each key: when a view is sent to another thread, everything that it came
@@ -25,8 +25,8 @@ export class Verifying {
   readonly #keys = new WeakMap<Uint8Array, Uint8Array>();
   #due: Due[] = [];
 
-  constructor(courier: Pick<Courier, 'verify'>) {
-    this.#courier = courier;
+  constructor(commitWorker: Pick<CommitWorkerClient, 'verify'>) {
+    this.#commitWorker = commitWorker;
   }
 
   /** `answer` is called later, once. What is asked in one turn is sent together. */
@@ -41,7 +41,7 @@ export class Verifying {
     const holds =
       due.length < manyMin
         ? undefined
-        : await this.#courier.verify(due.map(({ signed }) => this.#alone(signed)));
+        : await this.#commitWorker.verify(due.map(({ signed }) => this.#alone(signed)));
     for (const [at, { signed, answer }] of due.entries()) {
       const told = holds?.[at];
       if (told !== undefined) answer(told);

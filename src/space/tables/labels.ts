@@ -110,7 +110,7 @@ export function decodeLabels({ tree }: Text, marks: readonly MarkOp[]): Labels {
 }
 
 /** Unlike `Text.indexOf`, it does not follow a restored character to its copy. */
-export function placeOfCharacter({ tree }: Text, id: OpId): Pick<Pipe, 'at' | 'isShown'> | undefined {
+export function positionOfCharacter({ tree }: Text, id: OpId): Pick<Pipe, 'at' | 'isShown'> | undefined {
   const run = tree.agents.find(id.replicaId, id.counter);
   if (run < 0) return undefined;
   return { at: indexOfPoint(tree, pointOf(tree, { id, assoc: 1 })), isShown: tree.runs.visible[run] !== 0 };
@@ -119,7 +119,7 @@ export function placeOfCharacter({ tree }: Text, id: OpId): Pick<Pipe, 'at' | 'i
 /** The labelled pipes at their present positions, in text order. */
 export function pipesOf(text: Text): Pipe[] {
   return labelsOf(text).pipes.map(({ id, table, row, column, isGone }) => {
-    const { at = 0, isShown = false } = placeOfCharacter(text, id) ?? {};
+    const { at = 0, isShown = false } = positionOfCharacter(text, id) ?? {};
     return { id, table, row, column, isGone, at, isShown };
   });
 }

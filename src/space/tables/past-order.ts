@@ -6,7 +6,7 @@ import type { MarkOp } from '../../crdt/text/messages.ts';
 import { comparePoints, pointOf } from '../../crdt/text/points.ts';
 import type { PastText } from '../../crdt/text/recent-history.ts';
 import type { Text } from '../../crdt/text/text.ts';
-import { decodeLabels, placeOfCharacter } from './labels.ts';
+import { decodeLabels, positionOfCharacter } from './labels.ts';
 import { ordersAfter, type TableOrder } from './order.ts';
 
 function marksThen(text: Text, { marks, laterMarks }: PastText): MarkOp[] {
@@ -16,7 +16,7 @@ function marksThen(text: Text, { marks, laterMarks }: PastText): MarkOp[] {
   for (const op of laterMarks)
     if (!byKey.has(keyOf(op))) byKey.set(keyOf(op), { ...op, value: op.value !== true });
   // The log also has marks that the text has refused.
-  return [...byKey.values()].filter(({ start }) => start.id === null || placeOfCharacter(text, start.id));
+  return [...byKey.values()].filter(({ start }) => start.id === null || positionOfCharacter(text, start.id));
 }
 
 export function pastTableOrders(text: Text, past: PastText): TableOrder[] {

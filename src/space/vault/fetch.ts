@@ -7,7 +7,7 @@ import { nobody, type Network } from './room.ts';
 import { Visit, VisitFailed } from './visit.ts';
 
 /** Opens a sealed file and hands its batches to the replica. */
-export type Take = (sealed: Uint8Array<ArrayBuffer>) => Promise<Taken>;
+export type Take = (encrypted: Uint8Array<ArrayBuffer>) => Promise<Taken>;
 
 export interface Fetched {
   /** How many batches were new here. */

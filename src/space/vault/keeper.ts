@@ -10,7 +10,7 @@ import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import { verifyEd25519 } from '../../net/webrtc/ed25519.ts';
 import type { Replica } from '../../replica/replica.ts';
 import { copyLog, requireMoved } from '../backup/copy-log.ts';
-import { sealBackup } from '../backup/encrypted-backup.ts';
+import { encryptBackup } from '../backup/encrypted-backup.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import {
   decodeEntry,
@@ -44,7 +44,7 @@ export interface Notes {
   readonly receipt?: Receipt | undefined;
 }
 
-export interface KeptSpace {
+export interface StoredSpace {
   readonly keys: SpaceKeys;
   readonly device: Signer;
   readonly replica: Replica;
@@ -70,7 +70,7 @@ export class KeeperStopped extends Error {
 
 export const drawKey = (): Uint8Array => crypto.getRandomValues(new Uint8Array(keyBytes));
 
-export function holdingOf({ keys, replica }: KeptSpace): Holding {
+export function holdingOf({ keys, replica }: StoredSpace): Holding {
   return { clock: new Map(replica.durableClock), mark: markOf(nobleCrypto, keys.storage) };
 }
 
@@ -78,27 +78,27 @@ export function holdingOf({ keys, replica }: KeptSpace): Holding {
  * While the lock in force keeps the link from before it: that lock, and the storage key of that link.
  * Such a lock removes nobody, so the links that people have saved must go on working (VAULT13).
  */
-function keptLinkOf({ replica: { gate } }: KeptSpace): { lock: Uint8Array; key: Uint8Array } | undefined {
-  const [lock, another] = gate?.access.locks ?? [];
-  const key = lock?.keptLink === undefined || another !== undefined ? undefined : gate?.olderKeys()[0];
-  return lock && key && { lock: lock.batch.bytes, key };
+function keptLinkOf({ replica: { gate } }: StoredSpace): { lock: Uint8Array; key: Uint8Array } | undefined {
+  const [accessList, another] = gate?.access.accessLists ?? [];
+  const key = accessList?.keptLink === undefined || another !== undefined ? undefined : gate?.olderKeys()[0];
+  return accessList && key && { lock: accessList.batch.bytes, key };
 }
 
 /** Whether the vault key of `entry` is known to somebody who has lost access since. */
-export function needsNewKey(space: KeptSpace, { mark }: Entry): boolean {
+export function needsNewKey(space: StoredSpace, { mark }: Entry): boolean {
   const good = [space.keys.storage, keptLinkOf(space)?.key];
   return !good.some(key => key !== undefined && markOf(nobleCrypto, key) === mark);
 }
 
 /** Whether the chain that was put last is a whole file that still lacks its lock file. */
-export function needsLockFile(space: KeptSpace): boolean {
+export function needsAccessFile(space: StoredSpace): boolean {
   const { receipt } = space.notes.get();
   const isOurs = receipt?.mark === markOf(nobleCrypto, space.keys.storage);
   return isOurs && receipt.names.length === 1 && keptLinkOf(space) !== undefined;
 }
 
 /** Undefined if the space has no vault, or the value is not signed by the device that it names. */
-export async function entryOf({ keys, entry: value }: KeptSpace): Promise<Entry | undefined> {
+export async function entryOf({ keys, entry: value }: StoredSpace): Promise<Entry | undefined> {
   const bytes = value.get();
   const decoded = bytes instanceof Uint8Array ? decodeEntry(bytes) : undefined;
   if (decoded?.ok !== true) return undefined;
@@ -111,7 +111,7 @@ export async function entryOf({ keys, entry: value }: KeptSpace): Promise<Entry 
  * one tab may be in here at a time. Rejects with `VisitFailed`, `KeeperStopped` or `UnreadableLog`.
  */
 export async function bringUpToDate(
-  space: KeptSpace,
+  space: StoredSpace,
   network: Network,
   signal: AbortSignal,
 ): Promise<Listing | undefined> {
@@ -127,7 +127,14 @@ export async function bringUpToDate(
         // Another tab may have given it up meanwhile.
         if (!isKey(notes.get().pending, pending)) return undefined;
         const { deviceKey: owner } = device;
-        await keepEntry(space, { key: pending, owner, host: visit.host, mark, isRekeyed: false, former: [] });
+        await storeEntry(space, {
+          key: pending,
+          owner,
+          host: visit.host,
+          mark,
+          isRekeyed: false,
+          former: [],
+        });
         settle();
         return fill(space, visit);
       });
@@ -138,14 +145,14 @@ export async function bringUpToDate(
   // A key that stays gets the new mark too, or an older version would replace it.
   const marked = found.mark === mark ? found : { ...found, mark };
   const entry = needsNewKey(space, found) ? rekeyed(found, keyUnder(mark, notes), mark) : marked;
-  if (entry !== found) await keepEntry(space, entry);
+  if (entry !== found) await storeEntry(space, entry);
   // The vault hears of a key only when this disk has it, also if an earlier try wrote it.
   else if (entry.former.length > 0) await kept(space);
   const isExpected = await handOver(entry, space, network, signal);
   return Visit.during(network, { ...entry, isExpected }, device, signal, async visit => {
     // The space may have stopped using it meanwhile.
     if (!isKey((await entryOf(space))?.key, entry.key)) return undefined;
-    if (entry.former.length > 0) await keepEntry(space, { ...entry, former: [] });
+    if (entry.former.length > 0) await storeEntry(space, { ...entry, former: [] });
     return fill(space, visit);
   });
 }
@@ -153,7 +160,7 @@ export async function bringUpToDate(
 const isKey = (one: Uint8Array | undefined, key: Uint8Array): boolean =>
   one !== undefined && equalBytes(one, key);
 
-function keyUnder(mark: string, notes: KeptSpace['notes']): Uint8Array {
+function keyUnder(mark: string, notes: StoredSpace['notes']): Uint8Array {
   const { drawn } = notes.get();
   if (drawn?.mark === mark) return drawn.key;
   const key = drawKey();
@@ -164,7 +171,7 @@ function keyUnder(mark: string, notes: KeptSpace['notes']): Uint8Array {
 /** Whether the vault was found under a former key, and may be on its way to the new one's room. */
 async function handOver(
   entry: Entry,
-  space: KeptSpace,
+  space: StoredSpace,
   network: Network,
   signal: AbortSignal,
 ): Promise<boolean> {
@@ -181,14 +188,14 @@ async function handOver(
   return false;
 }
 
-async function keepEntry(space: KeptSpace, entry: Entry): Promise<void> {
+async function storeEntry(space: StoredSpace, entry: Entry): Promise<void> {
   const signature = await space.device.sign(signedPartOf(space.keys.spaceId, entry));
   space.entry.set(concatBytes(encodeEntry(entry), signature));
   await kept(space);
 }
 
 /** Resolves once the disk has everything that was written here until now. */
-async function kept({ driver, replica }: KeptSpace): Promise<void> {
+async function kept({ driver, replica }: StoredSpace): Promise<void> {
   const signal = AbortSignal.timeout(keptWithinMs);
   const isBatched = await until(driver, () => !replica.isBatching, signal);
   const written = replica.clock.get(replica.replicaId) ?? 0;
@@ -196,10 +203,10 @@ async function kept({ driver, replica }: KeptSpace): Promise<void> {
   if (!isBatched || !(await until(driver, isStored, signal))) throw new KeeperStopped('not-kept');
 }
 
-async function fill(space: KeptSpace, visit: Visit): Promise<Listing> {
+async function fill(space: StoredSpace, visit: Visit): Promise<Listing> {
   // What was written a moment ago goes along. If this disk refuses it, the rest is needed all the more.
   await kept(space).catch(() => undefined);
-  if (needsLockFile(space)) await putLockFile(space, visit);
+  if (needsAccessFile(space)) await putAccessFile(space, visit);
   const listing = await tidied(visit);
   const plan = planOf(listing, space.notes.get().receipt, holdingOf(space));
   if (plan.type === 'nothing') return listing;
@@ -213,37 +220,37 @@ async function fill(space: KeptSpace, visit: Visit): Promise<Listing> {
   await put(
     space,
     visit,
-    await sealBackup(nobleCrypto, space.keys.storage, backup),
+    await encryptBackup(nobleCrypto, space.keys.storage, backup),
     plan.type === 'whole',
     own,
   );
   // Before the older chain goes, which the kept link opens by itself.
-  if (needsLockFile(space)) await putLockFile(space, visit);
+  if (needsAccessFile(space)) await putAccessFile(space, visit);
   return tidied(visit);
 }
 
 /** The lock alone, sealed for the link that it keeps. With it, that link gets the key of the chain. */
-async function putLockFile(space: KeptSpace, visit: Visit): Promise<void> {
+async function putAccessFile(space: StoredSpace, visit: Visit): Promise<void> {
   const kept = keptLinkOf(space);
   const { files } = await visit.list();
   if (kept === undefined || files.at(-1)?.name !== space.notes.get().receipt?.names[0]) return;
   const backup = { spaceId: space.keys.spaceId, since: new Map(), clock: new Map(), batches: [kept.lock] };
   const own = { ...holdingOf(space), clock: backup.clock };
-  await put(space, visit, await sealBackup(nobleCrypto, kept.key, backup), false, own);
+  await put(space, visit, await encryptBackup(nobleCrypto, kept.key, backup), false, own);
 }
 
 async function put(
-  space: KeptSpace,
+  space: StoredSpace,
   visit: Visit,
-  sealed: Uint8Array<ArrayBuffer>,
+  encrypted: Uint8Array<ArrayBuffer>,
   isWhole: boolean,
   own: Holding,
 ): Promise<void> {
-  if (sealed.length > vaultFileBytesMax) throw new KeeperStopped('too-large');
-  const name = toHex(new Uint8Array(await crypto.subtle.digest('SHA-256', sealed)));
-  const file = { name, isWhole, bytes: sealed.length };
+  if (encrypted.length > vaultFileBytesMax) throw new KeeperStopped('too-large');
+  const name = toHex(new Uint8Array(await crypto.subtle.digest('SHA-256', encrypted)));
+  const file = { name, isWhole, bytes: encrypted.length };
   if (await space.isKeyReplaced?.()) throw new KeeperStopped('not-kept');
-  await visit.put(file, sealed);
+  await visit.put(file, encrypted);
   space.notes.set({ receipt: receiptAfter(space.notes.get().receipt, file, own, Date.now()) });
 }
 
@@ -256,7 +263,7 @@ async function tidied(visit: Visit): Promise<Listing> {
   return visit.list();
 }
 
-async function batchesSince(space: KeptSpace, since: ReadonlyVectorClock) {
+async function batchesSince(space: StoredSpace, since: ReadonlyVectorClock) {
   const own = holdingOf(space);
   const { backup } = await copyLog(space, since);
   const { log } = new LogReader(space.replica);

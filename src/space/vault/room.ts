@@ -5,7 +5,7 @@ import { signEd25519, verifyEd25519 } from '../../net/webrtc/ed25519.ts';
 import { Mesh } from '../../net/webrtc/mesh.ts';
 import type { Platform } from '../../net/webrtc/platform.ts';
 import type { RelayConfig } from '../../net/webrtc/relayed-links.ts';
-import { SealedSignals } from '../../net/webrtc/encrypted-signals.ts';
+import { EncryptedSignals } from '../../net/webrtc/encrypted-signals.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { noSpace, roomKeysOf } from '../../services/vault/link.ts';
 
@@ -58,9 +58,9 @@ export async function openRoom(
   const drawn = toHex(crypto.getRandomValues(new Uint8Array(12)));
   const mesh = new Mesh({
     ...{ platform, relay, signalingUrls, topic, random },
-    signals: await SealedSignals.create(signaling, topic),
+    signals: await EncryptedSignals.create(signaling, topic),
     identity: {
-      ...{ crypto: nobleCrypto, spaceId: noSpace, topic, authentication, slot: 0, incarnation: 0 },
+      ...{ crypto: nobleCrypto, spaceId: noSpace, topic, authentication, tabIndex: 0, incarnation: 0 },
       ...{ deviceKey, sealingKey: await publicHalf(sealing), sign, verify: verifyEd25519 },
     },
     seed: random.below(2 ** 32),

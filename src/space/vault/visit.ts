@@ -96,14 +96,14 @@ export class Visit {
   }
 
   /** Resolves once the vault says that its disk has the file. */
-  async put(file: VaultFile, sealed: Uint8Array): Promise<void> {
-    for (let offset = 0; offset < sealed.length; offset += vaultPieceBytesMax) {
-      const piece = sealed.subarray(offset, offset + vaultPieceBytesMax);
+  async put(file: VaultFile, encrypted: Uint8Array): Promise<void> {
+    for (let offset = 0; offset < encrypted.length; offset += vaultPieceBytesMax) {
+      const piece = encrypted.subarray(offset, offset + vaultPieceBytesMax);
       const answer = await this.#askOnce({ type: 'put', file, offset, piece }, 'done');
       if (answer !== 'rerouted') continue;
       // The vault abandons an upload with its link, unless that was the last piece.
       const { files } = await this.list();
-      if (!files.some(({ name }) => name === file.name)) await this.put(file, sealed);
+      if (!files.some(({ name }) => name === file.name)) await this.put(file, encrypted);
       return;
     }
   }

@@ -2,7 +2,7 @@
 import { fromBase64Url, toBase64Url, toHex } from '../../base/bytes.ts';
 import { Ed25519Verifier, signEd25519 } from '../../net/webrtc/ed25519.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
-import { openBackup, sealBackup } from '../backup/encrypted-backup.ts';
+import { openBackup, encryptBackup } from '../backup/encrypted-backup.ts';
 import type { MailboxAdapter } from '../mailbox/ports.ts';
 import { requestOf, type Fetch } from './mailbox-http.ts';
 import { aesGcm } from './aes-gcm.ts';
@@ -14,7 +14,7 @@ export function webMailbox(notes: MailboxAdapter['notes'], send?: Fetch): Mailbo
     notes,
     request: (server, request, closing) => requestOf(server, request, closing, send),
     verify: (publicKey, message, signature) => verifier.verify(publicKey, message, signature),
-    seal: (key, backup) => sealBackup(nobleCrypto, key, backup),
+    encrypt: (key, backup) => encryptBackup(nobleCrypto, key, backup),
     open: async (key, file) => {
       const opened = await openBackup(nobleCrypto, key, file);
       return opened.ok ? opened.backup : undefined;

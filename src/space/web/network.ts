@@ -2,7 +2,7 @@
 import { verifyEd25519 } from '../../net/webrtc/ed25519.ts';
 import { Mesh, type OutboxCarrier } from '../../net/webrtc/mesh.ts';
 import type { Platform as WebRtc } from '../../net/webrtc/platform.ts';
-import { SealedSignals } from '../../net/webrtc/encrypted-signals.ts';
+import { EncryptedSignals } from '../../net/webrtc/encrypted-signals.ts';
 import { PeerNetwork } from '../../replica/peers/peer-network.ts';
 import { linkOf } from '../link.ts';
 import type { Network, Room } from '../runtime/platform.ts';
@@ -41,7 +41,7 @@ async function webRtcMesh(
     ...{ signalingUrls, topic, random, outbox },
     platform: webRtc,
     relay: { load: async () => (await import('../../net/webrtc/relay/in-thread.ts')).relayInThread(webRtc) },
-    signals: await SealedSignals.create(signaling, topic),
+    signals: await EncryptedSignals.create(signaling, topic),
     identity: { ...identity, verify: verifyEd25519 },
     seed: random.below(2 ** 32),
     self: session,

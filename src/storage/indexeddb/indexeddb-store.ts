@@ -16,7 +16,7 @@ import {
   FoundRecords,
   headKeyBytes,
   rowKeyBytes,
-  sealRecord,
+  checksumRecord,
   snapshotKeyBytes,
 } from '../records.ts';
 import type {
@@ -88,7 +88,7 @@ export class IndexedDbStore implements Store {
       upgrade: (db, oldVersion, _, transaction) => {
         // Version 1 of a cluster member's database has no batches.
         if (oldVersion === 1 && db.objectStoreNames.contains('batches')) {
-          sealAll(transaction).catch(() => {
+          checksumAll(transaction).catch(() => {
             transaction.abort();
           });
         }
@@ -209,15 +209,16 @@ function write(bare: IDBTransaction, change: StoreTransaction): void {
     void bare.objectStore(store).delete(key);
   for (const batch of change.batches ?? []) {
     const { replicaId, sequence, batchId, bytes } = batch;
-    put('batches', [replicaId, sequence, batchId], sealRecord('batch', batchKeyBytes(batch), bytes));
+    put('batches', [replicaId, sequence, batchId], checksumRecord('batch', batchKeyBytes(batch), bytes));
   }
   for (const head of change.heads ?? []) put('heads', head.replicaId, headRecord(head));
   for (const row of change.outbox ?? [])
-    put('outbox', [row.replicaId, row.sequence], sealRecord('outbox', rowKeyBytes(row)));
+    put('outbox', [row.replicaId, row.sequence], checksumRecord('outbox', rowKeyBytes(row)));
   // A newcomer acknowledges a whole history at once.
   for (const { replicaId, from, to } of rowRanges(change.settled))
     remove('outbox', IDBKeyRange.bound([replicaId, from], [replicaId, to - 1]));
-  for (const { key, bytes } of change.packs ?? []) put('packs', key, sealRecord('pack', fromHex(key), bytes));
+  for (const { key, bytes } of change.packs ?? [])
+    put('packs', key, checksumRecord('pack', fromHex(key), bytes));
   change.packed?.forEach(({ replicaId, sequence, batchId }) =>
     remove('batches', [replicaId, sequence, batchId]),
   );
@@ -225,10 +226,10 @@ function write(bare: IDBTransaction, change: StoreTransaction): void {
   const { snapshot } = change;
   if (snapshot === null) remove('snapshots', theSnapshot);
   else if (snapshot !== undefined)
-    put('snapshots', theSnapshot, sealRecord('snapshot', snapshotKeyBytes, encodeSnapshot(snapshot)));
+    put('snapshots', theSnapshot, checksumRecord('snapshot', snapshotKeyBytes, encodeSnapshot(snapshot)));
   for (const key of change.forgotten ?? []) remove('agreement', toHex(key));
   for (const { key, value } of change.agreement ?? [])
-    put('agreement', toHex(key), sealRecord('agreement', key, value));
+    put('agreement', toHex(key), checksumRecord('agreement', key, value));
 }
 
 const keyOf = ([replicaId, sequence, batchId]: SpaceSchema['batches']['key']): BatchKey => {
@@ -237,7 +238,7 @@ const keyOf = ([replicaId, sequence, batchId]: SpaceSchema['batches']['key']): B
 /** Nobody here has written a value of another type. */
 export const bytesOf = (value: unknown): Uint8Array =>
   value instanceof Uint8Array ? value : new Uint8Array();
-const headRecord = (head: Head) => sealRecord('head', headKeyBytes(head.replicaId), encodeHead(head));
+const headRecord = (head: Head) => checksumRecord('head', headKeyBytes(head.replicaId), encodeHead(head));
 
 interface Rows {
   readonly keys: SpaceSchema['outbox']['key'][];
@@ -339,16 +340,16 @@ function take(found: FoundRecords, { keys, records }: Batches): void {
  * Upgrades from version 1: the same values, with checksums. It is all or nothing, since the upgrade
  * is one transaction.
  */
-async function sealAll(transaction: Upgrading): Promise<void> {
+async function checksumAll(transaction: Upgrading): Promise<void> {
   const batches = transaction.objectStore('batches');
   for (let cursor = await batches.openCursor(); cursor !== null; cursor = await cursor.continue())
-    await cursor.update(sealRecord('batch', batchKeyBytes(keyOf(cursor.key)), bytesOf(cursor.value)));
+    await cursor.update(checksumRecord('batch', batchKeyBytes(keyOf(cursor.key)), bytesOf(cursor.value)));
   const heads = transaction.objectStore('heads');
   for (let cursor = await heads.openCursor(); cursor !== null; cursor = await cursor.continue())
     await cursor.update(headRecord(cursor.value as unknown as Head));
   const outbox = transaction.objectStore('outbox');
   for (let cursor = await outbox.openCursor(); cursor !== null; cursor = await cursor.continue()) {
     const [replicaId, sequence] = cursor.key;
-    await cursor.update(sealRecord('outbox', rowKeyBytes({ replicaId, sequence })));
+    await cursor.update(checksumRecord('outbox', rowKeyBytes({ replicaId, sequence })));
   }
 }

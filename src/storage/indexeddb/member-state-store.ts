@@ -7,10 +7,10 @@ import type { StoredSpace } from '../store.ts';
 import { Connection } from './connection.ts';
 import { bytesOf, databaseNameOf, fencingTokenKey } from './indexeddb-store.ts';
 
-type Seats = Pick<StoredSpace, 'agreement' | 'damaged'>;
+type MemberStates = Pick<StoredSpace, 'agreement' | 'damaged'>;
 type Transaction<Mode extends IDBTransactionMode> = IDBPTransaction<unknown, string[], Mode>;
 
-export class SeatStore {
+export class MemberStateStore {
   readonly #connection: Connection<unknown>;
 
   constructor(spaceId: SpaceId) {
@@ -20,14 +20,14 @@ export class SeatStore {
   readToken(): Promise<number> {
     return this.#read(tokenIn);
   }
-  readSeats(): Promise<Seats> {
-    return this.#read(seatsIn);
+  readMemberStates(): Promise<MemberStates> {
+    return this.#read(memberStatesIn);
   }
 
   /** It need not be durable: a power cut also ends every tab that has an older token. */
-  raiseToken(): Promise<{ readonly token: number; readonly stored: Seats }> {
+  raiseToken(): Promise<{ readonly token: number; readonly stored: MemberStates }> {
     return this.#in('readwrite', async transaction => {
-      const [before, stored] = await Promise.all([tokenIn(transaction), seatsIn(transaction)]);
+      const [before, stored] = await Promise.all([tokenIn(transaction), memberStatesIn(transaction)]);
       await transaction.objectStore('snapshots').put(before + 1, fencingTokenKey);
       return { token: before + 1, stored };
     });
@@ -63,7 +63,7 @@ async function tokenIn(transaction: Transaction<IDBTransactionMode>): Promise<nu
   return typeof token === 'number' && Number.isSafeInteger(token) ? token : 0;
 }
 
-async function seatsIn(transaction: Transaction<IDBTransactionMode>): Promise<Seats> {
+async function memberStatesIn(transaction: Transaction<IDBTransactionMode>): Promise<MemberStates> {
   const rows = transaction.objectStore('agreement');
   const [keys, records] = await Promise.all([rows.getAllKeys(), rows.getAll()]);
   const found = new FoundRecords();

@@ -27,7 +27,7 @@ test('spaces outlive the database, and what was shown of them last; who may foun
   store = await ProfileStore.open();
   await store.keepSpace({ ...space, founds: true });
   const place = { lastDocument: 'cd'.repeat(16) as never, name: 'Ours', documents: 1 };
-  await store.keepPlace(spaceId, place);
+  await store.storePosition(spaceId, place);
   expect(await store.spaces()).toEqual([{ ...space, place, founds: true }]);
   expect(await (await reopened()).spaces()).toEqual([{ ...space, place }]);
 });
@@ -39,9 +39,9 @@ test('[SYNC132] a later place yields to an edit, and the newest is stored afterw
   const storedName = async () => (await profiles.space(spaceId))?.place?.name;
   const interrupted = async (...names: string[]) => {
     const writes = names.map(name =>
-      profiles.keepPlace(spaceId, { lastDocument: 'cd'.repeat(16) as never, name, documents: 1 }),
+      profiles.storePosition(spaceId, { lastDocument: 'cd'.repeat(16) as never, name, documents: 1 }),
     );
-    profiles.postponePlace(spaceId);
+    profiles.postponePosition(spaceId);
     const meanwhile = await storedName();
     await Promise.all(writes);
     return [meanwhile, await storedName()];

@@ -32,7 +32,7 @@ export interface SpaceRecord {
    * What was last shown of it, for a list of spaces and for opening it again. Missing until
    * something was shown.
    */
-  readonly place?: SpacePlaceRecord;
+  readonly place?: LastPositionRecord;
   /**
    * The incarnation with which this device's logs begin. It rises each time that the browser has
    * lost what it had kept of the space.
@@ -42,7 +42,7 @@ export interface SpaceRecord {
   readonly named?: readonly string[];
 }
 
-export interface SpacePlaceRecord {
+export interface LastPositionRecord {
   readonly lastDocument: DocumentId;
   readonly name: string;
   readonly documents: number;
@@ -210,8 +210,8 @@ export class ProfileStore {
     const losses = 2 ** 40 + (high % 2 ** 8) * 2 ** 32 + low;
     await this.#change(spaceId, before => before && { ...before, losses }, 'strict');
   }
-  async keepPlace(spaceId: SpaceId, place: SpacePlaceRecord): Promise<void> {
-    this.postponePlace(spaceId);
+  async storePosition(spaceId: SpaceId, place: LastPositionRecord): Promise<void> {
+    this.postponePosition(spaceId);
     const write = new AbortController();
     // The first one is never postponed: without a place, a cleared space looks like a new one.
     const signal = this.#placeWrites.has(spaceId) ? write.signal : undefined;
@@ -220,14 +220,14 @@ export class ProfileStore {
       await this.#change(spaceId, before => before && { ...before, place }, 'relaxed', signal);
     } catch (error) {
       if (signal?.aborted !== true) throw error;
-      if (this.#placeWrites.get(spaceId) === write) await this.keepPlace(spaceId, place);
+      if (this.#placeWrites.get(spaceId) === write) await this.storePosition(spaceId, place);
     }
   }
   /**
    * Aborts an unfinished `keepPlace`, which retries in a later task. A transaction stays open while its
    * page is busy, and the Worker has to read the keyring in the same record for each edit (SYNC132).
    */
-  postponePlace(spaceId: SpaceId): void {
+  postponePosition(spaceId: SpaceId): void {
     this.#placeWrites.get(spaceId)?.abort();
   }
 

@@ -5,75 +5,75 @@
  */
 import type { BatchId } from '../../base/ids.ts';
 import {
-  lockKeyBytes,
+  accessKeyBytes,
   type Entry,
   type Link,
-  type Lock,
-  type LockRecord,
+  type AccessList,
+  type AccessRecord,
   type PublicKey,
 } from './records.ts';
 
 /** How the id of a first lock begins, in hex. Every secret under that lock and after it has it. */
 export type Root = string;
 
-export function rootOf({ batch }: Lock): Root {
-  return batch.id.slice(0, 2 * lockKeyBytes);
+export function rootOf({ batch }: AccessList): Root {
+  return batch.id.slice(0, 2 * accessKeyBytes);
 }
 
 /** The locks of one founder, each after those before it. */
-export type LockChain = readonly Lock[];
+export type AccessChain = readonly AccessList[];
 
 /** The locks that count: the first lock of this root, and what admins have made after it. */
-export function lineOf(records: Iterable<LockRecord>, root: Root): LockChain {
-  const locks = [...records].filter(record => record.type === 'lock').sort(byId);
-  const first = locks.find(lock => lock.before.length === 0 && rootOf(lock) === root);
+export function lineOf(records: Iterable<AccessRecord>, root: Root): AccessChain {
+  const accessLists = [...records].filter(record => record.type === 'lock').sort(byId);
+  const first = accessLists.find(accessList => accessList.before.length === 0 && rootOf(accessList) === root);
   if (first === undefined) return [];
   const line = new Map([[first.batch.id, first]]);
   for (let size = 0; size < line.size;) {
     size = line.size;
-    for (const lock of locks) {
-      const follows = lock.before.length > 0 && lock.before.every(id => line.has(id));
-      if (follows && isByAdmin(lock, [...line.values()])) line.set(lock.batch.id, lock);
+    for (const accessList of accessLists) {
+      const follows = accessList.before.length > 0 && accessList.before.every(id => line.has(id));
+      if (follows && isByAdmin(accessList, [...line.values()])) line.set(accessList.batch.id, accessList);
     }
   }
   return [...line.values()];
 }
 
-type Authorized = Pick<Lock, 'signer' | 'grants' | 'before'>;
+type Authorized = Pick<AccessList, 'signer' | 'grants' | 'before'>;
 
 /** The key on whose authority it is signed. */
 export const authorityOf = ({ signer, grants }: Authorized): PublicKey => grants?.[0]?.issuer ?? signer;
 
-export const adminsIn = ({ devices }: Lock): PublicKey[] =>
-  devices.flatMap(({ deviceKey, place }) => (place === 'writer' ? [] : deviceKey));
+export const adminsIn = ({ devices }: AccessList): PublicKey[] =>
+  devices.flatMap(({ deviceKey, role: place }) => (place === 'writer' ? [] : deviceKey));
 
 /** For a lock after the first (LOCK25). */
-export function isByAdmin(lock: Authorized, line: LockChain): boolean {
+export function isByAdmin(lock: Authorized, line: AccessChain): boolean {
   const authority = authorityOf(lock);
   if (authority === line[0]?.signer) return true;
   return lock.before.every(id => line.some(one => one.batch.id === id && adminsIn(one).includes(authority)));
 }
 
 /** Those that are before no other, by id: one, unless two were signed at once. */
-export function inForce(line: LockChain): readonly Lock[] {
-  const before = new Set(line.flatMap(lock => lock.before));
+export function inForce(line: AccessChain): readonly AccessList[] {
+  const before = new Set(line.flatMap(accessList => accessList.before));
   return line.filter(({ batch }) => !before.has(batch.id)).sort(byId);
 }
 
 /** These locks and all before them. */
-export function upTo(line: LockChain, ids: readonly BatchId[]): LockChain {
+export function upTo(line: AccessChain, ids: readonly BatchId[]): AccessChain {
   const reached = new Set(ids);
-  for (const lock of line.toReversed())
-    if (reached.has(lock.batch.id)) for (const id of lock.before) reached.add(id);
+  for (const accessList of line.toReversed())
+    if (reached.has(accessList.batch.id)) for (const id of accessList.before) reached.add(id);
   return line.filter(({ batch }) => reached.has(batch.id));
 }
 
 export interface Access {
   /** The locks that it is judged by, by id. */
-  readonly locks: readonly Lock[];
+  readonly accessLists: readonly AccessList[];
   readonly writers: ReadonlySet<PublicKey>;
   /** The links that count, by their public halves. A lock stands for the link that it keeps. */
-  readonly links: ReadonlyMap<PublicKey, Link | Lock>;
+  readonly links: ReadonlyMap<PublicKey, Link | AccessList>;
   readonly entries: readonly Entry[];
 }
 
@@ -82,46 +82,47 @@ export interface Access {
  * made under exactly these locks. Links and entries are judged from the lists outwards, so nobody
  * comes in by a link of their own. `locks`: by id.
  */
-export function accessOf(records: Iterable<LockRecord>, locks: readonly Lock[]): Access {
-  const [first, ...others] = locks;
+export function accessOf(records: Iterable<AccessRecord>, accessLists: readonly AccessList[]): Access {
+  const [first, ...others] = accessLists;
   const writers = new Set<PublicKey>(
-    first && others.every(lock => lock.signer === first.signer) ? [first.signer] : [],
+    first && others.every(accessList => accessList.signer === first.signer) ? [first.signer] : [],
   );
   for (const { deviceKey } of first?.devices ?? [])
-    if (others.every(lock => isListed(lock, deviceKey))) writers.add(deviceKey);
-  const links = new Map<PublicKey, Link | Lock>();
+    if (others.every(accessList => isListed(accessList, deviceKey))) writers.add(deviceKey);
+  const links = new Map<PublicKey, Link | AccessList>();
   if (first?.keptLink !== undefined && others.length === 0) links.set(first.keptLink.link, first);
   const sorted = [...records].sort(byId);
   const entries = new Set<Entry>();
   for (let size = -1; size < links.size + entries.size;) {
     size = links.size + entries.size;
     for (const record of sorted) {
-      const isGood = record.type === 'link' && isUnder(record.under, locks) && writers.has(record.signer);
+      const isGood =
+        record.type === 'link' && isUnder(record.under, accessLists) && writers.has(record.signer);
       if (isGood && !links.has(record.link)) links.set(record.link, record);
       if (record.type !== 'entry' || !links.has(record.link)) continue;
       entries.add(record);
       writers.add(record.signer);
     }
   }
-  return { locks, writers, links, entries: [...entries] };
+  return { accessLists, writers, links, entries: [...entries] };
 }
 
-export function isListed({ devices }: Lock, device: PublicKey): boolean {
+export function isListed({ devices }: AccessList, device: PublicKey): boolean {
   return devices.some(({ deviceKey }) => deviceKey === device);
 }
 
-export function idsOf(locks: readonly Lock[]): BatchId[] {
-  return locks.map(({ batch }) => batch.id);
+export function idsOf(accessLists: readonly AccessList[]): BatchId[] {
+  return accessLists.map(({ batch }) => batch.id);
 }
 
 /** Whether `ids` are exactly these locks. */
-export function isUnder(ids: readonly BatchId[], locks: readonly Lock[]): boolean {
-  return ids.length === locks.length && locks.every(({ batch }, at) => batch.id === ids[at]);
+export function isUnder(ids: readonly BatchId[], accessLists: readonly AccessList[]): boolean {
+  return ids.length === accessLists.length && accessLists.every(({ batch }, at) => batch.id === ids[at]);
 }
 
-function byId(one: LockRecord, other: LockRecord): number {
+function byId(one: AccessRecord, other: AccessRecord): number {
   return one.batch.id < other.batch.id ? -1 : 1;
 }
 
-export const generationUnder = (locks: readonly Lock[]): number =>
-  Math.max(0, ...locks.map(({ generation = 0 }) => generation));
+export const generationUnder = (accessLists: readonly AccessList[]): number =>
+  Math.max(0, ...accessLists.map(({ generation = 0 }) => generation));

@@ -20,8 +20,8 @@ import { nobleCrypto as crypto } from '../../base/crypto.ts';
 import { idsOf, rootOf } from './access.ts';
 import type { Curves } from './curves.ts';
 import { emptyKeyring, keyOf } from './keyring.ts';
-import { linkKeyOf, makeEntry, makeLock, secretOf, type Ciphers } from './key-rotation.ts';
-import { encodeRecord, readRecord, type Lock, type PublicKey, type RecordFields } from './records.ts';
+import { linkKeyOf, makeEntry, rotateKey, secretOf, type Ciphers } from './key-rotation.ts';
+import { encodeRecord, readRecord, type AccessList, type PublicKey, type RecordFields } from './records.ts';
 
 const hashOf = (text: string): Uint8Array => crypto.sha256(utf8(text));
 const belowField = (key: Uint8Array): Uint8Array => key.map((byte, at) => (at === 31 ? byte & 0x3f : byte));
@@ -31,8 +31,8 @@ export const plainCurves: Curves = {
   signingKeyOf: secret => belowField(crypto.sha256(secret)),
   sign: (secret, message) => signatureOf(plainCurves.signingKeyOf(secret), message),
   verify: (key, message, signature) => equalBytes(signatureOf(key, message), signature),
-  sealingKeyOf: secret => belowField(crypto.sha256(secret)),
-  agree: (secret, key) => plainCurves.sealingKeyOf(secret).map((byte, at) => byte ^ (key[at] ?? 0)),
+  encryptionKeyOf: secret => belowField(crypto.sha256(secret)),
+  agree: (secret, key) => plainCurves.encryptionKeyOf(secret).map((byte, at) => byte ^ (key[at] ?? 0)),
 };
 
 export class Club implements Ciphers {
@@ -61,9 +61,9 @@ export class Club implements Ciphers {
   lock(
     signer: Device,
     stay: readonly Device[],
-    before: readonly Lock[] = [],
+    before: readonly AccessList[] = [],
     more: { keepsLink?: boolean; older?: Uint8Array[] } = {},
-  ): Lock {
+  ): AccessList {
     const drawn = String(this.batches.length);
     const chance = Uint8Array.of(...hashOf(`key ${drawn}`).subarray(0, 16), ...hashOf(`seal ${drawn}`));
     const plan = {
@@ -74,14 +74,14 @@ export class Club implements Ciphers {
       older: more.older ?? [],
       keptSecret: more.keepsLink ? this.firstSecret : undefined,
     };
-    const lock = readRecord(signer.record(makeLock(this, plan, chance))) as Lock;
-    this.#keys.set(lock.batch.id, chance.subarray(0, 16));
-    return lock;
+    const accessList = readRecord(signer.record(rotateKey(this, plan, chance))) as AccessList;
+    this.#keys.set(accessList.batch.id, chance.subarray(0, 16));
+    return accessList;
   }
 
   /** `locks`: those in force, in any order. */
-  secretUnder(first: Lock, ...locks: Lock[]): Uint8Array {
-    const ids = idsOf(locks.length > 0 ? locks : [first]).sort();
+  secretUnder(first: AccessList, ...accessLists: AccessList[]): Uint8Array {
+    const ids = idsOf(accessLists.length > 0 ? accessLists : [first]).sort();
     return secretOf(
       crypto,
       ids.map(id => this.#keys.get(id) ?? new Uint8Array()),
@@ -90,9 +90,9 @@ export class Club implements Ciphers {
   }
 
   /** Of a device that has followed these locks, and keeps no record yet. */
-  keyringUnder(first: Lock, ...locks: Lock[]): Keyring & Required<Pick<Keyring, 'key'>> {
-    const under = idsOf(locks.length > 0 ? locks : [first]).sort();
-    return { ...emptyKeyring, key: keyOf(this.secretUnder(first, ...locks), undefined), under };
+  keyringUnder(first: AccessList, ...accessLists: AccessList[]): Keyring & Required<Pick<Keyring, 'key'>> {
+    const under = idsOf(accessLists.length > 0 ? accessLists : [first]).sort();
+    return { ...emptyKeyring, key: keyOf(this.secretUnder(first, ...accessLists), undefined), under };
   }
 
   authorOf({ replicaId }: Batch): PublicKey {
@@ -126,11 +126,11 @@ export class Device {
     this.name = name;
     this.deviceKey = club.curves.signingKeyOf(hashOf(name));
     this.key = toHex(this.deviceKey);
-    this.sealingKey = club.curves.sealingKeyOf(hashOf(`${name} seals`));
+    this.sealingKey = club.curves.encryptionKeyOf(hashOf(`${name} seals`));
     this.replicaId = replicaIdOf(crypto, this.deviceKey, club.spaceId, 0, 0);
     const { deviceKey, sealingKey } = this;
     this.last = this.#append(
-      { type: 'certificate', deviceKey, sealingKey, slot: 0, proof: new Uint8Array(32) },
+      { type: 'certificate', deviceKey, sealingKey, tabIndex: 0, proof: new Uint8Array(32) },
       undefined,
       [],
     );
@@ -143,14 +143,14 @@ export class Device {
     return (this.last = this.#append(encodeRecord(fields), this.last, []));
   }
   /** The link's name stands for its seed. */
-  link(name: string, under: readonly Lock[]): Batch {
+  link(name: string, under: readonly AccessList[]): Batch {
     const link = linkKeyOf(this.#club, seedOf(name));
     return this.record({ type: 'link', signer: this.key, under: idsOf(under).sort(), link });
   }
   enter(link: string): Batch {
     return this.record(makeEntry(this.#club, this.#club.spaceId, this.key, seedOf(link)));
   }
-  agree({ ephemeral }: Lock): Uint8Array {
+  agree({ ephemeral }: AccessList): Uint8Array {
     return this.#club.curves.agree(hashOf(`${this.name} seals`), ephemeral);
   }
 

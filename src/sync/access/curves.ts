@@ -10,5 +10,5 @@ export interface Curves {
   signingKeyOf(secretKey: Uint8Array): Uint8Array;
   /** X25519. `sealingKey` must not be weak. */
   agree(secretKey: Uint8Array, sealingKey: Uint8Array): Uint8Array;
-  sealingKeyOf(secretKey: Uint8Array): Uint8Array;
+  encryptionKeyOf(secretKey: Uint8Array): Uint8Array;
 }

@@ -12,9 +12,9 @@ import type { Root } from './access.ts';
 import type { Curves } from './curves.ts';
 import {
   entryMessage,
-  lockKeyBytes,
-  type Lock,
-  type LockFields,
+  accessKeyBytes,
+  type AccessList,
+  type AccessListFields,
   type PublicKey,
   type RecordFields,
 } from './records.ts';
@@ -24,7 +24,7 @@ export interface Ciphers {
   readonly curves: Curves;
 }
 
-export interface LockPlan {
+export interface RotationPlan {
   readonly signer: PublicKey;
   readonly name: string;
   readonly before: readonly BatchId[];
@@ -38,12 +38,16 @@ export interface LockPlan {
 }
 
 /** How many random bytes `makeLock` takes. */
-export const lockChanceBytes = lockKeyBytes + 32;
+export const rotationRandomBytes = accessKeyBytes + 32;
 
-export function makeLock({ crypto, curves }: Ciphers, plan: LockPlan, chance: Uint8Array): LockFields {
-  const [key, ephemeralSecret] = [chance.subarray(0, lockKeyBytes), chance.subarray(lockKeyBytes)];
+export function rotateKey(
+  { crypto, curves }: Ciphers,
+  plan: RotationPlan,
+  chance: Uint8Array,
+): AccessListFields {
+  const [key, ephemeralSecret] = [chance.subarray(0, accessKeyBytes), chance.subarray(accessKeyBytes)];
   const { signer, name, before, keptSecret } = plan;
-  const ephemeral = curves.sealingKeyOf(ephemeralSecret);
+  const ephemeral = curves.encryptionKeyOf(ephemeralSecret);
   return {
     type: 'lock',
     signer,
@@ -53,14 +57,13 @@ export function makeLock({ crypto, curves }: Ciphers, plan: LockPlan, chance: Ui
     ephemeral,
     devices: plan.devices.map(({ deviceKey, sealingKey }) => ({
       deviceKey,
-      place:
-        deviceKey === signer ? 'founder' : plan.admins?.includes(deviceKey) === true ? 'owner' : 'writer',
-      sealed: xor(key, padOf(crypto, curves.agree(ephemeralSecret, sealingKey), ephemeral, deviceKey)),
+      role: deviceKey === signer ? 'founder' : plan.admins?.includes(deviceKey) === true ? 'owner' : 'writer',
+      encrypted: xor(key, padOf(crypto, curves.agree(ephemeralSecret, sealingKey), ephemeral, deviceKey)),
     })),
     older: plan.older.map((storage, at) => xor(storage, olderPadOf(crypto, key, at))),
     keptLink: keptSecret && {
       link: linkKeyOf({ crypto, curves }, keptSeedOf(crypto, keptSecret)),
-      sealed: xor(key, padOf(crypto, keptSecret, ephemeral, '')),
+      encrypted: xor(key, padOf(crypto, keptSecret, ephemeral, '')),
     },
   };
 }
@@ -68,55 +71,65 @@ export function makeLock({ crypto, curves }: Ciphers, plan: LockPlan, chance: Ui
 /** `agreed`: X25519 of the device's sealing key and the lock's `ephemeral`. */
 export function keyForDevice(
   crypto: Crypto,
-  lock: Lock,
+  accessList: AccessList,
   device: PublicKey,
   agreed: Uint8Array,
 ): Uint8Array | undefined {
-  const listed = lock.devices.find(({ deviceKey }) => deviceKey === device);
-  return listed && checked(crypto, lock, xor(listed.sealed, padOf(crypto, agreed, lock.ephemeral, device)));
+  const listed = accessList.devices.find(({ deviceKey }) => deviceKey === device);
+  return (
+    listed &&
+    checked(crypto, accessList, xor(listed.encrypted, padOf(crypto, agreed, accessList.ephemeral, device)))
+  );
 }
 
 /** For those who have the link that a first lock keeps. */
-export function keyForLink(crypto: Crypto, lock: Lock, firstSecret: Uint8Array): Uint8Array | undefined {
-  const sealed = lock.keptLink?.sealed;
-  return sealed && checked(crypto, lock, xor(sealed, padOf(crypto, firstSecret, lock.ephemeral, '')));
+export function keyForLink(
+  crypto: Crypto,
+  accessList: AccessList,
+  firstSecret: Uint8Array,
+): Uint8Array | undefined {
+  const encrypted = accessList.keptLink?.encrypted;
+  return (
+    encrypted &&
+    checked(crypto, accessList, xor(encrypted, padOf(crypto, firstSecret, accessList.ephemeral, '')))
+  );
 }
 
-function checked(crypto: Crypto, lock: Lock, key: Uint8Array): Uint8Array | undefined {
-  return isKeyOf(crypto, lock, key) ? key : undefined;
+function checked(crypto: Crypto, accessList: AccessList, key: Uint8Array): Uint8Array | undefined {
+  return isKeyOf(crypto, accessList, key) ? key : undefined;
 }
 
 /** `key` may be a secret, which begins with its key. */
-export function isKeyOf(crypto: Crypto, lock: Lock, key: Uint8Array): boolean {
-  return equalBytes(lock.keyHash, keyHashOf(crypto, key));
+export function isKeyOf(crypto: Crypto, accessList: AccessList, key: Uint8Array): boolean {
+  return equalBytes(accessList.keyHash, keyHashOf(crypto, key));
 }
 
 export function keyHashOf(crypto: Crypto, key: Uint8Array): Uint8Array {
-  return crypto.hashParts('peerloom/lock-key', [key.subarray(0, lockKeyBytes)]).subarray(0, lockKeyBytes);
+  return crypto.hashParts('peerloom/lock-key', [key.subarray(0, accessKeyBytes)]).subarray(0, accessKeyBytes);
 }
 
 /** The secret of the space under the locks in force. `keys`: theirs, in the order of their ids. */
 export function secretOf(crypto: Crypto, keys: readonly Uint8Array[], root: Root): Uint8Array<ArrayBuffer> {
   const [only] = keys;
   const key = keys.length === 1 && only ? only : crypto.hashParts('peerloom/lock-keys', keys);
-  return concatBytes(key.subarray(0, lockKeyBytes), fromHex(root));
+  return concatBytes(key.subarray(0, accessKeyBytes), fromHex(root));
 }
 
 export function rootIn(secret: Uint8Array): Root {
-  return toHex(secret.subarray(lockKeyBytes));
+  return toHex(secret.subarray(accessKeyBytes));
 }
 
 /** The storage keys of the secrets before this lock. */
-export function olderKeysOf(crypto: Crypto, lock: Lock, secret: Uint8Array): Uint8Array[] {
-  const key = secret.subarray(0, lockKeyBytes);
-  return lock.older.map((sealed, at) => xor(sealed, olderPadOf(crypto, key, at)));
+export function olderKeysOf(crypto: Crypto, accessList: AccessList, secret: Uint8Array): Uint8Array[] {
+  const key = secret.subarray(0, accessKeyBytes);
+  return accessList.older.map((encrypted, at) => xor(encrypted, olderPadOf(crypto, key, at)));
 }
 
 // ── Links ───────────────────────────────────────────────────────────────────────────────────────────────────
 
 /** The seed of the link from before the first lock. */
 export function keptSeedOf(crypto: Crypto, firstSecret: Uint8Array): Uint8Array {
-  return crypto.hashParts('peerloom/kept-link', [firstSecret]).subarray(0, lockKeyBytes);
+  return crypto.hashParts('peerloom/kept-link', [firstSecret]).subarray(0, accessKeyBytes);
 }
 
 export function linkKeyOf({ crypto, curves }: Ciphers, seed: Uint8Array): PublicKey {

@@ -8,7 +8,7 @@ import type { Key, Keyring } from '../../base/keyring.ts';
 import type { Crypto } from '../../base/ports.ts';
 import type { Root } from './access.ts';
 import { rootIn } from './key-rotation.ts';
-import { decodeRecord, type LockRecord, type Evidence } from './records.ts';
+import { decodeRecord, type AccessRecord, type Evidence } from './records.ts';
 
 export const emptyKeyring: Keyring = { version: 1, records: [], rooms: [], declined: [] };
 
@@ -21,7 +21,7 @@ export function keyOf(secret: Uint8Array, seed: Uint8Array | undefined): Key {
   return { secret: toBase64Url(secret), ...(seed && { seed: toBase64Url(seed) }) };
 }
 
-export function recordsIn(crypto: Crypto, spaceId: SpaceId, { records }: Keyring): LockRecord[] {
+export function recordsIn(crypto: Crypto, spaceId: SpaceId, { records }: Keyring): AccessRecord[] {
   return records.flatMap(text => decodeRecord(crypto, spaceId, bytesIn(text)) ?? []);
 }
 
@@ -47,7 +47,7 @@ export interface Move {
   readonly key: Key;
   readonly under: readonly BatchId[];
   /** The locks of the line. */
-  readonly records: readonly LockRecord[];
+  readonly records: readonly AccessRecord[];
 }
 
 /** `firstSecret`: the one from before the first lock, if the device has it. */
@@ -80,7 +80,7 @@ export function withRecords(
   keyring: Keyring,
   secret: string | undefined,
   under: readonly BatchId[],
-  records: readonly LockRecord[],
+  records: readonly AccessRecord[],
 ): Keyring {
   if (keyring.key?.secret !== secret) return keyring;
   const texts = new Set([...keyring.records, ...records.map(({ batch }) => toBase64Url(batch.bytes))]);
@@ -90,7 +90,7 @@ export function withRecords(
 /** Older news is dropped beyond this: anybody who has a link can sign offers without end. */
 const newsMax = 16;
 
-export function newsIn(crypto: Crypto, spaceId: SpaceId, keyring: Keyring): LockRecord[] {
+export function newsIn(crypto: Crypto, spaceId: SpaceId, keyring: Keyring): AccessRecord[] {
   return recordsIn(crypto, spaceId, { ...keyring, records: keyring.news ?? [] });
 }
 

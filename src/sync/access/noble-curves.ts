@@ -7,5 +7,5 @@ export const nobleCurves: Curves = {
   sign: (secretKey, message) => ed25519.sign(message, secretKey),
   signingKeyOf: secretKey => ed25519.getPublicKey(secretKey),
   agree: (secretKey, sealingKey) => x25519.getSharedSecret(secretKey, sealingKey),
-  sealingKeyOf: secretKey => x25519.getPublicKey(secretKey),
+  encryptionKeyOf: secretKey => x25519.getPublicKey(secretKey),
 };

@@ -5,8 +5,8 @@
  */
 import { decode, Writer } from '../../base/codec.ts';
 import type { BatchId } from '../../base/ids.ts';
-import { locksAtOnceMax, noteBytesMax, roomPeersMax } from '../../base/limits.ts';
-import { idsOf, inForce, upTo, type LockChain } from './access.ts';
+import { concurrentAccessListsMax, noteBytesMax, roomPeersMax } from '../../base/limits.ts';
+import { idsOf, inForce, upTo, type AccessChain } from './access.ts';
 import { readIds, writeIds, type Evidence } from './records.ts';
 
 const version = 1;
@@ -17,10 +17,10 @@ export interface Note {
   /** The locks in force, as the sender knows them. */
   readonly have: readonly BatchId[];
   /** Batches: locks, then acceptances of them. */
-  readonly locks: readonly Uint8Array[];
+  readonly accessLists: readonly Uint8Array[];
 }
 
-export function encodeNote({ greets, have, locks }: Note): Uint8Array {
+export function encodeNote({ greets, have, accessLists: locks }: Note): Uint8Array {
   const writer = new Writer().byte(version).byte(greets ? 1 : 0);
   writeIds(writer, have);
   for (const lock of locks) writer.varBytes(lock);
@@ -33,7 +33,7 @@ export function decodeNote(bytes: Uint8Array): Note | undefined {
     const greets = reader.byte() === 1;
     const [have, locks] = [readIds(reader), [] as Uint8Array[]];
     while (reader.left > 0) locks.push(reader.varBytes(noteBytesMax));
-    return { ...(greets && { greets }), have, locks };
+    return { ...(greets && { greets }), have, accessLists: locks };
   });
   return read.ok ? read.value : undefined;
 }
@@ -44,22 +44,24 @@ export class Notes {
   readonly #told = new Map<string, { knows: boolean; readonly given: Set<string> }>();
 
   /** What a device that has left the room says to each session that it sees there. */
-  greeting(session: string, line: LockChain): Note {
+  greeting(session: string, line: AccessChain): Note {
     this.#told.delete(session);
     this.#toldTo(session).knows = true;
-    return { greets: true, have: haveOf(line), locks: [] };
+    return { greets: true, have: haveOf(line), accessLists: [] };
   }
 
   /**
    * `line`: ours, with what the note has added to it. `acceptances`, and the lineage among them, go to a device that follows
    * none of these locks.
    */
-  answers(session: string, note: Note, line: LockChain, acceptances: readonly Evidence[] = []): Note[] {
+  answers(session: string, note: Note, line: AccessChain, acceptances: readonly Evidence[] = []): Note[] {
     if (note.greets) this.#told.delete(session);
     const told = this.#toldTo(session);
     const theirs = upTo(line, note.have);
     const unknown =
-      theirs.length === 0 ? [...line, ...acceptances] : line.filter(lock => !theirs.includes(lock));
+      theirs.length === 0
+        ? [...line, ...acceptances]
+        : line.filter(accessList => !theirs.includes(accessList));
     const lacked = unknown.filter(({ batch }) => !told.given.has(batch.id));
     const asks = !told.knows && note.have.some(id => !theirs.some(({ batch }) => batch.id === id));
     const packs: Uint8Array[][] = asks || lacked.length > 0 ? [[]] : [];
@@ -74,7 +76,7 @@ export class Notes {
       packed += batch.bytes.length;
     }
     told.knows ||= packs.length > 0;
-    return packs.map(locks => ({ have: haveOf(line), locks }));
+    return packs.map(locks => ({ have: haveOf(line), accessLists: locks }));
   }
 
   #toldTo(session: string) {
@@ -86,6 +88,6 @@ export class Notes {
   }
 }
 
-function haveOf(line: LockChain): BatchId[] {
-  return idsOf(inForce(line)).slice(0, locksAtOnceMax);
+function haveOf(line: AccessChain): BatchId[] {
+  return idsOf(inForce(line)).slice(0, concurrentAccessListsMax);
 }

@@ -3,39 +3,39 @@
  * verified once. `succession.ts` decides what follows from them.
  */
 import type { BatchId, SpaceId } from '../../base/ids.ts';
-import { lockRecordsMax } from '../../base/limits.ts';
+import { accessRecordsMax } from '../../base/limits.ts';
 import type { Ciphers } from './key-rotation.ts';
 import {
   decodeRecord,
   isSigned,
-  type Lock,
-  type LockRecord,
+  type AccessList,
+  type AccessRecord,
   type PublicKey,
   type Receipt,
 } from './records.ts';
 import type { LeftBehind, Succession } from './succession.ts';
 
-export class HeardRecords {
+export class ReceivedRecords {
   readonly #ciphers: Ciphers;
   readonly #spaceId: SpaceId;
-  readonly #locks = new Map<BatchId, Lock>();
+  readonly #locks = new Map<BatchId, AccessList>();
   /** One for each signer and lock. */
   readonly #receipts = new Map<string, Receipt>();
   /** Links and entries. They may show that the signer of an offer is a writer. */
-  readonly #admissions = new Map<string, LockRecord>();
+  readonly #admissions = new Map<string, AccessRecord>();
 
   constructor(ciphers: Ciphers, spaceId: SpaceId) {
     this.#ciphers = ciphers;
     this.#spaceId = spaceId;
   }
 
-  get locks(): Lock[] {
+  get accessLists(): AccessList[] {
     return [...this.#locks.values()];
   }
   get receipts(): Receipt[] {
     return [...this.#receipts.values()];
   }
-  get admissions(): LockRecord[] {
+  get admissions(): AccessRecord[] {
     return [...this.#admissions.values()];
   }
   has(id: BatchId): boolean {
@@ -43,14 +43,14 @@ export class HeardRecords {
   }
 
   /** Takes a record that was verified before. */
-  add(record: LockRecord): void {
+  add(record: AccessRecord): void {
     if (record.type === 'lock') this.#locks.set(record.batch.id, record);
     else if (record.type === 'receipt') this.#receipts.set(keyOf(record), record);
   }
 
   /** Takes untrusted bytes. A receipt counts only if its signer `isKnown`. False: nothing was new. */
-  hear(batches: readonly Uint8Array[], isKnown: (signer: PublicKey) => boolean): boolean {
-    const isNew = (record: LockRecord): boolean => {
+  receive(batches: readonly Uint8Array[], isKnown: (signer: PublicKey) => boolean): boolean {
+    const isNew = (record: AccessRecord): boolean => {
       if (record.type !== 'receipt') return record.type === 'lock' && !this.has(record.batch.id);
       const isOfLocks = record.under.length > 0 && record.under.every(id => this.has(id));
       return isOfLocks && !this.#receipts.has(keyOf(record)) && isKnown(record.signer);
@@ -71,10 +71,10 @@ export class HeardRecords {
   }
 
   /** Drops the oldest beyond the limit, except those that are `needed`. */
-  trim(needed: readonly LockRecord[]): void {
-    for (const records of [this.#locks, this.#receipts, this.#admissions] as Map<string, LockRecord>[])
+  trim(needed: readonly AccessRecord[]): void {
+    for (const records of [this.#locks, this.#receipts, this.#admissions] as Map<string, AccessRecord>[])
       for (const [key, record] of records)
-        if (records.size > lockRecordsMax && !needed.includes(record)) records.delete(key);
+        if (records.size > accessRecordsMax && !needed.includes(record)) records.delete(key);
   }
 }
 
@@ -84,7 +84,7 @@ const keyOf = ({ signer, under }: Receipt): string => `${signer} ${under[0] ?? '
 export function newsOf(
   { line, leftOut, offer }: Succession,
   leftBehind: LeftBehind | undefined,
-): LockRecord[] {
+): AccessRecord[] {
   const { line: other = [], acceptance } = leftBehind ?? {};
   return [...(leftOut ? line : []), ...(offer?.line ?? []), ...other, ...(acceptance ? [acceptance] : [])];
 }

@@ -2,9 +2,9 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { toBase64Url, toHex } from '../../base/bytes.ts';
 import {
-  lockDevicesMax,
-  lockNameBytesMax,
-  locksAtOnceMax,
+  accessListDevicesMax,
+  accessListNameBytesMax,
+  concurrentAccessListsMax,
   noteBytesMax,
   olderKeysMax,
   signalBytesMax,
@@ -19,12 +19,12 @@ import { decodeRecord, isSigned, readRecord } from './records.ts';
 
 const club = new Club(nobleCurves);
 const [ana, bo, eli] = [club.device('Ana'), club.device('Bo'), club.device('Eli')];
-const lock = club.lock(ana, [bo], [], { keepsLink: true, older: [new Uint8Array(32).fill(1)] });
+const accessList = club.lock(ana, [bo], [], { keepsLink: true, older: [new Uint8Array(32).fill(1)] });
 const batches = [
-  lock.batch,
-  bo.link('his', [lock]),
+  accessList.batch,
+  bo.link('his', [accessList]),
   eli.enter('his'),
-  bo.record({ type: 'receipt', signer: bo.key, under: [lock.batch.id] }),
+  bo.record({ type: 'receipt', signer: bo.key, under: [accessList.batch.id] }),
 ];
 
 test('a lock, a link, an entry and a receipt keep their bytes', () => {
@@ -36,7 +36,7 @@ test('a lock, a link, an entry and a receipt keep their bytes', () => {
       "206 ebfbe7ea47d70bacbf8af80600dc47723aa90fc81fec0aa68892e19ae34c7588",
     ]
   `);
-  expect(toHex(club.secretUnder(lock))).toMatchInlineSnapshot(
+  expect(toHex(club.secretUnder(accessList))).toMatchInlineSnapshot(
     `"3d3ee11c2fbf7f6a6b1e6aa16c382631208d963f26179f4a0595be4e6d7f1e4d"`,
   );
 });
@@ -76,32 +76,32 @@ test('a link of small order is refused: one signature would let every device in'
   const weak = bo.record({
     type: 'link',
     signer: bo.key,
-    under: [lock.batch.id],
+    under: [accessList.batch.id],
     link: `01${'0'.repeat(62)}`,
   });
   expect(readRecord(weak)).toBeUndefined();
 });
 
 test('[LOCK9] [LOCK17] a lock gives its key to the devices on its list and to the link that it keeps, to nobody else', () => {
-  const key = club.secretUnder(lock).subarray(0, 16);
-  expect(keyForDevice(club.crypto, lock, bo.key, bo.agree(lock))).toEqual(key);
-  expect(keyForDevice(club.crypto, lock, bo.key, eli.agree(lock))).toBeUndefined();
-  expect(keyForDevice(club.crypto, lock, eli.key, eli.agree(lock))).toBeUndefined();
-  expect(keyForLink(club.crypto, lock, club.firstSecret)).toEqual(key);
-  expect(keyForLink(club.crypto, lock, new Uint8Array(32))).toBeUndefined();
-  expect(toHex(lock.batch.bytes)).not.toContain(toHex(key));
+  const key = club.secretUnder(accessList).subarray(0, 16);
+  expect(keyForDevice(club.crypto, accessList, bo.key, bo.agree(accessList))).toEqual(key);
+  expect(keyForDevice(club.crypto, accessList, bo.key, eli.agree(accessList))).toBeUndefined();
+  expect(keyForDevice(club.crypto, accessList, eli.key, eli.agree(accessList))).toBeUndefined();
+  expect(keyForLink(club.crypto, accessList, club.firstSecret)).toEqual(key);
+  expect(keyForLink(club.crypto, accessList, new Uint8Array(32))).toBeUndefined();
+  expect(toHex(accessList.batch.bytes)).not.toContain(toHex(key));
 });
 
 test('the largest lock fits into a note, and the fullest note into a signal', { tags: 'rest' }, () => {
   const plain = new Club();
-  const founder = plain.device('x'.repeat(lockNameBytesMax));
-  const before = Array.from({ length: locksAtOnceMax }, () => plain.lock(founder, []));
-  const stay = Array.from({ length: lockDevicesMax - 1 }, (_, n) => plain.device(String(n)));
+  const founder = plain.device('x'.repeat(accessListNameBytesMax));
+  const before = Array.from({ length: concurrentAccessListsMax }, () => plain.lock(founder, []));
+  const stay = Array.from({ length: accessListDevicesMax - 1 }, (_, n) => plain.device(String(n)));
   const older = Array.from({ length: olderKeysMax }, () => new Uint8Array(32));
   expect(plain.lock(founder, stay, before, { older }).batch.bytes.length).toBeLessThan(noteBytesMax);
   const note = encodeNote({
     have: before.map(({ batch }) => batch.id).sort(),
-    locks: [new Uint8Array(noteBytesMax)],
+    accessLists: [new Uint8Array(noteBytesMax)],
   });
   const signal = encodeSignal({ dial: '', data: { type: 'note', text: toBase64Url(note) } });
   expect(((signal.length + 64) * 4) / 3).toBeLessThan(signalBytesMax);
@@ -123,9 +123,12 @@ test('a talk in an old room brings each side the locks that it lacks, and ends',
     for (const { to, note } of queue) {
       const [side, read] = [sides[to], note && decodeNote(encodeNote(note))];
       if (side === undefined || read === undefined || queue.length > 10) throw new Error('no end');
-      count += read.locks.length;
+      count += read.accessLists.length;
       for (const known of [first, one, other])
-        if (!side.line.includes(known) && read.locks.some(bytes => toHex(bytes) === toHex(known.batch.bytes)))
+        if (
+          !side.line.includes(known) &&
+          read.accessLists.some(bytes => toHex(bytes) === toHex(known.batch.bytes))
+        )
           side.line.push(known);
       for (const answer of side.notes.answers(String(1 - to), read, side.line))
         queue.push({ to: 1 - to, note: answer });

@@ -8,9 +8,14 @@
 import { concatBytes, fromHex, utf8 } from '../../base/bytes.ts';
 import { decode, readSome, Writer, type Reader } from '../../base/codec.ts';
 import { batchIdBytes, type BatchId, type SpaceId } from '../../base/ids.ts';
-import { lockDevicesMax, lockNameBytesMax, locksAtOnceMax, olderKeysMax } from '../../base/limits.ts';
+import {
+  accessListDevicesMax,
+  accessListNameBytesMax,
+  concurrentAccessListsMax,
+  olderKeysMax,
+} from '../../base/limits.ts';
 import type { Crypto } from '../../base/ports.ts';
-import { isWeakKey, isWeakSealingKey } from '../../base/weak-keys.ts';
+import { isWeakKey, isWeakEncryptionKey } from '../../base/weak-keys.ts';
 import {
   decodeBatch,
   recordKinds,
@@ -25,17 +30,17 @@ import { generationMax } from '../generation.ts';
 /** An Ed25519 public key in hex: of a device, or of a link. */
 export type PublicKey = string;
 /** A lock's key, its hash, a root and a link's seed all have this length. */
-export const lockKeyBytes = 16;
+export const accessKeyBytes = 16;
 const keyBytes = 32;
 
 /** `founder`: the lock's signer. `owner`: another admin, which released versions read as a writer. */
-const places = ['founder', 'owner', 'writer'] as const;
+const roles = ['founder', 'owner', 'writer'] as const;
 
 export interface Listed {
   readonly deviceKey: PublicKey;
-  readonly place: (typeof places)[number];
+  readonly role: (typeof roles)[number];
   /** The lock's key, sealed to this device. */
-  readonly sealed: Uint8Array;
+  readonly encrypted: Uint8Array;
 }
 
 /** `issuer`'s signature over `grantMessage` for the next issuer of a chain, or for its holder. */
@@ -46,7 +51,7 @@ export interface Grant {
 const grantBytes = keyBytes + signatureBytes;
 export const grantsMax = 16;
 
-export interface LockFields {
+export interface AccessListFields {
   readonly type: 'lock';
   readonly signer: PublicKey;
   /** The locks in force when it was made, ascending; none for a first lock. */
@@ -60,7 +65,7 @@ export interface LockFields {
   /** The storage keys of earlier secrets, sealed with this lock's key. */
   readonly older: readonly Uint8Array[];
   /** The link from before a first lock stays good: its public half, and the key sealed to it. */
-  readonly keptLink: { readonly link: PublicKey; readonly sealed: Uint8Array } | undefined;
+  readonly keptLink: { readonly link: PublicKey; readonly encrypted: Uint8Array } | undefined;
   /** Only if the signer has become an admin since the locks before. */
   readonly grants?: readonly Grant[];
   /** How often history has been erased. Undefined for never. */
@@ -87,34 +92,39 @@ interface ReceiptFields {
   readonly signer: PublicKey;
   readonly under: readonly BatchId[];
 }
-export type RecordFields = LockFields | LinkFields | EntryFields | ReceiptFields;
+export type RecordFields = AccessListFields | LinkFields | EntryFields | ReceiptFields;
 
 type Signed<Fields> = Fields & { readonly batch: Batch };
-export type Lock = Signed<LockFields>;
+export type AccessList = Signed<AccessListFields>;
 export type Link = Signed<LinkFields>;
 export type Entry = Signed<EntryFields>;
 export type Receipt = Signed<ReceiptFields>;
-export type LockRecord = Lock | Link | Entry | Receipt;
+export type AccessRecord = AccessList | Link | Entry | Receipt;
 
 export function encodeRecord(fields: RecordFields): RecordBody {
   const writer = new Writer().id(fields.signer);
   if (fields.type === 'entry') writer.id(fields.link).bytes(fields.proof);
-  else if (fields.type === 'lock') writeLock(writer, fields);
+  else if (fields.type === 'lock') writeAccessList(writer, fields);
   else writeIds(writer, fields.under);
   if (fields.type === 'link') writer.id(fields.link);
   return { type: 'record', kind: recordKinds[fields.type], bytes: writer.finish() };
 }
 
-function writeLock(writer: Writer, lock: LockFields): void {
-  writeIds(writer, lock.before);
-  writer.varString(lock.name).bytes(lock.keyHash).bytes(lock.ephemeral).varUint(lock.devices.length);
-  for (const { deviceKey, place, sealed } of lock.devices)
-    writer.id(deviceKey).byte(places.indexOf(place)).bytes(sealed);
-  writer.varUint(lock.older.length);
-  for (const key of lock.older) writer.bytes(key);
-  if (lock.generation) writer.byte(lock.generation >> 8).byte(lock.generation & 0xff);
-  if (lock.keptLink !== undefined) writer.id(lock.keptLink.link).bytes(lock.keptLink.sealed);
-  writeGrants(writer, lock.grants ?? []);
+function writeAccessList(writer: Writer, accessList: AccessListFields): void {
+  writeIds(writer, accessList.before);
+  writer
+    .varString(accessList.name)
+    .bytes(accessList.keyHash)
+    .bytes(accessList.ephemeral)
+    .varUint(accessList.devices.length);
+  for (const { deviceKey, role, encrypted } of accessList.devices)
+    writer.id(deviceKey).byte(roles.indexOf(role)).bytes(encrypted);
+  writer.varUint(accessList.older.length);
+  for (const key of accessList.older) writer.bytes(key);
+  if (accessList.generation) writer.byte(accessList.generation >> 8).byte(accessList.generation & 0xff);
+  if (accessList.keptLink !== undefined)
+    writer.id(accessList.keptLink.link).bytes(accessList.keptLink.encrypted);
+  writeGrants(writer, accessList.grants ?? []);
 }
 
 export function writeGrants(writer: Writer, grants: readonly Grant[]): void {
@@ -132,7 +142,7 @@ export function writeIds(writer: Writer, ids: readonly BatchId[]): void {
 }
 
 /** What a batch says as a record. Nothing is verified. */
-export function readRecord(batch: Batch): LockRecord | undefined {
+export function readRecord(batch: Batch): AccessRecord | undefined {
   const { body } = batch;
   if (body.type !== 'record' || body.kind >= recordKinds.name) return undefined;
   const read = decode(body.bytes, reader => readFields(body.kind, reader));
@@ -140,7 +150,7 @@ export function readRecord(batch: Batch): LockRecord | undefined {
 }
 
 /** The same from bytes, which must be a batch of this space. */
-export function decodeRecord(crypto: Crypto, spaceId: SpaceId, bytes: Uint8Array): LockRecord | undefined {
+export function decodeRecord(crypto: Crypto, spaceId: SpaceId, bytes: Uint8Array): AccessRecord | undefined {
   // A record is kept, and its bytes may lie in a frame's buffer.
   const batch = decodeBatch(crypto, bytes.slice());
   return batch.ok && batch.value.spaceId === spaceId ? readRecord(batch.value) : undefined;
@@ -150,7 +160,7 @@ function readFields(kind: number, reader: Reader): RecordFields {
   const signer = readKey(reader);
   switch (kind) {
     case recordKinds.lock:
-      return readLock(signer, reader);
+      return readAccessList(signer, reader);
     case recordKinds.link:
       return { type: 'link', signer, under: readIds(reader), link: readKey(reader) };
     case recordKinds.entry:
@@ -160,22 +170,22 @@ function readFields(kind: number, reader: Reader): RecordFields {
   }
 }
 
-function readLock(signer: PublicKey, reader: Reader): LockFields {
-  const [before, name] = [readIds(reader), reader.varString(lockNameBytesMax)];
-  const [keyHash, ephemeral] = [reader.bytes(lockKeyBytes), reader.bytes(keyBytes)];
-  if (isWeakSealingKey(ephemeral)) reader.fail('weak key');
-  const devices = readSome(reader, lockDevicesMax, () => ({
+function readAccessList(signer: PublicKey, reader: Reader): AccessListFields {
+  const [before, name] = [readIds(reader), reader.varString(accessListNameBytesMax)];
+  const [keyHash, ephemeral] = [reader.bytes(accessKeyBytes), reader.bytes(keyBytes)];
+  if (isWeakEncryptionKey(ephemeral)) reader.fail('weak key');
+  const devices = readSome(reader, accessListDevicesMax, () => ({
     deviceKey: readKey(reader),
-    place: places[reader.byte()] ?? reader.fail('unknown place'),
-    sealed: reader.bytes(lockKeyBytes),
+    role: roles[reader.byte()] ?? reader.fail('unknown place'),
+    encrypted: reader.bytes(accessKeyBytes),
   }));
   const older = readSome(reader, olderKeysMax, () => reader.bytes(keyBytes));
   // All that may follow is a multiple of 16 bytes long.
-  const erased = reader.left % lockKeyBytes === 2 && { generation: 256 * reader.byte() + reader.byte() };
+  const erased = reader.left % accessKeyBytes === 2 && { generation: 256 * reader.byte() + reader.byte() };
   if (erased && (erased.generation === 0 || erased.generation > generationMax))
     reader.fail('generation out of range');
   const keepsLink = before.length === 0 && reader.left % grantBytes > 0;
-  const keptLink = keepsLink ? { link: readKey(reader), sealed: reader.bytes(lockKeyBytes) } : undefined;
+  const keptLink = keepsLink ? { link: readKey(reader), encrypted: reader.bytes(accessKeyBytes) } : undefined;
   const grants = reader.left > 0 && { grants: readGrants(reader) };
   return {
     type: 'lock',
@@ -198,7 +208,7 @@ function readKey(reader: Reader): PublicKey {
 }
 
 export function readIds(reader: Reader): BatchId[] {
-  const ids = readSome(reader, locksAtOnceMax, () => reader.id(batchIdBytes) as BatchId);
+  const ids = readSome(reader, concurrentAccessListsMax, () => reader.id(batchIdBytes) as BatchId);
   return ids.every((id, at) => id > (ids[at - 1] ?? '')) ? ids : reader.fail('ids not sorted');
 }
 
@@ -213,7 +223,7 @@ export function grantMessage(spaceId: SpaceId, under: readonly BatchId[], holder
 export function areGrantsSigned(
   curves: Curves,
   spaceId: SpaceId,
-  { grants = [], before, signer }: Pick<LockFields, 'grants' | 'before' | 'signer'>,
+  { grants = [], before, signer }: Pick<AccessListFields, 'grants' | 'before' | 'signer'>,
 ): boolean {
   return grants.every(({ issuer, signature }, at) =>
     curves.verify(
@@ -225,7 +235,7 @@ export function areGrantsSigned(
 }
 
 /** Whether its signer has signed it, and so have an entry's link and the issuers of a lock's grants. */
-export function isSigned(curves: Curves, record: LockRecord): boolean {
+export function isSigned(curves: Curves, record: AccessRecord): boolean {
   const { batch, signer } = record;
   if (!curves.verify(fromHex(signer), signedMessage(batch.id), batch.signature)) return false;
   if (record.type === 'lock') return areGrantsSigned(curves, batch.spaceId, record);

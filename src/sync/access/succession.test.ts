@@ -3,7 +3,7 @@ import { toBase64Url } from '../../base/bytes.ts';
 import type { Keyring } from '../../base/keyring.ts';
 import { rootOf } from './access.ts';
 import { Club, seedOf, type Device } from './club.model.ts';
-import { HeardRecords, newsOf } from './received.ts';
+import { ReceivedRecords, newsOf } from './received.ts';
 import {
   emptyKeyring,
   keyOf,
@@ -15,7 +15,7 @@ import {
   withRecords,
 } from './keyring.ts';
 import { Notes } from './notes.ts';
-import { readRecord, type Lock, type Receipt } from './records.ts';
+import { readRecord, type AccessList, type Receipt } from './records.ts';
 import {
   acceptancesOf,
   leftBehindOf,
@@ -23,7 +23,7 @@ import {
   successionOf,
   type Holder,
   type Succession,
-  type LockTransition,
+  type AccessTransition,
 } from './succession.ts';
 
 const club = new Club();
@@ -43,20 +43,20 @@ function holder(device: Device, keyring: Keyring = emptyKeyring, firstSecret = c
 }
 
 function outcome({ follow, offer, leftOut }: Succession) {
-  return { follow: follow?.locks, offer: offer?.locks, leftOut };
+  return { follow: follow?.accessLists, offer: offer?.accessLists, leftOut };
 }
-function went(device: Device, from: Holder, way: LockTransition | undefined): Keyring {
+function went(device: Device, from: Holder, way: AccessTransition | undefined): Keyring {
   const move =
     way &&
     moveOf(
       from,
       way,
-      way.locks.map(lock => device.agree(lock)),
+      way.accessLists.map(accessList => device.agree(accessList)),
     );
   if (move === undefined) throw new Error('no way');
   return withMove(from.keyring, move, from.firstSecret, 0);
 }
-const secretUnder = (...locks: [Lock, ...Lock[]]) => toBase64Url(club.secretUnder(...locks));
+const secretUnder = (...locks: [AccessList, ...AccessList[]]) => toBase64Url(club.secretUnder(...locks));
 
 describe('the founder', () => {
   test('[LOCK14] is followed unasked to the last lock, by all who are on it', () => {
@@ -115,7 +115,7 @@ describe('any other first lock', () => {
     const founders = club.lock(ana, [], [], older(count));
     const own = club.lock(eli, [ana, bo], [], older(1));
     const { follow } = successionOf(holder(eli), [founders, own]);
-    expect(follow?.locks).toEqual([own]);
+    expect(follow?.accessLists).toEqual([own]);
     const moved = holder(eli, went(eli, holder(eli), follow));
     expect(outcome(successionOf(moved, [founders, own]))).toEqual({});
     expect(outcome(successionOf(holder(ana), [founders, own])).follow).toEqual([founders]);
@@ -136,17 +136,19 @@ describe('any other first lock', () => {
 
 describe('an offer that leaves a device out', () => {
   const offer = club.lock(bo, [cy], [], older(1));
-  const receipt = (signer: Device, lock: Lock) =>
-    readRecord(signer.record({ type: 'receipt', signer: signer.key, under: [lock.batch.id] })) as Receipt;
+  const receipt = (signer: Device, accessList: AccessList) =>
+    readRecord(
+      signer.record({ type: 'receipt', signer: signer.key, under: [accessList.batch.id] }),
+    ) as Receipt;
   /** What Ana makes of these records. She knows Bo and Cy, and not Eli. */
-  function told(records: readonly (Lock | Receipt)[], keyring = emptyKeyring) {
-    const heard = new HeardRecords(club, club.spaceId);
+  function told(records: readonly (AccessList | Receipt)[], keyring = emptyKeyring) {
+    const heard = new ReceivedRecords(club, club.spaceId);
     for (const record of newsIn(club.crypto, club.spaceId, keyring)) heard.add(record);
-    heard.hear(
+    heard.receive(
       records.map(({ batch }) => batch.bytes),
       signer => signer !== eli.key,
     );
-    return leftBehindOf(holder(ana, keyring), heard.locks, heard.receipts);
+    return leftBehindOf(holder(ana, keyring), heard.accessLists, heard.receipts);
   }
 
   test('[LOCK20] is accepted only by the signed receipt of another known writer', () => {
@@ -172,10 +174,10 @@ describe('an offer that leaves a device out', () => {
 
   test('[LOCK9] its acceptances go only to those who follow none of its locks; the founder’s locks have none', () => {
     const accepted = [receipt(cy, offer)];
-    const given = (have: readonly Lock[]) =>
+    const given = (have: readonly AccessList[]) =>
       new Notes()
-        .answers('', { have: have.map(({ batch }) => batch.id), locks: [] }, [offer], accepted)
-        .flatMap(({ locks }) => locks).length;
+        .answers('', { have: have.map(({ batch }) => batch.id), accessLists: [] }, [offer], accepted)
+        .flatMap(({ accessLists: locks }) => locks).length;
     expect([given([]), given([first]), given([offer])]).toEqual([2, 2, 0]);
     expect(acceptancesOf(holder(cy), [offer], accepted)).toEqual(accepted);
     expect(acceptancesOf(holder(cy), [first], [receipt(cy, first)])).toEqual([]);

@@ -19,12 +19,12 @@ import {
   lineOf,
   rootOf,
   upTo,
-  type LockChain,
+  type AccessChain,
   type Root,
 } from './access.ts';
 import { bytesIn, keyOf, type Move } from './keyring.ts';
 import { isKeyOf, keptSeedOf, keyForDevice, keyForLink, rootIn, secretOf } from './key-rotation.ts';
-import type { Listed, Lock, LockRecord, PublicKey, Receipt } from './records.ts';
+import type { Listed, AccessList, AccessRecord, PublicKey, Receipt } from './records.ts';
 
 export interface Holder {
   readonly crypto: Crypto;
@@ -39,30 +39,30 @@ export interface Holder {
 }
 
 /** Locks that a device can go to. */
-export interface LockTransition {
-  readonly line: LockChain;
+export interface AccessTransition {
+  readonly line: AccessChain;
   /** By id. */
-  readonly locks: readonly Lock[];
+  readonly accessLists: readonly AccessList[];
   /** From a link. Without one, the locks have the key. */
   readonly key?: Key;
 }
 
 export interface Succession {
   /** The locks of the founder whom it follows, later ones included. */
-  readonly line: LockChain;
-  readonly follow?: LockTransition;
-  readonly offer?: LockTransition;
+  readonly line: AccessChain;
+  readonly follow?: AccessTransition;
+  readonly offer?: AccessTransition;
   /** An admin's offer is open, so nothing may leave under the present key (LOCK37). */
   readonly isPaused?: boolean;
   /** Its founder's lock in force that does not list it. */
-  readonly leftOut?: Lock;
+  readonly leftOut?: AccessList;
   /** Somebody else's that does not. */
-  readonly elsewhere?: Lock;
+  readonly elsewhere?: AccessList;
   /** The link that was opened here is no newer than the key that the device has. */
   readonly isInvitationOld?: boolean;
 }
 
-export function successionOf(holder: Holder, heard: readonly Lock[]): Succession {
+export function successionOf(holder: Holder, heard: readonly AccessList[]): Succession {
   const lines = linesAmong(heard);
   const line = ownLineAmong(holder, lines);
   const next = { line, ...amongOthers(holder, line, lines), ...inLine(holder, line) };
@@ -72,7 +72,7 @@ export function successionOf(holder: Holder, heard: readonly Lock[]): Succession
 }
 
 /** The latest offer that would be open if the person had not declined it. */
-export function declinedOf(holder: Holder, heard: readonly Lock[]): LockTransition | undefined {
+export function declinedOf(holder: Holder, heard: readonly AccessList[]): AccessTransition | undefined {
   const { keyring } = holder;
   if (keyring.declined.length === 0) return undefined;
   const lines = linesAmong(heard);
@@ -84,21 +84,22 @@ export function declinedOf(holder: Holder, heard: readonly Lock[]): LockTransiti
   ).offer;
 }
 
-export const ownLineOf = (holder: Holder, heard: readonly Lock[]): LockChain =>
+export const ownLineOf = (holder: Holder, heard: readonly AccessList[]): AccessChain =>
   ownLineAmong(holder, linesAmong(heard));
 
 function adminOfferAmong(
   holder: Holder,
-  own: LockChain,
-  lines: readonly LockChain[],
-): LockTransition | undefined {
+  own: AccessChain,
+  lines: readonly AccessChain[],
+): AccessTransition | undefined {
   return linesBeside(holder, own, lines)
-    .map(line => ({ line, locks: inForce(line) }))
-    .find(({ line, locks }) => {
+    .map(line => ({ line, accessLists: inForce(line) }))
+    .find(({ line, accessLists }) => {
       const first = firstOf(line);
       if (first.signer === holder.device || first.signer === own[0]?.signer) return false;
       return (
-        holder.adminRoots?.has(rootOf(first)) === true && locks.every(lock => admits(holder, lock, locks))
+        holder.adminRoots?.has(rootOf(first)) === true &&
+        accessLists.every(accessList => admits(holder, accessList, accessLists))
       );
     });
 }
@@ -107,18 +108,19 @@ function adminOfferAmong(
 function overrides(
   { keyring, device }: Holder,
   { follow, leftOut }: Succession,
-  offer: LockTransition,
+  offer: AccessTransition,
 ): boolean {
-  const stays = ({ signer }: Lock): boolean => offer.locks.every(lock => isListed(lock, signer));
+  const stays = ({ signer }: AccessList): boolean =>
+    offer.accessLists.every(accessList => isListed(accessList, signer));
   if (follow === undefined) return leftOut !== undefined && stays(leftOut);
   const followed = upTo(follow.line, keyring.under ?? []);
   return (
-    follow.locks.every(({ signer }) => signer === device) ||
-    follow.line.every(lock => followed.includes(lock) || stays(lock))
+    follow.accessLists.every(({ signer }) => signer === device) ||
+    follow.line.every(accessList => followed.includes(accessList) || stays(accessList))
   );
 }
 
-function linesAmong(heard: readonly Lock[]): LockChain[] {
+function linesAmong(heard: readonly AccessList[]): AccessChain[] {
   return heard
     .filter(({ before }) => before.length === 0)
     .sort(latestFirst)
@@ -127,9 +129,9 @@ function linesAmong(heard: readonly Lock[]): LockChain[] {
 
 /** An offer that leaves the device out. */
 export interface LeftBehind {
-  readonly line: LockChain;
+  readonly line: AccessChain;
   /** Its lock in force that does not list the device. */
-  readonly lock: Lock;
+  readonly lock: AccessList;
   /** By a writer other than the offer's signer. Without one the offer proves nothing. */
   readonly acceptance: Receipt | undefined;
 }
@@ -140,16 +142,16 @@ export interface LeftBehind {
  */
 export function leftBehindOf(
   holder: Holder,
-  heard: readonly Lock[],
+  heard: readonly AccessList[],
   receipts: readonly Receipt[],
 ): LeftBehind | undefined {
   const lines = linesAmong(heard);
   const all = linesBeside(holder, ownLineAmong(holder, lines), lines).flatMap(line => {
-    const locks = inForce(line);
-    const lock = locks.find(one => !admits(holder, one, locks));
+    const accessLists = inForce(line);
+    const accessList = accessLists.find(one => !admits(holder, one, accessLists));
     const accepts = ({ signer, under }: Receipt): boolean =>
       signer !== firstOf(line).signer && signer !== holder.device && upTo(line, under).length > 0;
-    return lock === undefined ? [] : [{ line, lock, acceptance: receipts.find(accepts) }];
+    return accessList === undefined ? [] : [{ line, lock: accessList, acceptance: receipts.find(accepts) }];
   });
   return all.find(({ acceptance }) => acceptance !== undefined) ?? all[0];
 }
@@ -158,13 +160,17 @@ export function leftBehindOf(
 const acceptancesMax = 16;
 
 /** What a device shows to those who follow other locks. The founder's locks need no acceptance. */
-export function acceptancesOf(holder: Holder, line: LockChain, records: readonly LockRecord[]): Receipt[] {
+export function acceptancesOf(
+  holder: Holder,
+  line: AccessChain,
+  records: readonly AccessRecord[],
+): Receipt[] {
   if (isFounders(holder, line)) return [];
   return records.filter(record => record.type === 'receipt').slice(0, acceptancesMax);
 }
 
 /** Whether the device can tell that the space's secret names the signer of these locks. */
-export function isFounders({ crypto, firstSecret }: Holder, [first]: LockChain): boolean {
+export function isFounders({ crypto, firstSecret }: Holder, [first]: AccessChain): boolean {
   return (
     first !== undefined &&
     firstSecret !== undefined &&
@@ -172,26 +178,27 @@ export function isFounders({ crypto, firstSecret }: Holder, [first]: LockChain):
   );
 }
 
-function ownLineAmong({ crypto, keyring, firstSecret }: Holder, lines: readonly LockChain[]): LockChain {
+function ownLineAmong({ crypto, keyring, firstSecret }: Holder, lines: readonly AccessChain[]): AccessChain {
   const root = keyring.key && rootIn(bytesIn(keyring.key.secret));
-  const isOwn = (first: Lock): boolean =>
+  const isOwn = (first: AccessList): boolean =>
     root === undefined
       ? firstSecret !== undefined && isFounderOf(crypto, firstSecret, fromHex(authorityOf(first)))
       : rootOf(first) === root;
   return lines.find(line => isOwn(firstOf(line))) ?? [];
 }
 
-function inLine(holder: Holder, line: LockChain): Partial<Succession> {
+function inLine(holder: Holder, line: AccessChain): Partial<Succession> {
   const { key, under } = holder.keyring;
-  const locks = inForce(line);
+  const accessLists = inForce(line);
   // A newcomer that has not found the lock of its key has heard too little, not too much.
-  if (locks.length === 0 || (key !== undefined && (under === undefined || isUnder(under, locks)))) return {};
-  const leftOut = locks.find(lock => !admits(holder, lock, locks));
-  return leftOut === undefined ? { follow: { line, locks } } : { leftOut };
+  if (accessLists.length === 0 || (key !== undefined && (under === undefined || isUnder(under, accessLists))))
+    return {};
+  const leftOut = accessLists.find(accessList => !admits(holder, accessList, accessLists));
+  return leftOut === undefined ? { follow: { line, accessLists } } : { leftOut };
 }
 
 /** The other founders' lines that the device has to reckon with. */
-function linesBeside(holder: Holder, own: LockChain, lines: readonly LockChain[]): LockChain[] {
+function linesBeside(holder: Holder, own: AccessChain, lines: readonly AccessChain[]): AccessChain[] {
   const { keyring, writers, device, adminRoots } = holder;
   const passed = new Set([
     ...keyring.declined,
@@ -201,7 +208,7 @@ function linesBeside(holder: Holder, own: LockChain, lines: readonly LockChain[]
   return lines.filter(line => {
     const first = firstOf(line);
     if (line === own || passed.has(rootOf(first))) return false;
-    if (isOwnFirstLock(holder, first, own)) return true;
+    if (isOwnFirstAccessList(holder, first, own)) return true;
     const isVouched = first.signer === device || adminRoots?.has(rootOf(first)) === true;
     if (!isVouched && writers?.has(first.signer) === false) return false;
     // Each lock holds the keys before it, so one with fewer is from a time that we have left.
@@ -225,24 +232,28 @@ function linesBeside(holder: Holder, own: LockChain, lines: readonly LockChain[]
  * Whether the device signed `first` without ever having had a lock's key. Such a lock holds none of the keys
  * of the founder's line, so `latestFirst` cannot show that it is the later one (LOCK15).
  */
-function isOwnFirstLock({ device, keyring }: Holder, first: Lock, [founders]: LockChain): boolean {
+function isOwnFirstAccessList(
+  { device, keyring }: Holder,
+  first: AccessList,
+  [founders]: AccessChain,
+): boolean {
   return keyring.key === undefined && first.signer === device && founders?.signer !== device;
 }
 
-function amongOthers(holder: Holder, own: LockChain, lines: readonly LockChain[]): Partial<Succession> {
+function amongOthers(holder: Holder, own: AccessChain, lines: readonly AccessChain[]): Partial<Succession> {
   const { device } = holder;
   const [ours] = own;
   let found: Partial<Succession> = {};
   for (const line of linesBeside(holder, own, lines)) {
-    const [first, locks] = [firstOf(line), inForce(line)];
-    const elsewhere = locks.find(lock => !admits(holder, lock, locks));
+    const [first, accessLists] = [firstOf(line), inForce(line)];
+    const elsewhere = accessLists.find(accessList => !admits(holder, accessList, accessLists));
     const isTrusted = first.signer === device || first.signer === ours?.signer;
     const isFoundersNext = first.signer === ours?.signer && first.older.length > ours.older.length;
     if (elsewhere !== undefined)
       found = { elsewhere, ...(isFoundersNext && { leftOut: elsewhere }), ...found };
-    else if (!isTrusted) found = { offer: { line, locks }, ...found };
-    else if (ours === undefined || isOwnFirstLock(holder, first, own) || latestFirst(first, ours) < 0)
-      return { follow: { line, locks } };
+    else if (!isTrusted) found = { offer: { line, accessLists }, ...found };
+    else if (ours === undefined || isOwnFirstAccessList(holder, first, own) || latestFirst(first, ours) < 0)
+      return { follow: { line, accessLists } };
   }
   return found;
 }
@@ -251,34 +262,40 @@ function amongOthers(holder: Holder, own: LockChain, lines: readonly LockChain[]
  * A founder's profile from before its first lock may sign another one. Whether those locks let in a
  * device that ours leave out.
  */
-function undoes(theirs: readonly Lock[], ours: readonly Lock[]): boolean {
-  const isIn = ({ deviceKey }: Listed) => ours.every(lock => isListed(lock, deviceKey));
+function undoes(theirs: readonly AccessList[], ours: readonly AccessList[]): boolean {
+  const isIn = ({ deviceKey }: Listed) => ours.every(accessList => isListed(accessList, deviceKey));
   const isOpen = ours.every(({ keptLink }) => keptLink !== undefined);
   return !isOpen && theirs.some(({ keptLink, devices }) => keptLink !== undefined || !devices.every(isIn));
 }
 
 function byLink(
   { crypto, keyring }: Holder,
-  own: LockChain,
-  lines: readonly LockChain[],
+  own: AccessChain,
+  lines: readonly AccessChain[],
 ): Partial<Succession> {
   const { invited: key, under = [] } = keyring;
   if (key === undefined) return {};
   const secret = bytesIn(key.secret);
   const line = lines.find(one => rootOf(firstOf(one)) === rootIn(secret));
-  const lock = line?.find(one => isKeyOf(crypto, one, secret));
-  if (line === undefined || lock === undefined) return {};
-  if (line !== own) return { offer: { line, locks: [lock], key } };
-  return upTo(line, under).includes(lock)
+  const accessList = line?.find(one => isKeyOf(crypto, one, secret));
+  if (line === undefined || accessList === undefined) return {};
+  if (line !== own) return { offer: { line, accessLists: [accessList], key } };
+  return upTo(line, under).includes(accessList)
     ? { isInvitationOld: true }
-    : { follow: { line, locks: [lock], key } };
+    : { follow: { line, accessLists: [accessList], key } };
 }
 
 /** `locks`: all that are in force. */
-function admits({ crypto, device, firstSecret }: Holder, lock: Lock, locks: readonly Lock[]): boolean {
-  if (isListed(lock, device)) return true;
+function admits(
+  { crypto, device, firstSecret }: Holder,
+  accessList: AccessList,
+  accessLists: readonly AccessList[],
+): boolean {
+  if (isListed(accessList, device)) return true;
   return (
-    locks.length === 1 && firstSecret !== undefined && keyForLink(crypto, lock, firstSecret) !== undefined
+    accessLists.length === 1 &&
+    firstSecret !== undefined &&
+    keyForLink(crypto, accessList, firstSecret) !== undefined
   );
 }
 
@@ -288,30 +305,30 @@ function admits({ crypto, device, firstSecret }: Holder, lock: Lock, locks: read
  */
 export function moveOf(
   { crypto, device, firstSecret, keyring }: Holder,
-  { line, locks, key }: LockTransition,
+  { line, accessLists, key }: AccessTransition,
   agreed: readonly Uint8Array[],
 ): Move | undefined {
-  const place = { from: keyring.key?.secret, under: idsOf(locks), records: line };
+  const place = { from: keyring.key?.secret, under: idsOf(accessLists), records: line };
   if (key !== undefined) return { key, ...place };
   const keys: Uint8Array[] = [];
   let seed: Uint8Array | undefined;
-  for (const [at, lock] of locks.entries()) {
-    const sealed = keyForDevice(crypto, lock, device, agreed[at] ?? new Uint8Array());
-    const opened = sealed ?? (firstSecret && keyForLink(crypto, lock, firstSecret));
+  for (const [at, accessList] of accessLists.entries()) {
+    const encrypted = keyForDevice(crypto, accessList, device, agreed[at] ?? new Uint8Array());
+    const opened = encrypted ?? (firstSecret && keyForLink(crypto, accessList, firstSecret));
     if (opened === undefined) return undefined;
-    if (sealed === undefined) seed = firstSecret && keptSeedOf(crypto, firstSecret);
+    if (encrypted === undefined) seed = firstSecret && keptSeedOf(crypto, firstSecret);
     keys.push(opened);
   }
   return { key: keyOf(secretOf(crypto, keys, rootOf(firstOf(line))), seed), ...place };
 }
 
 /** A line that was made from its first lock is never empty. */
-export function firstOf(line: LockChain): Lock {
-  return line[0] as Lock;
+export function firstOf(line: AccessChain): AccessList {
+  return line[0] as AccessList;
 }
 
 /** Of first locks, without asking a clock. Of two at once, the one that lets in fewer. */
-function latestFirst(one: Lock, other: Lock): number {
+function latestFirst(one: AccessList, other: AccessList): number {
   return (
     other.older.length - one.older.length ||
     Number(one.keptLink !== undefined) - Number(other.keptLink !== undefined) ||

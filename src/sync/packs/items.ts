@@ -5,7 +5,7 @@ import { isSigned, type Batch } from '../batch.ts';
 import { countFitting, encodePack } from './pack.ts';
 
 /** What a replica has found in a pack of `count` batches. */
-export interface TakenPack {
+export interface IngestedPack {
   readonly proven: readonly Batch[];
   readonly count: number;
 }

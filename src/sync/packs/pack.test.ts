@@ -35,7 +35,7 @@ function historyOf(steps: readonly Step[]): Batch[] {
       nobleCrypto,
       { ...ids, incarnation: log, sequence: (last?.sequence ?? -1) + 1, dependencies, stamp },
       last === undefined
-        ? { type: 'certificate', deviceKey: key, sealingKey: key, proof: key, slot: 0 }
+        ? { type: 'certificate', deviceKey: key, sealingKey: key, proof: key, tabIndex: 0 }
         : kind === 1
           ? {
               type: 'operations',

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { guestIdPrefix, type DeviceId } from '../../base/ids.ts';
 import { knownKinds } from '../../base/document-kinds.ts';
-import { addBookable, addWish, readBookables } from '../../services/bookings/booking-sheet.ts';
+import { addSlotNode, addRequest, readShownSlots } from '../../services/bookings/booking-sheet.ts';
 import { opKey } from '../../crdt/context.ts';
 import { markRemoved, readGuest } from '../../services/guest-links/records.ts';
 import { writeDeleted, writeFile } from '../../space/files/file-list.ts';
@@ -114,7 +114,7 @@ story(
     const session = sessionOf(kim);
     for (const title of ['Used', 'Unused']) {
       session.catalogue.transact(document => addDocument(document, idOf(title.length), 'page', title));
-      session.valuesOf(sheet).transact(document => addBookable(document, { title, kind: 'slot', places: 1 }));
+      session.valuesOf(sheet).transact(document => addSlotNode(document, { title, kind: 'slot', places: 1 }));
       session
         .valuesOf(poll)
         .transact(document =>
@@ -127,10 +127,10 @@ story(
     const { valuesOf, pageOf, self } = sessionOf(bo);
     pageOf(idOf('Used'.length)).replace(0, 0, 'Mine');
     valuesOf(sheet).transact(document =>
-      addWish(document, {
+      addRequest(document, {
         ...self,
         who: 'Bo',
-        bookable: readBookables(document, sheet)[0]!,
+        slot: readShownSlots(document, sheet)[0]!,
         place: 1,
         random: new Uint8Array(8),
       }),

@@ -46,7 +46,7 @@ export async function readBackwards(
   const { replica, log } = reader;
   let hasStopped = false;
   for (const name of [...replica.clock.keys()]) {
-    const places = log.branchNamed(name)?.places;
+    const places = log.branchNamed(name)?.logIndexes;
     if (places === undefined || !devices.some(device => device === replica.deviceOf(name))) continue;
     for (let end = places.length; end > 0; end -= batchesPerRead) {
       const batches: Batch[] = [];

@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import type { DocumentId } from '../../base/ids.ts';
 import { SeededRandom } from '../../base/random.ts';
 import { knownKinds } from '../../base/document-kinds.ts';
-import { addBookable, readBookables, sheetTree } from '../../services/bookings/booking-sheet.ts';
+import { addSlotNode, readShownSlots, sheetTree } from '../../services/bookings/booking-sheet.ts';
 import { opKey, type OpId } from '../../crdt/context.ts';
 import type { VirtualDevice } from '../../sim/year/device.ts';
 import { reopen } from '../../space/history/scene.testing.ts';
@@ -96,7 +96,7 @@ class RandomEdits {
     values.transact(document => {
       if (node === undefined || action === 'add') {
         if (name === pollTree) titled(addAnswer(document, title));
-        else if (name === sheetTree) titled(addBookable(document, { title, kind: 'slot', places: 1 }));
+        else if (name === sheetTree) titled(addSlotNode(document, { title, kind: 'slot', places: 1 }));
         else
           titled(
             column && this.#random.below(3) > 0
@@ -155,7 +155,7 @@ function contentOf(device: VirtualDevice, set: number) {
     page: session.pageOf(idOf(set)).text(),
     board: readBoard(documentOf(1), undefined, { directory: new Directory(), noteOf }),
     poll: readPoll(documentOf(2)),
-    slots: readBookables(documentOf(3), idOf(set + 3)),
+    slots: readShownSlots(documentOf(3), idOf(set + 3)),
     list: rowsOf(document, readCatalogue(document, device.page.documentId).documents),
   };
 }

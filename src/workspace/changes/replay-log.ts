@@ -217,7 +217,7 @@ export class LogReplay {
     if (known !== undefined) return known;
     const document = this.#reader.replica.document(sheet);
     const standing = [
-      ...readSlots(document, sheet).wishes.filter(({ isWithdrawn }) => !isWithdrawn),
+      ...readSlots(document, sheet).requests.filter(({ isWithdrawn }) => !isWithdrawn),
       ...readWaiters(document, sheet).filter(({ hasLeft }) => !hasLeft),
     ];
     const { length } = resourceOf(sheet, '');

@@ -16,7 +16,7 @@ import { comparePoints, pointOf } from '../../crdt/text/points.ts';
 import type { Text } from '../../crdt/text/text.ts';
 import type { MarkEdit, TextEdit } from '../../crdt/undo/text-edit.ts';
 import type { TextTransaction } from '../../crdt/undo/text-transaction.ts';
-import { placeOfCharacter } from '../../space/tables/labels.ts';
+import { positionOfCharacter } from '../../space/tables/labels.ts';
 import { isUndone, type Origin, type Role } from './origins.ts';
 import { judgeSpots, type Cell, type Verdict } from './text-spots.ts';
 
@@ -232,7 +232,7 @@ export class TextReplay {
     ];
     const byIndex = new Map<number, Cell[]>();
     for (const cell of cells) {
-      const place = placeOfCharacter(this.#text, cell.id);
+      const place = positionOfCharacter(this.#text, cell.id);
       if (place === undefined || place.isShown) continue;
       if (byIndex.get(place.at)?.push(cell) === undefined) byIndex.set(place.at, [cell]);
     }
@@ -274,7 +274,7 @@ export class TextReplay {
     const cells = this.#cells();
     const verdict = judgeSpots(cells.filter(({ state }) => state !== 'provisional'));
     const { wanted, lineStarts } = wantedCells(cells, verdict);
-    const isShown = ({ id }: Cell): boolean => placeOfCharacter(this.#text, id)?.isShown === true;
+    const isShown = ({ id }: Cell): boolean => positionOfCharacter(this.#text, id)?.isShown === true;
     const isRequested = ({ id }: Cell): boolean => this.#touched.get(opKey(id))?.isRequested === true;
     const touched = cells.filter(({ id }) => this.#touched.has(opKey(id)));
     const removed = touched.filter(cell => !wanted.has(cell) && isShown(cell));

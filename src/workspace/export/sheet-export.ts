@@ -5,7 +5,7 @@ import {
   confirmedOf,
   ownersOf,
   shownState,
-  type Bookable,
+  type SheetSlot,
   type BookingSheet,
   type Decisions,
 } from '../../services/bookings/booking-sheet.ts';
@@ -16,21 +16,19 @@ const { Places: _places, 'Booked by': _booked, ...openFields } = slotFields;
 /** `confirmed`: who has which place for good, in order. */
 export function bookingsAsMarkdown(
   name: string,
-  { bookables, wishes }: Pick<BookingSheet, 'bookables' | 'wishes'>,
-  confirmed: (bookable: Bookable) => ReadonlyMap<number, string>,
-  factsOf?: (slot: Bookable) => SlotFacts,
+  { slots, requests }: Pick<BookingSheet, 'slots' | 'requests'>,
+  confirmed: (slot: SheetSlot) => ReadonlyMap<number, string>,
+  factsOf?: (slot: SheetSlot) => SlotFacts,
 ): string {
-  const who = new Map(wishes.map(wish => [wish.name, literal(wish.who)]));
-  const lines = bookables.map(bookable => {
-    const { title, kind, places } = bookable;
-    const owners = [...confirmed(bookable)];
-    const said = owners.map(([place, wish]) => {
-      const owner = who.get(wish) ?? 'Someone';
+  const who = new Map(requests.map(request => [request.name, literal(request.who)]));
+  const lines = slots.map(slot => {
+    const { title, kind, places } = slot;
+    const owners = [...confirmed(slot)];
+    const said = owners.map(([place, requestId]) => {
+      const owner = who.get(requestId) ?? 'Someone';
       return kind === 'slot' ? owner : `${String(place)} ${owner}`;
     });
-    const facts = factsOf
-      ? describe(openFields, factsOf(bookable))
-      : describe<Bookable>(slotValueFields, bookable);
+    const facts = factsOf ? describe(openFields, factsOf(slot)) : describe<SheetSlot>(slotValueFields, slot);
     const open = facts.map(text => `\n  - ${literal(text)}`);
     const of = kind === 'slot' ? '' : ` (${String(owners.length)} of ${String(places)})`;
     return `- ${literal(title) || 'Untitled'}${of}${said.length === 0 ? '' : `: ${said.join(', ')}`}${open.join('')}`;
@@ -49,23 +47,23 @@ export interface Taking {
 }
 
 /** What is confirmed, and what is only held for a while. */
-export function takingsOf(group: Decisions, { wishes }: BookingSheet, bookable: Bookable): Taking[] {
-  const { title, kind } = bookable;
-  const byName = new Map(wishes.map(wish => [wish.name, wish]));
-  const confirmed = confirmedOf(group, bookable, name => byName.get(name));
-  const owners = [...ownersOf(group, bookable)].sort(([a], [b]) => a - b);
+export function takingsOf(group: Decisions, { requests }: BookingSheet, slot: SheetSlot): Taking[] {
+  const { title, kind } = slot;
+  const byName = new Map(requests.map(request => [request.name, request]));
+  const confirmed = confirmedOf(group, slot, name => byName.get(name));
+  const owners = [...ownersOf(group, slot)].sort(([a], [b]) => a - b);
   return owners.flatMap(([place, name]): Taking[] => {
-    const wish = byName.get(name);
+    const request = byName.get(name);
     const isConfirmed = confirmed.has(place);
     // A ticket that a device has in hand is nobody's yet.
-    if (!isConfirmed && (wish === undefined || shownState(group, wish)?.type !== 'reserved')) return [];
+    if (!isConfirmed && (request === undefined || shownState(group, request)?.type !== 'reserved')) return [];
     return [
       {
         title,
         place: kind === 'slot' ? undefined : place,
-        name: wish?.who ?? 'Someone',
+        name: request?.who ?? 'Someone',
         state: isConfirmed ? 'confirmed' : 'held',
-        wallMs: wish?.wallMs,
+        wallMs: request?.wallMs,
       },
     ];
   });
@@ -75,44 +73,44 @@ export function takingsOf(group: Decisions, { wishes }: BookingSheet, bookable: 
 export function sheetTables(
   sheet: BookingSheet,
   group: Decisions,
-  factsOf?: (slot: Bookable) => SlotFacts,
+  factsOf?: (slot: SheetSlot) => SlotFacts,
 ): readonly [free: Table, bookings: Table] {
-  const all = sheet.bookables.map(bookable => ({ bookable, takings: takingsOf(group, sheet, bookable) }));
-  const { head, cells } = columnsOf(slotValueFields, sheet.bookables);
+  const all = sheet.slots.map(slot => ({ slot, takings: takingsOf(group, sheet, slot) }));
+  const { head, cells } = columnsOf(slotValueFields, sheet.slots);
   const states = { confirmed: 'Confirmed', held: 'Held, not confirmed' };
   return [
     {
       name: 'Free',
       head: ['What', 'Places', 'Confirmed', 'Held', 'Free', ...head],
-      rows: all.map(({ bookable, takings }) => {
-        const { title, places } = bookable;
+      rows: all.map(({ slot, takings }) => {
+        const { title, places } = slot;
         const confirmed = takings.filter(({ state }) => state === 'confirmed').length;
         const held = takings.length - confirmed;
-        return [title, places, confirmed, held, places - takings.length, ...cells(bookable)];
+        return [title, places, confirmed, held, places - takings.length, ...cells(slot)];
       }),
     },
     {
       name: 'Bookings',
       head: ['What', 'Place', 'Name', 'Status', 'Requested', ...head],
-      rows: all.flatMap(({ bookable, takings }) => [
+      rows: all.flatMap(({ slot, takings }) => [
         ...takings.map(({ title, place, name, state, wallMs }) => [
           title,
           place,
           name,
           states[state],
           wallMs === undefined ? undefined : new Date(wallMs),
-          ...cells(bookable),
+          ...cells(slot),
         ]),
-        ...(factsOf?.(bookable).requested ?? [])
+        ...(factsOf?.(slot).requested ?? [])
           .filter(name => !takings.some(one => one.name === name && one.state === 'held'))
-          .map(name => [bookable.title, undefined, name, 'Requested', undefined, ...cells(bookable)]),
-        ...(factsOf?.(bookable).waiting ?? []).map(name => [
-          bookable.title,
+          .map(name => [slot.title, undefined, name, 'Requested', undefined, ...cells(slot)]),
+        ...(factsOf?.(slot).waiting ?? []).map(name => [
+          slot.title,
           undefined,
           name,
           'Waiting list',
           undefined,
-          ...cells(bookable),
+          ...cells(slot),
         ]),
       ]),
     },

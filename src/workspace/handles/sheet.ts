@@ -1,8 +1,8 @@
 import { resourcesMax } from '../../base/limits.ts';
 import {
-  addBookable,
-  addWish,
-  bookableKinds,
+  addSlotNode,
+  addRequest,
+  slotKinds,
   confirmedOf,
   earlier,
   placesMax,
@@ -10,12 +10,12 @@ import {
   sheetTree,
   shownState,
   turnAfter,
-  withdrawWish,
-  type Bookable,
+  markWithdrawn,
+  type SheetSlot,
   type BookingSheet,
 } from '../../services/bookings/booking-sheet.ts';
 import { closingOf } from '../../services/bookings/sign-up.ts';
-import { WishIndex } from '../../services/bookings/request-index.ts';
+import { RequestIndex } from '../../services/bookings/request-index.ts';
 import { datedTitle, groupDuplicates } from '../../base/time-span.ts';
 import { keyOf } from '../../base/values.ts';
 import {
@@ -98,9 +98,9 @@ export type BookingOutcome =
 /** A booking sheet. Methods take a slot by its id, or by its title if that is unique. */
 export class SheetHandle extends DocumentHandle<SheetSnapshot> {
   readonly kind = 'bookings';
-  #index: WishIndex | undefined;
+  #index: RequestIndex | undefined;
   /** Undefined if there are duplicates: which of them show depends on the requests. */
-  #distinctSlots: readonly Bookable[] | undefined;
+  #distinctSlots: readonly SheetSlot[] | undefined;
 
   /** Returns its id. */
   addSlot(title: string, options: SlotOptions = {}): string {
@@ -108,18 +108,18 @@ export class SheetHandle extends DocumentHandle<SheetSnapshot> {
     checkKeys('options', options, ['kind', 'places', 'time', ...slotValues.map(({ key }) => key)]);
     const values = checkedValues(options);
     const { places = 1, kind = places === 1 ? 'slot' : 'tickets', time } = options;
-    checkOneOf('kind', kind, bookableKinds);
+    checkOneOf('kind', kind, slotKinds);
     checkWhole('places', places, 1, kind === 'slot' ? 1 : placesMax);
     const when = time && parseTime(time, title);
     if (resourcesUsed(this.context.entries.read(), this.context) >= resourcesMax) throw full();
-    const bookable = {
+    const slot = {
       ...values,
       title: when ? datedTitle(when) : title,
       kind,
       places,
       when,
     };
-    return keyOf(this.transact(document => addBookable(document, bookable)));
+    return keyOf(this.transact(document => addSlotNode(document, slot)));
   }
   /** Those who booked it are notified. */
   renameSlot(slot: string, title: string): void {
@@ -140,20 +140,20 @@ export class SheetHandle extends DocumentHandle<SheetSnapshot> {
     checkKeys('options', options, ['place', 'signal']);
     const { signal, ...wanted } = options;
     signal?.throwIfAborted();
-    const bookable = this.#slot(slot);
-    const id = await this.request(bookable.key, wanted);
+    const sheetSlot = this.#slot(slot);
+    const id = await this.request(sheetSlot.key, wanted);
     const { space, steps } = this.context;
     let outcome: BookingOutcome | undefined;
     try {
-      await space.until(() => (outcome = this.#outcome(id, bookable)) !== undefined, signal, steps);
+      await space.until(() => (outcome = this.#outcome(id, sheetSlot)) !== undefined, signal, steps);
     } finally {
       if ((outcome?.status ?? 'cancelled') === 'cancelled' && !space.edits.isClosed) this.cancel(id);
     }
     return outcome as BookingOutcome;
   }
-  #outcome(id: string, slot: Bookable): BookingOutcome | undefined {
+  #outcome(id: string, slot: SheetSlot): BookingOutcome | undefined {
     if (this.document.map('wishes').map(id).get('withdrawn') === true) return { status: 'cancelled', id };
-    const state = this.context.decisions.wish(id);
+    const state = this.context.decisions.decisionOf(id);
     if (state?.type === 'confirmed') return { status: 'confirmed', id, place: slot.pool ? 1 : state.place };
     if (state?.type === 'taken') return { status: 'taken', id };
     const isPending =
@@ -164,30 +164,38 @@ export class SheetHandle extends DocumentHandle<SheetSnapshot> {
   /** Like `book`, but resolves with the request's id without waiting for a decision. It works offline. */
   async request(slot: string, options: Pick<BookOptions, 'place'> = {}): Promise<string> {
     checkKeys('options', options, ['place']);
-    const bookable = this.#slot(slot);
-    const { kind, places, resource } = bookable;
+    const sheetSlot = this.#slot(slot);
+    const { kind, places, resource } = sheetSlot;
     if (options.place !== undefined) {
       if (kind !== 'seats')
-        throw new TypeError(`only seats have a place to choose; "${bookable.title}" is of kind ${kind}`);
+        throw new TypeError(`only seats have a place to choose; "${sheetSlot.title}" is of kind ${kind}`);
       checkWhole('place', options.place, 1, places);
     }
-    this.run(() => this.#checkBookable(bookable));
+    this.run(() => this.#checkSlot(sheetSlot));
     // A member may hold some tickets in escrow, which the group would report as taken.
     const client = kind === 'tickets' ? this.context.space.group?.client : undefined;
     const ticket =
-      client && (await new Promise<string | undefined>(resolve => client.take(resource, resolve)));
-    if (client !== undefined) this.#checkBookable(bookable);
+      client && (await new Promise<string | undefined>(resolve => client.claim(resource, resolve)));
+    if (client !== undefined) this.#checkSlot(sheetSlot);
     const { decisions, self, wallMs } = this.context;
     const random = ticket ?? crypto.getRandomValues(new Uint8Array(8));
     const { place = kind === 'slot' ? 1 : 0 } = options;
-    const turn = turnAfter(this.#updateIndex().wishes.values(), decisions, wallMs);
+    const turn = turnAfter(this.#updateIndex().requests.values(), decisions, wallMs);
     return this.transact(document => {
-      const id = addWish(document, { ...self, who: self.name, bookable, place, wallMs, turn, random });
-      this.recordTitles(bookable, id);
+      const id = addRequest(document, {
+        ...self,
+        who: self.name,
+        slot: sheetSlot,
+        place,
+        wallMs,
+        turn,
+        random,
+      });
+      this.recordTitles(sheetSlot, id);
       return id;
     });
   }
-  #checkBookable(slot: Bookable): void {
+  #checkSlot(slot: SheetSlot): void {
     const { decisions, replica, wallMs } = this.context;
     if (isPast(slot, wallMs)) throw new WorkspaceError('past', `"${slot.title}" is over`);
     if (closingOf(this.document)) throw new WorkspaceError('past', `sign-up for "${this.title}" is closed`);
@@ -202,22 +210,22 @@ export class SheetHandle extends DocumentHandle<SheetSnapshot> {
   /** Withdraws a request or booking that this device made, and all that was booked together with it. */
   cancel(id: string): void {
     const { replica, space } = this.context;
-    const wish = this.#updateIndex().wishes.get(id);
-    if (wish?.deviceId !== replica.deviceId)
+    const request = this.#updateIndex().requests.get(id);
+    if (request?.deviceId !== replica.deviceId)
       throw new WorkspaceError('not-found', `this device has no booking with the id "${id}"`);
     // Also on a deleted sheet, whose places stay booked.
     space.edits.run(() =>
       this.context.valuesOf(this.documentId).transact(document => {
-        for (const name of new Set([id, ...wish.parts])) withdrawWish(document, name);
+        for (const name of new Set([id, ...request.parts])) markWithdrawn(document, name);
       }),
     );
   }
 
   toMarkdown(): string {
     const sheet = this.#sheet();
-    const wishes = new Map(sheet.wishes.map(wish => [wish.name, wish]));
+    const requests = new Map(sheet.requests.map(request => [request.name, request]));
     return bookingsAsMarkdown(this.title, sheet, slot =>
-      confirmedOf(this.context.decisions, slot, name => wishes.get(name)),
+      confirmedOf(this.context.decisions, slot, name => requests.get(name)),
     );
   }
   /** One row for each confirmed or held place. */
@@ -227,20 +235,20 @@ export class SheetHandle extends DocumentHandle<SheetSnapshot> {
 
   /** @internal */
   protected read(): SheetSnapshot {
-    const { bookables, wishes } = this.#sheet();
+    const { slots: sheetSlots, requests } = this.#sheet();
     const { decisions, self } = this.context;
     const directory = this.context.directory();
     const slots = new Map(
-      bookables.map(slot => [slot.resource, { slot, bookings: [] as BookingSnapshot[] }]),
+      sheetSlots.map(slot => [slot.resource, { slot, bookings: [] as BookingSnapshot[] }]),
     );
-    for (const wish of wishes.toSorted(earlier)) {
-      const entry = slots.get(wish.resource);
-      const state = shownState(decisions, wish);
+    for (const request of requests.toSorted(earlier)) {
+      const entry = slots.get(request.resource);
+      const state = shownState(decisions, request);
       entry?.bookings.push({
-        id: wish.name,
-        name: wish.who,
-        mine: directory.isSame(wish.deviceId, self.deviceId),
-        status: statusOf(state, wish.isWithdrawn),
+        id: request.name,
+        name: request.who,
+        mine: directory.isSame(request.deviceId, self.deviceId),
+        status: statusOf(state, request.isWithdrawn),
         ...(state && 'place' in state && { place: entry.slot.pool ? 1 : state.place }),
       });
     }
@@ -266,26 +274,26 @@ export class SheetHandle extends DocumentHandle<SheetSnapshot> {
   }
   /** @internal */
   protected override commitments(key: string | undefined): Commitments {
-    const wishes = this.#sheet().wishes.filter(
+    const requests = this.#sheet().requests.filter(
       ({ resource }) => key === undefined || resource.endsWith(`/${key}`),
     );
-    return { verb: 'booked', parties: partiesOf(wishes, this.context.decisions) };
+    return { verb: 'booked', parties: partiesOf(requests, this.context.decisions) };
   }
 
   #sheet(): BookingSheet {
     return readSheet(this.document, this.documentId, this.context.directory(), this.context.decisions);
   }
-  #slot(reference: string): Bookable {
+  #slot(reference: string): SheetSlot {
     this.#updateIndex();
-    return pick('slot', this.#distinctSlots ?? this.#sheet().bookables, reference);
+    return pick('slot', this.#distinctSlots ?? this.#sheet().slots, reference);
   }
-  #updateIndex(): WishIndex {
+  #updateIndex(): RequestIndex {
     const { document, documentId } = this;
     // A fork or a lock replaces the document.
-    if (this.#index?.document !== document) this.#index = new WishIndex(document, documentId);
+    if (this.#index?.document !== document) this.#index = new RequestIndex(document, documentId);
     if (this.#index.update().type === 'reset') {
-      const { bookables } = readSlots(document, documentId, []);
-      this.#distinctSlots = groupDuplicates(bookables).length === bookables.length ? bookables : undefined;
+      const { slots } = readSlots(document, documentId, []);
+      this.#distinctSlots = groupDuplicates(slots).length === slots.length ? slots : undefined;
     }
     return this.#index;
   }

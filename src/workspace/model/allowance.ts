@@ -38,7 +38,7 @@ export interface Allowance {
 export function allowanceOf(
   document: Document,
   documentId: DocumentId,
-  { bookables, wishes }: BookingSheet,
+  { slots, requests }: BookingSheet,
   group: Decisions,
   { deviceId: self, directory }: { readonly deviceId: DeviceId; readonly directory: Directory },
 ): Allowance {
@@ -51,9 +51,12 @@ export function allowanceOf(
     waiting.set(waiter.resource, [...(waiting.get(waiter.resource) ?? []), waiter]);
   const limit = limitOf(document);
   if (limit === 0) return { limit, left: Infinity, over: [], waiting };
-  const coming = new Set(bookables.filter(one => !isPast(one)).map(({ resource }) => resource));
+  const coming = new Set(slots.filter(one => !isPast(one)).map(({ resource }) => resource));
   const counts = new Map<DeviceId, { who: string; count: number }>();
-  for (const { deviceId, who, resource } of [...wishes.filter(wish => isOpen(wish, group)), ...waiters]) {
+  for (const { deviceId, who, resource } of [
+    ...requests.filter(request => isOpen(request, group)),
+    ...waiters,
+  ]) {
     const person = directory.personOf(deviceId);
     if (coming.has(resource)) counts.set(person, { who, count: (counts.get(person)?.count ?? 0) + 1 });
   }

@@ -89,7 +89,7 @@ export class Note<Text extends NoteText = NoteText> {
   /** What the note says. Changes nothing, so readers see the same. */
   read(): string {
     const { page } = this;
-    const hidden = page.shownPlaces(duplicatesIn(this.#facts.values()).map(({ duplicate }) => duplicate));
+    const hidden = page.shownPositions(duplicatesIn(this.#facts.values()).map(({ duplicate }) => duplicate));
     let text = page.text();
     for (const { from, to } of hidden.toSorted((a, b) => b.from - a.from))
       text = text.slice(0, from) + text.slice(to);
@@ -158,11 +158,11 @@ export class Note<Text extends NoteText = NoteText> {
   #drop(duplicate: Copy, original: Copy): void {
     const { page } = this;
     const remove = (ranges: IdRange[]): void =>
-      void page.takeBack({ inserted: ranges, deleted: [], marked: [] }, false);
+      void page.revertEdit({ inserted: ranges, deleted: [], marked: [] }, false);
     const dropped = `dropped ${keyOf(duplicate.target)}`;
     if (!this.#facts.has(dropped)) {
       const offsets = Array.from({ length: duplicate.length }, (_, offset) => offset);
-      const deleted = offsets.filter(offset => page.shownPlaces([unitOf(duplicate, offset)]).length === 0);
+      const deleted = offsets.filter(offset => page.shownPositions([unitOf(duplicate, offset)]).length === 0);
       // Recorded first: others must not take the deletion below for a person's, and repeat it.
       this.#record(dropped);
       remove(deleted.map(offset => unitOf(original, offset)));
@@ -172,7 +172,7 @@ export class Note<Text extends NoteText = NoteText> {
     if (duplicate.target.replicaId !== this.#values.document.context.replicaId) return;
     const indexOf = (copy: Copy, offset: number): number => {
       const position = { id: unitOf(copy, offset).target, assoc: 1 } as const;
-      return page.placeOf({ start: position, end: position })?.from ?? 0;
+      return page.positionOf({ start: position, end: position })?.from ?? 0;
     };
     for (let offset = duplicate.length - 1; indexOf(duplicate, offset) > indexOf(duplicate, 0); offset--) {
       const [from, to] = [indexOf(duplicate, offset - 1), indexOf(duplicate, offset)];

@@ -5,7 +5,7 @@
  */
 import { fromHex, toHex } from '../../base/bytes.ts';
 import { deviceIdOf, type DeviceId, type SpaceId } from '../../base/ids.ts';
-import type { Command, Comparison, GroupClient, Operation } from '../../replica/raft-group/client.ts';
+import type { Command, Comparison, RaftGroupClient, Operation } from '../../replica/raft-group/client.ts';
 import { personKeyOf, personKeys, releaseKeyOf } from '../../replica/raft-group/person-keys.ts';
 import {
   decodePersonRecord,
@@ -39,7 +39,7 @@ export interface Signer {
   /** By default Ed25519. */
   readonly verify?: Parameters<typeof checked>[1];
 }
-type Client = Pick<GroupClient, 'peek' | 'peekRange' | 'ask' | 'wish'>;
+type Client = Pick<RaftGroupClient, 'peek' | 'peekRange' | 'ask' | 'decisionOf'>;
 
 export class PersonBook {
   readonly #client: Client;
@@ -122,7 +122,7 @@ export class PersonBook {
   readonly of = (device: DeviceId): readonly DeviceId[] =>
     this.ours.includes(device) ? this.ours : this.#persons.of(device);
   canTakeOut(device: DeviceId): boolean {
-    return this.#persons.canTakeOut(this.#own, device);
+    return this.#persons.canRemove(this.#own, device);
   }
   canRelease(device: DeviceId): boolean {
     return this.#persons.canRelease(this.#own, device);
@@ -168,23 +168,23 @@ export class PersonBook {
     await this.#say({ type: 'apart', device, ended: this.#persons.threadsOf(device) });
   }
 
-  async release(wish: string, who: string): Promise<Uint8Array> {
-    const { value } = await this.#sign({ type: 'released', wish, who, wallMs: Date.now() });
-    this.#write({ type: 'put', key: releaseKeyOf(wish), value });
-    this.#send({ type: 'cancel', wish });
+  async release(requestId: string, who: string): Promise<Uint8Array> {
+    const { value } = await this.#sign({ type: 'released', wish: requestId, who, wallMs: Date.now() });
+    this.#write({ type: 'put', key: releaseKeyOf(requestId), value });
+    this.#send({ type: 'cancel', wish: requestId });
     return value;
   }
   /** Who has cancelled a wish in its author's place. */
-  releaseOf(wish: string): Release | undefined {
-    if (this.#client.wish(wish)?.type !== 'cancelled') return undefined;
-    const { value, revision = 0 } = this.#client.peek(releaseKeyOf(wish)) ?? {};
+  releaseOf(requestId: string): Release | undefined {
+    if (this.#client.decisionOf(requestId)?.type !== 'cancelled') return undefined;
+    const { value, revision = 0 } = this.#client.peek(releaseKeyOf(requestId)) ?? {};
     if (value === undefined) return undefined;
-    const known = this.#releases.get(wish);
+    const known = this.#releases.get(requestId);
     if (known?.revision === revision) return known.release;
-    this.#releases.set(wish, { revision });
-    void checked(holds => readRelease(wish, value, this.#readable(holds)), this.#signer.verify).then(
+    this.#releases.set(requestId, { revision });
+    void checked(holds => readRelease(requestId, value, this.#readable(holds)), this.#signer.verify).then(
       release => {
-        this.#releases.set(wish, { revision, release });
+        this.#releases.set(requestId, { revision, release });
         this.#changed();
       },
     );

@@ -7,9 +7,9 @@ import type { IdRange } from '../../crdt/text/messages.ts';
 export type Values = Pick<ValuesSession, 'document' | 'transact'>;
 export type NoteText = Pick<
   TextSession,
-  'text' | 'crdt' | 'replace' | 'insertUntracked' | 'takeBack' | 'anchorOf' | 'placeOf'
+  'text' | 'crdt' | 'replace' | 'insertUntracked' | 'revertEdit' | 'anchorOf' | 'positionOf'
 > & {
-  shownPlaces(ids: readonly IdRange[]): readonly { readonly from: number; readonly to: number }[];
+  shownPositions(ids: readonly IdRange[]): readonly { readonly from: number; readonly to: number }[];
 };
 
 interface Logged {

@@ -4,8 +4,8 @@ import {
   readBookings,
   sheetTree,
   type BookingSheet,
-  type Wish,
-  type Bookable,
+  type BookingRequest,
+  type SheetSlot,
   type Decisions,
   confirmedOf,
   shownState,
@@ -28,38 +28,41 @@ export function readSheet(
   directory: Directory,
   group: Decisions,
 ): BookingSheet {
-  const { deleted, wishes, ...sheet } = readBookings(document, documentId, group);
+  const { deleted, requests, ...sheet } = readBookings(document, documentId, group);
   return {
     ...sheet,
     deleted: deleted.map(one => ({
       ...one,
       by: deleterOf(document.tree(sheetTree), one.id, directory) || one.by,
     })),
-    wishes: wishes.map(wish => {
+    requests: requests.map(request => {
       const { name, colour } = directory.resolve({
-        deviceId: wish.deviceId,
-        name: wish.who,
-        colour: wish.colour,
+        deviceId: request.deviceId,
+        name: request.who,
+        colour: request.colour,
       });
-      return { ...wish, who: name, colour };
+      return { ...request, who: name, colour };
     }),
   };
 }
 
 /** Those whose wish is confirmed, held or still undecided. */
-export const partiesOf = (wishes: readonly Wish[], group: Decisions): Party[] =>
-  wishes.flatMap(({ name, deviceId, who, isWithdrawn, isPutAway }) => {
-    const state = group.wish(name)?.type;
+export const partiesOf = (requests: readonly BookingRequest[], group: Decisions): Party[] =>
+  requests.flatMap(({ name, deviceId, who, isWithdrawn, isPutAway }) => {
+    const state = group.decisionOf(name)?.type;
     const stands = state === undefined ? !isPutAway : state === 'confirmed' || state === 'reserved';
     return stands && !isWithdrawn ? [{ id: name, deviceId, name: who }] : [];
   });
 
-export const isPast = ({ when }: Bookable, nowMs = Date.now()): boolean =>
+export const isPast = ({ when }: SheetSlot, nowMs = Date.now()): boolean =>
   when !== undefined && when.endMs <= nowMs;
 
 /** It may yet be had, or is. */
-export function isOpen({ name, isWithdrawn, isPutAway }: Wish, group: Decisions | undefined): boolean {
-  const type = group?.wish(name)?.type;
+export function isOpen(
+  { name, isWithdrawn, isPutAway }: BookingRequest,
+  group: Decisions | undefined,
+): boolean {
+  const type = group?.decisionOf(name)?.type;
   return !isWithdrawn && !isPutAway && (type === undefined || type === 'reserved' || type === 'confirmed');
 }
 
@@ -86,14 +89,16 @@ export const waitersIn = (
 
 /** Returns a reader of who has, asks for and waits for a slot. */
 export function slotFacts(
-  { wishes }: BookingSheet,
+  { requests }: BookingSheet,
   waiters: readonly Waiter[],
   group: Decisions,
-): (slot: Bookable) => SlotFacts {
-  const named = new Map(wishes.map(wish => [wish.name, wish]));
-  const open = wishes.filter(wish => isOpen(wish, group) && shownState(group, wish)?.type !== 'confirmed');
+): (slot: SheetSlot) => SlotFacts {
+  const named = new Map(requests.map(request => [request.name, request]));
+  const open = requests.filter(
+    request => isOpen(request, group) && shownState(group, request)?.type !== 'confirmed',
+  );
   return slot => {
-    const namesOf = (all: readonly (Wish | Waiter)[]) =>
+    const namesOf = (all: readonly (BookingRequest | Waiter)[]) =>
       all.filter(({ resource }) => resource === slot.resource).map(({ who }) => who);
     const booked = [...confirmedOf(group, slot, name => named.get(name))].map(
       ([place, name]) =>

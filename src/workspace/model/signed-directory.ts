@@ -25,9 +25,9 @@ export class SignedDirectory {
     const { gate, group } = this.#runtime.replica;
     if (!this.#catalogue.document.root.has('persons')) return;
     await this.#persons.read(
-      group?.view().founderKey ?? gate?.access.locks[0]?.signer,
+      group?.view().founderKey ?? gate?.access.accessLists[0]?.signer,
       gate?.access.writers,
-      this.#runtime.locks.keptPersons,
+      this.#runtime.locks.storedPersons,
     );
   }
 

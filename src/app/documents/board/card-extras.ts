@@ -21,7 +21,7 @@ import {
   readComments,
 } from '../../../workspace/model/card-comments.ts';
 import { moveToBoard, type CardRef } from './moves.ts';
-import { words as all } from './strings.ts';
+import { strings as all } from './strings.ts';
 import '../../people/ws-mentions.ts';
 
 const words = all.opened;

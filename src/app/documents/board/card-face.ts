@@ -2,7 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { viewerZone, wallTime } from '../../../base/time-span.ts';
 import { type Board, type Card, boardTree } from '../../../workspace/model/board.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import type { Document } from '../../../crdt/document/document.ts';
 import { cleanTitle } from '../../../base/values.ts';
 import { shownText } from '../../../workspace/text/shown-text.ts';
@@ -30,27 +30,27 @@ export function dueOf(document: Document, { id, due, isDone = false }: Card): Fa
   const today = wallTime(Date.now(), zone).date;
   const day = due.startsWith(today.slice(0, 4)) ? dayWithoutYear(due) : dayText(due);
   if (isDone || (typeof column === 'object' && doneColumn.test(cleanTitle(tree.get(column, 'title')))))
-    return { said: words.met(day), tone: 'met' };
-  if (due < today) return { said: words.due(day, true), tone: 'pressing overdue' };
+    return { said: strings.met(day), tone: 'met' };
+  if (due < today) return { said: strings.due(day, true), tone: 'pressing overdue' };
   return due === today
-    ? { said: words.dueToday, tone: 'pressing' }
-    : { said: words.due(day, false), tone: '' };
+    ? { said: strings.dueToday, tone: 'pressing' }
+    : { said: strings.due(day, false), tone: '' };
 }
 
 /** Its due date, and how many comments it has. */
 export const factsOf = (document: Document, card: Card): Fact[] =>
   [
     dueOf(document, card) ?? [],
-    card.commentCount ? { said: words.comments(card.commentCount), tone: '' } : [],
+    card.commentCount ? { said: strings.comments(card.commentCount), tone: '' } : [],
   ].flat();
 
 export function archivedOf({ columns }: Board, open: (card: Card) => void): TemplateResult | typeof nothing {
   const archived = columns.flatMap(({ cards }) => cards.filter(({ isArchived }) => isArchived));
   if (archived.length === 0) return nothing;
   return html`<details class="trash archive">
-    <summary>${words.archived(archived.length)}</summary>
+    <summary>${strings.archived(archived.length)}</summary>
     <ul>
-      ${archived.map(card => html`<li><button type="button" @click=${() => open(card)}>${card.title || words.untitled}</button></li>`)}
+      ${archived.map(card => html`<li><button type="button" @click=${() => open(card)}>${card.title || strings.untitled}</button></li>`)}
     </ul>
   </details>`;
 }

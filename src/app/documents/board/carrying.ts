@@ -5,7 +5,7 @@
 import type { OpId } from '../../../crdt/context.ts';
 import { keyOf } from '../../../base/values.ts';
 import type { Board, Card, Column } from '../../../workspace/model/board.ts';
-import { words as all } from './strings.ts';
+import { strings as all } from './strings.ts';
 
 interface Surface {
   readonly board: () => Board;

@@ -24,7 +24,7 @@ import { dueOf } from './card-face.ts';
 import type { Upcoming } from '../kind.ts';
 import { firstColumns } from './column-strings.ts';
 import { shownFields } from '../shown-fields.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import { nameOf } from '../../../ui/names.ts';
 
 export { items } from './items.ts';
@@ -56,13 +56,13 @@ export function asMarkdown(session: SpaceSession, documentId: DocumentId, title:
 
 const factsOf = (card: Card): string[] => [
   ...card.people.map(({ name }) => nameOf(name)),
-  ...cardValueEntries(card).map(([key, value]) => words.paper[key](String(value))),
+  ...cardValueEntries(card).map(([key, value]) => strings.paper[key](String(value))),
 ];
 
 export const asPaper = (session: SpaceSession, documentId: DocumentId, title: string): string =>
   boardAsPaper(title, boardOf(session, documentId), {
-    untitled: words.untitled,
-    untitledColumn: words.untitledColumn,
+    untitled: strings.untitled,
+    untitledColumn: strings.untitledColumn,
     factsOf,
   });
 

@@ -4,8 +4,8 @@ import type { OpId } from '../../../crdt/context.ts';
 import { keyOf } from '../../../base/values.ts';
 import type { Directory, StoredPerson } from '../../../workspace/model/people.ts';
 import { isSamePerson, type Board, type Card, type Column } from '../../../workspace/model/board.ts';
-import { menuWords } from '../../../ui/menu-strings.ts';
-import { words } from './strings.ts';
+import { menuStrings } from '../../../ui/menu-strings.ts';
+import { strings } from './strings.ts';
 
 /** The choice is this tab's own, and is not stored. */
 export class CardFilter {
@@ -53,25 +53,25 @@ export class CardFilter {
       const tags = [...new Set(cards.flatMap(card => card.tags))].sort((a, b) => a.localeCompare(b));
       return [
         ...[...people.values()].map(one => ({
-          label: words.filter.person(one.name),
-          group: menuWords.people,
+          label: strings.filter.person(one.name),
+          group: menuStrings.people,
           run: () => this.set(one, tag),
         })),
         ...tags.map(one => ({
-          label: words.filter.tag(one),
-          group: menuWords.tags,
+          label: strings.filter.tag(one),
+          group: menuStrings.tags,
           run: () => this.set(person, one),
         })),
       ];
     };
     const chip = (said: string, remove: () => void) =>
-      html`<button type="button" class="button" aria-label=${words.filter.remove(said)} @click=${remove}>
+      html`<button type="button" class="button" aria-label=${strings.filter.remove(said)} @click=${remove}>
         ${said} ×
       </button>`;
     return html`<div class="filter">
-      <ws-menu label=${words.filter.label} .items=${items}><span>${words.filter.short}</span></ws-menu>
-      ${person && chip(words.filter.person(person.name), () => this.set(undefined, tag))}
-      ${tag === undefined ? nothing : chip(words.filter.tag(tag), () => this.set(person))}
+      <ws-menu label=${strings.filter.label} .items=${items}><span>${strings.filter.short}</span></ws-menu>
+      ${person && chip(strings.filter.person(person.name), () => this.set(undefined, tag))}
+      ${tag === undefined ? nothing : chip(strings.filter.tag(tag), () => this.set(person))}
     </div>`;
   }
 }

@@ -9,7 +9,7 @@ import { Note } from '../../../workspace/model/notes.ts';
 import { storedTitle } from '../stored-title.ts';
 import { readComments } from '../../../workspace/model/card-comments.ts';
 import { boardTree, cardReader, type BoardContext, type Card } from '../../../workspace/model/board.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import { cardFields, searchable } from '../../../workspace/model/fields.ts';
 import { shownFields } from '../shown-fields.ts';
 
@@ -43,11 +43,11 @@ export const items: Items = {
     ];
     return [
       typeof movedTo === 'string' && isId(movedTo)
-        ? words.movedTo(storedTitle(session, { documentId: movedTo as DocumentId }).read())
+        ? strings.movedTo(storedTitle(session, { documentId: movedTo as DocumentId }).read())
         : '',
       joined(detailsOf(cardOf(node))),
       ...inside.map(card => joined([card.title, ...detailsOf(card)])),
-      draft === '' ? '' : words.draft(draft),
+      draft === '' ? '' : strings.draft(draft),
     ].filter(line => line !== '');
   },
 };

@@ -1,9 +1,9 @@
 import type { Kind } from '../kind.ts';
-import { kindWords } from '../kind-strings.ts';
+import { kindStrings } from '../kind-strings.ts';
 
 export const board = {
-  place: 2,
-  ...kindWords.board,
+  order: 2,
+  ...kindStrings.board,
   icon: 'board',
   storedUntitled: 'Untitled board',
   hasRows: true,

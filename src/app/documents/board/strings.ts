@@ -2,7 +2,7 @@
 import { t } from '../../../ui/messages.ts';
 import { nameOf } from '../../../ui/names.ts';
 
-export const words = {
+export const strings = {
   boardName: t('board.boardName', 'Name of the board'),
   placeholder: t('board.placeholder', 'Untitled board'),
   untitled: t('board.untitled', 'Untitled'),

@@ -41,7 +41,7 @@ import { dropIndex } from './drop-index.ts';
 import { CardFilter, indexAmongAll } from './filter.ts';
 import { archivedOf, factsOf, withoutMarks } from './card-face.ts';
 import { cardDraftId, contextOf, items } from './items.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import { styles } from './ws-board.styles.ts';
 import type { WsCard } from './ws-card.ts';
 import '../../../ui/ws-menu.ts';
@@ -208,10 +208,10 @@ export class WsBoard extends DocumentScreen {
   #columnMenu(column: Column, at: number) {
     const move = (index: number) => () => this.editing.apply(moveColumn(column.id, index));
     return [
-      { label: words.moveLeft, disabled: at === 0, run: move(at - 1) },
-      { label: words.moveRight, disabled: at === this.#board.columns.length - 1, run: move(at + 1) },
+      { label: strings.moveLeft, disabled: at === 0, run: move(at - 1) },
+      { label: strings.moveRight, disabled: at === this.#board.columns.length - 1, run: move(at + 1) },
       {
-        label: words.deleteColumn(this.#all.columns[at]?.cards.length ?? 0),
+        label: strings.deleteColumn(this.#all.columns[at]?.cards.length ?? 0),
         removes: true,
         run: () => void this.editing.delete(column.id),
       },
@@ -231,7 +231,7 @@ export class WsBoard extends DocumentScreen {
   #card(card: Card, mover: Profile | undefined, isHeld: boolean, dropHere: boolean): TemplateResult {
     const facts = factsOf(this.editing.values.document, card);
     const about = [
-      card.title || words.untitled,
+      card.title || strings.untitled,
       ...card.tags,
       ...facts.map(({ said }) => said),
       ...card.people.map(person => nameOf(person.name)),
@@ -246,7 +246,7 @@ export class WsBoard extends DocumentScreen {
         draggable=${this.isReader ? 'false' : 'true'}
         data-key=${card.key}
         aria-label=${about}
-        aria-roledescription=${words.card}
+        aria-roledescription=${strings.card}
         aria-pressed=${this.isReader ? nothing : isHeld ? 'true' : 'false'}
         aria-describedby=${this.isReader ? nothing : 'keys'}
         @click=${() => void this.#openCard(card)}
@@ -260,11 +260,11 @@ export class WsBoard extends DocumentScreen {
         <p class="title" dir="auto">
           ${
             mover
-              ? html`<span class="mover" dir="auto" title=${words.movedBy(mover.name)} aria-hidden="true"
+              ? html`<span class="mover" dir="auto" title=${strings.movedBy(mover.name)} aria-hidden="true"
                   >${nameOf(mover.name)}</span
                 >`
               : nothing
-          }${card.title || words.untitled}
+          }${card.title || strings.untitled}
         </p>
         ${card.note === '' ? nothing : html`<p class="note" dir="auto">${withoutMarks(card.note)}</p>`}
         ${
@@ -307,21 +307,21 @@ export class WsBoard extends DocumentScreen {
     const dropCard = dropAt === undefined ? undefined : column.cards[dropAt];
     return html`<section
       class="column"
-      aria-label=${column.title || words.untitledColumn}
+      aria-label=${column.title || strings.untitledColumn}
       @dragover=${(event: DragEvent) => this.#dragOver(event, column)}
       @drop=${(event: DragEvent) => this.#dropped(event, column)}
     >
       <div class="head">
         ${field(this.editing.title(column.id), {
-          label: words.columnName,
+          label: strings.columnName,
           className: 'heading',
-          placeholder: words.untitled,
+          placeholder: strings.untitled,
           isReadOnly: this.isReader,
         })}
-        <span class="count" aria-label=${words.cards(column.cards.length)}>${column.cards.length}</span>
+        <span class="count" aria-label=${strings.cards(column.cards.length)}>${column.cards.length}</span>
         <ws-menu
           ?hidden=${this.isReader}
-          label=${words.more(column.title)}
+          label=${strings.more(column.title)}
           .items=${this.#columnMenu(column, at)}
           >${icons.more}</ws-menu
         >
@@ -335,9 +335,9 @@ export class WsBoard extends DocumentScreen {
           : draftField(
               cardDraftId(this.documentId, column.id),
               {
-                label: words.addCardTo(column.title),
+                label: strings.addCardTo(column.title),
                 className: 'add',
-                placeholder: words.addCard,
+                placeholder: strings.addCard,
                 pasted: this.#takesCards(column),
               },
               title => {
@@ -352,7 +352,7 @@ export class WsBoard extends DocumentScreen {
   override render(): TemplateResult {
     const { columns } = this.#board;
     return html`<div class="sheet">
-        ${this.titleField(words.boardName, words.placeholder)}${this.#filter.bar(this.#all, this.viewer.directory)}
+        ${this.titleField(strings.boardName, strings.placeholder)}${this.#filter.bar(this.#all, this.viewer.directory)}
       </div>
       <div class="columns">
         ${repeat(
@@ -360,10 +360,10 @@ export class WsBoard extends DocumentScreen {
           column => column.key,
           (column, at) => this.#guardedColumn(column, at),
         )}
-        <div class="another" title=${words.addColumn} ?hidden=${this.isReader}>
+        <div class="another" title=${strings.addColumn} ?hidden=${this.isReader}>
           ${draftField(
             `${this.documentId}/new`,
-            { label: words.addColumn, className: 'add', placeholder: '+' },
+            { label: strings.addColumn, className: 'add', placeholder: '+' },
             title => this.editing.add(document => addColumn(document, title)),
           )}
         </div>
@@ -371,7 +371,7 @@ export class WsBoard extends DocumentScreen {
       <div class="sheet below">
         ${archivedOf(this.#all, card => void this.#openCard(card))} ${this.deletedItems()}
       </div>
-      <p id="keys" hidden>${words.keys}</p>
+      <p id="keys" hidden>${strings.keys}</p>
       <p class="sr-only" role="status">${this.#carrying.said}</p>
       <ws-card
         .editing=${this.editing}

@@ -31,7 +31,7 @@ import {
   type Column,
 } from '../../../workspace/model/board.ts';
 import { askToMove, commentsOf, otherBoards } from './card-extras.ts';
-import { words as all } from './strings.ts';
+import { strings as all } from './strings.ts';
 import { styles } from './ws-card.styles.ts';
 import { showModal } from '../../../ui/back.ts';
 import '../../people/ws-avatar.ts';

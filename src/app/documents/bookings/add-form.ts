@@ -7,12 +7,12 @@ import { askSlots, slotRefusal } from './add-slots.ts';
 import { takesLists } from '../takes-lists.ts';
 import { draftField, submitDraft } from '../../../ui/field.ts';
 import type { Editing } from '../editing.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import {
-  addBookable,
-  bookableKinds,
+  addSlotNode,
+  slotKinds,
   placesMax,
-  type BookableKind,
+  type SlotKind,
 } from '../../../services/bookings/booking-sheet.ts';
 
 const placesOffered = 12;
@@ -20,8 +20,8 @@ const placesOffered = 12;
 export function addForm(
   host: LitElement,
   editing: Editing,
-  kind: BookableKind,
-  choose: (kind: BookableKind) => void,
+  kind: SlotKind,
+  choose: (kind: SlotKind) => void,
 ): TemplateResult {
   const usual = kind === 'slot' ? 1 : placesOffered;
   const pasted = takesLists('bookings', async (items, { addSlotItems }, remarks) => {
@@ -34,7 +34,7 @@ export function addForm(
   });
   const draftId = `${editing.documentId}/new`;
   const add = (title: string, places: number) =>
-    editing.add(document => addBookable(document, { title, kind, places }));
+    editing.add(document => addSlotNode(document, { title, kind, places }));
   /** The sentence stays a draft until it has become something. */
   const addSentence = async (sentence: string, places: number): Promise<void> => {
     const outcome = await askSlots(host, editing, places, { lines: [sentence] });
@@ -57,16 +57,16 @@ export function addForm(
     }}
   >
     ${draftField(draftId, {
-      label: words.add.title,
+      label: strings.add.title,
       className: 'add',
-      placeholder: words.add.placeholder,
+      placeholder: strings.add.placeholder,
       pasted,
     })}
     <select
-      aria-label=${words.add.kind}
-      @change=${(event: Event) => choose((event.currentTarget as HTMLSelectElement).value as BookableKind)}
+      aria-label=${strings.add.kind}
+      @change=${(event: Event) => choose((event.currentTarget as HTMLSelectElement).value as SlotKind)}
     >
-      ${bookableKinds.map(one => html`<option value=${one}>${words.add.kinds[one]}</option>`)}
+      ${slotKinds.map(one => html`<option value=${one}>${strings.add.kinds[one]}</option>`)}
     </select>
     ${
       kind === 'slot'
@@ -75,12 +75,12 @@ export function addForm(
             class="places"
             name="places"
             type="number"
-            aria-label=${words.add.howMany}
+            aria-label=${strings.add.howMany}
             min="1"
             max=${placesMax}
             value=${placesOffered}
           />`
     }
-    <button type="submit" class="button">${words.add.add}</button>
+    <button type="submit" class="button">${strings.add.add}</button>
   </form>`;
 }

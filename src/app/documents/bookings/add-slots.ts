@@ -8,13 +8,13 @@ import { readCatalogue } from '../../../workspace/model/catalogue.ts';
 import { resourcesUsed } from '../../../workspace/model/sheet.ts';
 import { chooseDates } from '../dates/dates.ts';
 import type { Editing } from '../editing.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import type { DatesInput } from '../dates/ws-dates.ts';
 
 const usedIn = (session: SpaceSession): number =>
   resourcesUsed(readCatalogue(session.catalogue.document, session.firstPage), session);
 
-const noRoomFor = (used: number): string => words.room.over(resourcesMax, Math.max(0, resourcesMax - used));
+const noRoomFor = (used: number): string => strings.room.over(resourcesMax, Math.max(0, resourcesMax - used));
 
 /** Why the space cannot take one more slot, which would compete with the earlier ones for the group's room. */
 export function slotRefusal(session: SpaceSession): string | undefined {
@@ -25,8 +25,8 @@ export function slotRefusal(session: SpaceSession): string | undefined {
 /** One undo step. Dates that the sheet has already are left out. */
 export function addSlots(editing: Editing, dates: readonly Dated[], places: number): Promise<void> {
   const { session, values, documentId } = editing;
-  const { bookables } = readBookings(values.document, documentId);
-  const known = new Set(bookables.flatMap(({ when }) => (when ? [identityOf(when)] : [])));
+  const { slots } = readBookings(values.document, documentId);
+  const known = new Set(slots.flatMap(({ when }) => (when ? [identityOf(when)] : [])));
   const fresh = dates.filter(when => !known.has(identityOf(when)));
   const isPooled = fitOf(usedIn(session), fresh.length, places) === 'pooled';
   return editing.addAll(() => slotEdits(fresh, places, isPooled).forEach(edit => values.transact(edit)));
@@ -42,12 +42,12 @@ export async function askSlots(
   const used = usedIn(editing.session);
   const answer = await chooseDates(host, {
     ...input,
-    existing: readBookings(editing.values.document, editing.documentId).bookables,
+    existing: readBookings(editing.values.document, editing.documentId).slots,
     places: { usual, max: placesMax },
     refusal: (count, places) =>
       count > 0 && fitOf(used, count, places) === 'over' ? noRoomFor(used) : undefined,
     warning: (count, places) =>
-      fitOf(used, count, places) === 'pooled' ? words.room.pooled(resourcesMax) : undefined,
+      fitOf(used, count, places) === 'pooled' ? strings.room.pooled(resourcesMax) : undefined,
   });
   if (typeof answer !== 'object') return answer;
   await addSlots(editing, answer.dates, answer.places);

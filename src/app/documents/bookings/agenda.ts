@@ -4,12 +4,12 @@
  */
 import { html, nothing, type LitElement, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
-import type { Bookable } from '../../../services/bookings/booking-sheet.ts';
+import type { SheetSlot } from '../../../services/bookings/booking-sheet.ts';
 import { bundled } from '../../../ui/bundles.ts';
 import { viewerZone, wallTime, type TimeSpan } from '../../../base/time-span.ts';
 import { reportUnloaded } from '../dates/dates.ts';
 import type { weekOf } from '../dates/series.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import { isPast } from '../../../workspace/model/sheet.ts';
 import { showSpan, type ShownSpan } from '../dates/local-dates.ts';
 import { dayText } from '../../../ui/wall-dates.ts';
@@ -26,8 +26,8 @@ function shownOf(when: TimeSpan): ShownSpan {
 }
 
 /** The title of a line. The day is in the heading above it. */
-export function titleOf({ title, when }: Bookable): TemplateResult {
-  if (when === undefined) return html`<span class="title">${title || words.untitled}</span>`;
+export function titleOf({ title, when }: SheetSlot): TemplateResult {
+  if (when === undefined) return html`<span class="title">${title || strings.untitled}</span>`;
   const { hours, elsewhere } = shownOf(when);
   return html`<span class="title"
     ><span class="hours">${hours}</span> ${when.label} ${elsewhere && html`<small>${elsewhere}</small>`}</span
@@ -37,16 +37,16 @@ export function titleOf({ title, when }: Bookable): TemplateResult {
 interface Day {
   readonly date: string;
   readonly name: string;
-  readonly lines: Bookable[];
+  readonly lines: SheetSlot[];
 }
-function daysOf(bookables: readonly Bookable[]): Map<string, Day> {
+function daysOf(slots: readonly SheetSlot[]): Map<string, Day> {
   const days = new Map<string, Day>();
-  for (const bookable of bookables) {
-    if (bookable.when === undefined) continue;
-    const { date, day: name } = shownOf(bookable.when);
+  for (const slot of slots) {
+    if (slot.when === undefined) continue;
+    const { date, day: name } = shownOf(slot.when);
     const day = days.get(date) ?? { date, name, lines: [] };
     days.set(date, day);
-    day.lines.push(bookable);
+    day.lines.push(slot);
   }
   // A whole day keeps its date in every zone, so the order of instants is not always that of days.
   return new Map([...days].sort(([a], [b]) => (a < b ? -1 : 1)));
@@ -55,12 +55,12 @@ function daysOf(bookables: readonly Bookable[]): Map<string, Day> {
 export interface AgendaView {
   /** Shown beside the choice of view. */
   readonly tools?: unknown;
-  readonly isMine?: (bookable: Bookable) => boolean;
+  readonly isMine?: (slot: SheetSlot) => boolean;
   /** A slot with an undecided request is not folded away after its date. */
-  readonly isUndecided?: (bookable: Bookable) => boolean;
-  readonly line: (bookable: Bookable) => unknown;
+  readonly isUndecided?: (slot: SheetSlot) => boolean;
+  readonly line: (slot: SheetSlot) => unknown;
   /** One word or two for a cell of the week. */
-  readonly brief: (bookable: Bookable) => { readonly said: string; readonly state: 'free' | 'mine' | 'gone' };
+  readonly brief: (slot: SheetSlot) => { readonly said: string; readonly state: 'free' | 'mine' | 'gone' };
 }
 
 export class Agenda {
@@ -76,10 +76,10 @@ export class Agenda {
   }
 
   /** Makes sure that the next update draws this line. */
-  include(bookable: Bookable): void {
+  include(slot: SheetSlot): void {
     this.#week = undefined;
     this.#isMineOnly = false;
-    this.#showsPast ||= isPast(bookable);
+    this.#showsPast ||= isPast(slot);
     this.#host.requestUpdate();
   }
 
@@ -93,18 +93,18 @@ export class Agenda {
     }
   }
 
-  render(all: readonly Bookable[], view: AgendaView): TemplateResult {
+  render(all: readonly SheetSlot[], view: AgendaView): TemplateResult {
     const hasDates = all.some(({ when }) => when !== undefined);
-    const bookables = this.#isMineOnly && hasDates && view.isMine ? all.filter(view.isMine) : all;
+    const slots = this.#isMineOnly && hasDates && view.isMine ? all.filter(view.isMine) : all;
     const nowMs = Date.now();
-    const dated = bookables.filter(({ when }) => when !== undefined);
+    const dated = slots.filter(({ when }) => when !== undefined);
     const texts = bundled(
-      bookables.filter(({ when }) => when === undefined),
+      slots.filter(({ when }) => when === undefined),
       58,
       view.line,
     );
 
-    const isFolded = (one: Bookable): boolean => isPast(one, nowMs) && view.isUndecided?.(one) !== true;
+    const isFolded = (one: SheetSlot): boolean => isPast(one, nowMs) && view.isUndecided?.(one) !== true;
     const coming = dated.filter(one => !isFolded(one));
     const past = dated.filter(isFolded);
     const next = coming.find(one => !isPast(one, nowMs))?.when;
@@ -128,7 +128,7 @@ export class Agenda {
               this.#host.requestUpdate();
             }}
           >
-            ${words.agenda.mine}
+            ${strings.agenda.mine}
           </button>
           <button
             type="button"
@@ -136,7 +136,7 @@ export class Agenda {
             aria-pressed=${isWeek ? 'false' : 'true'}
             @click=${toList}
           >
-            ${words.agenda.list}
+            ${strings.agenda.list}
           </button>
           <button
             type="button"
@@ -144,30 +144,30 @@ export class Agenda {
             aria-pressed=${isWeek ? 'true' : 'false'}
             @click=${toWeek}
           >
-            ${words.agenda.week}
+            ${strings.agenda.week}
           </button>
         </div>
       </div>
-      ${dated.some(({ when }) => when && shownOf(when).elsewhere !== '') ? html`<p class="promise">${words.agenda.ownTime(zone)}</p>` : nothing}
-      ${hasDates && bookables.length === 0 ? html`<p class="promise">${words.agenda.noneMine}</p>` : nothing}
+      ${dated.some(({ when }) => when && shownOf(when).elsewhere !== '') ? html`<p class="promise">${strings.agenda.ownTime(zone)}</p>` : nothing}
+      ${hasDates && slots.length === 0 ? html`<p class="promise">${strings.agenda.noneMine}</p>` : nothing}
       ${texts}
       ${this.#week && hasDates ? this.#grid(this.#week.days, dated, view) : html`${this.#past(past, view)}${list(coming, view)}`}
     </div>`;
   }
 
-  #past(past: readonly Bookable[], view: AgendaView): TemplateResult | typeof nothing {
+  #past(past: readonly SheetSlot[], view: AgendaView): TemplateResult | typeof nothing {
     if (past.length === 0) return nothing;
     const toggled = ({ currentTarget }: Event): void => {
       this.#showsPast = (currentTarget as HTMLDetailsElement).open;
       this.#host.requestUpdate();
     };
     return html`<details class="past" .open=${this.#showsPast} @toggle=${toggled}>
-      <summary>${words.agenda.past(past.length)}</summary>
+      <summary>${strings.agenda.past(past.length)}</summary>
       ${this.#showsPast ? list(past, view) : nothing}
     </details>`;
   }
 
-  #grid(week: readonly string[], dated: readonly Bookable[], view: AgendaView): TemplateResult {
+  #grid(week: readonly string[], dated: readonly SheetSlot[], view: AgendaView): TemplateResult {
     const days = daysOf(dated);
     const [firstDay = '', lastDay = ''] = [week[0], week.at(-1)];
     const busy = week.flatMap(date => days.get(date) ?? []);
@@ -181,39 +181,39 @@ export class Agenda {
       >
         ${sign}
       </button>`;
-    const cell = (bookable: Bookable): TemplateResult => {
-      const { said, state } = view.brief(bookable);
+    const cell = (slot: SheetSlot): TemplateResult => {
+      const { said, state } = view.brief(slot);
       const choose = async (): Promise<void> => {
-        this.#chosen = bookable.key;
+        this.#chosen = slot.key;
         this.#host.requestUpdate();
         await this.#host.updateComplete;
-        this.#host.renderRoot.querySelector<HTMLElement>(`[data-key="${bookable.key}"]`)?.focus();
+        this.#host.renderRoot.querySelector<HTMLElement>(`[data-key="${slot.key}"]`)?.focus();
       };
       return html`<button
         type="button"
         class="cell ${state}"
-        aria-pressed=${bookable === chosen ? 'true' : 'false'}
+        aria-pressed=${slot === chosen ? 'true' : 'false'}
         @click=${() => void choose()}
       >
-        <b>${bookable.when && shownOf(bookable.when).brief}</b> ${bookable.when?.label}
+        <b>${slot.when && shownOf(slot.when).brief}</b> ${slot.when?.label}
         <span>${said}</span>
       </button>`;
     };
     return html`<div class="turn">
-        ${turn(-1, words.agenda.before, '‹')}
+        ${turn(-1, strings.agenda.before, '‹')}
         <h2 aria-live="polite">${dayText(firstDay)} – ${dayText(lastDay)}</h2>
-        ${turn(1, words.agenda.after, '›')}
+        ${turn(1, strings.agenda.after, '›')}
       </div>
       <div class="week">
-        ${busy.length === 0 ? html`<p class="promise">${words.agenda.empty}</p>` : busy.map(day => dayGrid(day, cell))}
+        ${busy.length === 0 ? html`<p class="promise">${strings.agenda.empty}</p>` : busy.map(day => dayGrid(day, cell))}
       </div>
       ${chosen && list([chosen], view)}`;
   }
 }
 
-const list = (bookables: readonly Bookable[], { line }: AgendaView): unknown =>
+const list = (slots: readonly SheetSlot[], { line }: AgendaView): unknown =>
   repeat(
-    daysOf(bookables).values(),
+    daysOf(slots).values(),
     ({ date }) => date,
     ({ name, lines }) =>
       html`<div class="day" .style=${`contain-intrinsic-height: auto ${String(40 + 58 * lines.length)}px`}>
@@ -226,7 +226,7 @@ const list = (bookables: readonly Bookable[], { line }: AgendaView): unknown =>
 const columnsMax = 6;
 
 /** A column for each name, such as a court, and a row for each start. */
-function dayGrid({ name, lines }: Day, cell: (bookable: Bookable) => TemplateResult): TemplateResult {
+function dayGrid({ name, lines }: Day, cell: (slot: SheetSlot) => TemplateResult): TemplateResult {
   const labels = [...new Set(lines.map(({ when }) => when?.label ?? ''))].sort((a, b) =>
     a.localeCompare(b, undefined, { numeric: true }),
   );

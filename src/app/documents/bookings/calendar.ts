@@ -4,44 +4,46 @@ import type { MenuItem } from '../../../ui/ws-menu.ts';
 import { descriptionOf } from '../../../workspace/model/description.ts';
 import type { Editing } from '../editing.ts';
 import { downloadCalendar } from '../dates/dates.ts';
-import type { Wishes } from './slot-state.ts';
-import { words } from './strings.ts';
+import type { SheetRequests } from './slot-state.ts';
+import { strings } from './strings.ts';
 
 /** None if the sheet has no dates. */
 export function calendarItems(
   host: HTMLElement,
   editing: Editing,
-  { bookables }: BookingSheet,
-  wishes: Wishes,
+  { slots }: BookingSheet,
+  requests: SheetRequests,
 ): MenuItem[] {
   const { group } = editing.session;
   const about = descriptionOf(editing.values.document);
-  const name = editing.title().read() || words.calendar.untitled;
-  const events = bookables.flatMap(bookable => {
-    const { when, key } = bookable;
+  const name = editing.title().read() || strings.calendar.untitled;
+  const events = slots.flatMap(slot => {
+    const { when, key } = slot;
     if (when === undefined) return [];
-    const owners = [...wishes.confirmedOf(bookable, group).values()];
+    const owners = [...requests.confirmedOf(slot, group).values()];
     return {
       ...when,
       uid: key,
       summary: when.label === '' ? name : `${name}: ${when.label}`,
       description: [
         about,
-        owners.length === 0 ? '' : words.bookedBy(owners.map(one => wishes.whoOf(one) ?? words.someone)),
+        owners.length === 0
+          ? ''
+          : strings.bookedBy(owners.map(one => requests.whoOf(one) ?? strings.someone)),
       ]
         .filter(Boolean)
         .join('\n\n'),
-      isMine: owners.some(one => wishes.isMine(one)),
+      isMine: owners.some(one => requests.isMine(one)),
     };
   });
   if (events.length === 0) return [];
   const mine = events.filter(({ isMine }) => isMine);
   return [
     {
-      label: words.calendar.mine,
+      label: strings.calendar.mine,
       disabled: mine.length === 0,
       run: () => downloadCalendar(host, name, mine),
     },
-    { label: words.calendar.all, run: () => downloadCalendar(host, name, events) },
+    { label: strings.calendar.all, run: () => downloadCalendar(host, name, events) },
   ];
 }

@@ -1,11 +1,11 @@
 /** A person's devices share a name. So on one of them, another that confirms bookings is named as a device. */
 import type { DeviceId } from '../../../base/ids.ts';
 import { kindIn } from '../../../space/access/device-kind.ts';
-import type { DecidingWords } from '../../../ui/booking-strings.ts';
+import type { DecidingStrings } from '../../../ui/booking-strings.ts';
 import { nameOf } from '../../../ui/names.ts';
 import { deviceLabel, nameOfDevice } from '../../people/device-name.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 
 const isOwnOther = (session: SpaceSession, deviceId: DeviceId): boolean =>
   deviceId !== session.deviceId && session.group.ours.includes(deviceId);
@@ -22,13 +22,13 @@ export function nameOfConfirmer(session: SpaceSession, deviceId: DeviceId): stri
 }
 
 /** Undefined unless the only device that confirms is another of this person's. */
-export function ownDeviceWords(session: SpaceSession): DecidingWords | undefined {
+export function ownDeviceText(session: SpaceSession): DecidingStrings | undefined {
   const view = session.group.view();
   if (view === undefined || view.isPaused === true) return undefined;
   const known = view.voters.flatMap(({ deviceId }) => deviceId ?? []);
   const [device, ...others] = known.length > 0 ? known : (session.group.confirmers?.status().voters ?? []);
   if (device === undefined || others.length > 0 || !isOwnOther(session, device)) return undefined;
-  const { online, offline, move } = words.confirmers.ownDevice;
+  const { online, offline, move } = strings.confirmers.ownDevice;
   const label = labelOf(session, device);
   return view.voters.some(({ isReachable }) => isReachable)
     ? { tone: 'calm', sentence: online(label), detail: move }

@@ -7,18 +7,18 @@ import { descriptionOf } from '../../../workspace/model/description.ts';
 import type { ValuesSession } from '../../session/document-session.ts';
 import type { Part } from '../search-parts.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import { literal } from '../../../workspace/export/literal.ts';
 import { type Table, markdownTable } from '../../../workspace/export/tables.ts';
 import {
-  addBookable,
+  addSlotNode,
   confirmedOf,
   shownState,
-  type Bookable,
+  type SheetSlot,
 } from '../../../services/bookings/booking-sheet.ts';
 import { slotEdits } from '../../../services/bookings/dated-slots.ts';
 import { spanAsJson } from '../dates/json.ts';
-import { askedWords, requestsOf, seatOf, exportedWording } from './requests.ts';
+import { askedText, requestsOf, seatOf, exportedWording } from './requests.ts';
 import { sheetOf, factsOn, waitersOn } from './items.ts';
 import {
   bookingsAsMarkdown,
@@ -37,7 +37,7 @@ import { showSpan, shownTitle, fullTitle } from '../dates/local-dates.ts';
 import type { PagesBy, Upcoming } from '../kind.ts';
 import { isOpen, isPast } from '../../../workspace/model/sheet.ts';
 import { limitOf, setLimit } from '../../../workspace/model/allowance.ts';
-import { fieldWords } from '../field-strings.ts';
+import { fieldStrings } from '../field-strings.ts';
 import { shownFields } from '../shown-fields.ts';
 import { pickSlotValues } from '../../../services/bookings/slot-values.ts';
 
@@ -48,7 +48,7 @@ export function begin(values: ValuesSession): void {
 }
 
 export function copy(session: SpaceSession, from: DocumentId, to: DocumentId): void {
-  const { bookables } = sheetOf(session, from);
+  const { slots } = sheetOf(session, from);
   const values = session.valuesOf(to);
   values.transact(setLimit(limitOf(session.valuesOf(from).document)));
   for (const key of ['description', 'question', sharedQuestionKey]) {
@@ -56,11 +56,11 @@ export function copy(session: SpaceSession, from: DocumentId, to: DocumentId): v
     if (text !== undefined) values.transact(({ root }) => void root.set(key, text));
   }
   begin(values);
-  const pooled = bookables.flatMap(slot =>
+  const pooled = slots.flatMap(slot =>
     slot.pool && slot.when ? { ...slot.when, values: pickSlotValues(slot) } : [],
   );
-  for (const one of bookables)
-    if (!one.pool || !one.when) values.transact(document => void addBookable(document, one));
+  for (const one of slots)
+    if (!one.pool || !one.when) values.transact(document => void addSlotNode(document, one));
   for (const edit of slotEdits(pooled, 1, true)) values.transact(edit);
 }
 
@@ -68,25 +68,25 @@ export function asMarkdown(session: SpaceSession, documentId: DocumentId, title:
   const sheet = sheetOf(session, documentId);
   if (session.isReader) {
     const lines = requestsOf(sheet, session.group).flatMap(one => [
-      `- ${literal(one.bookable.title) || 'Untitled'}: ${literal(askedWords(one, exportedWording))}`,
-      ...describe<Bookable>(slotValueFields, one.bookable).map(text => `  - ${literal(text)}`),
+      `- ${literal(one.slot.title) || 'Untitled'}: ${literal(askedText(one, exportedWording))}`,
+      ...describe<SheetSlot>(slotValueFields, one.slot).map(text => `  - ${literal(text)}`),
     ]);
     return `${[`# ${literal(title)}`, '', ...lines].join('\n')}\n`;
   }
-  const wished = new Map(sheet.wishes.map(wish => [wish.name, wish]));
+  const requested = new Map(sheet.requests.map(request => [request.name, request]));
   return bookingsAsMarkdown(
     title,
     sheet,
-    bookable => confirmedOf(session.group, bookable, name => wished.get(name)),
+    slot => confirmedOf(session.group, slot, name => requested.get(name)),
     factsOn(session, documentId, sheet),
   );
 }
 export function asTables(session: SpaceSession, documentId: DocumentId): readonly Table[] {
   const sheet = sheetOf(session, documentId);
-  const requests = requestsOf(sheet, session.group).flatMap(({ bookable, wishes }) =>
-    wishes.map(wish => {
-      const asked = wish.wallMs === undefined ? undefined : new Date(wish.wallMs);
-      return [bookable.title, seatOf(bookable, wish), wish.who, asked];
+  const requests = requestsOf(sheet, session.group).flatMap(({ slot, requests }) =>
+    requests.map(request => {
+      const asked = request.wallMs === undefined ? undefined : new Date(request.wallMs);
+      return [slot.title, seatOf(slot, request), request.who, asked];
     }),
   );
   const [free, bookings] = sheetTables(
@@ -106,9 +106,9 @@ export function asTables(session: SpaceSession, documentId: DocumentId): readonl
 export function asJson(session: SpaceSession, documentId: DocumentId): Readonly<Record<string, unknown>> {
   const sheet = sheetOf(session, documentId);
   const factsOf = factsOn(session, documentId, sheet);
-  const bookings = requestsOf(sheet, session.group).map(({ bookable, wishes }) => {
-    const { title, kind, places } = bookable;
-    const takings = takingsOf(session.group, sheet, bookable);
+  const bookings = requestsOf(sheet, session.group).map(({ slot, requests: bookingRequests }) => {
+    const { title, kind, places } = slot;
+    const takings = takingsOf(session.group, sheet, slot);
     const those = (wanted: Taking['state']) =>
       takings
         .filter(({ state }) => state === wanted)
@@ -117,16 +117,16 @@ export function asJson(session: SpaceSession, documentId: DocumentId): Readonly<
           name,
           ...(wallMs === undefined ? {} : { asked: new Date(wallMs).toISOString() }),
         }));
-    const requests = wishes.map(wish => ({ place: seatOf(bookable, wish), name: wish.who }));
+    const requests = bookingRequests.map(request => ({ place: seatOf(slot, request), name: request.who }));
     // A reader does not learn what is held: those are among the requests.
     const open = session.isReader ? { requests } : { held: those('held') };
-    const { requested, waiting } = factsOf(bookable);
+    const { requested, waiting } = factsOf(slot);
     return {
       title,
       kind,
       places,
-      ...spanAsJson(bookable.when),
-      ...pickSlotValues(bookable),
+      ...spanAsJson(slot.when),
+      ...pickSlotValues(slot),
       confirmed: those('confirmed'),
       ...open,
       ...(requested.length > 0 && !session.isReader && { requested }),
@@ -140,7 +140,7 @@ export function asJson(session: SpaceSession, documentId: DocumentId): Readonly<
 export function partsOf(session: SpaceSession, documentId: DocumentId): Part[] {
   const sheet = sheetOf(session, documentId);
   const factsOf = factsOn(session, documentId, sheet);
-  return sheet.bookables.map(slot => ({
+  return sheet.slots.map(slot => ({
     key: slot.key,
     from: 0,
     text: [fullTitle(slot), ...searchable(shownFields(slotFields), factsOf(slot))].join(' · '),
@@ -160,24 +160,24 @@ export function asPaper(
   const limit = limitOf(document);
   const replyTo = replyReader(document);
   const replies = new Map<string, string[]>();
-  for (const wish of sheet.wishes.filter(one => isOpen(one, session.group))) {
-    const { text } = replyTo(wish.name);
+  for (const request of sheet.requests.filter(one => isOpen(one, session.group))) {
+    const { text } = replyTo(request.name);
     if (text !== '')
-      replies.set(wish.resource, [
-        ...(replies.get(wish.resource) ?? []),
-        words.question.reply(wish.who, text),
+      replies.set(request.resource, [
+        ...(replies.get(request.resource) ?? []),
+        strings.question.reply(request.who, text),
       ]);
   }
-  const pages = new Map<string, Bookable[]>();
-  for (const slot of sheet.bookables) {
+  const pages = new Map<string, SheetSlot[]>();
+  for (const slot of sheet.slots) {
     const { heading } = onPage(slot, pagesBy);
     if (pages.get(heading)?.push(slot) === undefined) pages.set(heading, [slot]);
   }
   if (pages.size === 0) pages.set('', []);
   // Each level-1 heading starts a page (print.css).
-  const pageOf = ([heading, slots]: [string, Bookable[]]): string => {
+  const pageOf = ([heading, slots]: [string, SheetSlot[]]): string => {
     const { head, cells } = columnsOf(shownFields(slotFields), slots.map(factsOf), [
-      fieldWords.label('Booked by'),
+      fieldStrings.label('Booked by'),
     ]);
     const hasReplies = slots.some(({ resource }) => replies.has(resource));
     const rows = slots.map(slot => [
@@ -189,12 +189,12 @@ export function asPaper(
       `# ${literal(heading || title)}`,
       heading && literal(title),
       literal(descriptionOf(document)),
-      limit === 0 ? '' : words.limit.line(limit, limit),
+      limit === 0 ? '' : strings.limit.line(limit, limit),
       markdownTable({
         head: [
-          pagesBy === 'name' && slots[0]?.when ? words.lists.when : words.lists.what,
+          pagesBy === 'name' && slots[0]?.when ? strings.lists.when : strings.lists.what,
           ...head,
-          ...(hasReplies ? [questionOf(document) || words.lists.replies] : []),
+          ...(hasReplies ? [questionOf(document) || strings.lists.replies] : []),
         ],
         rows,
       }).join('\n'),
@@ -207,7 +207,7 @@ export function asPaper(
 }
 
 /** A slot's title, divided between its page and its row. */
-function onPage(slot: Bookable, pagesBy: PagesBy | undefined): { heading: string; row: string } {
+function onPage(slot: SheetSlot, pagesBy: PagesBy | undefined): { heading: string; row: string } {
   const { when } = slot;
   if (when === undefined || pagesBy === undefined)
     return { heading: pagesBy === 'name' ? slot.title : '', row: shownTitle(slot) };
@@ -219,12 +219,12 @@ function onPage(slot: Bookable, pagesBy: PagesBy | undefined): { heading: string
 
 /** This person's bookings, requests and places in line. Those without a date come last. */
 export function upcoming(session: SpaceSession, documentId: DocumentId): Upcoming[] {
-  const [{ bookables, wishes }, { group }] = [sheetOf(session, documentId), session];
+  const [{ slots, requests }, { group }] = [sheetOf(session, documentId), session];
   const own = session.devicesOfPerson(session.deviceId);
   const claims = [
     ...waitersOn(session, documentId).map(one => ({ ...one, state: 'waiting' as const })),
-    ...wishes
-      .filter(wish => isOpen(wish, group))
+    ...requests
+      .filter(request => isOpen(request, group))
       .map(one => ({
         ...one,
         state: shownState(group, one)?.type === 'confirmed' ? ('confirmed' as const) : ('requested' as const),
@@ -233,14 +233,14 @@ export function upcoming(session: SpaceSession, documentId: DocumentId): Upcomin
   const states = new Map(
     claims.filter(({ deviceId }) => own.includes(deviceId)).map(({ resource, state }) => [resource, state]),
   );
-  return bookables.flatMap(slot => {
+  return slots.flatMap(slot => {
     const state = states.get(slot.resource);
     return state === undefined || (isPast(slot) && state !== 'requested')
       ? []
       : {
           key: slot.key,
           title: shownTitle(slot),
-          state: words.states[state],
+          state: strings.states[state],
           atMs: slot.when?.startMs ?? Number.MAX_SAFE_INTEGER,
         };
   });

@@ -3,10 +3,10 @@
  * of it and anybody can restore them. What was booked of them counts again then.
  */
 import { html, nothing, type TemplateResult } from 'lit';
-import type { GroupSession } from '../../session/raft-group-session.ts';
-import { putAwayWish, type BookingSheet } from '../../../services/bookings/booking-sheet.ts';
-import type { Wishes } from './slot-state.ts';
-import { words } from './strings.ts';
+import type { RaftGroupSession } from '../../session/raft-group-session.ts';
+import { dismissRequest, type BookingSheet } from '../../../services/bookings/booking-sheet.ts';
+import type { SheetRequests } from './slot-state.ts';
+import { strings } from './strings.ts';
 import type { Editing } from '../editing.ts';
 import { nameOf } from '../../../ui/names.ts';
 import { fullTitle } from '../dates/local-dates.ts';
@@ -15,39 +15,41 @@ import { fullTitle } from '../dates/local-dates.ts';
 const shownMax = 5;
 
 /** `confirmed`: the names of its confirmed wishes. */
-function bookedSentence(confirmed: readonly string[], wishes: Wishes): string {
-  const others = confirmed.filter(name => !wishes.isMine(name));
-  const names = [...new Set(others.map(name => wishes.whoOf(name) ?? ''))].map(nameOf);
-  const shown = names.length > 4 ? [...names.slice(0, 3), words.deleting.more(names.length - 3)] : names;
-  return others.length < confirmed.length ? words.deleting.youBooked(shown) : words.deleting.booked(shown);
+function bookedSentence(confirmed: readonly string[], requests: SheetRequests): string {
+  const others = confirmed.filter(name => !requests.isMine(name));
+  const names = [...new Set(others.map(name => requests.whoOf(name) ?? ''))].map(nameOf);
+  const shown = names.length > 4 ? [...names.slice(0, 3), strings.deleting.more(names.length - 3)] : names;
+  return others.length < confirmed.length
+    ? strings.deleting.youBooked(shown)
+    : strings.deleting.booked(shown);
 }
 
 /** What is deleted and booked, until those who booked it have put that away. */
 export function deletedOf(
   { deleted }: BookingSheet,
-  wishes: Wishes,
-  group: GroupSession | undefined,
+  requests: SheetRequests,
+  group: RaftGroupSession | undefined,
   editing: Editing,
 ): TemplateResult | typeof nothing {
   const lines: TemplateResult[] = [];
-  for (const bookable of deleted) {
-    const names = [...wishes.confirmedOf(bookable, group).values()];
-    if (names.every(name => wishes.isPutAway(name))) continue;
-    const own = names.filter(name => wishes.isMine(name));
-    const title = fullTitle(bookable) || words.untitled;
+  for (const slot of deleted) {
+    const names = [...requests.confirmedOf(slot, group).values()];
+    if (names.every(name => requests.isPutAway(name))) continue;
+    const own = names.filter(name => requests.isMine(name));
+    const title = fullTitle(slot) || strings.untitled;
     lines.push(
       html`<li>
         <span
-          >${words.deleting.who(bookable.by, title, text => html`<strong>${text}</strong>`)}
-          ${bookedSentence(names, wishes)}</span
+          >${strings.deleting.who(slot.by, title, text => html`<strong>${text}</strong>`)}
+          ${bookedSentence(names, requests)}</span
         >
         <button
           type="button"
           class="button"
-          aria-label=${words.deleting.restoreOne(title)}
-          @click=${() => editing.restore(bookable.id)}
+          aria-label=${strings.deleting.restoreOne(title)}
+          @click=${() => editing.restore(slot.id)}
         >
-          ${words.deleting.restore}
+          ${strings.deleting.restore}
         </button>
         ${
           own.length === 0
@@ -55,10 +57,10 @@ export function deletedOf(
             : html`<button
                 type="button"
                 class="button quiet"
-                aria-label=${words.deleting.dismissOne(title)}
-                @click=${() => editing.values.transact(document => own.forEach(name => putAwayWish(document, name)))}
+                aria-label=${strings.deleting.dismissOne(title)}
+                @click=${() => editing.values.transact(document => own.forEach(name => dismissRequest(document, name)))}
               >
-                ${words.deleting.dismiss}
+                ${strings.deleting.dismiss}
               </button>`
         }
       </li>`,
@@ -66,7 +68,7 @@ export function deletedOf(
     if (lines.length === shownMax) break;
   }
   if (lines.length === 0) return nothing;
-  return html`<section class="deleted" aria-label=${words.deleting.section}>
+  return html`<section class="deleted" aria-label=${strings.deleting.section}>
     <ul>
       ${lines}
     </ul>

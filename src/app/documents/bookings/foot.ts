@@ -2,20 +2,20 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { DeviceId } from '../../../base/ids.ts';
 import { placesMax, type BookingSheet } from '../../../services/bookings/booking-sheet.ts';
-import { decidingWords, wouldCopyHelp, type DecidingWords } from '../../../ui/booking-strings.ts';
+import { decidingStrings, wouldCopyHelp, type DecidingStrings } from '../../../ui/booking-strings.ts';
 import { askFor } from '../../../ui/ask.ts';
 import { numberOf } from '../../../ui/format.ts';
-import { menuWords } from '../../../ui/menu-strings.ts';
+import { menuStrings } from '../../../ui/menu-strings.ts';
 import { inGroup, type MenuItem } from '../../../ui/ws-menu.ts';
-import { words as confirmerWords } from '../../people/confirmer-strings.ts';
+import { strings as confirmerWords } from '../../people/confirmer-strings.ts';
 import { needsLink } from '../../session/devices.ts';
 import { settingsHref } from '../../session/route.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import type { Editing } from '../editing.ts';
 import { limitOf, setLimit } from '../../../workspace/model/allowance.ts';
 import { calendarItems } from './calendar.ts';
-import { nameOfConfirmer, ownDeviceWords } from './confirming-device.ts';
-import type { Wishes } from './slot-state.ts';
+import { nameOfConfirmer, ownDeviceText } from './confirming-device.ts';
+import type { SheetRequests } from './slot-state.ts';
 import { listItems } from './lists.ts';
 import { offlineSignUpItem } from './offline-sign-up.ts';
 import { signUpItems } from './sign-up.ts';
@@ -27,9 +27,9 @@ import {
   isOwnChoice,
   whoConfirmsButton,
 } from '../../people/who-confirms.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import { throughMailbox } from './through-mailbox.ts';
-import { words as takeOverWords } from './take-over-strings.ts';
+import { strings as takeOverWords } from './take-over-strings.ts';
 
 /** Only a device that has never met the group needs it. The code that knows is loaded for the next update. */
 export function founderName(session: SpaceSession): string | undefined {
@@ -40,21 +40,21 @@ export function founderName(session: SpaceSession): string | undefined {
 }
 
 /** `isUrgent`: it changes what a click does, so it stands above the sheet. */
-export function decidingOf(session: SpaceSession): DecidingWords & { readonly isUrgent: boolean } {
+export function decidingOf(session: SpaceSession): DecidingStrings & { readonly isUrgent: boolean } {
   const { group } = session;
   const view = group.view();
   if (group.isRestored && view?.state === 'none')
     return { tone: 'calm', ...takeOverWords.restored, isUrgent: true };
   const nameOf = (deviceId: DeviceId) => nameOfConfirmer(session, deviceId);
   const said =
-    ownDeviceWords(session) ??
-    decidingWords(view, nameOf, deviceId => needsLink(session, deviceId), founderName(session));
+    ownDeviceText(session) ??
+    decidingStrings(view, nameOf, deviceId => needsLink(session, deviceId), founderName(session));
   const isUrgent = said.tone === 'waiting';
   const isOffline = isUrgent && view?.isPaused !== true && session.status().pill.type === 'offline';
-  return { ...said, ...(isOffline && words.offline), isUrgent };
+  return { ...said, ...(isOffline && strings.offline), isUrgent };
 }
 
-export const decidingLine = ({ tone, sentence, detail }: DecidingWords): TemplateResult =>
+export const decidingLine = ({ tone, sentence, detail }: DecidingStrings): TemplateResult =>
   html`<p class="promise deciding ${tone}"><strong>${sentence}</strong> ${detail}</p>`;
 
 /** What this person can do while bookings wait. An admin is offered the safe handover first. */
@@ -64,7 +64,7 @@ export function waitingOffers(session: SpaceSession): TemplateResult | typeof no
   if (!isAdmin(session) || session.status().pill.type === 'offline') return nothing;
   const takeover = takeOverNow(session);
   if (takeover === nothing) return nothing;
-  const { handOver, handOverHelp, cannotWait } = words.confirmers;
+  const { handOver, handOverHelp, cannotWait } = strings.confirmers;
   return html`${
       isOwnChoice(session, confirmersOf(session)?.choice)
         ? nothing
@@ -84,9 +84,9 @@ export function waitingOffers(session: SpaceSession): TemplateResult | typeof no
 async function askLimit(editing: Editing): Promise<void> {
   const limit = limitOf(editing.values.document) || '';
   const form = await askFor(
-    words.limit.question,
+    strings.limit.question,
     html`<label
-      >${words.limit.field}<input name="limit" type="number" min="1" max=${placesMax} value=${limit}
+      >${strings.limit.field}<input name="limit" type="number" min="1" max=${placesMax} value=${limit}
     /></label>`,
   );
   if (form !== undefined) editing.apply(setLimit(Number(form.get('limit'))));
@@ -96,65 +96,68 @@ export function optionsOf(
   host: HTMLElement,
   editing: Editing,
   sheet: BookingSheet,
-  wishes: Wishes,
+  requests: SheetRequests,
   isOrganising: boolean,
 ): MenuItem[] {
-  const output = inGroup(menuWords.output, [
+  const output = inGroup(menuStrings.output, [
     ...listItems(host, editing, sheet),
-    ...calendarItems(host, editing, sheet, wishes),
+    ...calendarItems(host, editing, sheet, requests),
   ]);
   if (!isOrganising) return output;
   const limit = limitOf(editing.values.document);
   const limitItem = {
-    label: words.limit.menu,
-    detail: limit === 0 ? menuWords.none : numberOf(limit),
+    label: strings.limit.menu,
+    detail: limit === 0 ? menuStrings.none : numberOf(limit),
     run: () => void askLimit(editing),
   };
   return [
-    ...inGroup(menuWords.signUp, [limitItem, ...signUpItems(editing)]),
+    ...inGroup(menuStrings.signUp, [limitItem, ...signUpItems(editing)]),
     ...output,
-    ...inGroup(menuWords.advanced, [
+    ...inGroup(menuStrings.advanced, [
       { label: confirmerWords.open, run: () => void askWhoConfirms(editing.session) },
       offlineSignUpItem(editing),
     ]),
   ];
 }
 
-export const bookedCount = ({ bookables }: BookingSheet, wishes: Wishes, { group }: SpaceSession): number =>
-  bookables.reduce((sum, bookable) => sum + wishes.confirmedOf(bookable, group).size, 0);
+export const bookedCount = (
+  { slots }: BookingSheet,
+  requests: SheetRequests,
+  { group }: SpaceSession,
+): number => slots.reduce((sum, slot) => sum + requests.confirmedOf(slot, group).size, 0);
 
 export function footOf(
   editing: Editing,
   sheet: BookingSheet,
-  wishes: Wishes,
+  requests: SheetRequests,
   deciding: ReturnType<typeof decidingOf>,
 ): TemplateResult {
   const { session } = editing;
   const { group } = session;
   const view = group.view();
-  const booked = bookedCount(sheet, wishes, session);
+  const booked = bookedCount(sheet, requests, session);
   const sinceMs =
     view === undefined || view.reachable >= view.majority
       ? undefined
       : quietSinceMs(
           // Who never met them knows how long a wish has been waiting.
-          awaySinceMs(view, deviceId => session.met().get(deviceId)?.metMs) ?? wishes.waitingSinceMs(group),
+          awaySinceMs(view, deviceId => session.met().get(deviceId)?.metMs) ?? requests.waitingSinceMs(group),
           group.quietDays(),
         );
   const takeOver = takeOverFrom(session, view, sinceMs);
   return html`<div class="foot">
     <details class="how">
-      <summary>${words.how}</summary>
+      <summary>${strings.how}</summary>
       ${deciding.isUrgent ? nothing : decidingLine(deciding)} ${throughMailbox(session, view)}
       <p>${whoConfirmsButton(session)}</p>
-      ${wouldCopyHelp(view) ? html`<p>${words.alwaysOn(text => html`<a href=${settingsHref}>${text}</a>`)}</p>` : nothing}
-      ${booked === 0 ? nothing : html`<p>${words.howToRelease}</p>`}
+      ${wouldCopyHelp(view) ? html`<p>${strings.alwaysOn(text => html`<a href=${settingsHref}>${text}</a>`)}</p>` : nothing}
+      ${booked === 0 ? nothing : html`<p>${strings.howToRelease}</p>`}
     </details>
     ${
       takeOver === nothing
         ? nothing
         : html`<details>
-            <summary>${words.lost}</summary>
+            <summary>${strings.lost}</summary>
             ${takeOver}
           </details>`
     }

@@ -1,5 +1,5 @@
 import type { DocumentId } from '../../../base/ids.ts';
-import { sheetTree, type BookingSheet, wishesFor } from '../../../services/bookings/booking-sheet.ts';
+import { sheetTree, type BookingSheet, requestsFor } from '../../../services/bookings/booking-sheet.ts';
 import { keyOf } from '../../../base/values.ts';
 import { directoryOf } from '../../people/directory.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
@@ -32,7 +32,7 @@ function parties(session: SpaceSession, documentId: DocumentId, key: string | un
     ({ resource }) => key === undefined || resource.endsWith(`/${key}`),
   );
   return [
-    ...partiesOf(wishesFor(document, documentId, nodeOf(key)), session.group).map(party => ({
+    ...partiesOf(requestsFor(document, documentId, nodeOf(key)), session.group).map(party => ({
       ...party,
       name: directory.resolve({ ...party, colour: 1 }).name,
     })),
@@ -45,7 +45,7 @@ export const items: Items = {
   agreed: { verb: 'booked', parties },
   contents(session, documentId, node) {
     const sheet = sheetOf(session, documentId);
-    const slot = [...sheet.deleted, ...sheet.bookables].find(({ key }) => key === keyOf(node));
+    const slot = [...sheet.deleted, ...sheet.slots].find(({ key }) => key === keyOf(node));
     return slot ? describeShown(slotFields, factsOn(session, documentId, sheet)(slot)) : [];
   },
 };

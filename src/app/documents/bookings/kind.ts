@@ -1,9 +1,9 @@
 import type { Kind } from '../kind.ts';
-import { kindWords } from '../kind-strings.ts';
+import { kindStrings } from '../kind-strings.ts';
 
 export const bookings = {
-  place: 4,
-  ...kindWords.bookings,
+  order: 4,
+  ...kindStrings.bookings,
   icon: 'bookings',
   storedUntitled: 'Untitled bookings',
   hasRows: true,

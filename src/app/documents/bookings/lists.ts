@@ -11,7 +11,7 @@ import type { Table } from '../../../workspace/export/tables.ts';
 import { reportUnloaded } from '../dates/dates.ts';
 import type { Editing } from '../editing.ts';
 import type {} from '../print-request.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 
 /** Date, start and end, in the slot's own zone. An end on another day has its date. */
 export function timeCells({ startMs, endMs, zone, isAllDay }: TimeSpan): string[] {
@@ -23,18 +23,18 @@ export function timeCells({ startMs, endMs, zone, isAllDay }: TimeSpan): string[
 
 export function bookingsTable(
   document: Document,
-  { bookables, wishes }: BookingSheet,
+  { slots, requests }: BookingSheet,
   group: Decisions,
 ): Table {
-  const named = new Map(wishes.map(wish => [wish.name, wish]));
-  const hasSeats = bookables.some(({ kind }) => kind === 'seats');
-  const rows = bookables.flatMap(slot =>
+  const named = new Map(requests.map(request => [request.name, request]));
+  const hasSeats = slots.some(({ kind }) => kind === 'seats');
+  const rows = slots.flatMap(slot =>
     [...confirmedOf(group, slot, name => named.get(name))].map(([place, name]) => {
-      const wish = named.get(name);
+      const request = named.get(name);
       return [
         ...(slot.when ? timeCells(slot.when) : ['', '', '']),
         slot.when?.label ?? slot.title,
-        wish && plainName(wish.deviceId, wish.who),
+        request && plainName(request.deviceId, request.who),
         replyOf(document, name),
         ...(hasSeats ? [slot.kind === 'seats' ? place : undefined] : []),
       ];
@@ -49,9 +49,9 @@ export function bookingsTable(
 
 export function listItems(host: HTMLElement, editing: Editing, sheet: BookingSheet): MenuItem[] {
   const { session, documentId, values } = editing;
-  const shown = editing.title().read() || words.calendar.untitled;
+  const shown = editing.title().read() || strings.calendar.untitled;
   const print = (pagesBy: 'name' | 'day'): MenuItem => ({
-    label: words.lists.print[pagesBy],
+    label: strings.lists.print[pagesBy],
     run: () =>
       tell(host, 'print-asked', { session, document: { documentId, kind: 'bookings', shown }, pagesBy }),
   });
@@ -76,9 +76,9 @@ export function listItems(host: HTMLElement, editing: Editing, sheet: BookingShe
         (error: unknown) => reportUnloaded(host, error),
       );
   return [
-    ...(sheet.bookables.some(({ when }) => when?.label !== '') ? [print('name')] : []),
-    ...(sheet.bookables.some(({ when }) => when) ? [print('day')] : []),
-    { label: words.lists.xlsx, run: downloadWorkbook },
-    { label: words.lists.csv, run: download },
+    ...(sheet.slots.some(({ when }) => when?.label !== '') ? [print('name')] : []),
+    ...(sheet.slots.some(({ when }) => when) ? [print('day')] : []),
+    { label: strings.lists.xlsx, run: downloadWorkbook },
+    { label: strings.lists.csv, run: download },
   ];
 }

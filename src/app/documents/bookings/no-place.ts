@@ -1,33 +1,33 @@
 /** For an organiser: who asked and got no place. */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { DeviceId } from '../../../base/ids.ts';
-import type { Bookable, BookingSheet, Decisions } from '../../../services/bookings/booking-sheet.ts';
+import type { SheetSlot, BookingSheet, Decisions } from '../../../services/bookings/booking-sheet.ts';
 import type { Document } from '../../../crdt/document/document.ts';
 import { nodeHashOf } from '../../../services/guest-links/answer.ts';
-import { guestOf, isStored, wishNameOf } from '../../../guests/members/guest-requests.ts';
+import { guestOf, isStored, requestIdOf } from '../../../guests/members/guest-requests.ts';
 import { itemOf } from '../../../guests/members/items.ts';
 import { profileOf, readGuests } from '../../../services/guest-links/records.ts';
 import type { Directory } from '../../../workspace/model/people.ts';
 import { isOpen, isPast } from '../../../workspace/model/sheet.ts';
 import { shownTitle } from '../dates/local-dates.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import { nameOf } from '../../../ui/names.ts';
 
 export interface Miss {
   readonly deviceId: DeviceId;
   readonly who: string;
-  readonly slot: Bookable | undefined;
+  readonly slot: SheetSlot | undefined;
 }
 
 /** Guests' requests that never reached the group: their slot had changed, or a limit was reached. */
-export function refusedGuests(document: Document, { bookables, deleted }: BookingSheet): Miss[] {
+export function refusedGuests(document: Document, { slots, deleted }: BookingSheet): Miss[] {
   return readGuests(document).flatMap(guest =>
     guest.requests
-      .filter(request => !isStored(document, wishNameOf(guest, request)))
+      .filter(request => !isStored(document, requestIdOf(guest, request)))
       .map(({ item }) => ({
         deviceId: guest.id,
         who: profileOf(guest).who,
-        slot: [...bookables, ...deleted].find(slot => nodeHashOf(itemOf(slot).id) === nodeHashOf(item)),
+        slot: [...slots, ...deleted].find(slot => nodeHashOf(itemOf(slot).id) === nodeHashOf(item)),
       })),
   );
 }
@@ -35,17 +35,17 @@ export function refusedGuests(document: Document, { bookables, deleted }: Bookin
 /** A person leaves the list once they have another place under the same name, such as another time with that teacher. */
 export function noPlaceList(
   document: Document,
-  { bookables, wishes }: BookingSheet,
+  { slots: sheetSlots, requests }: BookingSheet,
   refused: readonly Miss[],
   group: Decisions,
   directory: Directory,
 ): TemplateResult | typeof nothing {
-  const taken = wishes.filter(
-    ({ name }) => group.wish(name)?.type === 'taken' && guestOf(document, name)?.isRemoved !== true,
+  const taken = requests.filter(
+    ({ name }) => group.decisionOf(name)?.type === 'taken' && guestOf(document, name)?.isRemoved !== true,
   );
   if (taken.length + refused.length === 0) return nothing;
-  const slots = new Map(bookables.map(slot => [slot.resource, slot]));
-  const missOf = ({ deviceId, who, resource }: (typeof wishes)[number]): Miss => ({
+  const slots = new Map(sheetSlots.map(slot => [slot.resource, slot]));
+  const missOf = ({ deviceId, who, resource }: (typeof requests)[number]): Miss => ({
     deviceId,
     who,
     slot: slots.get(resource),
@@ -53,8 +53,8 @@ export function noPlaceList(
   const keyOf = ({ deviceId, slot }: Miss): string =>
     `${directory.personOf(deviceId)} ${slot?.when?.label ?? slot?.key ?? ''}`;
   const served = new Set(
-    wishes
-      .filter(wish => isOpen(wish, group))
+    requests
+      .filter(request => isOpen(request, group))
       .map(missOf)
       .map(keyOf),
   );
@@ -66,7 +66,7 @@ export function noPlaceList(
   );
   if (lines.length === 0) return nothing;
   return html`<details class="no-place" open>
-    <summary>${words.noPlace(lines.length)}</summary>
+    <summary>${strings.noPlace(lines.length)}</summary>
     <ul>
       ${lines}
     </ul>

@@ -7,13 +7,13 @@ import {
   setOfflineSignUp,
 } from '../../../services/bookings/held-tickets.ts';
 import { ask, askFor } from '../../../ui/ask.ts';
-import { menuWords } from '../../../ui/menu-strings.ts';
+import { menuStrings } from '../../../ui/menu-strings.ts';
 import type { MenuItem } from '../../../ui/ws-menu.ts';
 import { deviceNamer } from '../../people/device-name.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import type { Editing } from '../editing.ts';
-import type { Line } from './slot-state.ts';
-import { words } from './organiser-strings.ts';
+import type { SlotState } from './slot-state.ts';
+import { strings } from './organiser-strings.ts';
 import { wholeListOf } from '../../../ui/format.ts';
 import { nameOf } from '../../../ui/names.ts';
 
@@ -24,7 +24,7 @@ export function holdersOfTickets(session: SpaceSession, tickets: readonly string
 }
 
 export function offlineSignUpItem({ values }: Editing): MenuItem {
-  const { menu, field, question } = words.offlineSignUp;
+  const { menu, field, question } = strings.offlineSignUp;
   const choose = async (): Promise<void> => {
     const isOn = hasOfflineSignUp(values.document);
     const form = await askFor(
@@ -33,12 +33,12 @@ export function offlineSignUpItem({ values }: Editing): MenuItem {
     );
     if (form !== undefined) values.transact(document => setOfflineSignUp(document, form.has('on')));
   };
-  const detail = hasOfflineSignUp(values.document) ? menuWords.on : menuWords.off;
+  const detail = hasOfflineSignUp(values.document) ? menuStrings.on : menuStrings.off;
   return { label: menu, detail, run: () => void choose() };
 }
 
-export function releaseItems({ session, values }: Editing, { held }: Line): MenuItem[] {
-  const { release, releaseQuestion } = words.offlineSignUp;
+export function releaseItems({ session, values }: Editing, { held }: SlotState): MenuItem[] {
+  const { release, releaseQuestion } = strings.offlineSignUp;
   const confirm = async (): Promise<void> => {
     if (await ask(releaseQuestion(held.length, holdersOfTickets(session, held))))
       values.transact(document => releaseTickets(document, held));

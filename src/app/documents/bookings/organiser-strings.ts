@@ -1,7 +1,7 @@
 /** An organiser's dialogs: booking for someone, and offline sign-up. */
 import { t } from '../../../ui/messages.ts';
 
-export const words = {
+export const strings = {
   forSomeone: {
     menu: t('bookings.forSomeone.menu', 'Book for someone…'),
     question: {

@@ -1,6 +1,6 @@
 /** Below a line: who has its tickets or seats, and its waiting list. */
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Bookable } from '../../../services/bookings/booking-sheet.ts';
+import type { SheetSlot } from '../../../services/bookings/booking-sheet.ts';
 import { joinWaitingList, leaveWaitingList } from '../../../services/bookings/waiting-list.ts';
 import { ask } from '../../../ui/ask.ts';
 import type { MenuItem } from '../../../ui/ws-menu.ts';
@@ -8,13 +8,13 @@ import { selfOf } from '../../people/directory.ts';
 import type { Editing } from '../editing.ts';
 import type { Edit } from '../../../workspace/model/edits.ts';
 import type { Allowance } from '../../../workspace/model/allowance.ts';
-import type { Line } from './slot-state.ts';
+import type { SlotState } from './slot-state.ts';
 import { warningOf } from './sign-up.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import { fullTitle } from '../dates/local-dates.ts';
 
 /** What a line needs of the sheet's `Allowance`. */
-export interface Standing {
+export interface WaitingState {
   readonly waiters: NonNullable<ReturnType<Allowance['waiting']['get']>>;
   /** Sign-up is open, it is not over, and this person is below the limit. */
   readonly mayAsk: boolean;
@@ -23,100 +23,100 @@ export interface Standing {
 /** More names are folded away. */
 const namesShown = 8;
 
-export function holdersOf({ bookable: { kind }, owners }: Line): TemplateResult | typeof nothing {
+export function holdersOf({ slot: { kind }, owners }: SlotState): TemplateResult | typeof nothing {
   if (kind === 'slot' || owners.length === 0) return nothing;
-  const names = html`<ul class="holders" aria-label=${words.holders.label}>
+  const names = html`<ul class="holders" aria-label=${strings.holders.label}>
     ${owners
       .toSorted((a, b) => a.place - b.place)
       .map(
-        ({ place, who = words.someone, isHeld }) =>
+        ({ place, who = strings.someone, isHeld }) =>
           html`<li>
-            ${kind === 'seats' ? words.holders.seated(place, who, isHeld) : words.holders.one(who, isHeld)}
+            ${kind === 'seats' ? strings.holders.seated(place, who, isHeld) : strings.holders.one(who, isHeld)}
           </li>`,
       )}
   </ul>`;
   if (owners.length <= namesShown) return names;
   return html`<details class="others">
-    <summary>${words.holders.all(owners.length)}</summary>
+    <summary>${strings.holders.all(owners.length)}</summary>
     ${names}
   </details>`;
 }
 
 /** Undoing it leaves the list; redoing it joins at the end. */
 const joining =
-  (editing: Editing, bookable: Bookable): Edit =>
+  (editing: Editing, slot: SheetSlot): Edit =>
   document => {
     const { deviceId, name: who, colour } = selfOf(editing.session);
     const random = crypto.getRandomValues(new Uint8Array(7));
-    const name = joinWaitingList(document, bookable, { deviceId, who, colour, wallMs: Date.now() }, random);
-    return leaving(editing, bookable, [name]);
+    const name = joinWaitingList(document, slot, { deviceId, who, colour, wallMs: Date.now() }, random);
+    return leaving(editing, slot, [name]);
   };
 const leaving =
-  (editing: Editing, bookable: Bookable, names: readonly string[]): Edit =>
+  (editing: Editing, slot: SheetSlot, names: readonly string[]): Edit =>
   document => {
     for (const name of names) leaveWaitingList(document, name);
-    return joining(editing, bookable);
+    return joining(editing, slot);
   };
 
-function join(editing: Editing, bookable: Bookable, warnings: readonly string[]): void {
-  const apply = (): void => editing.apply(joining(editing, bookable));
+function join(editing: Editing, slot: SheetSlot, warnings: readonly string[]): void {
+  const apply = (): void => editing.apply(joining(editing, slot));
   if (warnings.length === 0) apply();
-  else void ask(warningOf(warnings, words.waiting.join)).then(isAgreed => isAgreed && apply());
+  else void ask(warningOf(warnings, strings.waiting.join)).then(isAgreed => isAgreed && apply());
 }
 
 /** Free places go to the waiting list first. */
-export const isFull = ({ bookable, owners }: Line, { waiters }: Standing): boolean =>
-  owners.length + waiters.length >= bookable.places;
+export const isFull = ({ slot, owners }: SlotState, { waiters }: WaitingState): boolean =>
+  owners.length + waiters.length >= slot.places;
 
-function mayJoin(line: Line, standing: Standing): boolean {
-  const { bookable, owners, asked } = line;
-  const { waiters, mayAsk } = standing;
-  const hasIt = bookable.kind === 'slot' && (asked.length > 0 || owners.some(({ isMine }) => isMine));
-  return isFull(line, standing) && !hasIt && mayAsk && !waiters.some(({ isMine }) => isMine);
+function mayJoin(slotState: SlotState, waiting: WaitingState): boolean {
+  const { slot, owners, asked } = slotState;
+  const { waiters, mayAsk } = waiting;
+  const hasIt = slot.kind === 'slot' && (asked.length > 0 || owners.some(({ isMine }) => isMine));
+  return isFull(slotState, waiting) && !hasIt && mayAsk && !waiters.some(({ isMine }) => isMine);
 }
 /** A slot that is only text keeps its plain line until somebody waits for it. */
-const isPlain = ({ kind, when }: Bookable, { waiters }: Standing): boolean =>
+const isPlain = ({ kind, when }: SheetSlot, { waiters }: WaitingState): boolean =>
   kind === 'slot' && when === undefined && waiters.length === 0;
 
 /** For a line's menu, where the line has no button. */
 export function joinItems(
   editing: Editing,
-  line: Line,
-  standing: Standing,
+  slotState: SlotState,
+  waiting: WaitingState,
   warnings: () => string[],
 ): MenuItem[] {
-  if (!mayJoin(line, standing) || !isPlain(line.bookable, standing)) return [];
-  return [{ label: words.waiting.join, run: () => join(editing, line.bookable, warnings()) }];
+  if (!mayJoin(slotState, waiting) || !isPlain(slotState.slot, waiting)) return [];
+  return [{ label: strings.waiting.join, run: () => join(editing, slotState.slot, warnings()) }];
 }
 
 export function joinButton(
   editing: Editing,
-  line: Line,
-  standing: Standing,
+  slotState: SlotState,
+  waiting: WaitingState,
   warnings: () => string[],
 ): TemplateResult | typeof nothing {
-  const { bookable } = line;
-  if (!mayJoin(line, standing) || isPlain(bookable, standing)) return nothing;
+  const { slot } = slotState;
+  if (!mayJoin(slotState, waiting) || isPlain(slot, waiting)) return nothing;
   return html`<button
     type="button"
     class="button quiet"
-    aria-label="${words.waiting.join}: ${fullTitle(bookable)}"
-    @click=${() => join(editing, bookable, warnings())}
+    aria-label="${strings.waiting.join}: ${fullTitle(slot)}"
+    @click=${() => join(editing, slot, warnings())}
   >
-    ${words.waiting.join}
+    ${strings.waiting.join}
   </button>`;
 }
 
 export function waitersOf(
   editing: Editing,
-  bookable: Bookable,
-  { waiters }: Standing,
+  slot: SheetSlot,
+  { waiters }: WaitingState,
 ): TemplateResult | typeof nothing {
   if (waiters.length === 0) return nothing;
   const own = waiters.filter(({ isMine }) => isMine).map(({ name }) => name);
   return html`<p class="wish waiters">
     <span class="words"
-      >${words.waiting.list(waiters.map(({ who, isMine }) => (isMine ? words.waiting.you : who)))}</span
+      >${strings.waiting.list(waiters.map(({ who, isMine }) => (isMine ? strings.waiting.you : who)))}</span
     >
     ${
       own.length === 0
@@ -124,10 +124,10 @@ export function waitersOf(
         : html`<button
             type="button"
             class="button quiet"
-            aria-label="${words.waiting.leave}: ${fullTitle(bookable)}"
-            @click=${() => editing.apply(leaving(editing, bookable, own))}
+            aria-label="${strings.waiting.leave}: ${fullTitle(slot)}"
+            @click=${() => editing.apply(leaving(editing, slot, own))}
           >
-            ${words.waiting.leave}
+            ${strings.waiting.leave}
           </button>`
     }
   </p>`;

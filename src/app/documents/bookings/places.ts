@@ -4,38 +4,38 @@
  * node, and `fewer-places.ts` enforces the lower number.
  */
 import {
-  addBookable,
+  addSlotNode,
   deviceOf,
   ownersOf,
   placesMax,
   sheetTree,
-  type Bookable,
+  type SheetSlot,
 } from '../../../services/bookings/booking-sheet.ts';
 import { isOpen } from '../../../workspace/model/sheet.ts';
 import type { EditRequest } from '../dates/edit-dates.ts';
 import type { Editing } from '../editing.ts';
-import type { Wishes } from './slot-state.ts';
-import { words } from './strings.ts';
+import type { SheetRequests } from './slot-state.ts';
+import { strings } from './strings.ts';
 import { fullTitle } from '../dates/local-dates.ts';
 
 export function placesOf(
   editing: Editing,
-  { places: now }: Bookable,
-  wishes: Wishes,
-): NonNullable<EditRequest<Bookable>['places']> {
+  { places: now }: SheetSlot,
+  requests: SheetRequests,
+): NonNullable<EditRequest<SheetSlot>['places']> {
   const { session, documentId } = editing;
-  const isAsked = ({ key }: Bookable): boolean =>
+  const isAsked = ({ key }: SheetSlot): boolean =>
     editing.items.agreed?.parties(session, documentId, key).length !== 0;
   return {
     now,
     max: placesMax,
     refusal: (slot, places) => {
       if (!isAsked(slot)) return undefined;
-      if (slot.pool && places > 1) return words.placesFixed(fullTitle(slot));
+      if (slot.pool && places > 1) return strings.placesFixed(fullTitle(slot));
       const owners = ownersOf(session.group, slot);
-      const open = wishes.for(slot).filter(wish => isOpen(wish, session.group));
+      const open = requests.for(slot).filter(request => isOpen(request, session.group));
       const kept = [...owners.values()].filter(
-        name => wishes.whoOf(name) === undefined && deviceOf(name) !== session.deviceId,
+        name => requests.whoOf(name) === undefined && deviceOf(name) !== session.deviceId,
       ).length;
       const needed = Math.min(
         slot.places,
@@ -43,7 +43,7 @@ export function placesOf(
           ? Math.max(...owners.keys(), ...open.map(({ place }) => place))
           : open.length + kept,
       );
-      return places < needed ? words.placesNeeded(fullTitle(slot), needed, kept) : undefined;
+      return places < needed ? strings.placesNeeded(fullTitle(slot), needed, kept) : undefined;
     },
     set: (slot, places) => {
       if (places === slot.places) return;
@@ -52,7 +52,7 @@ export function placesOf(
       if ((places < slot.places || slot.pool) && !isAsked(slot)) {
         editing.remove(nodes);
         editing.add(document =>
-          addBookable(document, {
+          addSlotNode(document, {
             ...slot,
             kind: kind === 'tickets' && places === 1 ? 'slot' : kind,
             places,

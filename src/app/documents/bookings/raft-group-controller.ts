@@ -3,14 +3,14 @@
  * is reachable changes by silence.
  */
 import type { ReactiveControllerHost } from 'lit';
-import type { GroupView } from '../../../replica/raft-group/view.ts';
-import type { GroupSession } from '../../session/raft-group-session.ts';
+import type { RaftGroupView } from '../../../replica/raft-group/view.ts';
+import type { RaftGroupSession } from '../../session/raft-group-session.ts';
 import { Following } from '../../../ui/following.ts';
 
 const lookEveryMs = 1000;
 
-export class GroupController {
-  readonly #following: Following<GroupSession>;
+export class RaftGroupController {
+  readonly #following: Following<RaftGroupSession>;
 
   constructor(host: ReactiveControllerHost) {
     this.#following = new Following(host, group => {
@@ -24,11 +24,11 @@ export class GroupController {
       };
     });
   }
-  get view(): GroupView | undefined {
+  get view(): RaftGroupView | undefined {
     return this.#following.target?.view();
   }
 
-  follow(group: GroupSession): void {
+  follow(group: RaftGroupSession): void {
     this.#following.follow(group);
   }
 }

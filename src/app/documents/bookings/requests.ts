@@ -3,43 +3,44 @@ import {
   confirmedOf,
   earlier,
   shownState,
-  type Bookable,
+  type SheetSlot,
   type BookingSheet,
   type Decisions,
-  type Wish,
+  type BookingRequest,
 } from '../../../services/bookings/booking-sheet.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 
 export interface Requests {
-  readonly bookable: Bookable;
+  readonly slot: SheetSlot;
   /** Confirmed, by place. */
   readonly owners: readonly { readonly place: number; readonly who: string }[];
   /** Those that stand and have no final outcome, the earliest first. */
-  readonly wishes: readonly Wish[];
+  readonly requests: readonly BookingRequest[];
 }
 
 export function requestsOf(
-  { bookables, wishes }: BookingSheet,
+  { slots, requests }: BookingSheet,
   group: Decisions | undefined,
 ): readonly Requests[] {
-  const named = new Map(wishes.map(wish => [wish.name, wish]));
-  const open = new Map(bookables.map(({ resource }): [string, Wish[]] => [resource, []]));
-  for (const wish of wishes.toSorted(earlier)) {
-    const { type = 'reserved' } = shownState(group, wish) ?? {};
-    if (!wish.isWithdrawn && !wish.isPutAway && type === 'reserved') open.get(wish.resource)?.push(wish);
+  const named = new Map(requests.map(request => [request.name, request]));
+  const open = new Map(slots.map(({ resource }): [string, BookingRequest[]] => [resource, []]));
+  for (const request of requests.toSorted(earlier)) {
+    const { type = 'reserved' } = shownState(group, request) ?? {};
+    if (!request.isWithdrawn && !request.isPutAway && type === 'reserved')
+      open.get(request.resource)?.push(request);
   }
-  return bookables.map(bookable => ({
-    bookable,
-    owners: [...confirmedOf(group, bookable, name => named.get(name))].map(([place, name]) => ({
+  return slots.map(slot => ({
+    slot,
+    owners: [...confirmedOf(group, slot, name => named.get(name))].map(([place, name]) => ({
       place,
       who: named.get(name)?.who ?? 'Someone',
     })),
-    wishes: open.get(bookable.resource) ?? [],
+    requests: open.get(slot.resource) ?? [],
   }));
 }
 
 /** Undefined: no particular place was asked for. */
-export const seatOf = ({ kind }: Bookable, { place }: Pick<Wish, 'place'>): number | undefined =>
+export const seatOf = ({ kind }: SheetSlot, { place }: Pick<BookingRequest, 'place'>): number | undefined =>
   kind === 'seats' && place > 0 ? place : undefined;
 
 /** Exports do not depend on the language. */
@@ -50,17 +51,17 @@ export const exportedWording = {
   nobody: 'No requests',
 };
 
-export function askedWords(
-  { bookable, owners, wishes }: Requests,
-  wording: typeof exportedWording = { ...words.reader, seat: words.seat },
+export function askedText(
+  { slot, owners, requests }: Requests,
+  wording: typeof exportedWording = { ...strings.reader, seat: strings.seat },
 ): string {
-  const seated = (one: Pick<Wish, 'place'>, said: string): string => {
-    const seat = seatOf(bookable, one);
+  const seated = (one: Pick<BookingRequest, 'place'>, said: string): string => {
+    const seat = seatOf(slot, one);
     return seat === undefined ? said : `${wording.seat(seat)}: ${said}`;
   };
   const said = [
     ...owners.map(owner => seated(owner, wording.booked(owner.who))),
-    ...wishes.map(wish => seated(wish, wording.asked(wish.who))),
+    ...requests.map(request => seated(request, wording.asked(request.who))),
   ];
   return said.join(' · ') || wording.nobody;
 }

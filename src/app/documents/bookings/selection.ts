@@ -1,18 +1,18 @@
 /** Choosing the places of a joint booking: the selection, its checkboxes and its bar. */
 import { html, nothing, type ReactiveControllerHost, type TemplateResult } from 'lit';
-import type { Bookable } from '../../../services/bookings/booking-sheet.ts';
+import type { SheetSlot } from '../../../services/bookings/booking-sheet.ts';
 import { partsMax } from '../../../services/bookings/together.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import { wholeListOf } from '../../../ui/format.ts';
 import { fullTitle } from '../dates/local-dates.ts';
 
 export interface Chosen {
-  readonly bookable: Bookable;
+  readonly slot: SheetSlot;
   readonly place: number;
 }
 
-export const labelOf = ({ bookable, place }: Chosen): string =>
-  `${fullTitle(bookable) || words.untitled}${bookable.kind === 'seats' ? ` (${words.seat(place)})` : ''}`;
+export const labelOf = ({ slot, place }: Chosen): string =>
+  `${fullTitle(slot) || strings.untitled}${slot.kind === 'seats' ? ` (${strings.seat(place)})` : ''}`;
 
 export class Selection {
   readonly #host: ReactiveControllerHost;
@@ -24,10 +24,10 @@ export class Selection {
   }
 
   /** The chosen places of one bookable; undefined while nobody is choosing. */
-  placesOf({ key }: Bookable): readonly number[] | undefined {
+  placesOf({ key }: SheetSlot): readonly number[] | undefined {
     return this.#chosen?.filter(one => one.key === key).map(({ place }) => place);
   }
-  toggle({ key }: Bookable, place: number): void {
+  toggle({ key }: SheetSlot, place: number): void {
     const before = this.#chosen ?? [];
     const others = before.filter(one => one.key !== key || one.place !== place);
     this.#set(others.length < before.length ? others : [...others, { key, place }]);
@@ -40,35 +40,32 @@ export class Selection {
     this.#host.requestUpdate();
   }
 
-  checkbox(bookable: Bookable): TemplateResult {
+  checkbox(slot: SheetSlot): TemplateResult {
     return html`<label class="choose"
       ><input
         type="checkbox"
-        aria-label=${words.together.select(fullTitle(bookable))}
-        .checked=${this.placesOf(bookable)?.includes(1) === true}
-        @change=${() => this.toggle(bookable, 1)}
-      />${words.together.selectShort}</label
+        aria-label=${strings.together.select(fullTitle(slot))}
+        .checked=${this.placesOf(slot)?.includes(1) === true}
+        @change=${() => this.toggle(slot, 1)}
+      />${strings.together.selectShort}</label
     >`;
   }
 
   /** One button begins and ends the choice, so the focus has a place to return to. `allowed`: by the limit per person. */
   bar(
-    bookables: readonly Bookable[],
+    slots: readonly SheetSlot[],
     allowed: number,
     book: (chosen: readonly Chosen[]) => void,
   ): TemplateResult | typeof nothing {
     const isChoosing = this.#chosen !== undefined;
-    const places = bookables.reduce(
-      (sum, { kind, places: count }) => sum + (kind === 'tickets' ? 0 : count),
-      0,
-    );
+    const places = slots.reduce((sum, { kind, places: count }) => sum + (kind === 'tickets' ? 0 : count), 0);
     const most = Math.min(partsMax, allowed);
     if (Math.min(places, most) < 2 && !isChoosing) return nothing;
     const chosen = (this.#chosen ?? []).flatMap(({ key, place }) =>
-      bookables.filter(bookable => bookable.key === key).map(bookable => ({ bookable, place })),
+      slots.filter(slot => slot.key === key).map(slot => ({ slot, place })),
     );
     const isReady = chosen.length >= 2 && chosen.length <= most;
-    const { together } = words;
+    const { together } = strings;
     const hint = chosen.length < 2 ? together.tooFew : together.tooMany(most);
     const submit = ({ currentTarget }: Event): void => {
       ((currentTarget as HTMLElement).nextElementSibling as HTMLElement).focus();

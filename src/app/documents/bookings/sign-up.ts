@@ -2,7 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { noReply, type SheetReply } from '../../../base/sheet-reply.ts';
 import { isOverlapping } from '../../../base/time-span.ts';
-import type { Bookable, Wish } from '../../../services/bookings/booking-sheet.ts';
+import type { SheetSlot, BookingRequest } from '../../../services/bookings/booking-sheet.ts';
 import {
   closingKey,
   closingOf,
@@ -19,14 +19,14 @@ import type { MenuItem } from '../../../ui/ws-menu.ts';
 import { setValue, type Edit } from '../../../workspace/model/edits.ts';
 import { fullTitle } from '../dates/local-dates.ts';
 import type { Editing } from '../editing.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 
 export function replyField({ values: { document } }: Editing): TemplateResult | typeof nothing {
   const question = questionOf(document);
   if (question === '') return nothing;
   // The hidden field records what this form has said, whatever the sheet says by the time it is sent.
   const notice = html`<input type="hidden" name="told" />
-    <p id="told" class="whole">${words.question.told}</p>`;
+    <p id="told" class="whole">${strings.question.told}</p>`;
   const isShared = sharesReplies(document);
   return html`<label class="whole"
       >${question}<input
@@ -43,20 +43,20 @@ export const replyIn = (form: FormData): SheetReply => ({
 });
 
 /** What speaks against another place in `chosen`, for a person who has asked for `own` already. */
-export function warningsFor(chosen: readonly Bookable[], own: readonly Bookable[]): string[] {
+export function warningsFor(chosen: readonly SheetSlot[], own: readonly SheetSlot[]): string[] {
   const warnings = chosen.flatMap(slot =>
     own.flatMap(other => {
-      if (other.resource === slot.resource) return words.warning.secondPlace(fullTitle(other));
-      return isOverlapping(other.when, slot.when) ? words.warning.overlap(fullTitle(other)) : [];
+      if (other.resource === slot.resource) return strings.warning.secondPlace(fullTitle(other));
+      return isOverlapping(other.when, slot.when) ? strings.warning.overlap(fullTitle(other)) : [];
     }),
   );
   return [...new Set(warnings)];
 }
 
-export const warningOf = (warnings: readonly string[], yes = words.warning.yes): Question => ({
-  title: words.warning.title,
+export const warningOf = (warnings: readonly string[], yes = strings.warning.yes): Question => ({
+  title: strings.warning.title,
   text: warnings.join(' '),
-  no: words.question.asking.no,
+  no: strings.question.asking.no,
   yes,
 });
 
@@ -67,7 +67,7 @@ export function askBeforeBooking(
   book: (reply: SheetReply) => void,
 ): void {
   const field = replyField(editing);
-  const question = warnings.length > 0 ? warningOf(warnings) : words.question.asking;
+  const question = warnings.length > 0 ? warningOf(warnings) : strings.question.asking;
   if (field !== nothing) void askFor(question, field).then(form => form && book(replyIn(form)));
   else if (warnings.length > 0) void ask(question).then(isAgreed => isAgreed && book(noReply));
   else book(noReply);
@@ -85,7 +85,7 @@ const settingQuestion =
   };
 
 async function askQuestion(editing: Editing): Promise<void> {
-  const { setting, field, example, share } = words.question;
+  const { setting, field, example, share } = strings.question;
   const { document } = editing.values;
   const form = await askFor(
     setting,
@@ -112,16 +112,16 @@ export function signUpItems(editing: Editing): MenuItem[] {
       setValue(undefined, closingKey, isClosed ? null : closingValue(editing.values.document, Date.now())),
     );
   return [
-    { label: isClosed ? words.closing.reopen : words.closing.close, run: toggle },
-    { label: words.question.menu, run: () => void askQuestion(editing) },
+    { label: isClosed ? strings.closing.reopen : strings.closing.close, run: toggle },
+    { label: strings.question.menu, run: () => void askQuestion(editing) },
   ];
 }
 
 /** A request's reply, and whether it came late. */
-export function notesOn({ values: { document } }: Editing, { name, who }: Wish): string[] {
+export function notesOn({ values: { document } }: Editing, { name, who }: BookingRequest): string[] {
   const reply = replyOf(document, name);
   return [
-    ...(reply === '' ? [] : [words.question.reply(who, reply)]),
-    ...(isLate(document, closingOf(document), name) ? [words.closing.late(who)] : []),
+    ...(reply === '' ? [] : [strings.question.reply(who, reply)]),
+    ...(isLate(document, closingOf(document), name) ? [strings.closing.late(who)] : []),
   ];
 }

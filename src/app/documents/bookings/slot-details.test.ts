@@ -3,7 +3,7 @@ import '../../../services/bookings/sample-slot-value.testing.ts';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { page } from 'vitest/browser';
 import type { DocumentId } from '../../../base/ids.ts';
-import { addBookable, readBookings } from '../../../services/bookings/booking-sheet.ts';
+import { addSlotNode, readBookings } from '../../../services/bookings/booking-sheet.ts';
 import { slotEdits } from '../../../services/bookings/dated-slots.ts';
 import { slotValueOf, slotValues } from '../../../services/bookings/slot-values.ts';
 import { showSheet } from '../../../guests/members/sheet.ts';
@@ -27,7 +27,7 @@ const root = screenForEach();
 let session: PlainSession;
 
 describe.each(slotValues)('the field $key of a slot', ({ key, label, isForGuests }) => {
-  const slotsOf = (id: DocumentId) => readBookings(session.valuesOf(id).document, id).bookables;
+  const slotsOf = (id: DocumentId) => readBookings(session.valuesOf(id).document, id).slots;
   const textsOf = (id: DocumentId) =>
     slotsOf(id)
       .map(slot => slotValueOf(slot, key))
@@ -38,7 +38,7 @@ describe.each(slotValues)('the field $key of a slot', ({ key, label, isForGuests
     session.catalogue.transact(catalogue => addDocument(catalogue, sheetId, 'bookings', 'Boats'));
     const values = session.valuesOf(sheetId);
     values.transact(document =>
-      addBookable(document, { title: 'Dinghy', kind: 'tickets', places: 4, [key]: 'Jetty' }),
+      addSlotNode(document, { title: 'Dinghy', kind: 'tickets', places: 4, [key]: 'Jetty' }),
     );
     for (const edit of slotEdits([{ ...when, values: { [key]: 'Shed' } }], 1, true)) values.transact(edit);
   });

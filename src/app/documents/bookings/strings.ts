@@ -3,7 +3,7 @@ import { type Tag, t, rich } from '../../../ui/messages.ts';
 import { numberOf, wholeListOf } from '../../../ui/format.ts';
 import { nameOf } from '../../../ui/names.ts';
 
-export const words = {
+export const strings = {
   sheetName: t('bookings.sheetName', 'Name of the booking sheet'),
   placeholder: t('bookings.placeholder', 'What can people book?'),
   untitled: t('bookings.untitled', 'Untitled'),
@@ -169,7 +169,7 @@ export const words = {
   hold: t('bookings.hold', 'Hold it for now'),
   holdOne: t('bookings.holdOne', 'Hold one for now'),
 
-  bookable: t('bookings.bookable', 'What can be booked'),
+  slot: t('bookings.bookable', 'What can be booked'),
   onePlaceMore: t('bookings.onePlaceMore', 'Add one more'),
   release: t('bookings.release', 'Release…'),
   placesFixed: (title: string): string =>

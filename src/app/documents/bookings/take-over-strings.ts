@@ -2,7 +2,7 @@
 import { t } from '../../../ui/messages.ts';
 import { nameOf } from '../../../ui/names.ts';
 
-export const words = {
+export const strings = {
   restored: {
     sentence: t(
       'bookings.restored.sentence',

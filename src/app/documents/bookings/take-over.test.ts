@@ -1,7 +1,7 @@
 import { render } from 'lit';
 import { expect, test } from 'vitest';
-import type { GroupView } from '../../../replica/raft-group/view.ts';
-import type { GroupSession } from '../../session/raft-group-session.ts';
+import type { RaftGroupView } from '../../../replica/raft-group/view.ts';
+import type { RaftGroupSession } from '../../session/raft-group-session.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import { givenUpAfterMs, takeOverFrom } from './take-over.ts';
 import { throughMailbox } from './through-mailbox.ts';
@@ -15,8 +15,8 @@ function textOf(template: unknown): string {
 test('a recent decision counts as the decider’s presence, so no takeover is offered', () => {
   const longAgoMs = Date.now() - 2 * givenUpAfterMs;
   const offered = (decidedMs: number | undefined): boolean => {
-    const group = { recoverable: () => undefined, isRestored: false, decidedMs } as GroupSession;
-    const view = { state: 'member' } as GroupView;
+    const group = { recoverable: () => undefined, isRestored: false, decidedMs } as RaftGroupSession;
+    const view = { state: 'member' } as RaftGroupView;
     return textOf(takeOverFrom({ group }, view, longAgoMs)).includes('They’re gone for good');
   };
   expect([undefined, longAgoMs, Date.now() - givenUpAfterMs / 2].map(offered)).toEqual([true, true, false]);
@@ -27,7 +27,7 @@ test('a mailbox is no voter: with three, the sheet says that two must still meet
     textOf(
       throughMailbox(
         { mailbox: { status: { isOn } } } as SpaceSession,
-        { voters: { length: voters }, majority } as GroupView,
+        { voters: { length: voters }, majority } as RaftGroupView,
       ),
     );
   expect(said(true, 3, 2)).toContain('2 of those 3 must still be online at the same time');

@@ -3,16 +3,16 @@
  * from now on, and what taking over has undone.
  */
 import { html, nothing, type TemplateResult } from 'lit';
-import type { GroupView } from '../../../replica/raft-group/view.ts';
+import type { RaftGroupView } from '../../../replica/raft-group/view.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import type { DeviceId } from '../../../base/ids.ts';
 import { dayOf } from '../../../ui/format.ts';
-import { refusalWords } from '../../../ui/booking-strings.ts';
-import type { Bookable } from '../../../services/bookings/booking-sheet.ts';
-import { words } from './take-over-strings.ts';
+import { refusalText } from '../../../ui/booking-strings.ts';
+import type { SheetSlot } from '../../../services/bookings/booking-sheet.ts';
+import { strings } from './take-over-strings.ts';
 import { ask } from '../../../ui/ask.ts';
 import { tell } from '../../../ui/tell.ts';
-import { nameWords } from '../../../ui/name-strings.ts';
+import { nameStrings } from '../../../ui/name-strings.ts';
 import { fullTitle } from '../dates/local-dates.ts';
 
 const dayMs = 24 * 60 * 60 * 1000;
@@ -21,7 +21,7 @@ export const givenUpAfterMs = 21 * dayMs;
 
 /** Since when too few of those who decide have been met; undefined: nobody knows. */
 export function awaySinceMs(
-  { voters, reachable, majority }: Pick<GroupView, 'voters' | 'reachable' | 'majority'>,
+  { voters, reachable, majority }: Pick<RaftGroupView, 'voters' | 'reachable' | 'majority'>,
   metMs: (deviceId: DeviceId) => number | undefined,
 ): number | undefined {
   const missing = voters.filter(({ isReachable }) => !isReachable);
@@ -49,8 +49,8 @@ interface Offer {
 }
 
 async function takeOver({ group, mailbox }: Session, offer: Offer, host: HTMLElement): Promise<void> {
-  const { title, risk, wait, unfetched } = words.takeOver;
-  if (!(await ask({ title, text: `${offer.sure} ${risk}`, no: wait, yes: words.takeOver.do }))) return;
+  const { title, risk, wait, unfetched } = strings.takeOver;
+  if (!(await ask({ title, text: `${offer.sure} ${risk}`, no: wait, yes: strings.takeOver.do }))) return;
   await mailbox?.catchUp();
   if (offer.needsMailbox && mailbox?.status.isOn === true && !mailbox.status.isFetched)
     tell(host, 'remark-made', unfetched);
@@ -62,30 +62,30 @@ function offerOf(session: Session, offer: Offer): TemplateResult | typeof nothin
   if (refusal?.reason === 'not-needed' || refusal?.reason === 'under-way') return nothing;
   const pressed = (event: Event): void => void takeOver(session, offer, event.currentTarget as HTMLElement);
   return html`<div class="take-over">
-    <p>${offer.about} ${words.takeOver.cost}</p>
+    <p>${offer.about} ${strings.takeOver.cost}</p>
     ${
       refusal === undefined
         ? html`<button type="button" class="button" @click=${pressed}>${offer.button}</button>`
-        : html`<p class="refused">${refusalWords(refusal, undefined)}</p>`
+        : html`<p class="refused">${refusalText(refusal, undefined)}</p>`
     }
   </div>`;
 }
 
 /** For an admin, at any time. */
 export function takeOverNow(session: Session): TemplateResult | typeof nothing {
-  const { now, askNow, sureNow } = words.takeOver;
+  const { now, askNow, sureNow } = strings.takeOver;
   return offerOf(session, { about: now, button: askNow, sure: sureNow, needsMailbox: true });
 }
 
 export function takeOverRestored(session: Session): TemplateResult | typeof nothing {
-  const { takeOver: about, sure } = words.restored;
-  return offerOf(session, { about, button: words.takeOver.ask, sure, needsMailbox: false });
+  const { takeOver: about, sure } = strings.restored;
+  return offerOf(session, { about, button: strings.takeOver.ask, sure, needsMailbox: false });
 }
 
 /** For any writer, once the deciders have been away for weeks. */
 export function takeOverFrom(
   session: Session,
-  view: GroupView | undefined,
+  view: RaftGroupView | undefined,
   awayMs: number | undefined,
 ): TemplateResult | typeof nothing {
   const { group } = session;
@@ -93,7 +93,7 @@ export function takeOverFrom(
   // A decision that came through the mailbox or another member is as good as having met them.
   const sinceMs = Math.max(awayMs, group.decidedMs ?? 0);
   const nowMs = Date.now();
-  const said = words.takeOver;
+  const said = strings.takeOver;
   const isFirst = view.state === 'none';
   const offer = offerOf(session, {
     about: isFirst ? said.first : said.later,
@@ -108,25 +108,25 @@ export function takeOverFrom(
 
 /** `whoOf`: who has wished what has this name. */
 export function conflictsOf(
-  conflicts: GroupView['conflicts'],
-  bookables: readonly Bookable[],
+  conflicts: RaftGroupView['conflicts'],
+  slots: readonly SheetSlot[],
   whoOf: (name: string) => string | undefined,
 ): TemplateResult | typeof nothing {
   if (conflicts.length === 0) return nothing;
-  const nameOf = (wish: string): string => whoOf(wish) ?? nameWords.someone;
-  const here = new Map(bookables.map(bookable => [bookable.resource, bookable]));
+  const nameOf = (requestId: string): string => whoOf(requestId) ?? nameStrings.someone;
+  const here = new Map(slots.map(slot => [slot.resource, slot]));
   const lost = conflicts.filter(({ resource }) => here.has(resource));
   if (lost.length === 0) return nothing;
-  return html`<section class="conflicts" aria-label=${words.conflicts.title}>
-    <h2>${words.conflicts.title}</h2>
-    <p>${words.conflicts.about}</p>
+  return html`<section class="conflicts" aria-label=${strings.conflicts.title}>
+    <h2>${strings.conflicts.title}</h2>
+    <p>${strings.conflicts.about}</p>
     <ul>
-      ${lost.map(({ wish, resource, place, owner }) => {
-        const bookable = here.get(resource);
-        const title = bookable ? fullTitle(bookable) : '';
+      ${lost.map(({ wish: requestId, resource, place, owner }) => {
+        const slot = here.get(resource);
+        const title = slot ? fullTitle(slot) : '';
         return html`<li>
-          ${bookable?.kind === 'seats' ? words.conflicts.place(title, place) : title}:
-          ${words.conflicts.had(nameOf(wish), owner === undefined ? undefined : nameOf(owner))}
+          ${slot?.kind === 'seats' ? strings.conflicts.place(title, place) : title}:
+          ${strings.conflicts.had(nameOf(requestId), owner === undefined ? undefined : nameOf(owner))}
         </li>`;
       })}
     </ul>

@@ -2,8 +2,8 @@ import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import type { DeviceId, DocumentId } from '../../../base/ids.ts';
 import { closingKey, closingValue, setMemberReply } from '../../../services/bookings/sign-up.ts';
-import type { GroupView } from '../../../replica/raft-group/view.ts';
-import { addBookable, addWish, readBookings } from '../../../services/bookings/booking-sheet.ts';
+import type { RaftGroupView } from '../../../replica/raft-group/view.ts';
+import { addSlotNode, addRequest, readBookings } from '../../../services/bookings/booking-sheet.ts';
 import { datedTitle } from '../../../base/time-span.ts';
 import { addDocument } from '../../../workspace/model/catalogue.ts';
 import { documentHref } from '../../session/route.ts';
@@ -21,7 +21,7 @@ const sheetId = 'e'.repeat(32) as DocumentId;
 let session: PlainSession;
 const root = screenForEach();
 
-const view = (reachable: number): GroupView => ({
+const view = (reachable: number): RaftGroupView => ({
   state: 'member',
   epoch: 1,
   founderKey: undefined,
@@ -45,10 +45,10 @@ const view = (reachable: number): GroupView => ({
   isChanging: false,
   protection: { type: 'protected', spare: 1 },
   decides: reachable > 1,
-  standings: new Map(),
+  statuses: new Map(),
   conflicts: [],
 });
-const wishOf = (
+const requestOf = (
   deviceId: DeviceId,
   who: string,
   n: number,
@@ -57,20 +57,20 @@ const wishOf = (
   wallMs?: number,
 ): string => {
   const { document } = session.valuesOf(sheetId);
-  const bookable = readBookings(document, sheetId).bookables[which];
+  const slot = readBookings(document, sheetId).slots[which];
   let name = '';
   session.valuesOf(sheetId).transact(() => {
-    if (bookable === undefined) return;
+    if (slot === undefined) return;
     const random = new Uint8Array(8).fill(n);
     const at = wallMs === undefined ? {} : { wallMs };
-    name = addWish(document, { deviceId, who, colour: 1 + n, bookable, place, random, ...at });
-    session.group.placesOf.set(bookable.resource, session.group.placesOf.get(bookable.resource) ?? new Map());
+    name = addRequest(document, { deviceId, who, colour: 1 + n, slot, place, random, ...at });
+    session.group.placesOf.set(slot.resource, session.group.placesOf.get(slot.resource) ?? new Map());
   });
   return name;
 };
-const owns = (which: number, place: number, wish: string): void => {
-  const { bookables } = readBookings(session.valuesOf(sheetId).document, sheetId);
-  session.group.placesOf.get(bookables[which]?.resource ?? '')?.set(place, wish);
+const owns = (which: number, place: number, requestId: string): void => {
+  const { slots } = readBookings(session.valuesOf(sheetId).document, sheetId);
+  session.group.placesOf.get(slots[which]?.resource ?? '')?.set(place, requestId);
 };
 
 beforeEach(() => {
@@ -78,10 +78,10 @@ beforeEach(() => {
   session.group.show(view(3));
   session.catalogue.transact(catalogue => addDocument(catalogue, sheetId, 'bookings', 'Boat house'));
   session.valuesOf(sheetId).transact(document => {
-    addBookable(document, { title: 'Saturday 10:00', kind: 'slot', places: 1 });
-    addBookable(document, { title: 'Saturday 12:00', kind: 'slot', places: 1 });
-    addBookable(document, { title: 'Supper', kind: 'seats', places: 8 });
-    addBookable(document, { title: 'Raffle', kind: 'tickets', places: 40 });
+    addSlotNode(document, { title: 'Saturday 10:00', kind: 'slot', places: 1 });
+    addSlotNode(document, { title: 'Saturday 12:00', kind: 'slot', places: 1 });
+    addSlotNode(document, { title: 'Supper', kind: 'seats', places: 8 });
+    addSlotNode(document, { title: 'Raffle', kind: 'tickets', places: 40 });
   });
 });
 function open(): void {
@@ -95,13 +95,13 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
     { tags: 'rest' },
     async () => {
       document.documentElement.style.setProperty('color-scheme', scheme);
-      const mine = wishOf(session.deviceId, 'Yoko', 1, 0, 1);
-      session.group.wishes.set(mine, { type: 'confirmed', place: 1 });
+      const mine = requestOf(session.deviceId, 'Yoko', 1, 0, 1);
+      session.group.requests.set(mine, { type: 'confirmed', place: 1 });
       owns(0, 1, mine);
-      const hers = wishOf(device(1), 'Ana', 2, 1, 1);
+      const hers = requestOf(device(1), 'Ana', 2, 1, 1);
       owns(1, 1, hers);
-      session.group.wishes.set(wishOf(session.deviceId, 'Yoko', 3, 1, 1), { type: 'taken' });
-      wishOf(session.deviceId, 'Yoko', 4, 2, 5);
+      session.group.requests.set(requestOf(session.deviceId, 'Yoko', 3, 1, 1), { type: 'taken' });
+      requestOf(session.deviceId, 'Yoko', 4, 2, 5);
       open();
       await expect.element(page.getByText('Confirmed', { exact: true })).toBeVisible();
       await expect.element(page.getByText('Taken by Ana')).toBeVisible();
@@ -132,34 +132,34 @@ test(
     await userEvent.keyboard('{Enter}');
     await expect.element(page.getByText('Requesting…')).toBeVisible();
     const sheet = () => readBookings(session.valuesOf(sheetId).document, sheetId);
-    expect(sheet().wishes.map(({ place, isWithdrawn }) => [place, isWithdrawn])).toEqual([[1, false]]);
+    expect(sheet().requests.map(({ place, isWithdrawn }) => [place, isWithdrawn])).toEqual([[1, false]]);
     (page.getByRole('button', { name: 'Cancel request: Sunday 09:00' }).element() as HTMLElement).focus();
     await userEvent.keyboard('{Enter}');
-    expect(sheet().wishes.map(({ isWithdrawn }) => isWithdrawn)).toEqual([true]);
+    expect(sheet().requests.map(({ isWithdrawn }) => isWithdrawn)).toEqual([true]);
   },
 );
 
 test('what others wish is everybody’s to see, who came first, until it is decided', async () => {
   session.group.show(view(1));
   const at = new Date().setHours(0, 1, 0, 0);
-  const bo = wishOf(device(1), 'Bo', 1, 0, 1, at);
-  wishOf(session.deviceId, 'Yoko', 2, 0, 1, at + 1000);
-  wishOf(device(2), 'Cleo', 3, 0, 1, at + 60_000);
+  const bo = requestOf(device(1), 'Bo', 1, 0, 1, at);
+  requestOf(session.deviceId, 'Yoko', 2, 0, 1, at + 1000);
+  requestOf(device(2), 'Cleo', 3, 0, 1, at + 60_000);
   open();
   await expect.element(page.getByText('Bo asked first, today 00:01')).toBeVisible();
   await expect.element(page.getByText('Cleo asked, today 00:02')).toBeVisible();
-  session.group.wishes.set(bo, { type: 'confirmed', place: 1 });
+  session.group.requests.set(bo, { type: 'confirmed', place: 1 });
   owns(0, 1, bo);
   session.group.show(view(3));
   await expect.element(page.getByText('Bo asked first, today 00:01')).not.toBeInTheDocument();
 });
 
 test('deleting what someone has booked asks, tells them, and can be undone', { tags: 'rest' }, async () => {
-  const hers = wishOf(device(1), 'Ana', 2, 0, 1);
-  session.group.wishes.set(hers, { type: 'confirmed', place: 1 });
+  const hers = requestOf(device(1), 'Ana', 2, 0, 1);
+  session.group.requests.set(hers, { type: 'confirmed', place: 1 });
   owns(0, 1, hers);
   open();
-  const titles = () => readBookings(session.valuesOf(sheetId).document, sheetId).bookables.length;
+  const titles = () => readBookings(session.valuesOf(sheetId).document, sheetId).slots.length;
   for (const [answer, left] of [
     ['Keep it', 4],
     ['Delete it', 3],
@@ -177,10 +177,10 @@ test('deleting what someone has booked asks, tells them, and can be undone', { t
   await expect.element(page.getByText('Ana', { exact: true })).toBeVisible();
 });
 
-const wishes = () => readBookings(session.valuesOf(sheetId).document, sheetId).wishes;
+const requests = () => readBookings(session.valuesOf(sheetId).document, sheetId).requests;
 const booked = (deviceId: DeviceId, who: string): string => {
-  const name = wishOf(deviceId, who, 2, 0, 1);
-  session.group.wishes.set(name, { type: 'confirmed', place: 1 });
+  const name = requestOf(deviceId, who, 2, 0, 1);
+  session.group.requests.set(name, { type: 'confirmed', place: 1 });
   owns(0, 1, name);
   return name;
 };
@@ -192,9 +192,9 @@ test('what another device of mine has booked is mine: I cancel it, and the sheet
   open();
   await expect.element(page.getByText('Yours', { exact: true })).toBeVisible();
   await page.getByRole('button', { name: 'Cancel: Saturday 10:00' }).click();
-  await expect.poll(() => wishes()[0]?.isWithdrawn).toBe(true);
+  await expect.poll(() => requests()[0]?.isWithdrawn).toBe(true);
   expect(persons.said).toEqual([`release ${name}`]);
-  expect(wishes()[0]?.release).toEqual(Uint8Array.of(1));
+  expect(requests()[0]?.release).toEqual(Uint8Array.of(1));
   await expect.element(page.getByText('Yoko had it. Released by Yoko')).toBeVisible();
 });
 
@@ -221,7 +221,7 @@ test(
       await expect.element(page.getByRole('dialog', { name: 'Release Saturday 10:00?' })).toBeVisible();
       expect(await accessibilityFaults()).toEqual([]);
       await page.getByRole('button', { name: answer }).click();
-      await expect.poll(() => wishes()[0]?.isWithdrawn).toBe(isReleased);
+      await expect.poll(() => requests()[0]?.isWithdrawn).toBe(isReleased);
     }
     expect(session.group.persons?.said).toEqual([`release ${name}`]);
   },
@@ -230,8 +230,8 @@ test(
 test('of several places that others have one is chosen', { tags: 'rest' }, async () => {
   session.group.isFounder = true;
   const [, second] = [4, 5].map((place, n) => {
-    const name = wishOf(device(1 + n), ['Ana', 'Bo'][n]!, 2 + n, 2, place);
-    session.group.wishes.set(name, { type: 'confirmed', place });
+    const name = requestOf(device(1 + n), ['Ana', 'Bo'][n]!, 2 + n, 2, place);
+    session.group.requests.set(name, { type: 'confirmed', place });
     owns(2, place, name);
     return name;
   });
@@ -258,8 +258,8 @@ test('Enter in the title goes on to what can be booked', async () => {
 });
 
 test('beside another’s booking it says how that is freed, and offers no hold', { tags: 'rest' }, async () => {
-  const hers = wishOf(device(1), 'Ana', 2, 0, 1);
-  session.group.wishes.set(hers, { type: 'confirmed', place: 1 });
+  const hers = requestOf(device(1), 'Ana', 2, 0, 1);
+  session.group.requests.set(hers, { type: 'confirmed', place: 1 });
   owns(0, 1, hers);
   open();
   await page.getByText('How bookings work').click();
@@ -304,7 +304,7 @@ test(
   async () => {
     session.valuesOf(sheetId).transact(document => {
       for (let n = 1; n <= 300; n++)
-        addBookable(document, { title: `Hour ${String(n)}`, kind: 'slot', places: 1 });
+        addSlotNode(document, { title: `Hour ${String(n)}`, kind: 'slot', places: 1 });
     });
     open();
     const book = page.getByRole('button', { name: 'Book Hour 7', exact: true });
@@ -313,7 +313,7 @@ test(
     await book.click();
     await expect.element(page.getByText('Requesting…')).toBeVisible();
     expect(lines).toHaveBeenCalledTimes(1);
-    const hers = wishOf(device(1), 'Ana', 2, 12, 1);
+    const hers = requestOf(device(1), 'Ana', 2, 12, 1);
     owns(12, 1, hers);
     session.group.show(view(3));
     await expect.element(page.getByText('Ana', { exact: true })).toBeVisible();
@@ -326,7 +326,7 @@ test(
   'a space that keeps no more things says so, and takes no wish that nobody could decide',
   { tags: 'rest' },
   async () => {
-    wishOf(session.deviceId, 'Yoko', 1, 0, 1);
+    requestOf(session.deviceId, 'Yoko', 1, 0, 1);
     session.group.isFull = true;
     open();
     await expect
@@ -336,7 +336,7 @@ test(
     await expect.element(page.getByText('Limit reached', { exact: true }).first()).toBeVisible();
     await expect.element(page.getByRole('button', { name: 'Book Saturday 12:00' })).toBeDisabled();
     (page.getByRole('button', { name: 'Seat 1, free' }).element() as HTMLElement).click();
-    expect(readBookings(session.valuesOf(sheetId).document, sheetId).wishes).toHaveLength(1);
+    expect(readBookings(session.valuesOf(sheetId).document, sheetId).requests).toHaveLength(1);
     expect(await accessibilityFaults()).toEqual([]);
   },
 );
@@ -352,22 +352,22 @@ test(
       (control.element() as HTMLElement).focus();
       await userEvent.keyboard(' ');
     };
-    const wishes = () => readBookings(session.valuesOf(sheetId).document, sheetId).wishes;
+    const requests = () => readBookings(session.valuesOf(sheetId).document, sheetId).requests;
     await press('button', 'Choose several…');
     await press('checkbox', 'Select Saturday 10:00');
     await expect.element(page.getByRole('button', { name: 'Book together' })).toBeDisabled();
     await press('button', 'Seat 3, free');
     await expect.element(page.getByText('Saturday 10:00 and Supper (Seat 3). You get all')).toBeVisible();
-    expect([wishes(), await accessibilityFaults()]).toEqual([[], []]);
+    expect([requests(), await accessibilityFaults()]).toEqual([[], []]);
     await press('button', 'Book together');
     await expect.element(page.getByText('Together with Supper (Seat 3)')).toBeVisible();
-    expect(wishes().map(({ isHeld, parts }) => [isHeld, parts.length])).toEqual([
+    expect(requests().map(({ isHeld, parts }) => [isHeld, parts.length])).toEqual([
       [true, 2],
       [true, 2],
     ]);
 
     const confirm = (place: number): void => {
-      session.group.wishes.set(wishes().find(wish => wish.place === place)!.name, {
+      session.group.requests.set(requests().find(request => request.place === place)!.name, {
         type: 'confirmed',
         place,
       });
@@ -382,7 +382,7 @@ test(
     expect(await accessibilityFaults()).toEqual([]);
     expect(document.documentElement.scrollWidth).toBeLessThanOrEqual(390);
     await press('button', 'Cancel all: Saturday 10:00');
-    expect(wishes().map(({ isWithdrawn }) => isWithdrawn)).toEqual([true, true]);
+    expect(requests().map(({ isWithdrawn }) => isWithdrawn)).toEqual([true, true]);
   },
 );
 
@@ -390,13 +390,13 @@ test('a request that was never decided stays in sight after its date', async () 
   const when = { startMs: 3.6e6, endMs: 7.2e6, zone: 'UTC', isAllDay: false, label: 'Regatta' };
   const values = session.valuesOf(sheetId);
   values.transact(
-    document => void addBookable(document, { title: datedTitle(when), kind: 'slot', places: 1, when }),
+    document => void addSlotNode(document, { title: datedTitle(when), kind: 'slot', places: 1, when }),
   );
-  const which = readBookings(values.document, sheetId).bookables.findIndex(one => one.when);
-  const name = wishOf(session.deviceId, 'Yoko', 1, which, 1);
+  const which = readBookings(values.document, sheetId).slots.findIndex(one => one.when);
+  const name = requestOf(session.deviceId, 'Yoko', 1, which, 1);
   open();
   await expect.element(page.getByRole('button', { name: /^Cancel request: Regatta/ })).toBeVisible();
-  session.group.wishes.set(name, { type: 'taken' });
+  session.group.requests.set(name, { type: 'taken' });
   session.group.show(view(2));
   await expect.element(page.getByText('Past (1)')).toBeVisible();
 });
@@ -407,7 +407,7 @@ test('[BOOK6] [GUEST21] a closed sheet marks a late request, and takes a caller�
     document.root.set('question', 'What for?');
     document.root.set(closingKey, closingValue(document, 1));
   });
-  wishOf(device(1), 'Bo', 2, 1, 1);
+  requestOf(device(1), 'Bo', 2, 1, 1);
   open();
   await expect.element(page.getByRole('button', { name: 'Book Saturday 10:00' })).toBeDisabled();
   await page.getByRole('button', { name: 'Saturday 10:00: more' }).click();
@@ -429,18 +429,18 @@ test('[BOOK6] [GUEST21] a closed sheet marks a late request, and takes a caller�
 test('the CSV has a row for each confirmed booking, and replies stay text', () => {
   const values = session.valuesOf(sheetId);
   const sheet = () => readBookings(values.document, sheetId);
-  values.transact(document => void addBookable(document, { title: 'Bus', kind: 'seats', places: 3 }));
-  const bus = sheet().bookables.findIndex(({ title }) => title === 'Bus');
+  values.transact(document => void addSlotNode(document, { title: 'Bus', kind: 'seats', places: 3 }));
+  const bus = sheet().slots.findIndex(({ title }) => title === 'Bus');
   for (const [place, who, reply] of [
     [1, 'Bo', '=1+1'],
     [2, 'Cy', 'Tea, cake'],
   ] as const) {
-    const wish = wishOf(device(place), who, place, bus, place);
-    values.transact(document => setMemberReply(document, wish, { text: reply, isShared: false }));
-    owns(bus, place, wish);
-    session.group.wishes.set(wish, { type: 'confirmed', place });
+    const requestId = requestOf(device(place), who, place, bus, place);
+    values.transact(document => setMemberReply(document, requestId, { text: reply, isShared: false }));
+    owns(bus, place, requestId);
+    session.group.requests.set(requestId, { type: 'confirmed', place });
   }
-  wishOf(device(3), 'Di', 3, bus, 3);
+  requestOf(device(3), 'Di', 3, bus, 3);
   expect(
     csvOf(bookingsTable(values.document, sheet(), session.group))
       .trim()
@@ -458,22 +458,22 @@ test(
   { tags: 'rest' },
   async () => {
     const values = session.valuesOf(sheetId);
-    const wishes = () => readBookings(values.document, sheetId).wishes;
+    const requests = () => readBookings(values.document, sheetId).requests;
     for (const [label, startMs] of [
       ['Bar', 4e12],
       ['Gate', 4e12 + 1e6],
     ] as const) {
       const when = { label, startMs, endMs: startMs + 2e6, zone: 'UTC', isAllDay: false };
       values.transact(
-        document => void addBookable(document, { title: datedTitle(when), kind: 'slot', places: 1, when }),
+        document => void addSlotNode(document, { title: datedTitle(when), kind: 'slot', places: 1, when }),
       );
     }
-    const { bookables } = readBookings(values.document, sheetId);
-    wishOf(
+    const { slots } = readBookings(values.document, sheetId);
+    requestOf(
       session.deviceId,
       'Yoko',
       1,
-      bookables.findIndex(({ when }) => when?.label === 'Bar'),
+      slots.findIndex(({ when }) => when?.label === 'Bar'),
       1,
     );
     open();
@@ -483,8 +483,8 @@ test(
     await page.getByRole('button', { name: 'Seat 1, free' }).click();
     await page.getByRole('button', { name: 'Seat 2, free' }).click();
     await expect.element(page.getByRole('dialog')).toHaveTextContent('already asked for a place in “Supper”');
-    expect(wishes()).toHaveLength(2);
+    expect(requests()).toHaveLength(2);
     await page.getByRole('button', { name: 'Book anyway' }).click();
-    await expect.poll(wishes).toHaveLength(3);
+    await expect.poll(requests).toHaveLength(3);
   },
 );

@@ -16,7 +16,7 @@ import { Agenda, titleOf } from './agenda.ts';
 import { isPast, partiesOf, isOpen } from '../../../workspace/model/sheet.ts';
 import { agendaStyles } from './agenda.styles.ts';
 import { allowanceOf, type Allowance } from '../../../workspace/model/allowance.ts';
-import { bookForItems, cancelForItems, isGuestWish } from './book-for.ts';
+import { bookForItems, cancelForItems, isGuestRequest } from './book-for.ts';
 import {
   bookedCount,
   decidingLine,
@@ -27,41 +27,41 @@ import {
   waitingOffers,
 } from './foot.ts';
 import { noPlaceList, refusedGuests, type Miss } from './no-place.ts';
-import { holdersOf, joinButton, joinItems, waitersOf, type Standing } from './people-of-slot.ts';
+import { holdersOf, joinButton, joinItems, waitersOf, type WaitingState } from './people-of-slot.ts';
 import { askBeforeBooking, notesOn, warningsFor } from './sign-up.ts';
 import { conflictsOf } from './take-over.ts';
-import { awaitedOf, noRoomWords, type WishWords } from '../../../ui/booking-strings.ts';
+import { awaitedOf, noRoomStrings, type RequestStrings } from '../../../ui/booking-strings.ts';
 import { conflictsIn } from '../../../services/bookings/conflicts.ts';
-import { GroupController } from './raft-group-controller.ts';
+import { RaftGroupController } from './raft-group-controller.ts';
 import {
   addPlaces,
-  addWish,
-  confirmWish,
-  joinWishes,
+  addRequest,
+  confirmRequest,
+  joinRequests,
   placesMax,
-  putAwayWish,
-  readBookables,
+  dismissRequest,
+  readShownSlots,
   readBookings,
   turnAfter,
-  withdrawWish,
-  type Bookable,
-  type BookableKind,
+  markWithdrawn,
+  type SheetSlot,
+  type SlotKind,
   type BookingSheet,
-  type Wish,
+  type BookingRequest,
 } from '../../../services/bookings/booking-sheet.ts';
 import { briefOf, readersSheet } from './readers-sheet.ts';
 import { Selection, type Chosen } from './selection.ts';
 import { deletedOf } from './deleting.ts';
-import { Wishes, type Line, type OwnWish } from './slot-state.ts';
+import { SheetRequests, type SlotState, type OwnRequest } from './slot-state.ts';
 import type { Releasable } from '../../people/person-questions.ts';
 import { icons } from '../../../ui/all-icons.ts';
-import type { GroupSession } from '../../session/raft-group-session.ts';
+import type { RaftGroupSession } from '../../session/raft-group-session.ts';
 import { base, hues } from '../../../ui/base.styles.ts';
 import { tell } from '../../../ui/tell.ts';
 import { dialogStyles } from '../../../ui/dialog.styles.ts';
 import { documentStyles } from '../../../ui/document.styles.ts';
 import { pendingLine } from '../../people/who-confirms.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import { styles } from './ws-bookings.styles.ts';
 import { selfOf } from '../../people/directory.ts';
 import type { Directory } from '../../../workspace/model/people.ts';
@@ -71,7 +71,7 @@ import { DocumentScreen } from '../document-screen.ts';
 import type { Edit } from '../../../workspace/model/edits.ts';
 import { items, sheetOf } from './items.ts';
 import '../../people/ws-avatar.ts';
-import { menuWords } from '../../../ui/menu-strings.ts';
+import { menuStrings } from '../../../ui/menu-strings.ts';
 import { inGroup } from '../../../ui/ws-menu.ts';
 import { editItems, takeCalendars } from '../dates/dates.ts';
 import { nameOfConfirmer } from './confirming-device.ts';
@@ -84,12 +84,14 @@ import { wholeListOf } from '../../../ui/format.ts';
 import { nameOf } from '../../../ui/names.ts';
 import { slotDetails, slotTextFields } from './slot-details.ts';
 
-const acts: Readonly<Record<WishWords['actions'][number], (document: Document, wish: string) => void>> = {
-  confirm: confirmWish,
-  withdraw: withdrawWish,
-  'let-go': withdrawWish,
-  cancel: withdrawWish,
-  'put-away': putAwayWish,
+const acts: Readonly<
+  Record<RequestStrings['actions'][number], (document: Document, requestId: string) => void>
+> = {
+  confirm: confirmRequest,
+  withdraw: markWithdrawn,
+  'let-go': markWithdrawn,
+  cancel: markWithdrawn,
+  'put-away': dismissRequest,
 };
 
 @customElement('ws-bookings')
@@ -102,22 +104,22 @@ export class WsBookings extends DocumentScreen {
   }
 
   protected readonly items = items;
-  @state() private kind: BookableKind = 'slot';
-  #sheet: BookingSheet = { bookables: [], deleted: [], wishes: [] };
+  @state() private kind: SlotKind = 'slot';
+  #sheet: BookingSheet = { slots: [], deleted: [], requests: [] };
   /** The document has changed since `#sheet` was read. */
   #stale = true;
   /** What `#sheet` and `#wishes` were read with. */
   #directory: Directory | undefined;
   #ours: readonly DeviceId[] | undefined;
-  #wishes = new Wishes(this.#sheet);
-  #notes = new Map<Wish, readonly string[]>();
+  #requests = new SheetRequests(this.#sheet);
+  #notes = new Map<BookingRequest, readonly string[]>();
   #refused: readonly Miss[] = [];
-  readonly #deciding = new GroupController(this);
+  readonly #deciding = new RaftGroupController(this);
   readonly #selection = new Selection(this);
   readonly #agenda = new Agenda(this);
-  readonly #options = () => optionsOf(this, this.editing, this.#sheet, this.#wishes, this.isOrganising);
+  readonly #options = () => optionsOf(this, this.editing, this.#sheet, this.#requests, this.isOrganising);
 
-  private get group(): GroupSession {
+  private get group(): RaftGroupSession {
     return this.session.group;
   }
   protected changed(): void {
@@ -125,9 +127,9 @@ export class WsBookings extends DocumentScreen {
   }
 
   reveal(key: string): void {
-    const bookable = this.#sheet.bookables.find(one => one.key === key);
-    if (bookable === undefined) return;
-    this.#agenda.include(bookable);
+    const slot = this.#sheet.slots.find(one => one.key === key);
+    if (slot === undefined) return;
+    this.#agenda.include(slot);
     this.performUpdate();
     const found = this.renderRoot.querySelector<HTMLElement>(`[data-key="${key}"]`);
     found?.scrollIntoView({ block: 'nearest' });
@@ -147,9 +149,12 @@ export class WsBookings extends DocumentScreen {
     this.#ours = group.ours;
     this.#directory = directory;
     this.#sheet = sheetOf(this.session, this.documentId, directory);
-    this.#wishes = new Wishes(this.#sheet, this.#ours);
+    this.#requests = new SheetRequests(this.#sheet, this.#ours);
     this.#notes = new Map(
-      this.#sheet.wishes.map(wish => [wish, wish.isWithdrawn ? [] : notesOn(this.editing, wish)]),
+      this.#sheet.requests.map(request => [
+        request,
+        request.isWithdrawn ? [] : notesOn(this.editing, request),
+      ]),
     );
     this.#refused = refusedGuests(this.editing.values.document, this.#sheet);
   }
@@ -157,28 +162,30 @@ export class WsBookings extends DocumentScreen {
   #edit(edits: (document: Document) => void): void {
     this.editing.values.transact(edits);
   }
-  #wish(bookable: Bookable, place: number, isHeld = false): void {
-    this.#ask([{ bookable, place }], isHeld);
+  #request(slot: SheetSlot, place: number, isHeld = false): void {
+    this.#ask([{ slot, place }], isHeld);
   }
   #ask(chosen: readonly Chosen[], isHeld = false): void {
-    const warnings = this.#warningsFor(chosen.map(({ bookable }) => bookable));
+    const warnings = this.#warningsFor(chosen.map(({ slot }) => slot));
     askBeforeBooking(this.editing, warnings, reply =>
       this.editing.apply(this.#asking(chosen, isHeld, reply)),
     );
   }
-  #warningsFor(chosen: readonly Bookable[]): string[] {
+  #warningsFor(chosen: readonly SheetSlot[]): string[] {
     const { document } = this.editing.values;
     const { waiting } = allowanceOf(document, this.documentId, this.#sheet, this.group, this.viewer);
     return warningsFor(
       chosen,
-      this.#sheet.bookables.filter(bookable => this.#isMine(bookable, waiting)),
+      this.#sheet.slots.filter(slot => this.#isMine(slot, waiting)),
     );
   }
   /** This person has it, has asked for it, or waits for it. */
-  #isMine(bookable: Bookable, waiting: Allowance['waiting']): boolean {
+  #isMine(slot: SheetSlot, waiting: Allowance['waiting']): boolean {
     return (
-      this.#wishes.for(bookable).some(wish => this.#wishes.isMine(wish.name) && isOpen(wish, this.group)) ||
-      waiting.get(bookable.resource)?.some(({ isMine }) => isMine) === true
+      this.#requests
+        .for(slot)
+        .some(request => this.#requests.isMine(request.name) && isOpen(request, this.group)) ||
+      waiting.get(slot.resource)?.some(({ isMine }) => isMine) === true
     );
   }
   /**
@@ -191,217 +198,225 @@ export class WsBookings extends DocumentScreen {
       const { deviceId, name: who, colour } = selfOf(this.session);
       const isJoint = chosen.length > 1;
       const wallMs = Date.now();
-      const turn = turnAfter(this.#sheet.wishes, this.group, wallMs);
-      const wishes = chosen.map(({ bookable, place }) => {
+      const turn = turnAfter(this.#sheet.requests, this.group, wallMs);
+      const requestIds = chosen.map(({ slot, place }) => {
         const random = name ?? crypto.getRandomValues(new Uint8Array(8));
         const own = { deviceId, who, colour, random, wallMs, turn, waitsForTickets: true };
-        const wish = addWish(document, { ...own, bookable, place, isHeld: isHeld || isJoint });
-        recordAgreed(document, bookable.id, wish, this.editing.title(bookable.id).read());
-        recordAgreed(document, undefined, wish, this.editing.title().read());
-        setMemberReply(document, wish, reply);
-        return wish;
+        const requestId = addRequest(document, { ...own, slot, place, isHeld: isHeld || isJoint });
+        recordAgreed(document, slot.id, requestId, this.editing.title(slot.id).read());
+        recordAgreed(document, undefined, requestId, this.editing.title().read());
+        setMemberReply(document, requestId, reply);
+        return requestId;
       });
-      if (isJoint) joinWishes(document, wishes);
-      return this.#cancelling(wishes[0] ?? '');
+      if (isJoint) joinRequests(document, requestIds);
+      return this.#cancelling(requestIds[0] ?? '');
     };
   }
   /** With all that is booked together with it. */
   #cancelling(name: string): Edit {
     return document => {
-      const { bookables, deleted, wishes } = readBookings(document, this.documentId);
-      const wish = wishes.find(one => one.name === name);
-      if (wish === undefined || wish.isWithdrawn) return undefined;
-      const all = wishes.filter(one => one === wish || wish.parts.includes(one.name));
-      for (const one of all) withdrawWish(document, one.name);
+      const { slots, deleted, requests } = readBookings(document, this.documentId);
+      const request = requests.find(one => one.name === name);
+      if (request === undefined || request.isWithdrawn) return undefined;
+      const all = requests.filter(one => one === request || request.parts.includes(one.name));
+      for (const one of all) markWithdrawn(document, one.name);
       const chosen = all.flatMap(({ resource, place }) =>
-        [...bookables, ...deleted]
-          .filter(one => one.resource === resource)
-          .map(bookable => ({ bookable, place })),
+        [...slots, ...deleted].filter(one => one.resource === resource).map(slot => ({ slot, place })),
       );
-      return this.#asking(chosen, wish.isHeld && !wish.isWanted, memberReplyOf(document, name));
+      return this.#asking(chosen, request.isHeld && !request.isWanted, memberReplyOf(document, name));
     };
   }
 
   /** A ticket that this device has in hand is given out at once, also by a device alone. */
-  #take(bookable: Bookable): void {
-    askBeforeBooking(this.editing, this.#warningsFor([bookable]), reply =>
-      this.group.take(bookable.resource, name =>
-        this.editing.apply(this.#asking([{ bookable, place: 0 }], false, reply, name)),
+  #take(slot: SheetSlot): void {
+    askBeforeBooking(this.editing, this.#warningsFor([slot]), reply =>
+      this.group.take(slot.resource, name =>
+        this.editing.apply(this.#asking([{ slot, place: 0 }], false, reply, name)),
       ),
     );
   }
 
   /** What another device has booked: who gives it up signs that. */
-  #release(bookable: Bookable, bookings: readonly Releasable[]): void {
-    const withdraw = (wish: string, release?: Uint8Array): void =>
-      this.#edit(document => withdrawWish(document, wish, release));
-    tell(this, 'person-asked', { type: 'release', title: fullTitle(bookable), bookings, withdraw });
+  #release(slot: SheetSlot, bookings: readonly Releasable[]): void {
+    const withdraw = (requestId: string, release?: Uint8Array): void =>
+      this.#edit(document => markWithdrawn(document, requestId, release));
+    tell(this, 'person-asked', { type: 'release', title: fullTitle(slot), bookings, withdraw });
   }
 
   // ── What is shown ──────────────────────────────────────────────────────────────────────────────
 
-  #menu(line: Line, standing: Standing, hasRoom: boolean): TemplateResult {
-    const { bookable, owners } = line;
-    const { kind, places } = bookable;
-    const releasable = owners.filter(({ name, isReleasable }) => isReleasable && !isGuestWish(name));
+  #menu(slotState: SlotState, waiting: WaitingState, hasRoom: boolean): TemplateResult {
+    const { slot, owners } = slotState;
+    const { kind, places } = slot;
+    const releasable = owners.filter(({ name, isReleasable }) => isReleasable && !isGuestRequest(name));
     const entries = () => [
       // Of numbered places any that is free; which, is said when it is held.
       {
-        label: kind === 'slot' ? words.hold : words.holdOne,
+        label: kind === 'slot' ? strings.hold : strings.holdOne,
         disabled: !hasRoom || owners.length >= places,
-        run: () => this.#wish(bookable, kind === 'slot' ? 1 : 0, true),
+        run: () => this.#request(slot, kind === 'slot' ? 1 : 0, true),
       },
-      ...joinItems(this.editing, line, standing, () => this.#warningsFor([bookable])),
-      ...(this.isOrganising ? bookForItems(this, this.editing, line, standing) : []),
-      ...cancelForItems(this.editing, line, standing, this.#wishes, this.isOrganising),
+      ...joinItems(this.editing, slotState, waiting, () => this.#warningsFor([slot])),
+      ...(this.isOrganising ? bookForItems(this, this.editing, slotState, waiting) : []),
+      ...cancelForItems(this.editing, slotState, waiting, this.#requests, this.isOrganising),
       ...(kind === 'slot' || places >= placesMax || !this.isOrganising
         ? []
         : [
             {
-              label: words.onePlaceMore,
-              run: () => this.#edit(document => addPlaces(document, bookable, 1)),
+              label: strings.onePlaceMore,
+              run: () => this.#edit(document => addPlaces(document, slot, 1)),
             },
           ]),
       ...(releasable.length === 0
         ? []
-        : [{ label: words.release, run: () => this.#release(bookable, releasable) }]),
-      ...(this.isOrganising ? releaseItems(this.editing, line) : []),
+        : [{ label: strings.release, run: () => this.#release(slot, releasable) }]),
+      ...(this.isOrganising ? releaseItems(this.editing, slotState) : []),
       ...(this.isOrganising
         ? inGroup(
-            menuWords.change,
+            menuStrings.change,
             editItems(
               this,
               {
                 editing: this.editing,
-                item: bookable,
-                items: this.#sheet.bookables,
-                nameLabel: words.bookable,
+                item: slot,
+                items: this.#sheet.slots,
+                nameLabel: strings.slot,
                 warnsOfOverlap: true,
-                places: placesOf(this.editing, bookable, this.#wishes),
-                texts: slotTextFields(this.editing, bookable),
+                places: placesOf(this.editing, slot, this.#requests),
+                texts: slotTextFields(this.editing, slot),
               },
-              () => void this.rename(bookable.id),
+              () => void this.rename(slot.id),
             ),
           )
         : []),
     ];
-    const items = () => entries().map(item => ({ group: menuWords.bookings, ...item }));
-    return html`<ws-menu label=${words.more(fullTitle(bookable))} .items=${items}>${icons.more}</ws-menu>`;
+    const items = () => entries().map(item => ({ group: menuStrings.bookings, ...item }));
+    return html`<ws-menu label=${strings.more(fullTitle(slot))} .items=${items}>${icons.more}</ws-menu>`;
   }
 
   #own(
-    bookable: Bookable,
-    { name, place, tone, words: said, more, actions, together, forecast }: OwnWish,
+    slot: SheetSlot,
+    { name, place, tone, words: said, more, actions, together, forecast }: OwnRequest,
   ): TemplateResult {
-    const title = fullTitle(bookable);
-    const isSeat = bookable.kind === 'seats' && place > 0;
+    const title = fullTitle(slot);
+    const isSeat = slot.kind === 'seats' && place > 0;
     return html`<p class="wish ${tone}">
         <span class="dot" aria-hidden="true"></span
-        ><span class="words" title=${more ?? nothing}>${isSeat ? `${words.seat(place)}: ` : ''}${said}</span>
-        ${together.length === 0 ? nothing : html`<span class="with">${words.together[tone === 'broken' ? 'neither' : 'with'](wholeListOf(together))}</span>`}
+        ><span class="words" title=${more ?? nothing}
+          >${isSeat ? `${strings.seat(place)}: ` : ''}${said}</span
+        >
+        ${together.length === 0 ? nothing : html`<span class="with">${strings.together[tone === 'broken' ? 'neither' : 'with'](wholeListOf(together))}</span>`}
         ${actions.map(action => {
           const does = acts[action];
           const label =
-            together.length > 0 && does === withdrawWish ? words.together.cancel : words.acts[action];
+            together.length > 0 && does === markWithdrawn ? strings.together.cancel : strings.acts[action];
           return html`<button
             type="button"
             class="button ${action === 'confirm' ? 'primary' : 'quiet'}"
-            aria-label="${label}: ${title}${isSeat ? `, ${words.seat(place)}` : ''}"
+            aria-label="${label}: ${title}${isSeat ? `, ${strings.seat(place)}` : ''}"
             @click=${() => {
-              if (does !== withdrawWish) this.#edit(document => does(document, name));
+              if (does !== markWithdrawn) this.#edit(document => does(document, name));
               else if (name.startsWith(this.session.deviceId)) this.editing.apply(this.#cancelling(name));
-              else this.#release(bookable, [{ name }]);
+              else this.#release(slot, [{ name }]);
             }}
           >
             ${label}
           </button>`;
         })}
       </p>
-      ${forecast && html`<p class="others">${words.forecast[forecast]}</p>`}`;
+      ${forecast && html`<p class="others">${strings.forecast[forecast]}</p>`}`;
   }
 
-  #line(line: Line, standing: Standing, isRenamed: boolean, traces: readonly string[]): TemplateResult {
-    const { bookable, owners, wishes } = line;
-    const { kind, places } = bookable;
+  #renderSlot(
+    slotState: SlotState,
+    waiting: WaitingState,
+    isRenamed: boolean,
+    traces: readonly string[],
+  ): TemplateResult {
+    const { slot, owners, requests } = slotState;
+    const { kind, places } = slot;
     // Free places go to the waiting list first.
-    const isAwaited = standing.waiters.length > 0 && owners.length + standing.waiters.length >= places;
-    const book = (place: number): void => this.#wish(bookable, place);
-    const offered = { ...line, hasRoom: line.hasRoom && standing.mayAsk && !isAwaited };
-    return html`<li class="bookable" data-key=${bookable.key} tabindex="-1">
+    const isAwaited = waiting.waiters.length > 0 && owners.length + waiting.waiters.length >= places;
+    const book = (place: number): void => this.#request(slot, place);
+    const offered = { ...slotState, hasRoom: slotState.hasRoom && waiting.mayAsk && !isAwaited };
+    return html`<li class="bookable" data-key=${slot.key} tabindex="-1">
       <div class="line">
-        ${isRenamed ? this.renameField(bookable.id, words.bookable) : titleOf(bookable)}
-        ${line.hasRoom ? nothing : html`<span class="left">${words.full}</span>`}
-        ${joinButton(this.editing, line, standing, () => this.#warningsFor([bookable]))}
+        ${isRenamed ? this.renameField(slot.id, strings.slot) : titleOf(slot)}
+        ${slotState.hasRoom ? nothing : html`<span class="left">${strings.full}</span>`}
+        ${joinButton(this.editing, slotState, waiting, () => this.#warningsFor([slot]))}
         ${kind === 'slot' ? slotControl(offered, isAwaited, this.#selection, book) : nothing}
-        ${kind === 'tickets' ? ticketControl(offered, () => this.#take(bookable)) : nothing}
+        ${kind === 'tickets' ? ticketControl(offered, () => this.#take(slot)) : nothing}
         ${
           kind === 'seats'
-            ? html`<span class="left">${words.free(Math.max(0, places - owners.length), places)}</span>`
+            ? html`<span class="left">${strings.free(Math.max(0, places - owners.length), places)}</span>`
             : nothing
         }
-        ${this.#menu(line, standing, offered.hasRoom)}
+        ${this.#menu(slotState, waiting, offered.hasRoom)}
       </div>
-      ${slotDetails(bookable)} ${kind === 'seats' ? seatControls(offered, this.#selection, book) : nothing}
-      ${holdersOf(line)} ${traces.map(trace => html`<p class="trace">${trace}</p>`)}
-      ${line.others.map(said => html`<p class="others">${said}</p>`)}
+      ${slotDetails(slot)} ${kind === 'seats' ? seatControls(offered, this.#selection, book) : nothing}
+      ${holdersOf(slotState)} ${traces.map(trace => html`<p class="trace">${trace}</p>`)}
+      ${slotState.others.map(said => html`<p class="others">${said}</p>`)}
       <div aria-live="polite">
-        ${wishes.map(wish => this.#own(bookable, wish))}${waitersOf(this.editing, bookable, standing)}
+        ${requests.map(request => this.#own(slot, request))}${waitersOf(this.editing, slot, waiting)}
       </div>
     </li>`;
   }
 
   /** Without a bookable: of the sheet's own title. */
-  #traces(bookable?: Bookable): readonly string[] {
-    const wishes = bookable === undefined ? this.#sheet.wishes : this.#wishes.for(bookable);
+  #traces(slot?: SheetSlot): readonly string[] {
+    const requests = slot === undefined ? this.#sheet.requests : this.#requests.for(slot);
     const { document } = this.editing.values;
-    const clashing = bookable ? this.#wishes.clashesWith(bookable, this.group) : [];
+    const clashing = slot ? this.#requests.clashesWith(slot, this.group) : [];
     const over =
-      bookable && wishes.length > bookable.places
-        ? this.#wishes.confirmedOf(bookable, this.group).size - bookable.places
+      slot && requests.length > slot.places
+        ? this.#requests.confirmedOf(slot, this.group).size - slot.places
         : 0;
     return tracesOf(
       document,
-      bookable ?? { title: this.name },
-      partiesOf(wishes, this.group),
+      slot ?? { title: this.name },
+      partiesOf(requests, this.group),
       'booked',
       this.viewer,
     ).concat(
-      clashing.length > 0 ? words.clash(wholeListOf(clashing.map(nameOf))) : [],
-      over > 0 ? words.overbooked(over) : [],
-      bookable ? this.#overlaps(bookable) : [],
-      bookable
-        ? wishes.flatMap(wish => this.#notes.get(wish)?.filter(() => isOpen(wish, this.group)) ?? [])
+      clashing.length > 0 ? strings.clash(wholeListOf(clashing.map(nameOf))) : [],
+      over > 0 ? strings.overbooked(over) : [],
+      slot ? this.#overlaps(slot) : [],
+      slot
+        ? requests.flatMap(
+            request => this.#notes.get(request)?.filter(() => isOpen(request, this.group)) ?? [],
+          )
         : [],
     );
   }
-  #overlaps(bookable: Bookable): string[] {
-    const wishes = this.#wishes;
-    return wishes.overlapping(bookable).flatMap(other => {
-      const names = [...wishes.confirmedOf(other, this.group).values()].flatMap(
-        name => wishes.whoOf(name) ?? [],
+  #overlaps(slot: SheetSlot): string[] {
+    const requests = this.#requests;
+    return requests.overlapping(slot).flatMap(other => {
+      const names = [...requests.confirmedOf(other, this.group).values()].flatMap(
+        name => requests.whoOf(name) ?? [],
       );
       return names.length > 0 || this.isOrganising
-        ? words.overlap(shownTitle(other), wholeListOf(names.map(nameOf)))
+        ? strings.overlap(shownTitle(other), wholeListOf(names.map(nameOf)))
         : [];
     });
   }
 
   override render(): TemplateResult {
-    const hasOptions =
-      this.isOrganising || (!this.isReader && this.#sheet.bookables.some(({ when }) => when));
+    const hasOptions = this.isOrganising || (!this.isReader && this.#sheet.slots.some(({ when }) => when));
     const isClosed = closingOf(this.editing.values.document) !== undefined;
-    const menu = html`<ws-menu ?hidden=${!hasOptions} label=${words.options} .items=${this.#options}
+    const menu = html`<ws-menu ?hidden=${!hasOptions} label=${strings.options} .items=${this.#options}
       >${icons.settings}</ws-menu
     >`;
-    const summary = this.isReader ? '' : words.booked(bookedCount(this.#sheet, this.#wishes, this.session));
-    const title = html`${this.titleField(words.sheetName, words.placeholder)} ${this.tools(summary, menu)}
+    const summary = this.isReader
+      ? ''
+      : strings.booked(bookedCount(this.#sheet, this.#requests, this.session));
+    const title = html`${this.titleField(strings.sheetName, strings.placeholder)} ${this.tools(summary, menu)}
     ${descriptionField(this.editing, this.isOrganising)}
-    ${isClosed ? html`<p class="full"><strong>${words.closing.closed.sentence}</strong> ${words.closing.closed.detail}</p>` : nothing}
+    ${isClosed ? html`<p class="full"><strong>${strings.closing.closed.sentence}</strong> ${strings.closing.closed.detail}</p>` : nothing}
     ${this.#traces().map(trace => html`<p class="trace">${trace}</p>`)}`;
     if (this.isReader) return readersSheet(title, this.#sheet, this.group, this.#agenda);
     const { editing, group, documentId } = this;
     const { document } = editing.values;
-    const { bookables } = this.#sheet;
+    const { slots } = this.#sheet;
     const { view } = this.#deciding;
     const deciding = decidingOf(this.session);
     const conflicts = conflictsIn(document, documentId, view?.conflicts ?? [], resource =>
@@ -414,13 +429,13 @@ export class WsBookings extends DocumentScreen {
     );
     const { limit, left, over, waiting } = allowanceOf(document, documentId, this.#sheet, group, this.viewer);
     const hasForecast = view?.decides !== true && this.session.hasAllRequests?.(documentId) === true;
-    const lineOf = (bookable: Bookable): Line => {
-      const line = this.#wishes.lineOf(bookable, group, view, awaited, held =>
+    const lineOf = (slot: SheetSlot): SlotState => {
+      const slotState = this.#requests.stateOf(slot, group, view, awaited, held =>
         holdersOfTickets(this.session, held),
       );
       return hasForecast
-        ? this.#wishes.withForecasts(line, group, waiting.get(bookable.resource)?.length ?? 0)
-        : line;
+        ? this.#requests.withForecasts(slotState, group, waiting.get(slot.resource)?.length ?? 0)
+        : slotState;
     };
     return html`<div class="sheet">
       ${title}
@@ -428,39 +443,41 @@ export class WsBookings extends DocumentScreen {
         ${deciding.isUrgent ? decidingLine(deciding) : nothing}${pendingLine(this.session)}
       </div>
       ${deciding.isUrgent ? waitingOffers(this.session) : nothing}
-      ${limit === 0 || isClosed ? nothing : html`<p class="promise">${words.limit.line(limit, left)}</p>`}
-      ${over.map(({ who, count }) => html`<p class="trace">${words.limit.over(who, count)}</p>`)}
-      ${group.hasRoom('') ? nothing : html`<p class="full">${noRoomWords}</p>`}
+      ${limit === 0 || isClosed ? nothing : html`<p class="promise">${strings.limit.line(limit, left)}</p>`}
+      ${over.map(({ who, count }) => html`<p class="trace">${strings.limit.over(who, count)}</p>`)}
+      ${group.hasRoom('') ? nothing : html`<p class="full">${noRoomStrings}</p>`}
       ${this.isOrganising ? noPlaceList(document, this.#sheet, this.#refused, group, this.viewer.directory) : nothing}
-      ${this.#agenda.render(bookables, {
+      ${this.#agenda.render(slots, {
         tools: this.isOrganising
           ? html`<button type="button" class="button" @click=${() => void askSlots(this, editing, 1)}>
-              ${words.add.dates}
+              ${strings.add.dates}
             </button>`
           : undefined,
-        isMine: bookable => this.#isMine(bookable, waiting),
-        isUndecided: bookable =>
-          this.#wishes.for(bookable).some(wish => isOpen(wish, group) && group.wish(wish.name) === undefined),
-        brief: bookable => briefOf(bookable, lineOf(bookable).owners),
-        line: bookable => {
-          const [line, traces] = [lineOf(bookable), this.#traces(bookable)];
-          const standing = {
-            waiters: waiting.get(bookable.resource) ?? [],
-            mayAsk: !isClosed && left > 0 && !isPast(bookable),
+        isMine: slot => this.#isMine(slot, waiting),
+        isUndecided: slot =>
+          this.#requests
+            .for(slot)
+            .some(request => isOpen(request, group) && group.decisionOf(request.name) === undefined),
+        brief: slot => briefOf(slot, lineOf(slot).owners),
+        line: slot => {
+          const [slotState, traces] = [lineOf(slot), this.#traces(slot)];
+          const waitingState = {
+            waiters: waiting.get(slot.resource) ?? [],
+            mayAsk: !isClosed && left > 0 && !isPast(slot),
           };
-          const isRenamed = this.isRenaming(bookable.key);
+          const isRenamed = this.isRenaming(slot.key);
           // Of two thousand lines a click changes one.
           return guard(
-            [JSON.stringify([line, standing, traces, this.#selection.placesOf(bookable)]), isRenamed],
-            () => this.#line(line, standing, isRenamed, traces),
+            [JSON.stringify([slotState, waitingState, traces, this.#selection.placesOf(slot)]), isRenamed],
+            () => this.#renderSlot(slotState, waitingState, isRenamed, traces),
           );
         },
       })}
-      ${isClosed ? nothing : this.#selection.bar(bookables, left, chosen => this.#ask(chosen))}
+      ${isClosed ? nothing : this.#selection.bar(slots, left, chosen => this.#ask(chosen))}
       ${this.isOrganising ? addForm(this, editing, this.kind, kind => (this.kind = kind)) : nothing}
-      ${deletedOf(this.#sheet, this.#wishes, group, editing)}
-      ${conflictsOf(conflicts, conflicts.length === 0 ? [] : readBookables(document, documentId), name => this.#wishes.whoOf(name))}
-      ${footOf(editing, this.#sheet, this.#wishes, deciding)} ${this.deletedItems()}
+      ${deletedOf(this.#sheet, this.#requests, group, editing)}
+      ${conflictsOf(conflicts, conflicts.length === 0 ? [] : readShownSlots(document, documentId), name => this.#requests.whoOf(name))}
+      ${footOf(editing, this.#sheet, this.#requests, deciding)} ${this.deletedItems()}
     </div>`;
   }
 }

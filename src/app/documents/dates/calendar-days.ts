@@ -7,7 +7,7 @@ import { Temporal } from 'temporal-polyfill';
 import { weekdayName } from '../../../ui/wall-dates.ts';
 import type { Weekdays, WrittenDay } from './grammar/parts.ts';
 import { DateError } from './series.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 
 type Day = Temporal.PlainDate;
 /** Which of the two numbers in `3/4` is the day. */
@@ -72,9 +72,9 @@ const isFixed = ({ day, month, year }: WrittenDay): boolean =>
   year !== undefined || (day ?? month) === undefined;
 
 function checked(written: WrittenDay, day: Day | undefined, { text }: DaysContext): Day {
-  if (day === undefined) throw new NoSuchDateError(words.errors.noSuchDate(text));
+  if (day === undefined) throw new NoSuchDateError(strings.errors.noSuchDate(text));
   if ((written.weekday ?? day.dayOfWeek) !== day.dayOfWeek)
-    throw new DateError(words.errors.otherWeekday(text, weekdayName(day.dayOfWeek)));
+    throw new DateError(strings.errors.otherWeekday(text, weekdayName(day.dayOfWeek)));
   return day;
 }
 
@@ -113,7 +113,7 @@ export function rangeOf(first: WrittenDay, last: WrittenDay, context: DaysContex
   // "5-3 July" is a slip, and not a range of a year.
   const wrapsAround =
     begin.month === end.month && begin.year !== end.year && !(isFixed(first) && isFixed(last));
-  if (isBefore(end, begin) || wrapsAround) throw new DateError(words.errors.backwards);
+  if (isBefore(end, begin) || wrapsAround) throw new DateError(strings.errors.backwards);
   return [begin, end];
 }
 

@@ -3,7 +3,7 @@ import ICAL from 'ical.js';
 import { Temporal } from 'temporal-polyfill';
 import { WINDOWS_TO_IANA_MAP } from 'windows-iana';
 import { DateError } from './series.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 
 /** A DATE or DATE-TIME value (RFC 5545, 3.3.4 and 3.3.5). */
 export interface CalendarTime {
@@ -66,7 +66,7 @@ export class CalendarZones {
   zoned({ wall, isDate, tzid }: CalendarTime): Temporal.ZonedDateTime {
     if (isDate || tzid === undefined) return wall.toZonedDateTime(this.#viewer);
     const zone = this.#resolve(tzid);
-    if (zone === undefined) throw new DateError(words.errors.unknownZone(tzid));
+    if (zone === undefined) throw new DateError(strings.errors.unknownZone(tzid));
     if (typeof zone === 'string' && !zone.endsWith('UTC')) return wall.toZonedDateTime(zone);
     const seconds =
       typeof zone === 'string' ? 0 : zone.utcOffset(ICAL.Time.fromDateTimeString(wall.toString()));

@@ -8,12 +8,12 @@ import type { DatesAnswer, DatesRequest } from './ws-dates.ts';
 import { scopesOf, type Scheduled } from './scopes.ts';
 import type { EditRequest } from './edit-dates.ts';
 import type { MenuItem } from '../../../ui/ws-menu.ts';
-import { frameWords } from '../../session/frame-strings.ts';
-import { words } from '../editing-strings.ts';
+import { frameStrings } from '../../session/frame-strings.ts';
+import { strings } from '../editing-strings.ts';
 
 export function reportUnloaded(host: HTMLElement, error: unknown): void {
   console.error(error);
-  tell(host, 'remark-made', frameWords.unloaded);
+  tell(host, 'remark-made', frameStrings.unloaded);
 }
 
 /** If the dialog cannot be loaded, typed text stays text. */
@@ -54,15 +54,15 @@ export function editItems<Item extends Scheduled>(
   const endSeries = () =>
     void load().then(({ deleteFollowing }) => deleteFollowing(editing, item, items), failed);
   return [
-    ...((item.when ?? places) ? [{ label: words.menu.edit, run: edit(false) }] : []),
-    { label: words.menu.rename, run: item.when ? edit(true) : renameText },
+    ...((item.when ?? places) ? [{ label: strings.menu.edit, run: edit(false) }] : []),
+    { label: strings.menu.rename, run: item.when ? edit(true) : renameText },
     {
-      label: words.menu.delete,
+      label: strings.menu.delete,
       removes: true,
       run: () => void editing.deleteAll([item.id, ...(item.duplicates ?? [])], item.title),
     },
     ...(scopesOf(item, items).length > 1
-      ? [{ label: words.menu.endSeries, removes: true, run: endSeries }]
+      ? [{ label: strings.menu.endSeries, removes: true, run: endSeries }]
       : []),
   ];
 }

@@ -13,7 +13,7 @@ import { cleanTitle, keyOf, titleLengthMax } from '../../../base/values.ts';
 import type { Editing } from '../editing.ts';
 import { scopesOf, type Scheduled } from './scopes.ts';
 import { DateError, movedAlike, spanOver } from './series.ts';
-import { words as all } from './strings.ts';
+import { strings as all } from './strings.ts';
 import { shownTitle, fullTitle } from './local-dates.ts';
 import type { OpId } from '../../../crdt/context.ts';
 

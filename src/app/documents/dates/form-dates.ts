@@ -2,7 +2,7 @@
 import type { Dated } from '../../../base/time-span.ts';
 import { cleanTitle } from '../../../base/values.ts';
 import { DateError, datesMax, expandSeries, spanOver, type Series } from './series.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 
 export type Form = Series & { readonly label: string; readonly places: number; readonly endDay: string };
 
@@ -20,17 +20,17 @@ const dayMs = 86_400_000;
 /** A sheet gets the same times for each name. */
 export function datesOf(form: Form, choices: Choices): Dated[] {
   const { label, minutes } = form;
-  if (!Number.isInteger(minutes) || minutes < 0 || minutes > 1440) throw new DateError(words.errors.length);
-  if (minutes > 0 && form.from === '') throw new DateError(words.errors.lengthWithoutTime);
+  if (!Number.isInteger(minutes) || minutes < 0 || minutes > 1440) throw new DateError(strings.errors.length);
+  if (minutes > 0 && form.from === '') throw new DateError(strings.errors.lengthWithoutTime);
   const names = choices.hasNames ? namesIn(label) : [label];
   const spans = spansOf(form, choices);
-  if (spans.length * names.length > datesMax) throw new DateError(words.errors.tooMany(datesMax));
+  if (spans.length * names.length > datesMax) throw new DateError(strings.errors.tooMany(datesMax));
   return spans.flatMap(span => names.map(name => ({ ...span, label: name })));
 }
 
 function spansOf(form: Form, { repeats, picked, joinsDays }: Choices): ReturnType<typeof expandSeries> {
   if (repeats && form.repeat !== 'monthly' && form.weekdays.length === 0)
-    throw new DateError(words.errors.noWeekdays);
+    throw new DateError(strings.errors.noWeekdays);
   if (repeats) return expandSeries(form);
   const runs: [string, string][] = picked ? [] : [[form.firstDay, form.endDay || form.firstDay]];
   for (const day of picked?.toSorted() ?? []) {
@@ -38,7 +38,7 @@ function spansOf(form: Form, { repeats, picked, joinsDays }: Choices): ReturnTyp
     if (joinsDays && run && Date.parse(day) - Date.parse(run[1]) === dayMs) run[1] = day;
     else runs.push([day, day]);
   }
-  if (runs.length === 0) throw new DateError(words.errors.pick);
+  if (runs.length === 0) throw new DateError(strings.errors.pick);
   // A length divides each day. Without one, a run of days is one span.
   return runs.flatMap(([firstDay, lastDay]) =>
     firstDay === lastDay || form.minutes > 0

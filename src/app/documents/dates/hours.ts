@@ -2,7 +2,7 @@
 import type { Parts, WrittenTime } from './grammar/parts.ts';
 import type { DayPart } from './grammar/vocabulary.ts';
 import { DateError } from './series.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 
 export type HalfDay = 'am' | 'pm';
 
@@ -60,7 +60,7 @@ function hourIn(part: DayPart, hour: number): number | undefined {
 /** Since midnight. */
 function minutesOf({ hour, minute = 0 }: WrittenTime, part: DayPart | undefined, text: string): number {
   const whole = part === undefined ? hour : hourIn(part, hour);
-  if (whole === undefined || whole > 24 || minute > 59) throw new DateError(words.errors.noSuchTime(text));
+  if (whole === undefined || whole > 24 || minute > 59) throw new DateError(strings.errors.noSuchTime(text));
   return 60 * whole + minute;
 }
 
@@ -103,7 +103,7 @@ export function hoursOf({ start, end, dayPart, lengthMinutes }: Parts, context: 
   const suggestsMorning =
     from >= 60 * morningFrom[start.form === 'spoken' && end === undefined ? 'spoken' : 'other'];
   // "24 April at midnight" may be the night before that day, or the one after it.
-  if (from >= day) throw new DateError(words.errors.midnight(text));
+  if (from >= day) throw new DateError(strings.errors.midnight(text));
   return {
     from: clockOf(from + shift),
     to: to === undefined ? '' : clockOf(to + shift),

@@ -5,11 +5,11 @@ import { calendarSequence } from '../../../base/calendar-sequence.ts';
 import { wallTime, type Dated, type TimeSpan, groupDuplicates } from '../../../base/time-span.ts';
 import { cleanTitle } from '../../../base/values.ts';
 import { DateError, datesMax } from './series.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import { CalendarZones } from './calendar-zones.ts';
 import { occurrencesOf } from './recurrence.ts';
 import type { Reading } from './parse.ts';
-import { nameWords } from '../../../ui/name-strings.ts';
+import { nameStrings } from '../../../ui/name-strings.ts';
 import { quoted } from '../../../ui/quote-strings.ts';
 
 export interface CalendarEvent extends TimeSpan {
@@ -52,7 +52,7 @@ const blocksOf = (text: string, name: string): string[] =>
 /** Each component is parsed alone, so that a damaged one does not take the others with it. */
 function eventOf(block: string): ICAL.Component {
   const end = block.search(/^END:VEVENT/im);
-  if (end < 0) throw new DateError(words.errors.damagedEvent);
+  if (end < 0) throw new DateError(strings.errors.damagedEvent);
   const lines =
     block
       .slice(0, end)
@@ -81,8 +81,8 @@ function zoneOf(block: string): ICAL.Component[] {
 export function readCalendar(source: string, zone: string, firstDay: string, lastDay = ''): Reading {
   const text = source.replace(/\r+\n?/g, '\n').replace(/\n[ \t]/g, '');
   if (text.trim() !== '' && !/BEGIN:V(?:CALENDAR|EVENT)/i.test(text))
-    throw new DateError(words.errors.notCalendar);
-  if (firstDay.length !== 10 || lastDay.length > 10) throw new DateError(words.errors.noDay);
+    throw new DateError(strings.errors.notCalendar);
+  if (firstDay.length !== 10 || lastDay.length > 10) throw new DateError(strings.errors.noDay);
   const midnight = (day: string) => Temporal.PlainDate.from(day).toZonedDateTime(zone);
   const period = {
     from: midnight(firstDay),
@@ -95,8 +95,8 @@ export function readCalendar(source: string, zone: string, firstDay: string, las
       read();
     } catch (error) {
       remarks.push(
-        words.leftOut(
-          `${quoted(name)}. ${error instanceof DateError ? error.message : words.errors.damagedEvent}`,
+        strings.leftOut(
+          `${quoted(name)}. ${error instanceof DateError ? error.message : strings.errors.damagedEvent}`,
         ),
       );
     }
@@ -104,7 +104,7 @@ export function readCalendar(source: string, zone: string, firstDay: string, las
   const series = new Map<unknown, { name: string; events: ICAL.Component[] }>();
   for (const block of blocksOf(text, 'VEVENT')) {
     const name =
-      cleanTitle(/^SUMMARY[^:\n]*:(.*)/im.exec(block)?.[1]?.replaceAll('\\', '')) || nameWords.untitled;
+      cleanTitle(/^SUMMARY[^:\n]*:(.*)/im.exec(block)?.[1]?.replaceAll('\\', '')) || nameStrings.untitled;
     attempt(name, () => {
       const event = eventOf(block);
       const uid = event.getFirstPropertyValue('uid') ?? event;
@@ -118,12 +118,12 @@ export function readCalendar(source: string, zone: string, firstDay: string, las
         all.push(...dates);
         if (isCut) cut.push(name);
       });
-  if (all.length === 0 && remarks.length === 0) remarks.push(words.errors.noEvents);
+  if (all.length === 0 && remarks.length === 0) remarks.push(strings.errors.noEvents);
   const dates = groupDuplicates(all.map(when => ({ when })))
     .map(([{ when }]) => when)
     .sort((a, b) => a.startMs - b.startMs);
-  if (cut.length > 0) remarks.unshift(words.cut(cut));
-  if (dates.length > datesMax) remarks.unshift(words.firstOnly(datesMax));
+  if (cut.length > 0) remarks.unshift(strings.cut(cut));
+  if (dates.length > datesMax) remarks.unshift(strings.firstOnly(datesMax));
   return { dates: dates.slice(0, datesMax), remarks };
 }
 

@@ -7,9 +7,9 @@ import {
   type TimeSpan,
   viewerZone,
 } from '../../../base/time-span.ts';
-import { spanWords } from '../../../ui/span-strings.ts';
+import { spanStrings } from '../../../ui/span-strings.ts';
 import { showsStoredForm, dayText, clockText, withLocalDates } from '../../../ui/wall-dates.ts';
-import { nameWords } from '../../../ui/name-strings.ts';
+import { nameStrings } from '../../../ui/name-strings.ts';
 
 export interface ShownSpan {
   /** `2027-01-02` */
@@ -30,7 +30,7 @@ function timeElsewhere({ startMs, zone }: TimeSpan, viewer: string): string {
   const there = wallTime(startMs, zone);
   if (there.date === here.date && there.time === here.time) return '';
   const weekday = there.date === here.date ? '' : `${dayText(there.date, { weekday: 'short' })} `;
-  return spanWords.inCity(weekday + clockText(there.time), cityOf(zone));
+  return spanStrings.inCity(weekday + clockText(there.time), cityOf(zone));
 }
 
 /** The span as someone in `viewer`'s zone reads it. */
@@ -42,13 +42,13 @@ export function showSpan(span: TimeSpan, viewer: string): ShownSpan {
   const last = wallTime(Math.max(startMs, endMs - 1), where);
   const isOneDay = last.date === date;
   if (isAllDay) {
-    const hours = isOneDay ? spanWords.allDay() : spanWords.until(dayText(last.date));
+    const hours = isOneDay ? spanStrings.allDay() : spanStrings.until(dayText(last.date));
     return { date, day, hours, brief: hours, elsewhere: '' };
   }
   const end = wallTime(endMs, where);
   const from = clockText(time);
   const to = clockText(end.time);
-  const hours = isOneDay ? `${from}–${to}` : spanWords.fromTo(from, `${dayText(end.date)}, ${to}`);
+  const hours = isOneDay ? `${from}–${to}` : spanStrings.fromTo(from, `${dayText(end.date)}, ${to}`);
   return { date, day, hours, brief: isOneDay ? from : hours, elsewhere: timeElsewhere(span, viewer) };
 }
 
@@ -67,11 +67,11 @@ interface Titled {
 
 /** An item as this person's screen shows it. */
 export const shownTitle = ({ title, when }: Titled): string =>
-  when ? localTitle(when, ownZone) : title || nameWords.untitled;
+  when ? localTitle(when, ownZone) : title || nameStrings.untitled;
 
 /** An item in the zone that it was planned in, with that zone's city. Empty if it has no title. */
 export const fullTitle = ({ title, when }: Titled): string =>
   when === undefined || showsStoredForm() ? title : withLocalDates(datedTitle(when));
 
 /** The same for a title that was recorded without its `when`, with a placeholder if it is empty. */
-export const recordedTitle = (title: string): string => withLocalDates(title) || nameWords.untitled;
+export const recordedTitle = (title: string): string => withLocalDates(title) || nameStrings.untitled;

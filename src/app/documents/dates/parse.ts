@@ -8,7 +8,7 @@ import { placeOf, scan, type Scan } from './grammar/scan.ts';
 import type { HalfDay, OpenHours } from './hours.ts';
 import { phraseOf, spansOf, type Phrase, type Setting } from './phrase.ts';
 import { DateError, datesMax, type Series } from './series.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import { ZoneError } from './written-zone.ts';
 
 /** A date such as `3/4`, which could be two days. */
@@ -86,20 +86,20 @@ export function parseDates(
   today: string,
   half?: HalfDay,
 ): Reading {
-  if (lines.length > datesMax) throw new DateError(words.errors.tooMany(datesMax));
+  if (lines.length > datesMax) throw new DateError(strings.errors.tooMany(datesMax));
   const open: OpenHours[] = [];
   const doubtful = new Set<string>();
   const notes = new Set<string>();
   const read = (line: string): Dated[] => {
     const found = scan(line);
-    if (!namesDate(found)) throw new DateError(words.errors.noSuchDate(line));
+    if (!namesDate(found)) throw new DateError(strings.errors.noSuchDate(line));
     const phrase = phraseOf(found, { today, order, half });
-    if (phrase.unread.length > 0) throw new DateError(words.errors.unread(line, phrase.unread));
-    if (phrase.runs.some(([, last]) => last === '')) throw new DateError(words.errors.endless(line));
+    if (phrase.unread.length > 0) throw new DateError(strings.errors.unread(line, phrase.unread));
+    if (phrase.runs.some(([, last]) => last === '')) throw new DateError(strings.errors.endless(line));
     const spans = spansOf(found, phrase, zone);
     if (phrase.open) open.push(phrase.open);
     for (const number of doubtfulNumbers(found)) doubtful.add(number);
-    if (mayMeanEachDay(found, phrase)) notes.add(words.oneLongDate);
+    if (mayMeanEachDay(found, phrase)) notes.add(strings.oneLongDate);
     return spans.map(span => ({ ...span, label: phrase.label }));
   };
   const problems: string[] = [];
@@ -111,7 +111,7 @@ export function parseDates(
       if (!(error instanceof DateError)) throw error;
       problems.push(error.message);
     }
-    if (dates.length > datesMax) throw new DateError(words.errors.tooMany(datesMax));
+    if (dates.length > datesMax) throw new DateError(strings.errors.tooMany(datesMax));
   }
   if (dates.length === 0) throw new DateError(problems[0]);
   const labels = [...new Set(dates.flatMap(({ label }) => label || []))];
@@ -119,10 +119,10 @@ export function parseDates(
     dates,
     ambiguous: open.find(({ suggestsMorning }) => !suggestsMorning) ?? open[0],
     remarks: [
-      ...(labels.length > 0 ? [words.asName(labels)] : []),
-      ...(doubtful.size > 0 ? [words.asDate([...doubtful])] : []),
+      ...(labels.length > 0 ? [strings.asName(labels)] : []),
+      ...(doubtful.size > 0 ? [strings.asDate([...doubtful])] : []),
       ...notes,
-      ...problems.map(words.leftOut),
+      ...problems.map(strings.leftOut),
     ],
   };
 }
@@ -183,7 +183,10 @@ export function parseSentence(
   return {
     form: { label, firstDay, ...days, weekdays, from, to, minutes, zone: found.parts.zone ?? setting.zone },
     repeats: repeat !== undefined,
-    remarks: [...(unread.length > 0 ? [words.unread(unread)] : []), ...(isLong ? [words.oneLongDate] : [])],
+    remarks: [
+      ...(unread.length > 0 ? [strings.unread(unread)] : []),
+      ...(isLong ? [strings.oneLongDate] : []),
+    ],
     ambiguous: phrase.open,
   };
 }

@@ -9,7 +9,7 @@ import type { Dated } from '../../../base/time-span.ts';
 import { cleanTitle } from '../../../base/values.ts';
 import { timeOf, type CalendarTime, type CalendarZones } from './calendar-zones.ts';
 import { DateError, datesMax, spanOf } from './series.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 
 /**
  * ical.js searches for ever if a rule has no next date, such as daily on 30 February. It calls this
@@ -21,7 +21,7 @@ const { prototype } = ICAL.RecurIterator;
 // oxlint-disable-next-line typescript/unbound-method -- it is called with its `this` below
 const check = prototype.check_contracting_rules;
 prototype.check_contracting_rules = function (this: ICAL.RecurIterator) {
-  if (++candidates > candidatesMax) throw new DateError(words.errors.endlessRule);
+  if (++candidates > candidatesMax) throw new DateError(strings.errors.endlessRule);
   return check.call(this);
 };
 
@@ -53,7 +53,7 @@ function timesOf(event: ICAL.Component, name: string, zone?: string): Start[] {
 }
 function startOf(event: ICAL.Component): Start {
   const [start] = [...timesOf(event, 'dtstart'), ...timesOf(event, 'recurrence-id')];
-  if (start === undefined) throw new DateError(words.errors.noStart);
+  if (start === undefined) throw new DateError(strings.errors.noStart);
   return start;
 }
 const textOf = (event: ICAL.Component, name: string): string =>
@@ -91,7 +91,7 @@ function* stepsOf({ until: _until, count, ...parts }: Rule, { wall }: Start): Ge
   for (let left = (count ?? Infinity) - 1; left > 0;) {
     const next = iterator.next() as ICAL.Time | null;
     if (next === null) return;
-    if (++candidates > candidatesMax) throw new DateError(words.errors.endlessRule);
+    if (++candidates > candidatesMax) throw new DateError(strings.errors.endlessRule);
     // ical.js turns 29 February into 1 March, where the RFC skips the year.
     if (
       next.toString() <= last ||
@@ -136,7 +136,7 @@ function startsOf(event: ICAL.Component, zones: CalendarZones, since: string, { 
       if (isOver(start)) break;
       isCut ||= step > horizon && to === undefined;
       if (step > horizon) break;
-      if (starts.push(start) > datesMax) throw new DateError(words.errors.tooMany(datesMax));
+      if (starts.push(start) > datesMax) throw new DateError(strings.errors.tooMany(datesMax));
     }
   }
   return { starts, isCut };

@@ -1,7 +1,7 @@
 /** The dates of a series that an edit applies to. A `count` is at least 2; whole days have an empty `time`. */
 import { t } from '../../../ui/messages.ts';
 
-export const words = {
+export const strings = {
   one: t('dates.scope.one', 'Only this date'),
   weekly: (weekday: string, time: string, count: number) =>
     time === ''

@@ -1,7 +1,7 @@
 /** A series is not stored. It is the later items of the same name, so it also holds for imported and older dates. */
 import type { OpId } from '../../../crdt/context.ts';
 import { wallTime, type Dated } from '../../../base/time-span.ts';
-import { words } from './scope-strings.ts';
+import { strings } from './scope-strings.ts';
 import { dayText, clockText } from '../../../ui/wall-dates.ts';
 
 export interface Scheduled {
@@ -17,7 +17,7 @@ export function scopesOf<Item extends Scheduled>(
   all: readonly Item[],
 ): { label: string; items: Item[] }[] {
   const { when } = item;
-  const scopes = [{ label: words.one, items: [item] }];
+  const scopes = [{ label: strings.one, items: [item] }];
   if (when === undefined) return scopes;
   const wallOf = (one: Item) => wallTime(one.when?.startMs ?? 0, when.zone);
   const { date, day, time } = wallOf(item);
@@ -31,9 +31,9 @@ export function scopesOf<Item extends Scheduled>(
   const at = when.isAllDay ? '' : clockText(time);
   const weekly = timed.filter(one => wallOf(one).day.startsWith(day.slice(0, 3)));
   for (const [label, later] of [
-    [words.weekly(dayText(date, { weekday: 'long' }), at, weekly.length + 1), weekly],
-    [words.following(at, timed.length + 1), timed],
-    [words.anyTime(when.label, named.length + 1), named],
+    [strings.weekly(dayText(date, { weekday: 'long' }), at, weekly.length + 1), weekly],
+    [strings.following(at, timed.length + 1), timed],
+    [strings.anyTime(when.label, named.length + 1), named],
   ] as const)
     if (later.length >= (scopes.at(-1)?.items.length ?? 0)) scopes.push({ label, items: [item, ...later] });
   return scopes;

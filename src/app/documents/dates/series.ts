@@ -2,7 +2,7 @@
 import { Temporal } from 'temporal-polyfill';
 import type { TimeSpan } from '../../../base/time-span.ts';
 import { columnOfWeekday } from '../../../ui/wall-dates.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 
 /** Input that names no dates. The message is for the person who wrote it. */
 export class DateError extends Error {
@@ -36,15 +36,15 @@ export function spanOf(
   end: Temporal.ZonedDateTime,
   isAllDay = false,
 ): TimeSpan {
-  if (start.epochMilliseconds < 0 || end.year > 9000) throw new DateError(words.errors.year);
+  if (start.epochMilliseconds < 0 || end.year > 9000) throw new DateError(strings.errors.year);
   return { startMs: start.epochMilliseconds, endMs: end.epochMilliseconds, zone: start.timeZoneId, isAllDay };
 }
 
 export function expandSeries(series: Series): TimeSpan[] {
-  if (series.firstDay === '' || series.lastDay === '') throw new DateError(words.errors.noDay);
-  if (series.firstDay.length > 10 || series.lastDay.length > 10) throw new DateError(words.errors.year);
+  if (series.firstDay === '' || series.lastDay === '') throw new DateError(strings.errors.noDay);
+  if (series.firstDay.length > 10 || series.lastDay.length > 10) throw new DateError(strings.errors.year);
   const [first, last] = [Temporal.PlainDate.from(series.firstDay), Temporal.PlainDate.from(series.lastDay)];
-  if (Temporal.PlainDate.compare(first, last) > 0) throw new DateError(words.errors.backwards);
+  if (Temporal.PlainDate.compare(first, last) > 0) throw new DateError(strings.errors.backwards);
   const spans: TimeSpan[] = [];
   const { repeat, weekdays } = series;
   /** Of the week of the first date. A series counts weeks from Monday in every locale, so all get the same dates. */
@@ -57,10 +57,10 @@ export function expandSeries(series: Series): TimeSpan[] {
     if (repeat === 'last-weekday' && day.day + 7 <= day.daysInMonth) continue;
     if (repeat === 'monthly' && day.day !== Math.min(first.day, day.daysInMonth)) continue;
     const slots = slotsOn(day, series);
-    if (slots.length === 0 && spans.length === 0) throw new DateError(words.errors.tooShort);
-    if (spans.push(...slots) > datesMax) throw new DateError(words.errors.tooMany(datesMax));
+    if (slots.length === 0 && spans.length === 0) throw new DateError(strings.errors.tooShort);
+    if (spans.push(...slots) > datesMax) throw new DateError(strings.errors.tooMany(datesMax));
   }
-  if (spans.length === 0) throw new DateError(words.errors.noWeekday);
+  if (spans.length === 0) throw new DateError(strings.errors.noWeekday);
   return spans;
 }
 
@@ -91,12 +91,12 @@ export function spanOver(
   lastDay: Temporal.PlainDate | string,
   hours: Pick<Series, 'from' | 'to' | 'zone'>,
 ): TimeSpan {
-  if ([firstDay, lastDay].some(day => day.toString().length !== 10)) throw new DateError(words.errors.year);
+  if ([firstDay, lastDay].some(day => day.toString().length !== 10)) throw new DateError(strings.errors.year);
   const [first, last] = [Temporal.PlainDate.from(firstDay), Temporal.PlainDate.from(lastDay)];
-  if (Temporal.PlainDate.compare(first, last) > 0) throw new DateError(words.errors.backwards);
+  if (Temporal.PlainDate.compare(first, last) > 0) throw new DateError(strings.errors.backwards);
   const { from, to, zone: timeZone } = hours;
   const [span] = slotsOn(first, { ...hours, minutes: 0 });
-  if (span === undefined) throw new DateError(words.errors.noSuchTime(from));
+  if (span === undefined) throw new DateError(strings.errors.noSuchTime(from));
   if (first.equals(last)) return span;
   const end =
     from === '' || to === ''
@@ -115,7 +115,7 @@ export function movedAlike(span: TimeSpan, before: TimeSpan, after: TimeSpan): T
       .toZonedDateTime(after.zone);
   };
   const result = spanOf(moved('startMs'), moved('endMs'), after.isAllDay);
-  if (result.endMs <= result.startMs) throw new DateError(words.errors.tooShort);
+  if (result.endMs <= result.startMs) throw new DateError(strings.errors.tooShort);
   return result;
 }
 

@@ -3,7 +3,7 @@ import { examples } from '../examples.ts';
 import { t } from '../../../ui/messages.ts';
 import { numberOf } from '../../../ui/format.ts';
 
-export const words = {
+export const strings = {
   title: t('dates.title', 'Add dates'),
   label: t('dates.label', 'Name (optional)'),
   date: t('dates.date', 'Date'),

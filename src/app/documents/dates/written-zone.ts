@@ -4,13 +4,13 @@ import { lexicons } from './grammar/lexicon.ts';
 import type { Parts } from './grammar/parts.ts';
 import { zoneOfCity } from './grammar/zones.ts';
 import { DateError } from './series.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 
 /** The line names a zone that is not the chosen one, and not clearly another. */
 export class ZoneError extends DateError {
   readonly written: string;
   constructor(written: string) {
-    super(words.errors.otherZone(written));
+    super(strings.errors.otherZone(written));
     this.written = written;
   }
 }

@@ -20,7 +20,7 @@ import {
 import type { DateOrder } from './calendar-days.ts';
 import { orderIn, parseDates, parseSentence, type OpenOrder, type Reading, type Sentence } from './parse.ts';
 import { DateError, todayIn, weekdayOf, weekOf, repeats as allRepeats } from './series.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import type { HalfDay } from './hours.ts';
 import { localTitle } from './local-dates.ts';
 import { keyed } from 'lit/directives/keyed.js';
@@ -100,7 +100,7 @@ class WsDates extends LitElement {
         }),
         remarks:
           this.form.to > '00:00' && this.form.to <= this.form.from && this.form.endDay === ''
-            ? [words.overnight]
+            ? [strings.overnight]
             : [],
         ambiguous: this.sentence?.ambiguous,
       };
@@ -140,9 +140,9 @@ class WsDates extends LitElement {
 
   #names(): TemplateResult {
     return html`<label class="names"
-      >${words.names}<textarea
+      >${strings.names}<textarea
         rows="2"
-        placeholder=${words.namesHelp}
+        placeholder=${strings.namesHelp}
         .value=${guard([], () => this.form.label)}
         @input=${(event: Event) => this.#set({ label: valueOf(event) })}
       ></textarea>
@@ -152,10 +152,10 @@ class WsDates extends LitElement {
   /** What would be added, and what there is to say about it. */
   #result(): Reading | string {
     const reading = this.#reading;
-    if (this.ambiguous !== undefined && this.order === undefined) return words.errors.chooseOrder;
+    if (this.ambiguous !== undefined && this.order === undefined) return strings.errors.chooseOrder;
     if (typeof reading === 'string') return reading;
     if (this.half === undefined && reading.ambiguous?.suggestsMorning === false)
-      return words.errors.chooseOrder;
+      return strings.errors.chooseOrder;
     const wanted = reading.dates.filter(
       one => this.skipped.length === 0 || !this.skipped.includes(dayOf(one)),
     );
@@ -170,10 +170,10 @@ class WsDates extends LitElement {
       this.request.places &&
       overlapsAmong([...existing, ...dates], one => one).find(pair => pair.some(one => dates.includes(one)));
     const remarks = [
-      overlap ? words.overlap(localTitle(overlap[0]), localTitle(overlap[1])) : '',
+      overlap ? strings.overlap(localTitle(overlap[0]), localTitle(overlap[1])) : '',
       ...reading.remarks,
-      dates.length < wanted.length ? words.known(wanted.length - dates.length) : '',
-      past > 0 ? words.past(past) : '',
+      dates.length < wanted.length ? strings.known(wanted.length - dates.length) : '',
+      past > 0 ? strings.past(past) : '',
       this.request.warning?.(dates.length, this.form.places) ?? '',
     ];
     return { dates, remarks: remarks.filter(Boolean) };
@@ -185,7 +185,7 @@ class WsDates extends LitElement {
     const text = file.size > fileBytesMax ? undefined : await file.text();
     this.fileInput.value = '';
     this.source = ({ zone, firstDay, lastDay }) => {
-      if (text === undefined) throw new DateError(words.errors.tooLarge);
+      if (text === undefined) throw new DateError(strings.errors.tooLarge);
       return readCalendar(text, zone, firstDay, lastDay);
     };
   }
@@ -229,24 +229,24 @@ class WsDates extends LitElement {
     const hasMonth = this.#tapsDays && !repeats;
     return html`${hasMonth ? this.#month() : nothing}
       <div class="fields">
-        ${hasMonth ? nothing : this.#input('firstDay', 'date', repeats ? words.firstDay : words.date)}
-        ${hasMonth || repeats ? nothing : this.#input('endDay', 'date', words.endDay)}
-        ${this.request.places ? this.#names() : this.#input('label', 'text', words.label)}
+        ${hasMonth ? nothing : this.#input('firstDay', 'date', repeats ? strings.firstDay : strings.date)}
+        ${hasMonth || repeats ? nothing : this.#input('endDay', 'date', strings.endDay)}
+        ${this.request.places ? this.#names() : this.#input('label', 'text', strings.label)}
       </div>
       <div class="fields">
-        ${this.#input('from', 'time', words.from)} ${this.#input('to', 'time', words.to)}
+        ${this.#input('from', 'time', strings.from)} ${this.#input('to', 'time', strings.to)}
         <label
-          >${words.length}<input
+          >${strings.length}<input
             type="number"
             min="1"
             max="1440"
-            placeholder=${words.undivided}
+            placeholder=${strings.undivided}
             value=${guard([], () => minutes || '')}
             @input=${(event: Event) => this.#set({ minutes: Number(valueOf(event)) })}
         /></label>
       </div>
-      <fieldset aria-label=${words.days}>
-        <p>${tick('checkbox', words.repeat, repeats, () => this.#setRepeating(!repeats))}</p>
+      <fieldset aria-label=${strings.days}>
+        <p>${tick('checkbox', strings.repeat, repeats, () => this.#setRepeating(!repeats))}</p>
         ${
           repeats && this.form.repeat !== 'monthly'
             ? weekOf('2001-01-01').map(day =>
@@ -263,12 +263,12 @@ class WsDates extends LitElement {
             : nothing
         }
       </fieldset>
-      ${repeats ? html`<div class="fields">${this.#howOften()}${this.#input('lastDay', 'date', words.lastDay)}</div>` : nothing}`;
+      ${repeats ? html`<div class="fields">${this.#howOften()}${this.#input('lastDay', 'date', strings.lastDay)}</div>` : nothing}`;
   }
 
   #howOften(): TemplateResult {
     const day = Number(this.form.firstDay.slice(-2)) || 1;
-    const names = words.repeats(
+    const names = strings.repeats(
       listOf(
         [...new Set(this.form.weekdays)]
           .sort((a, b) => columnOfWeekday(a) - columnOfWeekday(b))
@@ -277,7 +277,7 @@ class WsDates extends LitElement {
       day,
     );
     return html`<label
-      >${words.howOften}<select
+      >${strings.howOften}<select
         @change=${(event: Event) => this.#set({ repeat: valueOf(event) as (typeof allRepeats)[number] })}
       >
         ${allRepeats.map(one => html`<option value=${one} ?selected=${one === this.form.repeat}>${names[one]}</option>`)}
@@ -291,12 +291,12 @@ class WsDates extends LitElement {
         .chosen=${this.picked}
         .toggle=${(day: string) => (this.picked = toggled(this.picked, day))}
       ></ws-month>
-      ${tick('checkbox', words.joined, this.joinsDays, () => (this.joinsDays = !this.joinsDays))}`;
+      ${tick('checkbox', strings.joined, this.joinsDays, () => (this.joinsDays = !this.joinsDays))}`;
   }
 
   #period(): TemplateResult {
     return html`<div class="fields">
-      ${this.#input('firstDay', 'date', words.firstDay)}${this.#input('lastDay', 'date', words.lastDay)}
+      ${this.#input('firstDay', 'date', strings.firstDay)}${this.#input('lastDay', 'date', strings.lastDay)}
     </div>`;
   }
 
@@ -308,7 +308,7 @@ class WsDates extends LitElement {
       return nothing;
     const days = this.isSkipping ? [...new Set(this.#reading.dates.map(dayOf))] : [];
     return html`<details @toggle=${() => (this.isSkipping = true)}>
-      <summary>${words.skip}</summary>
+      <summary>${strings.skip}</summary>
       <div class="skipped">
         ${days.map(day => tick('checkbox', dayText(day), !this.skipped.includes(day), () => (this.skipped = toggled(this.skipped, day))))}
       </div>
@@ -325,8 +325,8 @@ class WsDates extends LitElement {
       this.#set({ from, to });
     };
     return html`<fieldset>
-      <legend>${words.whichOrder(quoted(hours.text))}</legend>
-      ${(['am', 'pm'] as const).map(half => tick('radio', words.halves[half], half === chosen, () => choose(half), 'half'))}
+      <legend>${strings.whichOrder(quoted(hours.text))}</legend>
+      ${(['am', 'pm'] as const).map(half => tick('radio', strings.halves[half], half === chosen, () => choose(half), 'half'))}
     </fieldset>`;
   }
 
@@ -347,7 +347,7 @@ class WsDates extends LitElement {
         },
       );
     return html`<fieldset>
-      <legend>${words.whichOrder(text)}</legend>
+      <legend>${strings.whichOrder(text)}</legend>
       ${choice('day-first', a, b)} ${choice('month-first', b, a)}
     </fieldset>`;
   }
@@ -359,7 +359,7 @@ class WsDates extends LitElement {
     // A typed line may name a zone of its own.
     const titleOf = (one: Dated): string =>
       localTitle(one) + (this.request.lines && one.zone !== this.form.zone ? ` (${cityOf(one.zone)})` : '');
-    return html`<strong>${words.count(dates.length)}</strong>
+    return html`<strong>${strings.count(dates.length)}</strong>
       <ul>
         ${shown.map(one => html`<li>${one === undefined ? '…' : titleOf(one)}</li>`)}
       </ul>
@@ -377,14 +377,14 @@ class WsDates extends LitElement {
       if (count > 0) this.#close({ dates, places });
     };
     return html`<dialog aria-labelledby="title" @close=${() => this.answered(this.#answer)}>
-      <h2 id="title">${words.title}</h2>
+      <h2 id="title">${strings.title}</h2>
       <form @submit=${submit}>
         ${this.#orderQuestion()}
         ${this.source === undefined ? keyed(`${this.order ?? ''} ${this.half ?? ''}`, this.#series()) : lines ? nothing : this.#period()}
         ${this.#halfQuestion()}
         <div class="fields">
           <label
-            >${words.zone}<select @change=${(event: Event) => this.#set({ zone: valueOf(event) })}>
+            >${strings.zone}<select @change=${(event: Event) => this.#set({ zone: valueOf(event) })}>
               ${guard([], () =>
                 [...new Set([...Intl.supportedValuesOf('timeZone'), zone])].map(
                   one =>
@@ -398,7 +398,7 @@ class WsDates extends LitElement {
           ${
             offered &&
             html`<label
-              >${words.places}<input
+              >${strings.places}<input
                 type="number"
                 required
                 min="1"
@@ -425,10 +425,12 @@ class WsDates extends LitElement {
             class="button quiet"
             @click=${() => (lines === undefined ? this.fileInput.click() : this.#close('text'))}
           >
-            ${lines === undefined ? words.file : words.asText}
+            ${lines === undefined ? strings.file : strings.asText}
           </button>
-          <button type="button" class="button" @click=${() => this.#close(undefined)}>${words.cancel}</button>
-          <button class="button primary" ?disabled=${count === 0}>${words.add(count)}</button>
+          <button type="button" class="button" @click=${() => this.#close(undefined)}>
+            ${strings.cancel}
+          </button>
+          <button class="button primary" ?disabled=${count === 0}>${strings.add(count)}</button>
         </div>
       </form>
     </dialog>`;

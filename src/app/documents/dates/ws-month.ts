@@ -4,7 +4,7 @@ import { customElement, property, state } from 'lit/decorators.js';
 import { Temporal } from 'temporal-polyfill';
 import { base } from '../../../ui/base.styles.ts';
 import { weekOf } from './series.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import { columnOfWeekday, dayText } from '../../../ui/wall-dates.ts';
 
 const steps: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1, ArrowUp: -7, ArrowDown: 7 };
@@ -73,10 +73,10 @@ class WsMonth extends LitElement {
       html`<button type="button" aria-label=${label} @click=${() => (this.cursor = cursor.add({ months }))}>
         ${sign}
       </button>`;
-    return html`<div role="group" aria-label=${words.days}>
-      ${turn(-1, words.monthBefore, '‹')}
+    return html`<div role="group" aria-label=${strings.days}>
+      ${turn(-1, strings.monthBefore, '‹')}
       <strong aria-live="polite">${dayText(cursor.toString(), { month: 'long', year: 'numeric' })}</strong>
-      ${turn(1, words.monthAfter, '›')}
+      ${turn(1, strings.monthAfter, '›')}
       ${weekOf(this.today).map(day => html`<small aria-hidden="true">${dayText(day, { weekday: 'short' })}</small>`)}
       ${Array.from({ length: cursor.daysInMonth }, (_, at) => {
         const day = cursor.with({ day: at + 1 });

@@ -1,9 +1,9 @@
 import type { Kind } from '../kind.ts';
-import { kindWords } from '../kind-strings.ts';
+import { kindStrings } from '../kind-strings.ts';
 
 export const page = {
-  place: 1,
-  ...kindWords.page,
+  order: 1,
+  ...kindStrings.page,
   icon: 'page',
   storedUntitled: 'Untitled',
   hasRows: false,

@@ -8,14 +8,14 @@ import { tell } from '../../../ui/tell.ts';
 import type { Edit } from '../../../workspace/model/edits.ts';
 import { isDatePoll, readPoll, type Answer } from '../../../workspace/model/poll.ts';
 import { shownTitle } from '../dates/local-dates.ts';
-import { words as editingWords } from '../editing-strings.ts';
+import { strings as editingWords } from '../editing-strings.ts';
 import type { Editing } from '../editing.ts';
 import { checkName, entryOf, nameIn, targetOf, theirNameField } from '../for-someone.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 
 export async function answerForSomeone(host: HTMLElement, editing: Editing): Promise<void> {
   const poll = readPoll(editing.values.document);
-  const { yes, maybe, no } = words.dates.replies;
+  const { yes, maybe, no } = strings.dates.replies;
   const control = (answer: Answer) =>
     isDatePoll(poll)
       ? html`<label class="whole"
@@ -33,11 +33,11 @@ export async function answerForSomeone(host: HTMLElement, editing: Editing): Pro
           />${shownTitle(answer)}</label
         >`;
   const form = await askFor(
-    words.forSomeone.question,
+    strings.forSomeone.question,
     html`${theirNameField()}${poll.answers.map(control)}`,
     checkName,
     typed =>
-      enteredAs(editing.values.document, nameIn(typed)) ? [words.forSomeone.replaces(nameIn(typed))] : [],
+      enteredAs(editing.values.document, nameIn(typed)) ? [strings.forSomeone.replaces(nameIn(typed))] : [],
   );
   if (form === undefined) return;
   const chosen = form.getAll('chosen');

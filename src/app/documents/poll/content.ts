@@ -11,8 +11,8 @@ import { pollAsMarkdown, pollTables, pollAsGrid } from '../../../workspace/expor
 import { answerFields, searchable } from '../../../workspace/model/fields.ts';
 import { shownTitle, fullTitle } from '../dates/local-dates.ts';
 import type { Upcoming } from '../kind.ts';
-import { words } from './strings.ts';
-import { fieldWords } from '../field-strings.ts';
+import { strings } from './strings.ts';
+import { fieldStrings } from '../field-strings.ts';
 import { shownCell, shownFields } from '../shown-fields.ts';
 
 export { items } from './items.ts';
@@ -74,9 +74,9 @@ export function partsOf(session: SpaceSession, documentId: DocumentId): Part[] {
 
 export const asPaper = (session: SpaceSession, documentId: DocumentId, title: string): string =>
   pollAsGrid(title, pollOf(session, documentId), {
-    ...words.paper,
+    ...strings.paper,
     titleOf: shownTitle,
-    label: fieldWords.label,
+    label: fieldStrings.label,
     cell: shownCell,
   });
 
@@ -85,7 +85,12 @@ export function upcoming(session: SpaceSession, documentId: DocumentId): Upcomin
   const { by, several, answers, people, closedBy, winner } = pollOf(session, documentId);
   if (winner?.when && winner.when.endMs > Date.now())
     return [
-      { key: winner.key, title: shownTitle(winner), state: words.closing.chosen, atMs: winner.when.startMs },
+      {
+        key: winner.key,
+        title: shownTitle(winner),
+        state: strings.closing.chosen,
+        atMs: winner.when.startMs,
+      },
     ];
   const own = people.find(({ deviceId }) => session.devicesOfPerson(session.deviceId).includes(deviceId));
   const open = answers.filter(({ when }) => (when?.endMs ?? Infinity) > Date.now());
@@ -93,5 +98,5 @@ export function upcoming(session: SpaceSession, documentId: DocumentId): Upcomin
   // Each date has a reply of its own, so one that was added or moved asks again.
   const unanswered = open.filter(({ key }) => own?.replies.has(key) !== true);
   const lacksReply = unanswered.length === open.length || (several && unanswered.some(({ when }) => when));
-  return isAsked && lacksReply ? [{ key: '', title: '', state: words.unanswered, atMs: 0 }] : [];
+  return isAsked && lacksReply ? [{ key: '', title: '', state: strings.unanswered, atMs: 0 }] : [];
 }

@@ -9,7 +9,7 @@ import { dayText } from '../../../ui/wall-dates.ts';
 import { bestOf, replies, scoreOf, type Reply, type Respondent } from '../../../workspace/model/date-poll.ts';
 import type { Answer } from '../../../workspace/model/poll.ts';
 import { showSpan, shownTitle } from '../dates/local-dates.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 
 export interface DateRows {
   /** In the order of their dates. */
@@ -41,7 +41,7 @@ function badgeOf({ when }: Answer): TemplateResult | typeof nothing {
 
 /** `hasYear`: the badge alone would leave the year in doubt. */
 function headOf({ when, title }: Answer, hasYear: boolean): TemplateResult {
-  if (when === undefined) return html`<b>${title || words.untitled}</b>`;
+  if (when === undefined) return html`<b>${title || strings.untitled}</b>`;
   const { date, day, hours, elsewhere } = showSpan(when, zone);
   const details = [when.label, elsewhere, hasYear ? date.slice(0, 4) : ''].filter(Boolean).join(' · ');
   return html`<span class="sr-only">${day} </span
@@ -91,12 +91,12 @@ export class DateList {
     };
     const thisYear = String(new Date().getFullYear());
     const hasYear = answers.some(({ when }) => when && !showSpan(when, zone).date.startsWith(thisYear));
-    return html`<section class="dates" aria-label=${words.dates.grid}>
+    return html`<section class="dates" aria-label=${strings.dates.grid}>
       <header>
-        <button type="button" title=${words.dates.sort} @click=${sort}>
-          ${isByDate ? words.dates.byDate : words.dates.bestFirst}${icons.down}
+        <button type="button" title=${strings.dates.sort} @click=${sort}>
+          ${isByDate ? strings.dates.byDate : strings.dates.bestFirst}${icons.down}
         </button>
-        <span>${rows.reply && words.dates.yourAnswer}</span>
+        <span>${rows.reply && strings.dates.yourAnswer}</span>
       </header>
       <ul>
         ${repeat(
@@ -116,7 +116,7 @@ function row(answer: Answer, rows: DateRows, isBest: boolean, hasYear: boolean):
     .filter(({ who }) => who.length > 0);
   const isOpen = rows.opened.has(answer.key);
   const shareOf = (count: number) => `width: ${String((100 * count) / people.length)}%`;
-  const counts = groups.map(({ reply, who }) => words.dates.count[reply](who.length));
+  const counts = groups.map(({ reply, who }) => strings.dates.count[reply](who.length));
   const result = html`<button
     type="button"
     class="result"
@@ -125,17 +125,17 @@ function row(answer: Answer, rows: DateRows, isBest: boolean, hasYear: boolean):
   >
     <span class="what">
       <span>${headOf(answer, hasYear)}</span>
-      <span class="top-choice ${isBest ? '' : 'unseen'}">${icons.star}${words.dates.best}</span>
+      <span class="top-choice ${isBest ? '' : 'unseen'}">${icons.star}${strings.dates.best}</span>
     </span>
     ${icons.down}
     <span class="shares">
       ${groups.map(({ reply, who }) => html`<i class=${reply} .style=${shareOf(who.length)}></i>`)}
     </span>
-    <small class="sum">${counts.join(' · ') || words.dates.noAnswers}</small>
+    <small class="sum">${counts.join(' · ') || strings.dates.noAnswers}</small>
   </button>`;
   const names = groups.map(({ reply, who }) => {
-    const all = who.map(one => (one === own ? words.dates.you : nameOf(one.name)));
-    return html`<dt class=${reply}>${signs[reply]}${words.dates.replies[reply]}</dt>
+    const all = who.map(one => (one === own ? strings.dates.you : nameOf(one.name)));
+    return html`<dt class=${reply}>${signs[reply]}${strings.dates.replies[reply]}</dt>
       <dd dir="auto">${wholeListOf(all, 'comma')}</dd>`;
   });
   return html`<li data-key=${answer.key} class=${isBest ? 'best' : ''}>
@@ -152,18 +152,18 @@ function ownReply(answer: Answer, { own, reply }: DateRows): TemplateResult | ty
   if (reply === undefined) return nothing;
   const given = own?.replies.get(answer.key);
   const next = given === undefined ? replies[0] : replies[replies.indexOf(given) + 1];
-  const said = given === undefined ? words.dates.unanswered : words.dates.replies[given];
+  const said = given === undefined ? strings.dates.unanswered : strings.dates.replies[given];
   return html`<div class="replies">
       ${replies.map(
         one =>
           html`<button
             type="button"
             class="reply ${one === given ? one : ''}"
-            aria-label="${words.dates.replies[one]}: ${shownTitle(answer)}"
+            aria-label="${strings.dates.replies[one]}: ${shownTitle(answer)}"
             aria-pressed=${one === given ? 'true' : 'false'}
             @click=${() => reply(answer, one === given ? undefined : one)}
           >
-            ${signs[one]}${words.dates.replies[one]}
+            ${signs[one]}${strings.dates.replies[one]}
           </button>`,
       )}
     </div>
@@ -171,7 +171,7 @@ function ownReply(answer: Answer, { own, reply }: DateRows): TemplateResult | ty
       type="button"
       class="reply stepping ${given ?? ''}"
       aria-label="${said}: ${shownTitle(answer)}"
-      aria-description=${words.dates.tapToChange}
+      aria-description=${strings.dates.tapToChange}
       @click=${() => reply(answer, next)}
     >
       ${given === undefined ? icons.plus : signs[given]}${said}

@@ -1,9 +1,9 @@
 import type { Kind } from '../kind.ts';
-import { kindWords } from '../kind-strings.ts';
+import { kindStrings } from '../kind-strings.ts';
 
 export const poll = {
-  place: 3,
-  ...kindWords.poll,
+  order: 3,
+  ...kindStrings.poll,
   icon: 'poll',
   storedUntitled: 'Untitled poll',
   hasRows: true,

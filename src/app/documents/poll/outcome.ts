@@ -7,17 +7,17 @@ import { downloadCalendar, reportUnloaded } from '../dates/dates.ts';
 import type { Editing } from '../editing.ts';
 import type { Closing, Respondent } from '../../../workspace/model/date-poll.ts';
 import type { Answer } from '../../../workspace/model/poll.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import { shownTitle } from '../dates/local-dates.ts';
 import { nameOf } from '../../../ui/names.ts';
 
 /** None for an answer that is only text. */
 export function dateItems(host: HTMLElement, editing: Editing, { when, key }: Answer): MenuItem[] {
   if (when === undefined) return [];
-  const name = editing.title().read() || words.untitled;
+  const name = editing.title().read() || strings.untitled;
   const summary = when.label === '' ? name : `${name}: ${when.label}`;
   const download = {
-    label: words.dates.calendar,
+    label: strings.dates.calendar,
     run: () => downloadCalendar(host, name, [{ ...when, uid: key, summary }]),
   };
   const toSlot = (): void => {
@@ -25,7 +25,7 @@ export function dateItems(host: HTMLElement, editing: Editing, { when, key }: An
       .then(({ makeSlot }) => makeSlot(editing, when))
       .catch((error: unknown) => reportUnloaded(host, error));
   };
-  return editing.session.isReader ? [download] : [download, { label: words.dates.toSlot, run: toSlot }];
+  return editing.session.isReader ? [download] : [download, { label: strings.dates.toSlot, run: toSlot }];
 }
 
 /** A tie shows this many of the best dates. */
@@ -39,9 +39,11 @@ export function closedPanel(
   /** Undefined: this person is not editing the poll. */
   choose: ((answer: Answer) => MenuItem) | undefined,
 ): TemplateResult {
-  return html`<section class="closed" aria-label=${words.closing.result}>
-    <p>${words.closing.closedBy(by)} ${late.length === 0 ? nothing : words.closing.late(late.map(nameOf))}</p>
-    ${best.length > 1 ? html`<p>${words.closing.tie}</p>` : nothing}
+  return html`<section class="closed" aria-label=${strings.closing.result}>
+    <p>
+      ${strings.closing.closedBy(by)} ${late.length === 0 ? nothing : strings.closing.late(late.map(nameOf))}
+    </p>
+    ${best.length > 1 ? html`<p>${strings.closing.tie}</p>` : nothing}
     ${best.slice(0, bestShown).map(
       answer =>
         html`<div>
@@ -72,7 +74,7 @@ export function missingLine(
     .filter(({ deviceId }) => directory.devicesOf(deviceId).some(device => writers.has(device)))
     .filter(({ deviceId }) => !excused.some(other => directory.isSame(other, deviceId)));
   if (people.length === 0 || missing.length === 0 || session.isReader) return nothing;
-  return html`<p class="missing">${words.missing(missing.map(({ name }) => name))}</p>`;
+  return html`<p class="missing">${strings.missing(missing.map(({ name }) => name))}</p>`;
 }
 
 /** Their answer is "None of these". */

@@ -2,7 +2,7 @@
 import { t } from '../../../ui/messages.ts';
 import { nameOf } from '../../../ui/names.ts';
 
-export const ruleWords = {
+export const ruleStrings = {
   several: {
     label: t('poll.rules.several.label', 'Allow several choices'),
     effect: t('poll.rules.several.effect', 'All votes stay, and people can add more.'),

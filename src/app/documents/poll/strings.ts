@@ -4,7 +4,7 @@ import { t } from '../../../ui/messages.ts';
 import { nameOf } from '../../../ui/names.ts';
 import { withLocalDates } from '../../../ui/wall-dates.ts';
 
-export const words = {
+export const strings = {
   pollName: t('poll.pollName', 'Name of the poll'),
   placeholder: t('poll.placeholder', 'Ask a question'),
   untitled: t('poll.untitled', 'Untitled'),

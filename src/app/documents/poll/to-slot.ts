@@ -13,7 +13,7 @@ import { items } from '../bookings/items.ts';
 import { kinds } from '../by-kind.ts';
 import { addDocument, readCatalogue, restoreDocument } from '../../../workspace/model/catalogue.ts';
 import { editingOf, type Editing } from '../editing.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import { withLocalDates } from '../../../ui/wall-dates.ts';
 
 export async function makeSlot(poll: Editing, when: Dated): Promise<void> {
@@ -24,14 +24,20 @@ export async function makeSlot(poll: Editing, when: Dated): Promise<void> {
   const newId = toHex(nobleCrypto.sha256(utf8(`sheet of ${poll.documentId}`)).subarray(0, 16)) as DocumentId;
   const isListed = (list: typeof documents): boolean => list.some(({ documentId }) => documentId === newId);
   const form = await askFor(
-    { ...words.toSlot.question, text: withLocalDates(spanText(when)) },
+    { ...strings.toSlot.question, text: withLocalDates(spanText(when)) },
     html`<label
-        >${words.toSlot.sheet}<select name="sheet">
+        >${strings.toSlot.sheet}<select name="sheet">
           ${sheets.map(({ documentId, title }) => html`<option value=${documentId}>${title || kinds.bookings.untitled}</option>`)}
-          ${isListed(sheets) ? '' : html`<option value=${newId}>${words.toSlot.newSheet}</option>`}
+          ${isListed(sheets) ? '' : html`<option value=${newId}>${strings.toSlot.newSheet}</option>`}
         </select></label
       ><label
-        >${words.toSlot.places}<input name="places" type="number" required min="1" max=${placesMax} value="1"
+        >${strings.toSlot.places}<input
+          name="places"
+          type="number"
+          required
+          min="1"
+          max=${placesMax}
+          value="1"
       /></label>`,
   );
   if (form === undefined) return;

@@ -12,7 +12,7 @@ import { bundled } from '../../../ui/bundles.ts';
 import { documentStyles } from '../../../ui/document.styles.ts';
 import { draftField } from '../../../ui/field.ts';
 import { nameOf } from '../../../ui/names.ts';
-import { menuWords } from '../../../ui/menu-strings.ts';
+import { menuStrings } from '../../../ui/menu-strings.ts';
 import { inGroup, type MenuItem } from '../../../ui/ws-menu.ts';
 import { selfOf } from '../../people/directory.ts';
 import type { PersonRef } from '../../../workspace/model/people.ts';
@@ -55,13 +55,13 @@ import {
   type Poll,
   type RuleChange,
 } from '../../../workspace/model/poll.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import { styles } from './ws-poll.styles.ts';
 import '../../people/ws-avatar.ts';
 import { storeDraft } from '../../../ui/drafts.ts';
 import { formerDateOf, moveDate } from './move-date.ts';
 import type { DatesInput } from '../dates/ws-dates.ts';
-import { ruleWords } from './rule-strings.ts';
+import { ruleStrings } from './rule-strings.ts';
 import { ruleNotice } from './rule-notices.ts';
 import { wholeListOf } from '../../../ui/format.ts';
 import { fullTitle, recordedTitle } from '../dates/local-dates.ts';
@@ -109,7 +109,8 @@ export class WsPoll extends DocumentScreen {
 
   /** Dates make it a poll with several choices. */
   async #addDates(input: DatesInput = {}): Promise<'added' | 'text' | undefined> {
-    const warning = (dates: number) => (dates > datesAdvised ? words.dates.tooMany(datesAdvised) : undefined);
+    const warning = (dates: number) =>
+      dates > datesAdvised ? strings.dates.tooMany(datesAdvised) : undefined;
     const answer = await chooseDates(this, {
       ...input,
       warning,
@@ -137,7 +138,7 @@ export class WsPoll extends DocumentScreen {
   }
 
   readonly #choose = ({ key }: Answer): MenuItem => ({
-    label: words.closing.choose,
+    label: strings.closing.choose,
     run: () => this.editing.apply(chooseWinner(selfOf(this.session), key, this.viewer.directory)),
   });
 
@@ -155,7 +156,7 @@ export class WsPoll extends DocumentScreen {
   }
 
   async #changeRules(change: RuleChange, { by, answers }: Poll): Promise<void> {
-    const question = { ...words.changeRules, text: ruleWords[change].effect };
+    const question = { ...strings.changeRules, text: ruleStrings[change].effect };
     // Nobody knows who counted.
     const hasCounts = by === 'tally' && answers.some(answer => answer.count !== 0);
     const asked = hasCounts ? question : this.editing.question(undefined, question);
@@ -174,17 +175,17 @@ export class WsPoll extends DocumentScreen {
 
   #menu(answer: Answer): TemplateResult {
     const entries = () => [
-      ...inGroup(menuWords.share, dateItems(this, this.editing, answer)),
+      ...inGroup(menuStrings.share, dateItems(this, this.editing, answer)),
       ...(this.isOrganising
         ? inGroup(
-            menuWords.change,
+            menuStrings.change,
             editItems(
               this,
               {
                 editing: this.editing,
                 item: answer,
                 items: readPoll(this.editing.values.document).answers,
-                nameLabel: words.answer,
+                nameLabel: strings.answer,
                 move: (item, when) => moveDate(this.editing, item, when),
               },
               () => void this.rename(answer.id),
@@ -194,7 +195,7 @@ export class WsPoll extends DocumentScreen {
     ];
     return html`<ws-menu
       ?hidden=${this.isReader || (!this.isOrganising && !answer.when)}
-      label=${words.more(fullTitle(answer))}
+      label=${strings.more(fullTitle(answer))}
       .items=${entries}
       >${icons.more}</ws-menu
     >`;
@@ -213,7 +214,7 @@ export class WsPoll extends DocumentScreen {
     return html`<button
       type="button"
       class="who"
-      aria-label=${words.whoVoted(fullTitle(answer))}
+      aria-label=${strings.whoVoted(fullTitle(answer))}
       aria-expanded=${this.opened.has(answer.key) ? 'true' : 'false'}
       ?disabled=${answer.voters.length === 0}
       @click=${() => this.#toggleNames(answer)}
@@ -223,7 +224,7 @@ export class WsPoll extends DocumentScreen {
   }
   #names({ key, voters }: Answer): TemplateResult | typeof nothing {
     if (!this.opened.has(key) || voters.length === 0) return nothing;
-    const names = voters.map(voter => (this.#isOwn(voter) ? words.dates.you : nameOf(voter.name)));
+    const names = voters.map(voter => (this.#isOwn(voter) ? strings.dates.you : nameOf(voter.name)));
     return html`<p class="names" dir="auto">${wholeListOf(names, 'comma')}</p>`;
   }
 
@@ -250,14 +251,14 @@ export class WsPoll extends DocumentScreen {
       class="ballot ${poll.several ? 'several' : ''}"
       aria-pressed=${mine ? 'true' : 'false'}
       aria-disabled=${this.#isFixed ? 'true' : nothing}
-      aria-label=${words.answerWith(fullTitle(answer), voters.length, names)}
+      aria-label=${strings.answerWith(fullTitle(answer), voters.length, names)}
       @click=${() => this.#vote(answer, voter => vote(voter, answer.key, this.viewer.directory))}
     >
       <svg class="bar" aria-hidden="true" focusable="false" preserveAspectRatio="none" viewBox="0 0 1 1">
         <rect width=${share} height="1" />
       </svg>
       <span class="mark" ?hidden=${this.isReader}>${mine ? icons.check : nothing}</span>
-      <span class="title">${fullTitle(answer) || words.untitled}</span>
+      <span class="title">${fullTitle(answer) || strings.untitled}</span>
       ${this.#faces(voters)}
       <span class="count">${voters.length}</span>
     </button>`;
@@ -285,7 +286,7 @@ export class WsPoll extends DocumentScreen {
         html`<li data-key=${answer.key}>
           ${
             isRenamed
-              ? this.renameField(answer.id, words.answer)
+              ? this.renameField(answer.id, strings.answer)
               : by === 'votes'
                 ? this.#ballot(answer, poll)
                 : this.#counter(answer)
@@ -305,19 +306,19 @@ export class WsPoll extends DocumentScreen {
     const { document } = this.editing.values;
     const former = subject.id && formerDateOf(document, subject.id);
     return tracesOf(document, subject, partiesOf(people, key), 'voted for', this.viewer).concat(
-      former ? words.movedFrom(recordedTitle(former)) : [],
+      former ? strings.movedFrom(recordedTitle(former)) : [],
     );
   }
 
   #counter(answer: Answer): TemplateResult {
     const change = (amount: 1 | -1) => () => this.editing.apply(count(answer.key, amount));
     return html`<div class="counter">
-      <span class="title">${fullTitle(answer) || words.untitled}</span>
+      <span class="title">${fullTitle(answer) || strings.untitled}</span>
       <button
         type="button"
         class="step"
         ?hidden=${this.#isFixed}
-        aria-label=${words.less(fullTitle(answer))}
+        aria-label=${strings.less(fullTitle(answer))}
         @click=${change(-1)}
       >
         ${icons.minus}
@@ -327,7 +328,7 @@ export class WsPoll extends DocumentScreen {
         type="button"
         class="step"
         ?hidden=${this.#isFixed}
-        aria-label=${words.oneMore(fullTitle(answer))}
+        aria-label=${strings.oneMore(fullTitle(answer))}
         @click=${change(1)}
       >
         ${icons.plus}
@@ -346,11 +347,12 @@ export class WsPoll extends DocumentScreen {
     this.#isClosed = closing !== undefined;
     const declined = people.filter(declinesAll);
     const hasDates = isDatePoll(poll);
-    const promise = poll.by === 'tally' ? words.byTally : poll.several ? words.byVotesSeveral : words.byVotes;
+    const promise =
+      poll.by === 'tally' ? strings.byTally : poll.several ? strings.byVotesSeveral : strings.byVotes;
     return html`<div class="sheet">
-      ${this.titleField(words.pollName, words.placeholder)} ${this.#tools(poll, people.length)}
+      ${this.titleField(strings.pollName, strings.placeholder)} ${this.#tools(poll, people.length)}
       ${descriptionField(this.editing, this.isOrganising)}
-      <p class="promise" ?hidden=${this.#isFixed}>${hasDates ? words.dates.promise : promise}</p>
+      <p class="promise" ?hidden=${this.#isFixed}>${hasDates ? strings.dates.promise : promise}</p>
       ${this.#traces({ title: this.name }, people).map(trace => html`<p class="trace">${trace}</p>`)}
       ${closing && closedPanel(this, this.editing, closing, poll.winner ? [poll.winner] : leadersOf(poll), this.isOrganising ? this.#choose : undefined)}
       ${
@@ -360,13 +362,13 @@ export class WsPoll extends DocumentScreen {
               ${bundled(poll.answers, 56, answer => this.#guarded(answer, poll, people))}
             </div>`
       }
-      ${hasDates || poll.by === 'tally' || declined.length === 0 ? nothing : html`<p class="promise">${words.none(declined.map(({ name }) => name))}</p>`}
+      ${hasDates || poll.by === 'tally' || declined.length === 0 ? nothing : html`<p class="promise">${strings.none(declined.map(({ name }) => name))}</p>`}
       ${this.#isFixed || !this.isOrganising ? nothing : this.#adding(poll)}
       ${poll.by === 'votes' ? missingLine(this.session, people, directory) : nothing}
       ${this.#uncounted(poll).map(said => html`<p class="undecided">${said}</p>`)}
       ${readRuleChanges(document, directory)
         .slice(-ruleChangesShown)
-        .map(({ change, name }) => html`<p class="trace">${ruleWords[change].did(name)}</p>`)}
+        .map(({ change, name }) => html`<p class="trace">${ruleStrings[change].did(name)}</p>`)}
       ${this.deletedItems()}
     </div>`;
   }
@@ -380,7 +382,7 @@ export class WsPoll extends DocumentScreen {
         ? undefined
         : (answer, given) =>
             this.#vote(answer, voter => reply(voter, answer.key, given, this.viewer.directory)),
-      renamed: ({ id, key }) => (this.isRenaming(key) ? this.renameField(id, words.answer) : undefined),
+      renamed: ({ id, key }) => (this.isRenaming(key) ? this.renameField(id, strings.answer) : undefined),
       menu: answer => this.#menu(answer),
       traces: answer => this.#traces(answer, people, answer.key),
       opened: this.opened,
@@ -393,15 +395,15 @@ export class WsPoll extends DocumentScreen {
       ${draftField(
         `${this.documentId}/new`,
         {
-          label: words.addAnswer,
+          label: strings.addAnswer,
           className: 'add',
-          placeholder: answers.length === 0 ? words.addFirst : words.addAnswer,
+          placeholder: answers.length === 0 ? strings.addFirst : strings.addAnswer,
           pasted: this.#takesAnswers,
         },
         title => void this.#addTyped(title),
       )}
       <button type="button" class="button" ?hidden=${by === 'tally'} @click=${() => void this.#addDates()}>
-        ${words.dates.add}
+        ${strings.dates.add}
       </button>
     </div>`;
   }
@@ -409,28 +411,28 @@ export class WsPoll extends DocumentScreen {
   /** What is stored but does not count under the present rules. */
   #uncounted({ by, answers, voted, undecided }: Poll): readonly string[] {
     if (by === 'tally')
-      return voted + undecided.length === 0 ? [] : [words.keptVotes(voted + undecided.length)];
+      return voted + undecided.length === 0 ? [] : [strings.keptVotes(voted + undecided.length)];
     return [
       ...undecided.map(({ voter, chosen }) =>
-        words.undecided(
+        strings.undecided(
           this.#isOwn(voter) ? undefined : voter.name,
           answers
             .filter(({ key }) => chosen.includes(key))
-            .map(answer => fullTitle(answer) || words.untitled),
+            .map(answer => fullTitle(answer) || strings.untitled),
         ),
       ),
-      ...(answers.some(answer => answer.count !== 0) ? [words.keptCounts] : []),
+      ...(answers.some(answer => answer.count !== 0) ? [strings.keptCounts] : []),
     ];
   }
 
   #tools(poll: Poll, answered: number): TemplateResult {
     const { by, several, voted } = poll;
-    const votes = several ? words.people(voted) : words.votes(voted);
+    const votes = several ? strings.people(voted) : strings.votes(voted);
     const countsAnswers = isDatePoll(poll) || answered > voted + poll.undecided.length;
-    const summary = countsAnswers ? words.dates.answered(answered) : votes;
+    const summary = countsAnswers ? strings.dates.answered(answered) : votes;
     return this.tools(
       by === 'votes' ? summary : '',
-      html`<ws-menu ?hidden=${!this.isOrganising} label=${words.options} .items=${this.#options(poll)}
+      html`<ws-menu ?hidden=${!this.isOrganising} label=${strings.options} .items=${this.#options(poll)}
         >${icons.settings}</ws-menu
       >`,
     );
@@ -438,19 +440,19 @@ export class WsPoll extends DocumentScreen {
 
   #options(poll: Poll): readonly MenuItem[] {
     const item = (change: RuleChange): MenuItem => ({
-      label: ruleWords[change].label,
+      label: ruleStrings[change].label,
       run: () => void this.#changeRules(change, poll),
     });
     return [
       {
-        label: words.forSomeone.open,
+        label: strings.forSomeone.open,
         disabled: this.#isClosed || poll.by === 'tally' || poll.answers.length === 0,
         run: () => void answerForSomeone(this, this.editing),
       },
       { ...item(poll.several ? 'single' : 'several'), disabled: poll.by === 'tally' },
       ...(poll.by === 'votes' && poll.answers.some(({ when }) => when) ? [] : [item(ruleChanges[poll.by])]),
       {
-        label: this.#isClosed ? words.closing.reopen : words.closing.close,
+        label: this.#isClosed ? strings.closing.reopen : strings.closing.close,
         run: () =>
           this.editing.apply(setClosed(selfOf(this.session), !this.#isClosed, this.viewer.directory)),
       },

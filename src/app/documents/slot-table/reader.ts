@@ -8,10 +8,10 @@ import type { Question, TableReader } from '../table-reader.ts';
 import type { ParsedRows } from '../table-rows.ts';
 import { guessSlotLayout, roleByName } from './layout.ts';
 import { TableTimes, type TimeCells } from './times.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import { frameOf, placesIn } from '../table-list.ts';
 import { mapSlotValues, readSlotValues, type SlotValues } from '../../../services/bookings/slot-values.ts';
-import { fieldWords } from '../field-strings.ts';
+import { fieldStrings } from '../field-strings.ts';
 
 const problemsShownMax = 5;
 
@@ -44,12 +44,12 @@ function cellsOf(rows: Rows, { header, roles, skipped }: Layout): SlotCells[] {
 /** Returns a sentence if the row cannot be read. */
 function itemOf(cells: SlotCells, times: TableTimes): ListItem | string {
   const places = placesIn(cells.places);
-  if (places === undefined && cells.places !== '') return words.errors.places(cells.places);
+  if (places === undefined && cells.places !== '') return strings.errors.places(cells.places);
   const hours = [cells.start, cells.end].filter(Boolean).join('–');
   // Places tell a job for any time from a footnote.
   if (!times.hasDays || (cells.date + hours === '' && places !== undefined)) {
     const title = [cells.title, hours].filter(Boolean).join(', ');
-    return title === '' ? words.errors.noTitle : { ...plainItem(title), places, slot: cells.slot };
+    return title === '' ? strings.errors.noTitle : { ...plainItem(title), places, slot: cells.slot };
   }
   try {
     const when = { ...times.spanOf(cells), label: cleanTitle(cells.title) };
@@ -63,9 +63,9 @@ function itemOf(cells: SlotCells, times: TableTimes): ListItem | string {
 function questionsOf({ openDate, openHours }: TableTimes): Question[] {
   const questions: Question[] = [];
   if (openDate !== undefined)
-    questions.push({ key: 'order', text: words.whichOrder(openDate), choices: words.orders });
+    questions.push({ key: 'order', text: strings.whichOrder(openDate), choices: strings.orders });
   if (openHours !== undefined)
-    questions.push({ key: 'half', text: words.whichHalf(openHours), choices: words.halves });
+    questions.push({ key: 'half', text: strings.whichHalf(openHours), choices: strings.halves });
   return questions;
 }
 
@@ -79,7 +79,7 @@ function readSlots(table: ParsedRows, layout: Layout, zone: string): List & { qu
   /** By identity: the row that has it. A sheet would show two such slots as one. */
   const seen = new Map<string, number>();
   for (const cells of all) {
-    const leaveOut = (why: string): number => problems.push(`${words.leftOut(cells.number)} ${why}`);
+    const leaveOut = (why: string): number => problems.push(`${strings.leftOut(cells.number)} ${why}`);
     const item = itemOf(cells, times);
     if (typeof item === 'string') {
       leaveOut(item);
@@ -88,30 +88,31 @@ function readSlots(table: ParsedRows, layout: Layout, zone: string): List & { qu
     const identity = item.when ? identityOf(item.when) : String(cells.number);
     const twin = seen.get(identity);
     if (twin === undefined) items.push(item);
-    else leaveOut(words.errors.twice(twin));
+    else leaveOut(strings.errors.twice(twin));
     seen.set(identity, twin ?? cells.number);
     if (item.when && !item.title.startsWith(item.when.label)) cut.push(cells.title);
   }
   const body = rows.slice(layout.header + 1);
   const unmapped = layout.roles.flatMap((role, at) =>
     role === 'skip' && column(body, at).length > 0
-      ? (rows[layout.header]?.[at] ?? '') || words.column(at + 1)
+      ? (rows[layout.header]?.[at] ?? '') || strings.column(at + 1)
       : [],
   );
   const { title, remarks } = frameOf(table, layout);
-  if (body.length === 0) remarks.push(words.onlyHeader);
-  if (unmapped.length > 0) remarks.push(words.unmapped(unmapped));
-  if (cut.length > 0) remarks.push(words.cut(cut));
+  if (body.length === 0) remarks.push(strings.onlyHeader);
+  if (unmapped.length > 0) remarks.push(strings.unmapped(unmapped));
+  if (cut.length > 0) remarks.push(strings.cut(cut));
   remarks.push(...problems.slice(0, problemsShownMax));
-  if (problems.length > problemsShownMax) remarks.push(words.moreLeftOut(problems.length - problemsShownMax));
-  for (const key of times.assumed) remarks.push(words.assumed[key]);
+  if (problems.length > problemsShownMax)
+    remarks.push(strings.moreLeftOut(problems.length - problemsShownMax));
+  for (const key of times.assumed) remarks.push(strings.assumed[key]);
   return { title, items, remarks, questions: questionsOf(times) };
 }
 
 export function slotReader(kind: 'bookings' | 'poll', zone = viewerZone()): TableReader {
-  const { places: _, ...pollRoles } = words.roles;
-  const { skip, ...named } = words.roles;
-  const sheetRoles = { ...named, ...mapSlotValues('key', ({ label }) => fieldWords.label(label)), skip };
+  const { places: _, ...pollRoles } = strings.roles;
+  const { skip, ...named } = strings.roles;
+  const sheetRoles = { ...named, ...mapSlotValues('key', ({ label }) => fieldStrings.label(label)), skip };
   /** A layout is of one table, and the preview asks at each drawing. */
   const reviews = new WeakMap<Layout, ReturnType<typeof readSlots>>();
   const review = (rows: Rows, layout: Layout) => {

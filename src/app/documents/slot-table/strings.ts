@@ -4,7 +4,7 @@ import { t } from '../../../ui/messages.ts';
 import { wholeListOf } from '../../../ui/format.ts';
 import { withLocalDates } from '../../../ui/wall-dates.ts';
 
-export const words = {
+export const strings = {
   roles: {
     title: t('slotTable.roles.title', 'Title'),
     date: t('slotTable.roles.date', 'Date'),

@@ -9,7 +9,7 @@ import { hoursOf, type HalfDay, type Hours } from '../dates/hours.ts';
 import { orderAmong } from '../dates/parse.ts';
 import { DateError, spanOver, todayIn } from '../dates/series.ts';
 import { inWrittenZone } from '../dates/written-zone.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 
 export type TimeCells = Readonly<Record<'date' | 'start' | 'end', string>>;
 
@@ -59,7 +59,7 @@ export class TableTimes {
   readonly openDate: string | undefined;
   /** The first hours read so far that could be in either half of the day. */
   openHours: string | undefined;
-  readonly assumed = new Set<keyof typeof words.assumed>();
+  readonly assumed = new Set<keyof typeof strings.assumed>();
   readonly #order: DateOrder | undefined;
   readonly #half: HalfDay | undefined;
   readonly #has24Hours: boolean;
@@ -102,7 +102,7 @@ export class TableTimes {
   spanOf(row: TimeCells): TimeSpan {
     const [date, start, end] = this.#cellsOf(row);
     const dated = start.parts.days ? start : date;
-    if (dated.text === '') throw new DateError(words.errors.noDate);
+    if (dated.text === '') throw new DateError(strings.errors.noDate);
     const [first, lastOfDate] = this.#daysOf(dated);
     const last = end.parts.days ? this.#daysOf(end)[1] : lastOfDate;
     const times = timesOf(date, start, end);
@@ -111,7 +111,7 @@ export class TableTimes {
     const { from, to } = this.#hoursOf(times, written, first === last);
     if (first === last && from !== '') {
       if (to === '') this.assumed.add('hour');
-      else if (to <= from && hasEndDay) throw new DateError(words.errors.backwards);
+      else if (to <= from && hasEndDay) throw new DateError(strings.errors.backwards);
       else if (to <= from) this.assumed.add('overnight');
     }
     const [span] = inWrittenZone({ parts: times }, this.#zone, zone => [
@@ -128,22 +128,22 @@ export class TableTimes {
       if (hours.open) this.openHours ??= text;
       return hours;
     } catch (cause) {
-      throw cause instanceof DateError ? new DateError(words.errors.time(text), { cause }) : cause;
+      throw cause instanceof DateError ? new DateError(strings.errors.time(text), { cause }) : cause;
     }
   }
 
   #daysOf({ text, parts, isWhole }: Cell): readonly [first: string, last: string] {
     const { days: [written] = [], lastDay } = parts;
-    if (!isWhole || written === undefined) throw new DateError(words.errors.date(text));
+    if (!isWhole || written === undefined) throw new DateError(strings.errors.date(text));
     const order = this.#order ?? orderAmong([parts]);
-    if (typeof order !== 'string') throw new DateError(words.errors.order(text));
+    if (typeof order !== 'string') throw new DateError(strings.errors.order(text));
     if ((written.year ?? lastDay?.year) === undefined) this.assumed.add('year');
     const context = { today: this.#today, order, text };
     try {
       const days = lastDay ? rangeOf(written, lastDay, context) : [dayFrom(written, this.#today, context)];
       return [String(days[0]), String(days.at(-1))];
     } catch (cause) {
-      throw cause instanceof NoSuchDateError ? new DateError(words.errors.date(text), { cause }) : cause;
+      throw cause instanceof NoSuchDateError ? new DateError(strings.errors.date(text), { cause }) : cause;
     }
   }
 }
@@ -151,12 +151,12 @@ export class TableTimes {
 /** The times of a row, from whichever cells have them. */
 function timesOf(date: Cell, start: Cell, end: Cell): Parts {
   const odd = [start, end].find(({ isWhole }) => !isWhole);
-  if (odd) throw new DateError(words.errors.time(odd.text));
+  if (odd) throw new DateError(strings.errors.time(odd.text));
   const { parts } = start.parts.start || start.parts.allDay ? start : date;
   const endTime = end.parts.start;
   if (endTime && (parts.end ?? end.parts.end))
-    throw new DateError(words.errors.time(`${start.text}-${end.text}`));
-  if (endTime && parts.start === undefined) throw new DateError(words.errors.noStart);
+    throw new DateError(strings.errors.time(`${start.text}-${end.text}`));
+  if (endTime && parts.start === undefined) throw new DateError(strings.errors.noStart);
   // Databases write a plain day with midnight.
   const isMidnight = parts.start?.hour === 0 && parts.start.minute === 0 && parts.start.zone === undefined;
   if (parts === date.parts && isMidnight && (endTime ?? parts.end) === undefined) return {};

@@ -1,18 +1,18 @@
 /** Adds the items of a list to a sheet or a poll, with their dates. Both return sentences for the person. */
 import type { DocumentId } from '../../../base/ids.ts';
 import { resourcesMax } from '../../../base/limits.ts';
-import { addBookable, readBookings } from '../../../services/bookings/booking-sheet.ts';
+import { addSlotNode, readBookings } from '../../../services/bookings/booking-sheet.ts';
 import { fitOf, slotEdits } from '../../../services/bookings/dated-slots.ts';
 import { identityOf, type Dated } from '../../../base/time-span.ts';
 import { readCatalogue } from '../../../workspace/model/catalogue.ts';
 import { addAnswer, readPoll, setSeveral } from '../../../workspace/model/poll.ts';
 import { resourcesUsed } from '../../../workspace/model/sheet.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
-import { words as sheetWords } from '../bookings/strings.ts';
+import { strings as sheetWords } from '../bookings/strings.ts';
 import { addAll, type Progress } from '../document-writer.ts';
-import type { Seat } from '../incoming.ts';
+import type { IncomingSlot } from '../incoming.ts';
 import type { ListItem } from '../list.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 import { pickSlotValues } from '../../../services/bookings/slot-values.ts';
 
 interface Target {
@@ -29,7 +29,7 @@ function withoutKnown(
   const known = items.filter(isKnown).map(({ title }) => title);
   return {
     fresh: items.filter(item => !isKnown(item)),
-    remarks: known.length > 0 ? [words.known(known)] : [],
+    remarks: known.length > 0 ? [strings.known(known)] : [],
   };
 }
 
@@ -38,11 +38,11 @@ export async function addSlotItems(
   { session, documentId }: Target,
   items: readonly ListItem[],
   progress?: Progress,
-  usual: Pick<Seat, 'kind' | 'places'> = { kind: 'slot', places: 1 },
+  usual: Pick<IncomingSlot, 'kind' | 'places'> = { kind: 'slot', places: 1 },
 ): Promise<string[]> {
   const values = session.valuesOf(documentId);
-  const { fresh, remarks } = withoutKnown(items, readBookings(values.document, documentId).bookables);
-  const slots = fresh.map(({ title, when, slot, places = usual.places }): Seat => {
+  const { fresh, remarks } = withoutKnown(items, readBookings(values.document, documentId).slots);
+  const slots = fresh.map(({ title, when, slot, places = usual.places }): IncomingSlot => {
     const kind = usual.kind === 'slot' && places > 1 ? 'tickets' : usual.kind;
     return { ...slot, title, kind, places, ...(when && { when }) };
   });
@@ -57,7 +57,7 @@ export async function addSlotItems(
   }
   if (slots.length > 0 && used + slots.length > resourcesMax)
     return [...remarks, sheetWords.room.over(resourcesMax, Math.max(0, resourcesMax - used))];
-  await addAll(values, slots, addBookable, progress);
+  await addAll(values, slots, addSlotNode, progress);
   return remarks;
 }
 

@@ -2,7 +2,7 @@
 import { syntaxTree } from '@codemirror/language';
 import { ChangeSet, type EditorState } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
-import type { Stretch } from '../../../space/codemirror/composition.ts';
+import type { TextSpan } from '../../../space/codemirror/composition.ts';
 import { withContext } from './layout.ts';
 import { readRoles } from './read.ts';
 import { changesTo, restoreMarkup } from './restore.ts';
@@ -13,9 +13,9 @@ export interface EditOptions {
   /** Typed and pasted text can complete a shortcut. A command's edit turns no old text into markup. */
   readonly origin: 'typed' | 'pasted' | 'command';
   /** What was typed just before, in the old text. Markup that ends there may still become something else. */
-  readonly tentative?: Stretch | undefined;
+  readonly tentative?: TextSpan | undefined;
   /** Stretches of the new text, and the styles that they get. */
-  readonly restyled?: readonly (Stretch & { readonly styles: Styles })[];
+  readonly restyled?: readonly (TextSpan & { readonly styles: Styles })[];
 }
 
 export interface Completion {
@@ -33,7 +33,7 @@ export function nodeAround(state: EditorState, at: number, names: RegExp): Synta
 }
 
 /** Whether the stretch lies in a block in which Markdown has no meaning, and touches no fence. */
-export function isVerbatim(state: EditorState, { from, to }: Stretch): boolean {
+export function isVerbatim(state: EditorState, { from, to }: TextSpan): boolean {
   const block = nodeAround(state, from, /^(?:FencedCode|CodeBlock|HTMLBlock|CommentBlock|FrontMatter)$/);
   if (block?.name !== 'FencedCode') return block !== undefined && to <= block.to;
   const closing = block.getChildren('CodeMark')[1];
@@ -41,8 +41,8 @@ export function isVerbatim(state: EditorState, { from, to }: Stretch): boolean {
 }
 
 /** The lines to read for an edit of this stretch. They begin and end outside code. */
-export function regionAround(state: EditorState, stretch: Stretch): Stretch {
-  const { from, to } = withContext(state.doc, stretch);
+export function regionAround(state: EditorState, range: TextSpan): TextSpan {
+  const { from, to } = withContext(state.doc, range);
   return {
     from: state.doc.lineAt(nodeAround(state, from, /^FencedCode$/)?.from ?? from).from,
     to: state.doc.lineAt(nodeAround(state, to, /^FencedCode$/)?.to ?? to).to,
@@ -50,7 +50,7 @@ export function regionAround(state: EditorState, stretch: Stretch): Stretch {
 }
 
 /** In the old text, from the first change to the last. */
-export function extentOf(changes: ChangeSet): Stretch {
+export function extentOf(changes: ChangeSet): TextSpan {
   const extent = { from: Infinity, to: 0 };
   changes.iterChangedRanges((from, to) => {
     extent.from = Math.min(extent.from, from);

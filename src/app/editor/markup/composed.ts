@@ -4,12 +4,12 @@
  */
 import { StateEffect, StateField, Transaction, type EditorState, type Extension } from '@codemirror/state';
 import { EditorView, ViewPlugin } from '@codemirror/view';
-import type { Stretch } from '../../../space/codemirror/composition.ts';
+import type { TextSpan } from '../../../space/codemirror/composition.ts';
 import { extentOf } from './complete-edit.ts';
 import type { Styles } from './roles.ts';
 import { setTyping, typing } from './typing-state.ts';
 
-interface Composed extends Stretch {
+interface Composed extends TextSpan {
   /** The text that it has replaced. */
   readonly replaced: string;
   /** What was undecided before it: how many characters, and their styles. */

@@ -10,7 +10,7 @@ import {
 } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { showHeld } from '../../../space/codemirror/binding.ts';
-import type { Stretch } from '../../../space/codemirror/composition.ts';
+import type { TextSpan } from '../../../space/codemirror/composition.ts';
 import { heldOf } from '../../../space/codemirror/held-changes.ts';
 import { wordsFrom } from '../block-marks.ts';
 import { completeEdit, extentOf, isVerbatim, regionAround, type Completion } from './complete-edit.ts';
@@ -33,13 +33,13 @@ export const isComplete = Annotation.define<true>();
 
 /** An edit of more text than this goes through as it is. */
 const regionUnitsMax = 100_000;
-export const isTooLarge = (state: EditorState, stretch: Stretch, added = 0): boolean => {
-  const { from, to } = regionAround(state, stretch);
+export const isTooLarge = (state: EditorState, range: TextSpan, added = 0): boolean => {
+  const { from, to } = regionAround(state, range);
   return to - from + added > regionUnitsMax;
 };
 
 /** Most keys change letters among letters, after the first word of a line has begun. They need no parsing. */
-function isPlain({ startState: { doc } }: Transaction, { from, to }: Stretch, inserted: string): boolean {
+function isPlain({ startState: { doc } }: Transaction, { from, to }: TextSpan, inserted: string): boolean {
   const line = doc.lineAt(from);
   const at = from - line.from;
   const around = line.text.slice(at - 1, to - line.from + 1) + inserted;
@@ -100,7 +100,7 @@ function completeTyping(transaction: Transaction, from: number, to: number): Tra
     })),
     newDoc.length,
   );
-  const stretch = { from: escapes.mapPos(typed.from, -1), to: escapes.mapPos(to, -1) };
+  const range = { from: escapes.mapPos(typed.from, -1), to: escapes.mapPos(to, -1) };
   // Whoever types a delimiter, or begins a block, chooses the style by hand.
   const isShortcut = /^ *[*_~]$/.test(text) || (/^[/#>|[+-]$/.test(text) && beginsLine(newDoc, from));
   const styles = isShortcut ? {} : typed.styles;
@@ -108,7 +108,7 @@ function completeTyping(transaction: Transaction, from: number, to: number): Tra
     origin: 'typed',
     tentative:
       known && /^[*_~#+-]+$/.test(startState.sliceDoc(known.from, known.to).trimStart()) ? known : undefined,
-    restyled: Object.keys(styles).length > 0 || changes.empty ? [{ ...stretch, styles }] : [],
+    restyled: Object.keys(styles).length > 0 || changes.empty ? [{ ...range, styles }] : [],
   });
   const specs = [{ changes: escapes, sequential: true }, specOf(completion, newSelection.map(escapes))];
 
@@ -116,11 +116,11 @@ function completeTyping(transaction: Transaction, from: number, to: number): Tra
     newDoc.sliceString(typed.from, to),
   )?.[0];
   if (undecided === undefined) return specs;
-  const caret = completion.mapCaret(stretch.to);
+  const caret = completion.mapCaret(range.to);
   // A space cannot end a pair, nor can punctuation before a word. It goes behind, and the next letter takes it back in.
   const pushedOut = completion.changes.empty ? {} : emphasisAt(startState, from);
   const next = {
-    from: Math.min(caret, completion.changes.mapPos(stretch.to - undecided.length, 1)),
+    from: Math.min(caret, completion.changes.mapPos(range.to - undecided.length, 1)),
     to: caret,
     styles: !/[*_~]/.test(undecided) ? { ...pushedOut, ...styles } : {},
   };

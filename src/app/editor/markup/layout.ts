@@ -3,7 +3,7 @@
  * a line that a merge has broken. This needs only the neighbouring lines.
  */
 import type { Text } from '@codemirror/state';
-import type { Stretch } from '../../../space/codemirror/composition.ts';
+import type { TextSpan } from '../../../space/codemirror/composition.ts';
 import { isDelimiterRow, pipesIn } from '../table-cells.ts';
 import { linesOf, textOf, type Unit } from './roles.ts';
 import { marksOf, prefixOf } from '../../../workspace/text/line-marks.ts';
@@ -104,7 +104,7 @@ export function passagesOf(lines: readonly Line[]): Unit[][] {
 const contextLinesMax = 12;
 
 /** The lines of a stretch, and those around it whose markup can depend on them. */
-export function withContext(doc: Text, { from, to }: Stretch): Stretch {
+export function withContext(doc: Text, { from, to }: TextSpan): TextSpan {
   const edge = (at: number, step: 1 | -1) => {
     let line = doc.lineAt(at);
     if (isRow(line.text)) return line;

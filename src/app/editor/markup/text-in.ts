@@ -1,6 +1,6 @@
 /** What a style can be given to. */
 import type { EditorState } from '@codemirror/state';
-import type { Stretch } from '../../../space/codemirror/composition.ts';
+import type { TextSpan } from '../../../space/codemirror/composition.ts';
 import { cellsIn, isDelimiterRow } from '../table-cells.ts';
 import { nodeAround } from './complete-edit.ts';
 import { readInline } from './read.ts';
@@ -10,8 +10,8 @@ import { prefixOf } from '../../../workspace/text/line-marks.ts';
 const blocks = /^(?:Table|FencedCode|CodeBlock|FrontMatter|HorizontalRule|LinkReference)$/;
 
 /** The part of each line or cell in this stretch, without the spaces and the markup at its ends. */
-export function wordsIn(state: EditorState, { from, to }: Stretch): Stretch[] {
-  const pieces: Stretch[] = [];
+export function wordsIn(state: EditorState, { from, to }: TextSpan): TextSpan[] {
+  const pieces: TextSpan[] = [];
   for (let at = from; at <= to; at = state.doc.lineAt(at).to + 1) {
     const line = state.doc.lineAt(at);
     const block = nodeAround(state, line.to, blocks)?.name;

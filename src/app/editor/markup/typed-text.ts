@@ -1,6 +1,6 @@
 /** Ordinary writing that Markdown would take for markup: `2*3*4`, `Spieler*innen`, `17. April`, `[Ana]: agreed`. */
 import { Text, type ChangeSet, type ChangeSpec, type Line } from '@codemirror/state';
-import type { Stretch } from '../../../space/codemirror/composition.ts';
+import type { TextSpan } from '../../../space/codemirror/composition.ts';
 import { isReferredTo, starsInWords } from '../../../workspace/text/stored-text.ts';
 import { definitionPattern, fenceOf } from './layout.ts';
 import { readInline } from './read.ts';
@@ -13,7 +13,7 @@ const endsVerbatim = (text: string): boolean =>
   text.replace(/\\[\\`]/g, '').split(/`+/).length % 2 === 0 ||
   /:\/\/|www\.|\]\(/.test(text.split(/[\s)]/).at(-1) ?? '');
 
-function literalStars({ text, from: start }: Line, { from, to }: Stretch): number[] {
+function literalStars({ text, from: start }: Line, { from, to }: TextSpan): number[] {
   return starsInWords(text).flatMap(({ from: index, to: end }) => {
     const length = end - index;
     if (start + index < from || start + index + length > to) return [];
@@ -36,7 +36,7 @@ export function nextNumber(doc: Text, { from, to }: Line, lead: string): number 
 }
 
 /** Where backslashes must go for the `typed` stretch of a line to show as typed. `old`: that line before the key. */
-export function escapesFor(doc: Text, typed: Stretch, old: string): number[] {
+export function escapesFor(doc: Text, typed: TextSpan, old: string): number[] {
   const line = doc.lineAt(typed.to);
   const escapes = literalStars(line, typed);
   const prefix = prefixOf(line.text);
@@ -93,7 +93,7 @@ const escapedPair =
 export function escapedShortcut(
   doc: Text,
   to: number,
-): { changes: ChangeSpec; words: Stretch & { styles: Styles } } | undefined {
+): { changes: ChangeSpec; words: TextSpan & { styles: Styles } } | undefined {
   const line = doc.lineAt(to);
   if (!/[*_~]/.test(doc.sliceString(to, to + 1))) return undefined;
   const [all = '', open = '', words = '', close = ''] =

@@ -3,11 +3,11 @@ import { syntaxTree } from '@codemirror/language';
 import { StateEffect, StateField, Transaction, type EditorState } from '@codemirror/state';
 import { ViewPlugin } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
-import type { Stretch } from '../../../space/codemirror/composition.ts';
+import type { TextSpan } from '../../../space/codemirror/composition.ts';
 import type { Styles } from './roles.ts';
 
 /** The stretch before the caret whose meaning the next letter decides: stars, spaces, or a word being composed. */
-export interface Typing extends Stretch {
+export interface Typing extends TextSpan {
   /** For that stretch and the next letter. Markdown has no empty pair that could hold them. */
   readonly styles: Styles;
 }

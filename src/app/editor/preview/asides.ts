@@ -3,7 +3,7 @@
  * that it is there, and a click on the sign shows it.
  */
 import { WidgetType, type EditorView } from '@codemirror/view';
-import { contentWords } from '../content-strings.ts';
+import { contentStrings } from '../content-strings.ts';
 
 class Aside extends WidgetType {
   readonly #words: string;
@@ -33,7 +33,10 @@ class Aside extends WidgetType {
   }
 }
 
-const signs = { properties: new Aside(contentWords.properties), comment: new Aside(contentWords.comment) };
+const signs = {
+  properties: new Aside(contentStrings.properties),
+  comment: new Aside(contentStrings.comment),
+};
 
 /** Undefined: there are words in it that are to be read. */
 export function asideOf(name: string, text: string): WidgetType | undefined {

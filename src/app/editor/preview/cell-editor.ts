@@ -6,7 +6,7 @@
 import { ChangeSet, Transaction, type Extension } from '@codemirror/state';
 import { EditorView, ViewPlugin, runScopeHandlers, type ViewUpdate } from '@codemirror/view';
 import { changesBetween } from '../../../replica/documents/changes-between.ts';
-import type { Stretch } from '../../../space/codemirror/composition.ts';
+import type { TextSpan } from '../../../space/codemirror/composition.ts';
 import { shownInline } from '../../../workspace/text/shown-text.ts';
 import { cleanText } from '../../documents/markdown-files.ts';
 import { hasEmphasis } from '../emphasis.ts';
@@ -31,7 +31,7 @@ import { drawCellMarks, mirrorField } from './cell-marks.ts';
 import { CellSelection, copiedCells } from './cell-selection.ts';
 import { changeOfField, CaretText, asCell, contentOfField, inOneCell, typedInCell } from './cell-text.ts';
 import { caretCell, elementOfCell, ordersField, redrawAround } from './tables.ts';
-import { contentWords } from '../content-strings.ts';
+import { contentStrings } from '../content-strings.ts';
 
 /** The scope of key bindings that also work in a cell. */
 export const cellKeys = 'cell';
@@ -147,11 +147,11 @@ class CellEditor {
     }
     const column = cell.column + 1;
     const heading = shownInline(markdownOfCell(doc, { ...cell, row: 0 })).text;
-    if (cell.row === 0) input.ariaLabel = contentWords.headingCell(column);
+    if (cell.row === 0) input.ariaLabel = contentStrings.headingCell(column);
     else
       input.ariaLabel = heading
-        ? contentWords.namedCell(heading, cell.row)
-        : contentWords.cell(column, cell.row);
+        ? contentStrings.namedCell(heading, cell.row)
+        : contentStrings.cell(column, cell.row);
     if (this.#held !== undefined)
       this.#held = { changes: this.#held.changes.compose(difference(this.#held.text, text)), text };
     else {
@@ -218,7 +218,7 @@ class CellEditor {
   }
 
   /** A range of the field in the cell's present text. */
-  #pastHeld({ from, to }: Stretch): Stretch {
+  #pastHeld({ from, to }: TextSpan): TextSpan {
     const changes = this.#held?.changes;
     if (changes === undefined) return { from, to };
     const end = changes.mapPos(Math.min(to, changes.length), -1);

@@ -1,13 +1,13 @@
 /** Comments, competing values and others' carets in a drawn table, which CodeMirror's decorations do not reach. */
 import { Facet, type Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
-import type { Stretch } from '../../../space/codemirror/composition.ts';
+import type { TextSpan } from '../../../space/codemirror/composition.ts';
 import { widgetRects } from '../../../space/codemirror/remote-cursors.ts';
 import { shownInline } from '../../../workspace/text/shown-text.ts';
 import { cellsIn, isDelimiterRow, cellIn, textOfCell, type Cell } from '../table-cells.ts';
 import { cellAt, drawnTables, elementOfCell, redrawAround } from './tables.ts';
 
-export interface CellMark extends Stretch {
+export interface CellMark extends TextSpan {
   /** Changes when the mark looks different. */
   readonly key: string;
   /** Styles the element around the marked text. Whatever it adds must have the attribute `data-added`. */
@@ -46,7 +46,7 @@ function pointAt(content: Element, offset: number): [Node, number] {
   return [content, content.childNodes.length];
 }
 
-function rangeIn({ state }: EditorView, cell: Cell, content: Element, { from, to }: Stretch): Range {
+function rangeIn({ state }: EditorView, cell: Cell, content: Element, { from, to }: TextSpan): Range {
   const text = textOfCell(state.doc, cell) ?? { from, to };
   const shown = shownInline(state.sliceDoc(text.from, text.to));
   const range = new Range();
@@ -56,7 +56,7 @@ function rangeIn({ state }: EditorView, cell: Cell, content: Element, { from, to
 }
 
 /** The drawn cells whose text a range touches. */
-function cellsUnder({ state }: EditorView, { from, to }: Stretch): Cell[] {
+function cellsUnder({ state }: EditorView, { from, to }: TextSpan): Cell[] {
   const cells: Cell[] = [];
   for (const table of drawnTables(state))
     for (let at = Math.max(from, table.from); at <= Math.min(to, table.to);) {

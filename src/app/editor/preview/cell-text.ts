@@ -2,7 +2,7 @@
 import type { ChangeSpec, EditorState } from '@codemirror/state';
 import type { TextChange } from '../../../crdt/text/messages.ts';
 import { changesBetween } from '../../../replica/documents/changes-between.ts';
-import type { Stretch } from '../../../space/codemirror/composition.ts';
+import type { TextSpan } from '../../../space/codemirror/composition.ts';
 import { isDelimiterRow, pipesIn, textsIn } from '../../../space/tables/syntax.ts';
 import type { ShownText } from '../../../workspace/text/positions.ts';
 import { shownInline } from '../../../workspace/text/shown-text.ts';
@@ -31,7 +31,7 @@ export const inOneCell = (markdown: string): string =>
 export function typedInCell(
   { doc }: EditorState,
   start: number,
-  { from, to }: Stretch,
+  { from, to }: TextSpan,
   text: string,
 ): ChangeSpec {
   const lead = doc.sliceString(start, from);
@@ -55,7 +55,7 @@ export function typedInCell(
 export function contentOfField(
   { value, selectionStart, selectionEnd }: HTMLTextAreaElement,
   known: string,
-): Stretch & { readonly text: string } {
+): TextSpan & { readonly text: string } {
   const start = known.startsWith(' ') ? 0 : value.search(/[\S\n]|$/);
   const rest = value.slice(start);
   const text = known.endsWith(' ') ? rest : rest.replace(/(?<![^\S\n])[^\S\n]+$/, '');
@@ -70,7 +70,7 @@ export function contentOfField(
 export function changeOfField(
   before: string,
   { text: after, to: caret }: ReturnType<typeof contentOfField>,
-  selected: Stretch | undefined,
+  selected: TextSpan | undefined,
   isFirst: boolean,
 ): TextChange | undefined {
   // The caret tells which of two equal letters is new.
@@ -93,12 +93,12 @@ export function changeOfField(
 
 /** The cell that holds the selection, with positions in its shown text. */
 export class CaretText {
-  readonly range: Stretch;
+  readonly range: TextSpan;
   readonly text: string;
   /** The editor's selection. */
-  readonly selected: Stretch;
+  readonly selected: TextSpan;
   readonly #shown: ShownText;
-  readonly #selection: Stretch;
+  readonly #selection: TextSpan;
 
   static of(state: EditorState): CaretText | undefined {
     const cell = caretCell(state);
@@ -106,7 +106,7 @@ export class CaretText {
     return range && new CaretText(state, range);
   }
 
-  private constructor(state: EditorState, range: Stretch) {
+  private constructor(state: EditorState, range: TextSpan) {
     const { from, to } = state.selection.main;
     const inside = (at: number): number => Math.min(Math.max(range.from, at), range.to);
     this.range = range;
@@ -120,13 +120,13 @@ export class CaretText {
   }
 
   /** The stored range of its text, without the syntax at its ends. */
-  get words(): Stretch {
+  get words(): TextSpan {
     const { from, to } = this.#shown.toStored(0, this.text.length);
     return { from: this.range.from + from, to: this.range.from + to };
   }
 
   /** Only the editor's selection knows on which side of hidden syntax the caret is, so that stays if it fits. */
-  toStored({ from, to }: Stretch): Stretch {
+  toStored({ from, to }: TextSpan): TextSpan {
     if (from === this.selected.from && to === this.selected.to) return this.#selection;
     const stored = this.#shown.toStored(from, to);
     return { from: this.range.from + stored.from, to: this.range.from + stored.to };

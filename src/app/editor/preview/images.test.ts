@@ -6,7 +6,7 @@ import { PlainPage } from '../../testing/plain-page.ts';
 import { PlainSession, PlainValues } from '../../testing/plain-session.ts';
 import { chooseImage } from '../choose-image.ts';
 import { openEditor } from '../editor.ts';
-import { ImageShelf, preview, intake } from './preview.ts';
+import { ImageStore, preview, intake } from './preview.ts';
 import { eventually } from '../../testing/eventually.ts';
 
 let close = (): void => undefined;
@@ -17,7 +17,7 @@ function open(text: string) {
   const root = document.createElement('div');
   root.style.cssText = 'height: 400px; width: 700px';
   document.body.append(root);
-  const shelf = new ImageShelf(new PlainSession());
+  const imageStore = new ImageStore(new PlainSession());
   const said: string[] = [];
   const editor = openEditor({
     parent: root,
@@ -25,7 +25,7 @@ function open(text: string) {
     values: new PlainValues(),
     onComment: () => undefined,
     onTitle: () => undefined,
-    extensions: intake({ shelf, say: words => said.push(words) }),
+    extensions: intake({ imageStore, say: words => said.push(words) }),
     preview,
   });
   const view = EditorView.findFromDOM(root)!;
@@ -33,7 +33,7 @@ function open(text: string) {
   view.dispatch({ selection: { anchor: text.length } });
   close = () => {
     editor.close();
-    shelf.close();
+    imageStore.close();
     root.remove();
   };
   return { page, root, view, said };

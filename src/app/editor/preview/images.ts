@@ -3,11 +3,11 @@ import { Facet, StateEffect, type Extension } from '@codemirror/state';
 import { ViewPlugin, WidgetType, type EditorView } from '@codemirror/view';
 import type { DocumentId } from '../../../base/ids.ts';
 import { isLong } from '../../images/image-info.ts';
-import type { ImageShelf } from '../../images/image-store.ts';
-import { contentWords } from '../content-strings.ts';
+import type { ImageStore } from '../../images/image-store.ts';
+import { contentStrings } from '../content-strings.ts';
 
 /** Where the pictures of the page are. */
-const shelves = Facet.define<ImageShelf, ImageShelf | undefined>({ combine: values => values[0] });
+const imageStores = Facet.define<ImageStore, ImageStore | undefined>({ combine: values => values[0] });
 
 /** A picture that we waited for is here. */
 export const imageArrived = StateEffect.define();
@@ -27,18 +27,18 @@ class Picture extends WidgetType {
     return other.#id === this.#id && other.#words === this.#words && this.#shown.url !== undefined;
   }
   override toDOM(view: EditorView): HTMLElement {
-    const shelf = view.state.facet(shelves);
-    const url = shelf?.url(this.#id);
+    const imageStore = view.state.facet(imageStores);
+    const url = imageStore?.url(this.#id);
     this.#shown.url = url;
     if (url === undefined) {
       const missing = document.createElement('span');
       missing.className = 'md-missing';
       missing.textContent = this.#words
-        ? contentWords.missingNamed(this.#words)
-        : contentWords.missingPicture;
+        ? contentStrings.missingNamed(this.#words)
+        : contentStrings.missingPicture;
       return missing;
     }
-    const { info } = shelf?.get(this.#id) ?? {};
+    const { info } = imageStore?.get(this.#id) ?? {};
     const image = document.createElement('img');
     image.className = info !== undefined && isLong(info) ? 'md-image md-long' : 'md-image';
     image.alt = this.#words;
@@ -58,13 +58,13 @@ export function imageOf(id: DocumentId, words: string): WidgetType {
 }
 
 const arrivals = ViewPlugin.define(view => {
-  const end = view.state.facet(shelves)?.subscribe(() => {
+  const end = view.state.facet(imageStores)?.subscribe(() => {
     // This is called while an edit is being applied, sometimes one of this very page.
     queueMicrotask(() => view.dispatch({ effects: imageArrived.of(null) }));
   });
   return { destroy: () => end?.() };
 });
 
-export function shownPictures(shelf: ImageShelf): Extension {
-  return [shelves.of(shelf), arrivals];
+export function shownPictures(imageStore: ImageStore): Extension {
+  return [imageStores.of(imageStore), arrivals];
 }

@@ -7,7 +7,7 @@ import type { SyntaxNode } from '@lezer/common';
 import type { DocumentId } from '../../../base/ids.ts';
 import { imageIdOf } from '../../images/image-store.ts';
 import { fileIdIn } from '../../../space/files/address.ts';
-import type { Stretch } from '../../../space/codemirror/composition.ts';
+import type { TextSpan } from '../../../space/codemirror/composition.ts';
 import { safeHref } from '../../../workspace/export/safe-href.ts';
 import { letterOf } from '../../../workspace/text/syntax/entities.ts';
 import { footnoteName } from '../../../workspace/text/syntax/footnotes.ts';
@@ -66,7 +66,7 @@ export function appendInline(
   node: SyntaxNode,
   source: Source,
   depth = 0,
-  { from, to }: Stretch = node,
+  { from, to }: TextSpan = node,
 ): void {
   const { text } = source;
   const target = links.has(node.name) ? writtenTarget(node)?.from : undefined;
@@ -180,7 +180,7 @@ function appendLink(parent: HTMLElement, node: SyntaxNode, source: Source, depth
 }
 
 /** The words of a picture, without any marks. */
-function plainWords(node: SyntaxNode, source: Source, words: Stretch | undefined): string {
+function plainWords(node: SyntaxNode, source: Source, words: TextSpan | undefined): string {
   if (words === undefined) return '';
   const box = document.createElement('span');
   appendInline(box, node, { text: source.text, isInLink: true }, 1, words);
@@ -189,7 +189,7 @@ function plainWords(node: SyntaxNode, source: Source, words: Stretch | undefined
 }
 
 /** Where the words of a link are: between its first two marks. */
-function wordsOf(node: SyntaxNode): Stretch | undefined {
+function wordsOf(node: SyntaxNode): TextSpan | undefined {
   const [open, close] = node.getChildren('LinkMark');
   if (node.name === 'URL' || node.name === 'Autolink' || open === undefined || close === undefined)
     return undefined;

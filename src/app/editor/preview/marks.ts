@@ -26,12 +26,12 @@ import { footnoteName } from '../../../workspace/text/syntax/footnotes.ts';
 import { definitionsOf, targetOf, type Definitions } from '../../../workspace/text/syntax/link-targets.ts';
 import { imageIdOf } from '../../images/image-store.ts';
 import { fileIdIn } from '../../../space/files/address.ts';
-import type { Stretch } from '../../../space/codemirror/composition.ts';
+import type { TextSpan } from '../../../space/codemirror/composition.ts';
 import { Bullet, ListCount, bulletOf } from './bullets.ts';
 import { FileWidget } from './files.ts';
 import { imageArrived, imageOf } from './images.ts';
 import { touchedRanges } from './touch.ts';
-import { contentWords } from '../content-strings.ts';
+import { contentStrings } from '../content-strings.ts';
 
 class Sign extends WidgetType {
   readonly #class: string;
@@ -84,11 +84,11 @@ interface Context {
   readonly isTouched: (from: number, to: number) => boolean;
   readonly count: ListCount;
   /** The visible part: a quote may be as long as the page. */
-  readonly sight: Stretch;
+  readonly sight: TextSpan;
 }
 
 /** `asked`: gets each stretch whose look depends on where the caret is. */
-function decorate(view: EditorView, asked: Stretch[]): DecorationSet {
+function decorate(view: EditorView, asked: TextSpan[]): DecorationSet {
   const placed: Range<Decoration>[] = [];
   const { doc } = view.state;
   const context: Omit<Context, 'sight'> = {
@@ -103,15 +103,15 @@ function decorate(view: EditorView, asked: Stretch[]): DecorationSet {
       if (to > from || ofLines.has(decoration)) placed.push(decoration.range(from, to));
     },
     isTouched: (from, to) => {
-      const stretch = { from, to };
-      asked.push(stretch);
-      return touches(view, stretch);
+      const range = { from, to };
+      asked.push(range);
+      return touches(view, range);
     },
     count: new ListCount(),
   };
   for (const sight of view.visibleRanges) {
     const here = { ...context, sight };
-    const written: Stretch[] = [];
+    const written: TextSpan[] = [];
     syntaxTree(view.state).iterate({
       ...sight,
       enter: node => {
@@ -127,7 +127,7 @@ function decorate(view: EditorView, asked: Stretch[]): DecorationSet {
 }
 
 /** A selection that goes beyond a word leaves its marks hidden: nothing moves under the pointer. */
-function touches(view: EditorView, { from, to }: Stretch): boolean {
+function touches(view: EditorView, { from, to }: TextSpan): boolean {
   return view.hasFocus && touchedRanges(view).some(range => from <= range.from && range.to <= to);
 }
 
@@ -138,7 +138,7 @@ const asWritten = new Set(['FencedCode', 'CodeBlock', 'HTMLBlock', 'CommentBlock
  * An empty line is as high as the space between two paragraphs. The one that a new paragraph is
  * about to begin on has its full height already, so that nothing jumps at the first letter.
  */
-function gaps({ state: { doc }, mark, isTouched, sight }: Context, written: readonly Stretch[]): void {
+function gaps({ state: { doc }, mark, isTouched, sight }: Context, written: readonly TextSpan[]): void {
   const isEmpty = (number: number): boolean => number > doc.lines || isEmptyLine(doc.line(number));
   for (let at = sight.from; at <= sight.to;) {
     const { from, to, number } = doc.lineAt(at);
@@ -253,7 +253,7 @@ function quoteLines(from: number, to: number, { state, mark, sight }: Context): 
   }
 }
 
-function quoteMark({ from, to }: Stretch, { state, hide, isTouched }: Context): void {
+function quoteMark({ from, to }: TextSpan, { state, hide, isTouched }: Context): void {
   // Until its space is typed, it may be a sign.
   if (!isTouched(to, to)) hide(from, state.sliceDoc(to, to + 1) === ' ' ? to + 1 : to);
 }
@@ -288,7 +288,7 @@ function headerMark(node: SyntaxNode, { state, hide, mark, isTouched }: Context)
   if (!isTouched(node.to, node.to)) hide(node.from, node.to + space);
 }
 
-const open = (href: string, more = ''): string => `${href}${more}\n${contentWords.openLink}`.trim();
+const open = (href: string, more = ''): string => `${href}${more}\n${contentStrings.openLink}`.trim();
 
 const definitionsIn = (state: EditorState): Definitions =>
   definitionsOf(syntaxTree(state), (from, to) => state.sliceDoc(from, to));
@@ -357,7 +357,7 @@ function image(node: SyntaxNode, { state, hide, mark }: Context, active: boolean
   }
   const href = safeHref(address);
   if (href === undefined || words === '') return;
-  const title = open(href, `\n${contentWords.remotePicture}`);
+  const title = open(href, `\n${contentStrings.remotePicture}`);
   // In a link, it is that link which people follow.
   const isLink = node.parent?.name !== 'Link';
   const look = {
@@ -372,7 +372,7 @@ function image(node: SyntaxNode, { state, hide, mark }: Context, active: boolean
 
 interface Drawn {
   /** What depends on where the caret is … */
-  readonly asked: Stretch[];
+  readonly asked: TextSpan[];
   /** … and which of it was touched. */
   touched: string;
 }

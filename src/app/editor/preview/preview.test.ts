@@ -7,7 +7,7 @@ import { PlainPage } from '../../testing/plain-page.ts';
 import { PlainSession, PlainValues } from '../../testing/plain-session.ts';
 import { openEditor } from '../editor.ts';
 import { markdownType } from '../transfer/copy.ts';
-import { ImageShelf, preview, intake } from './preview.ts';
+import { ImageStore, preview, intake } from './preview.ts';
 import { accessibilityFaults } from '../../testing/axe.ts';
 import { eventually } from '../../testing/eventually.ts';
 
@@ -20,7 +20,7 @@ function open(text: string) {
   const root = document.createElement('div');
   root.style.cssText = 'height: 400px; width: 700px';
   document.body.append(root);
-  const shelf = new ImageShelf(session);
+  const imageStore = new ImageStore(session);
   const said: string[] = [];
   const say = (words: string): number => said.push(words);
   const editor = openEditor({
@@ -29,18 +29,18 @@ function open(text: string) {
     values: new PlainValues(),
     onComment: () => undefined,
     onTitle: () => undefined,
-    extensions: intake({ shelf, say }),
+    extensions: intake({ imageStore, say }),
     preview,
     onPlain: () => said.push('plain'),
   });
   const view = EditorView.findFromDOM(root)!;
   close = () => {
     editor.close();
-    shelf.close();
+    imageStore.close();
     root.remove();
   };
   const lines = () => [...root.querySelectorAll('.cm-line')].map(line => line.textContent);
-  return { session, page, root, shelf, view, said, lines };
+  return { session, page, root, shelf: imageStore, view, said, lines };
 }
 
 const markdown = `# Heading #
@@ -329,7 +329,7 @@ describe('pictures', () => {
     'a pasted one is made small, kept under its hash, and shown with its words',
     { tags: 'rest' },
     async () => {
-      const { root, view, shelf, page, said } = open('here\n');
+      const { root, view, shelf: imageStore, page, said } = open('here\n');
       view.focus();
       view.dispatch({ selection: { anchor: 5 } });
       paste(view, await drawn(3000, 1500));
@@ -343,8 +343,8 @@ describe('pictures', () => {
       expect(image.alt).toBe('Harbour plan');
       expect([image.naturalWidth, image.naturalHeight]).toEqual([1600, 800]);
       const id = /peerloom:([0-9a-f]{32})/.exec(page.text())![1]! as ReturnType<typeof imageIdFor>;
-      expect(shelf.get(id)?.bytes.length).toBeLessThanOrEqual(256 * 1024);
-      expect(imageIdFor(shelf.get(id)!.bytes)).toBe(id);
+      expect(imageStore.get(id)?.bytes.length).toBeLessThanOrEqual(256 * 1024);
+      expect(imageIdFor(imageStore.get(id)!.bytes)).toBe(id);
       expect(said).toEqual([]);
     },
   );

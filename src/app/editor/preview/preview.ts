@@ -19,7 +19,7 @@ import { cellEditor } from './cell-editor.ts';
 /** @public Used through `load.editor`, which knip cannot follow. */
 export { titleLine } from '../title-line.ts';
 
-export { ImageShelf } from '../../images/image-store.ts';
+export { ImageStore } from '../../images/image-store.ts';
 
 /** Draws Markdown in its formatted form. */
 export const preview: Extension = [
@@ -39,5 +39,5 @@ export const preview: Extension = [
 
 /** Takes what is pasted or dropped, and shows pictures. */
 export function intake(taker: PictureTaker): Extension {
-  return [shownPictures(taker.shelf), clipboardEntrance(taker)];
+  return [shownPictures(taker.imageStore), clipboardEntrance(taker)];
 }

@@ -37,7 +37,7 @@ import { goTo } from '../table-edits.ts';
 import { asideOf } from './asides.ts';
 import { TableDom } from './table-dom.ts';
 import { touchedRanges } from './touch.ts';
-import { contentWords } from '../content-strings.ts';
+import { contentStrings } from '../content-strings.ts';
 
 /** A larger table is shown as its text, because all of a drawn one is laid out. */
 const unitsMax = 60_000;
@@ -83,7 +83,7 @@ class TableWidget extends WidgetType {
     box.addEventListener('scroll', () => view.dispatch({ effects: widgetMoved.of(null) }), { passive: true });
     new ResizeObserver(() => {
       const columns = [...box.querySelectorAll('th')].map(cell => cell.textContent).join(', ');
-      reachable(box, contentWords.table(columns.slice(0, 100)));
+      reachable(box, contentStrings.table(columns.slice(0, 100)));
     }).observe(box);
     return box;
   }

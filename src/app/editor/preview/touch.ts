@@ -7,11 +7,11 @@
  */
 import { StateEffect, StateField, Transaction, type Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
-import type { Stretch } from '../../../space/codemirror/composition.ts';
+import type { TextSpan } from '../../../space/codemirror/composition.ts';
 
 interface Touch {
   readonly isPressed: boolean;
-  readonly ranges: readonly Stretch[];
+  readonly ranges: readonly TextSpan[];
 }
 
 const press = StateEffect.define<boolean>();
@@ -61,7 +61,7 @@ const presses = EditorView.domEventObservers({
 });
 
 /** Empty until the person has clicked or typed. */
-export const touchedRanges = ({ state }: Pick<EditorView, 'state'>): readonly Stretch[] =>
+export const touchedRanges = ({ state }: Pick<EditorView, 'state'>): readonly TextSpan[] =>
   state.field(touch, false)?.ranges ?? [];
 
 export const touched: Extension = [touch, presses];

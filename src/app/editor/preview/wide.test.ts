@@ -10,13 +10,13 @@ import { imageIdFor } from '../../images/image-store.ts';
 import { PlainPage } from '../../testing/plain-page.ts';
 import { PlainSession, PlainValues } from '../../testing/plain-session.ts';
 import { openEditor } from '../editor.ts';
-import { ImageShelf, preview, intake } from './preview.ts';
+import { ImageStore, preview, intake } from './preview.ts';
 import { eventually } from '../../testing/eventually.ts';
 
 let close = (): void => undefined;
 afterEach(() => close());
 
-function open(text: string, shelf = new ImageShelf(new PlainSession())): HTMLElement {
+function open(text: string, imageStore = new ImageStore(new PlainSession())): HTMLElement {
   const parent = document.createElement('div');
   parent.style.cssText = 'container-type: inline-size; height: 500px; width: 342px';
   document.body.append(parent);
@@ -26,12 +26,12 @@ function open(text: string, shelf = new ImageShelf(new PlainSession())): HTMLEle
     values: new PlainValues(),
     onComment: () => undefined,
     onTitle: () => undefined,
-    extensions: intake({ shelf, say: () => undefined }),
+    extensions: intake({ imageStore, say: () => undefined }),
     preview,
   });
   close = () => {
     editor.close();
-    shelf.close();
+    imageStore.close();
     parent.remove();
   };
   return parent;
@@ -73,7 +73,7 @@ test('a picture is no wider than the page', async () => {
   const id = imageIdFor(bytes);
   const session = new PlainSession();
   session.valuesOf(id).transact(document => document.root.set('bytes', bytes));
-  const parent = open(`![wide](peerloom:${id})`, new ImageShelf(session));
+  const parent = open(`![wide](peerloom:${id})`, new ImageStore(session));
   await eventually(() => expect(parent.querySelector<HTMLImageElement>('img.md-image')?.complete).toBe(true));
   const { width } = parent.querySelector('.md-image')!.getBoundingClientRect();
   expect(width).toBeGreaterThan(200);

@@ -1,6 +1,6 @@
 /** What a page puts on the clipboard: the shown text for everyone, and its Markdown for our own paste. */
 import type { EditorState } from '@codemirror/state';
-import type { Stretch } from '../../../space/codemirror/composition.ts';
+import type { TextSpan } from '../../../space/codemirror/composition.ts';
 import { ordered } from '../../../space/tables/order.ts';
 import { literalText } from '../../../workspace/text/stored-text.ts';
 import { isVerbatim, regionAround } from '../markup/complete-edit.ts';
@@ -31,7 +31,7 @@ export function ownMarkdown(data: DataTransfer): string | undefined {
 export const encodeMarkdown = (text: string): string => new URLSearchParams({ text }).toString();
 
 /** The range with both halves of each pair that it lies in, or has a part of. */
-function wholeMarkup(state: EditorState, range: Stretch): string {
+function wholeMarkup(state: EditorState, range: TextSpan): string {
   const region = regionAround(state, range);
   const all = unitsOf(state.sliceDoc(region.from, region.to));
   const roles = readRoles(all);
@@ -42,7 +42,7 @@ function wholeMarkup(state: EditorState, range: Stretch): string {
 }
 
 /** Markdown that shows by itself what the range shows in its page. */
-export function markdownIn(page: EditorState, { from, to }: Stretch): string {
+export function markdownIn(page: EditorState, { from, to }: TextSpan): string {
   const changes = page.changes(
     versionsIn(page, { from, to }).map(one => ({ from: one.to, insert: one.markdown })),
   );
@@ -65,7 +65,7 @@ export function markdownIn(page: EditorState, { from, to }: Stretch): string {
 }
 
 /** Items from the middle of a list are a list of their own: at the margin, and with that list's start. */
-function asOwnList(state: EditorState, { from }: Stretch, markdown: string): string {
+function asOwnList(state: EditorState, { from }: TextSpan, markdown: string): string {
   const { quotes, indent, number } = marksOf(markdown);
   const item = listItemAt(state.doc, state.doc.lineAt(from));
   if (item?.line.from !== from || quotes !== '') return markdown;
@@ -73,7 +73,7 @@ function asOwnList(state: EditorState, { from }: Stretch, markdown: string): str
   return number === undefined ? outdented : outdented.replace(/\d+/, String(item.list.start));
 }
 
-export function writeCopy(data: DataTransfer, state: EditorState, range: Stretch): void {
+export function writeCopy(data: DataTransfer, state: EditorState, range: TextSpan): void {
   data.clearData();
   data.setData('text/plain', shownIn(state, range).text);
   data.setData(markdownType, asOwnList(state, range, markdownIn(state, range)));

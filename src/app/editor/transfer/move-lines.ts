@@ -1,7 +1,7 @@
 /** Alt+↑ and Alt+↓. CodeMirror's commands know no lists, and always write the neighbour anew. */
 import { Prec, type EditorState } from '@codemirror/state';
 import { keymap, type Command } from '@codemirror/view';
-import type { Stretch } from '../../../space/codemirror/composition.ts';
+import type { TextSpan } from '../../../space/codemirror/composition.ts';
 import { hasRemoteCaret } from '../../../space/codemirror/remote-cursors.ts';
 import { itemOf, listItemsAround } from '../list-model.ts';
 import { isVerbatim } from '../markup/complete-edit.ts';
@@ -10,7 +10,7 @@ import { markdownIn } from './copy.ts';
 import { moveSource, moveTarget } from './record-moves.ts';
 
 /** What changes places. An item moves with all that it contains, past a whole sibling, and stays in its parent. */
-function swapOf(state: EditorState, step: 1 | -1): { own: Stretch; neighbour: Stretch } | undefined {
+function swapOf(state: EditorState, step: 1 | -1): { own: TextSpan; neighbour: TextSpan } | undefined {
   const { doc } = state;
   const { main } = state.selection;
   const first = doc.lineAt(main.from);
@@ -49,7 +49,7 @@ const moveLines =
     const gap =
       fixed.from < moved.from ? state.sliceDoc(fixed.to, moved.from) : state.sliceDoc(moved.to, fixed.from);
     // A line goes with the break behind it, as when it is deleted, so a deletion of a neighbour takes another break.
-    const hasBreak = ({ to }: Stretch): boolean => gap === '\n' && to < state.doc.length;
+    const hasBreak = ({ to }: TextSpan): boolean => gap === '\n' && to < state.doc.length;
     const changes =
       fixed.from < moved.from
         ? [

@@ -2,18 +2,18 @@
 import { Annotation, type Transaction } from '@codemirror/state';
 import type { OpId } from '../../../crdt/context.ts';
 import type { TextChange } from '../../../crdt/text/messages.ts';
-import { shownPlaces } from '../../../crdt/text/shown-positions.ts';
+import { shownPositions } from '../../../crdt/text/shown-positions.ts';
 import type { Text } from '../../../crdt/text/text.ts';
 import type { TextTransaction } from '../../../crdt/undo/text-transaction.ts';
-import type { Stretch } from '../../../space/codemirror/composition.ts';
-import { pagePlace } from '../../../space/codemirror/held-changes.ts';
+import type { TextSpan } from '../../../space/codemirror/composition.ts';
+import { pagePosition } from '../../../space/codemirror/held-changes.ts';
 import { extentOf, idsIn, movedUnitsMax, recordMove } from '../../../space/pages/moves.ts';
 import type { Extent, MovedLine } from '../../../space/pages/moves.ts';
 import { marksOf } from '../../../workspace/text/line-marks.ts';
 import { isRow } from '../markup/layout.ts';
 
 /** The transaction deletes this stretch in order to move it. */
-export const moveSource = Annotation.define<Stretch>();
+export const moveSource = Annotation.define<TextSpan>();
 /** Its longest insertion is the copy of the last `moveSource`, which may be in the same transaction. */
 export const moveTarget = Annotation.define<true>();
 
@@ -24,7 +24,7 @@ interface KnownLine {
 }
 
 /** The lines of a stretch that have more than markup. */
-function linesIn(text: Text, { from, to }: Stretch): KnownLine[] {
+function linesIn(text: Text, { from, to }: TextSpan): KnownLine[] {
   if (to - from > movedUnitsMax) return [];
   return [...text.slice(from, to).matchAll(/[^\n]+/g)]
     .filter(([line]) => /[^\s*_~`]/.test(line))
@@ -63,8 +63,8 @@ const cutLines = new WeakMap<Text, readonly KnownLine[]>();
 export function noteMoveSource(text: Text, transaction: Transaction): void {
   const source = transaction.annotation(moveSource);
   if (source === undefined) return;
-  const from = pagePlace(transaction.startState, source.from);
-  cutLines.set(text, linesIn(text, { from, to: pagePlace(transaction.startState, source.to) }));
+  const from = pagePosition(transaction.startState, source.from);
+  cutLines.set(text, linesIn(text, { from, to: pagePosition(transaction.startState, source.to) }));
 }
 
 /** Call it after the `changes` of a transaction with `moveTarget`. */
@@ -75,7 +75,7 @@ export function recordMoveTarget(edit: TextTransaction, changes: readonly TextCh
   const [longest] = changes.toSorted((a, b) => b.insert.length - a.insert.length);
   const firsts = lines.flatMap(({ ids }) => ids.slice(0, 1).map(target => ({ target, length: 1 })));
   // After an undo of the cut, the paste is a second copy.
-  if (longest === undefined || shownPlaces(text, firsts).length > 0) return;
+  if (longest === undefined || shownPositions(text, firsts).length > 0) return;
   const copies = linesIn(text, { from: longest.from, to: longest.from + longest.insert.length });
   // A cell makes one line of several.
   if (copies.length < lines.length) return;

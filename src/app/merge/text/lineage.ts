@@ -7,7 +7,7 @@ import { idAt, lengthOfRanges } from '../../../crdt/text/id-range.ts';
 import type { RestoreOp } from '../../../crdt/text/messages.ts';
 import type { Text } from '../../../crdt/text/text.ts';
 import { compareMoves, decodeMove, movedUnitsMax, type Move } from '../../../space/pages/moves.ts';
-import { placeOfCharacter } from '../../../space/tables/labels.ts';
+import { positionOfCharacter } from '../../../space/tables/labels.ts';
 import { after, charsOf, isIn, type Char, type Edit } from './weave.ts';
 
 /** Its `text` is not read. */
@@ -65,7 +65,7 @@ export class Lineage {
   of(id: OpId): Instance {
     const known = this.#instances.get(opKey(id));
     if (known) return known;
-    const { at = 0, isShown = false } = placeOfCharacter(this.#text, id) ?? {};
+    const { at = 0, isShown = false } = positionOfCharacter(this.#text, id) ?? {};
     const instance: Instance = {
       id,
       at,

@@ -44,7 +44,7 @@ function* typing(page: PageSession, words: readonly (readonly string[])[], rando
         page.replace(at, at, typed);
         const anchor = page.anchorOf(at, at + typed.length);
         yield;
-        const { from, to } = page.placeOf(anchor)!;
+        const { from, to } = page.positionOf(anchor)!;
         if (typed === 'x') page.replace(from, to, '');
         at = typed === 'x' ? from : to;
       }

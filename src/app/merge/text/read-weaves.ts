@@ -8,12 +8,12 @@ import type { Text } from '../../../crdt/text/text.ts';
 import { hasPersonalEdit } from '../../../replica/documents/automatic-edits.ts';
 import { clocksOf } from '../../../replica/log/concurrent-batches.ts';
 import type { Replica } from '../../../replica/replica.ts';
-import { placeOfCharacter } from '../../../space/tables/labels.ts';
+import { positionOfCharacter } from '../../../space/tables/labels.ts';
 import { marksOf, prefixOf } from '../../../workspace/text/line-marks.ts';
 import { fenceOf, withContext } from '../../editor/markup/layout.ts';
 import { readRoles } from '../../editor/markup/read.ts';
 import { textOf, unitsOf } from '../../editor/markup/roles.ts';
-import type { Stretch } from '../../../space/codemirror/composition.ts';
+import type { TextSpan } from '../../../space/codemirror/composition.ts';
 import { charsOf, isUndo, roundsOf, unreadable, type Char, type Edit } from './weave.ts';
 import { olderInserts } from './older-inserts.ts';
 import { textOpsIn, carriedOpsIn, type Batches } from '../../../replica/documents/text-ops.ts';
@@ -59,8 +59,8 @@ interface Region {
 }
 
 /** The blocks of code. If their fences do not pair up, the whole page counts as one. */
-function codeIn(whole: string): Stretch[] {
-  const blocks: Stretch[] = [];
+function codeIn(whole: string): TextSpan[] {
+  const blocks: TextSpan[] = [];
   const page = [{ from: 0, to: whole.length }];
   let opening: { readonly from: number; readonly fence: string } | undefined;
   for (const { index, 0: line } of whole.matchAll(/^.*(?:```|~~~).*/gm)) {
@@ -79,12 +79,12 @@ function codeIn(whole: string): Stretch[] {
 function regionsOf(text: Text, whole: string, edits: readonly Edit[]): Region[] {
   const lines = Lines.of(whole.split('\n'));
   const code = codeIn(whole);
-  const codeAt = (at: number): Stretch =>
+  const codeAt = (at: number): TextSpan =>
     code.find(({ from, to }) => from <= at && at <= to) ?? { from: at, to: at };
   const touched = edits.flatMap(edit =>
     edit.ops.map(charsOf).flatMap(([id, length]) => {
-      const first = placeOfCharacter(text, id)?.at;
-      const last = placeOfCharacter(text, idAt(id, Math.max(0, length - 1)))?.at;
+      const first = positionOfCharacter(text, id)?.at;
+      const last = positionOfCharacter(text, idAt(id, Math.max(0, length - 1)))?.at;
       if (length === 0 || first === undefined || last === undefined) return [];
       const { from, to } = withContext(lines, {
         from: Math.min(first, last),
@@ -130,7 +130,8 @@ const restoresDigits = (edit: Edit): boolean =>
 /** Someone who paused after a space has typed on, up to another person's word. */
 const reachesOthersWord = (text: Text, { ops, replicaId }: Edit): boolean =>
   ops.some(op => {
-    const at = op.type === 'insert' ? placeOfCharacter(text, idAt(op.id, op.text.length - 1))?.at : undefined;
+    const at =
+      op.type === 'insert' ? positionOfCharacter(text, idAt(op.id, op.text.length - 1))?.at : undefined;
     if (at === undefined || !/^\S[\p{L}\p{N}]/u.test(text.slice(at, at + 2))) return false;
     return text.tree.agentOf(text.tree.blocks.locate(at + 1)).replicaId !== replicaId;
   });
@@ -143,7 +144,12 @@ export interface Weave {
 }
 
 /** The visible characters, and the tombstones in the runs `deleted`. An old page has millions of other tombstones. */
-function charsIn({ tree }: Text, whole: string, { from, to }: Stretch, deleted: ReadonlySet<number>): Char[] {
+function charsIn(
+  { tree }: Text,
+  whole: string,
+  { from, to }: TextSpan,
+  deleted: ReadonlySet<number>,
+): Char[] {
   const chars: Char[] = [];
   let run = from === 0 ? tree.blocks.nextOf(0) : tree.blocks.locate(from - 1);
   for (let at = tree.blocks.startOf(run); run >= 0 && at <= to; run = tree.blocks.nextOf(run)) {

@@ -2,7 +2,7 @@
 import { knownText, type KnownText } from '../../../crdt/text/deleted-text.ts';
 import { idAt } from '../../../crdt/text/id-range.ts';
 import type { TextTransaction } from '../../../crdt/undo/text-transaction.ts';
-import { placeOfCharacter } from '../../../space/tables/labels.ts';
+import { positionOfCharacter } from '../../../space/tables/labels.ts';
 import { lineAt } from '../../../space/tables/syntax.ts';
 import { runsOf } from '../../editor/markup/roles.ts';
 import type { PageSession } from '../../session/document-session.ts';
@@ -18,8 +18,10 @@ export const positionsOf = ({ surplus, carries }: Followed): number[] => [
 ];
 
 /** The stretches of those that are still shown, the last one first. */
-function stretchesOf({ text }: TextTransaction, chars: readonly Char[]): { from: number; to: number }[] {
-  const places = chars.flatMap(({ id }) => placeOfCharacter(text, id) ?? []).filter(({ isShown }) => isShown);
+function rangesOf({ text }: TextTransaction, chars: readonly Char[]): { from: number; to: number }[] {
+  const places = chars
+    .flatMap(({ id }) => positionOfCharacter(text, id) ?? [])
+    .filter(({ isShown }) => isShown);
   const positions = [...new Set(places.map(({ at }) => at))].sort((a, b) => a - b);
   return runsOf(positions, (a, b) => a + 1 === b)
     .map(([from = 0, ...more]) => ({ from, to: from + 1 + more.length }))
@@ -28,7 +30,7 @@ function stretchesOf({ text }: TextTransaction, chars: readonly Char[]): { from:
 
 function targetOf({ text }: TextTransaction, { anchor, side }: Carry): number {
   const id = anchor.isShown ? (text.extras?.restores.current(anchor.id) ?? anchor.id) : anchor.id;
-  const { at = 0, isShown = false } = placeOfCharacter(text, id) ?? {};
+  const { at = 0, isShown = false } = positionOfCharacter(text, id) ?? {};
   if (side === 'before' || side === 'behind') return at + Number(side === 'behind' && isShown);
   const line = lineAt(text.toString(), at);
   return side === 'line-start' ? line.from : line.to;
@@ -38,7 +40,7 @@ function targetOf({ text }: TextTransaction, { anchor, side }: Carry): number {
 function carry(edit: TextTransaction, one: Carry): void {
   const { text } = edit;
   const pieces: KnownText[] = [];
-  for (const { from, to } of stretchesOf(edit, one.chars)) {
+  for (const { from, to } of rangesOf(edit, one.chars)) {
     pieces.unshift(...knownText(text.tree, from, to));
     edit.replace(from, to);
   }
@@ -57,7 +59,7 @@ function carry(edit: TextTransaction, one: Carry): void {
 
 function deleteEmptyLines(edit: TextTransaction, chars: readonly Char[]): void {
   const markdown = edit.text.toString();
-  const positions = new Set(chars.map(({ id }) => placeOfCharacter(edit.text, id)?.at ?? 0));
+  const positions = new Set(chars.map(({ id }) => positionOfCharacter(edit.text, id)?.at ?? 0));
   for (const at of [...positions].sort((a, b) => b - a)) {
     if (lineAt(markdown, at).text !== '' || edit.text.length === 0) continue;
     const from = Math.min(at, edit.text.length - 1);
@@ -70,7 +72,7 @@ export function writeMoves(page: PageSession, followed: readonly Followed[]): vo
     edit.untracked(() => {
       // From the end, so that what goes to one place keeps its order.
       for (const one of followed.flatMap(({ carries }) => carries).reverse()) carry(edit, one);
-      for (const { from, to } of stretchesOf(
+      for (const { from, to } of rangesOf(
         edit,
         followed.flatMap(({ surplus }) => surplus),
       ))

@@ -3,11 +3,11 @@ import type { ReplicaId } from '../../../base/ids.ts';
 import type { Traced } from '../../../base/trace.ts';
 import type { DeviceIndex } from '../../../recording/experiment.ts';
 import type { Knot, KnotKind } from '../../../recording/recording.ts';
-import { words as sentences } from './strings.ts';
+import { strings as sentences } from './strings.ts';
 import { nameOf } from '../../../ui/names.ts';
 
 /** A stretch of typing is one event, and not one for each letter. */
-const stretchMs = 400;
+const spanMs = 400;
 
 export function knotsIn(
   traced: readonly Traced[],
@@ -18,7 +18,7 @@ export function knotsIn(
   const lastMs = new Map<string, number>();
   const doubted = new Set<DeviceIndex>();
   const note = (atMs: number, kind: KnotKind, words: string, sentence: string, about?: DeviceIndex): void => {
-    const isSame = atMs - (lastMs.get(words) ?? -Infinity) < stretchMs;
+    const isSame = atMs - (lastMs.get(words) ?? -Infinity) < spanMs;
     lastMs.set(words, atMs);
     if (!isSame)
       knots.push({ device: 0, atMs, kind, words, sentence, ...(about === undefined ? {} : { about }) });

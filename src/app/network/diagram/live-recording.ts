@@ -17,7 +17,7 @@ import { leaderOf } from '../panes/leads.ts';
 import { knotsIn } from './knots.ts';
 import { lineTo, stateAt, type LineChange } from './lines.ts';
 import { tapedMs } from '../../session/tape.ts';
-import { words as sentences } from './strings.ts';
+import { strings as sentences } from './strings.ts';
 import { englishName } from '../../../base/stored-names.ts';
 
 /** As in the Lab. */
@@ -152,9 +152,9 @@ export class LiveRecorder {
   }
 
   #noteLeader(nowMs: number): void {
-    const standings = this.#source.group.view()?.standings;
-    const by = leaderOf(standings, this.#source.status().peers);
-    const term = by && standings?.get(by)?.term;
+    const statuses = this.#source.group.view()?.statuses;
+    const by = leaderOf(statuses, this.#source.status().peers);
+    const term = by && statuses?.get(by)?.term;
     if (by === undefined || term === undefined) return;
     const last = this.#led.at(-1);
     // Who led before the first look did not begin then.

@@ -1,7 +1,7 @@
 /** What the network view's Loom says. */
 import { t } from '../../../ui/messages.ts';
 
-export const words = {
+export const strings = {
   you: t('liveLoom.you', 'You'),
   cut: (name: string): string => t('liveLoom.cut', 'Link to {name} cut', { name }),
   writes: t('liveLoom.writes', 'You write'),

@@ -18,7 +18,7 @@ import { keysFirst } from '../../../ui/keys-first.ts';
 import { experimentOf, momentOf } from './experiment-of.ts';
 import { LiveRecorder } from './live-recording.ts';
 import { styles } from './ws-loom.styles.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 
 /** To read and draw a full minute takes 30 ms on a busy machine (8,000 messages, 7 peers). */
 const everyMs = 1000;
@@ -115,17 +115,17 @@ export class WsLoom extends LitElement {
       </div>
       <p>
         <button type="button" ?hidden=${this.heldMs === undefined} @click=${() => this.#goOn()}>
-          ${words.backNow}
+          ${strings.backNow}
         </button>
         <button
           type="button"
           aria-pressed=${this.isTable ? 'true' : 'false'}
           @click=${() => (this.isTable = !this.isTable)}
         >
-          ${words.asTable}
+          ${strings.asTable}
         </button>
-        <button type="button" @click=${() => this.#openInLab(recording)}>${words.openInLab}</button>
-        <button type="button" @click=${() => this.#save(recording)}>${words.saveForShiviz}</button>
+        <button type="button" @click=${() => this.#openInLab(recording)}>${strings.openInLab}</button>
+        <button type="button" @click=${() => this.#save(recording)}>${strings.saveForShiviz}</button>
       </p>`;
   }
 }

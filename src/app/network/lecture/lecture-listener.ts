@@ -13,7 +13,7 @@ declare global {
 export function listenForLectures(space: LitElement): void {
   space.addEventListener('lecture-asked', () => {
     load
-      .hall()
+      .lecture()
       .then(() => space.renderRoot.querySelector('ws-hall')?.hold())
       .catch((error: unknown) => console.error(error));
   });
@@ -21,6 +21,6 @@ export function listenForLectures(space: LitElement): void {
 
 export function lectureIn(session: SpaceSession, people: readonly Person[]): TemplateResult {
   const isHeld = people.some(({ lectures }) => lectures === true);
-  if (isHeld && customElements.get('ws-hall') === undefined) preload('hall');
+  if (isHeld && customElements.get('ws-hall') === undefined) preload('lecture');
   return html`<ws-hall .session=${session}></ws-hall>`;
 }

@@ -1,15 +1,15 @@
 import fc from 'fast-check';
 import { beforeEach, expect, test } from 'vitest';
 import type { ReplicaId } from '../../../base/ids.ts';
-import { readHallWord, type HallWord } from '../../session/lecture-state.ts';
+import { readLectureState, type LectureState } from '../../session/lecture-state.ts';
 import { replica } from '../../testing/plain-status.ts';
-import { Hall } from './lecture.ts';
+import { Lecture } from './lecture.ts';
 
 /** Everybody hears everybody whose valve and whose own let it through. */
 class Room {
   nowMs = 0;
-  readonly halls: Hall[] = [];
-  readonly #said: (HallWord | undefined)[] = [];
+  readonly halls: Lecture[] = [];
+  readonly #said: (LectureState | undefined)[] = [];
   readonly #company: (ReadonlySet<ReplicaId> | undefined)[] = [];
   /** Whose words do not come at the moment. */
   silent: number | undefined;
@@ -17,9 +17,9 @@ class Room {
   constructor(count: number) {
     for (let n = 0; n < count; n++)
       this.halls.push(
-        new Hall({
+        new Lecture({
           nowMs: () => this.nowMs,
-          words: () =>
+          states: () =>
             new Map(
               this.halls.flatMap((_, other) =>
                 other !== n && other !== this.silent && this.hears(n, other)
@@ -38,7 +38,7 @@ class Room {
   }
   /** Until nobody does anything more. */
   look(): void {
-    for (let round = 0; round < 3; round++) for (const hall of this.halls) hall.look();
+    for (let round = 0; round < 3; round++) for (const lecture of this.halls) lecture.look();
   }
   /** Whom a word of `from` reaches, over whatever ways there are. */
   reachedFrom(from: number): ReadonlySet<number> {
@@ -51,12 +51,12 @@ class Room {
 
 let room: Room;
 const [lecturer, front, back, guest] = [0, 1, 2, 3];
-const hall = (n: number): Hall => room.halls[n] as Hall;
+const lecture = (n: number): Lecture => room.halls[n] as Lecture;
 beforeEach(() => {
   room = new Room(4);
-  hall(lecturer).begin();
-  hall(front).sit(replica(lecturer), 1);
-  hall(back).sit(replica(lecturer), 5);
+  lecture(lecturer).begin();
+  lecture(front).sit(replica(lecturer), 1);
+  lecture(back).sit(replica(lecturer), 5);
   room.look();
 });
 
@@ -67,9 +67,9 @@ test('no way leads across a cut, no matter who sits where and who allows it', ()
       fc.integer({ min: 1, max: 6 }),
       (rows, fromRow) => {
         room = new Room(rows.length + 1);
-        hall(0).begin();
-        for (const [n, row] of rows.entries()) if (row !== null) hall(n + 1).sit(replica(0), row);
-        hall(0).part(fromRow, 60);
+        lecture(0).begin();
+        for (const [n, row] of rows.entries()) if (row !== null) lecture(n + 1).sit(replica(0), row);
+        lecture(0).part(fromRow, 60);
         room.look();
         const behind = rows.flatMap((row, n) => (row !== null && row >= fromRow ? [n + 1] : []));
         const others = [...room.halls.keys()].filter(n => !behind.includes(n));
@@ -84,29 +84,29 @@ test('no way leads across a cut, no matter who sits where and who allows it', ()
 });
 
 test('one is asked once a lecture, and obeys only who was let', () => {
-  expect(hall(guest).asks).toBe(replica(lecturer));
-  hall(guest).refuse(replica(lecturer));
+  expect(lecture(guest).asks).toBe(replica(lecturer));
+  lecture(guest).refuse(replica(lecturer));
   room.look();
-  expect(hall(guest).asks).toBeUndefined();
-  hall(guest).begin();
-  hall(guest).part(1, 60);
+  expect(lecture(guest).asks).toBeUndefined();
+  lecture(guest).begin();
+  lecture(guest).part(1, 60);
   room.look();
   expect(room.reachedFrom(lecturer).size).toBe(4);
 });
 
 test('what was let is taken back at any moment, and the person who does it hears everybody at once', () => {
-  hall(lecturer).part(2, 60);
+  lecture(lecturer).part(2, 60);
   room.look();
   expect(room.hears(back, front)).toBe(false);
-  hall(back).standUp();
+  lecture(back).standUp();
   expect(room.hears(back, front)).toBe(true);
   room.look();
   expect(room.hears(back, front)).toBe(true);
 });
 
 test('a device that falls silent behind the cut is heard there again', () => {
-  hall(guest).sit(replica(lecturer), 6);
-  hall(lecturer).part(2, 60);
+  lecture(guest).sit(replica(lecturer), 6);
+  lecture(lecturer).part(2, 60);
   room.look();
   room.silent = back;
   room.look();
@@ -117,29 +117,29 @@ test('a device that falls silent behind the cut is heard there again', () => {
 });
 
 test('a lecture that is over ends what was let in it, and the next one asks anew', () => {
-  hall(lecturer).end();
+  lecture(lecturer).end();
   room.look();
-  expect([front, back].map(n => hall(n).seat)).toEqual([undefined, undefined]);
-  hall(lecturer).begin();
-  expect(hall(back).asks).toBe(replica(lecturer));
+  expect([front, back].map(n => lecture(n).seat)).toEqual([undefined, undefined]);
+  lecture(lecturer).begin();
+  expect(lecture(back).asks).toBe(replica(lecturer));
 });
 
 test('a parting that was begun before one sat down is not for them', () => {
-  hall(lecturer).part(2, 60);
+  lecture(lecturer).part(2, 60);
   room.look();
-  hall(guest).sit(replica(lecturer), 5);
+  lecture(guest).sit(replica(lecturer), 5);
   room.look();
-  expect(hall(guest).seat?.apart).toBeUndefined();
+  expect(lecture(guest).seat?.apart).toBeUndefined();
 });
 
 test('words of another form are none', () => {
   const sits = { type: 'sits', row: 3, lecturer: replica(1) };
-  expect(readHallWord(sits)).toEqual(sits);
+  expect(readLectureState(sits)).toEqual(sits);
   const parting = { number: 1, fromRow: 2, forS: 60 };
-  expect(readHallWord({ type: 'lectures', parting })).toEqual({ type: 'lectures', parting });
-  expect(readHallWord({ type: 'lectures', parting: { ...parting, forS: 86_400 } })).toEqual({
+  expect(readLectureState({ type: 'lectures', parting })).toEqual({ type: 'lectures', parting });
+  expect(readLectureState({ type: 'lectures', parting: { ...parting, forS: 86_400 } })).toEqual({
     type: 'lectures',
   });
   for (const other of [null, 7, {}, { ...sits, row: 0 }, { ...sits, row: 1.5 }, { ...sits, lecturer: 'Ana' }])
-    expect(readHallWord(other)).toBeUndefined();
+    expect(readLectureState(other)).toBeUndefined();
 });

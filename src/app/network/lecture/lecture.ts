@@ -15,13 +15,13 @@
  * Pure: what others say and the time come in through the port. Call `look` when either has changed.
  */
 import type { ReplicaId } from '../../../base/ids.ts';
-import type { HallWord, Parting } from '../../session/lecture-state.ts';
+import type { LectureState, Parting } from '../../session/lecture-state.ts';
 
-export interface HallPort {
+export interface LecturePort {
   nowMs(): number;
   /** Everybody else who is there and has said who they are, with their word about a lecture. */
-  words(): ReadonlyMap<ReplicaId, HallWord | undefined>;
-  say(word: HallWord | undefined): void;
+  states(): ReadonlyMap<ReplicaId, LectureState | undefined>;
+  say(word: LectureState | undefined): void;
   /** From now on links to others than these pass nothing; undefined: every link passes. */
   keepTo(company: ReadonlySet<ReplicaId> | undefined): void;
 }
@@ -43,8 +43,8 @@ interface Seat {
     | undefined;
 }
 
-export class Hall {
-  readonly #port: HallPort;
+export class Lecture {
+  readonly #port: LecturePort;
   #seat: Seat | undefined;
   /** Whose question has its answer. Another lecture of theirs is another question. */
   readonly #answered = new Set<ReplicaId>();
@@ -52,7 +52,7 @@ export class Hall {
   #number = 0;
   #company = '';
 
-  constructor(port: HallPort) {
+  constructor(port: LecturePort) {
     this.#port = port;
   }
 
@@ -61,7 +61,7 @@ export class Hall {
   /** Who holds a lecture here and has no answer from us yet. */
   get asks(): ReplicaId | undefined {
     if (this.#seat !== undefined || this.#lecture !== undefined) return undefined;
-    const lecturers = [...this.#port.words()].filter(([, word]) => word?.type === 'lectures');
+    const lecturers = [...this.#port.states()].filter(([, word]) => word?.type === 'lectures');
     return lecturers.map(([replicaId]) => replicaId).find(replicaId => !this.#answered.has(replicaId));
   }
   get seat(): Readonly<Seat> | undefined {
@@ -69,7 +69,7 @@ export class Hall {
   }
 
   sit(lecturer: ReplicaId, row: number): void {
-    const word = this.#port.words().get(lecturer);
+    const word = this.#port.states().get(lecturer);
     // What was begun before we were asked is not for us.
     const lastNumber = word?.type === 'lectures' ? (word.parting?.number ?? 0) : 0;
     const nowMs = this.#port.nowMs();
@@ -122,13 +122,13 @@ export class Hall {
       lecture.parted = undefined;
       this.#port.say({ type: 'lectures' });
     }
-    const words = this.#port.words();
+    const words = this.#port.states();
     for (const lecturer of this.#answered)
       if (words.has(lecturer) && words.get(lecturer)?.type !== 'lectures') this.#answered.delete(lecturer);
     if (this.#seat !== undefined) this.#lookFrom(this.#seat, words, nowMs);
   }
 
-  #lookFrom(seat: Seat, words: ReturnType<HallPort['words']>, nowMs: number): void {
+  #lookFrom(seat: Seat, words: ReturnType<LecturePort['states']>, nowMs: number): void {
     if (seat.apart !== undefined && nowMs >= seat.apart.untilMs) {
       seat.apart = undefined;
       seat.heardMs = nowMs;

@@ -3,7 +3,7 @@
  * heard, so their places are remembered until they are. Pure.
  */
 import type { ReplicaId } from '../../../base/ids.ts';
-import type { HallWord, Parting } from '../../session/lecture-state.ts';
+import type { LectureState, Parting } from '../../session/lecture-state.ts';
 import type { Person } from '../../session/space-session.ts';
 import type { Profile } from '../../../replica/peers/profile.ts';
 
@@ -18,7 +18,7 @@ export interface Attendee {
 
 export interface Heard {
   readonly people: readonly Person[];
-  readonly words: ReadonlyMap<ReplicaId, HallWord | undefined>;
+  readonly states: ReadonlyMap<ReplicaId, LectureState | undefined>;
   /** Who has a way to this tab now. */
   readonly reached: ReadonlySet<ReplicaId>;
   readonly lecturer: ReplicaId;
@@ -27,7 +27,7 @@ export interface Heard {
 
 /** `before`: what it was at the last look. */
 export function placesIn(heard: Heard, before: readonly Attendee[]): readonly Attendee[] {
-  const { people, words, reached, lecturer, parting } = heard;
+  const { people, states: words, reached, lecturer, parting } = heard;
   const isBehind = (row: number | undefined): boolean =>
     row !== undefined && parting !== undefined && row >= parting.fromRow;
   const places = new Map<ReplicaId, Attendee>();

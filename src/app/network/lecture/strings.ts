@@ -2,7 +2,7 @@
 import { bold } from '../../../ui/bold.ts';
 import { rich, t } from '../../../ui/messages.ts';
 
-export const words = {
+export const strings = {
   consent: (name: string) =>
     rich(
       'lecture.consent',

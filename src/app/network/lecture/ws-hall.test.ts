@@ -25,14 +25,14 @@ const question = () => page.getByRole('form', { name: 'A lecture' });
 const line = () => page.getByRole('region', { name: 'A lecture' });
 
 async function asked(): Promise<void> {
-  session.hall.others.set(ana, { type: 'lectures' });
+  session.lecture.others.set(ana, { type: 'lectures' });
   open();
   await expect.element(question()).toBeVisible();
 }
 async function held(): Promise<void> {
-  session.hall.others.set(ana, { type: 'sits', row: 1, lecturer: replica(0) });
-  session.hall.others.set(bo, { type: 'sits', row: 4, lecturer: replica(0) });
-  session.hall.others.set(cleo, undefined);
+  session.lecture.others.set(ana, { type: 'sits', row: 1, lecturer: replica(0) });
+  session.lecture.others.set(bo, { type: 'sits', row: 4, lecturer: replica(0) });
+  session.lecture.others.set(cleo, undefined);
   open();
   await page.getByRole('button', { name: 'Saved' }).click();
   await page.getByRole('button', { name: 'Network view', exact: true }).click();
@@ -75,18 +75,18 @@ test(
     await asked();
     await question().getByRole('spinbutton', { name: 'I sit in row' }).fill('4');
     await question().getByRole('button', { name: 'Yes, in this lecture' }).click();
-    expect(session.hall.said).toEqual({ type: 'sits', row: 4, lecturer: ana });
+    expect(session.lecture.said).toEqual({ type: 'sits', row: 4, lecturer: ana });
     await expect.element(line()).toHaveTextContent('Ana may part the room. You sit in row 4.');
 
-    session.hall.others.set(bo, { type: 'sits', row: 5, lecturer: ana });
-    session.hall.others.set(ana, { type: 'lectures', parting: { number: 1, fromRow: 3, forS: 60 } });
+    session.lecture.others.set(bo, { type: 'sits', row: 5, lecturer: ana });
+    session.lecture.others.set(ana, { type: 'lectures', parting: { number: 1, fromRow: 3, forS: 60 } });
     show();
     await expect.element(line()).toHaveTextContent('You hear only those from row 3 on.');
-    expect(session.hall.company).toEqual(new Set([bo]));
+    expect(session.lecture.company).toEqual(new Set([bo]));
 
     await line().getByRole('button', { name: 'Take it back' }).click();
     await expect.element(line()).not.toBeInTheDocument();
-    expect([session.hall.said, session.hall.company]).toEqual([undefined, undefined]);
+    expect([session.lecture.said, session.lecture.company]).toEqual([undefined, undefined]);
   },
 );
 
@@ -95,7 +95,7 @@ test('who says no is not asked again', async () => {
   await question().getByRole('button', { name: 'No, just take part' }).click();
   await expect.element(question()).not.toBeInTheDocument();
   show();
-  expect(session.hall.said).toBeUndefined();
+  expect(session.lecture.said).toBeUndefined();
   await expect.element(question()).not.toBeInTheDocument();
 });
 
@@ -106,9 +106,9 @@ test('the wall shows the rows, and where they are parted', { tags: 'rest' }, asy
   await expect.element(wall().getByRole('region', { name: 'Without a row' })).toHaveTextContent('Cleo');
   await wall().getByRole('combobox', { name: 'Part before row' }).selectOptions('4');
   await wall().getByRole('button', { name: 'Part the room' }).click();
-  expect(session.hall.said).toEqual({ type: 'lectures', parting: { number: 1, fromRow: 4, forS: 30 } });
+  expect(session.lecture.said).toEqual({ type: 'lectures', parting: { number: 1, fromRow: 4, forS: 30 } });
   // Nobody hears Bo any more, and the wall still knows where he sits.
-  session.hall.others.delete(bo);
+  session.lecture.others.delete(bo);
   session.show(status(together, { peers: [peer(1), peer(2, { state: 'gone' }), peer(3)] }), [
     'Ana',
     'Bo',
@@ -116,5 +116,5 @@ test('the wall shows the rows, and where they are parted', { tags: 'rest' }, asy
   ]);
   await expect.element(wall().getByRole('region', { name: 'Row 4' })).toHaveTextContent('Bo');
   await wall().getByRole('button', { name: 'End the lecture' }).click();
-  expect(session.hall.said).toBeUndefined();
+  expect(session.lecture.said).toBeUndefined();
 });

@@ -6,17 +6,17 @@
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query } from 'lit/decorators.js';
 import type { ReplicaId } from '../../../base/ids.ts';
-import { readHallWords, rowsMax } from '../../session/lecture-state.ts';
+import { readLectureStates, rowsMax } from '../../session/lecture-state.ts';
 import { nameOf } from '../../../ui/names.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import { base } from '../../../ui/base.styles.ts';
 import { Following } from '../../../ui/following.ts';
-import { Hall } from './lecture.ts';
+import { Lecture } from './lecture.ts';
 import { countdown } from './room.ts';
 import { styles } from './ws-hall.styles.ts';
 import './ws-wall.ts';
 import type { WsWall } from './ws-wall.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 
 const lookEveryMs = 250;
 
@@ -26,19 +26,19 @@ export class WsHall extends LitElement {
 
   @property({ attribute: false }) session: SpaceSession | undefined;
   @query('ws-wall') private wall!: WsWall | null;
-  #hall: Hall | undefined;
+  #lecture: Lecture | undefined;
   #shown = '';
   readonly #following = new Following<SpaceSession>(this, session => {
-    const hall = (this.#hall = new Hall({
+    const lecture = (this.#lecture = new Lecture({
       nowMs: () => performance.now(),
-      words: () => readHallWords(session.hall.words()),
-      say: word => session.hall.say(word),
-      keepTo: company => session.hall.keepTo(company),
+      states: () => readLectureStates(session.lecture.states()),
+      say: word => session.lecture.say(word),
+      keepTo: company => session.lecture.keepTo(company),
     }));
     const look = (): void => {
-      hall.look();
+      lecture.look();
       // It is drawn anew when it would say something else.
-      const shown = this.#words(hall);
+      const shown = this.#words(lecture);
       if (shown !== this.#shown) this.requestUpdate();
       this.#shown = shown;
     };
@@ -47,8 +47,8 @@ export class WsHall extends LitElement {
     return () => {
       unsubscribe();
       window.clearInterval(timer);
-      hall.standUp();
-      hall.end();
+      lecture.standUp();
+      lecture.end();
     };
   });
 
@@ -56,8 +56,8 @@ export class WsHall extends LitElement {
     if (this.session !== undefined) this.#following.follow(this.session);
   }
 
-  #words(hall: Hall): string {
-    const { asks, seat, lectures, parted } = hall;
+  #words(lecture: Lecture): string {
+    const { asks, seat, lectures, parted } = lecture;
     const untilMs = (seat?.apart ?? parted)?.untilMs;
     const left = untilMs === undefined ? '' : countdown(untilMs - performance.now());
     return [asks, seat?.lecturer, seat?.row, lectures, left].join();
@@ -69,7 +69,7 @@ export class WsHall extends LitElement {
   /** Begins a lecture, unless one is held here already, and shows the wall. */
   async hold(): Promise<void> {
     await this.updateComplete;
-    this.#hall?.begin();
+    this.#lecture?.begin();
     this.requestUpdate();
     await this.updateComplete;
     await this.wall?.show();
@@ -78,27 +78,31 @@ export class WsHall extends LitElement {
   #sit(event: SubmitEvent, lecturer: ReplicaId): void {
     event.preventDefault();
     const row = Number(new FormData(event.currentTarget as HTMLFormElement).get('row'));
-    this.#hall?.sit(lecturer, Math.min(rowsMax, Math.max(1, Math.round(row))));
+    this.#lecture?.sit(lecturer, Math.min(rowsMax, Math.max(1, Math.round(row))));
     this.requestUpdate();
   }
   #refuse(lecturer: ReplicaId): void {
-    this.#hall?.refuse(lecturer);
+    this.#lecture?.refuse(lecturer);
     this.requestUpdate();
   }
 
   override render(): TemplateResult | typeof nothing {
-    const [hall, session] = [this.#hall, this.session];
-    if (hall === undefined || session === undefined) return nothing;
-    const { asks, seat, lectures } = hall;
+    const [lecture, session] = [this.#lecture, this.session];
+    if (lecture === undefined || session === undefined) return nothing;
+    const { asks, seat, lectures } = lecture;
     if (lectures)
-      return html`<section class="strip" aria-label=${words.aLecture}>
-          <p>${words.youHoldLecture}</p>
+      return html`<section class="strip" aria-label=${strings.aLecture}>
+          <p>${strings.youHoldLecture}</p>
           <button type="button" class="button" @click=${() => void this.wall?.show()}>
-            ${words.showWall}
+            ${strings.showWall}
           </button>
         </section>
-        <ws-wall .session=${session} .hall=${hall} @lecture-ended=${() => this.requestUpdate()}></ws-wall>`;
-    if (seat !== undefined) return this.#seat(hall, seat);
+        <ws-wall
+          .session=${session}
+          .lecture=${lecture}
+          @lecture-ended=${() => this.requestUpdate()}
+        ></ws-wall>`;
+    if (seat !== undefined) return this.#seat(lecture, seat);
     return asks === undefined ? nothing : this.#question(asks);
   }
 
@@ -106,39 +110,39 @@ export class WsHall extends LitElement {
     const name = this.#nameOf(lecturer);
     return html`<form
       class="card"
-      aria-label=${words.aLecture}
+      aria-label=${strings.aLecture}
       @submit=${(event: SubmitEvent) => this.#sit(event, lecturer)}
     >
-      <p role="status">${words.consent(name)}</p>
+      <p role="status">${strings.consent(name)}</p>
       <label
-        >${words.iSitIn}
+        >${strings.iSitIn}
         <input name="row" type="number" inputmode="numeric" required min="1" max=${rowsMax} value="1"
       /></label>
       <div class="choices">
         <button type="button" class="button" @click=${() => this.#refuse(lecturer)}>
-          ${words.noJustTake}
+          ${strings.noJustTake}
         </button>
-        <button class="button primary">${words.yesInLecture}</button>
+        <button class="button primary">${strings.yesInLecture}</button>
       </div>
     </form>`;
   }
 
-  #seat(hall: Hall, { lecturer, row, apart }: NonNullable<Hall['seat']>): TemplateResult {
+  #seat(lecture: Lecture, { lecturer, row, apart }: NonNullable<Lecture['seat']>): TemplateResult {
     const name = this.#nameOf(lecturer);
-    return html`<section class="strip ${apart === undefined ? '' : 'apart'}" aria-label=${words.aLecture}>
+    return html`<section class="strip ${apart === undefined ? '' : 'apart'}" aria-label=${strings.aLecture}>
       <p role="status">
-        ${apart === undefined ? words.mayPartRoom(name, row) : words.youHearOnly(apart.parting.fromRow)}
+        ${apart === undefined ? strings.mayPartRoom(name, row) : strings.youHearOnly(apart.parting.fromRow)}
       </p>
       ${apart === undefined ? nothing : html`<b class="left" role="timer">${countdown(apart.untilMs - performance.now())}</b>`}
       <button
         type="button"
         class="button"
         @click=${() => {
-          hall.standUp();
+          lecture.standUp();
           this.requestUpdate();
         }}
       >
-        ${words.takeBack}
+        ${strings.takeBack}
       </button>
     </section>`;
   }

@@ -4,7 +4,7 @@
  */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
-import { readHallWords } from '../../session/lecture-state.ts';
+import { readLectureStates } from '../../session/lecture-state.ts';
 import type { ReplicaId } from '../../../base/ids.ts';
 import '../../people/ws-avatar.ts';
 import { nameOf } from '../../../ui/names.ts';
@@ -13,18 +13,18 @@ import type { SpaceSession } from '../../session/space-session.ts';
 import { icons } from '../../../ui/all-icons.ts';
 import { base } from '../../../ui/base.styles.ts';
 import { tell } from '../../../ui/tell.ts';
-import type { Hall } from './lecture.ts';
+import type { Lecture } from './lecture.ts';
 import { countdown, placesIn, rowsOf, writtenSince, type Attendee } from './room.ts';
 import { styles } from './ws-wall.styles.ts';
 import { showModal } from '../../../ui/back.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 
 const lookEveryMs = 500;
 const lengths = [
-  [30, words.halfMinute],
-  [60, words.oneMinute],
-  [120, words.twoMinutes],
-  [300, words.fiveMinutes],
+  [30, strings.halfMinute],
+  [60, strings.oneMinute],
+  [120, strings.twoMinutes],
+  [300, strings.fiveMinutes],
 ] as const;
 
 @customElement('ws-wall')
@@ -32,7 +32,7 @@ export class WsWall extends LitElement {
   static override styles = [base, styles];
 
   @property({ attribute: false }) session!: SpaceSession;
-  @property({ attribute: false }) hall!: Hall;
+  @property({ attribute: false }) lecture!: Lecture;
   @state() private places: readonly Attendee[] = [];
   /** The last parting: who was behind the cut, and what everybody had written before it. */
   @state() private last:
@@ -59,14 +59,19 @@ export class WsWall extends LitElement {
   }
 
   #look(): void {
-    const { session, hall } = this;
+    const { session, lecture } = this;
     const people = session.people();
     const lecturer = people.find(({ self }) => self)?.replicaId;
     if (lecturer === undefined) return;
     const reached = session.status().peers.filter(({ state }) => state !== 'gone');
     this.places = placesIn(
       {
-        ...{ people, lecturer, words: readHallWords(session.hall.words()), parting: hall.parted?.parting },
+        ...{
+          people,
+          lecturer,
+          states: readLectureStates(session.lecture.states()),
+          parting: lecture.parted?.parting,
+        },
         reached: new Set(reached.map(({ replicaId }) => replicaId)),
       },
       this.places,
@@ -79,34 +84,34 @@ export class WsWall extends LitElement {
     const fromRow = Number(asked.get('row'));
     const apart = this.places.filter(({ row = 0 }) => row >= fromRow).map(({ replicaId }) => replicaId);
     this.last = { apart: new Set(apart), clock: new Map(this.session.network.read().clock) };
-    this.hall.part(fromRow, Number(asked.get('for')));
+    this.lecture.part(fromRow, Number(asked.get('for')));
     this.#look();
   }
   #end(): void {
     this.dialog.close();
-    this.hall.end();
+    this.lecture.end();
     tell(this, 'lecture-ended');
   }
 
   override render(): TemplateResult {
-    const { places, hall } = this;
+    const { places, lecture } = this;
     const rows = rowsOf(places);
     const seated = places.filter(({ row }) => row !== undefined).length;
-    const fromRow = hall.parted?.parting.fromRow;
+    const fromRow = lecture.parted?.parting.fromRow;
     const cutAt = rows.findIndex(([row = 0]) => fromRow !== undefined && row >= fromRow);
-    return html`<dialog aria-label=${words.theRoom}>
+    return html`<dialog aria-label=${strings.theRoom}>
       <div class="head">
-        <h1>${words.deviceInRoom(places.length + 1)}</h1>
-        <p>${words.themLetsYou(seated)}</p>
+        <h1>${strings.deviceInRoom(places.length + 1)}</h1>
+        <p>${strings.themLetsYou(seated)}</p>
         <button type="button" class="close" @click=${() => this.dialog.close()}>
-          ${icons.close}<span class="sr-only">${words.closeWall}</span>
+          ${icons.close}<span class="sr-only">${strings.closeWall}</span>
         </button>
       </div>
       <div class="room">
         ${rows.map(
           ([row, own], at) =>
             html`${at === cutAt ? this.#cut() : nothing}
-              <section aria-label=${row === undefined ? words.withoutRow : words.row(row)}>
+              <section aria-label=${row === undefined ? strings.withoutRow : strings.row(row)}>
                 <h2>${row ?? '–'}</h2>
                 <ul>
                   ${own.map(({ profile, state }) => {
@@ -119,21 +124,21 @@ export class WsWall extends LitElement {
                 </ul>
               </section>`,
         )}
-        ${rows.length === 0 ? html`<p class="empty">${words.scanCodeSit}</p>` : nothing}
+        ${rows.length === 0 ? html`<p class="empty">${strings.scanCodeSit}</p>` : nothing}
       </div>
       <div class="foot">
-        <ws-qr .text=${this.session.shareLink()} label=${words.wayIntoRoom}></ws-qr>
-        ${hall.parted === undefined ? this.#levers(rows.map(([row]) => row)) : nothing}
+        <ws-qr .text=${this.session.shareLink()} label=${strings.wayIntoRoom}></ws-qr>
+        ${lecture.parted === undefined ? this.#levers(rows.map(([row]) => row)) : nothing}
         <p role="status">${this.#told()}</p>
-        <button type="button" class="button" @click=${() => this.#end()}>${words.endLecture}</button>
+        <button type="button" class="button" @click=${() => this.#end()}>${strings.endLecture}</button>
       </div>
     </dialog>`;
   }
 
   #cut(): TemplateResult {
-    const left = (this.hall.parted?.untilMs ?? 0) - performance.now();
+    const left = (this.lecture.parted?.untilMs ?? 0) - performance.now();
     return html`<p class="cut">
-      <span>${words.nothingPassesHere}</span> <b role="timer">${countdown(left)}</b>
+      <span>${strings.nothingPassesHere}</span> <b role="timer">${countdown(left)}</b>
     </p>`;
   }
 
@@ -142,32 +147,32 @@ export class WsWall extends LitElement {
     if (cuts.length === 0) return nothing;
     return html`<form @submit=${(event: SubmitEvent) => this.#part(event)}>
       <label
-        >${words.partBeforeRow}
+        >${strings.partBeforeRow}
         <select name="row">
           ${cuts.map(row => html`<option>${row}</option>`)}
         </select></label
       >
       <label>
-        ${words.for}
-        <select name="for" aria-label=${words.forHowLong}>
+        ${strings.for}
+        <select name="for" aria-label=${strings.forHowLong}>
           ${lengths.map(([seconds, length]) => html`<option value=${seconds}>${length}</option>`)}
         </select>
       </label>
-      <button class="button primary">${words.partRoom}</button>
+      <button class="button primary">${strings.partRoom}</button>
     </form>`;
   }
 
   /** While it is parted the wall knows one side only. */
   #told(): string {
-    const { last, hall, places } = this;
+    const { last, lecture, places } = this;
     if (last === undefined) return '';
     const written = writtenSince(last.clock, this.session.network.read().clock, id => last.apart.has(id));
 
-    if (hall.parted !== undefined) return words.whileParted(written.here);
+    if (lecture.parted !== undefined) return strings.whileParted(written.here);
     const back = places.filter(({ replicaId }) => last.apart.has(replicaId)).length;
     return back === last.apart.size
-      ? words.allBack(written.here, written.apart)
-      : words.someBack(written.here, written.apart, back, last.apart.size);
+      ? strings.allBack(written.here, written.apart)
+      : strings.someBack(written.here, written.apart, back, last.apart.size);
   }
 }
 

@@ -2,51 +2,57 @@
 import { css, html, type TemplateResult } from 'lit';
 import { nameOf } from '../../../ui/names.ts';
 import { pendingLine, whoConfirmsButton } from '../../people/who-confirms.ts';
-import { groupSentence, roleWords } from '../network-strings.ts';
+import { groupSentence, roleText } from '../network-strings.ts';
 import { leaderOf } from './leads.ts';
 import { peersOf, profileOf, type Pane, type Watched } from './pane.ts';
-import { words } from '../view-strings.ts';
+import { strings } from '../view-strings.ts';
 
 function draw({ session, view }: Watched): TemplateResult {
-  if (session.isReader) return html`<p class="empty">${words.readerTakesNo}</p>`;
+  if (session.isReader) return html`<p class="empty">${strings.readerTakesNo}</p>`;
   const setting = html`<div class="confirmers">${pendingLine(session)}${whoConfirmsButton(session)}</div>`;
   const group = session.group.view();
   if (group === undefined || group.state === 'none')
-    return html`<p class="empty">${words.noDeviceConfirms}</p>
+    return html`<p class="empty">${strings.noDeviceConfirms}</p>
       ${setting}`;
-  const leader = leaderOf(group.standings, view.status.peers);
+  const leader = leaderOf(group.statuses, view.status.peers);
   const self = view.people.find(person => person.self)?.replicaId;
   const rows = [
-    { who: words.you, id: self, isGone: false },
+    { who: strings.you, id: self, isGone: false },
     ...peersOf(view).map(({ replicaId, state }) => {
       return { who: nameOf(profileOf(view, replicaId).name), id: replicaId, isGone: state === 'gone' };
     }),
   ].flatMap(({ who, id, isGone }) => {
-    const standing = id === undefined ? undefined : group.standings.get(id);
-    if (standing === undefined) return [];
-    const isDeposed = standing.role === 'leader' && id !== leader;
-    return [{ who, standing, role: isGone ? words.away : isDeposed ? words.ledBefore : roleWords(standing) }];
+    const status = id === undefined ? undefined : group.statuses.get(id);
+    if (status === undefined) return [];
+    const isDeposed = status.role === 'leader' && id !== leader;
+    return [
+      {
+        who,
+        standing: status,
+        role: isGone ? strings.away : isDeposed ? strings.ledBefore : roleText(status),
+      },
+    ];
   });
   return html`<table class="clocks agreement">
       <caption class="sr-only">
-        ${words.roleTermCommit}
+        ${strings.roleTermCommit}
       </caption>
       <thead>
         <tr>
-          <th scope="col"><span class="sr-only">${words.tab}</span></th>
-          <th scope="col">${words.role}</th>
-          <th scope="col" class="figure">${words.term}</th>
-          <th scope="col" class="figure">${words.commit}</th>
+          <th scope="col"><span class="sr-only">${strings.tab}</span></th>
+          <th scope="col">${strings.role}</th>
+          <th scope="col" class="figure">${strings.term}</th>
+          <th scope="col" class="figure">${strings.commit}</th>
         </tr>
       </thead>
       <tbody>
         ${rows.map(
-          ({ who, standing, role }) =>
+          ({ who, standing: status, role }) =>
             html`<tr>
               <th scope="row">${who}</th>
               <td>${role}</td>
-              <td class="figure">${standing.term}</td>
-              <td class="figure">${standing.commitIndex}</td>
+              <td class="figure">${status.term}</td>
+              <td class="figure">${status.commitIndex}</td>
             </tr>`,
         )}
       </tbody>
@@ -66,8 +72,8 @@ const styles = css`
 
 export const agreement: Pane = {
   column: 2,
-  place: 0,
-  title: words.agreement,
+  order: 0,
+  title: strings.agreement,
   note: ({ session }) => groupSentence(session.group.view()),
   draw,
   styles,

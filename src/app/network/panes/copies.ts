@@ -7,10 +7,10 @@ import type { ReplicaId } from '../../../base/ids.ts';
 import { initialsOf, nameOf } from '../../../ui/names.ts';
 import { hueClass } from '../../../base/hue-class.ts';
 import { logsOf } from '../logs.ts';
-import { copyWords } from '../network-strings.ts';
+import { copyText } from '../network-strings.ts';
 import '../ws-weave.ts';
 import { peersOf, personOf, profileOf, type Pane, type Watched } from './pane.ts';
-import { words } from '../view-strings.ts';
+import { strings } from '../view-strings.ts';
 
 function draw({ view, sample: { reading, status } }: Watched): TemplateResult {
   const { logs, more } = logsOf(reading);
@@ -26,14 +26,14 @@ function draw({ view, sample: { reading, status } }: Watched): TemplateResult {
       <td class="copy">${summary}</td>
     </tr>`;
   return html`<ws-weave .fingerprint=${reading.fingerprint}></ws-weave>
-    <p class="gloss">${words.samePatternOn}</p>
+    <p class="gloss">${strings.samePatternOn}</p>
     <table class="clocks">
       <caption class="sr-only">
-        ${words.howManyChanges}
+        ${strings.howManyChanges}
       </caption>
       <thead>
         <tr>
-          <th scope="col"><span class="sr-only">${words.copy}</span></th>
+          <th scope="col"><span class="sr-only">${strings.copy}</span></th>
           ${logs.map(log => {
             const person = personOf(view, log);
             const label = person === undefined ? log.slice(0, 3) : initialsOf(person.profile.name);
@@ -44,16 +44,18 @@ function draw({ view, sample: { reading, status } }: Watched): TemplateResult {
               <span translate="no">${label}</span>
             </th>`;
           })}
-          <td class="copy" title=${words.logsEqualEverywhere}>${more === 0 ? nothing : words.equal(more)}</td>
+          <td class="copy" title=${strings.logsEqualEverywhere}>
+            ${more === 0 ? nothing : strings.equal(more)}
+          </td>
         </tr>
       </thead>
       <tbody>
-        ${row(words.you, reading.clock, words.thisCopy)}
+        ${row(strings.you, reading.clock, strings.thisCopy)}
         ${peersOf({ ...view, status }).map(peer =>
           row(
             nameOf(profileOf(view, peer.replicaId).name),
             reading.clocks.get(peer.replicaId) ?? new Map(),
-            copyWords(peer),
+            copyText(peer),
           ),
         )}
       </tbody>
@@ -86,9 +88,9 @@ const styles = css`
 
 export const copies: Pane = {
   column: 2,
-  place: 1,
-  title: words.copies,
-  note: () => words.asEachSaid,
+  order: 1,
+  title: strings.copies,
+  note: () => strings.asEachSaid,
   draw,
   styles,
 };

@@ -2,16 +2,16 @@
 import { css, html } from 'lit';
 import { preload } from '../../chunks.ts';
 import type { Pane } from './pane.ts';
-import { words } from '../view-strings.ts';
+import { strings } from '../view-strings.ts';
 
-export const loom: Pane = {
+export const diagram: Pane = {
   column: 1,
-  place: 2,
-  title: words.loom,
-  note: () => words.lastMinuteAs,
+  order: 2,
+  title: strings.loom,
+  note: () => strings.lastMinuteAs,
   draw: ({ session }) => {
     // The picture fills its place as soon as its code is here.
-    if (customElements.get('ws-loom') === undefined) preload('loom');
+    if (customElements.get('ws-loom') === undefined) preload('diagram');
     return html`<ws-loom .session=${session}></ws-loom>`;
   },
   styles: css``,

@@ -1,17 +1,17 @@
 /** Who leads the group that decides, as far as this tab knows. */
 import type { ReplicaId } from '../../../base/ids.ts';
-import type { GroupStanding } from '../../../replica/raft-group/view.ts';
+import type { KnownMemberStatus } from '../../../replica/raft-group/view.ts';
 import type { PeerStatus } from '../../../replica/status.ts';
 
 /** One at most: a tab that left said so before, and if two claim to lead, the later term counts. */
 export function leaderOf(
-  standings: ReadonlyMap<ReplicaId, Pick<GroupStanding, 'role' | 'term'>> | undefined,
+  statuses: ReadonlyMap<ReplicaId, Pick<KnownMemberStatus, 'role' | 'term'>> | undefined,
   peers: readonly Pick<PeerStatus, 'replicaId' | 'state'>[],
 ): ReplicaId | undefined {
   const gone = new Set(peers.filter(({ state }) => state === 'gone').map(({ replicaId }) => replicaId));
   let leader: ReplicaId | undefined;
   let highest = -1;
-  for (const [id, { role, term }] of standings ?? [])
+  for (const [id, { role, term }] of statuses ?? [])
     if (role === 'leader' && term > highest && !gone.has(id)) [leader, highest] = [id, term];
   return leader;
 }

@@ -2,22 +2,22 @@
 import { css, html } from 'lit';
 import { tell } from '../../../ui/tell.ts';
 import type { Pane } from './pane.ts';
-import { words } from '../view-strings.ts';
+import { strings } from '../view-strings.ts';
 
 export const lecture: Pane = {
   column: 2,
-  place: 2,
-  title: words.lecture,
+  order: 2,
+  title: strings.lecture,
   note: () => '',
   draw: () =>
     html`<p>
-      ${words.putRoomOn}
+      ${strings.putRoomOn}
       <button
         type="button"
         class="lecture"
         @click=${(event: Event) => tell(event.currentTarget as HTMLElement, 'lecture-asked')}
       >
-        ${words.holdLectureHere}
+        ${strings.holdLectureHere}
       </button>
     </p>`,
   styles: css`

@@ -10,19 +10,19 @@ import { nameOf } from '../../../ui/names.ts';
 import { tell } from '../../../ui/tell.ts';
 import '../../../ui/ws-switch.ts';
 import type { WsSwitch } from '../../../ui/ws-switch.ts';
-import { bytesOf, linkWords } from '../network-strings.ts';
+import { bytesOf, linkStrings } from '../network-strings.ts';
 import '../ws-phi.ts';
 import { peersOf, profileOf, roundTripOf, type Pane, type Watched } from './pane.ts';
 import { numberOf, wholeDuration } from '../../../ui/format.ts';
-import { words } from '../view-strings.ts';
+import { strings } from '../view-strings.ts';
 
 const delaysMs = [0, 50, 200, 1000, 3000];
 
 /** How improbable a silence is, in a word. The figure is for people who point at it. */
 function silence(phi: number | undefined, threshold: number): readonly [word: string, figure: string] {
   if (phi === undefined) return ['–', ''];
-  const figure = phi >= 99.5 ? words.phiAbove(threshold) : words.phi(numberOf(phi, 1), threshold);
-  return [phi < 1 ? words.steady : phi < threshold ? words.quiet : words.gone, figure];
+  const figure = phi >= 99.5 ? strings.phiAbove(threshold) : strings.phi(numberOf(phi, 1), threshold);
+  return [phi < 1 ? strings.steady : phi < threshold ? strings.quiet : strings.gone, figure];
 }
 function delayOf(ms: number): string {
   return ms < 1000 ? roundTripOf(ms) : wholeDuration(ms);
@@ -31,10 +31,10 @@ function delayOf(ms: number): string {
 function row(peer: PeerStatus, { session, view, sample, read }: Watched): TemplateResult {
   const { replicaId } = peer;
   const { name, colour } = profileOf(view, replicaId);
-  const shown = peer.sameDevice ? words.otherTab(nameOf(name)) : nameOf(name);
+  const shown = peer.sameDevice ? strings.otherTab(nameOf(name)) : nameOf(name);
   const fresh = sample.status.peers.find(one => one.replicaId === replicaId) ?? peer;
   const link = sample.reading.links.get(replicaId);
-  const { tone, words: state } = linkWords(peer, view.status.online, link?.relayed);
+  const { tone, words: state } = linkStrings(peer, view.status.online, link?.relayed);
   const [word, figure] = silence(fresh.phi, sample.status.phiThreshold);
   const delay = (event: Event): void => {
     session.network.setDelay(replicaId, Number((event.currentTarget as HTMLSelectElement).value));
@@ -67,44 +67,44 @@ function row(peer: PeerStatus, { session, view, sample, read }: Watched): Templa
     <td class="figure passed">
       <span
         >${bytesOf(link?.inBytes ?? 0)}<span aria-hidden="true"> ↓</span
-        ><span class="sr-only"> ${words.received}, </span></span
+        ><span class="sr-only"> ${strings.received}, </span></span
       >
       <span
         >${bytesOf(link?.outBytes ?? 0)}<span aria-hidden="true"> ↑</span
-        ><span class="sr-only"> ${words.sent}</span></span
+        ><span class="sr-only"> ${strings.sent}</span></span
       >
     </td>
     <td class="delay">
       <select
-        aria-label=${words.delayFrom(shown)}
+        aria-label=${strings.delayFrom(shown)}
         .value=${live(String(link?.delayMs ?? 0))}
         @change=${delay}
       >
-        ${delaysMs.map(ms => html`<option value=${ms}>${ms === 0 ? words.noDelay : delayOf(ms)}</option>`)}
+        ${delaysMs.map(ms => html`<option value=${ms}>${ms === 0 ? strings.noDelay : delayOf(ms)}</option>`)}
       </select>
     </td>
     <td class="switch">
-      <ws-switch label=${words.linkTo(shown)} .checked=${live(peer.linkOn)} @change=${cut}></ws-switch>
+      <ws-switch label=${strings.linkTo(shown)} .checked=${live(peer.linkOn)} @change=${cut}></ws-switch>
     </td>
   </tr>`;
 }
 
 function draw(watched: Watched): TemplateResult {
   const peers = peersOf(watched.view);
-  if (peers.length === 0) return html`<p class="empty">${words.nobodyElseHas}</p>`;
+  if (peers.length === 0) return html`<p class="empty">${strings.nobodyElseHas}</p>`;
   return html`<table class="links">
     <caption class="sr-only">
-      ${words.linksTab}
+      ${strings.linksTab}
     </caption>
     <thead>
       <tr>
-        <th scope="col">${words.device}</th>
-        <td class="strip">${words.silenceLastMinute}</td>
-        <th scope="col" class="figure">${words.roundTrip}</th>
-        <th scope="col" class="phi">${words.signal}</th>
-        <th scope="col" class="figure passed">${words.data}</th>
-        <th scope="col">${words.delay}</th>
-        <th scope="col" class="switch">${words.link}</th>
+        <th scope="col">${strings.device}</th>
+        <td class="strip">${strings.silenceLastMinute}</td>
+        <th scope="col" class="figure">${strings.roundTrip}</th>
+        <th scope="col" class="phi">${strings.signal}</th>
+        <th scope="col" class="figure passed">${strings.data}</th>
+        <th scope="col">${strings.delay}</th>
+        <th scope="col" class="switch">${strings.link}</th>
       </tr>
     </thead>
     <tbody>
@@ -212,9 +212,9 @@ const styles = css`
 
 export const links: Pane = {
   column: 1,
-  place: 1,
-  title: words.links,
-  note: () => words.aboveDashedLine,
+  order: 1,
+  title: strings.links,
+  note: () => strings.aboveDashedLine,
   draw,
   styles,
 };

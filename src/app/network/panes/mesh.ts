@@ -11,7 +11,7 @@ import '../ws-mesh.ts';
 import type { MeshNode } from '../ws-mesh.ts';
 import { leaderOf } from './leads.ts';
 import { profileOf, roundTripOf, type Pane, type Watched } from './pane.ts';
-import { words } from '../view-strings.ts';
+import { strings } from '../view-strings.ts';
 
 const sentenceOf = ({ view: { status }, sample }: Watched): string =>
   meshSentence(
@@ -22,10 +22,10 @@ const sentenceOf = ({ view: { status }, sample }: Watched): string =>
 
 function nodesOf({ session, view, sample }: Watched): MeshNode[] {
   const self = view.people.find(person => person.self);
-  const standings = session.group.view()?.standings;
-  const leader = leaderOf(standings, view.status.peers);
+  const statuses = session.group.view()?.statuses;
+  const leader = leaderOf(statuses, view.status.peers);
   const leads = (id: ReplicaId | undefined) =>
-    id !== undefined && id === leader ? standings?.get(id)?.term : undefined;
+    id !== undefined && id === leader ? statuses?.get(id)?.term : undefined;
   const others = view.status.peers.map((peer): MeshNode => {
     const state = stateOf(peer, view.status.online);
     const reading = sample.reading.links.get(peer.replicaId);
@@ -33,7 +33,7 @@ function nodesOf({ session, view, sample }: Watched): MeshNode[] {
     // From the same sample as the table of links.
     const { roundTripMs } = sample.status.peers.find(one => one.replicaId === peer.replicaId) ?? peer;
     const roundTrip = roundTripMs === undefined ? '' : roundTripOf(roundTripMs);
-    const away = reading?.relayed === undefined ? roundTrip : words.relayed;
+    const away = reading?.relayed === undefined ? roundTrip : strings.relayed;
     return {
       id: peer.replicaId,
       name: nameOf(profile.name),
@@ -73,13 +73,13 @@ const styles = css`
 
 export const mesh: Pane = {
   column: 0,
-  place: 1,
-  title: words.mesh,
+  order: 1,
+  title: strings.mesh,
   note: sentenceOf,
   draw: watched =>
     html`<ws-switch
         class="tab"
-        label=${words.networkTab}
+        label=${strings.networkTab}
         labelled
         .checked=${live(watched.view.networkSwitch)}
         @change=${(event: Event) => {
@@ -93,6 +93,6 @@ export const mesh: Pane = {
         .colourOf=${(author: ReplicaId) => profileOf(watched.view, author).colour}
         sentence=${sentenceOf(watched)}
       ></ws-mesh>
-      <a class="lab" href="lab.html" target="_blank">${words.breakWholeCluster}</a>`,
+      <a class="lab" href="lab.html" target="_blank">${strings.breakWholeCluster}</a>`,
   styles,
 };

@@ -7,7 +7,7 @@ import type { Profile } from '../../../replica/peers/profile.ts';
 import { numberOf, duration } from '../../../ui/format.ts';
 import type { SessionView } from '../../session/session-controller.ts';
 import type { NetworkSample } from '../network-controller.ts';
-import { words } from '../../../ui/format-strings.ts';
+import { strings } from '../../../ui/format-strings.ts';
 
 export interface Watched {
   readonly session: SpaceSession;
@@ -20,7 +20,7 @@ export interface Watched {
 export interface Pane {
   readonly column: 0 | 1 | 2;
   /** Its place in the column: the smallest is at the top. */
-  readonly place: number;
+  readonly order: number;
   readonly title: string;
   /** Beside the title. */
   readonly note: (watched: Watched) => string;
@@ -50,4 +50,4 @@ export function peersOf({ status, devices }: SessionView): readonly PeerStatus[]
 }
 
 export const roundTripOf = (ms: number): string =>
-  ms < 999.5 ? words.milliseconds(numberOf(ms)) : duration(ms);
+  ms < 999.5 ? strings.milliseconds(numberOf(ms)) : duration(ms);

@@ -3,5 +3,5 @@ export { agreement } from './agreement.ts';
 export { copies } from './copies.ts';
 export { lecture } from './lecture.ts';
 export { links } from './links.ts';
-export { loom } from './diagram.ts';
+export { diagram } from './diagram.ts';
 export { mesh } from './mesh.ts';

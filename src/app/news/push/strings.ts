@@ -1,7 +1,7 @@
 /** Why notifications with the tab closed are off, and how a test went. */
 import { t } from '../../../ui/messages.ts';
 
-export const words = {
+export const strings = {
   off: t('push.off', 'You get no notifications while Peerloom is closed.'),
   dismiss: t('push.dismiss', 'Dismiss'),
   refusal: {

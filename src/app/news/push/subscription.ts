@@ -1,12 +1,12 @@
 /** This browser's push subscription, and the bells that are made from it. */
 import { fromBase64Url, toBase64Url } from '../../../base/bytes.ts';
-import { bellDays, sealBell, type Bell } from '../../../services/push/bell.ts';
+import { bellDays, encryptBell, type Bell } from '../../../services/push/bell.ts';
 import { postBell, pushKeysOf, type PushKeys, type ServiceOutcome } from '../../../services/push/client.ts';
 import { encrypt } from '../../../services/push/encryption.ts';
 import { TransientFailure } from '../../../space/runtime/failures.ts';
 import { writeNotes } from './notes.ts';
 import { setPushRefusal } from './refusal.ts';
-import { words } from './strings.ts';
+import { strings } from './strings.ts';
 
 const dayMs = 24 * 3_600_000;
 const bytesOf = (key: string) => new Uint8Array(fromBase64Url(key) ?? []);
@@ -37,7 +37,7 @@ export async function subscribe(
   }
   // Every server checks the service before the expiry, so an expired bell asks without notifying.
   const question = { endpoint: subscription.endpoint, message: new Uint8Array(1), expiresMs: 0 };
-  const answer = await postBell(server, await sealBell(bytesOf(keys.sealingKey), question));
+  const answer = await postBell(server, await encryptBell(bytesOf(keys.sealingKey), question));
   if (answer?.status === 410) return subscription;
   if (answer?.status !== 403) throw new TransientFailure('the server has not checked the subscription');
   await unsubscribe(manager);
@@ -56,7 +56,7 @@ export async function makeBell(
     { publicKey: bytesOf(p256dh), authSecret: bytesOf(auth) },
     JSON.stringify({ web_push: 8030, notification }),
   );
-  return sealBell(bytesOf(keys.sealingKey), {
+  return encryptBell(bytesOf(keys.sealingKey), {
     endpoint: subscription.endpoint,
     message,
     expiresMs: Date.now() + bellDays * dayMs,
@@ -77,7 +77,7 @@ export async function sendTest(server: string): Promise<TestOutcome | undefined>
   const bell = await makeBell(
     subscription,
     keys,
-    { title: words.testTitle, navigate: registration.scope },
+    { title: strings.testTitle, navigate: registration.scope },
     { isTest: true },
   );
   const answer = await postBell(server, bell);

@@ -8,7 +8,7 @@ import { asMarkdown } from '../../documents/page/content.ts';
 import { openEditor, type PageEditor } from '../../editor/editor.ts';
 import { openFind } from '../../editor/find.ts';
 import { focusCaret } from '../../editor/preview/cell-editor.ts';
-import { ImageShelf, preview } from '../../editor/preview/preview.ts';
+import { ImageStore, preview } from '../../editor/preview/preview.ts';
 import { letGo } from '../../editor/preview/touch.ts';
 import { conflictItem } from '../../merge/conflict-list.ts';
 import { markConflicts } from '../../merge/conflict-marks.ts';
@@ -50,7 +50,7 @@ class InPageDevice implements Device {
   readonly #end: End;
   readonly #host = document.createElement('div');
   readonly #review = document.createElement('div');
-  readonly #shelf: ImageShelf;
+  readonly #imageStore: ImageStore;
   #editor: PageEditor;
   #clipboard: Copied = {};
 
@@ -65,7 +65,7 @@ class InPageDevice implements Device {
     this.#mesh = mesh;
     this.#end = end;
     this.session = device.session;
-    this.#shelf = new ImageShelf(this.session);
+    this.#imageStore = new ImageStore(this.session);
     this.#host.style.cssText = 'position: fixed; inset: 0; contain: strict; opacity: 0';
     this.#host.className = 'device';
     this.#review.hidden = true;
@@ -84,7 +84,10 @@ class InPageDevice implements Device {
       extensions: EditorView.exceptionSink.of(error => this.errors.push(error)),
       preview,
     });
-    editor.extend([formatting(this.session), clipboard({ shelf: this.#shelf, say: () => undefined })]);
+    editor.extend([
+      formatting(this.session),
+      clipboard({ imageStore: this.#imageStore, say: () => undefined }),
+    ]);
     // The binding lays out the page after each edit that it receives, to keep the scroll position. Nobody scrolls here.
     Object.defineProperty(editor.view, 'contentHeight', { value: 0 });
     return editor;
@@ -237,7 +240,7 @@ class InPageDevice implements Device {
 
   close(): void {
     this.#editor.close();
-    this.#shelf.close();
+    this.#imageStore.close();
     this.#host.remove();
     this.#review.remove();
     localStorage.removeItem(`peerloom/searched/${this.session.spaceId}`);

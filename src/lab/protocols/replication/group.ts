@@ -18,7 +18,7 @@ import { shown, type Ledger } from './ledger.ts';
 /** Above the round trips of the slowest setting, so that a healthy run repeats nothing. */
 const retryMs = 800;
 
-function wordsOf(message: ReplicaMessage): string {
+function messageText(message: ReplicaMessage): string {
   if (message.type === 'view') return `view ${message.view}`;
   if (message.type === 'append')
     return message.entries.length === 0
@@ -58,7 +58,7 @@ export function groupRun(setup: Setup, ledger: Ledger, mode: Mode): Run<Uint8Arr
   const valuesAt = (id: number): string[] => textOf(disks[id - 1]?.latest(key)?.value);
   const describe = (bytes: Uint8Array) => {
     const message = decodeReplicaMessage(bytes);
-    const words = message.ok ? wordsOf(message.value) : message.reason;
+    const words = message.ok ? messageText(message.value) : message.reason;
     const kind = /^(heartbeat|view|commit)/.test(words) ? 'heartbeat' : 'log';
     return { words, kind, delayMs } as const;
   };

@@ -34,7 +34,7 @@ export function quorumRun(setup: Setup, ledger: Ledger, sloppy: boolean): Run<Ui
   const scene: QuorumScene = { ...config, setup, ledger, disks, homes };
   const isFar = (from: number, to: number): boolean => from < size !== to < size;
 
-  function wordsOf(message: QuorumMessage, to: number): string {
+  function describe(message: QuorumMessage, to: number): string {
     const values = 'versions' in message ? ` ${shown(valuesOf(message.versions))}` : '';
     const home = message.type === 'put' ? members.indexOf(message.home) : to;
     return `${message.type}${values}${home === to ? '' : ` for ${names[home] ?? ''}`}`;
@@ -53,7 +53,7 @@ export function quorumRun(setup: Setup, ledger: Ledger, sloppy: boolean): Run<Ui
         if (!message.ok) return { words: message.reason };
         const lag = message.value.type === 'put' ? host.random.below(lagMs + 1) : 0;
         return {
-          words: wordsOf(message.value, to),
+          words: describe(message.value, to),
           delayMs: latencyMs + lag + (isFar(device, to) ? betweenRegionsMs : 0),
         };
       },

@@ -7,18 +7,18 @@ import { decodeValue } from '../../../consensus/bft/value.ts';
 import type { MemberId } from '../../../consensus/member.ts';
 import { isSignedBy, signatureOf } from '../../../sim/signer.ts';
 import type { NameOf, Said } from './member.ts';
-import { entryWords, type LogKind } from './on-a-log.ts';
+import { entryText, type LogKind } from './on-a-log.ts';
 
 const noKey = new Uint8Array(0);
 /** Of a world in which nobody looks for collisions. */
 export const hash = (bytes: Uint8Array): Uint8Array => signatureOf(noKey, bytes).subarray(0, 32);
 const keyOf = (member: MemberId): Uint8Array => utf8(`key of ${member}`);
 
-export function valueWords(bytes: Uint8Array): string {
+export function valueText(bytes: Uint8Array): string {
   const decoded = decodeValue(bytes);
   if (!decoded.ok) return 'unknown';
   const words = decoded.value.map(({ item }) => {
-    if (item.type === 'command') return entryWords(item.data);
+    if (item.type === 'command') return entryText(item.data);
     return item.type === 'members' ? 'who is a member' : 'a read';
   });
   return words.join(', ');
@@ -61,7 +61,7 @@ export function signingAs<Change>(
   };
 }
 
-export function logWords(message: Exclude<LogMessage, { type: 'status' }>): Said {
+export function logText(message: Exclude<LogMessage, { type: 'status' }>): Said {
   switch (message.type) {
     case 'pending':
       return { kind: 'log', words: 'pending request' };

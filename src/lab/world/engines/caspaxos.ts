@@ -23,7 +23,7 @@ import type {
 } from './member.ts';
 import { unread } from './on-a-log.ts';
 
-const ballotWords = ({ round, proposer }: Ballot, nameOf: NameOf): string =>
+const ballotText = ({ round, proposer }: Ballot, nameOf: NameOf): string =>
   proposer === nobody ? 'none' : `${round}.${nameOf(proposer)}`;
 const decoder = new TextDecoder();
 /** Nobody's name: what a register has when its place was given back. */
@@ -50,7 +50,7 @@ export const caspaxos: PlayedEngine = {
   },
   saidIn: (bytes, nameOf) => {
     const decoded = decodeMessage(bytes);
-    return decoded.ok ? wordsOf(decoded.value, nameOf) : unread;
+    return decoded.ok ? textOf(decoded.value, nameOf) : unread;
   },
 };
 
@@ -157,7 +157,7 @@ class RegisterMember implements Member {
     const registers = [...this.#disk.registers];
     const lines = registers.map(([place, { promised, accepted, value }]) => {
       const owner = value === undefined ? 'nothing' : ownerIn(value) || 'free';
-      const [from, next] = [ballotWords(accepted, this.#nameOf), ballotWords(promised, this.#nameOf)];
+      const [from, next] = [ballotText(accepted, this.#nameOf), ballotText(promised, this.#nameOf)];
       return {
         word: place,
         value: `${owner}${value === undefined ? '' : ` in ${from}`}, promised ${next}`,
@@ -184,8 +184,8 @@ class RegisterMember implements Member {
               : 'acceptor',
         registers: registers.map(([place, { promised, accepted, value }]) => ({
           place,
-          promised: ballotWords(compareBallots(accepted, promised) > 0 ? accepted : promised, this.#nameOf),
-          accepted: ballotWords(accepted, this.#nameOf),
+          promised: ballotText(compareBallots(accepted, promised) > 0 ? accepted : promised, this.#nameOf),
+          accepted: ballotText(accepted, this.#nameOf),
           value: ownerIn(value),
         })),
         log: '',
@@ -195,8 +195,8 @@ class RegisterMember implements Member {
   }
 }
 
-function wordsOf({ key, body }: RegisterMessage, nameOf: NameOf): Said {
-  const ballot = ballotWords(body.ballot, nameOf);
+function textOf({ key, body }: RegisterMessage, nameOf: NameOf): Said {
+  const ballot = ballotText(body.ballot, nameOf);
   switch (body.type) {
     case 'prepare':
       return {
@@ -222,6 +222,6 @@ function wordsOf({ key, body }: RegisterMessage, nameOf: NameOf): Said {
     case 'accepted':
       return { kind: 'log', words: `accepted ${ballot}` };
     case 'refused':
-      return { kind: 'vote', words: `nack, seen ${ballotWords(body.conflict, nameOf)}` };
+      return { kind: 'vote', words: `nack, seen ${ballotText(body.conflict, nameOf)}` };
   }
 }

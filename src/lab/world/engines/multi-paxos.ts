@@ -11,13 +11,13 @@ import type { Message } from '../../../consensus/multi-paxos/messages.ts';
 import type { Accepted, Value } from '../../../consensus/multi-paxos/slots.ts';
 import { ledBy } from './led.ts';
 import type { NameOf, PlayedEngine, Said } from './member.ts';
-import { entryWords, messageIn, snapshotWords, storeOnALog, unread } from './on-a-log.ts';
+import { entryText, messageIn, snapshotText, storeOnALog, unread } from './on-a-log.ts';
 
-const ballotWords = ({ round, owner }: Ballot, nameOf: NameOf): string =>
+const ballotText = ({ round, owner }: Ballot, nameOf: NameOf): string =>
   owner === nobody ? 'none' : `${round}.${nameOf(owner)}`;
-const valueWords = (value: Value): string =>
-  value.type === 'command' ? entryWords(value.data) : 'who is a member';
-const slotsWords = (from: number, to: number): string => (from === to ? `${from}` : `${from}–${to}`);
+const valueText = (value: Value): string =>
+  value.type === 'command' ? entryText(value.data) : 'who is a member';
+const slotsText = (from: number, to: number): string => (from === to ? `${from}` : `${from}–${to}`);
 
 /** By their slots, from the first after the snapshot on: where nothing was accepted, is a hole. */
 function inSlots(accepted: readonly Accepted[], first: number): (Accepted | undefined)[] {
@@ -36,7 +36,7 @@ export const multiPaxos: PlayedEngine = {
         kind: kind(),
         see: (driver, disk) => {
           const { ballot, leaderId, decidedTo, members } = driver;
-          const { is, ...led } = ledBy(leaderId, id, `ballot ${ballotWords(ballot, nameOf)}`, nameOf);
+          const { is, ...led } = ledBy(leaderId, id, `ballot ${ballotText(ballot, nameOf)}`, nameOf);
           const firstIndex = disk.compactedTo + 1;
           const slots = inSlots(disk.from(firstIndex), firstIndex);
           return {
@@ -47,7 +47,7 @@ export const multiPaxos: PlayedEngine = {
               slot =>
                 slot && {
                   term: slot.ballot.round,
-                  words: `${valueWords(slot.value)}, accepted in ballot ${ballotWords(slot.ballot, nameOf)}`,
+                  words: `${valueText(slot.value)}, accepted in ballot ${ballotText(slot.ballot, nameOf)}`,
                 },
             ),
             committed: decidedTo,
@@ -58,12 +58,12 @@ export const multiPaxos: PlayedEngine = {
               lines: [
                 {
                   word: 'ballot',
-                  value: ballotWords(ballot, nameOf),
+                  value: ballotText(ballot, nameOf),
                   meaning: 'A number and whose it is. The highest that this device has heard of.',
                 },
                 {
                   word: 'promised',
-                  value: ballotWords(disk.promised, nameOf),
+                  value: ballotText(disk.promised, nameOf),
                   meaning: 'It accepts nothing in a lower ballot any more, and has that on its disk.',
                 },
                 {
@@ -81,20 +81,20 @@ export const multiPaxos: PlayedEngine = {
     ),
   saidIn: (bytes, nameOf) => {
     const message = messageIn(bytes);
-    if (message === undefined) return snapshotWords;
+    if (message === undefined) return snapshotText;
     const decoded = decodeMessage(message);
-    return decoded.ok ? wordsOf(decoded.value, nameOf) : unread;
+    return decoded.ok ? textOf(decoded.value, nameOf) : unread;
   },
 };
 
-function wordsOf(message: Message, nameOf: NameOf): Said {
+function textOf(message: Message, nameOf: NameOf): Said {
   switch (message.type) {
     case 'canvass':
-      return { kind: 'vote', words: `would you promise ${ballotWords(message.ballot, nameOf)}?` };
+      return { kind: 'vote', words: `would you promise ${ballotText(message.ballot, nameOf)}?` };
     case 'canvass-response':
-      return { kind: 'vote', words: `would promise ${ballotWords(message.ballot, nameOf)}` };
+      return { kind: 'vote', words: `would promise ${ballotText(message.ballot, nameOf)}` };
     case 'prepare': {
-      const ballot = ballotWords(message.ballot, nameOf);
+      const ballot = ballotText(message.ballot, nameOf);
       return {
         kind: 'vote',
         words: `prepare ${ballot} from slot ${message.slot}`,
@@ -106,17 +106,17 @@ function wordsOf(message: Message, nameOf: NameOf): Said {
       const found =
         first === undefined || last === undefined
           ? 'nothing accepted'
-          : `accepted ${slotsWords(first.slot, last.slot)}`;
-      return { kind: 'vote', words: `promise ${ballotWords(message.ballot, nameOf)}, ${found}` };
+          : `accepted ${slotsText(first.slot, last.slot)}`;
+      return { kind: 'vote', words: `promise ${ballotText(message.ballot, nameOf)}, ${found}` };
     }
     case 'accept': {
       const { slot, values } = message;
-      return { kind: 'log', words: `accept ${slotsWords(slot, slot + values.length - 1)}` };
+      return { kind: 'log', words: `accept ${slotsText(slot, slot + values.length - 1)}` };
     }
     case 'accept-response':
-      return { kind: 'log', words: `accepted ${slotsWords(message.slot, message.upTo)}` };
+      return { kind: 'log', words: `accepted ${slotsText(message.slot, message.upTo)}` };
     case 'refuse':
-      return { kind: 'vote', words: `refused: ${ballotWords(message.ballot, nameOf)} is known` };
+      return { kind: 'vote', words: `refused: ${ballotText(message.ballot, nameOf)} is known` };
     case 'heartbeat':
       return { kind: 'heartbeat', words: `leader’s heartbeat ${message.round}` };
     case 'heartbeat-response':
@@ -125,7 +125,7 @@ function wordsOf(message: Message, nameOf: NameOf): Said {
       return { kind: 'log', words: `what is decided from ${message.slot} on?` };
     case 'decided': {
       const [first, last] = [message.accepted[0], message.accepted.at(-1)];
-      const slots = first === undefined || last === undefined ? 'nothing' : slotsWords(first.slot, last.slot);
+      const slots = first === undefined || last === undefined ? 'nothing' : slotsText(first.slot, last.slot);
       return { kind: 'log', words: `decided ${slots}` };
     }
     case 'install-snapshot':

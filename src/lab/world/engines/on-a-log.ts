@@ -10,7 +10,7 @@ import { transaction, type Command, type Result } from '../../../consensus/machi
 import { decodeEntry } from '../../../consensus/machine/entries-codec.ts';
 import type { MemberId } from '../../../consensus/member.ts';
 import type { Signing } from '../../../consensus/bft/outside.ts';
-import { groupTuningDefault } from '../../../replica/raft-group/config.ts';
+import { raftGroupTuningDefault } from '../../../replica/raft-group/config.ts';
 import type { AnyDriver } from '../../../sim/consensus/device.ts';
 import type { MemberReply, Ask, Member, MemberHost, Said, MemberState, Store } from './member.ts';
 
@@ -33,7 +33,7 @@ function answerTo({ type, who }: Ask, result: Result): MemberReply {
 }
 
 /** What an entry of the group's log says. */
-export function entryWords(data: Uint8Array): string {
+export function entryText(data: Uint8Array): string {
   if (data.length === 0) return 'nothing';
   const decoded = decodeEntry(data);
   if (!decoded.ok) return 'unknown';
@@ -52,7 +52,7 @@ export function entryWords(data: Uint8Array): string {
 export const messageIn = (frame: Uint8Array): Uint8Array | undefined =>
   // After the epoch, which is 0 here: 0 is a message, anything else a piece of a snapshot.
   frame[1] === 0 ? frame.subarray(2) : undefined;
-export const snapshotWords: Said = { kind: 'log', words: 'snapshot' };
+export const snapshotText: Said = { kind: 'log', words: 'snapshot' };
 export const unread: Said = { kind: 'members', words: 'unknown' };
 
 /** How an engine's members are run and looked at. */
@@ -76,7 +76,7 @@ export function storeOnALog<Change, Disk, Driver extends AnyDriver<Change>>(
 ): Store {
   const { kind } = engine;
   const disk = voters.length > 0 ? kind.founded(voters) : kind.empty();
-  const { tickMs, electionTicks, snapshotEveryEntries } = groupTuningDefault;
+  const { tickMs, electionTicks, snapshotEveryEntries } = raftGroupTuningDefault;
   return (host, random) => {
     const config = { id, random, tickMs, electionTicks, snapshotEveryEntries };
     return new LogMember(engine, disk, kind.run(config, disk, host.nowMs), host);

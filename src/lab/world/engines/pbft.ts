@@ -3,9 +3,9 @@ import type { MemberId } from '../../../consensus/member.ts';
 import { foundingPbftLog, pbft as kindOf, type PbftDriver } from '../../../consensus/pbft/driver.ts';
 import { PbftLog } from '../../../consensus/pbft/log.ts';
 import { decodePbftMessage, type PbftMessage } from '../../../consensus/pbft/messages.ts';
-import { decisionsOf, hash, logWords, quorumLine, signingAs, valueWords } from './byzantine.ts';
+import { decisionsOf, hash, logText, quorumLine, signingAs, valueText } from './byzantine.ts';
 import type { Mark, MemberState, PlayedEngine, Said } from './member.ts';
-import { messageIn, snapshotWords, storeOnALog, unread } from './on-a-log.ts';
+import { messageIn, snapshotText, storeOnALog, unread } from './on-a-log.ts';
 
 /** The group begins in the first view whose primary is the first of `voters`, so an experiment can choose it. */
 function founded(voters: readonly MemberId[]): PbftLog {
@@ -18,9 +18,9 @@ export const pbft: PlayedEngine = {
     storeOnALog({ kind: { ...kindOf(hash, voters), founded }, see, sign: signingAs(id, nameOf) }, id, voters),
   saidIn: bytes => {
     const message = messageIn(bytes);
-    if (message === undefined) return snapshotWords;
+    if (message === undefined) return snapshotText;
     const decoded = decodePbftMessage(message);
-    return decoded.ok ? wordsOf(decoded.value) : unread;
+    return decoded.ok ? textOf(decoded.value) : unread;
   },
 };
 
@@ -40,7 +40,7 @@ function markOf(
 ): Mark {
   if (isChangingView) return { kind: 'suspects', words: `asks for view ${view}`, label: 'view change' };
   if (last?.round === view)
-    return { kind: 'decides', words: `decides #${height - 1} in view ${view}: ${valueWords(last.value)}` };
+    return { kind: 'decides', words: `decides #${height - 1} in view ${view}: ${valueText(last.value)}` };
   return id === primary
     ? { kind: 'leads', words: `is primary in view ${view}`, label: 'primary' }
     : { kind: 'follows', words: `enters view ${view}`, whom: primary };
@@ -59,7 +59,7 @@ function see(driver: PbftDriver, disk: PbftLog): MemberState {
     term: view,
     firstIndex: 1,
     entries: decisions.map(
-      one => one && { term: one.round, words: `${valueWords(one.value)}, decided in view ${one.round}` },
+      one => one && { term: one.round, words: `${valueText(one.value)}, decided in view ${one.round}` },
     ),
     committed: Math.max(0, height - 1),
     voters,
@@ -85,10 +85,10 @@ function see(driver: PbftDriver, disk: PbftLog): MemberState {
   };
 }
 
-function wordsOf(message: PbftMessage): Said {
+function textOf(message: PbftMessage): Said {
   switch (message.type) {
     case 'pre-prepare':
-      return { kind: 'log', words: `pre-prepare #${message.sequence}: ${valueWords(message.value)}` };
+      return { kind: 'log', words: `pre-prepare #${message.sequence}: ${valueText(message.value)}` };
     case 'prepare':
     case 'commit':
       return { kind: 'vote', words: `${message.type} #${message.sequence}` };
@@ -104,6 +104,6 @@ function wordsOf(message: PbftMessage): Said {
     case 'status':
       return { kind: 'heartbeat', words: `at #${message.height}, view ${message.round}` };
     default:
-      return logWords(message);
+      return logText(message);
   }
 }

@@ -14,7 +14,7 @@ type Open = { -readonly [Field in keyof Request]: Request[Field] };
 
 const againMs = 1000;
 
-interface Wish {
+interface BookingRequest {
   readonly ask: Ask;
   readonly request: Open;
   told: Told;
@@ -26,12 +26,12 @@ export class People implements Clients {
   readonly #names: readonly string[];
   readonly #bookings = new Bookings();
   /** By device, by place: the last that was wanted counts. */
-  readonly #wishes: readonly Map<string, Wish>[];
+  readonly #requests: readonly Map<string, BookingRequest>[];
 
   constructor(group: Group, names: readonly string[]) {
     this.#group = group;
     this.#names = names;
-    this.#wishes = names.map(() => new Map());
+    this.#requests = names.map(() => new Map());
   }
 
   act(device: GroupDevice, action: Action): void {
@@ -40,7 +40,7 @@ export class People implements Clients {
   }
   #wants(device: GroupDevice, type: Ask['type'], place: string): void {
     const who = this.#names[device.index] ?? '';
-    const own = this.#wishes[device.index];
+    const own = this.#requests[device.index];
     const before = own?.get(place);
     // Nobody gives back what they have not.
     const hasIt = before?.ask.type === 'take' && before.told.state !== 'refused';
@@ -56,36 +56,36 @@ export class People implements Clients {
       type === 'take'
         ? { place, state: 'wished', words: 'Requesting…' }
         : { place, state: 'cancelled', words: 'Cancelled' };
-    const wish = { ask: { type, place, who }, request, told };
-    own.set(place, wish);
-    this.#ask(device, wish);
+    const bookingRequest = { ask: { type, place, who }, request, told };
+    own.set(place, bookingRequest);
+    this.#ask(device, bookingRequest);
     this.#show(device.index);
   }
   /** A page that is opened again asks again for what was not answered. */
   opened(device: GroupDevice): void {
-    for (const wish of this.#wishes[device.index]?.values() ?? [])
-      if (wish.request.answeredMs === undefined) this.#ask(device, wish);
+    for (const request of this.#requests[device.index]?.values() ?? [])
+      if (request.request.answeredMs === undefined) this.#ask(device, request);
     this.#show(device.index);
   }
   stopped({ index }: GroupDevice): void {
     this.#bookings.shows(index, this.#group.nowMs, new Map());
   }
 
-  #ask(device: GroupDevice, wish: Wish): void {
+  #ask(device: GroupDevice, request: BookingRequest): void {
     const { life } = device;
     this.#group.input(device, member => {
-      member.ask?.(wish.ask, answer => {
-        if (device.life === life) this.#answered(device, wish, answer);
+      member.ask?.(request.ask, answer => {
+        if (device.life === life) this.#answered(device, request, answer);
       });
     });
   }
-  #answered(device: GroupDevice, wish: Wish, answer: MemberReply): void {
-    const { ask, request } = wish;
+  #answered(device: GroupDevice, bookingRequest: BookingRequest, answer: MemberReply): void {
+    const { ask, request } = bookingRequest;
     if (!answer.ok) {
       request.isInDoubt = true;
       // The same again does no harm: a name that stands there already is one's own.
       this.#group.later(device, againMs, () => {
-        this.#ask(device, wish);
+        this.#ask(device, bookingRequest);
       });
       return;
     }
@@ -93,7 +93,7 @@ export class People implements Clients {
     if (ask.type === 'take') {
       const { place, who } = ask;
       const { owner } = answer;
-      wish.told =
+      bookingRequest.told =
         owner === who
           ? { place, state: 'confirmed', words: 'Confirmed' }
           : { place, state: 'refused', words: `Taken by ${owner ?? 'another'}` };
@@ -101,7 +101,9 @@ export class People implements Clients {
     this.#show(device.index);
   }
   #show(device: DeviceIndex): void {
-    const told = new Map([...(this.#wishes[device] ?? [])].map(([place, wish]) => [place, wish.told]));
+    const told = new Map(
+      [...(this.#requests[device] ?? [])].map(([place, request]) => [place, request.told]),
+    );
     this.#bookings.shows(device, this.#group.nowMs, told);
   }
 

@@ -2,10 +2,10 @@
 import { nobody } from '../../../consensus/member.ts';
 import { decodeMessage } from '../../../consensus/raft/codec.ts';
 import { raft as kind } from '../../../consensus/raft/driver.ts';
-import { raftWords } from '../../../recording/raft-strings.ts';
+import { raftStrings } from '../../../recording/raft-strings.ts';
 import { ledBy } from './led.ts';
 import type { PlayedEngine } from './member.ts';
-import { entryWords, messageIn, snapshotWords, storeOnALog, unread } from './on-a-log.ts';
+import { entryText, messageIn, snapshotText, storeOnALog, unread } from './on-a-log.ts';
 
 export const raft: PlayedEngine = {
   store: (id, voters, nameOf) =>
@@ -24,7 +24,7 @@ export const raft: PlayedEngine = {
             firstIndex,
             entries: driver.logEntries(firstIndex, lastIndex + 1).map(entry => ({
               term: entry.term,
-              words: entry.type === 'normal' ? entryWords(entry.data) : 'who is a member',
+              words: entry.type === 'normal' ? entryText(entry.data) : 'who is a member',
             })),
             committed: commitIndex,
             voters: configuration.incoming,
@@ -57,10 +57,10 @@ export const raft: PlayedEngine = {
     ),
   saidIn: bytes => {
     const message = messageIn(bytes);
-    if (message === undefined) return snapshotWords;
+    if (message === undefined) return snapshotText;
     const decoded = decodeMessage(message);
     if (!decoded.ok) return unread;
-    const { kind: about, words, candidateTerm } = raftWords(decoded.value);
+    const { kind: about, words, candidateTerm } = raftStrings(decoded.value);
     if (candidateTerm === undefined) return { kind: about, words };
     const stands = { kind: 'asks-for-votes', words: `asks for votes in term ${candidateTerm}` } as const;
     return { kind: about, words, stands };

@@ -7,11 +7,11 @@ import { decodeMessage } from '../../../consensus/tendermint/codec.ts';
 import { tendermint as kindOf } from '../../../consensus/tendermint/driver.ts';
 import type { Message } from '../../../consensus/tendermint/messages.ts';
 import type { ValueId } from '../../../consensus/bft/value.ts';
-import { decisionsOf, hash, logWords, quorumLine, signingAs, valueWords } from './byzantine.ts';
+import { decisionsOf, hash, logText, quorumLine, signingAs, valueText } from './byzantine.ts';
 import type { PlayedEngine, Said } from './member.ts';
-import { messageIn, snapshotWords, storeOnALog, unread } from './on-a-log.ts';
+import { messageIn, snapshotText, storeOnALog, unread } from './on-a-log.ts';
 
-const idWords = (value: ValueId | undefined): string => (value === undefined ? 'nothing' : value.slice(0, 4));
+const idText = (value: ValueId | undefined): string => (value === undefined ? 'nothing' : value.slice(0, 4));
 export const tendermint: PlayedEngine = {
   store: (id, voters, nameOf) =>
     storeOnALog(
@@ -29,7 +29,7 @@ export const tendermint: PlayedEngine = {
             firstIndex: 1,
             entries: decisions.map(
               one =>
-                one && { term: one.round, words: `${valueWords(one.value)}, decided in round ${one.round}` },
+                one && { term: one.round, words: `${valueText(one.value)}, decided in round ${one.round}` },
             ),
             committed: height - 1,
             voters: driver.voters,
@@ -38,7 +38,7 @@ export const tendermint: PlayedEngine = {
                 ? undefined
                 : {
                     kind: 'decides',
-                    words: `decides height ${last.height} in round ${last.round}: ${valueWords(last.value)}`,
+                    words: `decides height ${last.height} in round ${last.round}: ${valueText(last.value)}`,
                   },
             own: {
               is: `at height ${height}, round ${round}`,
@@ -66,17 +66,17 @@ export const tendermint: PlayedEngine = {
     ),
   saidIn: bytes => {
     const message = messageIn(bytes);
-    if (message === undefined) return snapshotWords;
+    if (message === undefined) return snapshotText;
     const decoded = decodeMessage(message);
-    return decoded.ok ? wordsOf(decoded.value) : unread;
+    return decoded.ok ? textOf(decoded.value) : unread;
   },
 };
 
-function wordsOf(message: Message): Said {
+function textOf(message: Message): Said {
   switch (message.type) {
     case 'proposal': {
       const { round, value } = message;
-      const words = `${idWords(toHex(hash(value)))} in round ${round}: ${valueWords(value)}`;
+      const words = `${idText(toHex(hash(value)))} in round ${round}: ${valueText(value)}`;
       return {
         kind: 'log',
         words: `proposal ${words}`,
@@ -84,12 +84,12 @@ function wordsOf(message: Message): Said {
       };
     }
     case 'votes': {
-      const words = message.votes.map(({ type, value }) => `${type} ${idWords(value)}`);
+      const words = message.votes.map(({ type, value }) => `${type} ${idText(value)}`);
       return { kind: 'vote', words: [...new Set(words)].join(', ') };
     }
     case 'status':
       return { kind: 'heartbeat', words: `at height ${message.height}, round ${message.round}` };
     default:
-      return logWords(message);
+      return logText(message);
   }
 }

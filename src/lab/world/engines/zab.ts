@@ -9,11 +9,11 @@ import type { ChannelMessage, Datagram } from '../../../consensus/zab/messages.t
 import type { Zxid } from '../../../consensus/zab/zxid.ts';
 import { ledBy } from './led.ts';
 import type { NameOf, PlayedEngine, Said } from './member.ts';
-import { entryWords, messageIn, snapshotWords, storeOnALog, unread } from './on-a-log.ts';
+import { entryText, messageIn, snapshotText, storeOnALog, unread } from './on-a-log.ts';
 
 /** Of what comes in one frame. */
 const shownMax = 2;
-const zxidWords = ({ epoch, counter }: Zxid): string => `${epoch}.${counter}`;
+const zxidText = ({ epoch, counter }: Zxid): string => `${epoch}.${counter}`;
 
 export const zab: PlayedEngine = {
   store: (id, voters, nameOf) =>
@@ -30,8 +30,8 @@ export const zab: PlayedEngine = {
             const entry = history.at(firstIndex + at);
             if (entry === undefined) return undefined;
             const { zxid, value } = entry;
-            const words = value.type === 'command' ? entryWords(value.data) : 'who is a member';
-            return { term: zxid.epoch, name: zxidWords(zxid), words };
+            const words = value.type === 'command' ? entryText(value.data) : 'who is a member';
+            return { term: zxid.epoch, name: zxidText(zxid), words };
           });
           const whom = leaderId === id ? 'its followers' : nameOf(leaderId);
           const phases = {
@@ -70,7 +70,7 @@ export const zab: PlayedEngine = {
                 },
                 {
                   word: 'last entry',
-                  value: zxidWords(last),
+                  value: zxidText(last),
                   meaning: 'The epoch in which it was proposed, and which one of that epoch it is.',
                 },
               ],
@@ -83,17 +83,17 @@ export const zab: PlayedEngine = {
     ),
   saidIn: (bytes, nameOf) => {
     const message = messageIn(bytes);
-    if (message === undefined) return snapshotWords;
+    if (message === undefined) return snapshotText;
     const decoded = decodeDatagram(message);
-    return decoded.ok ? wordsOf(decoded.value, nameOf) : unread;
+    return decoded.ok ? textOf(decoded.value, nameOf) : unread;
   },
 };
 
-function wordsOf(datagram: Datagram, nameOf: NameOf): Said {
+function textOf(datagram: Datagram, nameOf: NameOf): Said {
   switch (datagram.type) {
     case 'look': {
       const choice = datagram.choice === nobody ? 'who leads?' : `I would follow ${nameOf(datagram.choice)}`;
-      return { kind: 'vote', words: `${choice}, I have ${zxidWords(datagram.last)}` };
+      return { kind: 'vote', words: `${choice}, I have ${zxidText(datagram.last)}` };
     }
     case 'welcome':
       return { kind: 'vote', words: 'follow me' };
@@ -127,11 +127,11 @@ function inChannel(message: ChannelMessage): Said {
       };
     }
     case 'ack-epoch':
-      return { kind: 'vote', words: `epoch ${message.epoch} accepted, I have ${zxidWords(message.last)}` };
+      return { kind: 'vote', words: `epoch ${message.epoch} accepted, I have ${zxidText(message.last)}` };
     case 'diff':
-      return { kind: 'log', words: `same up to ${zxidWords(message.zxid)}` };
+      return { kind: 'log', words: `same up to ${zxidText(message.zxid)}` };
     case 'trunc':
-      return { kind: 'log', words: `truncate after ${zxidWords(message.zxid)}` };
+      return { kind: 'log', words: `truncate after ${zxidText(message.zxid)}` };
     case 'new-leader':
       return { kind: 'log', words: `that is all before epoch ${message.epoch}` };
     case 'ack-new-leader':
@@ -139,11 +139,11 @@ function inChannel(message: ChannelMessage): Said {
     case 'up-to-date':
       return { kind: 'log', words: `epoch ${message.epoch} begins` };
     case 'proposal':
-      return { kind: 'log', words: `proposal ${zxidWords(message.entry.zxid)}` };
+      return { kind: 'log', words: `proposal ${zxidText(message.entry.zxid)}` };
     case 'ack':
-      return { kind: 'log', words: `stored ${zxidWords(message.zxid)}` };
+      return { kind: 'log', words: `stored ${zxidText(message.zxid)}` };
     case 'commit':
-      return { kind: 'log', words: `commit ${zxidWords(message.zxid)}` };
+      return { kind: 'log', words: `commit ${zxidText(message.zxid)}` };
     case 'request':
       return { kind: 'log', words: 'request' };
     case 'read':

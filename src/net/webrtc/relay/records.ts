@@ -22,9 +22,9 @@ export interface LinkRecord {
 
 const tagBytes = 16;
 /** The characters of a body after its dial. */
-export const sealedLengthOf = (frameBytes: number): number =>
+export const encryptedLengthOf = (frameBytes: number): number =>
   Math.ceil(((1 + frameBytes + tagBytes) * 4) / 3);
-const sealedLengthMax = sealedLengthOf(frameBytesMax);
+const encryptedLengthMax = encryptedLengthOf(frameBytesMax);
 
 function numbered(count: number): AesGcmParams {
   const iv = new Uint8Array(12);
@@ -35,9 +35,9 @@ function numbered(count: number): AesGcmParams {
 export class Records {
   readonly #dial: string;
   readonly #keys: TunnelKeys;
-  #sealed = 0;
+  #encrypted = 0;
   #opened = 0;
-  #sealing: Promise<unknown> = Promise.resolve();
+  #encrypting: Promise<unknown> = Promise.resolve();
   #opening: Promise<unknown> = Promise.resolve();
 
   constructor(dial: string, keys: TunnelKeys) {
@@ -51,11 +51,11 @@ export class Records {
   }
 
   /** The body for the server. Promises resolve in the order of the calls. */
-  seal({ kind, bytes }: LinkRecord): Promise<string> {
+  encrypt({ kind, bytes }: LinkRecord): Promise<string> {
     const plain = concatBytes(Uint8Array.of(kinds.indexOf(kind)), bytes);
-    const sealing = crypto.subtle.encrypt(numbered(this.#sealed++), this.#keys.sending, plain);
-    const body = this.#sealing.then(async () => this.#dial + toBase64Url(new Uint8Array(await sealing)));
-    this.#sealing = body;
+    const sealing = crypto.subtle.encrypt(numbered(this.#encrypted++), this.#keys.sending, plain);
+    const body = this.#encrypting.then(async () => this.#dial + toBase64Url(new Uint8Array(await sealing)));
+    this.#encrypting = body;
     return body;
   }
 
@@ -68,9 +68,11 @@ export class Records {
   }
 
   async #decrypt(text: string, count: number): Promise<LinkRecord | undefined> {
-    const sealed = text.length > sealedLengthMax ? undefined : fromBase64Url(text);
-    if (sealed === undefined) return undefined;
-    const plain = new Uint8Array(await crypto.subtle.decrypt(numbered(count), this.#keys.receiving, sealed));
+    const encrypted = text.length > encryptedLengthMax ? undefined : fromBase64Url(text);
+    if (encrypted === undefined) return undefined;
+    const plain = new Uint8Array(
+      await crypto.subtle.decrypt(numbered(count), this.#keys.receiving, encrypted),
+    );
     const kind = kinds[plain[0] ?? kinds.length];
     return kind === undefined ? undefined : { kind, bytes: plain.subarray(1) };
   }

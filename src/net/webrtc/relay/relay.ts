@@ -48,7 +48,7 @@ export class Relay {
     return this.#start(
       message => {
         const carrier = this.#carriers.get(message.peer);
-        if (carrier?.dial === message.dial) carrier.heard(message);
+        if (carrier?.dial === message.dial) carrier.received(message);
       },
       () => {
         this.close();

@@ -1,5 +1,5 @@
 /** The Worker in which a page's tunnels run (in-worker.ts). */
-import { sayingFirst } from '../send-first.ts';
+import { sendingFirst } from '../send-first.ts';
 import type { ToTunnel } from './tunnel-messages.ts';
 import { Tunnels } from './tunnels.ts';
 
@@ -7,7 +7,7 @@ import { Tunnels } from './tunnels.ts';
 const closingMs = 1_000;
 
 const tunnels = new Tunnels(
-  (url, first) => sayingFirst(new WebSocket(url), first),
+  (url, first) => sendingFirst(new WebSocket(url), first),
   message => self.postMessage(message),
 );
 

@@ -152,7 +152,7 @@ export class RelayedCarrier implements Carrier {
 
   // ── The tunnel ────────────────────────────────────────────────────────────────────────────────────────────
 
-  heard(event: TunnelEvent): void {
+  received(event: TunnelEvent): void {
     switch (event.type) {
       case 'listening':
         // Not sooner: the dialler's first record follows the answer.

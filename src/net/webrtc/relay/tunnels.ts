@@ -138,7 +138,7 @@ export class Tunnels {
   }
 
   #send({ peer, room, records }: Tunnel, record: LinkRecord): void {
-    if (room !== undefined) void records.seal(record).then(body => room.send(peer, body));
+    if (room !== undefined) void records.encrypt(record).then(body => room.send(peer, body));
   }
 
   async #receive(tunnel: Tunnel, body: string): Promise<void> {

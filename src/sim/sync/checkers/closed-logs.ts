@@ -24,13 +24,13 @@ interface Known {
   /** How far down the order of delivery. */
   read: number;
   /** By author, what seals its log. */
-  readonly seals: Map<ReplicaId, Batch[]>;
+  readonly closers: Map<ReplicaId, Batch[]>;
   readonly byId: Map<BatchId, Batch>;
   /** What its disk counted after the last event. */
   logs: ReadonlySet<ReplicaId>;
 }
 
-export class SealedLogs implements SyncChecker {
+export class ClosedLogsChecker implements SyncChecker {
   readonly invariant = folded;
   readonly #world: World;
   readonly #known = new WeakMap<ReplicaProcess, Known>();
@@ -40,7 +40,7 @@ export class SealedLogs implements SyncChecker {
   }
 
   opened(process: ReplicaProcess): void {
-    this.#known.set(process, { read: 0, seals: new Map(), byId: new Map(), logs: new Set() });
+    this.#known.set(process, { read: 0, closers: new Map(), byId: new Map(), logs: new Set() });
   }
 
   after(process: ReplicaProcess): void {
@@ -54,7 +54,7 @@ export class SealedLogs implements SyncChecker {
     // Of a copied profile, one may have sealed what the other is writing.
     if (this.#world.plan.faults.some(({ harm }) => harm.type === 'clone')) return;
     must(
-      !this.#read(process).seals.has(event.replicaId),
+      !this.#read(process).closers.has(event.replicaId),
       over,
       () => `${nameOf(process)} writes batch ${String(event.sequence)} of a sealed log`,
     );
@@ -80,7 +80,7 @@ export class SealedLogs implements SyncChecker {
     // What seals a log may be sealed itself, and go without saying.
     const isSaid = (log: ReplicaId): boolean =>
       clock.has(log) ||
-      (known.seals.get(log) ?? []).some(
+      (known.closers.get(log) ?? []).some(
         seal =>
           isSaid(seal.replicaId) && (hears === undefined || hears.replica.has(seal.id) || hasAnother(seal)),
       );
@@ -100,10 +100,10 @@ export class SealedLogs implements SyncChecker {
       const batch = delivered.at(known.read) as Batch;
       known.byId.set(batch.id, batch);
       const { body } = batch;
-      const sealed = body.type === 'certificate' ? known.byId.get(body.seals ?? batch.id) : undefined;
+      const sealed = body.type === 'certificate' ? known.byId.get(body.closes ?? batch.id) : undefined;
       if (sealed === undefined || sealed === batch) continue;
-      const seals = known.seals.get(sealed.replicaId);
-      if (seals === undefined) known.seals.set(sealed.replicaId, [batch]);
+      const seals = known.closers.get(sealed.replicaId);
+      if (seals === undefined) known.closers.set(sealed.replicaId, [batch]);
       else seals.push(batch);
     }
     return known;

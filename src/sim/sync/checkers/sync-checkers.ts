@@ -8,7 +8,7 @@ import { Convergence } from './convergence.ts';
 import { ClaimedCopies } from './copies.ts';
 import { Durability } from './durability.ts';
 import { Queues } from './queues.ts';
-import { SealedLogs } from './closed-logs.ts';
+import { ClosedLogsChecker } from './closed-logs.ts';
 import { Sessions } from './sessions.ts';
 import { Stamps } from './stamps.ts';
 
@@ -21,7 +21,7 @@ export function syncCheckers(world: World): readonly SyncChecker[] {
     new Sessions(world),
     new Queues(),
     new ClaimedCopies(world),
-    ...(mayFork(world) ? [new Branches(world), new SealedLogs(world)] : []),
+    ...(mayFork(world) ? [new Branches(world), new ClosedLogsChecker(world)] : []),
   ];
 }
 

@@ -18,7 +18,7 @@ import { type Pointer, openPointer } from '../../../space/recovery/pointer.ts';
 import { findSpaces, rendezvousOf } from '../../../space/recovery/recover.ts';
 import { recoverSpaces } from '../../../space/recovery/space-recovery.ts';
 import { bytesIn } from '../../../sync/access/keyring.ts';
-import type { Lock } from '../../../sync/access/records.ts';
+import type { AccessList } from '../../../sync/access/records.ts';
 import { VirtualDevice, ciphers } from '../device.ts';
 import { Member } from '../member.ts';
 import type { VirtualWorld } from '../world.ts';
@@ -170,7 +170,7 @@ export class Browser {
   async recover(
     code: Printout,
     backups: readonly BackupFile[] = [],
-    accepts = (_first: Lock) => true,
+    accepts = (_first: AccessList) => true,
     ms = 8000,
   ): Promise<string[]> {
     const { tools } = this.#person;
@@ -243,7 +243,9 @@ export class Browser {
       }),
     );
     await this.#world.sleep(3000);
-    return members.every(({ runtime }) => runtime.locks.loaded?.places.reachOf(printout.key) !== 'nowhere');
+    return members.every(
+      ({ runtime }) => runtime.locks.loaded?.pointerHosts.reachOf(printout.key) !== 'nowhere',
+    );
   }
 
   /** The device that a notice names as the maker of a new code, unless that code is on one of the printouts. */

@@ -1,7 +1,7 @@
 /** One of several tabs of a browser. It has the app's services, and can be frozen. */
 import { assert } from '../../../base/assert.ts';
 import type { Disk, OpenedPlatform, System } from '../../../space/runtime/platform.ts';
-import { claimSlot } from '../../../space/runtime/tab-locks.ts';
+import { claimTabIndex } from '../../../space/runtime/tab-locks.ts';
 import type { VirtualDevice } from '../device.ts';
 import { Member } from '../member.ts';
 import type { VirtualWorld } from '../world.ts';
@@ -28,7 +28,7 @@ export class Tab extends Member {
   override async openPlatform(): Promise<OpenedPlatform> {
     const { browser, freezer } = this;
     const locks = browser.locks.locksOf(freezer);
-    const slot = await claimSlot(locks, this.credentials.spaceId);
+    const slot = await claimTabIndex(locks, this.credentials.spaceId);
     assert(slot !== undefined, 'a story has few tabs');
     const { platform, initial } = await super.openPlatform(slot.number, this.#system());
     const { mesh } = platform.network;
@@ -43,9 +43,9 @@ export class Tab extends Member {
       },
       shared: {
         locks,
-        seatLock: slot.seatLock,
+        memberLock: slot.memberLock,
         readToken: () => this.#transact(() => Promise.resolve(this.disk.fencingToken)),
-        readSeats: () => this.#transact(() => this.store.resume()),
+        readMemberStates: () => this.#transact(() => this.store.resume()),
         raiseToken: () =>
           this.#transact(async () => ({
             token: ++this.disk.fencingToken,

@@ -2,7 +2,7 @@
 import { assert } from '../../../base/assert.ts';
 import { SeededRandom } from '../../../base/random.ts';
 import { datedTitle } from '../../../base/time-span.ts';
-import { addBookable, sheetTree } from '../../../services/bookings/booking-sheet.ts';
+import { addSlotNode, sheetTree } from '../../../services/bookings/booking-sheet.ts';
 import type { OpId } from '../../../crdt/context.ts';
 import { addDocument } from '../../../workspace/model/catalogue.ts';
 import { restoreNode, trashNode } from '../../../workspace/model/edits.ts';
@@ -41,7 +41,7 @@ async function clash(world: VirtualWorld, comeback: (typeof comebacks)[number]):
   const slots: OpId[] = [];
   const addSlot = (): void =>
     sheetOf(ana).transact(document => {
-      slots.push(addBookable(document, { title: datedTitle(when), kind: 'slot', places: 1, when }));
+      slots.push(addSlotNode(document, { title: datedTitle(when), kind: 'slot', places: 1, when }));
     });
   ana.catalogue.transact(catalogue => addDocument(catalogue, shiftsId, 'bookings', ''));
   addSlot();

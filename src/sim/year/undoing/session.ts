@@ -23,7 +23,7 @@ export const sessionOf = ({ runtime: { documents, replica, spaceId } }: VirtualD
 export async function undo(admin: VirtualDevice, request: UndoRequest): Promise<readonly UndoStep[]> {
   const plan = await planUndo(admin.runtime, request);
   const session = sessionOf(admin);
-  applyUndo(admin.runtime, session, plan, (id, edit) => void session.pageOf(id).takeBack(edit, false));
+  applyUndo(admin.runtime, session, plan, (id, edit) => void session.pageOf(id).revertEdit(edit, false));
   return plan.steps;
 }
 

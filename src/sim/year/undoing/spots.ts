@@ -1,7 +1,12 @@
 /** The things in a class's space that people change and react to. Each reads as one value, which is empty if it is deleted. */
 import { assert } from '../../../base/assert.ts';
 import type { DocumentId } from '../../../base/ids.ts';
-import { addBookable, addWish, readBookables, sheetTree } from '../../../services/bookings/booking-sheet.ts';
+import {
+  addSlotNode,
+  addRequest,
+  readShownSlots,
+  sheetTree,
+} from '../../../services/bookings/booking-sheet.ts';
 import { opKey, type OpId } from '../../../crdt/context.ts';
 import type { Document } from '../../../crdt/document/document.ts';
 import { addCard, addColumn, boardTree } from '../../../workspace/model/board.ts';
@@ -106,7 +111,7 @@ class ChoiceSpot implements Spot {
     this.#nodes.push(
       this.#tree === pollTree
         ? addAnswer(document, title)
-        : addBookable(document, { title, kind: 'tickets', places: 50 }),
+        : addSlotNode(document, { title, kind: 'tickets', places: 50 }),
     );
   }
   #treeOf(device: VirtualDevice) {
@@ -141,10 +146,10 @@ class ChoiceSpot implements Spot {
       return 'votes for';
     }
     this.#edit(device, document => {
-      const bookable = readBookables(document, sheetId).find(({ key }) => key === opKey(node));
-      assert(bookable !== undefined, 'a live node is bookable');
+      const slot = readShownSlots(document, sheetId).find(({ key }) => key === opKey(node));
+      assert(slot !== undefined, 'a live node is bookable');
       const random = device.runtime.platform.randomBytes(8);
-      addWish(document, { ...self, who: device.name, bookable, place: 0, random });
+      addRequest(document, { ...self, who: device.name, slot, place: 0, random });
     });
     return 'books';
   }

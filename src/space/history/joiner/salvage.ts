@@ -50,7 +50,7 @@ export async function salvage(context: Context, note: UnverifiedNote): Promise<v
     return context.commit({ droppedPacks: [unverifiedKey] });
   await until(driver, () => hasAll() || isCaughtUp());
   await within(platform, patienceMs, driver, hasAll);
-  await within(platform, platform.disk.slot * turnMs, driver, isClosed);
+  await within(platform, platform.disk.tabIndex * turnMs, driver, isClosed);
   await until(driver, () => (hasAll() || isCaughtUp()) && !replica.isRecovering);
 
   const stored = await platform.disk.load();
@@ -62,7 +62,7 @@ export async function salvage(context: Context, note: UnverifiedNote): Promise<v
   const own: Batch[] = [];
   for (const name of ownLogs) {
     const sequences = span(note.clock.get(name) ?? 0, replica.clock.get(name) ?? 0);
-    for await (const some of reader.read(sequences.map(sequence => reader.log.placeIn(name, sequence))))
+    for await (const some of reader.read(sequences.map(sequence => reader.log.logIndexIn(name, sequence))))
       own.push(...some.map(({ batch }) => batch));
   }
   const deleted = note.isFalse ? await deletedBy(reader, own, ownLogs) : '';

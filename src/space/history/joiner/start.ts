@@ -14,7 +14,7 @@ import {
 import { signatureBytes } from '../../../sync/batch.ts';
 import { within } from '../../until.ts';
 import type { Context } from '../context.ts';
-import { PromisedHistory } from './unverified-history.ts';
+import { UnverifiedHistory } from './unverified-history.ts';
 import { noteRecordOf } from './unverified-note.ts';
 
 /** Both sides wait this long for their disks. After that the guest gets the history in the usual way. */
@@ -51,7 +51,7 @@ export async function startFrom(
   context: Context,
   extras: CheckpointExtras,
   signed: Uint8Array,
-  adopted: (promised: PromisedHistory) => void,
+  adopted: (unverified: UnverifiedHistory) => void,
 ): Promise<string | undefined> {
   const { platform, driver, replica, spaceId } = context.runtime;
   const { port } = context.state;
@@ -73,7 +73,7 @@ export async function startFrom(
     await context.commit({ snapshot: null });
     return adopt;
   }
-  adopted(new PromisedHistory(port, extras.index, shared, signed, adopt()));
+  adopted(new UnverifiedHistory(port, extras.index, shared, signed, adopt()));
   port.adopted();
   return undefined;
 }
@@ -95,7 +95,7 @@ async function judge(
   ]);
   if (holds.includes(false)) return 'signature';
   if (gate === undefined) return undefined;
-  port.takeRecords(records.map(({ bytes }) => bytes));
+  port.ingestRecords(records.map(({ bytes }) => bytes));
   if (!gate.mayWrite(signerOf(shared))) return 'its signer may not write';
   const isErased = state.logs.some(({ count }, at) =>
     gate.isErased({ incarnation: incarnations[at] as number, sequence: count - 1 }),

@@ -7,7 +7,7 @@ import { type DeviceId, deviceIdOf } from '../../../base/ids.ts';
 import { clockToldMax } from '../../../base/limits.ts';
 import type { ReadonlyVectorClock } from '../../../clocks/vector-clock.ts';
 import type { Verification } from '../../../replica/disk/snapshot-proof.ts';
-import type { PromisedRange } from '../../../replica/history/adopt-checkpoint.ts';
+import type { UnverifiedRange } from '../../../replica/history/adopt-checkpoint.ts';
 import type { BatchIndex } from '../../../replica/history/batch-index.ts';
 import type { HistoryPort } from '../../../replica/history/history-port.ts';
 import { longLogBatches, unverifiedKey } from '../../../replica/history/history.ts';
@@ -38,14 +38,14 @@ const givenUpAfterMs = 120_000;
 
 type Needs = Extract<Verdict, { type: 'needs' }>;
 
-export class PromisedHistory {
+export class UnverifiedHistory {
   /** For each log with promised batches, the first of them. */
   readonly firsts: ReadonlyVectorClock;
   readonly #port: HistoryPort;
   readonly #index: BatchIndex;
   readonly #shared: SharedCheckpoint;
   readonly #signed: Uint8Array;
-  readonly #range: PromisedRange;
+  readonly #range: UnverifiedRange;
   readonly #clock: ReadonlyVectorClock;
   readonly #signer: DeviceId;
   #verifier: Promise<VerifierPort> | undefined;
@@ -68,7 +68,7 @@ export class PromisedHistory {
     index: BatchIndex,
     shared: SharedCheckpoint,
     signed: Uint8Array,
-    range: PromisedRange,
+    range: UnverifiedRange,
   ) {
     const { crypto, clock, replicaId } = port.config;
     this.#port = port;
@@ -97,13 +97,13 @@ export class PromisedHistory {
       isStalled: this.#isStalled,
     };
   }
-  has(place = -1): boolean {
-    return this.#range.from <= place && place < this.#range.to;
+  has(logIndex = -1): boolean {
+    return this.#range.from <= logIndex && logIndex < this.#range.to;
   }
   /** The verifier has not had this promised batch. */
   lacks(batch: Batch): boolean {
     const isReplayed = batch.sequence < (this.#needs?.clock.get(batch.replicaId) ?? 0);
-    return !isReplayed && this.has(this.#port.log.delivered.placeOf(batch.id, batch));
+    return !isReplayed && this.has(this.#port.log.delivered.logIndexOf(batch.id, batch));
   }
   get #needs(): Needs | undefined {
     return this.#verdict?.type === 'needs' ? this.#verdict : undefined;
@@ -164,7 +164,7 @@ export class PromisedHistory {
     const lacking = [...this.#clock.keys()]
       .map(name => [name, this.#needs?.clock.get(name) ?? 0] as const)
       .filter(([name, first]) => first < (this.#clock.get(name) ?? 0))
-      .sort((a, b) => log.placeIn(...a) - log.placeIn(...b));
+      .sort((a, b) => log.logIndexIn(...a) - log.logIndexIn(...b));
     const from = new Map(lacking.slice(0, clockToldMax));
     this.#asked = { link, done: this.#done, atMs: context.nowMs, left: requestsAtOnce };
     for (let n = 0; n < requestsAtOnce; n++)
@@ -173,7 +173,7 @@ export class PromisedHistory {
   }
 
   /** Stores a sound pack of the checkpoint's batches, without unpacking it in this thread. False for any other pack. */
-  async takePack(context: Context, bytes: Uint8Array): Promise<boolean> {
+  async ingestPack(context: Context, bytes: Uint8Array): Promise<boolean> {
     const { config, devices } = this.#port;
     const { directory } = context.state.log;
     const { key = '', proofs = [] } =
@@ -211,7 +211,11 @@ export class PromisedHistory {
 
   async #advance(context: Context): Promise<void> {
     this.#isDue = false;
-    if (context.state.promised !== this || context.runtime.state === 'rekeying' || context.runtime.mustReopen)
+    if (
+      context.state.unverified !== this ||
+      context.runtime.state === 'rekeying' ||
+      context.runtime.mustReopen
+    )
       return;
     this.#verdict ??= await this.#call(context, verifier => verifier.replay([]));
     for (let needs = this.#needs; needs !== undefined && context.isOpen; needs = this.#needs) {
@@ -242,10 +246,11 @@ export class PromisedHistory {
     if (verdict.type === 'true') {
       await context.commit({ droppedPacks: [unverifiedKey] });
       this.#index.fill(this.#range, verdict.fingerprints);
-      context.state.promised = undefined;
+      context.state.unverified = undefined;
       // A seal may name a batch that was known only by its number.
       for (const record of this.#shared.records)
-        if (port.log.seals.all.every(({ sealing }) => sealing.id !== record.id)) port.log.seals.note(record);
+        if (port.log.closedLogs.all.every(({ closing: sealing }) => sealing.id !== record.id))
+          port.log.closedLogs.note(record);
       port.renewCheckpoint();
       port.releaseWaiting();
     } else {

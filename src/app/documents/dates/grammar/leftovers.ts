@@ -14,7 +14,7 @@ interface Reading {
   /** By position. */
   readonly candidates: readonly (readonly Candidate[])[];
 }
-type Stretch = readonly [from: number, to: number];
+type Range = readonly [from: number, to: number];
 
 const hourMax = 24;
 
@@ -39,7 +39,7 @@ function followsName(line: Line, at: number, from: number): boolean {
 }
 
 /** Whether the number at `at` counts a word of the name, as in "12 people" and "5-a-side". */
-function precedesName(line: Line, at: number, [from, to]: Stretch, hasTime: boolean): boolean {
+function precedesName(line: Line, at: number, [from, to]: Range, hasTime: boolean): boolean {
   // "Boum des 6e".
   if (line.isJoined(at + 1) && line.find('ordinalSuffix', at + 1))
     return line.isName(from) || line.isName(at + 2);
@@ -64,7 +64,7 @@ function countsTime(line: Line, from: number): boolean {
 }
 
 /** Whether a word at the edge of a stretch changes the date or time beside it: "after 6pm", "6pm or later". */
-function qualifies(line: Line, at: number, [from, to]: Stretch): boolean {
+function qualifies(line: Line, at: number, [from, to]: Range): boolean {
   const qualifier = line.find('qualifiers', at);
   const joinsNumber = at > from && line.digits(at - 1) !== undefined ? line.find('and', at) : undefined;
   const before = [qualifier, line.find('to', at), joinsNumber];
@@ -92,16 +92,16 @@ export function leftoversOf(
   readings: readonly Reading[],
 ): Leftovers {
   const hasTime = chosen.some(({ parts }) => parts.start ?? parts.allDay);
-  const isUnread = (at: number, stretch: Stretch): boolean => {
-    const [from, to] = stretch;
-    if (isStray(line, at, to, readings) || countsTime(line, at) || qualifies(line, at, stretch)) return true;
+  const isUnread = (at: number, range: Range): boolean => {
+    const [from, to] = range;
+    if (isStray(line, at, to, readings) || countsTime(line, at) || qualifies(line, at, range)) return true;
     if (line.find('except', at) ?? line.find('nextWeek', at)) return true;
     // "Gegen Mittag" asks for a time. "Quiz night" is a name.
     const noun = line.joined('-', at - 1) ? undefined : line.find('dayPartNoun', at);
     const followsOwnWord = at > from && line.isName(line.sign("'", at - 1) ? at - 2 : at - 1);
     if (noun && !hasTime && !line.isName(noun.end) && !followsOwnWord) return true;
     if (line.digits(at) === undefined) return false;
-    return !followsName(line, at, from) && !precedesName(line, at, stretch, hasTime);
+    return !followsName(line, at, from) && !precedesName(line, at, range, hasTime);
   };
 
   const names: string[] = [];

@@ -1,7 +1,7 @@
 import { onTestFinished, vi } from 'vitest';
 import { pageLanguage } from '../../../../ui/language.ts';
-import { spanWords } from '../../../../ui/span-strings.ts';
-import { words as formatWords } from '../../../../ui/format-strings.ts';
+import { spanStrings } from '../../../../ui/span-strings.ts';
+import { strings as formatWords } from '../../../../ui/format-strings.ts';
 
 export const locales = ['en-GB', 'en-US', 'de-DE', 'de-AT', 'de-CH', 'fr-FR', 'fr-CA', 'es-ES', 'es-MX'];
 
@@ -28,7 +28,7 @@ export function useLocale(locale: string): void {
   const spies = [
     vi.spyOn(pageLanguage(), 'locale', 'get').mockReturnValue(locale),
     ...(['allDay', 'until', 'fromTo'] as const).map(id =>
-      vi.spyOn(spanWords, id).mockImplementation(translated(id)),
+      vi.spyOn(spanStrings, id).mockImplementation(translated(id)),
     ),
     ...(['today', 'yesterday', 'onDate', 'dayAndTime', 'dateAndTime'] as const).map(id =>
       vi.spyOn(formatWords, id).mockImplementation(translated(id)),

@@ -2,7 +2,6 @@
  * The group under locks: who is a member, which charters count, and how bookings go on.
  */
 import { expect, test } from 'vitest';
-import { releasedUrl } from '../../../e2e/released/unpack.ts';
 import { share } from '../../../scripts/commit.mjs';
 import { toHex } from '../../base/bytes.ts';
 import { counterMax } from '../../base/limits.ts';
@@ -13,6 +12,7 @@ import { JoinedRaftGroup } from '../joined-raft-group.ts';
 import type { Wiring } from '../wiring.ts';
 import { epochIdOf, signedBytes } from './epoch-record.ts';
 import { Groups, spaceId, type Tab, type TabOptions } from './groups.testing.ts';
+import { Released } from './released.testing.ts';
 import {
   alwaysOn,
   ask,
@@ -31,8 +31,6 @@ import {
 import { decodeRaftGroupMessage, encodeEpochRecordMessage } from './messages.ts';
 import { inFirstTerms } from './renewal.ts';
 import { readMemberState } from './rows.ts';
-
-const { Group: Released } = await import(/* @vite-ignore */ releasedUrl('a15199c', 'group.mjs'));
 
 /** Ana made the space. `decider` decides alone, or else three vote. All know of one booking. */
 async function club(decider?: 'ana' | 'bo' | 'eli') {

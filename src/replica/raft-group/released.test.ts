@@ -3,12 +3,11 @@
  * reading of what is stored.
  */
 import { expect, test } from 'vitest';
-import { releasedUrl } from '../../../e2e/released/unpack.ts';
 import { SeededRandom } from '../../base/random.ts';
 import { RaftGroup } from './raft-group.ts';
 import { Groups, type Tab } from './groups.testing.ts';
+import { Released } from './released.testing.ts';
 
-const { Group: Released } = await import(/* @vite-ignore */ releasedUrl('a15199c', 'group.mjs'));
 const memberState = (place: number) => ({ resource: 'hall', places: 6, place });
 const stateOf = (tab: Tab, requestId: string): string | undefined => tab.client.decisionOf(requestId)?.type;
 const book = (tab: Tab, requestId: string, place: number): void =>

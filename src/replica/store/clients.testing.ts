@@ -5,6 +5,7 @@ import { ClientTransaction } from '../../consensus/machine/client-transaction.ts
 import type { Machine } from '../../consensus/machine/machine.ts';
 import { RaftGroup } from '../raft-group/raft-group.ts';
 import { Groups, stepMs, type Tab } from '../raft-group/groups.testing.ts';
+import { withCurrentNames } from '../raft-group/released.testing.ts';
 import { groupBackend } from './backend.ts';
 import { acquireLock, type LockLease } from './lock.ts';
 import type { Done, StoreOutcome } from './outcome.ts';
@@ -22,9 +23,8 @@ export const current = {
   startSaga,
   tccSteps,
 };
-export const released = (await import(
-  /* @vite-ignore */ releasedUrl('c81ba9bf', 'store.mjs')
-)) as typeof current;
+const releasedModule = await import(/* @vite-ignore */ releasedUrl('c81ba9bf', 'store.mjs'));
+export const released: typeof current = { ...releasedModule, Group: withCurrentNames(releasedModule.Group) };
 
 export class Client {
   readonly session: StoreSession;
@@ -37,10 +37,13 @@ export class Client {
     const { world } = tab;
     const clock = { monotonicMs: () => world.nowMs, wallMs: () => world.nowMs };
     this.#world = world;
-    this.session = new version.StoreSession(
-      groupBackend(tab.client, () => tab.group),
-      clock,
-    );
+    const backend = groupBackend(tab.client, () => tab.group);
+    // The released session reads the epoch id under its old name.
+    const state = () => {
+      const now = backend.state();
+      return now && { ...now, charterId: now.epochId };
+    };
+    this.session = new version.StoreSession(version === released ? { ...backend, state } : backend, clock);
     this.transactor = new version.Transactor(this.session, new SeededRandom(tab.index));
     const { group } = tab;
     const poll = (): void => {

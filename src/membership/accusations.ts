@@ -1,8 +1,8 @@
 /**
- * Accusing, confirming, answering, burying. Anyone can accuse, without a signature. Three things
- * protect the living. Members that hear the accused do not believe the accusation, and tell the
- * accused instead. Only signed records of a higher incarnation end it. And nobody is buried on the
- * word of one member while another one is watching.
+ * SWIM's suspicion mechanism: suspecting a member, confirming, refuting, and declaring it dead. Anyone can
+ * accuse, without a signature. Three things protect live members. Those that receive from the accused do not
+ * believe the accusation, and notify the accused instead. Only a signed record of a higher incarnation ends
+ * it. And nobody is declared dead on the report of one member while another one is watching.
  */
 import { deadlineMs, type Deadline } from '../base/deadlines.ts';
 import type { ReplicaId } from '../base/ids.ts';
@@ -78,7 +78,7 @@ export class Accusations {
     this.#context = context;
   }
 
-  /** We hear nothing from it. */
+  /** Nothing arrives from it. */
   accuse(peer: ReplicaId, phi: number): void {
     const member = this.#context.table.get(peer);
     if (member === undefined || !this.#context.table.isPresent(peer)) return;
@@ -94,12 +94,12 @@ export class Accusations {
       this.#context.trace({ type: 'suspected', replicaId: peer, phi, threshold: phiSuspect });
   }
 
-  /** The link to `peer` ended, and nobody said why. */
+  /** The link to `peer` ended without a farewell. */
   lost(peer: ReplicaId, wasActive: boolean): void {
     if (wasActive && this.#context.table.isPresent(peer)) this.#lost.set(peer, this.#context.nowMs());
   }
 
-  /** It lives, so we tell it what others say about it. */
+  /** It is alive, so we send it any accusation against it. */
   received(peer: ReplicaId): void {
     const member = this.#context.table.get(peer);
     if (member?.state !== 'suspect') return;

@@ -90,7 +90,7 @@ export function decodeGossip(bytes: Uint8Array): Decoded<Gossip> {
   });
 }
 
-/** Four bytes, little end first. */
+/** Four bytes, little-endian. */
 function writeRequest(writer: Writer, request: number): void {
   for (let shift = 0; shift < 32; shift += 8) writer.byte((request >>> shift) & 255);
 }

@@ -1,7 +1,8 @@
 /**
- * Finds what rumours missed. Each heartbeat carries a sum over the sender's table. If two sums
- * differ for a while, the members compare sums over parts of the table, and then the parts that
- * differ, in three messages. A newcomer's table is empty, and it gets everything in the same way.
+ * Anti-entropy for the membership table: finds what rumours missed. Each heartbeat carries a sum over the
+ * sender's table. If two sums differ for a while, the members compare sums over parts of the table, and then
+ * the parts that differ, in three messages. A newcomer's table is empty, and it gets everything in the same
+ * way.
  */
 import type { ReplicaId } from '../base/ids.ts';
 import { messageBytesMax, rumoursMax, tombstoneAgeSMax } from '../base/limits.ts';
@@ -80,7 +81,7 @@ export class Comparing {
     send(peer, { type: 'compare', sums }, 'data');
   }
 
-  /** A peer sent its sums. We tell it everything in the parts that differ. */
+  /** A peer sent its sums. We send it everything in the parts that differ. */
   compare(peer: ReplicaId, sums: readonly number[]): void {
     const { table, send } = this.#context;
     const parts = sums.length;

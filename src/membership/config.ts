@@ -16,11 +16,11 @@ export const heartbeatSlackMs = 120;
 export const windowMax = 100;
 /** The deviation never counts as less. Even on the best links, timers of 250 ms jitter. */
 export const deviationMinMs = 100;
-/** A pause this long says nothing: one heartbeat was lost, or the page had a long task. */
+/** A pause this long is normal: one heartbeat was lost, or the page had a long task. */
 export const pauseMs = 800;
 /**
- * From here on we probe a link, and our hearing it contradicts no accusation. By chance, one in ten
- * intervals is as long.
+ * From here on we probe a link, and what we have received from it contradicts no accusation. By chance, one
+ * in ten intervals is as long.
  */
 export const phiDoubt = 1;
 /**
@@ -37,9 +37,7 @@ export const phiOutage = 3;
  * While in doubt, we probe this often ourselves: an answer over a line of 200 ms fits in between.
  */
 export const probeEveryMs = 500;
-/**
- * … and ask others this often. By then they have said what they heard, or that they hear nothing.
- */
+/** … and ask others this often. By then they have answered with an ack or a nack. */
 export const askEveryMs = 1000;
 /** How many others we ask to probe in each round (SWIM, section 4.1). */
 export const indirectProbesMax = 3;
@@ -48,7 +46,7 @@ export const indirectProbesMax = 3;
  * that it is not cut off itself.
  */
 export const nackAfterMs = 250;
-/** If somebody else has heard a peer, we do not accuse it for this long. */
+/** If somebody else has reached a peer, we do not accuse it for this long. */
 export const vouchForMs = 2000;
 /** We give up a link that has carried nothing for this long, whatever others say about the peer. */
 export const linkSilentMaxMs = 10_000;
@@ -64,7 +62,7 @@ export const suspicionMinMs = 2000;
 export const suspicionMaxMs = 15_000;
 /** … and if nobody could confirm, as in a space of two. */
 export const suspicionAloneMs = 5000;
-/** Members that watch the suspect speak first. Others bury it only if those were not heard. */
+/** Members that watch the suspect declare it dead first. Others do so only if no such report has arrived. */
 export const bystanderWaitsMs = 1000;
 /**
  * A witness may neither confirm nor make the suspect answer. We wait for it this many times the
@@ -109,9 +107,9 @@ export const compareEveryMs = 3000;
  */
 export const compareBusyEveryMs = 15_000;
 /**
- * If only the neighbours in a record have changed, it waits for further changes of the view.
- * Everyone hears about every record. So the wait grows with the number of members, and what each
- * one hears per second stays the same.
+ * If only the neighbours in a record have changed, it waits for further changes of the view. Everyone
+ * receives every record. So the wait grows with the number of members, and what each one receives per second
+ * stays the same.
  */
 export function recordGatherMsOf(presentCount: number): number {
   return Math.max(2000, 20 * presentCount);
@@ -141,7 +139,7 @@ export const strangerAfterMs = 2000;
 /** … and then one of them does so about this often, however many there are. */
 export const strangerTurnMs = 500;
 /**
- * If nobody within reach watches a member, we dial it, and suspect it this long after records have
- * had time to say who does.
+ * If nobody within reach watches a member, we dial it, and suspect it this long after records have had time
+ * to show who does.
  */
 export const islandAfterMs = 6000;

@@ -16,7 +16,7 @@ export interface MembershipConfig {
   readonly deviceKey: Uint8Array;
   readonly slot: number;
   readonly logIncarnation: number;
-  /** 32 hex digits, new at each start. The meeting place names us by it, and others dial it. */
+  /** 32 hex digits, new at each start. The signaling server knows us by it, and others dial it. */
   readonly session: string;
   /** Protocol versions that this replica speaks, ascending. */
   readonly versions: readonly number[];
@@ -41,7 +41,7 @@ export interface MembershipConfig {
   readonly decodeRecord?: typeof decodeRecord;
 }
 
-/** Names one question to the outside; its answer carries the same token. */
+/** Identifies one request to the outside; its answer carries the same token. */
 export type MembershipToken = number;
 
 /** An event that the host passes to `Membership`. */
@@ -60,8 +60,7 @@ export type MembershipInput =
   /** Something else came from it, which is a sign of life as well. */
   | { readonly type: 'alive'; readonly peer: ReplicaId }
   /**
-   * The meeting place names this session, or has stopped naming it. Whose session it is shows once
-   * there is a link.
+   * Signaling has discovered this session, or has lost it. Whose session it is shows once there is a link.
    */
   | { readonly type: 'met'; readonly session: string }
   | { readonly type: 'unmet'; readonly session: string }
@@ -90,7 +89,7 @@ export type MembershipEffect =
   | { readonly type: 'drop-link'; readonly peer: ReplicaId; readonly reason: string }
   /** The peer has joined or left the active view. */
   | { readonly type: 'neighbour'; readonly peer: ReplicaId; readonly active: boolean }
-  /** A member came, is doubted, answered, left or died, or says something new about itself. */
+  /** A member has joined, is suspected, has refuted that, has left or failed, or has changed its record. */
   | {
       readonly type: 'member-changed';
       readonly replicaId: ReplicaId;

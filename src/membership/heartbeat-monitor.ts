@@ -1,14 +1,14 @@
 /**
- * Watches the neighbours: phi for each active link, and probes if there is doubt, for ourselves and
- * for others (Das, Gupta, Motivala, *SWIM*, 2002, section 3.1; Lifeguard's negative
- * acknowledgements, section 3.1).
+ * Failure detection for the neighbours: a phi-accrual detector (phi-accrual.ts) for each active link, and
+ * SWIM's direct and indirect probes if there is doubt, for ourselves and for others (Das, Gupta, Motivala,
+ * *SWIM*, 2002, section 3.1; Lifeguard's negative acknowledgements, section 3.1).
  *
  *     phi ≥ phiDoubt      probe it, and have up to three others probe it, every probeEveryMs
- *     phi ≥ phiSuspect    and nobody heard it lately: accuse it
+ *     phi ≥ phiSuspect    and nobody reached it lately: accuse it
  *
- * Those others are neighbours of the target that we also have a link with. In a large overlay there
- * may be none. Then a neighbour of ours passes the request on to one of its own neighbours that is
- * a neighbour of the target.
+ * Those others are neighbours of the target that we also have a link with. In a large overlay there may be
+ * none. Then a neighbour of ours passes the request on to one of its own neighbours that is a neighbour of
+ * the target.
  */
 import type { ReplicaId } from '../base/ids.ts';
 import { probesForOthersMax } from '../base/limits.ts';
@@ -43,7 +43,7 @@ export interface MonitorContext {
   readonly detectorFrom: ((nowMs: number) => FailureDetector) | undefined;
   nowMs(): number;
   send(peer: ReplicaId, message: GossipMessage): void;
-  /** Nobody has heard anything from the peer. */
+  /** Nobody has received anything from the peer. */
   accuse(peer: ReplicaId, phi: number): void;
   /** The peer lives, but its link does not. */
   linkIsDead(peer: ReplicaId): void;
@@ -68,7 +68,7 @@ interface Watch {
   nonce: number;
   /** How many of those that we asked have not answered yet. */
   owed: number;
-  /** When somebody else last heard it. */
+  /** When somebody else last reached it. */
   vouchedMs: number;
 }
 
@@ -114,8 +114,8 @@ export class HeartbeatMonitor {
     return this.#watches.get(peer)?.phi.phi(this.#context.nowMs(), this.#context.health.multiplier);
   }
   /**
-   * Whether we hear it ourselves, so that we need not believe any accusation. What others say about
-   * it does not count here.
+   * Whether we receive from it ourselves, so that we need not believe any accusation. Others' reports do not
+   * count here.
    */
   isReceiving(peer: ReplicaId): boolean {
     // This makes no allowance for our own slowness: a slow member is the last that should
@@ -177,8 +177,7 @@ export class HeartbeatMonitor {
     watch.probedMs = nowMs;
     const asks = nowMs - watch.askedMs >= askEveryMs;
     if (asks) {
-      // Those that we asked last time said nothing, not even that they heard nothing. Perhaps
-      // nobody hears us.
+      // Those that we asked last time sent nothing, not even a nack. Perhaps nobody receives from us.
       if (watch.owed > 0) health.worse();
       watch.nonce = random.below(2 ** 32);
       watch.askedMs = nowMs;
@@ -217,7 +216,7 @@ export class HeartbeatMonitor {
     return chosen;
   }
 
-  /** Another member hears nothing from `target`. */
+  /** Another member receives nothing from `target`. */
   asked(asker: ReplicaId, nonce: number, target: ReplicaId, hops: number): void {
     if (this.#forOthers.size >= probesForOthersMax) return;
     const { random, table } = this.#context;

@@ -1,8 +1,7 @@
 /**
- * Records of others, from bytes to a valid signature. We only look at what would be news, and at
- * each record once, so six neighbours that say the same cost one signature. What waits for its
- * signature is bounded, since its sender is a stranger until then. The sums in heartbeats ask for
- * the rest.
+ * Verifies the membership records of others. Only a record that would be news is checked, and only once, so
+ * six neighbours that send the same one cost one verification. What waits for verification is bounded, since
+ * its sender is untrusted until then. The sums in heartbeats recover what is dropped.
  */
 import type { ReplicaId } from '../base/ids.ts';
 import { verifyingRecordsMax } from '../base/limits.ts';
@@ -18,8 +17,8 @@ export interface IncomingContext {
   readonly emit: (effect: MembershipEffect) => void;
   readonly refuse: (reason: string, from: ReplicaId | undefined) => void;
   /**
-   * A peer that believes in a member which has gone is told so. That is how a long partition heals
-   * without ghosts.
+   * A peer that believes in a member which has gone is notified. That is how a long partition heals without
+   * ghosts.
    */
   readonly notifyGone: (to: ReplicaId, replicaId: ReplicaId, incarnation: number) => void;
 }
@@ -45,7 +44,7 @@ export class IncomingRecords {
     return this.#verifying.size;
   }
 
-  /** Somebody tells of a record. */
+  /** A peer has sent a record. */
   rumour(rumour: Extract<Rumour, { type: 'record' }>, from: ReplicaId): void {
     const { config, table, refuse } = this.#context;
     const { replicaId, incarnation, present, bytes } = rumour;
@@ -73,7 +72,7 @@ export class IncomingRecords {
     this.#context.emit({ type: 'verify', token, deviceKey: record.deviceKey, message, signature });
   }
 
-  /** The record of this question, if its signature holds. */
+  /** The record of this request, if its signature is valid. */
   verified(token: MembershipToken, holds: boolean): Incoming | undefined {
     const incoming = this.#verifying.get(token);
     if (incoming === undefined) return undefined;
@@ -87,8 +86,8 @@ export class IncomingRecords {
   }
 
   /**
-   * Whether it says more than we know. Only a copied profile makes two records with one
-   * incarnation, and then everyone picks the same one.
+   * Whether it is newer than ours. Only a copied profile makes two records with one incarnation, and then
+   * everyone picks the same one.
    */
   supersedes(replicaId: ReplicaId, incarnation: number, bytes: Uint8Array): boolean {
     const { table } = this.#context;

@@ -1,7 +1,7 @@
 /**
- * How much we trust ourselves (Lifeguard, section 3.1). If a tab's timers come late, or nobody
- * answers it, it also hears everybody else late. So it blames itself first, and gives the others
- * more time, up to ninefold.
+ * How much we trust ourselves (Lifeguard, section 3.1). If a tab's timers come late, or nobody answers it, it
+ * also receives everybody else's messages late. So it blames itself first, and gives the others more time, up
+ * to ninefold.
  */
 import { healthScoreMax, lateTickMs } from './config.ts';
 

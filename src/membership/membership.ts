@@ -1,21 +1,20 @@
 /**
- * One replica's membership: who is there, quickly and without slander. A synchronous machine:
- * inputs in, effects out (effects.ts).
+ * Gossip membership for one replica: finds out quickly who is present, with few false accusations. A
+ * synchronous state machine: inputs in, effects out (effects.ts).
  *
- * The obvious ways fail. If everybody pings everybody, that costs n² messages a second. If one
- * server knows who is there, we need a server, and it believes in a closed laptop for minutes.
- * Gossip with fixed timeouts calls slow tabs dead. So (SWIM, Das et al. 2002; Lifeguard, Dadgar et
- * al. 2018):
+ * The obvious ways fail. If everybody pings everybody, that costs n² messages a second. If one server knows
+ * who is there, we need a server, and it believes in a closed laptop for minutes. Gossip with fixed timeouts
+ * calls slow tabs dead. So (SWIM, Das et al. 2002; Lifeguard, Dadgar et al. 2018):
  *
  *     watch     a few neighbours (overlay.ts), by phi accrual (heartbeat-monitor.ts)
- *     doubt     ask them, and others to ask them
- *     accuse    tell all; the accused, or those who hear it, answer with a signed, newer record
- *     bury      once one confirms and its time is over, which confirmations shorten (suspicion.ts)
- *     remember  that it has gone: only its own word, with a higher incarnation, brings it back
+ *     probe     a silent one, directly and through others
+ *     suspect   gossip it to all; the accused refutes it with a signed, newer record
+ *     declare   it dead once another confirms and its time is over, which confirmations shorten (suspicion.ts)
+ *     remember  that it has gone: only its own record, with a higher incarnation, brings it back
  *
- * Rumours travel behind any message that is sent (outbox.ts); those of life and death go at once.
- * Each heartbeat has a sum over the table (table.ts), which shows what was lost on the way. SPEC.md
- * numbers the rules.
+ * Rumours are piggybacked on any message that is sent (outbox.ts); those about life and death go at once.
+ * Each heartbeat has a sum over the table (table.ts), which shows what was lost on the way. SPEC.md numbers
+ * the rules.
  */
 import { assertNever } from '../base/assert.ts';
 import { equalBytes } from '../base/bytes.ts';
@@ -176,9 +175,8 @@ export class Membership {
     return this.#monitor.phi(peer);
   }
   /**
-   * Whether we hear nothing from this neighbour. Either it has been silent for too long by our own
-   * patience, or for long enough that we do not contradict others who say so. Undefined for all
-   * others.
+   * Whether we receive nothing from this neighbour. Either it has been silent for too long by our own
+   * patience, or for long enough that we do not contradict others who accuse it. Undefined for all others.
    */
   isSilent(peer: ReplicaId): boolean | undefined {
     const phi = this.#monitor.phi(peer);
@@ -201,8 +199,8 @@ export class Membership {
     return this.#overlay.active;
   }
   /**
-   * The members that can be reached from us through our neighbours, theirs, and so on. For each,
-   * the neighbour of ours where the way begins.
+   * The members that can be reached from us through our neighbours, theirs, and so on. For each, the
+   * neighbour of ours where the route begins.
    */
   ways(): ReadonlyMap<ReplicaId, ReplicaId> {
     if (this.#waysOf !== this.#table.changes) {
@@ -221,7 +219,7 @@ export class Membership {
 
   // ── Inputs ────────────────────────────────────────────────────────────────────────────────────────────────
 
-  /** Says who we are. Call it once, first. */
+  /** Publishes our first record. Call it once, first. */
   open(): readonly MembershipEffect[] {
     this.#own.setProfile(this.#config.profile, this.#nowMs);
     return this.#drainEffects();
@@ -280,7 +278,7 @@ export class Membership {
     this.#roundTrips.forget(peer);
     const own = this.#table.get(this.#self);
     if (own !== undefined) this.#outbox.send(peer, recordRumour(own));
-    // A member that we believed gone hears so at once, and answers.
+    // A member that we believed gone is notified at once, and refutes it.
     const goneAt = this.#table.goneAt(peer);
     if (goneAt !== undefined) this.#notifyGone(peer, peer, goneAt);
     this.#comparing.linkUp(peer);
@@ -297,7 +295,7 @@ export class Membership {
 
   #dropLink(peer: ReplicaId, reason: string): void {
     if (!this.#links.has(peer)) return;
-    // This is its last chance to hear it.
+    // This is the last chance to send it.
     if (this.#outbox.isUrgent(peer)) this.#send(peer, { type: 'gossip' });
     this.#emit({ type: 'drop-link', peer, reason });
     this.#linkDown(peer);
@@ -436,7 +434,7 @@ export class Membership {
     this.#changed(member);
   }
 
-  /** Tells the app and the overlay. */
+  /** Notifies the app and the overlay. */
   #changed(member: Member): void {
     const { replicaId, state, record } = member;
     this.#comparing.changed();

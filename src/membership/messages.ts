@@ -1,15 +1,13 @@
 /**
- * What members say to each other over a link. docs/protocols/membership.md has the table and the
- * bytes.
+ * The messages of gossip membership. docs/protocols/membership.md has the table and the bytes.
  *
- * Every message except `share` may carry rumours after its own fields, so news needs no frame of
- * its own.
+ * Every message except `share` may carry rumours after its own fields, so news needs no frame of its own.
  */
 import type { ReplicaId } from '../base/ids.ts';
 import type { MemberRecord } from './record.ts';
 
 export type Rumour =
-  /** What a member says about itself. `bytes`: the whole signed record, a view into the message. */
+  /** A member's own record. `bytes`: the whole signed record, a view into the message. */
   | {
       readonly type: 'record';
       readonly replicaId: ReplicaId;
@@ -18,7 +16,7 @@ export type Rumour =
       readonly present: boolean;
       readonly bytes: Uint8Array;
     }
-  /** `accuser` hears nothing from the member. */
+  /** `accuser` receives nothing from the member. */
   | {
       readonly type: 'suspect';
       readonly replicaId: ReplicaId;
@@ -35,10 +33,10 @@ export type Rumour =
 
 export type GossipMessage =
   /**
-   * Sent once per second and link. `stateHash`: 8 bytes over what the replica holds, as sync
-   * defines it. `tableHash`: over the members that the sender believes to be there. `echo`: the
-   * last sequence number heard from the receiver plus one, or 0 for none, and how long ago it came.
-   * So each side knows how far away the other is.
+   * Sent once per second and link. `stateHash`: 8 bytes over what the replica holds, as sync defines it.
+   * `tableHash`: over the members that the sender believes to be there. `echo`: the last sequence number
+   * received from the receiver plus one, or 0 for none, and how long ago it came. So each side knows how far
+   * away the other is.
    */
   | {
       readonly type: 'heartbeat';
@@ -72,10 +70,7 @@ export type GossipMessage =
    * parts, and `of` has the numbers of these.
    */
   | { readonly type: 'share'; readonly parts: number; readonly of: readonly number[] }
-  /**
-   * The sender wants to be a neighbour, accepts one, refuses one, or parts with one. `urgent`: it
-   * has too few.
-   */
+  /** The sender wants to be a neighbour, accepts one, refuses one, or drops one. `urgent`: it has too few. */
   | { readonly type: 'neighbour'; readonly request: NeighbourRequest };
 
 export const neighbourRequests = ['ask', 'ask-urgently', 'accept', 'refuse', 'part'] as const;

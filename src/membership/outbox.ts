@@ -1,9 +1,9 @@
 /**
- * Rumours on their way to the neighbours. They go behind the next message that is sent there
- * anyway, or at once if they are a matter of life and death.
+ * Queues rumours for the neighbours. They are piggybacked on the next message that is sent there anyway, or
+ * go at once if they are about a member's life or death.
  *
- * Each link has its own queue, with one place for each thing that can be said about a member. So it
- * is never longer than the table. We do not repeat to a neighbour what it has just told us.
+ * Each link has its own queue, with one entry for each kind of rumour about a member. So it is never longer
+ * than the table. We do not send a neighbour what it has just sent us.
  */
 import type { ReplicaId } from '../base/ids.ts';
 import { urgentGapMs } from './config.ts';
@@ -43,7 +43,7 @@ export class Outbox {
   spread(rumour: Rumour, { urgent, except }: Sending): void {
     for (const [peer, queue] of this.#queues) if (peer !== except) put(queue, rumour, urgent);
   }
-  /** Tells one neighbour, at once. */
+  /** Sends it to one neighbour, at once. */
   send(peer: ReplicaId, rumour: Rumour): void {
     const queue = this.#queues.get(peer);
     if (queue !== undefined) put(queue, rumour, true);

@@ -1,14 +1,14 @@
 /**
- * Who is linked with whom. Up to eight members, everyone is linked with everyone. Beyond that, each
- * member keeps a few links, its **active view**, and knows others to turn to, its **passive view**
- * (Leitão, Pereira, Rodrigues, *HyParView*, 2007). Views are symmetric, since links are. A
- * newcomer, or a member that lost its links, asks urgently. A member that can part with another
- * neighbour never refuses it. So the graph stays connected even if a third of it ends at once.
+ * The overlay network: who is linked with whom. Up to eight members, everyone is linked with everyone. Beyond
+ * that, each member keeps a few links, its **active view**, and knows others to turn to, its **passive view**
+ * (Leitão, Pereira, Rodrigues, *HyParView*, 2007). Views are symmetric, since links are. A newcomer, or a
+ * member that lost its links, asks urgently. A member that can drop another neighbour never refuses it. So
+ * the graph stays connected even if a third of it ends at once.
  *
- * Departures. HyParView's members know only some of the others, hence its random walks and
- * shuffles. Ours know all of them by gossip, so the passive view is drawn from the table. That is
- * as even as a walk can be, and costs no bytes. A member that must make room parts with the
- * neighbour that has the most others, not with a random one.
+ * Departures. HyParView's members know only some of the others, hence its random walks and shuffles. Ours
+ * know all of them by gossip, so the passive view is drawn from the table. That is as even as a walk can be,
+ * and costs no bytes. A member that must make room drops the neighbour that has the most others, not with a
+ * random one.
  */
 import { assertNever } from '../base/assert.ts';
 import type { ReplicaId } from '../base/ids.ts';
@@ -47,7 +47,7 @@ export class Overlay {
   readonly #context: OverlayContext;
   readonly #active = new Set<ReplicaId>();
   readonly #passive = new Set<ReplicaId>();
-  /** Links whose place in the view is not agreed on yet, and when they came up. */
+  /** Links whose role in the view is not agreed on yet, and when they came up. */
   readonly #pending = new Map<ReplicaId, number>();
   readonly #dialling = new Map<ReplicaId, number>();
   /** How many dials of members have failed in a row, up to the limit that counts. */
@@ -57,8 +57,8 @@ export class Overlay {
   /** Members and sessions that we do not dial before this time. */
   readonly #avoided = new Map<string, number>();
   /**
-   * Sessions that the meeting place names, and from when we try each if it is no member's by then.
-   * A newcomer begins with these.
+   * Sessions that signaling has discovered, and from when we try each if it is no member's by then. A
+   * newcomer begins with these.
    */
   readonly #met = new Map<string, number>();
 
@@ -117,7 +117,7 @@ export class Overlay {
     if (this.#active.delete(peer)) this.#context.deactivated(peer);
   }
 
-  /** The member left or died. If the meeting place still names it, we try it from time to time. */
+  /** The member left or died. If signaling still lists it, we try it from time to time. */
   gone(peer: ReplicaId): void {
     this.#passive.delete(peer);
     this.#dialling.delete(peer);
@@ -262,7 +262,7 @@ export class Overlay {
     this.#context.activated(peer);
   }
 
-  /** Parts with the neighbour that can best do without us. False if none can. */
+  /** Drops the neighbour that can best do without us. False if none can. */
   #makeRoom(): boolean {
     let best: ReplicaId | undefined;
     let most = activeMin;

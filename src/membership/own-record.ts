@@ -1,7 +1,6 @@
 /**
- * Our own record. We sign a new one when something in it changes, or when somebody has said
- * something false about us. Each comes with a farewell that is signed in advance, since a page that
- * closes cannot wait for a signature.
+ * Our own record. We sign a new one when something in it changes, or when somebody has falsely accused us.
+ * Each comes with a farewell that is signed in advance, since a page that closes cannot wait for a signature.
  */
 import { concatBytes } from '../base/bytes.ts';
 import type { ReplicaId } from '../base/ids.ts';
@@ -23,7 +22,7 @@ const signingPatienceMs = 10_000;
 
 interface Signing {
   readonly farewellToken: MembershipToken;
-  /** The tokens of questions that are still open. */
+  /** The tokens of requests that are still open. */
   readonly open: Set<MembershipToken>;
   readonly sinceMs: number;
   readonly record: MemberRecord;
@@ -40,7 +39,7 @@ export class OwnRecord {
   #incarnation = -1;
   #signing: Signing | undefined;
   #farewell: { readonly record: MemberRecord; readonly bytes: Uint8Array } | undefined;
-  /** What we will say next, and when. */
+  /** What we will publish next, and when. */
   #due: { readonly atMs: number; readonly urgent: boolean } | undefined;
 
   constructor(context: OwnRecordContext) {
@@ -89,7 +88,7 @@ export class OwnRecord {
   signed(token: MembershipToken, signature: Uint8Array): boolean {
     const signing = this.#signing;
     if (signing === undefined) return false;
-    // There are two questions, and their answers come in any order.
+    // There are two requests, and their answers come in any order.
     if (!signing.open.delete(token)) return false;
     if (signing.open.size === 0) this.#signing = undefined;
     if (token === signing.farewellToken)

@@ -1,11 +1,11 @@
 /**
- * What a replica says about itself, signed by its device. Only this word makes a member, brings one
- * back or lets one leave. Anyone can accuse, so a record with a higher incarnation ends a false
+ * A member's record: a replica's description of itself, signed by its device. Only a record makes a member,
+ * brings one back or lets one leave. Anyone can accuse, so a record with a higher incarnation ends a false
  * accusation: only the accused can sign that.
  *
- * `incarnation` rises with every record, whatever changed. (In SWIM, section 4.2, it rises only
- * with refutations.) The replica's id is the hash of the device key that signs the record, so a
- * record needs no other proof of its owner.
+ * `incarnation` rises with every record, whatever changed. (In SWIM, section 4.2, it rises only with
+ * refutations.) The replica's id is the hash of the device key that signs the record, so a record needs no
+ * other proof of its owner.
  */
 import { concatBytes, utf8 } from '../base/bytes.ts';
 import { decode, Writer, type Decoded, type Reader } from '../base/codec.ts';
@@ -61,7 +61,7 @@ export interface MemberRecord extends Profile {
   readonly slot: number;
   /** The incarnation of the replica's log, which is part of its id. */
   readonly logIncarnation: number;
-  /** 32 hex digits, drawn at each start. Others meet it and dial it under this name. */
+  /** 32 hex digits, random at each start. Others discover it and dial it under this name. */
   readonly session: string;
   /** Protocol versions that it speaks, ascending. */
   readonly versions: readonly number[];

@@ -1,7 +1,7 @@
 /**
- * How far away each neighbour is. A heartbeat says which of ours came last and how long ago, so
- * this needs no extra question. Times are smoothed as in TCP (RFC 6298, alpha 1/8): one late timer
- * does not mean that the line has changed.
+ * The round-trip time to each neighbour. A heartbeat echoes which of ours came last and how long ago, so this
+ * needs no extra message. Times are smoothed as in TCP (RFC 6298, alpha 1/8): one late timer does not mean
+ * that the line has changed.
  */
 import type { ReplicaId } from '../base/ids.ts';
 

@@ -1,9 +1,8 @@
 /**
- * How long an accused member has to answer. The fewer members say that it is gone, the longer it
- * has: if nobody confirms, the accuser's own line may be bad. Each independent accuser shortens the
- * rest, along a logarithm, so the first counts most (Dadgar, Phillips, Currey, *Lifeguard: local
- * health awareness for more accurate failure detection*, 2018, section 3.2; memberlist's
- * `suspicion.go`).
+ * How long an accused member has to answer. The fewer members accuse it, the longer it has: if nobody
+ * confirms, the accuser's own line may be bad. Each independent accuser shortens the rest, along a logarithm,
+ * so the first counts most (Dadgar, Phillips, Currey, *Lifeguard: local health awareness for more accurate
+ * failure detection*, 2018, section 3.2; memberlist's `suspicion.go`).
  */
 import type { ReplicaId } from '../base/ids.ts';
 
@@ -59,7 +58,7 @@ export class Suspicion {
     return true;
   }
 
-  /** Negative once the time is over. `stretch`: the factor from our own health. */
+  /** Negative once the time is over. `multiplier`: the factor from our own health. */
   remainingMs(nowMs: number, stretch = 1): number {
     return suspicionTimeoutMs(this.confirmations, this.#config) * stretch - (nowMs - this.#sinceMs);
   }

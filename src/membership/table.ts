@@ -1,10 +1,9 @@
 /**
- * Who is there, as far as we know: one entry per member, and tombstones of past ones.
+ * The membership table: one entry per member, and tombstones of past ones.
  *
- * Four bytes, a sum over the entries of present members, tell two tables apart. Entries are spread
- * over 256 parts by the first byte of their ids, so sums also tell where tables differ. A sum of
- * hashes is easy to update with each change. Accusations are not part of the sums: they pass, and
- * everyone times them alone.
+ * Four bytes, a sum over the entries of present members, tell two tables apart. Entries are spread over 256
+ * parts by the first byte of their ids, so sums also tell where tables differ. A sum of hashes is easy to
+ * update with each change. Accusations are not part of the sums: they pass, and everyone times them alone.
  */
 import { hexByte } from '../base/bytes.ts';
 import type { ReplicaId } from '../base/ids.ts';
@@ -13,14 +12,14 @@ import { reapAfterMs, tombstoneMs } from './config.ts';
 import { prefixOf, type MemberRecord } from './record.ts';
 import type { Suspicion } from './suspicion.ts';
 
-/** `alive` and `suspect` are present; `left` said goodbye, `dead` did not answer. */
+/** `alive` and `suspect` are present; `left` announced that it leaves, `dead` stopped answering. */
 export type MemberState = 'alive' | 'suspect' | 'left' | 'dead';
 
 /** One row of the membership table. */
 export interface Member {
   readonly replicaId: ReplicaId;
   state: MemberState;
-  /** The incarnation of the last word about it that counted. */
+  /** The incarnation of the last rumour about it that counted. */
   incarnation: number;
   record: MemberRecord;
   /** The signed record, to pass on. */
@@ -43,7 +42,9 @@ interface Tombstone {
 export class Table {
   readonly #members = new Map<ReplicaId, Member>();
   readonly #tombstones = new Map<ReplicaId, Tombstone>();
-  /** Present members in no order, and the place of each, so that we can draw one at once. */
+  /**
+   * Present members in no order, and the index of each, so that we can pick one at random in constant time.
+   */
   readonly #present: ReplicaId[] = [];
   readonly #places = new Map<ReplicaId, number>();
   readonly #byPrefix = new Map<string, ReplicaId[]>();
@@ -130,7 +131,7 @@ export class Table {
     member.sinceMs = nowMs;
   }
 
-  /** `diedMs`: when it died, according to those that buried it. */
+  /** `diedMs`: when it died, according to those that declared it dead. */
   die(replicaId: ReplicaId, incarnation: number, diedMs: number, nowMs: number): void {
     this.#remove(replicaId);
     this.#bury(replicaId, incarnation, diedMs);
@@ -198,9 +199,7 @@ export class Table {
 
   // ── Who watches whom ──────────────────────────────────────────────────────────────────────────────────────
 
-  /**
-   * The present members whose record lists `replicaId`: they hear it, or notice that they do not.
-   */
+  /** The present members whose record lists `replicaId`: they receive from it, or notice that they do not. */
   witnessesOf(replicaId: ReplicaId): Member[] {
     const witnesses: Member[] = [];
     for (const id of this.#watchers.get(prefixOf(replicaId)) ?? []) {
@@ -215,9 +214,9 @@ export class Table {
   }
 
   /**
-   * The present members that `self` reaches along records: those that it watches, those that these
-   * watch, and so on. For each, our neighbour where the shortest way begins; ourselves, if only our
-   * own record leads there.
+   * The present members that `self` reaches along records: those that it watches, those that these watch, and
+   * so on. For each, our neighbour where the shortest route begins; ourselves, if only our own record leads
+   * there.
    */
   waysFrom(self: ReplicaId, active: Iterable<ReplicaId>): Map<ReplicaId, ReplicaId> {
     const ways = new Map<ReplicaId, ReplicaId>();

@@ -1,34 +1,29 @@
 /**
- * The link conditioner: a valve and a bad network, inside our own transport, per link and
- * direction.
+ * The link conditioner: a valve and a bad network, inside our own transport, per link and direction.
  *
- * The browser's own switches are not enough: DevTools throttling and Playwright's `setOffline` do
- * not affect WebRTC, `tc netem` is missing on many machines, and the simulator has neither. Here
- * the app's switch, the end-to-end tests and the simulator all use the same lever, and one seed
- * replays what it did.
+ * The browser's own switches are not enough: DevTools throttling and Playwright's `setOffline` do not affect
+ * WebRTC, `tc netem` is missing on many machines, and the simulator has neither. Here the app's switch, the
+ * end-to-end tests and the simulator all use the same mechanism, and one seed replays what it did.
  *
  * The path of one frame through a direction of a link that has a condition:
  *
  *     submit ─► offline? cut? lost? ─► bandwidth: one line, control first ─► delay + jitter ─► due
  *                     │dropped                │too much waiting: dropped       (+ reorder hold)
  *
- * The order of impairments is netem's (Hemminger, "Network Emulation with NetEm", 2005): loss and
- * duplication on entry, rate, then delay. Departures: `reorder` holds the chosen frame back instead
- * of letting it jump a delayed queue, so it works without a delay too. And the two lanes differ, as
- * on a real channel:
+ * The order of impairments is netem's (Hemminger, "Network Emulation with NetEm", 2005): loss and duplication
+ * on entry, rate, then delay. Departures: `reorder` holds the chosen frame back instead of letting it jump a
+ * delayed queue, so it works without a delay too. And the two lanes differ, as on a real channel:
  *
  * - `control` is a datagram lane. Everything may happen to it.
- * - `data` is ordered. Delay, jitter and reorder never let one of its frames overtake another. Loss
- *   and duplication do apply, although no SCTP channel would do that: tests use them to prove that
- *   sync repairs a message that was lost above the channel. If a frame is lost, its whole message
- *   is lost (see frames.ts).
+ * - `data` is ordered. Delay, jitter and reorder never let one of its frames overtake another. Loss and
+ *   duplication do apply, although no SCTP channel would do that: tests use them to prove that sync repairs a
+ *   message that was lost above the channel. If a frame is lost, its whole message is lost (see frames.ts).
  *
- * A link without a condition costs one map lookup, draws nothing and allocates nothing: `submit`
- * says `pass` and the caller delivers the frame itself, at once.
+ * A link without a condition costs one map lookup, draws nothing and allocates nothing: `submit` returns
+ * `pass` and the caller delivers the frame itself, at once.
  *
- * It is pure: the caller passes the time in, which must not go backwards. Frames are kept by
- * reference, and a duplicate is the same array twice, so nobody may write to a frame after
- * submitting it.
+ * It is pure: the caller passes the time in, which must not go backwards. Frames are kept by reference, and a
+ * duplicate is the same array twice, so nobody may write to a frame after submitting it.
  */
 import { SeededRandom } from '../base/random.ts';
 import { Counters } from '../base/trace.ts';
@@ -322,9 +317,7 @@ export class Conditioner {
 
 const NOTHING: readonly Delivery[] = Object.freeze([]);
 
-/**
- * Frames mostly come in the order they are due, so a search from the end finds the place at once.
- */
+/** Frames mostly come in the order they are due, so a search from the end finds the position at once. */
 function insertSorted(queue: Held[], held: Held): void {
   let at = queue.length;
   while (at > 0 && (queue[at - 1]?.dueMs ?? 0) > held.dueMs) at--;

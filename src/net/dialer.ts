@@ -68,7 +68,7 @@ export class Dialer {
     );
   }
 
-  /** The server says this peer is in the room. */
+  /** The server reports that this peer is in the room. */
   present(peer: LinkId, nowMs: number): void {
     const contact = this.#contacts.get(peer);
     if (contact === undefined)

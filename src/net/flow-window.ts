@@ -1,28 +1,26 @@
 /**
- * How much of the data lane may be under way: bytes that we have put into the channel and that the
- * other end has not receipted.
+ * How much of the data lane may be under way: bytes that we have put into the channel and that the other end
+ * has not receipted.
  *
- * What the channel shows as buffered is not enough: that is only what SCTP has not sent yet. It
- * does not show what SCTP has sent and the network has not delivered, and SCTP's congestion window
- * grows until something is lost. On a line of 1 Mbit/s a heartbeat then waits six seconds behind
- * what has gathered there. So the other end says on the control lane how much has come
- * (receipts.ts). We limit what is under way to what the line delivers in its own delay plus
- * `channelAheadMs`:
+ * What the channel shows as buffered is not enough: that is only what SCTP has not sent yet. It does not show
+ * what SCTP has sent and the network has not delivered, and SCTP's congestion window grows until something is
+ * lost. On a line of 1 Mbit/s a heartbeat then waits six seconds behind what has gathered there. So the other
+ * end reports on the control lane how much has come (receipts.ts). We limit what is under way to what the
+ * line delivers in its own delay plus `channelAheadMs`:
  *
  *     rate    = receipted in a span ÷ time, smoothed
  *     nearest = least time from put to receipt since the lane last rested
  *     window  = rate × (nearest + channelAheadMs), within bounds
  *
- * The window affects the rate, and so it settles. If less is under way than the line holds, rate =
- * window ÷ round trip, and the window grows by (nearest + channelAheadMs) ÷ round trip. If more is
- * under way, the rate is the line's, and what queues up on it takes `channelAheadMs`. That is the
- * aim of LEDBAT (RFC 6817) with the arithmetic of BBR (Cardwell et al., "BBR: Congestion-Based
- * Congestion Control", 2016, samples that the application limited included). SCTP's own congestion
- * control stays below it.
+ * The window affects the rate, and so it settles. If less is under way than the line holds, rate = window ÷
+ * round trip, and the window grows by (nearest + channelAheadMs) ÷ round trip. If more is under way, the rate
+ * is the line's, and what queues up on it takes `channelAheadMs`. That is the aim of LEDBAT (RFC 6817) with
+ * the arithmetic of BBR (Cardwell et al., "BBR: Congestion-Based Congestion Control", 2016, samples that the
+ * application limited included). SCTP's own congestion control stays below it.
  *
- * Until a peer has sent a receipt, its channel may show at most `firstWindowBytes` as buffered. A
- * receipt may be lost, even the last one. If none has come for `overdueMs` plus the time that a
- * window takes, although the channel is empty, we write off what is under way.
+ * Until a peer has sent a receipt, its channel may show at most `firstWindowBytes` as buffered. A receipt may
+ * be lost, even the last one. If none has come for `overdueMs` plus the time that a window takes, although
+ * the channel is empty, we write off what is under way.
  *
  * It is pure: the caller passes the time in, which must not go backwards.
  */

@@ -1,10 +1,10 @@
 /**
- * What linked peers say to each other so that their peers can meet: whom they know, and signals to
- * pass on. These are messages on the data lane, like those of replicas; the first byte tells them
- * apart. Bytes: docs/protocols/introductions.md.
+ * The messages with which linked peers help their other peers to connect: whom they know, and signals to pass
+ * on. These are messages on the data lane, like those of replicas; the first byte tells them apart. Bytes:
+ * docs/protocols/introductions.md.
  *
- * A signal has two forms. A peer that gets `relay` hands the signal on as `relayed`, and nobody
- * relays that again. So the form limits the signal to one hop, not a count that a liar could set.
+ * A signal has two forms. A peer that gets `relay` hands the signal on as `relayed`, and nobody relays that
+ * again. So the form limits the signal to one hop, not a count that a liar could set.
  */
 import { assertNever } from '../base/assert.ts';
 import { decode, Writer, type Decoded } from '../base/codec.ts';
@@ -15,7 +15,7 @@ import type { LinkId } from './transport.ts';
 export type IntroductionMessage =
   /** The sessions that the sender now has links with, except the receiver's. */
   | { readonly type: 'peers'; readonly peers: readonly LinkId[] }
-  /** Pass `body`, a sealed signal, on to one of your peers. */
+  /** Pass `body`, an encrypted signal, on to one of your peers. */
   | { readonly type: 'relay'; readonly to: LinkId; readonly body: string }
   /** `from` asked me to give you this. */
   | { readonly type: 'relayed'; readonly from: LinkId; readonly body: string };

@@ -1,14 +1,13 @@
 /**
- * Linked peers introduce their peers to each other, and carry the sealed signals with which these
- * meet. So a newcomer that reaches one peer reaches all, and a mesh goes on growing while its
- * server is down.
+ * Linked peers introduce their peers to each other, and carry the encrypted signals with which these connect.
+ * So a newcomer that reaches one peer reaches all, and a mesh goes on growing while its server is down.
  *
- * The signals are sealed from end to end (signals.ts), and the resulting link proves its ends like
- * any other. So an introducer can refuse and delay, as a server can, but do no more. It carries a
- * signal for one hop, at a bounded rate.
+ * The signals are encrypted from end to end (signals.ts), and the resulting link proves its ends like any
+ * other. So an introducer can refuse and delay, as a server can, but do no more. It carries a signal for one
+ * hop, at a bounded rate.
  *
- * It is pure: the caller passes the time in. Lists are complete and are repeated, so if one is lost
- * on a switched-off link, the next one repairs that.
+ * It is pure: the caller passes the time in. Lists are complete and are repeated, so if one is lost on a
+ * switched-off link, the next one repairs that.
  */
 import { introductionBytesMax, introductionBytesPerSecond, knownPeersMax, linksMax } from '../base/limits.ts';
 import type { Random } from '../base/ports.ts';
@@ -21,7 +20,7 @@ export const needlessListEveryMs = 60_000;
 
 export type IntroductionEffect =
   | { readonly type: 'send'; readonly linkId: LinkId; readonly bytes: Uint8Array }
-  /** A sealed signal came from a peer that we may have no link with. */
+  /** An encrypted signal came from a peer that we may have no link with. */
   | { readonly type: 'signal'; readonly from: LinkId; readonly body: string }
   | { readonly type: 'known'; readonly peer: LinkId }
   /** Nobody names this peer any more. */
@@ -64,7 +63,7 @@ export class Introductions {
     yield* all;
   }
 
-  /** The peers that this neighbour last said it has links with. It need not name us. */
+  /** The peers that this neighbour last reported it has links with. It need not name us. */
   messageOf(linkId: LinkId): ReadonlySet<LinkId> {
     return this.#neighbours.get(linkId)?.peers ?? new Set();
   }
@@ -88,7 +87,7 @@ export class Introductions {
     return this.#forgotten(neighbour.peers);
   }
 
-  /** Call a few times a second. Says whom we know, when that has changed and every ten seconds. */
+  /** Call a few times a second. Sends our list of peers, when that has changed and every ten seconds. */
   tick(nowMs: number): IntroductionEffect[] {
     if (!this.#changed && nowMs - this.#listedMs < listEveryMs) return [];
     const isRepeat = !this.#changed;
@@ -104,7 +103,7 @@ export class Introductions {
     });
   }
 
-  /** Sends a sealed signal towards a peer that somebody knows; empty if nobody does. */
+  /** Sends an encrypted signal towards a peer that somebody knows; empty if nobody does. */
   signal(to: LinkId, body: string): IntroductionEffect[] {
     const linkId = this.#routeTo(to);
     if (linkId === undefined) return [];
@@ -143,7 +142,7 @@ export class Introductions {
       }
       case 'relayed':
         // The neighbour may not have listed the sender, because they were linked only a moment ago.
-        // The seal decides.
+        // Decryption authenticates it.
         if (word.from === this.#self) return [refuse('ourselves')];
         if (neighbour.peers.has(word.from)) this.#routes.set(word.from, linkId);
         return [{ type: 'signal', from: word.from, body: word.body }];
@@ -168,10 +167,7 @@ export class Introductions {
     return [...peers].filter(peer => !this.knows(peer)).map(peer => ({ type: 'forgotten', peer }));
   }
 
-  /**
-   * A token bucket in bytes (as in RFC 2697, with one rate), because honest meetings come in
-   * bursts.
-   */
+  /** A token bucket in bytes (as in RFC 2697, with one rate), because honest signals come in bursts. */
   #spend(neighbour: Neighbour, bytes: number, nowMs: number): boolean {
     const gained = ((nowMs - neighbour.filledMs) / 1000) * introductionBytesPerSecond;
     const tokens = Math.min(introductionBytesMax, neighbour.tokens + gained);

@@ -1,6 +1,6 @@
 /**
- * The first text on every socket to a signaling server. A guest's page says it before the rest of
- * the protocol (`signaling.ts`) is loaded.
+ * The first text on every socket to a signaling server. A joiner's page sends it before the rest of the
+ * protocol (`signaling.ts`) is loaded.
  */
 export const signalingVersion = 1;
 

@@ -40,7 +40,7 @@ export class LinkCheck {
     this.#unheard.delete(linkId);
   }
 
-  /** A link stays among these until it is heard or forgotten. */
+  /** A link stays among these until something arrives on it, or it is forgotten. */
   failed(nowMs: number): LinkId[] {
     return nowMs - this.#beganMs >= linkAnswerMs ? [...this.#unheard] : [];
   }

@@ -1,7 +1,7 @@
 /**
- * An offer or an answer as a text that people carry themselves, in whatever way they like. So two
- * peers can meet with no server at all. The text contains a sealed signal, like one that a server
- * relays, but its description already has all its candidates.
+ * An offer or an answer as a text that people carry themselves, in whatever way they like. So two peers can
+ * connect with no server at all. The text contains an encrypted signal, like one that a server relays, but
+ * its description already has all its candidates.
  *
  *     text = base64url(version, from, to) "." body        of 1 to 2 kB
  *
@@ -18,7 +18,7 @@ const pastedVersion = 1;
 export interface Pasted {
   readonly from: LinkId;
   readonly to: LinkId;
-  /** A sealed signal. */
+  /** An encrypted signal. */
   readonly body: string;
 }
 

@@ -150,9 +150,9 @@ export class Reassembler {
   }
 
   /**
-   * If all places are taken, the message that has waited longest goes: it most likely lost a frame.
-   * If we refused the new one instead, a few lost frames on the unordered lane could stop the
-   * reliable lane for ten seconds.
+   * If the table is full, the message that has waited longest goes: it most likely lost a frame. If we
+   * refused the new one instead, a few lost frames on the unordered lane could stop the reliable lane for ten
+   * seconds.
    */
   #begin(messageId: number, nowMs: number): Open {
     if (this.#open.size >= openReassembliesMax) {

@@ -45,7 +45,7 @@ export function decodeReceipt(frame: Uint8Array): Decoded<number> {
   return decode(frame.subarray(1), reader => reader.varUint(counterMax));
 }
 
-/** What the receiving end has counted, and when to tell it. */
+/** What the receiving end has counted, and when to report it. */
 export class Receipts {
   #totalBytes = 0;
   #toldBytes = 0;
@@ -62,10 +62,7 @@ export class Receipts {
     this.#totalBytes += bytes;
   }
 
-  /**
-   * The total, if it should be told now. `resting`: nothing more may come, so anything untold is
-   * due.
-   */
+  /** The total, if it should be sent now. `resting`: nothing more may come, so anything unreported is due. */
   due(nowMs: number, resting = false): number | undefined {
     const untold = this.#totalBytes - this.#toldBytes;
     if (untold < (resting ? 1 : this.#bytesMin)) return undefined;

@@ -1,7 +1,6 @@
 /**
- * What waits for the data lane of one link. Frames leave in order, as fast as the other end
- * receipts them (flow-window.ts). A full queue refuses a message whole, and says when it has room
- * again.
+ * What waits for the data lane of one link. Frames leave in order, as fast as the other end receipts them
+ * (flow-window.ts). A full queue refuses a message whole, and reports when it has room again.
  *
  * It is pure: the caller passes the time in.
  */

@@ -1,11 +1,11 @@
 /**
- * Which session of each replica is the newest. A page that reloads is the same replica under a new
- * session id. Its old session may leave something behind, such as a socket that the server still
- * holds or a half-open link, which must not count as a second peer. So the session that has proven
- * itself last wins, and we do not meet the earlier ones again.
+ * Which session of each replica is the newest. A page that reloads is the same replica under a new session
+ * id. Its old session may leave something behind, such as a socket that the server still holds or a half-open
+ * link, which must not count as a second peer. So the session that has proven itself last wins, and we do not
+ * connect to the earlier ones again.
  *
- * Only what a handshake has proven gets here. A replica's id depends on its device key, so nobody
- * can push out somebody else's.
+ * Only what a handshake has proven gets here. A replica's id depends on its device key, so nobody can push
+ * out somebody else's.
  */
 import type { ReplicaId } from '../base/ids.ts';
 import { roomPeersMax } from '../base/limits.ts';

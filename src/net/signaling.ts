@@ -1,11 +1,9 @@
 /**
- * What browsers and the signaling server say to each other: JSON texts over a WebSocket. The server
- * only relays sealed bodies between the peers of one room. It can drop and delay them, but not read
- * or change them.
+ * The protocol between browsers and the signaling server: JSON texts over a WebSocket. The server only relays
+ * encrypted bodies between the peers of one room. It can drop and delay them, but not read or change them.
  *
- * Every field is checked strictly: an unknown type or field is refused. So a later version has to
- * announce itself in `v`, instead of being half understood. The table of messages is in
- * docs/protocols/signaling.md.
+ * Every field is checked strictly: an unknown type or field is refused. So a later version has to announce
+ * itself in `v`, instead of being half understood. The table of messages is in docs/protocols/signaling.md.
  */
 import type { Decoded } from '../base/codec.ts';
 import { isBatchId, isId } from '../base/ids.ts';
@@ -34,7 +32,7 @@ export type ClientMessage =
       readonly topic: string;
       readonly peer: string;
     }
-  /** For one peer of the room. `body`: sealed, base64url, at most `signalBytesMax` characters. */
+  /** For one peer of the room. `body`: encrypted, base64url, at most `signalBytesMax` characters. */
   | { readonly type: 'signal'; readonly to: string; readonly body: string }
   /** Like `signal`, but a piece of a relayed link, which has buckets of its own. */
   | { readonly type: 'frame'; readonly to: string; readonly body: string }

@@ -1,10 +1,10 @@
 /**
- * What peers say to each other to make a link, before they have one: descriptions, candidates, the
- * wish to be dialled, and the keys of a relayed link. It is sealed (webrtc/encrypted-signals.ts),
- * since a server or another peer carries it. This file has the forms inside and outside the seal,
- * and what of them reaches a connection. Bytes: docs/protocols/link.md.
+ * The signals that peers exchange to make a link, before they have one: descriptions, candidates, the request
+ * to be dialled, and the keys of a relayed link. They are encrypted (webrtc/encrypted-signals.ts), since a
+ * server or another peer carries them. This file has the plain and the encrypted form, and the filter in
+ * front of a connection. Bytes: docs/protocols/link.md.
  *
- * A member can seal what it likes, so the inside is as hostile as the outside. It is read field by
+ * A member can encrypt anything, so the plain form is as untrusted as the envelope. It is read field by
  * field, and a link accepts only a limited number of signals.
  */
 import { equalBytes, fromBase64Url, toBase64Url, toHex, utf8 } from '../base/bytes.ts';
@@ -32,7 +32,7 @@ export interface KeyShare {
   readonly key: string;
 }
 
-/** Tells of locks, where no link may be made (src/sync/access/notes.ts). `text`: base64url. */
+/** Carries access lists, where no link may be made (src/sync/access/notes.ts). `text`: base64url. */
 export interface NoteSignal {
   readonly type: 'note';
   readonly text: string;
@@ -40,8 +40,8 @@ export interface NoteSignal {
 
 export interface Signal {
   /**
-   * Names one attempt to connect, in 16 hex digits; signals of another attempt are stale. Empty in
-   * the wish to be dialled, and in a note.
+   * Names one attempt to connect, in 16 hex digits; signals of another attempt are stale. Empty in the
+   * request to be dialled, and in a note.
    */
   readonly dial: string;
   readonly data: SignalData | KeyShare | NoteSignal;
@@ -135,7 +135,7 @@ export function decodeEnvelope(body: string): Decoded<Envelope> {
   });
 }
 
-/** Everything that is not sealed, bound to what is sealed: JSON with its fields in this order. */
+/** The additional authenticated data: all unencrypted fields, as JSON in this order. */
 export function encryptedWith(
   clear: Pick<Envelope, 'keyId' | 'sequence'> & {
     readonly topic: string;

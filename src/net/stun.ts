@@ -1,14 +1,14 @@
 /**
- * STUN binding (RFC 8489): "from which address do you see me?". From the answer, a peer behind a
- * NAT learns what to put into its candidates, and two such peers meet without a relay. This file
- * has the codec and the answer; signaling-server/stun.ts has the socket.
+ * STUN binding (RFC 8489): "from which address do you see me?". From the answer, a peer behind a NAT learns
+ * what to put into its candidates, and two such peers connect without a relay. This file has the codec and
+ * the answer; signaling-server/stun.ts has the socket.
  *
- * A server that answered everything would be a weapon: the sender of a datagram can be forged, so
- * every answer may go to a victim. So we answer only a perfectly formed binding request, never an
- * answer, an indication or another method. An answer is at most `stunAnswerFactor` times as long as
- * its request. Everything else is dropped, and the reason is counted. There is no authentication
- * (RFC 8489, section 12: a basic server), so USERNAME and MESSAGE-INTEGRITY are recognized but not
- * checked. The older RFC 3489 without a magic cookie is not supported.
+ * A server that answered everything would be a weapon: the sender of a datagram can be forged, so every
+ * answer may go to a victim. So we answer only a perfectly formed binding request, never an answer, an
+ * indication or another method. An answer is at most `stunAnswerFactor` times as long as its request.
+ * Everything else is dropped, and the reason is counted. There is no authentication (RFC 8489, section 12: a
+ * basic server), so USERNAME and MESSAGE-INTEGRITY are recognized but not checked. The older RFC 3489 without
+ * a magic cookie is not supported.
  *
  *      0                   1                   2                   3
  *     |0 0| class, method  (14) |    bytes behind the header (16)   |
@@ -206,7 +206,7 @@ function unknownAttributes(attributes: readonly StunAttribute[]): number[] {
   return [...unknown];
 }
 
-/** ERROR-CODE (14.8): class 4, number 20, and the words that the RFC recommends. */
+/** ERROR-CODE (14.8): class 4, number 20, and the reason phrase that the RFC recommends. */
 const unknownAttributeError = Uint8Array.from([
   ...[0, 0, 4, 20],
   ...Array.from('Unknown Attribute', letter => letter.charCodeAt(0)),

@@ -9,7 +9,7 @@ import { afterEach, describe, expect, test } from 'vitest';
 import { messageBytesMax, sendQueueBytesMax } from '../base/limits.ts';
 import type { Lane, LinkId, Transport, TransportEvent } from './transport.ts';
 
-/** One end of a link, with the levers that a test needs beside the port's. */
+/** One end of a link, with the controls that a test needs beside the port's. */
 export interface TransportEnd {
   readonly transport: Transport;
   /** The switch of the whole end, which starts off. */
@@ -32,7 +32,7 @@ export interface TransportPair {
 
 type Message = Extract<TransportEvent, { type: 'message' }>;
 
-/** One end, with everything that was heard there, in order. */
+/** One end, with everything that was received there, in order. */
 class Ear {
   readonly end: TransportEnd;
   readonly heard: TransportEvent[] = [];
@@ -80,7 +80,7 @@ function numberIn(bytes: Uint8Array): number {
   return new DataView(bytes.buffer, bytes.byteOffset).getUint32(0);
 }
 
-/** `open` makes two ends that will meet only each other. Both start switched off. */
+/** `open` makes two ends that will connect only to each other. Both start switched off. */
 export function transportSuite(name: string, open: () => Promise<TransportPair>): void {
   describe(name, () => {
     const opened: TransportEnd[] = [];

@@ -49,7 +49,7 @@ export interface Transport {
   /** Closes one link with a goodbye. The peer may dial again. */
   drop(linkId: LinkId, reason: string): void;
   /**
-   * Makes a link to a session that we have met. If there are few peers, links are made without
+   * Makes a link to a session that signaling has discovered. If there are few peers, links are made without
    * asking.
    */
   dial(session: LinkId): void;

@@ -1,4 +1,4 @@
-/** Who a replica is, and the ports it is given: time, hashing, and chance for jitter. Never I/O. */
+/** A replica's identity and settings, and its ports for time, hashing and randomness. It has none for I/O. */
 import type { ReplicaId } from '../base/ids.ts';
 import type { Clock, Crypto, Random } from '../base/ports.ts';
 import type { SpaceKeys } from '../base/space-keys.ts';
@@ -9,7 +9,7 @@ import type { Gate } from './access/gate.ts';
 
 export interface ReplicaConfig {
   readonly keys: SpaceKeys;
-  /** Given if the space has a lock, and `keys` are those under it. A new one for each opening. */
+  /** Given if the space has an access list, whose keys are then `keys`. Each opening needs a new one. */
   readonly gate?: Gate | undefined;
   readonly replicaId: ReplicaId;
   readonly incarnation: number;
@@ -19,14 +19,12 @@ export interface ReplicaConfig {
   readonly crypto: Crypto;
   readonly clock: Clock;
   readonly random: Random;
-  /**
-   * 32 hex digits, new at each start. It names us where peers meet, and names our end of each link.
-   */
+  /** 32 hex digits, new at each start. It identifies us to the signaling server, and our end of each link. */
   readonly session: string;
   /** Editor, unless given. */
   readonly role?: Role;
   readonly documents: DocumentEngine;
-  /** Whether the disk keeps snapshots to open from; by default it does. */
+  /** Whether the disk stores snapshots to open from; by default it does. */
   readonly snapshots?: boolean;
   /**
    * The last session was not closed in order, so the disk may have lost the end of our log: see
@@ -36,13 +34,13 @@ export interface ReplicaConfig {
   /** Somebody is in the room, so recovery waits longer for a link to come up. */
   readonly expectsLink?: () => boolean;
   /**
-   * The clock name of this slot's previous log, which nobody continues: the first batch of the new
-   * log seals it.
+   * The clock name of this tab index's previous log, which nobody continues: the first batch of the new log
+   * closes it.
    */
   readonly goesOnFrom?: ReplicaId;
   /**
-   * How many batches of this slot's last incarnation our disk had lost and others gave back, if
-   * that is why a new incarnation begins.
+   * How many batches of this tab's last incarnation our disk had lost and peers sent back, if that is why a
+   * new incarnation begins.
    */
   readonly takenBack?: number;
   /** As `MembershipConfig` has it. */
@@ -53,8 +51,8 @@ export interface ReplicaConfig {
    */
   readonly coalesces?: boolean;
   /**
-   * The port `keep` takes a commit before it has answered the one before (SYNC132). A tab's does,
-   * since a busy page hears the answers late.
+   * The port `commit` accepts a request before it has answered the one before (SYNC132). A tab's does, since
+   * a busy page receives the answers late.
    */
   readonly pipelines?: boolean;
   /** Its owner gives it a `History` once the log is long, or a pack has come. Peers may then send packs. */

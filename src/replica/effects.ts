@@ -7,7 +7,7 @@ import type { Lane, LinkId, SignalingState } from '../net/transport.ts';
 import type { BatchKey, CommitResult, ScrubStep, StoreTransaction } from '../storage/store.ts';
 import type { RaftGroupEvent } from './raft-group/config.ts';
 
-/** Names one question to the outside; its answer carries the same token. */
+/** Identifies one request to the outside; its answer carries the same token. */
 export type Token = number;
 
 /**
@@ -18,7 +18,7 @@ export type Token = number;
 export interface Signing {
   /** What the device key signs. */
   readonly message: Uint8Array;
-  /** The batch's place in the transaction. */
+  /** The batch's index in the transaction. */
   readonly batch: number;
 }
 
@@ -77,14 +77,13 @@ export type Effect =
       readonly message: Uint8Array;
     }
   /**
-   * To be signed with the device key: what we say of ourselves, or the record of an epoch. If
-   * signing fails, we do not ask again.
+   * To be signed with the device key: our membership record, a notice or an epoch record. If signing fails,
+   * we do not ask again.
    */
   | { readonly type: 'sign'; readonly token: Token; readonly message: Uint8Array }
   /**
-   * The driver signs first, then keeps. Once the transaction is on the disk, and only then, `push`
-   * leaves, without waiting for our next input. So a batch of our own costs one question to the
-   * outside, and not two.
+   * The driver signs first, then stores. Once the transaction is on the disk, and only then, `push` is sent,
+   * without waiting for our next input. So a batch of our own costs one request to the outside, and not two.
    */
   | {
       readonly type: 'commit';
@@ -105,11 +104,11 @@ export type Effect =
   /** There are a few milliseconds of work left for an idle moment. The answer is `idle`. */
   | { readonly type: 'rest'; readonly token: Token }
   /**
-   * What was shown from a snapshot is not what the log says. The snapshot is gone from the disk,
-   * and everything typed here is on it: once opened again, this replica shows what the log says.
+   * The log contradicts the snapshot that was shown. The snapshot is gone from the disk, and everything typed
+   * here is on it: once reopened, this replica shows the log's state.
    */
   | { readonly type: 'snapshot-refuted' }
-  /** What the space's group writes, beside what `commit` does. The answer is `rows-kept`. */
+  /** Stores rows of the Raft group, independently of `commit`. The answer is `rows-kept`. */
   | { readonly type: 'keep-rows'; readonly token: Token; readonly transaction: StoreTransaction }
   | { readonly type: 'group'; readonly told: RaftGroupEvent }
   | {
@@ -131,14 +130,14 @@ export type Effect =
       readonly author: ReplicaId;
     }
   /**
-   * `author` had begun this text while it was empty, as others had before. Their first words now
-   * stand side by side (`seams.ts`).
+   * `author` had begun this text while it was empty, as others had before. Their texts now stand side by side
+   * (`seams.ts`).
    */
   | { readonly type: 'beginning-came'; readonly documentId: DocumentId; readonly author: ReplicaId }
   /**
-   * A copy of our profile writes the log that we write, or others knew more of that log than our
-   * disk. Nothing is lost, but two who have one name drive each other from every link. The disk has
-   * all that shows it now: opened anew, this replica has another name.
+   * A copy of our profile writes the log that we write, or peers had more of that log than our disk. Nothing
+   * is lost, but two replicas with one id would displace each other on every link. The disk has the proof
+   * now: once reopened, this replica has another id.
    */
   | { readonly type: 'own-log-elsewhere' }
   /** Like `text-changed`, for a document of named values. */
@@ -149,8 +148,8 @@ export type Effect =
       readonly author: ReplicaId;
     }
   /**
-   * A batch that claims to be a lock has come, was written here or was found on the disk. Whether the
-   * device follows it is not the replica's to decide (`sync/access/succession.ts`).
+   * A batch that claims to be an access list has arrived, was written here or was found on the disk. Whether
+   * the device follows it is not the replica's to decide (`sync/access/succession.ts`).
    */
   | { readonly type: 'lock-came'; readonly bytes: Uint8Array }
   /** The gate has another record. */

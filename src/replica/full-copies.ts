@@ -1,12 +1,11 @@
 /**
- * How many devices have everything that is here. Every place on the screen that speaks of copies
- * uses this one number.
+ * How many devices have everything that is here. Every screen that mentions copies uses this one number.
  *
- * A strict count would fall with each letter that anybody types, and rise again up to two seconds
- * later, when the last disk has confirmed it: "no full copies" while two people happily write. So
- * what has come in the last seconds is counted apart. A device that is there and lacks only that is
- * not behind: the changes are *on their way* to it, and the screen says so instead of a number. The
- * number falls only for a device that lacks something for longer, or that is not there.
+ * A strict count would fall with each letter that anybody types, and rise again up to two seconds later, when
+ * the last disk has confirmed it: "no full copies" while two people happily write. So what has come in the
+ * last seconds is counted apart. A device that is there and lacks only that is not behind: the changes are
+ * *on their way* to it, and the screen shows that instead of a number. The number falls only for a device
+ * that lacks something for longer, or that is not there.
  */
 import type { DeviceId, ReplicaId } from '../base/ids.ts';
 import type { ReadonlyVectorClock } from '../clocks/vector-clock.ts';
@@ -19,14 +18,14 @@ import type { Copies } from './peers/devices.ts';
  */
 export const freshMs = 3000;
 
-/** Another device of the space. It has a certificate in some log, whether we have met it or not. */
+/** Another device of the space. It has a certificate in some log, whether we have connected to it or not. */
 export interface DeviceStatus {
   readonly deviceId: DeviceId;
   /** The replicas of its tabs, past ones included. */
   readonly replicaIds: readonly ReplicaId[];
   /**
-   * How many of our changes its disk is not known to hold; undefined if it has not said so since we
-   * opened.
+   * How many of our changes its disk is not known to hold; undefined if it has not acknowledged anything
+   * since we opened.
    */
   readonly lacks: number | undefined;
   /** It is there, and lacks only what has come in the last seconds. */
@@ -38,7 +37,7 @@ export interface FullCopies extends Copies {
   readonly coming: number;
 }
 
-/** `isKeeping`: our disk takes what it lacks. */
+/** `isStoring`: our disk accepts writes. */
 export function fullCopiesOf(
   devices: readonly DeviceStatus[],
   isWhole: boolean,
@@ -71,8 +70,8 @@ export class FreshBatches {
   }
 
   /**
-   * Whether the `lacks` batches that `clock` does not cover are all fresh. Looks at fresh batches
-   * only, however many logs there are.
+   * Whether the `lacks` batches that `clock` does not cover are all fresh. Reads fresh batches only, however
+   * many logs there are.
    */
   areAll(lacks: number, clock: ReadonlyVectorClock): boolean {
     const { delivered } = this.#log;

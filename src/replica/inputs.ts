@@ -1,4 +1,7 @@
-/** Routes each input of a replica to the part that handles it. */
+/**
+ * Routes each input of a replica to the component that handles it (`wiring.ts`), and drives their timers on
+ * each tick.
+ */
 import { assertNever } from '../base/assert.ts';
 import type { Input } from './effects.ts';
 import type { Wiring } from './wiring.ts';

@@ -117,7 +117,7 @@ export class End {
 export class Line {
   nowMs = 1000;
   readonly ends: readonly [End, End];
-  /** Everything that passed, except membership's words. */
+  /** Everything that passed, except membership's messages. */
   readonly carried: SyncMessage[] = [];
   readonly #heap = new EventHeap();
   readonly #delayMs: number;
@@ -142,7 +142,7 @@ export class Line {
     });
   }
 
-  /** The line is up: both may say hello. */
+  /** The line is up: both may send their hello. */
   connect(): void {
     this.#isUp = true;
     for (const { driver } of this.ends) driver.step({ type: 'link-up', linkId });

@@ -1,6 +1,6 @@
 /**
- * One replica alone with the test, which plays its disk, its signatures and its peers by hand; and
- * an author of batches who keeps the rules until told to break one.
+ * One replica alone with the test, which acts as its disk, its signatures and its peers by hand; and an
+ * author of batches who keeps the rules until told to break one.
  */
 import { assertNever } from '../base/assert.ts';
 import { concatBytes, equalBytes, utf8 } from '../base/bytes.ts';
@@ -80,13 +80,13 @@ export class Lone {
   readonly sent: { readonly linkId: LinkId; readonly message: SyncMessage }[] = [];
   readonly drops: { readonly linkId: LinkId; readonly reason: string }[] = [];
   readonly dials: LinkId[] = [];
-  /** What membership said. */
+  /** What membership sent. */
   readonly gossip: {
     readonly linkId: LinkId;
     readonly message: GossipMessage;
     readonly bytes: Uint8Array;
   }[] = [];
-  /** What an editor would be told of others' edits. */
+  /** The changes that an editor would be notified of. */
   readonly told: Extract<Effect, { type: 'text-changed' }>[] = [];
   readonly kept: BatchId[] = [];
   /** The batches of `kept`, as they are in the log. */
@@ -194,7 +194,7 @@ export class Lone {
   receiveBytes(linkId: LinkId, bytes: Uint8Array): void {
     this.step({ type: 'message', linkId, lane: 'data', bytes });
   }
-  /** A link comes up and its peer says its name. */
+  /** A link comes up and its peer sends its hello. */
   attachNetwork(linkId: LinkId, replicaId: ReplicaId): void {
     this.step({ type: 'link-up', linkId });
     this.receive(linkId, { type: 'hello', version: protocolVersion, replicaId, heard: true });
@@ -204,12 +204,12 @@ export class Lone {
   neighbour(linkId: LinkId): void {
     this.receiveBytes(linkId, encodeGossip({ type: 'neighbour', request: 'ask' }));
   }
-  /** A heartbeat of the peer, who holds what the hash says. */
+  /** A heartbeat of the peer, with the hash of its disk. */
   heartbeat(linkId: LinkId, stateHash: Uint8Array, { echo, heldMs } = { echo: 0, heldMs: 0 }): void {
     const said = { sequence: this.#beats++, tableHash: 0, echo, heldMs };
     this.receiveBytes(linkId, encodeGossip({ type: 'heartbeat', stateHash, ...said }));
   }
-  /** The peer sends batches, and the disk has time to take them. */
+  /** The peer sends batches, and the disk has time to store them. */
   batches(linkId: LinkId, ...batches: readonly (Batch | Uint8Array)[]): void {
     this.receive(linkId, {
       type: 'batches',

@@ -1,6 +1,6 @@
 /**
- * Opens the replica of a device's slot from what its disk holds, under the first incarnation whose
- * log may continue.
+ * Opens the replica of a device's tab index from its disk, under the first incarnation whose log may
+ * continue.
  */
 import { replicaIdOf, type ReplicaId } from '../base/ids.ts';
 import type { StoredSpace } from '../storage/store.ts';
@@ -10,10 +10,10 @@ import { Replica } from './replica.ts';
 import type { Restore } from './wiring.ts';
 
 /**
- * Some logs are never continued: those whose end cannot be read back, those of which others knew
- * more than this disk, and those that a copy of the profile has written too. The slot then goes on
- * under another incarnation, at least `incarnationMin`. That is given when the disk is known to
- * have lost what it held, and the logs with it.
+ * Some logs are never continued: those whose end cannot be read back, those of which others knew more than
+ * this disk, and those that a copy of the profile has written too. The tab then continues under another
+ * incarnation, at least `incarnationMin`. That is given when the disk is known to have lost what it held, and
+ * the logs with it.
  */
 export function openReplica(
   config: Omit<ReplicaConfig, 'replicaId' | 'incarnation'>,
@@ -33,7 +33,7 @@ export function openReplica(
       continue;
     }
     const head = stored.heads.find(row => row.replicaId === replicaId);
-    // Old news is not told again: the next log has begun.
+    // A loss is not reported again once the next log has begun.
     const told = head === undefined && takenBack > 0 ? { takenBack } : {};
     const before = goesOnFrom === undefined ? {} : { goesOnFrom };
     const replica = new Replica({ ...config, ...told, ...before, replicaId, incarnation }, stored, restore);
@@ -57,9 +57,9 @@ export function openWithHistory(
 }
 
 /**
- * The next incarnation of the replica that wrote `branch`. Original and copy both begin one now,
- * with the same key, and must not choose the same one. It lies above 2^40, which no slot reaches by
- * counting, and below `counterMax`.
+ * The next incarnation of the replica that wrote `branch`. Original and copy both begin one now, with the
+ * same key, and must not choose the same one. It lies above 2^40, which no tab reaches by counting, and below
+ * `counterMax`.
  */
 function incarnationOf(branch: ReplicaId): number {
   return 2 ** 40 + parseInt(branch.slice(0, 10), 16);

@@ -4,10 +4,7 @@ import { Counters, type TraceEvent } from '../base/trace.ts';
 import type { TextChange } from '../crdt/text/messages.ts';
 import type { Effect, Token } from './effects.ts';
 
-/**
- * Each is a separate function, so an object that needs some of them can take them with
- * `...outward`.
- */
+/** Each is a separate function, so an object that needs some of them can take them with `...output`. */
 export interface Output {
   /** What was refused or dropped, by reason. */
   readonly refusals: Counters;
@@ -17,14 +14,14 @@ export interface Output {
   readonly refuse: (reason: string, from: ReplicaId | undefined) => void;
   /** Changes that one author makes to a text in one step count as one change. */
   readonly textChanged: (documentId: DocumentId, changes: readonly TextChange[], author: ReplicaId) => void;
-  /** The step is over. */
+  /** Ends the step, and returns its effects. */
   readonly drain: () => readonly Effect[];
 }
 
-/** `pack` has the last word on the effects of each step. */
+/** `pack` may rewrite the effects of each step. */
 export function outputOf(traced: boolean, pack: (effects: readonly Effect[]) => readonly Effect[]): Output {
   const refusals = new Counters();
-  /** For each text, the last of these effects that tells of it. */
+  /** For each text, the last of these effects that is about it. */
   const told = new Map<DocumentId, { readonly author: ReplicaId; readonly changes: TextChange[] }>();
   let effects: Effect[] = [];
   let lastToken = 0;

@@ -1,14 +1,13 @@
 /**
- * Drives a replica: carries out its effects through ports, and hands the answers back as inputs.
- * The app and the simulator both run this driver. Each has its own ports, and an answer there may
- * take as long as it takes.
+ * Drives a replica: carries out its effects through ports, and feeds the answers back as inputs. The app and
+ * the simulator both run this driver, each with its own ports, whose answers may take any time.
  *
- * Callers act on the replica through its driver (`edit`, `transact` …). Everything that an act
- * needs is done when the call returns, and no caller sees an effect that it could forget.
+ * Callers act on the replica through its driver (`edit`, `transact` …). Every effect of a call has been
+ * dispatched when it returns, so no caller can forget one.
  *
- * The second half of persist before send is here: what a commit pushes leaves once the disk has
- * answered. If the link is clear and the message is one frame, the port that keeps it sends it
- * (`keep`); otherwise the transport does.
+ * The second half of persist before send is here: what a commit pushes is sent once the disk has answered. If
+ * the link is clear and the message is one frame, the port that stores it also sends it (`commit`); otherwise
+ * the transport does.
  */
 import { assert } from '../base/assert.ts';
 import type { DocumentId } from '../base/ids.ts';
@@ -66,10 +65,7 @@ export interface CommitRequest {
   readonly follows?: boolean;
 }
 
-/**
- * Used by the port that keeps: puts the signature into the batch and the frame, which must be its
- * own copies.
- */
+/** For the port `commit`: puts the signature into the batch and the frame, which must be its own copies. */
 export function fillIn(
   keep: Pick<CommitRequest, 'transaction' | 'sign' | 'frame'>,
   signature: Uint8Array,
@@ -86,11 +82,11 @@ export interface ReplicaPorts {
   /** Whether a message sent on this link now leaves at once and unchanged. */
   isClear(linkId: LinkId): boolean;
   /**
-   * Signs, keeps, then sends `frame` on each of `linkIds`. The answer comes before the next call,
-   * unless the replica `pipelines`. Then the port needs a `CommitQueue`.
+   * Signs, stores, then sends `frame` on each of `linkIds`. The answer comes before the next call, unless the
+   * replica `pipelines`. Then the port needs a `CommitQueue`.
    */
   commit(commit: CommitRequest, answer: (committed: Committed) => void): void;
-  /** Like the store's `commit`, beside whatever `keep` is doing. */
+  /** Like the store's `commit`, independently of the port `commit`. */
   storeRows(transaction: StoreTransaction, answer: (result: CommitResult) => void): void;
   /** Like the store's `scrub`. */
   scrub(after: BatchKey | undefined, recordsMax: number, answer: (step: ScrubStep) => void): void;
@@ -248,7 +244,7 @@ export class ReplicaDriver {
   pauseRaftGroup(isPaused: boolean): void {
     this.run(this.replica.pauseRaftGroup(isPaused));
   }
-  /** Undefined if no group has been joined. */
+  /** Undefined if no Raft group has been joined. */
   withRaftGroup<Value>(call: (group: RaftGroup) => Value): Value | undefined {
     let value: Value | undefined;
     this.run(this.replica.withRaftGroup(group => (value = call(group))));

@@ -51,7 +51,7 @@ export class ReplicaView {
   keyOf(replicaId: ReplicaId): Uint8Array | undefined {
     return this.#wiring.devices.keyOf(replicaId);
   }
-  /** Undefined if the space has no lock. */
+  /** Undefined if the space has no access list. */
   get gate(): Gate | undefined {
     return this.#wiring.config.gate;
   }
@@ -119,11 +119,11 @@ export class ReplicaView {
   get isOnline(): boolean {
     return this.#wiring.connection.isOnline;
   }
-  /** The links on which a peer has said hello. */
+  /** The links on which a peer has sent its hello. */
   get links(): Iterable<Link> {
     return this.#wiring.peerNetwork?.exchange.linkTable.upByPeer.values() ?? [];
   }
-  /** The link to a peer that we have met, up or down. */
+  /** The link to a peer that we have connected to, up or down. */
   linkOf(peer: ReplicaId): LinkId | undefined {
     return this.#wiring.peerNetwork?.exchange.linkTable.peers.get(peer)?.linkId;
   }
@@ -144,7 +144,7 @@ export class ReplicaView {
   presenceFieldOf(peer: ReplicaId, name: string): unknown {
     return this.#wiring.peerNetwork?.presence.fieldOf(peer, name);
   }
-  /** Our member of the space's group, once it has joined. Change it through `withGroup` only. */
+  /** Our member of the space's Raft group, once it has joined. Change it through `withRaftGroup` only. */
   get group(): RaftGroup | undefined {
     return this.#wiring.joinedRaftGroup.group;
   }
@@ -198,7 +198,7 @@ export class ReplicaView {
     return this.#wiring.connection.copies.size > 0;
   }
 
-  /** Devices that have signed two batches with one number, and ours while we meet a copy of it. */
+  /** Devices that have signed two batches with one number, and ours while a copy of it is connected. */
   get forkedDevices(): ReadonlySet<DeviceId> {
     const devices = new Set<DeviceId>();
     for (const author of this.#wiring.log.forked.keys()) {
@@ -236,7 +236,7 @@ export class ReplicaView {
   ackedBy(device: DeviceId): ReadonlyVectorClock | undefined {
     return this.#wiring.devices.ackedByDevice.get(device);
   }
-  /** What each peer's disk holds, as it last said; an empty clock until then. */
+  /** What each peer's disk holds, as it last acknowledged; an empty clock until then. */
   *peerClocks(): Iterable<readonly [ReplicaId, ReadonlyVectorClock]> {
     for (const { replicaId, acknowledged } of this.#wiring.peerNetwork?.exchange.linkTable.peers.values() ??
       [])

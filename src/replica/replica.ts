@@ -1,13 +1,14 @@
 /**
- * One running replica: the synchronous machine that joins log, documents, disk and links.
+ * One running replica: the synchronous state machine that joins an operation log, its CRDTs, the disk and the
+ * links.
  *
- * An input comes in, effects come out, and nothing else happens: there is no promise, no timer and
- * no clock of its own. So the same code runs in a tab, in Node and in a simulator, and "a crash at
- * every await" is "stop between two inputs". ARCHITECTURE.md follows one keystroke through it.
+ * An input comes in, effects come out, and nothing else happens: there is no promise, no timer and no clock
+ * of its own. So the same code runs in a tab, in Node and in a simulator, and "a crash at every await" is
+ * "stop between two inputs". ARCHITECTURE.md follows one keystroke through it.
  *
- * This file has the commands, `replica-view.ts` the queries, and `inputs.ts` routes the inputs. A
- * batch is created (`own-log.ts`) or received (`inbox.ts`), applied (`delivery.ts`), stored
- * (`commits.ts`), sent (`peer-network.ts`) and acknowledged (`devices.ts`).
+ * This file has the commands, `replica-view.ts` the queries, and `wiring.ts` the components. A batch is
+ * created (`own-log.ts`) or received (`inbox.ts`), applied (`delivery.ts`), stored (`commits.ts`), sent
+ * (`pushes.ts`) and acknowledged (`acknowledgements.ts`).
  */
 import type { DocumentId } from '../base/ids.ts';
 import type { Document } from '../crdt/document/document.ts';
@@ -89,8 +90,8 @@ export class Replica extends ReplicaView {
   }
 
   /**
-   * Inserts the line breaks that a seam lacks (`seams.ts`). It is an edit of ours, but `revert`
-   * does not take it back.
+   * Inserts the line breaks that a seam lacks (`seams.ts`). It is an edit of ours, but `revert` does not undo
+   * it.
    */
   closeSeam({ documentId, at, before, insert }: Seam): readonly Effect[] {
     if (this.isReader) return [];
@@ -161,7 +162,7 @@ export class Replica extends ReplicaView {
     return this.#wiring.delivery.documents.automatically(edits);
   }
 
-  /** Writes a lock or a link into our log (`sync/access/records.ts`). */
+  /** Writes an access record into our log (`sync/access/records.ts`). */
   record(body: RecordBody): readonly Effect[] {
     if (this.isReader) return [];
     this.#wiring.ownLog.records.push(body);
@@ -174,8 +175,8 @@ export class Replica extends ReplicaView {
   }
 
   /**
-   * Takes batches that did not come over a link, such as those in a file. Each is checked and
-   * merged as if a peer had sent it.
+   * Ingests batches that did not come over a link, such as those in a file. Each is checked and merged as if
+   * a peer had sent it.
    */
   ingest(batches: readonly Uint8Array[]): readonly Effect[] {
     this.#wiring.ingest(batches);
@@ -183,7 +184,7 @@ export class Replica extends ReplicaView {
     return this.#wiring.output.drain();
   }
 
-  /** Applies the lock records among `batches`. Call it before `take`, so that writers are known. */
+  /** Applies the access records among `batches`. Call it before `ingest`, so that writers are known. */
   ingestRecords(batches: readonly Uint8Array[]): readonly Effect[] {
     this.#wiring.ingestRecords(batches);
     return this.#wiring.output.drain();
@@ -238,13 +239,13 @@ export class Replica extends ReplicaView {
     return this.#wiring.output.drain();
   }
 
-  /** Joins the space's group. An earlier member is replaced, and its pending requests end as unknown. */
+  /** Joins the space's Raft group. An earlier member is replaced, and its pending requests end as unknown. */
   join(begin: (host: RaftGroupHost) => RaftGroup): readonly Effect[] {
     const group = this.#wiring.joinedRaftGroup.join(begin);
     if (this.hasCopy) group?.copied();
     return this.#wiring.output.drain();
   }
-  /** As `Group.setPaused`. */
+  /** As `RaftGroup.setPaused`. */
   pauseRaftGroup(isPaused: boolean): readonly Effect[] {
     this.#wiring.joinedRaftGroup.setPaused(isPaused);
     return this.#wiring.output.drain();

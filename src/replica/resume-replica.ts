@@ -36,7 +36,7 @@ export function resumeReplica(
   if (resumed === undefined) return undefined;
   const idOf = (incarnation: number) =>
     replicaIdOf(crypto, device.deviceKey, keys.spaceId, tabIndex, incarnation);
-  // The writer of the snapshot knew which of this slot's logs may continue.
+  // The writer of the snapshot knew which of this tab's logs may continue.
   const { writer, incarnation: last } = state.value;
   const least = gate?.incarnationOf(incarnationMin) ?? incarnationMin;
   const from = idOf(last) === writer ? Math.max(last, least) : least;
@@ -54,7 +54,7 @@ export function resumeReplica(
 const begunAhead = 32;
 
 /**
- * A later log of this slot may have replaced and sealed the log of the snapshot's writer, after the
+ * A later log of this tab index may have replaced and closed the log of the snapshot's writer, after the
  * snapshot was made.
  */
 function lastBegun(from: number, isBegun: (incarnation: number) => boolean): number {

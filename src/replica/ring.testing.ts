@@ -1,5 +1,5 @@
 /**
- * Members of an overlay that spread batches and do nothing else. Tests play with them, and look for
+ * Members of an overlay that spread batches and do nothing else. Tests run scenarios on them, and look for
  * planted bugs.
  */
 import type { BatchId, ReplicaId } from '../base/ids.ts';
@@ -162,8 +162,8 @@ function breaks(ring: Ring, random: SeededRandom): string | undefined {
     return ring.holders(n);
   };
   const healedMs = 30 * (nameAfterMs + graftAfterMs);
-  // Some have the first batch by their clocks already. A member that pushes it to them does so in
-  // vain, and hears that.
+  // Some have the first batch by their clocks already. A member that pushes it to them does so in vain, and
+  // is pruned.
   for (let known = 0; known < 8; known++) ring.nodes[1 + random.below(39)]?.has.add(batchOf(1).id);
   spread(healedMs);
   for (let k = 0; k < 2; k++) if (spread(healedMs) < 40) return 'SYNC70: some never heard of it';

@@ -1,6 +1,6 @@
 /**
- * The one derived sync state. The pill, the People panel and (later) the Lab read this value.
- * Nothing else computes it, so no two places on a screen can disagree.
+ * The one derived sync state. The status pill at the top of the app, the People panel and the Lab read this
+ * value. Nothing else computes it, so no two parts of a screen can disagree.
  *
  * It counts devices, never tabs: two tabs of one browser share one disk.
  */
@@ -25,13 +25,15 @@ export type Keeping =
   /** The disk refuses: these changes live only in this tab's memory, and are sent to nobody. */
   | { readonly type: 'not-kept'; readonly reason: NotKept; readonly changes: number };
 
-/** What the disk says, or that the space has more devices than may write in it. */
+/**
+ * Why changes are not stored: the disk's failure, or that the space has more devices than may write in it.
+ */
 export type NotKept = StoreFailure | 'crowded';
 
 /**
- * `connected`: we hear it on its link. `silent`: not heard for longer than chance explains, by us
- * on our link or by the member that watches it. `through`: others say it is there, but we have no
- * link. `gone`: not there, or not reachable.
+ * `connected`: we receive from it on its link. `silent`: nothing has arrived for longer than chance explains,
+ * on our link or at the member that watches it. `through`: others report it present, but we have no link.
+ * `gone`: absent, or not reachable.
  */
 export type PeerState = 'connected' | 'silent' | 'through' | 'gone';
 
@@ -43,8 +45,7 @@ export interface PeerStatus {
   readonly sameDevice: boolean;
   readonly state: PeerState;
   /**
-   * What membership takes it for; undefined if membership has no word of it yet, or it has been
-   * gone for long.
+   * Its state in membership; undefined if membership has no record of it yet, or it has been gone for long.
    */
   readonly member: MemberState | undefined;
   /** How improbable its silence is; compare `phiThreshold`. Undefined if nobody watches a link. */
@@ -56,11 +57,11 @@ export interface PeerStatus {
    * branches are kept. It should have no vote until somebody readmits it.
    */
   readonly forked: boolean;
-  /** Changes it said its disk holds that we lack. */
+  /** Changes that it has acknowledged and we lack. */
   readonly ahead: number;
   /**
-   * How long we had heard nothing from it on a link when the status was made; infinite if there
-   * never was a link.
+   * How long we had received nothing from it on a link when the status was made; infinite if there never was
+   * a link.
    */
   readonly silentMs: number;
   /** Round trip of the last heartbeat, once there was one. */
@@ -73,7 +74,7 @@ export interface PeerStatus {
 export const isOtherDevice = ({ deviceId, sameDevice }: PeerStatus): boolean =>
   deviceId !== undefined && !sameDevice;
 
-/** What the pill says: the most important true thing, in this order. */
+/** What the status pill shows: the most important true thing, in this order. */
 export type Pill =
   | { readonly type: 'not-kept'; readonly reason: NotKept; readonly changes: number }
   /**
@@ -86,8 +87,8 @@ export type Pill =
   /** Others exist, but none is reachable now. */
   | { readonly type: 'alone'; readonly changes: number; readonly signaling: SignalingState }
   /**
-   * Connected: `holding` of `known` devices (this one included) have everything that is here,
-   * others' words too. `keeping`: more will have it in a moment.
+   * Connected: `holding` of `known` devices (this one included) have everything that is here, others' edits
+   * too. `keeping`: more will have it in a moment.
    */
   | {
       readonly type: 'together';
@@ -110,7 +111,7 @@ export interface SyncStatus {
   readonly forked: boolean;
   /** The other devices, ascending. */
   readonly devices: readonly DeviceStatus[];
-  /** The pill says this when there is company; every other place says it at any time. */
+  /** The pill shows this while a peer is connected; other screens show it at any time. */
   readonly copies: FullCopies;
   /** Whether this device's disk holds every change that is shown here. */
   readonly whole: boolean;
@@ -125,10 +126,7 @@ export interface SyncStatus {
    * far.
    */
   readonly lost: number;
-  /**
-   * Whether what is shown is what the log says. After opening from a snapshot it takes a while to
-   * find out.
-   */
+  /** Whether the shown state matches the log. After opening from a snapshot it takes a while to find out. */
   readonly verification: Verification;
 }
 
@@ -158,12 +156,12 @@ export interface StatusFacts {
   readonly isHeld: boolean;
   readonly settled: ReadonlyVectorClock;
   readonly devices: ReadonlyMap<ReplicaId, DeviceId>;
-  /** Each as it is while it has said nothing, ascending. */
+  /** Each as it is while it has acknowledged nothing, ascending. */
   readonly otherDevices: readonly DeviceStatus[];
   /** The replicas of this device. */
   readonly ownReplicas: Iterable<ReplicaId>;
   readonly ackedByDevice: ReadonlyMap<DeviceId, ReadonlyVectorClock>;
-  /** Undefined until others can be met. */
+  /** Undefined until the network is attached. */
   readonly peerNetwork: PeerNetwork | undefined;
 }
 
@@ -227,7 +225,7 @@ function keepingOf({ failure, unkept }: StatusFacts): Keeping {
   return unkept > 0 ? { type: 'keeping', changes: unkept } : { type: 'kept' };
 }
 
-/** Kept changes of this device, including its other tabs, that no other device is known to hold. */
+/** Stored changes of this device, including its other tabs, that no other device is known to hold. */
 function unsettledChanges({ durable, ownReplicas, settled }: StatusFacts): number {
   let changes = 0;
   for (const replicaId of ownReplicas) {
@@ -273,7 +271,7 @@ function peerOf(
 ): PeerStatus {
   const deviceId = member?.deviceId ?? facts.devices.get(replicaId);
   const linkOn = !exchange.linkTable.isSwitchedOff(replicaId);
-  // Without a link, what its device was last known to hold is newer than what it said on one.
+  // Without a link, what its device was last known to hold is newer than what it acknowledged on one.
   const known = link === undefined && deviceId !== undefined ? facts.ackedByDevice.get(deviceId) : undefined;
   const acknowledged = known ?? record?.acknowledged ?? new Map<ReplicaId, number>();
   return {

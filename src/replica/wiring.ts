@@ -1,6 +1,13 @@
 /**
- * What a replica is made of, and what follows from what. Each part keeps one thing and knows the
- * others only through its context. This file joins them, and holds what concerns several of them.
+ * Constructs the components of a replica and connects them. Each owns one concern, and knows the others only
+ * through the context that it gets here.
+ *
+ *     a local edit     documents → ownLog → writeQueue → commits → disk, then peers
+ *     a peer's batch   inbox → admission → delivery → documents, writeQueue
+ *
+ * `log` holds the delivered batches in causal order, and `merkleTree` the ids of the stored ones, for
+ * anti-entropy. `peerNetwork` (sync and failure detection) and `raftGroup` are attached later, since their
+ * code loads after the first page. The methods here are the steps that involve several components.
  */
 import { assert } from '../base/assert.ts';
 import type { ReplicaId } from '../base/ids.ts';
@@ -58,13 +65,13 @@ export class Wiring {
   readonly connection: Connection = { isOnline: true, signaling: 'connecting', copies: new Set() };
   /** Once the log is long. It replaces the scrub and the Merkle tree of the write queue. */
   history: History | undefined;
-  /** Joined before there is a link, or never. */
+  /** Attached before the first link, or never. */
   #peerNetwork: PeerNetwork | undefined;
   #isOpen = false;
   #askedToReopen = false;
   /**
-   * Links that came up while the log was being read, on which nothing is said yet, and batches that
-   * came in a file.
+   * Links that came up while the log was being read, on which nothing is sent yet, and batches that came in a
+   * file.
    */
   readonly #early = new Map<LinkId, ReplicaId | undefined>();
   #earlyBatches: Uint8Array[] = [];
@@ -171,7 +178,7 @@ export class Wiring {
       history: () => this.history,
       isUnpacking: peer => this.inbox.packs.some(({ from }) => from === peer),
       verifyingBytes: () => this.inbox.verifyingBytes,
-      // Under a lock nobody shows unsigned words, or asks for them: a reader could make them up.
+      // A restricted space serves no unsigned previews: a reader could forge them.
       textOf: documentId => (this.config.gate ? undefined : this.delivery.documents.said(documentId)),
       ...this.output,
     });
@@ -221,7 +228,7 @@ export class Wiring {
   ingestRecords(batches: readonly Uint8Array[]): void {
     if (this.config.gate?.receive(batches) === true && !this.loader.isReading) this.admission.release();
   }
-  /** The log behind a snapshot is here: what waited for it goes on. */
+  /** The log behind a snapshot has been read, so what waited for it continues. */
   logRead(): void {
     this.admission.release();
     for (const [linkId, replicaId] of this.#early)
@@ -255,9 +262,9 @@ export class Wiring {
   }
 
   /**
-   * What is shown is not what the log says, or our log is also written elsewhere. Once the disk has
-   * the proof and everything typed here, the app opens us again. The new replica shows the log, or
-   * has a name of its own.
+   * Asks to be reopened if the log contradicts the shown snapshot, or our log is also written elsewhere. It
+   * waits until the disk has the proof and everything typed here. The new replica shows the log's state, or
+   * has an id of its own.
    */
   askToReopen(): void {
     const { loader, delivery, writeQueue, ownLog } = this;

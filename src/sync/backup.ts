@@ -1,12 +1,12 @@
 /**
- * A space, or some of its changes, as one file: to put away, or to carry to somebody by hand. It
- * contains the signed batches as they travel. So a reader checks each one as if a peer had sent it,
- * and merges it: nothing is ever overwritten.
+ * A space, or some of its changes, as one file: to put away, or to carry to somebody by hand. It contains the
+ * signed batches as they travel. So a reader checks each one as if a peer had sent it, and merges it: nothing
+ * is ever overwritten.
  *
- * The file is sealed with a key of its own in chunks of one size, after STREAM (Hoang,
- * Reyhanitabar, Rogaway and Vizár 2015). Each chunk's nonce says which chunk it is and whether it
- * is the last, so none can be left out, moved or cut off. This file is the pure half: the bytes and
- * what may be in them. docs/protocols/backup.md describes both.
+ * The file is encrypted with a key of its own in chunks of one size, after STREAM (Hoang, Reyhanitabar,
+ * Rogaway and Vizár 2015). Each chunk's nonce says which chunk it is and whether it is the last, so none can
+ * be left out, moved or cut off. This file is the pure half: the bytes and what may be in them.
+ * docs/protocols/backup.md describes both.
  */
 import { concatBytes, utf8 } from '../base/bytes.ts';
 import { decode, Writer, type Decoded, type Reader } from '../base/codec.ts';
@@ -16,7 +16,7 @@ import type { Crypto } from '../base/ports.ts';
 import { readClock, writeClock, type ReadonlyVectorClock } from '../clocks/vector-clock.ts';
 
 const magic = utf8('peerloom-backup\n');
-/** A file that holds a pack has the second, so that earlier versions say that it is too new. */
+/** A file that holds a pack has the second, so that earlier versions report that it is too new. */
 const fileVersions = [1, 2];
 const keyIdBytes = 16;
 export const saltBytes = 32;
@@ -114,7 +114,7 @@ export interface EncryptedFile {
   readonly chunks: readonly EncryptedChunk[];
 }
 
-/** `another-space`: sealed with a key that is not this space's. */
+/** `another-space`: encrypted with a key that is not this space's. */
 export type FileRefusal = 'not-a-backup' | 'newer-version' | 'another-space' | 'short';
 
 export type DecodedFile =

@@ -1,14 +1,13 @@
 /**
  * All batches of a space that one replica knows, delivered in causal order (`delivery-order.ts`).
  *
- * A batch is delivered once its predecessor and all its dependencies are. One that comes early
- * waits (`waiting.ts`). One that waits too long can be dropped, because sync asks for it again.
- * Only delivered batches are stored, so the store always holds a causally closed set, and anyone
- * can replay the order of delivery.
+ * A batch is delivered once its predecessor and all its dependencies are. One that comes early waits
+ * (`waiting.ts`). One that waits too long can be dropped, because sync asks for it again. Only delivered
+ * batches are stored, so the store always holds a causally closed set, and anyone can replay the order of
+ * delivery.
  *
- * A log that two replicas have written has branches (`branches.ts`), each with its own name in the
- * clock. A log can part only while memory has everything from that place on, since the names in it
- * are read again.
+ * A log that two replicas have written has branches (`branches.ts`), each with its own name in the clock. A
+ * log can fork only while memory has everything from that log index on, since the names in it are read again.
  */
 import { assert } from '../base/assert.ts';
 import type { BatchId, ReplicaId } from '../base/ids.ts';
@@ -41,7 +40,7 @@ export type Admission =
 type Deliver = (batch: Batch) => void;
 type Refused = (batch: Batch, admission: Admission) => void;
 
-/** A log parts: what clocks called `log` they call `branch` from number `at` on. */
+/** A log forks: what clocks called `log` they call `branch` from number `at` on. */
 export interface Split {
   readonly author: ReplicaId;
   readonly log: ReplicaId;
@@ -53,8 +52,8 @@ export interface BatchLogHooks {
   /** Called before the batch that shows the fork is delivered. */
   readonly split?: (split: Split) => void;
   /**
-   * Asked before a batch of others is delivered. If true, the batch waits until `release`.
-   * `forkPlace`: a log would part before the batch at this place, and all from there on would be renamed.
+   * Asked before a batch of others is delivered. If true, the batch waits until `release`. `forkIndex`: a log
+   * would fork before the batch at this log index, and all from there on would be renamed.
    */
   readonly holdsBack?: (batch: Batch, forkIndex: number | undefined) => boolean;
   /** What this batch builds on was erased, so it waits for nothing. */
@@ -91,7 +90,7 @@ export class BatchLog {
   get clock(): ReadonlyVectorClock {
     return this.#clock;
   }
-  /** How often a log has parted. */
+  /** How often a log has forked. */
   get splits(): number {
     return this.#splits;
   }
@@ -102,7 +101,7 @@ export class BatchLog {
   branchesOf(author: ReplicaId): Branch[] {
     return this.#branches.allOf(author);
   }
-  /** The branch of the batch at this place, which must exist. */
+  /** The branch of the batch at this log index, which must exist. */
   branchAt(logIndex: number): Branch {
     const { replicaId, sequence } = this.at(logIndex);
     return this.branchesOf(replicaId).find(
@@ -119,11 +118,11 @@ export class BatchLog {
   get waitingBytes(): number {
     return this.#waiting.bytes;
   }
-  /** Replicas whose log parts somewhere, and how many branches there are. */
+  /** Replicas whose log forks somewhere, and how many branches there are. */
   get forked(): ReadonlyMap<ReplicaId, number> {
     return this.#branches.forked;
   }
-  /** `batch`: as in `DeliveryOrder.placeOf`. */
+  /** `batch`: as in `DeliveryOrder.logIndexOf`. */
   has(id: BatchId, batch?: Numbered): boolean {
     return !this.#waiting.has(id) && this.delivered.logIndexOf(id, batch) !== undefined;
   }
@@ -142,11 +141,11 @@ export class BatchLog {
   find(id: BatchId): Known | undefined {
     return this.delivered.find(id);
   }
-  /** The same by its place, which must exist. */
+  /** The same by its log index, which must exist. */
   at(logIndex: number): Delivered {
     return this.delivered.known(logIndex);
   }
-  /** The clock name of the log of the batch at this place. */
+  /** The clock name of the log of the batch at this log index. */
   nameAt(logIndex: number): ReplicaId {
     const { replicaId } = this.at(logIndex);
     return this.forked.has(replicaId) ? this.branchAt(logIndex).name : replicaId;
@@ -170,8 +169,8 @@ export class BatchLog {
     return this.#branches.named(name)?.author ?? name;
   }
   /**
-   * The clock names of the parts of its log that the branch `name` continues, latest first. Empty
-   * for a log without forks.
+   * The clock names of the segments of its log that the branch `name` continues, latest first. Empty for a
+   * log without forks.
    */
   forebearsOf(name: ReplicaId): readonly ReplicaId[] {
     if (this.forked.size === 0) return nobody;
@@ -179,7 +178,7 @@ export class BatchLog {
     for (let at = this.#branches.named(name)?.parent; at !== undefined; at = at.parent) names.push(at.name);
     return names;
   }
-  /** Whether the part with this clock name belongs to the log that ends with `tip`. */
+  /** Whether the branch with this clock name belongs to the log that ends with `tip`. */
   leadsTo(name: ReplicaId, tip: BatchId): boolean {
     const last = this.find(tip);
     let branch = last && this.#branches.of(last);
@@ -217,8 +216,8 @@ export class BatchLog {
   }
 
   /**
-   * The place in the order of delivery of batch `number` under this clock name. If there is none,
-   * the length of the order.
+   * The index in the order of delivery of batch `number` under this clock name. If there is none, the length
+   * of the order.
    */
   logIndexIn(name: ReplicaId, number: number): number {
     const branch = this.#branches.named(name);
@@ -226,8 +225,8 @@ export class BatchLog {
   }
 
   /**
-   * The place in the order of delivery of the first batch that `clock` lacks. If it lacks nothing,
-   * the length of the order.
+   * The index in the order of delivery of the first batch that `clock` lacks. If it lacks nothing, the length
+   * of the order.
    */
   firstBeyond(clock: ReadonlyVectorClock): number {
     let first = this.delivered.length;
@@ -247,9 +246,8 @@ export class BatchLog {
   }
 
   /**
-   * How many batches `clock` has that we lack. If a log parts here, the clock may count further,
-   * since its owner knows one branch and no fork. We learn what it has there once it knows about
-   * the fork.
+   * How many batches `clock` has that we lack. If a log forks here, the clock may count further, since its
+   * owner knows one branch and no fork. We learn what it has there once it knows about the fork.
    */
   countLacked(clock: ReadonlyVectorClock): number {
     if (clock instanceof HeldClock) return clock.ahead;
@@ -290,9 +288,9 @@ export class BatchLog {
   }
 
   /**
-   * Takes a batch whose form and signature were checked. `delivered` gets it and everything that
-   * waited for it, in causal order, each at the moment of its delivery. `refused` gets batches that
-   * waited in vain: their chains could only be judged now.
+   * Admits a batch whose form and signature were checked. `delivered` gets it and everything that waited for
+   * it, in causal order, each at the moment of its delivery. `refused` gets batches that waited in vain:
+   * their chains could only be judged now.
    */
   admit(batch: Batch, delivered: Deliver, refused: Refused = () => undefined): Admission {
     const spot = this.#judge(batch);
@@ -336,10 +334,7 @@ export class BatchLog {
     }
   }
 
-  /**
-   * Takes what a store kept, in any order and without limits. A batch that lacks a dependency keeps
-   * waiting.
-   */
+  /** Loads stored batches, in any order and without limits. A batch that lacks a dependency keeps waiting. */
   load(batches: readonly Batch[], delivered: Deliver): void {
     this.#loading = true;
     for (const batch of batches) this.admit(batch, delivered);

@@ -1,12 +1,11 @@
 /**
- * The batch: the signed, hash-chained unit that a replica appends to its own log. Everything that
- * we keep or send is a batch; docs/protocols/batch.md has the bytes.
+ * The batch: the signed, hash-chained unit that a replica appends to its own log. Everything that we store or
+ * send is a batch; docs/protocols/batch.md has the bytes.
  *
- * Each batch names its predecessor in the log, and the frontier it was written on, by **hash**. So
- * nobody can rewrite a log, and a dependency says which branch of a fork it means. A sequence
- * number alone could not do that (Kleppmann, "Making CRDTs Byzantine fault tolerant", 2022). The id
- * is the hash of the unsigned bytes: a second valid signature over the same content is the same
- * batch.
+ * Each batch names its predecessor in the log, and the frontier it was written on, by **hash**. So nobody can
+ * rewrite a log, and a dependency says which branch of a fork it means. A sequence number alone could not do
+ * that (Kleppmann, "Making CRDTs Byzantine fault tolerant", 2022). The id is the hash of the unsigned bytes:
+ * a second valid signature over the same content is the same batch.
  */
 import { concatBytes, fromHex, idAt, utf8 } from '../base/bytes.ts';
 import { decode, Writer, type Decoded, type Reader } from '../base/codec.ts';
@@ -71,14 +70,14 @@ export interface Certificate {
   readonly type: 'certificate';
   /** Ed25519, 32 bytes: signs this log's batches. */
   readonly deviceKey: Uint8Array;
-  /** X25519, 32 bytes: locks seal their keys to it. */
+  /** X25519, 32 bytes: access lists encrypt their keys to it. */
   readonly sealingKey: Uint8Array;
   readonly tabIndex: number;
   /** HMAC under the space's membership key: the writer knew the secret. */
   readonly proof: Uint8Array;
   /**
-   * The last batch of the slot's previous log, which is over, if there was one (`closed-logs.ts`). It is
-   * one of the dependencies.
+   * The last batch of this tab index's previous log, which is closed, if there was one (`closed-logs.ts`). It
+   * is one of the dependencies.
    */
   readonly closes?: BatchId;
 }
@@ -115,7 +114,7 @@ export interface UnknownBody {
   readonly kind: number;
 }
 
-/** Says who may write (`access/records.ts`) or what a device is called, and uses no counters. */
+/** Records who may write (`access/records.ts`) or what a device is called, and uses no counters. */
 export interface RecordBody {
   readonly type: 'record';
   readonly kind: number;

@@ -1,17 +1,16 @@
 /**
- * The logs of a space, and what becomes of one that two replicas have written. That is a **fork**:
- * two batches with one number, both signed. It takes a copied profile or a lie. If each replica
- * took the batch that came first, each would keep what it happened to meet.
+ * The logs of a space, and what becomes of one that two replicas have written. That is a **fork**: two
+ * batches with one number, both signed. It takes a copied profile or a lie. If each replica took the batch
+ * that came first, each would keep what it happened to receive.
  *
- * Batches name their predecessor by hash, so a log with forks is a tree. We cut it where it parts.
- * What all branches share keeps the replica's name. From there on each branch is a log of its own,
- * under the **virtual replica** `hash(replica, id of the branch's first batch)`. Names, and so
- * clocks, depend only on the set of batches: replicas that meet the branches in another order end
- * with the same names. A branch continues its replica's sequence numbers, so its entry in a clock
- * begins with the count of the stem.
+ * Batches name their predecessor by hash, so a log with forks is a tree. We cut it where it forks. What all
+ * branches share keeps the replica's name. From there on each branch is a log of its own, under the **virtual
+ * replica** `hash(replica, id of the branch's first batch)`. Names, and so clocks, depend only on the set of
+ * batches: replicas that receive the branches in another order end with the same names. A branch continues
+ * its replica's sequence numbers, so its entry in a clock begins with the count of the stem.
  *
- * Kleppmann 2022, *Making CRDTs Byzantine fault tolerant*: a vector clock cannot see equivocation,
- * hashes can.
+ * Kleppmann 2022, *Making CRDTs Byzantine fault tolerant*: a vector clock cannot see equivocation, hashes
+ * can.
  */
 import { fromHex, toHex } from '../base/bytes.ts';
 import { idBytes, type BatchId, type ReplicaId } from '../base/ids.ts';
@@ -25,7 +24,7 @@ export interface LogTail {
   readonly nextCounter: number;
 }
 
-/** A part of a log without forks. It is the whole log if nobody forked. */
+/** A segment of a log without forks. It is the whole log if nobody forked. */
 export interface Branch {
   /** Its name in clocks. */
   readonly name: ReplicaId;
@@ -36,7 +35,7 @@ export interface Branch {
   readonly base: number;
   /** Where it ends, if it has any batches. */
   tail: LogTail | undefined;
-  /** The place of each of its batches in the order of delivery. */
+  /** The log index of each of its batches in the order of delivery. */
   logIndexes: Numbers;
   /** If there are any, the branch is closed, and each of them continues from its end. */
   readonly children: Branch[];
@@ -55,7 +54,7 @@ export function startOf({ parent }: Branch): number {
 export function endOf(branch: Branch): number {
   return branch.tail?.nextCounter ?? startOf(branch);
 }
-/** How many batches a log has up to its end. Clocks say this number. */
+/** How many batches a log has up to its end. Clocks hold this number. */
 export function countOf({ base, logIndexes }: Branch): number {
   return base + logIndexes.length;
 }
@@ -66,19 +65,19 @@ export type Named = Numbered & Pick<Batch, 'id'>;
 export class Branches {
   readonly #crypto: Crypto;
   readonly #logIndexOf: (batch: Named) => number | undefined;
-  /** By author, its log up to where it first parts. */
+  /** By author, its log up to where it first forks. */
   readonly #stems = new Map<ReplicaId, Branch>();
   readonly #byName = new Map<ReplicaId, Branch>();
   /** How many branches there are, for each author who forked. */
   readonly #forked = new Map<ReplicaId, number>();
 
-  /** `placeOf`: where a delivered batch stands in the order of delivery. */
+  /** `logIndexOf`: where a delivered batch stands in the order of delivery. */
   constructor(crypto: Crypto, placeOf: (batch: Named) => number | undefined) {
     this.#crypto = crypto;
     this.#logIndexOf = placeOf;
   }
 
-  /** Authors whose log parts somewhere. */
+  /** Authors whose log forks somewhere. */
   get forked(): ReadonlyMap<ReplicaId, number> {
     return this.#forked;
   }

@@ -1,6 +1,6 @@
 /**
- * Several messages for one link as one message, since a message costs a browser far more than its
- * bytes do. Sent only to peers whose presence says `bundles`; docs/protocols/sync.md has the format.
+ * Several messages for one link as one message, since a message costs a browser far more than its bytes do.
+ * Sent only to peers whose presence announces `bundles`; docs/protocols/sync.md has the format.
  */
 import { decode, Writer, type Decoded } from '../base/codec.ts';
 

@@ -29,11 +29,11 @@ export function certificateFor(
 }
 
 /**
- * Whether the first batch of a log is a valid certificate. The replica id must be the hash of what
- * the certificate says, its keys must be safe for signatures and sealing, and its writer must have
- * known the space's secret. The signature itself is checked as for every other batch.
+ * Whether the first batch of a log is a valid certificate. The replica id must be the hash of the
+ * certificate's fields, its keys must be safe for signatures and encryption, and its writer must have known
+ * the space's secret. The signature itself is checked as for every other batch.
  *
- * Under a lock the secret is not asked for: newcomers lack the earlier ones, and readers have it.
+ * In a restricted space the secret is not asked for: newcomers lack the earlier ones, and readers have it.
  */
 export function certificateHolds(crypto: Crypto, keys: SpaceKeys, batch: Batch, isLocked = false): boolean {
   if (batch.body.type !== 'certificate') return false;

@@ -1,17 +1,15 @@
 /**
- * Logs that are over. If a disk has lost the end of its log, the slot goes on under another
- * incarnation (`replica/disk/recovery.ts`). The first batch of the new log **seals** the old one:
- * it names the last batch that is known of it, and depends on that. So a replica that has the seal
- * has the sealed log up to that end. A clock that counts the sealing log need not count the sealed
- * one, which **folds** out of it. Without this, clocks would grow by an entry for each disk that
- * was ever lost.
+ * Logs that are closed. If a disk has lost the end of its log, the tab continues under another incarnation
+ * (`replica/disk/recovery.ts`). The first batch of the new log **closes** the old one: it names the last
+ * batch that is known of it, and depends on that. So a replica that has the closing batch has the closed log
+ * up to that end. A clock that counts the new log need not count the closed one, which **folds** out of it.
+ * Without this, clocks would grow by an entry for each disk that was ever lost.
  *
- *     clock   old 12  new 3  other 7      new's first batch seals old at 12
+ *     clock   old 12  new 3  other 7      new's first batch closes old at 12
  *     folded          new 3  other 7
  *
- * A seal says nothing about what others may still know of the sealed log. If a batch beyond the
- * seal turns up, it is accepted like any other. The sealed log then has its own entry again, and is
- * not folded.
+ * Others may still have more of a closed log. If such a batch turns up, it is accepted like any other. The
+ * closed log then has its own entry again, and is not folded.
  */
 import { replicaIdOf, type BatchId, type ReplicaId } from '../base/ids.ts';
 import type { Crypto } from '../base/ports.ts';
@@ -21,7 +19,7 @@ import type { Known } from './delivery-order.ts';
 export interface ClosedLogsContext {
   readonly crypto: Crypto;
   readonly find: (id: BatchId) => Known | undefined;
-  /** The clock name of a delivered batch's log. It changes when the log parts. */
+  /** The clock name of a delivered batch's log. It changes when the log forks. */
   readonly nameOf: (batch: Known) => ReplicaId;
 }
 
@@ -34,7 +32,7 @@ interface LogClosure {
 
 export class ClosedLogs {
   readonly #context: ClosedLogsContext;
-  /** In the order of delivery: a sealing batch comes after what it seals. */
+  /** In the order of delivery: a closing batch comes after the log that it closes. */
   readonly all: LogClosure[] = [];
 
   constructor(context: ClosedLogsContext) {
@@ -46,8 +44,8 @@ export class ClosedLogs {
   }
 
   /**
-   * A batch was delivered. Returns whether it seals a log. A seal on a log of another slot or
-   * device, or of the same or a later incarnation, seals nothing.
+   * A batch was delivered. Returns whether it closes a log. It cannot close a log of another tab index or
+   * device, or of the same or a later incarnation.
    */
   note(batch: Batch): boolean {
     const { body, spaceId, incarnation } = batch;
@@ -61,7 +59,7 @@ export class ClosedLogs {
     return true;
   }
 
-  /** Whether the log with this clock name is sealed. */
+  /** Whether the log with this clock name is closed. */
   isClosed(name: ReplicaId): boolean {
     return this.all.some(({ last }) => this.#context.nameOf(last) === name);
   }

@@ -1,7 +1,6 @@
 /**
- * The delivered batches in the order of their delivery. Each is known by place and by id, wherever
- * it is. In a long log, memory may drop what the disk has, from the beginning on, and all of it
- * can be put back.
+ * The delivered batches in the order of their delivery. Each is known by log index and by id, wherever it is.
+ * In a long log, memory may drop what the disk has, from the beginning on, and all of it can be put back.
  */
 import type { BatchId, ReplicaId } from '../base/ids.ts';
 import type { Batch } from './batch.ts';
@@ -38,9 +37,9 @@ export interface Deliveries extends Iterable<Batch | undefined> {
 
 export class DeliveryOrder implements Deliveries {
   #storedIndex: StoredIndex | undefined;
-  /** The batches in memory, by place. */
+  /** The batches in memory, by log index. */
   readonly #batches = new Map<number, Batch>();
-  /** The places of those. */
+  /** The log indexes of those. */
   readonly #logIndexes = new Map<BatchId, number>();
   #length = 0;
   #heldFrom = 0;
@@ -83,7 +82,7 @@ export class DeliveryOrder implements Deliveries {
     const { replicaId, incarnation, sequence, length } = this.known(logIndex);
     return { replicaId, incarnation, sequence, length, id };
   }
-  /** The same by its place, which must exist. */
+  /** The same by its log index, which must exist. */
   known(logIndex: number): Delivered {
     const batch = this.#batches.get(logIndex);
     if (batch === undefined) return (this.#storedIndex as StoredIndex).at(logIndex);
@@ -93,19 +92,19 @@ export class DeliveryOrder implements Deliveries {
 
   // ── What only the disk has ────────────────────────────────────────────────────────────────────
 
-  /** Only before anything was dropped. A shelf that is not empty becomes the beginning of an empty log. */
+  /** Only before anything was dropped. An index that is not empty becomes the beginning of an empty log. */
   useStoredIndex(storedIndex: StoredIndex): void {
     this.#storedIndex = storedIndex;
     this.#heldFrom = storedIndex.size;
     this.#length += storedIndex.size;
   }
 
-  /** The shelf has grown beyond the log's end, by batches that memory has never had. */
+  /** The stored index has grown beyond the log's end, by batches that memory has never had. */
   extendToStoredIndex(): void {
     this.#length = this.#heldFrom = (this.#storedIndex as StoredIndex).size;
   }
 
-  /** From this place on, everything is in memory. */
+  /** From this log index on, everything is in memory. */
   get heldFrom(): number {
     return this.#heldFrom;
   }
@@ -113,7 +112,7 @@ export class DeliveryOrder implements Deliveries {
     return this.#heldFrom === 0;
   }
 
-  /** The shelf covers the first `count` batches, so memory drops them. */
+  /** The stored index covers the first `count` batches, so memory drops them. */
   letGo(count: number, stays?: (batch: Batch) => boolean): void {
     for (; this.#heldFrom < count; this.#heldFrom++) {
       const batch = this.#batches.get(this.#heldFrom);

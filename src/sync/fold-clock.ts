@@ -1,11 +1,11 @@
-/** Leaves sealed logs (`closed-logs.ts`) out of the clocks that peers exchange. */
+/** Leaves closed logs (`closed-logs.ts`) out of the clocks that peers exchange. */
 import type { ReadonlyVectorClock, VectorClock } from '../clocks/vector-clock.ts';
 import type { BatchLog } from './batch-log.ts';
 
 /**
- * Leaves out of `clock` the sealed logs that a peer infers, if `heard` shows that it has their
- * seals. To other peers a missing entry would mean that we know nothing of that log. If its own
- * writer came back with an old disk, it would continue it.
+ * Leaves out of `clock` the closed logs that a peer infers, if `received` shows that it has their closing
+ * batches. To other peers a missing entry would mean that we know nothing of that log. If its own writer came
+ * back with an old disk, it would continue it.
  */
 export function foldClock(
   log: BatchLog,

@@ -1,11 +1,11 @@
 /**
- * What another disk holds, as far as it has said, and how that compares with our log. It is a
- * vector clock that knows how it differs.
+ * What another disk holds, as far as it has acknowledged, and how that compares with our log. It is a vector
+ * clock that knows how it differs.
  *
- * Status, requests and acknowledgements ask all the time how much a peer lacks, and how much it has
- * that we lack. Counting that over all logs costs nothing with ten logs, and more than a keystroke
- * with ten thousand. So we keep the differences. What the peer says and what we deliver change
- * them, each at a cost in proportion to its own size.
+ * Status, requests and acknowledgements ask all the time how much a peer lacks, and how much it has that we
+ * lack. Counting that over all logs costs nothing with ten logs, and more than a keystroke with ten thousand.
+ * So we keep the differences. What the peer acknowledges and what we deliver change them, each at a cost in
+ * proportion to its own size.
  *
  *     our order of delivery   ■■■■■■■■■■■■■■■■■■■■□□■□□
  *                             └─ the first 20: all ┘└─ beyond: by log, one entry each
@@ -23,7 +23,7 @@ import type { Deliveries } from './delivery-order.ts';
 export interface ComparedLog {
   readonly delivered: Deliveries;
   readonly clock: ReadonlyVectorClock;
-  /** How often a log has parted, since names then mean something else. */
+  /** How often a log has forked, since names then mean something else. */
   readonly splits: number;
   branchNamed(name: ReplicaId): Branch | undefined;
   nameOf(batch: Batch): ReplicaId;
@@ -37,11 +37,11 @@ export class HeldClock implements ReadonlyVectorClock {
   readonly #beyond: VectorClock = new Map();
   /** How many of our batches it has after those first ones. */
   #more = 0;
-  /** How many batches it has that we lack, as far as entries say. */
+  /** How many batches it has that we lack, as far as entries show. */
   #ahead = 0;
   /** How many batches it has in all. */
   #total = 0;
-  /** Up to this place in our log, `#more` and `#ahead` are right. */
+  /** Up to this index in our log, `#more` and `#ahead` are right. */
   #seen = 0;
   /** The number of splits for which they are right. */
   #splits: number;
@@ -77,8 +77,7 @@ export class HeldClock implements ReadonlyVectorClock {
   #aheadIn(name: ReplicaId, count: number): number {
     const branch = this.#log.branchNamed(name);
     if (branch === undefined) return count;
-    // If a log parts here, the clock may count further, since its owner knows one branch and no
-    // fork.
+    // If a log forks here, the clock may count further, since its owner knows one branch and no fork.
     return branch.children.length > 0 ? 0 : Math.max(0, count - countOf(branch));
   }
   /** How many of our batches of that log come after the first ones and before number `count`. */
@@ -94,10 +93,10 @@ export class HeldClock implements ReadonlyVectorClock {
       : logIndexes.countBelow(this.#first);
   }
 
-  /** What we have delivered meanwhile is no news to a peer that said it has it. */
+  /** What we have delivered meanwhile is no news to a peer that has acknowledged it. */
   #catchUp(): void {
     const { delivered, splits } = this.#log;
-    // If a log has parted, what comes may change how we read its entries.
+    // If a log has forked, what comes may change how we read its entries.
     if (this.#splits !== splits || (splits > 0 && this.#seen < delivered.length)) {
       this.#recount();
       return;
@@ -157,7 +156,7 @@ export class HeldClock implements ReadonlyVectorClock {
     this.#beyond.clear();
     this.#recount();
   }
-  /** A log parts before number `at`. What was said about the rest may be of either branch. */
+  /** A log forks before number `at`. What was acknowledged of the rest may be of either branch. */
   cut(name: ReplicaId, at: number): void {
     if ((this.#beyond.get(name) ?? 0) > at) this.#beyond.set(name, at);
     this.#recount();

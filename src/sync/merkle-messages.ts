@@ -1,10 +1,10 @@
 /**
- * The bytes of a Merkle walk: what one side says about parts of its set. docs/protocols/merkle.md
- * has the table.
+ * The messages of Merkle anti-entropy: one side's summaries of parts of its set. docs/protocols/merkle.md has
+ * the table.
  *
- * Hashes and keys travel as their first 16 bytes. To pass two sets off as one, an attacker has to
- * find two hashes that share 128 bits, which takes 2^64 tries. An answer is believed only for what
- * it says about the other's set; what is fetched because of it is hashed again.
+ * Hashes and keys travel as their first 16 bytes. To pass two sets off as one, an attacker has to find two
+ * hashes that share 128 bits, which takes 2^64 tries. An answer is believed only for what it says about the
+ * other's set; what is fetched because of it is hashed again.
  */
 import { assertNever } from '../base/assert.ts';
 import { decode, type Decoded, type Reader, Writer } from '../base/codec.ts';
@@ -18,7 +18,7 @@ export const shortDigits = 2 * shortBytes;
 /** The beginning of a hash or a key: `shortDigits` of hex. */
 export type Short = string;
 
-/** What one side of a Merkle comparison says about a subtree. */
+/** One side's summary of a subtree, in a Merkle comparison. */
 export type MerkleItem =
   /** My keys that begin with `prefix` have this hash together. */
   | { readonly type: 'hash'; readonly prefix: Prefix; readonly hash: Short }
@@ -29,7 +29,7 @@ export type MerkleItem =
   | { readonly type: 'children'; readonly prefix: Prefix; readonly hashes: readonly (Short | undefined)[] }
   /** They are exactly these, ascending; at most a bucket. */
   | { readonly type: 'keys'; readonly prefix: Prefix; readonly keys: readonly Short[] }
-  /** I have these, and by what you said you do not; ascending. */
+  /** I have these, and by your summary you do not; ascending. */
   | { readonly type: 'surplus'; readonly keys: readonly Short[] };
 
 const codes = { hash: 0, children: 1, keys: 2, surplus: 3 } as const;

@@ -145,12 +145,12 @@ export class Packed implements Subtree {
     return true;
   }
 
-  /** The digit of the key at `place` that says in which child it is. */
+  /** The digit of the key at `index` that says in which child it is. */
   #digitOf(logIndex: number): number {
     const byte = this.#packed.charCodeAt(logIndex * entryBytes + (this.#depth >> 1));
     return this.#depth % 2 === 0 ? byte >> 4 : byte & 15;
   }
-  /** The place of `key`, or the place where it would stand. */
+  /** The index of `key`, or the index at which it would be inserted. */
   #logIndexOf(key: Key): number {
     let [low, high] = [0, this.count];
     while (low < high) {
@@ -160,7 +160,7 @@ export class Packed implements Subtree {
     }
     return low;
   }
-  /** Negative if the key at `place` comes before `key`; positive past the end. */
+  /** Negative if the key at `index` comes before `key`; positive past the end. */
   #compare(logIndex: number, key: Key): number {
     if (logIndex >= this.count) return 1;
     for (let n = 0; n < keyBytes; n++) {

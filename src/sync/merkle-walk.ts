@@ -1,11 +1,11 @@
 /**
- * Finds where two sets differ. Both sides go down their trees in turns. Each answer is one level
- * below its question, until everything that differs has been named. SPEC.md: SYNC33–SYNC36.
+ * The walk of Merkle anti-entropy: finds where two sets differ. Both sides go down their trees in turns. Each
+ * answer is one level below its question, until everything that differs has been named. SPEC.md:
+ * SYNC33–SYNC36.
  *
- * The side that answers keeps nothing between two messages: an answer follows from the message and
- * its own tree alone. So neither side can make the other hold anything, and a lost message only
- * costs a new walk. If the sets change meanwhile, a difference may be found late, or be found
- * needlessly.
+ * The side that answers keeps nothing between two messages: an answer follows from the message and its own
+ * tree alone. So neither side can make the other hold anything, and a lost message only costs a new walk. If
+ * the sets change meanwhile, a difference may be found late, or be found needlessly.
  *
  *     A: my set hashes to h
  *     B: mine has these sixteen parts
@@ -14,9 +14,8 @@
  *     B: of this part I have these keys
  *     A: I have these others (surplus); B's that I lack I note
  *
- * A walk never enters equal subtrees. So the bytes are in proportion to the differences, and to the
- * depth at which a subtree holds only one of them: log₁₆ of the size. Each level takes half a
- * round.
+ * A walk never enters equal subtrees. So the bytes are in proportion to the differences, and to the depth at
+ * which a subtree holds only one of them: log₁₆ of the size. Each level takes half a round.
  */
 import { merkleAnswerBytesMax, merkleItemsMax, merkleKeysMax } from '../base/limits.ts';
 import { toHex } from '../base/bytes.ts';
@@ -31,9 +30,7 @@ export interface WalkAnswer {
   readonly items: readonly MerkleItem[];
   /** Keys the other side has and we lack. */
   readonly lacks: readonly Short[];
-  /**
-   * There was more to say than fits. Once the findings are exchanged, another walk finds the rest.
-   */
+  /** There was more to send than fits. Once the findings are exchanged, another walk finds the rest. */
   readonly isCut: boolean;
 }
 

@@ -1,10 +1,10 @@
 /**
- * What two replicas say to each other once a link is open; docs/protocols/sync.md has the table and
- * the bytes.
+ * The messages of the sync protocol, which two replicas exchange once a link is open; docs/protocols/sync.md
+ * has the table and the bytes.
  *
- * Each replica pushes its own batches, which keeps latency at one hop. Everything else is
- * **pulled**, by clock, from one peer at a time, so a newcomer among seven peers receives the
- * history once and not seven times.
+ * Each replica pushes its own batches, which keeps latency at one hop. Everything else is **pulled**, by
+ * clock, from one peer at a time, so a newcomer among seven peers receives the history once and not seven
+ * times.
  */
 import { assertNever } from '../base/assert.ts';
 import { decode, readSome, Writer, type Decoded, type Reader } from '../base/codec.ts';
@@ -32,9 +32,9 @@ import {
 } from './merkle-messages.ts';
 
 /**
- * Version 3: membership sends the heartbeats, batches are pushed along a tree, and members of a
- * group use messages of their own (docs/protocols/agreement.md). Version 2: heartbeats and whole
- * clocks also cover the content of logs, and there are walks. Version 1 had clocks alone.
+ * Version 3: membership sends the heartbeats, batches are pushed along a tree, and members of a Raft group
+ * use messages of their own (docs/protocols/agreement.md). Version 2: heartbeats and whole clocks also cover
+ * the content of logs, and there are walks. Version 1 had clocks alone.
  */
 export const protocolVersion = 3;
 
@@ -43,8 +43,8 @@ export const rootBytes = 16;
 
 export type SyncMessage =
   /**
-   * The first message on every link. `heard`: whether the other side's hello has arrived, so that
-   * each side knows it was heard.
+   * The first message on every link. `heard`: whether the other side's hello has arrived, so that each side
+   * knows that its own has arrived.
    */
   | {
       readonly type: 'hello';
@@ -88,7 +88,9 @@ export type SyncMessage =
    */
   | { readonly type: 'request'; readonly goesOn: boolean; readonly clock: ReadonlyVectorClock }
   | { readonly type: 'batches'; readonly batches: readonly Uint8Array[] }
-  /** Under a lock, before anything else: the batches that say who may write, ahead of their logs. */
+  /**
+   * In a restricted space, before anything else: the batches that decide who may write, ahead of their logs.
+   */
   | { readonly type: 'records'; readonly batches: readonly Uint8Array[] }
   /** A batch that nobody asked for: the author sends it, or a peer passes it on. */
   | { readonly type: 'push'; readonly batch: Uint8Array }
@@ -120,11 +122,11 @@ export type SyncMessage =
   | { readonly type: 'merkle'; readonly items: readonly MerkleItem[] }
   /** Send these batches. The keys are the beginnings of their ids, ascending. */
   | { readonly type: 'want'; readonly keys: readonly Short[] }
-  /** What members tell a crowd about themselves; anyone passes it on. There is at least one. */
+  /** Members' signed notices in a large space; anyone passes it on. There is at least one. */
   | { readonly type: 'notices'; readonly notices: readonly Notice[] }
-  /** I have nothing of the space yet: show me the words of this text. */
+  /** I have nothing of the space yet: show me a preview of this text. */
   | { readonly type: 'look'; readonly documentId: DocumentId }
-  /** The words, as far as there is room: `lookBytesMax`. */
+  /** The text, as far as there is room: `lookBytesMax`. */
   | { readonly type: 'shown'; readonly documentId: DocumentId; readonly text: string };
 
 /** 2 was the heartbeat of versions 1 and 2. */

@@ -1,8 +1,7 @@
 /**
- * What a member tells a whole crowd about itself: where its caret is, and what its disk holds. Most
- * members get it through others, so the device signs it. It also names its session; the member's
- * record (src/membership/record.ts) has both key and session. src/replica/peers/notices.ts spreads
- * it.
+ * A notice: the state that a member floods through a large space: where its caret is, and what its disk
+ * holds. Most members get it through others, so the device signs it. It also names its session; the member's
+ * record (src/membership/record.ts) has both key and session. src/replica/peers/notices.ts spreads it.
  */
 import { concatBytes, utf8 } from '../base/bytes.ts';
 import { Writer, type Reader } from '../base/codec.ts';

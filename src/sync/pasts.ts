@@ -35,8 +35,8 @@ export interface Reading extends Names {
    */
   counting(endOf: (name: ReplicaId) => number | undefined): Names;
   /**
-   * The names, from `replicaId` on, of what was one log to the batch's author. There are several if
-   * it has parted since.
+   * The names, from `replicaId` on, of what was one log to the batch's author. There are several if it has
+   * forked since.
    */
   lineOf(replicaId: ReplicaId): readonly ReplicaId[];
 }
@@ -51,7 +51,10 @@ const byLog: Counting = { start: startOf, end: endOf };
 type Past = ReadonlySet<Branch>;
 const nothing: Past = new Set();
 
-/** From this place on, the batches of one branch have these branches of forked logs in their past, their own included. */
+/**
+ * From this log index on, the batches of one branch have these branches of forked logs in their past, their
+ * own included.
+ */
 export interface PastStep {
   readonly logIndex: number;
   readonly past: Past;
@@ -61,9 +64,12 @@ export class Pasts {
   readonly #branches: Branches;
   readonly #delivered: DeliveryOrder;
   readonly #branchAt: (logIndex: number) => Branch;
-  /** By ascending place. A past only grows along a log, so each has at most one step for each forked branch. */
+  /**
+   * By ascending log index. A past only grows along a log, so each has at most one step for each forked
+   * branch.
+   */
   readonly #steps = new Map<Branch, PastStep[]>();
-  /** The steps cover the places below this. Infinite until a log forks. Memory has all later batches. */
+  /** The steps cover the log indexes below this. Infinite until a log forks. Memory has all later batches. */
   #known = Infinity;
 
   constructor(branches: Branches, delivered: DeliveryOrder, branchAt: (logIndex: number) => Branch) {
@@ -72,7 +78,7 @@ export class Pasts {
     this.#branchAt = branchAt;
   }
 
-  /** A log is about to part, so the batches from `place` on get other branches in their past. */
+  /** A log is about to fork, so the batches from `logIndex` on get other branches in their past. */
   forgetFrom(logIndex: number): void {
     this.#known = Math.min(this.#known, logIndex);
     for (const [branch, steps] of this.#steps)

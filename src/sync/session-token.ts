@@ -47,8 +47,8 @@ export function afterRead({ reads, writes }: SessionToken, clock: ReadonlyVector
 }
 
 /**
- * The log `replicaId` has been written up to `count`, and its writer was told that this is kept.
- * Only what is kept can be found again.
+ * The log `replicaId` has been written up to `count`, and its writer was notified that this is stored. Only
+ * what is stored can be found again.
  */
 export function afterWrite(
   { reads, writes }: SessionToken,

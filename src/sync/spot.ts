@@ -1,6 +1,6 @@
 /**
- * Where a batch belongs in its log, if its predecessor is here: at an end, or at a place where
- * another batch follows already, and then the log parts.
+ * Where a batch belongs in its log, if its predecessor is here: at an end, or where another batch follows
+ * already, and then the log forks.
  */
 import type { BatchId } from '../base/ids.ts';
 import type { Batch } from './batch.ts';
@@ -31,8 +31,7 @@ export function spotOf(
     return 'broken-chain';
   const isLast = before.sequence + 1 - branch.base === branch.logIndexes.length;
   const counter = isLast ? endOf(branch) : counterAfter(previous, delivered);
-  // If memory lacks the answer, it is read back before the log parts, and this is judged
-  // again.
+  // If memory lacks the answer, it is read back before the log forks, and this is judged again.
   const isKnown = body.type === 'operations' && counter !== undefined;
   if (isKnown && body.firstCounter !== counter) return 'counter-jump';
   if (!isLast) return { type: 'split', branch, at: sequence };

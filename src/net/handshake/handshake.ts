@@ -1,18 +1,18 @@
 /**
- * The handshake of one link. Before any other byte, each end proves that it knows the space's
- * secret and that it holds the device key it names. It proves this over the very channel that they
- * speak on. Rules NET100 and up in SPEC.md, bytes in docs/protocols/handshake.md.
+ * The handshake of one link. Before any other byte, each end proves that it knows the space's secret and that
+ * it holds the device key it names. It proves this over the very channel that they speak on. Rules NET100 and
+ * up in SPEC.md, bytes in docs/protocols/handshake.md.
  *
- * Sealed signals are not enough. An attacker who has their key and relays them can answer both ends
- * with its own certificates and sit in between. So both proofs cover both DTLS fingerprints (SIGMA,
- * Krawczyk 2003; RFC 8122), and a proof made for one leg is worthless on the other.
+ * Encrypted signals are not enough. An attacker who has their key and relays them can answer both ends with
+ * its own certificates and sit in between. So both proofs cover both DTLS fingerprints (SIGMA, Krawczyk 2003;
+ * RFC 8122), and a proof made for one leg is worthless on the other.
  *
  *     hello ⇄ hello        at once, both
  *     proof ⇄ proof        HMAC first, so that only members cost us a verification; then Ed25519
  *     ready ⇄ ready        "I have verified you": after this the other end may send frames
  *
- * It is pure and synchronous: signing and verifying are effects that inputs answer. Whatever comes,
- * it holds at most one hello and one proof. After `refuse` and `up`, only frames pass through.
+ * It is pure and synchronous: signing and verifying are effects that inputs answer. Whatever comes, it holds
+ * at most one hello and one proof. After `refuse` and `up`, only frames pass through.
  */
 import { assert } from '../../base/assert.ts';
 import { equalBytes, sameSecretBytes } from '../../base/bytes.ts';
@@ -134,7 +134,7 @@ type State =
   | 'hearing'
   /** Their signature is being verified. */
   | 'verifying'
-  /** Their proof holds. We are up once our proof has gone and they say that it holds. */
+  /** Their proof holds. We are up once our proof has gone and they confirm it. */
   | 'verified'
   | 'up'
   | 'refused';
@@ -150,7 +150,7 @@ export class Handshake {
   #proofSent = false;
   #readyHeard = false;
   /**
-   * They give the same name as ours. Anybody in the space can say that, so it must be proven like
+   * They give the same name as ours. Anybody in the space can claim that, so it must be proven like
    * everything else.
    */
   #isCopy = false;
@@ -221,7 +221,7 @@ export class Handshake {
         }
         return [{ type: 'frame', bytes }];
       case 'verifying':
-        // They may have been faster than we were. Frames wait until we have said `ready`.
+        // They may have been faster than we were. Frames wait until we have sent `ready`.
         if (!isReady(bytes) || !this.#proofSent || this.#readyHeard) return this.#refuse('early-frame');
         this.#readyHeard = true;
         return [];
@@ -301,7 +301,7 @@ export class Handshake {
     if (this.#state !== 'verifying') return [];
     if (!holds) return this.#refuse('wrong-signature');
     this.#state = 'verified';
-    // The end that closes has heard `ready`, so by then both know about the copy.
+    // The end that closes has received `ready`, so by then both know about the copy.
     const copy: HandshakeEffect[] = this.#isCopy ? [{ type: 'copy' }] : [];
     if (!this.#proofSent) return copy;
     const ready: HandshakeEffect = { type: 'say', bytes: encodeReady() };
@@ -309,9 +309,9 @@ export class Handshake {
   }
 
   /**
-   * Something came from an end that has proven itself. Now only an end that has verified us sends
-   * anything. So a frame that overtook `ready` on another channel says the same as `ready`. Before
-   * our proof has gone, nobody can have verified us.
+   * Something came from an end that has proven itself. Now only an end that has verified us sends anything.
+   * So a frame that overtook `ready` on another channel means the same as `ready`. Before our proof has gone,
+   * nobody can have verified us.
    */
   #heard(bytes: Uint8Array): HandshakeEffect[] {
     if (!this.#proofSent) return this.#refuse('early-frame');

@@ -1,17 +1,16 @@
 /**
- * What two ends of a link say before anything else: who they are (`hello`), the proof of that
- * (`proof`), and that they have seen the other's proof (`ready`). Bytes:
- * docs/protocols/handshake.md.
+ * The messages that the two ends of a link exchange before anything else: who they are (`hello`), the proof
+ * of that (`proof`), and that they have seen the other's proof (`ready`). Bytes: docs/protocols/handshake.md.
  *
- * No first byte is one of a frame, so neither can be taken for the other. A hello keeps its form in
- * all future versions. Only its list of versions may grow, and what follows depends on the version
- * that both know.
+ * No first byte is one of a frame, so neither can be taken for the other. A hello keeps its form in all
+ * future versions. Only its list of versions may grow, and what follows depends on the version that both
+ * know.
  */
 import { assert } from '../../base/assert.ts';
 import { decode, Writer, type Decoded } from '../../base/codec.ts';
 import { counterMax, handshakeBytesMax, linkVersionsMax, tabIndexMax } from '../../base/limits.ts';
 
-/** The version of the frames, and of what replicas say in them. */
+/** The version of the frames, and of the replicas' messages in them. */
 export const linkVersion = 1;
 
 export const nonceBytes = 32;
@@ -35,7 +34,7 @@ export interface Hello {
   readonly nonce: Uint8Array;
   /** Ed25519: signs the proof. */
   readonly deviceKey: Uint8Array;
-  /** X25519: later key epochs are sealed to it. */
+  /** X25519: later key epochs are encrypted to it. */
   readonly sealingKey: Uint8Array;
   /**
    * Together with the device key and the space it makes the replica's id, so nobody can claim

@@ -22,7 +22,7 @@ let connections = 0;
 const farewellMs = 500;
 const farewells = new Set<Promise<void>>();
 
-/** Resolves once the peers that we left have been told. */
+/** Resolves once the peers that we left have been notified. */
 export async function farewellsSaid(): Promise<void> {
   await Promise.all(farewells);
 }

@@ -260,8 +260,7 @@ export class Connections {
   }
 
   /**
-   * `own.up` runs before the layer above hears of the link. `own.closed` has no reason if it never
-   * did.
+   * `own.up` runs before the layer above is notified of the link. `own.closed` has no reason if it never did.
    */
   #prove<Under extends Carrier>(
     meeting: Pick<Meeting, 'peer'>,

@@ -1,12 +1,11 @@
 /**
- * Signals sealed with a key from the space's secret (AES-256-GCM). The signaling server relays them
- * without reading them. An SDP carries the DTLS fingerprint, so a server that wanted to put itself
- * between two peers would have to forge a seal. The seal also covers version, key, topic, sender,
- * receiver and sequence, as additional data. The sequence must rise, so a replayed signal is
- * dropped.
+ * Signals encrypted with a key from the space's secret (AES-256-GCM). The signaling server relays them
+ * without reading them. An SDP carries the DTLS fingerprint, so a server that wanted to put itself between
+ * two peers would have to forge a ciphertext. The tag also covers version, key, topic, sender, receiver and
+ * sequence, as additional data. The sequence must rise, so a replayed signal is dropped.
  *
- * AES-GCM does not commit to its key: one ciphertext can open under two keys. So a signal names its
- * key by the key's hash, and we try no other key.
+ * AES-GCM does not commit to its key: one ciphertext can open under two keys. So a signal names its key by
+ * the key's hash, and we try no other key.
  */
 import { concatBytes, equalBytes, utf8 } from '../../base/bytes.ts';
 import { encryptingPeersMax } from '../../base/limits.ts';
@@ -25,13 +24,13 @@ import {
 export type DecryptRefusal =
   | 'malformed'
   | 'version'
-  /** Sealed with a key that we do not have. */
+  /** Encrypted with a key that we do not have. */
   | 'key'
   /** The signal was changed, or its sender or receiver was, or it belongs to another topic. */
   | 'seal'
   /** We have seen this signal or a later one. */
   | 'replayed'
-  /** A member sealed it, but it is not a signal. */
+  /** A member encrypted it, but it is not a signal. */
   | 'form';
 
 export type Opened =

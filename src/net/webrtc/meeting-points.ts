@@ -1,10 +1,11 @@
 /**
- * Several signaling servers of a space at once. Losing one does not matter while another one lives.
+ * Connects to several signaling servers of a space at once, its meeting points. Losing one does not matter
+ * while another one lives.
  *
- * We do not try them one after another. Two peers that found different servers alive would then sit
- * on different servers and never meet. So a peer is in its room on every server, or on the first few
- * in an order that all members share (server-ranks.ts). The room is the union of these, and a signal
- * goes through the first server that has its receiver.
+ * We do not try them one after another. Two peers that found different servers alive would then sit on
+ * different servers and never find each other. So a peer is in its room on every server, or on the first few
+ * in an order that all members share (server-ranks.ts). The room is the union of these, and a signal goes
+ * through the first server that has its receiver.
  */
 import { iceServersMax, roomPeersMax } from '../../base/limits.ts';
 import type { Random } from '../../base/ports.ts';
@@ -30,7 +31,7 @@ export interface MeetingPointsEvents {
   /** The peer is no longer in any of the rooms. */
   readonly absent: (peer: LinkId) => void;
   readonly signal: (from: LinkId, body: string) => void;
-  /** A server refused us, or said something that is not in the protocol. */
+  /** A server refused us, or sent something that is not in the protocol. */
   readonly refused: (reason: string) => void;
 }
 
@@ -97,7 +98,7 @@ export class MeetingPoints {
       .map(({ url }) => url);
   }
 
-  /** Do not meet this peer again, whatever the servers still say about it. */
+  /** Ignores this peer from now on, whatever the servers still report about it. */
   forget(peer: LinkId): void {
     for (const { room } of this.#points) room.delete(peer);
   }
@@ -195,8 +196,8 @@ export class MeetingPoints {
     const states = new Set(this.#points.map(({ state }) => state));
     const order = ['connected', 'connecting', 'unreachable'] as const;
     const state = order.find(one => states.has(one)) ?? 'off';
-    // `off` answers a switch, so we say it each time: the listener may have heard something else
-    // from above meanwhile.
+    // `off` answers a switch, so we report it each time: the listener may have received something else from
+    // above meanwhile.
     if (state === this.#state && state !== 'off') return;
     this.#state = state;
     this.#events.state(state);

@@ -22,7 +22,7 @@ export interface MeshConfig {
   /** The seed for the conditioner's draws. */
   readonly seed: number;
   readonly outbox: OutboxCarrier;
-  /** A session in the room tells of locks, or asks for them. */
+  /** A session in the room sends access lists, or asks for them. */
   readonly note?: (from: LinkId, text: string) => void;
   /** Without it no link goes through the server. */
   readonly relay?: RelayConfig;

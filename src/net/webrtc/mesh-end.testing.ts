@@ -1,6 +1,6 @@
 /**
- * One end of a mesh on real connections, with the levers that the transport's contract needs, in a
- * page and in Node.
+ * One end of a mesh on real connections, with the controls that the transport's contract needs, in a page and
+ * in Node.
  */
 import { SeededRandom } from '../../base/random.ts';
 import type { LinkId } from '../transport.ts';
@@ -13,7 +13,7 @@ import type { RelayConfig } from './relayed-links.ts';
 import { EncryptedSignals } from './encrypted-signals.ts';
 import { newIdentity, newSpace, type Space } from './space.testing.ts';
 
-/** Where the two meet, and on what. */
+/** The signaling servers and the platform of the two ends. */
 export interface MeetingPlace {
   readonly platform: Platform;
   readonly signalingUrls: readonly string[];

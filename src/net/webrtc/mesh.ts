@@ -1,11 +1,11 @@
 /**
- * The Transport port on WebRTC: links between the peers in one room, or all links if there are few
- * peers (dialer.ts). Peers meet through the signaling server and then no longer need it. The
- * conditioner sits between the channels and the listener. So "cut this link" is the same lever for
- * the app, the tests and the simulator (framed-links.ts).
+ * The Transport port on WebRTC: links between the peers in one room, or all links if there are few peers
+ * (dialer.ts). Peers connect through the signaling server and then no longer need it. The conditioner sits
+ * between the channels and the listener. So "cut this link" is the same switch for the app, the tests and the
+ * simulator (framed-links.ts).
  *
- * room.ts knows who can be dialled, and connections.ts makes the links. This file has what passes
- * on them, and the levers.
+ * room.ts knows who can be dialled, and connections.ts makes the links. This file has what passes on them,
+ * and the switches.
  */
 import { assert } from '../../base/assert.ts';
 import { toHex } from '../../base/bytes.ts';
@@ -93,7 +93,7 @@ export class Mesh implements Transport {
     });
   }
 
-  /** The levers of each link. */
+  /** The network conditions of each link. */
   get conditioner(): Conditioner {
     return this.#framed.conditioner;
   }
@@ -173,7 +173,7 @@ export class Mesh implements Transport {
   leftOnOutbox(linkId: LinkId, frame: Uint8Array): void {
     this.#framed.leftBeside(linkId, frame.length);
   }
-  /** The other peers that this one last said it has links with. */
+  /** The other peers that this one last reported it has links with. */
   neighboursOf(linkId: LinkId): ReadonlySet<LinkId> {
     return this.#room.neighboursOf(linkId);
   }
@@ -196,7 +196,7 @@ export class Mesh implements Transport {
   answerText(offer: string): Promise<PastedText> {
     return this.#pasted.answer(offer);
   }
-  /** Takes the answer to our last offer. */
+  /** Accepts the answer to our last offer. */
   acceptText(answer: string): Promise<PastedDone> {
     return this.#pasted.accept(answer);
   }

@@ -1,7 +1,7 @@
 /**
- * A seat in a room whose key this device no longer works under, or does not yet. Only notes pass
- * here. Somebody who was removed may be in the room, and a link would show them addresses. So this
- * has no WebRTC at all, and every other signal is dropped.
+ * Joins the signaling room of a key that this device no longer works under, or does not yet. Only notes about
+ * key rotations pass here (src/sync/access/notes.ts). Somebody who was removed may be in the room, and a link
+ * would show them addresses. So this has no WebRTC at all, and every other signal is dropped.
  */
 import { toHex } from '../../base/bytes.ts';
 import type { Random } from '../../base/ports.ts';

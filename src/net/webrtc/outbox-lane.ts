@@ -1,11 +1,11 @@
 /**
- * The sending end of the outbox channels, in the Worker that keeps batches. What the disk has just
- * taken leaves from there at once. If the page sent it, it would first wait some ten milliseconds,
+ * The sending end of the outbox lane: WebRTC data channels that the commit Worker owns. A batch that the disk
+ * has just stored is sent from there at once. If the page sent it, it would first wait some ten milliseconds,
  * until the page has drawn what was typed.
  *
- * A channel is handed over before it opens. Chromium, Safari and newer Firefox can do that;
- * elsewhere the page sends on the data lane as usual. A relayed link has a port instead, which
- * leads to the Worker that has its socket (relay/in-worker.ts).
+ * A channel is handed over before it opens. Chromium, Safari and newer Firefox can do that; elsewhere the
+ * page sends on the data lane as usual. A relayed link has a port instead, which leads to the Worker that has
+ * its socket (relay/in-worker.ts).
  */
 import { controlBufferedBytesMax } from '../../base/limits.ts';
 import type { LinkId } from '../transport.ts';

@@ -1,7 +1,6 @@
 /**
- * Links made with two texts that people carry: an offer from somebody in the space, and an answer
- * from the person who got it. The mesh has the links; this file has the two texts, and the patience
- * that people need.
+ * Links made with two texts that people carry: an offer from somebody in the space, and an answer from the
+ * person who got it. The mesh has the links; this file has the two texts, and their long timeouts.
  */
 import { toHex } from '../../base/bytes.ts';
 import {
@@ -37,7 +36,7 @@ export interface PastedPorts {
   readonly signals: EncryptedSignals;
   /** Makes a link that signals to nobody. */
   readonly make: (meeting: Meeting) => DirectLink;
-  /** From now on this is the link with `meeting.peer`. */
+  /** From now on this is the link with `attempt.peer`. */
   readonly adopt: (meeting: Meeting, link: DirectLink) => void;
   readonly isLinked: (peer: LinkId) => boolean;
   readonly nowMs: () => number;
@@ -82,7 +81,7 @@ export class PastedLinks {
     return { ok: true, text: await this.#textOf(from, dial, description) };
   }
 
-  /** Takes the answer to our offer. A device that has a later lock answers with that, in a note. */
+  /** Accepts the answer to our offer. A device that has a later access list answers with that, in a note. */
   async accept(text: string): Promise<PastedDone> {
     const opened = await this.#open(text, this.#ports.self);
     if (!opened.ok) return opened;

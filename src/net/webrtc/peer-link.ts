@@ -1,12 +1,11 @@
 /**
- * One link is a simple-peer connection. Its own channel is the data lane. Beside it, a negotiated
- * channel, unordered and without retransmits, is the control lane. Two more, one for each
- * direction, are the outbox lane: the Worker that keeps batches gets their sending ends
- * (outbox-lane.ts), and what arrives on them is data. Frames go in and out here; the mesh handles
- * messages, conditions and policy.
+ * One link is a simple-peer connection. Its own channel is the data lane. Beside it, a negotiated channel,
+ * unordered and without retransmits, is the control lane. Two more, one for each direction, are the outbox
+ * lane: the commit Worker gets their sending ends (outbox-lane.ts), and what arrives on them is data. Frames
+ * go in and out here; the mesh handles messages, conditions and policy.
  *
- * We do not use simple-peer's stream: its `write` hides the buffer behind its own. And with its
- * channel alone, a 5 MiB paste would delay every heartbeat.
+ * We do not use simple-peer's stream: its `write` hides the buffer behind its own. And with its channel
+ * alone, a 5 MiB paste would delay every heartbeat.
  */
 import type SimplePeer from 'simple-peer';
 import { controlBufferedBytesMax } from '../../base/limits.ts';
@@ -44,8 +43,8 @@ export interface PeerLinkEvents extends CarrierEvents {
 }
 
 /**
- * False if the channel has died without saying so yet: libdatachannel then throws. An event reports
- * the link's end later.
+ * False if the channel has died without reporting it yet: libdatachannel then throws. An event reports the
+ * link's end later.
  */
 function put(channel: RTCDataChannel, bytes: Uint8Array): boolean {
   try {
@@ -204,7 +203,7 @@ export class PeerLink implements Carrier {
     return frames.every(frame => put(this.#control, frame));
   }
 
-  /** Tells the other end what has come, if that is due. */
+  /** Sends the other end a receipt, if that is due. */
   #receipt(resting = false): void {
     const total = this.#receipting ? this.#receipts.due(performance.now(), resting) : undefined;
     if (total !== undefined) this.#sendControl([encodeReceipt(total)]);
@@ -221,8 +220,7 @@ export class PeerLink implements Carrier {
   }
 
   /**
-   * `pc.close()` reaches the other side in tens of milliseconds; a page that just vanishes tells
-   * nobody.
+   * `pc.close()` reaches the other side in tens of milliseconds; a page that just vanishes notifies nobody.
    */
   close(reason: string): void {
     if (this.#closed) return;

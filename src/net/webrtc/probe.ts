@@ -9,7 +9,7 @@ export interface IceProbe {
   readonly relay: boolean;
   /** The time until the last wanted candidate was found, or until no more came. */
   readonly tookMs: number;
-  /** Errors from the servers, in the browser's words. */
+  /** Errors from the servers, as the browser reports them. */
   readonly errors: readonly string[];
 }
 
@@ -17,7 +17,7 @@ export interface IceProbeOptions {
   readonly iceServers: readonly RTCIceServer[];
   /** `relay`: asks relays only. */
   readonly only?: 'relay';
-  /** How long to wait for a server that says nothing. */
+  /** How long to wait for a server that does not answer. */
   readonly timeoutMs: number;
   readonly signal: AbortSignal;
 }

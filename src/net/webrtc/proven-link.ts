@@ -1,7 +1,7 @@
 /**
- * A link that opens once both ends have proven who they are (net/handshake). It stands between the
- * mesh and the carrier. It runs the handshake on the data lane, uses WebCrypto to answer the
- * handshake's questions, and lets no frame pass before the handshake is done.
+ * A link that opens once both ends have proven who they are (net/handshake). It stands between the mesh and
+ * the carrier. It runs the handshake on the data lane, uses WebCrypto to answer the handshake's requests, and
+ * lets no frame pass before the handshake is done.
  */
 import { deadlineMs } from '../../base/deadlines.ts';
 import { handshakeBytesMax } from '../../base/limits.ts';
@@ -129,8 +129,8 @@ export class ProvenLink<Under extends Carrier> {
   }
 
   /**
-   * The channel may be open on the other side before we hear that it is open here. By then the
-   * other end can only have said hello.
+   * The channel may be open on the other side before we learn that it is open here. By then the other end can
+   * only have sent its hello.
    */
   #hold(bytes: Uint8Array): void {
     if (this.#early !== undefined || bytes.length > handshakeBytesMax) this.#refuse('early-frame');

@@ -39,7 +39,7 @@ export interface RelayedPorts {
   readonly self: LinkId;
   readonly topic: string;
   readonly random: Random;
-  /** Where we meet this peer. None while the network is off, or if a direct link stands. */
+  /** The servers on which we see this peer. None while the network is off, or if a direct link stands. */
   readonly serversOf: (peer: LinkId) => readonly string[];
   readonly signal: (peer: LinkId, dial: string, share: KeyShare) => void;
   /** Puts the handshake on a carrier. Its end is reported to `ended`. */

@@ -1,7 +1,7 @@
 /**
- * Who can be dialled, and the sealed signals to and from them. A peer is in the room while a
- * signaling server (meeting-points.ts) or a neighbour (../introductions.ts) says so. Its signals
- * take the same way. The room tells the dialer who comes and goes; it makes no link itself.
+ * Who can be dialled, and the encrypted signals to and from them. A peer is in the room while a signaling
+ * server (meeting-points.ts) or a neighbour (../introductions.ts) lists it. Its signals take the same way.
+ * The room notifies the dialer of who comes and goes; it makes no link itself.
  */
 import type { ReplicaId } from '../../base/ids.ts';
 import type { Counters } from '../../base/trace.ts';
@@ -136,7 +136,7 @@ export class Room {
 
   // ── Peers and their signals ───────────────────────────────────────────────────────────────────
 
-  /** The server or a peer says that this peer is there. */
+  /** The server or a peer reports that this peer is there. */
   connect(peer: LinkId): void {
     if (!this.#online || this.#sessions.isOld(peer) || this.#copies.has(peer) || !this.#reachable(peer))
       return;
@@ -148,9 +148,7 @@ export class Room {
   #noLonger(session: LinkId): void {
     if (this.#met.delete(session)) this.#events.notify({ type: 'met', session, isMet: false });
   }
-  /**
-   * We have nothing to say to a copy, so we do not dial it again. The room shows how long it stays.
-   */
+  /** We have nothing to send to a copy, so we do not dial it again. The room shows how long it stays. */
   copied(session: LinkId, isThere: boolean): void {
     if (this.#copies.has(session) === isThere) return;
     if (isThere) this.#copies.add(session);
@@ -161,7 +159,7 @@ export class Room {
     return this.meetingPoints.has(peer) || this.#introductions.knows(peer);
   }
 
-  /** Nobody that we hear from is with it any more. */
+  /** No server and no neighbour lists it any more. */
   #leave(peer: LinkId): void {
     this.#events.left(peer);
     this.#dialer.absent(peer);

@@ -1,12 +1,12 @@
 /**
  * Addresses of signaling servers, and how a link names them (docs/protocols/link.md).
  *
- * A server hands out the app at some address, which may have a path, and takes sockets at `signal`
- * beside it. So the link `…/s#` names that server without a word. Further servers stand in the
- * query, since the fragment has no room for them: released programs refuse a longer one.
+ * A server hands out the app at some address, which may have a path, and takes sockets at `signal` beside it.
+ * So the link `…/s#` names that server implicitly. Further servers stand in the query, since the fragment has
+ * no room for them: released programs refuse a longer one.
  */
 
-/** Each one costs a guest another socket. */
+/** Each one costs a joiner another socket. */
 const serversMax = 4;
 /** Nothing in it needs an escape in a link, a page or a header. */
 const SERVER = /^wss?:\/\/[\w.:[\]-]{1,260}(?:\/[\w.~-]{1,64}){0,8}\/signal$/;

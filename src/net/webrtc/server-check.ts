@@ -1,11 +1,10 @@
 /**
- * Why a signaling server takes no socket. A WebSocket that does not open says nothing, so the same
- * address is asked over http, where the server says what it would do
- * (signaling-server/http/hosting-faults.ts).
+ * Why a signaling server accepts no socket. A WebSocket that does not open says nothing, so the same address
+ * is asked over http, where the server says what it would do (signaling-server/http/hosting-faults.ts).
  */
 
 export type ServerFault =
-  /** It would take the socket, so something on the way drops it. */
+  /** It would accept the socket, so something on the way drops it. */
   | 'upgrade'
   /** It welcomes pages of its own host only, and the Host header is not the page's. */
   | 'host'

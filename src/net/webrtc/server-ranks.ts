@@ -1,8 +1,7 @@
 /**
- * The order in which the members of a room try its servers: rendezvous hashing (Thaler and
- * Ravishankar, 1998). Every member finds the same order without a word, servers share nothing, and
- * rooms spread evenly over them. If a server is missing from one member's list, the order of the
- * others stays as it is.
+ * The order in which the members of a room try its servers: rendezvous hashing (Thaler and Ravishankar,
+ * 1998). Every member finds the same order without coordination, servers share nothing, and rooms spread
+ * evenly over them. If a server is missing from one member's list, the order of the others stays as it is.
  */
 import { toHex, utf8 } from '../../base/bytes.ts';
 import type { Crypto } from '../../base/ports.ts';

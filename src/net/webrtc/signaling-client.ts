@@ -1,8 +1,8 @@
 /**
- * The WebSocket to the signaling server. It joins a room, relays sealed signals, and reconnects by
- * itself. If a server is down, the client says so (`unreachable`) and retries with jittered
- * backoff; existing links go on. If a server closes on purpose, it tells each peer another time to
- * come back, and the client obeys.
+ * The WebSocket to the signaling server. It joins a room, relays encrypted signals, and reconnects by itself.
+ * If a server is down, the client reports it (`unreachable`) and retries with jittered backoff; existing
+ * links go on. If a server closes on purpose, it gives each peer another time to come back, and the client
+ * obeys.
  */
 import { backoffMs, jitteredMs, type Backoff } from '../../base/backoff.ts';
 import { deadlineMs, type Deadline } from '../../base/deadlines.ts';
@@ -20,8 +20,8 @@ import type { Platform } from './platform.ts';
 import { roundTripTo } from './server-round-trips.ts';
 
 /**
- * Together with the time that an attempt may take, this is below five seconds: that soon after the
- * network is back, we meet somebody again.
+ * Together with the time that an attempt may take, this is below five seconds: that soon after the network is
+ * back, we are connected again.
  */
 export const reconnectBackoff: Backoff = { firstMs: 250, maxMs: 3_000 };
 /** TCP, TLS, the upgrade and `join` take four round trips. A lost SYN is sent again after 1 and 3 s. */

@@ -1,7 +1,7 @@
 /**
- * From a valid signature to the log. Without a lock that is no step at all; under one, the gate says
- * what passes. With or without, it tells the world outside of every lock that it sees. The gate's own
- * code is loaded only for a space that has a lock.
+ * Passes verified batches to the log. In a restricted space, one with an access list, the gate decides which
+ * may pass; otherwise all do. Either way, each access list that it sees is reported as an effect. Only a
+ * restricted space loads the gate's code.
  */
 import type { BatchId } from '../../base/ids.ts';
 import { accessRecordsMax } from '../../base/limits.ts';
@@ -25,7 +25,7 @@ export interface AdmissionContext {
 
 export class Admission {
   readonly #context: AdmissionContext;
-  /** Locks that nobody has been told of. */
+  /** Access lists that have not been reported yet. */
   readonly #locks: Uint8Array[] = [];
   #access: Access | undefined;
 

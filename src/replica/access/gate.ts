@@ -1,10 +1,11 @@
 /**
- * What stands before the log of a locked space. It lets a batch pass if its author may write, or if a
- * batch that has passed names it. The rest waits aside. So the log, its clock and its tree hold only
- * what counts, and work as they do without a lock. Rules: src/sync/access/SPEC.md.
+ * The filter in front of the log of a restricted space, one with an access list. It admits a batch if its
+ * author may write, or if an admitted batch depends on it. The rest is set aside. So the log, its clock and
+ * its Merkle tree hold only admitted batches, and work as they do in an open space. Rules:
+ * src/sync/access/SPEC.md.
  *
- * A gate judges by the locks of one key. Under those, the writers only ever become more, so nothing
- * that has passed must be taken back. For a later lock the replica opens again, with a new gate.
+ * A gate applies the access lists of one key. Under those the set of writers only grows, so no admission is
+ * ever revoked. After a key rotation the replica reopens with a new gate.
  */
 import { toHex } from '../../base/bytes.ts';
 import type { BatchId, ReplicaId, SpaceId } from '../../base/ids.ts';
@@ -58,7 +59,7 @@ export interface GateConfig extends Ciphers {
   readonly keyring: Keyring & { readonly key: Key };
 }
 
-/** A batch whose signature holds, and who brought it; the disk is nobody. */
+/** A verified batch, and the peer that sent it; none if it was read from disk. */
 export interface Arrival {
   readonly batch: Batch;
   readonly from?: ReplicaId;
@@ -76,13 +77,13 @@ export class Gate {
   readonly #device: PublicKey;
   readonly #secret: Uint8Array;
   readonly #seed: string | undefined;
-  /** Those that count: each was judged after what it rests on, and stands after it. */
+  /** The valid records, each after those that it depends on. */
   readonly #records = new Map<BatchId, AccessRecord>();
-  /** Those of signed batches that do not count so far. */
+  /** Records of verified batches that are not valid so far. */
   readonly #early = new Map<BatchId, AccessRecord>();
   readonly #authors = new Map<ReplicaId, { readonly deviceKey: Uint8Array; readonly device: PublicKey }>();
   readonly #bases = new Map<BatchId, Batch>();
-  /** By lock: the batches that carry it. */
+  /** By access list: the batches that carry it. */
   readonly #carriers = new Map<BatchId, Set<BatchId>>();
   /** By device: the latest generation in which it has a log. */
   readonly #generations = new Map<PublicKey, number>();
@@ -106,11 +107,14 @@ export class Gate {
 
   // ── What is known ─────────────────────────────────────────────────────────────────────────────────────────
 
-  /** Another object whenever a record has been added. Without locks until those of our key are here. */
+  /**
+   * A new object whenever a record has been added. It has no access lists until those of our key have
+   * arrived.
+   */
   get access(): Access {
     return this.#access;
   }
-  /** The records that count, each after what it rests on. Later locks are among them. */
+  /** The valid records, each after those that it depends on. They include later access lists. */
   get records(): readonly AccessRecord[] {
     return [...this.#records.values()];
   }
@@ -124,7 +128,7 @@ export class Gate {
   isAside(id: BatchId): boolean {
     return this.#aside.has(id);
   }
-  /** What this device wrote while it could, and nothing that counts names. */
+  /** Batches that this device wrote while it could, and on which no admitted batch depends. */
   ownAside(): Batch[] {
     return [...this.#aside.items()]
       .map(({ batch }) => batch)
@@ -140,7 +144,8 @@ export class Gate {
   olderKeys(): Uint8Array[] {
     const { crypto, keyring } = this.#config;
     const left = keyring.rooms.map(({ secret }) => bytesIn(secret));
-    // The key of two locks opens neither, so the secrets that the device has left are asked too.
+    // The key that two concurrent access lists share opens neither, so the device's earlier secrets are tried
+    // too.
     const held = [...left, this.#secret].flatMap(secret =>
       this.#line.flatMap(accessList =>
         isKeyOf(crypto, accessList, secret) ? olderKeysOf(crypto, accessList, secret) : [],
@@ -160,7 +165,7 @@ export class Gate {
   get isBehind(): boolean {
     return this.#ownGeneration < this.#generation;
   }
-  /** This device has signed a lock of this generation before it had moved there. */
+  /** This device has signed an access list of this generation before it had moved there. */
   get owesBase(): boolean {
     return (
       !this.isReader &&
@@ -221,7 +226,7 @@ export class Gate {
     return decodeList('carried', batch)?.flatMap(bytes => this.#decode(bytes) ?? []) ?? [];
   }
   #decode(bytes: Uint8Array): Batch | undefined {
-    // A record is kept, and its bytes may lie in a frame's buffer.
+    // A record outlives this call, and its bytes may lie in a frame's buffer.
     const batch = decodeBatch(this.#config.crypto, bytes.slice());
     return batch.ok && batch.value.spaceId === this.#config.spaceId ? batch.value : undefined;
   }
@@ -236,7 +241,7 @@ export class Gate {
     return this.#ownGeneration === 0 ? incarnation : pickedIncarnation(this.#ownGeneration, incarnation);
   }
 
-  /** What this device has to say under these locks: that it comes in, or that it has the key. */
+  /** The records that this device still has to write: its entry by a link, or its receipt for the key. */
   due(): RecordBody[] {
     if (this.isBehind) return [];
     const { spaceId } = this.#config;
@@ -260,8 +265,8 @@ export class Gate {
   // ── What comes ────────────────────────────────────────────────────────────────────────────────────────────
 
   /**
-   * Begins with what the disk has, and returns what counts of it. `has` and `authors`: what a
-   * snapshot holds already.
+   * Loads the stored batches, and returns the admitted ones. `has` and `authors`: what a snapshot holds
+   * already.
    */
   open(
     batches: readonly Batch[],
@@ -276,7 +281,7 @@ export class Gate {
     return this.release(id => here.has(id) || has(id)).map(({ batch }) => batch);
   }
 
-  /** A batch of the disk's that the log has not taken. */
+  /** A stored batch that the log has not accepted. */
   setAside(batch: Batch): void {
     if (batch.sequence > 0 && generationOf(batch) < this.#ownGeneration) {
       this.leftovers.push(batch);
@@ -286,7 +291,7 @@ export class Gate {
     this.#aside.add({ batch });
   }
 
-  /** Returns what counts from now on, each after what it builds on. */
+  /** Returns the batches that are admitted as a result, in causal order. */
   admit(arrival: Arrival, has: Has): readonly Arrival[] {
     const { batch } = arrival;
     if (this.isErased(batch)) return [];
@@ -303,7 +308,7 @@ export class Gate {
     return taken;
   }
 
-  /** What waited aside and counts by now. */
+  /** Returns the batches that were set aside and can be admitted by now. */
   release(has: Has): readonly Arrival[] {
     const taken: Arrival[] = [];
     this.#takeAll(has, taken);
@@ -344,7 +349,10 @@ export class Gate {
     trim(this.#early, accessRecordsMax);
   }
 
-  /** Records ahead of their logs, from anybody. Each must follow what it rests on. False: no news. */
+  /**
+   * Receives records ahead of their logs, from any peer. Each must follow its dependencies. False if none was
+   * new.
+   */
   receive(batches: readonly Uint8Array[]): boolean {
     const before = this.#access;
     for (const bytes of batches) {
@@ -359,7 +367,7 @@ export class Gate {
   certify(replicaId: ReplicaId, deviceKey: Uint8Array): void {
     if (this.#authors.has(replicaId)) return;
     const device = toHex(deviceKey);
-    // Certificates cost nothing under a lock, and a reader could send them without end.
+    // Certificates cost nothing in a restricted space, and a reader could send them without end.
     if (this.#authors.size >= 2 * asideBatchesMax)
       for (const [id, author] of this.#authors)
         if (!this.#access.writers.has(author.device) && author.device !== this.#device)
@@ -367,7 +375,10 @@ export class Gate {
     this.#authors.set(replicaId, { deviceKey, device });
   }
 
-  /** False if it would not count, so far. Signatures are dear, so only one that would is verified. */
+  /**
+   * False if it is not valid so far. Verification is expensive, so only an otherwise valid record is
+   * verified.
+   */
   #add(first: AccessRecord): boolean {
     if (!this.#wouldCount(first)) return false;
     for (let record: AccessRecord | undefined = first; record !== undefined;) {
@@ -399,7 +410,7 @@ export class Gate {
     const accessLists =
       keyring.under?.flatMap(id => this.#line.find(({ batch }) => batch.id === id) ?? []) ??
       this.#line.filter(accessList => isKeyOf(crypto, accessList, this.#secret)).slice(0, 1);
-    // By one of two lists more devices would write, and what has passed cannot be taken back.
+    // One of two concurrent lists alone would let more devices write, and an admission cannot be revoked.
     const isWhole = accessLists.length === (keyring.under?.length ?? 1);
     this.#access = accessOf(this.#records.values(), isWhole ? accessLists : []);
     this.#generation = Math.max(this.#ownGeneration, generationUnder(accessLists));

@@ -1,4 +1,4 @@
-/** A new lock, from what a replica's log says of its devices. */
+/** Builds the access list of a key rotation from the devices in a replica's log. */
 import { textUpTo, toHex } from '../../base/bytes.ts';
 import type { ReplicaId } from '../../base/ids.ts';
 import { accessListNameBytesMax, olderKeysMax } from '../../base/limits.ts';
@@ -46,19 +46,22 @@ export interface RotationRequest {
   readonly name: string;
   /** The other devices that stay. */
   readonly stay: readonly Writer[];
-  /** The locks that the device follows. Unless it is their founder or has `grants`, this is a first lock. */
+  /**
+   * The access lists that the device follows. Unless it is their founder or has `grants`, this starts a new
+   * chain.
+   */
   readonly line: AccessChain;
-  /** Set for an admin; empty if the locks list it as one. */
+  /** Set for an admin; empty if the access lists name it as one. */
   readonly grants?: readonly Grant[] | undefined;
   readonly admins?: readonly PublicKey[];
   readonly generation?: number;
   /** Every storage key that the device knows, the present one last. */
   readonly storageKeys: readonly Uint8Array[];
-  /** As `LockPlan` has it. */
+  /** As `RotationPlan` has it. */
   readonly keptSecret?: Uint8Array | undefined;
 }
 
-/** `chance`: `lockChanceBytes` random bytes. */
+/** `chance`: `rotationRandomBytes` random bytes. */
 export function newAccessList(ciphers: Ciphers, request: RotationRequest, chance: Uint8Array): RecordBody {
   const { own, line, grants, admins } = request;
   const signer = toHex(own.deviceKey);

@@ -1,7 +1,7 @@
 /**
- * What we ask the disk to do, and what its answers mean. It gets the transactions of the write queue,
- * which the driver signs and sends on (`effects.ts`). It also gets a snapshot from time
- * to time, and a slow scrub of all that it keeps.
+ * Turns the write queue's transactions into `commit` effects, which the driver signs, stores and then sends
+ * (`effects.ts`), and handles the disk's answers. It also schedules snapshots, and a slow scrub of everything
+ * stored.
  */
 import { assert } from '../../base/assert.ts';
 import type { HybridLogicalClock } from '../../clocks/hybrid-logical-clock.ts';
@@ -89,7 +89,8 @@ export class Commits {
   }
 
   /**
-   * Whether the disk has it now. If not, it is tried again, or the answer is to an older question.
+   * Returns whether the transaction is stored now. If not, it is retried, or the answer was to an outdated
+   * request.
    */
   committed({ token, result, signature }: Extract<Input, { type: 'committed' }>): boolean {
     const [oldest, ...later] = this.#inFlight;

@@ -1,7 +1,6 @@
 /**
- * A replica begins with what its disk has. It loads the whole log at once, or it opens a snapshot:
- * then people can write while the log behind it is read and proven (`resumed-log.ts`,
- * `snapshot-proof.ts`).
+ * Loads a replica from its disk. It reads the whole log at once, or it opens a snapshot: then people can
+ * write while the log behind it is read and verified (`resumed-log.ts`, `snapshot-proof.ts`).
  */
 import { assert } from '../../base/assert.ts';
 import type { BatchId } from '../../base/ids.ts';
@@ -36,7 +35,7 @@ export class Loader {
   readonly #context: LoaderContext;
   /** Stands in for the log while that is being read. */
   resumed: ResumedLog | undefined;
-  /** Shows how far the log bears a snapshot out; undefined if there was no snapshot. */
+  /** Checks the snapshot against the log; undefined if there was no snapshot. */
   snapshotProof: SnapshotProof | undefined;
   #undelivered: readonly BatchId[] = [];
 
@@ -59,9 +58,8 @@ export class Loader {
   }
 
   /**
-   * Replays what the device kept. Signatures were checked before it was stored. Form, hash and
-   * chain are checked again: a rotten record may still decode, and if we took it for the true one,
-   * the true one could never get in.
+   * Replays the stored log. Signatures were checked before it was stored. Form, hash and chain are checked
+   * again: a rotten record may still decode, and if we accepted it, the intact batch could never replace it.
    */
   load(stored: StoredSpace): void {
     assert(stored.packs === undefined, 'a disk with packs is opened with its history');
@@ -70,7 +68,7 @@ export class Loader {
     this.replay(stored, config.gate?.open(decoded) ?? decoded);
   }
 
-  /** `batches`: those of the disk that count. */
+  /** `batches`: the stored ones that the gate admits. */
   replay({ heads, outbox, damaged }: StoredSpace, batches: readonly Batch[]): void {
     const { output, log, ownLog, devices, writeQueue, delivery, commits } = this.#context;
     ownLog.load(heads);

@@ -1,14 +1,13 @@
 /**
- * After an unclean stop the disk may have lost the end of our own log: a cache lied, or a profile
- * was restored from a copy. If we then go on writing, we give numbers out twice. That is a fork, as
- * if somebody had copied the profile.
+ * Recovers the end of our own log after an unclean stop. The disk may have lost it: a cache lied, or a
+ * profile was restored from a copy. If we then went on writing, we would use sequence numbers twice, which is
+ * a fork.
  *
- * So a replica **asks first** if it was not closed in order and others know its log. Nothing of its
- * own becomes a batch until every linked peer has said a whole clock. If one of them knows more of
- * the log, we take those batches back. They are ours, but this disk did not write them, so the head
- * stays where it was. The slot goes on under its next incarnation (`openReplica`), since an absent
- * peer may know still more. A replica that is alone waits a moment and then writes. What turns up
- * later is a fork, and both branches are kept.
+ * So a replica **asks first** if it was not closed in order and others know its log. None of its edits
+ * becomes a batch until every linked peer has sent a whole clock. If a peer has more of the log, we fetch
+ * those batches. They are ours, but this disk did not write them, so the head stays where it was. The tab
+ * continues under its next incarnation (`openReplica`), since an absent peer may have still more. A replica
+ * that is alone waits a moment and then writes. What turns up later is a fork, and both branches are kept.
  *
  * The app lets nobody write while `isRecovering`. Anything written all the same waits.
  */
@@ -59,7 +58,7 @@ export class Recovery {
     this.#asks = false;
   }
 
-  /** A batch of our log came from outside. */
+  /** A peer has sent a batch of our own log. */
   revertEdit(id: BatchId): void {
     this.#takenBack.add(id);
   }

@@ -30,7 +30,7 @@ export class ResumedLog {
   readonly #known = new Set<BatchId>();
 
   /**
-   * Undefined if the parts do not fit together: then the log must be read first. `beyond`: by log,
+   * Undefined if snapshot and batches do not fit together: then the log must be read first. `beyond`: by log,
    * then number.
    */
   static of(state: SpaceState, snapshot: Snapshot, beyond: readonly Batch[]): ResumedLog | undefined {
@@ -48,11 +48,11 @@ export class ResumedLog {
     this.#ids = ids;
   }
 
-  /** The snapshot, and what was kept since: the log has to bear this out. */
+  /** The snapshot, and what was stored since: the log has to confirm this. */
   get covered(): ReadonlyVectorClock {
     return this.#covered;
   }
-  /** What was kept since the snapshot, in an order that meets every dependency. */
+  /** The batches stored since the snapshot, in causal order. */
   get since(): readonly Batch[] {
     return this.#since;
   }
@@ -61,8 +61,8 @@ export class ResumedLog {
     const { snapshot, clock } = this;
     if (snapshot.size !== clock.size) return false;
     for (const [replicaId, count] of snapshot) if (clock.get(replicaId) !== count) return false;
-    // Each pass takes what it can. Authors who wrote in turns need as many passes as turns, and
-    // there are few of those since a snapshot.
+    // Each pass applies what it can. Authors who wrote in turns need as many passes as turns, and there are
+    // few of those since a snapshot.
     let waiting = beyond;
     while (waiting.length > 0) {
       const left: Batch[] = [];

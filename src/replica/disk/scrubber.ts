@@ -1,11 +1,11 @@
 /**
- * The slow scrub: as long as the replica runs, it reads what the disk holds again, a few records at
- * a time. A hash made when a batch came says nothing about a byte that rots a year later, and by
- * then the other copies may be gone as well.
+ * The slow scrub: as long as the replica runs, it reads what the disk holds again, a few records at a time. A
+ * hash that was checked on arrival proves nothing about a byte that rots a year later, and by then the other
+ * copies may be gone as well.
  *
- * A record may be damaged, or missing although it was kept. If memory still has it, it is written
- * again. If not, it was damaged before opening: it is reported as lost, and we ask peers for it by
- * clock. A long log has its own scrub (src/space/history/scrubber.ts).
+ * A record may be damaged, or missing although it was stored. If memory still has it, it is written again. If
+ * not, it was damaged before opening: it is reported as lost, and we ask peers for it by clock. A long log
+ * has its own scrub (src/space/history/scrubber.ts).
  */
 import type { BatchId, ReplicaId } from '../../base/ids.ts';
 import type { BatchKey, DamagedRecord, ScrubStep } from '../../storage/store.ts';
@@ -50,8 +50,8 @@ export class Scrubber {
   #asked: Token | undefined;
   #after: BatchKey | undefined;
   /**
-   * By place in the order of delivery: 1 for what the disk held when this pass began and the pass
-   * has not found yet. It may miss what came later.
+   * By index in the order of delivery: 1 for what the disk held when this pass began and the pass has not
+   * found yet. It may miss what came later.
    */
   #unseen = new Uint8Array();
   /** Records written again since this replica started. */

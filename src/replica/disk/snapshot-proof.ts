@@ -1,8 +1,8 @@
 /**
- * A snapshot is believed at once and proven afterwards. The log behind it is read again, each batch
- * is hashed, and the log is replayed beside what is shown. Until then the space is *not yet
- * verified*. The log has the last word: if it contradicts the snapshot, the snapshot is dropped and
- * the replica opens again from the log.
+ * A snapshot is shown at once and verified afterwards. The log behind it is read again, each batch is hashed,
+ * and the log is replayed beside what is shown. Until then the space is *not yet verified*. The log is
+ * authoritative: if it contradicts the snapshot, the snapshot is dropped and the replica opens again from the
+ * log.
  *
  * It works in slices of a few milliseconds, so the person can type in between:
  *
@@ -33,7 +33,7 @@ export type Verification =
       readonly isStalled: boolean;
     }
   | { readonly type: 'reading' | 'replaying'; readonly done: number; readonly of: number }
-  /** The log says something else: the replica is about to open again from it. */
+  /** The log contradicts it: the replica is about to reopen from the log. */
   | { readonly type: 'refuted' };
 
 export interface SnapshotProofContext {
@@ -42,7 +42,7 @@ export interface SnapshotProofContext {
   readonly ask: (token: Token, after: BatchKey | undefined) => void;
   /** Puts them into the log. */
   readonly load: (batches: readonly StoredBatch[], damaged: readonly DamagedRecord[]) => void;
-  /** The log has everything that was on the disk. Returns whether it bears the snapshot out. */
+  /** The log has everything that was on the disk. Returns whether it confirms the snapshot. */
   readonly read: () => boolean;
   readonly delivered: () => Deliveries;
   readonly newDocuments: () => Documents;
@@ -88,7 +88,7 @@ export class SnapshotProof {
     return this.#phase === 'proven' || this.#phase === 'refuted';
   }
 
-  /** There is time. */
+  /** The thread is idle, so a slice can run. */
   idle(token: Token): void {
     if (token !== this.#token) return;
     if (this.#phase === 'reading') {

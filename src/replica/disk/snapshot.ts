@@ -1,19 +1,18 @@
 /**
- * The state of a space as a snapshot has it. It holds the documents and what a new batch needs of
- * the log: where each log ends, the frontier, the latest stamp, and whose each log is. Opening
- * reads this and what has come since, so it costs the size of the space and not of its history. The
- * log is read after that and has the last word (`snapshot-proof.ts`). docs/protocols/store.md
- * describes the bytes.
+ * The state of a space as a snapshot has it. It holds the documents and what a new batch needs of the log:
+ * where each log ends, the frontier, the latest stamp, and whose each log is. Opening reads this and what has
+ * come since, so it costs the size of the space and not of its history. The log is read after that and is
+ * authoritative (`snapshot-proof.ts`). docs/protocols/store.md describes the bytes.
  *
- * The snapshot also has the first eight bytes of every batch id. A batch that came since may depend
- * on any of these; one that depends on anything else must not be applied.
+ * The snapshot also has the first eight bytes of every batch id. A batch that came since may depend on any of
+ * these; one that depends on anything else must not be applied.
  */
 import { Writer } from '../../base/codec.ts';
 import type { BatchId, ReplicaId } from '../../base/ids.ts';
 import { writeHybridTime, type HybridTime } from '../../clocks/hybrid-logical-clock.ts';
 import type { SavedDocuments } from '../documents/documents.ts';
 
-/** Version 2 is that of a locked space. */
+/** Version 2 is that of a restricted space. */
 export const versions = { unlocked: 1, locked: 2 };
 export const idPrefixBytes = 8;
 
@@ -29,9 +28,9 @@ export interface LogEnd {
 }
 
 export interface SpaceState {
-  /** Of the lock's key under which it was made. Under any other, other batches count. */
+  /** Of the access list's key under which it was made. Under another key, other batches are admitted. */
   readonly keyHash?: Uint8Array | undefined;
-  /** Who wrote the snapshot. A replica on the same slot opens it as well. */
+  /** Who wrote the snapshot. A replica with the same tab index opens it as well. */
   readonly writer: ReplicaId;
   readonly incarnation: number;
   readonly logs: readonly LogEnd[];

@@ -62,7 +62,7 @@ export class Snapshots {
     this.#at = 0;
   }
 
-  /** `documents`: what the log says. `encode`: for a checkpoint. */
+  /** `documents`: the log's state. `encode`: for a checkpoint. */
   tick(documents: Documents, nowMs: number, isClosing = false, encode?: typeof encodeSpaceState): void {
     const { log, writeQueue } = this.#context;
     if (documents.hasPending) return;

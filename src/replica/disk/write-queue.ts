@@ -1,12 +1,12 @@
 /**
- * Persist before send; acknowledge after persist. The write queue holds what is delivered but not
- * yet on the disk. Commits happen in the order of delivery, so what the disk holds is always
- * causally closed. Anything that arrives while one is in flight shares the next (group commit). Only
- * our own batches may follow a transaction before its answer, if the port can pipeline (SYNC132).
+ * The write queue: persist before send, and acknowledge after persist. It holds the batches that are
+ * delivered but not yet on disk. They are committed in the order of delivery, so the disk's contents are
+ * always causally closed. Whatever arrives while one transaction is in flight shares the next (group commit).
+ * Only our own batches may follow a transaction before its answer, if the port can pipeline (SYNC132).
  *
- * Our own batches go strict and at once, and take everything along that they may depend on. Another
- * device already holds the batches of others: they wait a moment, so that a burst becomes one
- * relaxed transaction.
+ * Our own batches are written at once with strict durability, together with all that they may depend on.
+ * Another device already holds the batches of others: they wait a moment, so that a burst becomes one relaxed
+ * transaction.
  */
 import { assert } from '../../base/assert.ts';
 import type { BatchId, ReplicaId } from '../../base/ids.ts';
@@ -36,7 +36,7 @@ export const settleMs = 3000;
 /** We retry a full disk this often, and at every edit. */
 export const retryMs = 2000;
 
-/** Edits that come closer together than this are no keys of a person, and share a batch. */
+/** Edits that come closer together than this are not a person's keystrokes, and share a batch. */
 const followAfterMs = 40;
 /** Transactions that may wait for their answers: several seconds of quick typing. */
 const inFlightMax = 64;
@@ -58,7 +58,7 @@ export interface WriteQueueContext {
   readonly isOwn: (batch: Batch) => boolean;
   /** The clock name of its log. */
   readonly nameOf: (batch: Batch) => ReplicaId;
-  /** Takes the place of `held`. */
+  /** In a long log, it replaces `merkleTree`. */
   readonly history?: () => History | undefined;
   readonly coalesces?: boolean | undefined;
   readonly pipelines?: boolean | undefined;
@@ -67,13 +67,13 @@ export interface WriteQueueContext {
 export class WriteQueue {
   readonly #log: WriteQueueContext;
   /**
-   * Differs between replicas: otherwise all that heard the same batch would write and acknowledge
-   * it in the same instant.
+   * Differs between replicas: otherwise all that received the same batch would write and acknowledge it in
+   * the same instant.
    */
   readonly #gatherMs: number;
   /** What the disk holds. We acknowledge and serve nothing else. */
   readonly durable: VectorClock = new Map();
-  /** The ids of what the disk holds. */
+  /** Over the ids of the stored batches. Anti-entropy compares it with a peer's (`peers/anti-entropy.ts`). */
   readonly held: MerkleTree;
   /** Of these, the ones that no other builds on: they stand for everything below them. */
   readonly heads = new Set<BatchId>();
@@ -85,7 +85,7 @@ export class WriteQueue {
   #rewrites = new Map<BatchId, Batch>();
   /** The last own batch, while the record that names it is damaged. */
   #headRewrite: Known | undefined;
-  /** The snapshot to keep, or null to delete it. */
+  /** The snapshot to store, or null to delete it. */
   #snapshot: Snapshot | null | undefined;
   /** The oldest first. */
   #inFlight: InFlight[] = [];
@@ -94,7 +94,7 @@ export class WriteQueue {
   #burst: { readonly firstMs: number; readonly lastMs: number } | undefined;
   #failure: StoreFailure | undefined;
 
-  /** `held`: given empty, and kept up to date here. */
+  /** `merkleTree`: given empty, and kept up to date here. */
   constructor(ownId: ReplicaId, held: MerkleTree, context: WriteQueueContext) {
     this.held = held;
     this.#log = context;
@@ -122,7 +122,7 @@ export class WriteQueue {
   get ownInFlight(): Batch | undefined {
     return this.#inFlight[0]?.own;
   }
-  /** The same for the transaction that was taken last. */
+  /** The same for the transaction that was issued last. */
   get ownTaken(): Batch | undefined {
     return this.#inFlight.at(-1)?.own;
   }
@@ -133,7 +133,10 @@ export class WriteQueue {
     const isWaiting = this.#unkept.some(batch => this.#log.isOwn(batch));
     return last !== undefined && nowMs - last.takenMs >= followAfterMs && !isWaiting && this.#isPipeOpen;
   }
-  /** Nothing follows a record: once it is signed, a lock changes who may get the next batch. */
+  /**
+   * No batch is pipelined behind an access record: once that is signed, it changes who may get the next
+   * batch.
+   */
   get #isPipeOpen(): boolean {
     return (
       this.#log.pipelines === true &&
@@ -167,7 +170,10 @@ export class WriteQueue {
     this.#unsettled.push(...rows);
     this.#schedule(nowMs + this.#gatherMs);
   }
-  /** The record of a durable batch is damaged or gone, or was only promised. A verifier waits for the latter. */
+  /**
+   * The record of a durable batch is damaged or gone, or was covered by an unverified checkpoint. A verifier
+   * waits for the latter.
+   */
   rewrite(batch: Batch, nowMs: number): void {
     this.#rewrites.set(batch.id, batch);
     this.#schedule(this.#log.history?.()?.unverified ? nowMs : nowMs + this.#gatherMs);
@@ -184,7 +190,7 @@ export class WriteQueue {
     const count = this.#unkept.length + this.#settled.length + this.#unsettled.length + this.#rewrites.size;
     return count === 0 && this.#headRewrite === undefined && this.#snapshot === undefined;
   }
-  /** The disk holds everything that is here, so a snapshot now says what its log says. */
+  /** The disk holds everything that is here, so a snapshot made now matches its log. */
   get isAtRest(): boolean {
     return this.#inFlight.length === 0 && this.#unkept.length === 0 && this.#failure === undefined;
   }
@@ -296,12 +302,12 @@ export class WriteQueue {
     return this.#log.history?.() ? this.unkept.every(batch => batch.id !== id) : this.held.has(id);
   }
 
-  /** The disk holds what `clock` counts; which batches those are is said later. */
+  /** The disk holds what `clock` counts; which batches those are is reported later. */
   holdsAll(clock: ReadonlyVectorClock): void {
     for (const [name, count] of clock) this.durable.set(name, count);
   }
 
-  /** A log parts: what the disk holds gets other names. */
+  /** A log has forked: the stored batches after the fork get their branch's name. */
   split({ log, at, branch }: Split): void {
     const count = this.durable.get(log) ?? 0;
     if (count <= at) return;

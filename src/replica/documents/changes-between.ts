@@ -1,6 +1,7 @@
 /**
- * From one text to another, for a view whose text was rebuilt, or for an edit in one place. A stored
- * edit in several places needs a diff (src/space/text-diff.ts), or it rewrites what lies between.
+ * Computes one replacement that turns a text into another, for a view whose text was rebuilt, or for an edit
+ * at one position. A stored edit at several positions needs a diff (src/space/text-diff.ts), or it rewrites
+ * what lies between.
  */
 import type { TextChange } from '../../crdt/text/messages.ts';
 

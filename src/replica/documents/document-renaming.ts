@@ -1,11 +1,10 @@
 /**
- * Renames a transaction on named values to the names that its operations have where logs have
- * branches. `renaming.ts` does the same for texts.
+ * Renames a transaction on named values to the names that its operations have after a log has forked.
+ * `renaming.ts` does the same for texts.
  *
  * A document has its own counter, so a branch begins in it where the stem had got to there
- * (`Reading.counting`). A removal or a clear names no single operation, but all up to one, for each
- * log. What was one log to the author may be several here, and then the operation means a part of
- * each.
+ * (`Reading.counting`). A removal or a clear names no single operation, but all up to one, for each log. What
+ * was one log to the author may be several here, and then the operation means a part of each.
  */
 import type { OpId } from '../../crdt/context.ts';
 import type { ReplicaId } from '../../base/ids.ts';
@@ -82,7 +81,7 @@ class As {
   }
 
   /**
-   * Each kind only meets operations of its own. The kinds that are missing here name no other
+   * Each kind of container has only operations of its own kind. The kinds that are missing here name no other
    * operations.
    */
   #ops({ container, ops }: EditEntry): EditEntry['ops'] | undefined {
@@ -206,8 +205,8 @@ class As {
   }
 
   /**
-   * A clear says how far the sums of each log had come. If a log has parted, the stem's sums come
-   * first and its branch has the rest.
+   * A clear says how far the sums of each log had come. If a log has forked, the stem's sums come first and
+   * its branch has the rest.
    */
   #counterOp(op: ClearableCounterOp, container: ContainerId): ClearableCounterOp {
     if (op.type !== 'clear') return op;

@@ -1,10 +1,11 @@
 /**
- * The documents of a space: turns delivered batches into changes, and local edits into operations.
+ * A replica's CRDTs: turns local edits into operations, and delivered batches into changes. Texts are Fugue
+ * sequences (src/crdt/text).
  *
- * One id can name two separate values: a **text** (a page, with a fast path for each keystroke) and
- * a **document** of named values (a board, a poll, the catalogue of a space). Nobody creates
- * either: a value exists once it is named. So an operation on a document that nobody here has
- * opened or heard of is applied like any other, and is there when somebody looks.
+ * One id can name two separate values: a **text** (a page, with a fast path for each keystroke) and a
+ * **document** of named values (a board, a poll, the catalogue of a space). Neither is created explicitly: a
+ * value exists once it is named. So an operation on a document that nobody here has opened is applied like
+ * any other.
  */
 import type { DocumentId, ReplicaId } from '../../base/ids.ts';
 import { batchSectionsMax } from '../../base/limits.ts';
@@ -59,8 +60,7 @@ type Pending = { readonly isAutomatic: boolean } & (
 /** Someone else's edit, already applied. */
 export type Changed =
   /**
-   * `isBeginning`: the author had found the text empty, and these first words now meet first words
-   * of others.
+   * `isBeginning`: the author had found the text empty, and so had others, whose first text is here already.
    */
   | {
       readonly type: 'text';
@@ -149,9 +149,7 @@ export class Documents {
     return { texts: written(this.#saved.texts, emptyText), documents: written(this.#saved.documents, empty) };
   }
 
-  /**
-   * Takes over what was saved, into empty documents. Returns the reason if the bytes are invalid.
-   */
+  /** Loads saved state into empty documents. Returns the reason if the bytes are invalid. */
   restore({ texts, documents }: SavedDocuments): string | undefined {
     for (const [id, bytes] of texts) {
       const text = this.#engine.loadText(bytes, {
@@ -179,10 +177,7 @@ export class Documents {
     return this.#engine.open(this.#newContext());
   }
 
-  /**
-   * A text exists as soon as somebody looks at it, so two people who create it at once get one
-   * text.
-   */
+  /** A text exists as soon as it is requested, so two people who create it at once get one text. */
   text(documentId: DocumentId): Text {
     let text = this.#texts.get(documentId);
     if (text === undefined) {
@@ -192,12 +187,12 @@ export class Documents {
     return text;
   }
 
-  /** What a text says; undefined if nobody has looked at it or written in it. */
+  /** A text's contents; undefined if it was neither requested nor edited. */
   said(documentId: DocumentId): string | undefined {
     return this.#texts.get(documentId)?.toString();
   }
 
-  /** Texts that anybody has looked at or written in. */
+  /** Texts that were requested or edited. */
   textIds(): Iterable<DocumentId> {
     return this.#texts.keys();
   }
@@ -222,8 +217,8 @@ export class Documents {
   }
 
   /**
-   * `nowMs`: edits that follow closely are undone together (src/crdt/undo/SPEC.md), except one that
-   * is `isApart`. No undo takes back one that `isUntracked`.
+   * `nowMs`: edits that follow closely are undone together (src/crdt/undo/SPEC.md), except one that is
+   * `isApart`. One that `isUntracked` cannot be undone.
    */
   edit(
     documentId: DocumentId,
@@ -268,14 +263,14 @@ export class Documents {
     }
   }
 
-  /** Inserts text that no person typed, before a character, so no undo takes it back. */
+  /** Inserts text that no person typed, before a character, so undo leaves it. */
   insertBefore(documentId: DocumentId, id: OpId, insert: string): void {
     this.automatically(() => this.#note(documentId, this.text(documentId).localInsertBefore(id, insert)));
   }
 
   /**
-   * Undoes our own last edits of this text, or redoes them. It does not write the old words again:
-   * it restores the deleted text, so a comment on it has its place again.
+   * Undoes our own last edits of this text, or redoes them. It does not insert a copy: it restores the
+   * deleted characters, so a comment on them finds its anchor again.
    */
   revert(documentId: DocumentId, which: 'undo' | 'redo'): readonly TextChange[] {
     const reverted: TextReverted | undefined = this.#undoOf(documentId)[which]();
@@ -351,7 +346,7 @@ export class Documents {
     return bodies;
   }
 
-  /** Takes as much pending work as one batch may hold. */
+  /** Removes and returns as much pending work as one batch may hold. */
   drainPending(): Operations {
     const sections: Section[] = [];
     const firstCounter = this.#pendingFrom;
@@ -490,7 +485,7 @@ export class Documents {
   }
 }
 
-/** Ascending, without what was only looked at. */
+/** Ascending, without those that are still empty. */
 function written(
   saved: ReadonlyMap<DocumentId, Uint8Array>,
   empty: Uint8Array,
@@ -500,8 +495,8 @@ function written(
 }
 
 /**
- * The size of an encoded operation: its header, lengths and place and, once per section, its
- * replica's name, with room to spare.
+ * The size of an encoded operation: its header, lengths and position and, once per section, its replica's
+ * name, with room to spare.
  */
 function bytesAtMost(op: TextOp): number {
   switch (op.type) {

@@ -1,24 +1,19 @@
 /**
- * Several people may each write into a page that was empty for them. When they meet, their words
- * become paragraphs of one page. The text itself puts the words side by side
- * (`crdt/text/beginnings.ts`), so the last word of one would run into the first word of the next:
- * `A wrote this.quick`.
+ * Several people may each write into a page that was empty for them. When their replicas sync, the CRDT puts
+ * their texts side by side (`crdt/text/beginnings.ts`), so the last word of one would run into the first word
+ * of the next: `A wrote this.quick`. That boundary is a **seam**.
  *
- * So an empty line goes into each such seam. It is an ordinary edit, so replicas of every version
- * have it. It is made once, when the two meet, and never again: if somebody joins the paragraphs
- * later, they mean it. One replica makes it: the one whose words stand behind the seam. If that one
- * does not, because it has gone or is of an older version, the one before the seam does so a little
- * later.
+ * So an empty line is inserted at each seam. It is an ordinary edit, so replicas of every version have it. It
+ * is made once, at the merge, and never again: if somebody joins the paragraphs later, they mean it. One
+ * replica makes it: the author of the text after the seam. If that one does not, because it has gone or is of
+ * an older version, the author of the text before the seam does so a little later.
  */
 import type { DocumentId, ReplicaId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
 import { beginningsOf } from '../../crdt/text/beginnings.ts';
 import type { Replica } from '../replica.ts';
 
-/**
- * How long the replica whose words stand behind a seam has to close it: several round trips on a
- * slow line.
- */
+/** How long the author of the text after a seam has to close it: several round trips on a slow line. */
 export const seamPatienceMs = 3000;
 
 export interface Seam {
@@ -102,7 +97,7 @@ export class Seams {
     return { seams, isOver };
   }
 
-  /** Whether somebody else's caret stands there: their next words would run into what follows. */
+  /** Whether somebody else's caret stands there: what they type next would run into what follows. */
   #isWrittenAt(documentId: DocumentId, at: number): boolean {
     return [...this.#replica.peerIds()].some(peer => {
       const selection = this.#replica.presenceOf(peer)?.selection;

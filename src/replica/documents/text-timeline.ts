@@ -1,9 +1,9 @@
 /**
- * A text through time. Each batch that wrote in it is a moment, in our order of delivery. Where
- * people wrote at once, others' order may differ from ours; the text after all moments is the same.
+ * A text through time. Each batch that wrote in it is a moment, in our order of delivery. Where people wrote
+ * at once, others' order may differ from ours; the text after all moments is the same.
  *
- * Nothing is stored for this. A timeline covers the log from some place on. It follows what memory
- * has by itself, and src/space/reading/read-timeline.ts feeds it from the disk.
+ * Nothing is stored for this. A timeline covers the log from some log index on. It follows what memory has by
+ * itself, and src/space/reading/read-timeline.ts feeds it from the disk.
  */
 import type { BatchId, DocumentId, ReplicaId } from '../../base/ids.ts';
 import { covers } from '../../clocks/vector-clock.ts';
@@ -29,7 +29,7 @@ export interface Moment {
   /** How many batches were delivered before it. */
   readonly at: number;
   readonly replicaId: ReplicaId;
-  /** The clock name of its log: not its author's own name if the log has parted. */
+  /** The clock name of its log: not its author's own name if the log has forked. */
   readonly name: ReplicaId;
   /** When it was written, by its author's clock, in milliseconds since 1970. */
   readonly wallMs: number;
@@ -53,13 +53,11 @@ export interface TimelineLog {
   inspect?<Result>(read: (parts: { readonly log: BatchLog }) => Result): Result;
 }
 
-/**
- * Part of a text that two sides wrote apart: characters that stand together and went the same way.
- */
+/** Consecutive characters of a text that two partitioned sides edited, which share one fate. */
 export interface ApartRange extends KnownText {
   /**
-   * The characters were there when the sides parted; `mine` and `theirs` say which side still had
-   * them at its end.
+   * The characters were there when the partition began; `mine` and `theirs` say which side still had them at
+   * its end.
    */
   readonly before: boolean;
   readonly mine: boolean;
@@ -69,13 +67,12 @@ export interface ApartRange extends KnownText {
 }
 
 /**
- * Lasts as long as its text. When a log parts, the replica has a new text, and its past takes
- * another form.
+ * Lasts as long as its text. When a log forks, the replica has a new text, and its past takes another form.
  */
 export class TextTimeline {
   readonly text: Text;
   readonly documentId: DocumentId;
-  /** The place in the log at which it begins. */
+  /** The log index at which it begins. */
   readonly from: number;
   readonly #keysFrom: number;
   readonly #log: TimelineLog;
@@ -83,7 +80,10 @@ export class TextTimeline {
   readonly #moments: Moment[] = [];
   #read: number;
 
-  /** `text`: the live text, after all moments. Before the place `keysFrom`, a moment may hold many batches. */
+  /**
+   * `text`: the live text, after all moments. Before the log index `keysFrom`, a moment may hold many
+   * batches.
+   */
   constructor(text: Text, documentId: DocumentId, log: TimelineLog, from = 0, keysFrom = from) {
     this.text = text;
     this.documentId = documentId;
@@ -94,11 +94,11 @@ export class TextTimeline {
     this.#history = new RecentHistory(text, from === 0);
   }
 
-  /** The place of the next batch that it needs. */
+  /** The log index of the next batch that it needs. */
   get read(): number {
     return this.#read;
   }
-  /** No batch up to this place changes the text, beyond those that were taken. */
+  /** No batch up to this log index changes the text, beyond those that were ingested. */
   skipTo(place: number): void {
     this.#read = Math.max(this.#read, place);
   }
@@ -107,7 +107,7 @@ export class TextTimeline {
     this.moments();
     return this.#read === this.#log.delivered.length && this.missingLetters().length === 0;
   }
-  /** Characters from before `from` that were deleted since. `takeLetters` needs their batches. */
+  /** Characters from before `from` that were deleted since. `ingestLetters` needs their batches. */
   missingLetters(): OpId[] {
     return this.#history.missingLetters();
   }
@@ -121,7 +121,7 @@ export class TextTimeline {
     }
   }
 
-  /** What the text said after the first `count` moments. */
+  /** The text after the first `count` moments. */
   textAt(count: number): string {
     return this.#checkout(this.#versionAt(count));
   }
@@ -210,7 +210,7 @@ export class TextTimeline {
     return version;
   }
 
-  /** The next batch that may change the text, which has the place `at`. */
+  /** Ingests the next batch that may change the text, whose log index is `at`. */
   take(batch: Batch, at: number): void {
     if (at < this.#read) return;
     this.#read = at + 1;

@@ -1,7 +1,7 @@
 /**
- * Makes a checkpoint for a guest, and continues a guest's log with one (START1). Its batches get places in the log
- * like any others, but are **promised**: neither memory nor disk has them yet. So the guest syncs and writes as
- * usual, on the same links.
+ * Makes a checkpoint for a joiner, and continues a joiner's log with one (START1). Its batches get log
+ * indexes like any others, but are **unverified**: neither memory nor disk has them yet. So the joiner syncs
+ * and writes as usual, on the same links.
  */
 import { assert } from '../../base/assert.ts';
 import type { BatchId, ReplicaId } from '../../base/ids.ts';
@@ -14,11 +14,11 @@ import { type BatchIndex, sizeClassOf, sizeClasses } from './batch-index.ts';
 import { type CheckpointExtras, isRecord } from './checkpoint.ts';
 import type { SharedCheckpoint } from './shared-checkpoint.ts';
 
-/** The places `from <= place < to` of a log. */
+/** The log indexes `from <= logIndex < to`. */
 export interface UnverifiedRange {
   readonly from: number;
   readonly to: number;
-  /** For each log of the checkpoint of which the guest had the beginning: how much, and its last batch. */
+  /** For each log of the checkpoint of which the joiner had the beginning: how much, and its last batch. */
   readonly held: ReadonlyMap<ReplicaId, { readonly count: number; readonly id: BatchId }>;
 }
 
@@ -135,7 +135,7 @@ function extendLog(
   log.delivered.extendToStoredIndex();
 }
 
-/** Gives each batch that is not held the next place from `first` on. Returns the entries of those. */
+/** Gives each batch that is not held the next log index from `first` on. Returns the entries of those. */
 function fillLogIndexes(
   order: Uint16Array,
   heldCounts: Uint32Array,

@@ -48,7 +48,7 @@ export function writeOrder(writer: Writer, entries: Column): Writer {
 
 export const sizeClassOf = ({ bytes }: Batch): number => 32 - Math.clz32(bytes.length / sizeUnit);
 
-/** A record beside the packs, with the fingerprints of `from <= place < to`. */
+/** A record beside the packs, with the fingerprints of `from <= logIndex < to`. */
 interface Block {
   readonly key: string;
   readonly from: number;
@@ -62,11 +62,13 @@ export class BatchIndex implements StoredIndex {
   /** In the order of their first batches. */
   readonly logs: Log[] = [];
   size = 0;
-  /** Consecutive, from place 0 on. */
+  /** Consecutive, from log index 0 on. */
   readonly blocks: Block[] = [];
-  /** Before this place, fingerprints are still on the disk. An unknown one is 0. */
+  /** Before this log index, fingerprints are still on the disk. An unknown one is 0. */
   loadedFrom = 0;
-  /** The places of the ids that opening looks up: the ends of logs, and what seals name. */
+  /**
+   * The log indexes of the ids that opening looks up: the ends of logs, and the last batches of closed ones.
+   */
   readonly pinned = new Map<BatchId, number>();
   readonly #log: Branches;
   readonly #key = new Uint32Array(indexKeyBytes / 4);
@@ -170,7 +172,7 @@ export class BatchIndex implements StoredIndex {
           .find(({ logIndexes }) => logIndexes.at(logIndexes.countBelow(logIndex)) === logIndex)
       : this.#log.branchNamed(replicaId);
     const logIndexes = branch?.logIndexes;
-    // Answers ask for one place after another, each several times.
+    // Answers ask for one index after another, each several times.
     if (logIndexes?.at(this.#lastSequence) !== logIndex && logIndexes?.at(++this.#lastSequence) !== logIndex)
       this.#lastSequence = logIndexes?.countBelow(logIndex) ?? 0;
     const sequence = (branch?.base ?? 0) + this.#lastSequence;
@@ -203,7 +205,7 @@ export class BatchIndex implements StoredIndex {
     writeOrder(writer, this.order);
   }
 
-  /** Fills an index that has only its `blocks`. Returns the places of each log's batches. */
+  /** Fills an index that has only its `blocks`. Returns the log indexes of each log's batches. */
   read(reader: Reader, logs: readonly (Log & { readonly count: number })[]): Numbers[] {
     for (const { replicaId, incarnation } of logs) this.#addLog({ replicaId, incarnation });
     bytesOf(this.#key).set(reader.bytes(indexKeyBytes));

@@ -29,7 +29,7 @@ export interface CheckpointExtras {
   readonly caches: Map<DocumentId, Uint8Array>;
 }
 
-/** Locks, names, seals, and whatever a later version may add. */
+/** Access records, names, certificates that close a log, and whatever a later version may add. */
 export const isRecord = ({ body }: Batch): boolean =>
   body.type === 'certificate' ? body.closes !== undefined : body.type !== 'operations';
 

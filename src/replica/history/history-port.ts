@@ -78,8 +78,8 @@ export class HistoryPort {
   }
 
   /**
-   * Applies what the disk has beyond the checkpoint, whose state is `restored`. False if a lock has cut some of
-   * that state off: the replica must then be thrown away.
+   * Applies what the disk has beyond the checkpoint, whose state is `restored`. False if an access list has
+   * cut some of that state off: the replica must then be thrown away.
    */
   replay(stored: StoredSpace, packed: readonly Batch[], restored?: SpaceState): boolean {
     const { admission, config, loader, log } = this.#wiring;
@@ -137,7 +137,7 @@ export class HistoryPort {
     return (this.#wiring.loader.snapshotProof?.verification.type ?? 'verified') === 'verified';
   }
 
-  /** Applies the lock records among these. */
+  /** Applies the access records among these. */
   ingestRecords(batches: readonly Uint8Array[]): void {
     this.#wiring.ingestRecords(batches);
   }
@@ -145,7 +145,7 @@ export class HistoryPort {
   admit(batch: Batch, from: ReplicaId): void {
     this.#wiring.admission.admit({ batch, from });
   }
-  /** The oldest pack of the inbox has been taken or refused. */
+  /** The oldest pack of the inbox has been accepted or refused. */
   finishPack(): void {
     this.#wiring.inbox.packs.shift();
     this.#wiring.peerNetwork?.exchange.verifiedSome();

@@ -20,7 +20,7 @@ export const checkpointVersion = 3;
 export const signaturesMessage = 21;
 /** The first byte of a piece of a shared checkpoint. */
 export const checkpointMessage = 22;
-/** The presence field of a guest that would start from one. */
+/** The presence field of a joiner that would start from one. */
 export const wantsCheckpointField = 'wantsCheckpoint';
 /** The key, among the packs, of the note that this disk has started from one and has not verified it. */
 export const unverifiedKey = '03';
@@ -31,7 +31,7 @@ export interface Prefix {
   readonly documents: SavedDocuments;
 }
 
-/** What peers are told about our disk. */
+/** The summary of our disk that peers receive. */
 export interface DiskSummary {
   /** The disk has this many of the first batches in the order of delivery. */
   readonly count: number;
@@ -39,7 +39,7 @@ export interface DiskSummary {
   readonly clock: ReadonlyVectorClock;
   root(): Uint8Array;
   hash(): Uint8Array;
-  /** Whether a peer that says this has exactly what our disk has. */
+  /** Whether a peer with this root has exactly what our disk has. */
   isRoot(root: Uint8Array): boolean;
   isHash(hash: Uint8Array): boolean;
   /** Undefined while it is being built, which this call starts. */
@@ -53,7 +53,10 @@ export interface History {
   readonly summary: DiskSummary;
   /** Defined while the replica runs on a shared checkpoint whose history it has not verified. */
   readonly unverified: { readonly verification: Verification; answerEnded(link: Link): void } | undefined;
-  /** The pieces of a signed checkpoint for a guest. None if this replica cannot make one now, or `accepts` refuses its clock. */
+  /**
+   * The pieces of a signed checkpoint for a joiner. None if this replica cannot make one now, or `accepts`
+   * refuses its clock.
+   */
   share(accepts?: (clock: ReadonlyVectorClock) => boolean): Promise<Uint8Array[]>;
   /** `longLogBatches`, or less in a simulation. */
   readonly unit: number;
@@ -72,23 +75,29 @@ export interface History {
   loadIndex(): Promise<void> | undefined;
   readonly lostCount: number;
   isLost(batch: Batch): boolean;
-  /** Whether a read has found a batch with `from <= place < to` to be lost. */
+  /** Whether a read has found a batch with `from <= logIndex < to` to be lost. */
   hasLost(from: number, to: number): boolean;
   /** The disk has it: as the next in the order of delivery, or again after a loss. */
   stored(batch: Batch, isRepair?: boolean): void;
   /** As `Replica.readFurther`. */
   readFurther(): boolean;
-  /** Reads the first of these places, at least one and a few megabytes at most. A lost batch is undefined. */
+  /**
+   * Reads the first of these log indexes, at least one and a few megabytes at most. A lost batch is
+   * undefined.
+   */
   readSome(logIndexes: readonly number[]): Promise<(Batch | undefined)[]>;
   readonly segments: Segments;
-  /** Whether a log can fork at this place now. If not, that is prepared, and waiting batches are released then. */
+  /**
+   * Whether a log can fork at this log index now. If not, that is prepared, and waiting batches are released
+   * then.
+   */
   prepareFork(logIndex: number): boolean;
   /** `prepareFork` is at work, and the disk has not failed it. */
   readonly isPreparingFork: boolean;
   /** What `prepareFork` has replayed. Memory has all later batches. */
   readonly forkPrefix: Prefix | undefined;
   tick(isClosing?: boolean): void;
-  /** Sends the stored batches at these ascending places, and calls `given` if all of them have left. */
+  /** Sends the stored batches at these ascending log indexes, and calls `given` if all of them have left. */
   give(link: Link, logIndexes: readonly number[], given: () => void): void;
   message(link: Link, bytes: Uint8Array): void;
   /** Signed batches and packs that hold `batches`. By default it packs only in a compacted space. */

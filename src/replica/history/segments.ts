@@ -1,6 +1,7 @@
 /**
  * Which texts each segment of a long log changes, so that a page's history skips the others. A segment is
- * `size` consecutive places. This is a cache: a segment that it does not know is read, and known from then on.
+ * `size` consecutive log indexes. This is a cache: a segment that it does not know is read, and known from
+ * then on.
  */
 import { Writer, decode, readSome } from '../../base/codec.ts';
 import { type DocumentId, idBytes } from '../../base/ids.ts';

@@ -1,6 +1,7 @@
 /**
- * A checkpoint that a writer signs for a guest (START1). Unlike a device's own, it has no fingerprints, whose
- * key is private, and it is a claim until the guest has replayed the history. docs/protocols/packs.md has the bytes.
+ * A checkpoint that a writer signs for a joiner (START1). Unlike a device's own, it has no fingerprints,
+ * whose key is private, and it is a claim until the joiner has replayed the history. docs/protocols/packs.md
+ * has the bytes.
  */
 import type { Crypto } from '../../base/ports.ts';
 import { concatBytes, fromHex, utf8 } from '../../base/bytes.ts';
@@ -18,16 +19,19 @@ import { sizeClasses, writeOrder } from './batch-index.ts';
 import { isRecord } from './checkpoint.ts';
 import { checkpointMessage } from './history.ts';
 
-/** A version that saves documents differently needs another number, or guests would take its checkpoints for false. */
+/**
+ * A version that saves documents differently needs another number, or joiners would reject its checkpoints as
+ * false.
+ */
 export const sharedCheckpointVersion = 6;
-/** A guest allocates twelve bytes for each. */
+/** A joiner allocates twelve bytes for each. */
 const batchesMax = 2 ** 23;
 /** An entry of the order has sixteen bits. */
 const logsMax = 2 ** 16 / sizeClasses;
 /** A piece fits into a message, and into a part of a mailbox. */
 const pieceBytes = 512 * 1024;
 const piecesMax = 12;
-/** Tabs take the lowest free slot. */
+/** Tabs take the lowest free tab index. */
 const tabIndexesTried = 64;
 
 export interface SharedCheckpoint {
@@ -122,7 +126,7 @@ function readOrder(reader: Reader, logs: readonly LogEnd[]): Uint16Array {
   return order;
 }
 
-/** As it travels. Each piece says how many there are, and which it is. */
+/** Splits it for sending. Each piece has its own number and the total. */
 export function inPieces(signed: Uint8Array): Uint8Array[] {
   const count = Math.ceil(signed.length / pieceBytes);
   return span(0, count).map(n =>

@@ -1,9 +1,9 @@
 /**
- * What a replica with a long log tells peers about its disk (PACK5, PACK8).
+ * The summary of its disk that a replica with a long log sends to peers (PACK5, PACK8).
  *
- * Updating a Merkle root takes the full ids of a bucket, which lie in up to sixteen packs. But the disk
- * holds a causally closed set, so a hash of its heads identifies it just as well. The tree is built only
- * to find where two sets differ, and for peers that know no other root.
+ * Updating a Merkle root takes the full ids of a bucket, which lie in up to sixteen packs. But the disk holds
+ * a causally closed set, so a hash of its heads identifies it just as well. The tree is built only to find
+ * where two sets differ, and for peers that know no other root.
  */
 import { equalBytes, fromHex } from '../../base/bytes.ts';
 import { stateHash } from '../../clocks/state-hash.ts';
@@ -22,7 +22,7 @@ export interface SummaryContext {
   readonly port: HistoryPort;
   readonly directory: PackDirectory;
   readonly isCompacted: () => boolean;
-  /** For each log with promised batches, the first of them. */
+  /** For each log with unverified batches, the first of them. */
   readonly unverifiedFrom: () => ReadonlyVectorClock | undefined;
   /** Packs are adding to the log, or its index is still loading. */
   readonly isReceiving: () => boolean;
@@ -122,7 +122,7 @@ export class Summary implements DiskSummary {
     return { root, hash: stateHash(this.#context.port.config.crypto, clock, root) };
   }
 
-  /** Each log up to its first pack that lacks signatures, or its first promised batch. */
+  /** Each log up to its first pack that lacks signatures, or its first unverified batch. */
   #signedClock(): ReadonlyVectorClock {
     const { port, directory, isCompacted, unverifiedFrom } = this.#context;
     const { durable } = port.writeQueue;

@@ -39,9 +39,9 @@ export type Verdict =
       readonly clock: ReadonlyVectorClock;
       readonly done: number;
     }
-  /** `fingerprints`: of the promised batches, for `BatchIndex.fill`. */
+  /** `fingerprints`: of the unverified batches, for `BatchIndex.fill`. */
   | { readonly type: 'true'; readonly fingerprints: Uint8Array }
-  /** The very batches that it names give something else. */
+  /** The batches that the checkpoint names give another state. */
   | { readonly type: 'false' }
   /** The history has other batches than it names. A fork can do that to an honest signer. */
   | { readonly type: 'other-history' };
@@ -62,7 +62,7 @@ export class Verifier {
   readonly #shared: SharedCheckpoint;
   readonly #log: BatchLog;
   readonly #index: BatchIndex;
-  /** Of the promised batches only. */
+  /** Of the unverified batches only. */
   readonly #unverified: BatchIndex;
   readonly #documents: Documents;
   readonly #records: BatchId[] = [];

@@ -1,10 +1,9 @@
 /**
- * From a valid signature to documents that say something new. The log puts a batch in its place and
- * delivers it once everything that it builds on is there. Then the documents apply it
- * (`documents.ts`), and the write queue keeps it.
+ * Causal delivery: the log holds a verified batch back until all its dependencies have been delivered. Then
+ * the documents apply it (`documents.ts`), and the write queue stores it.
  *
- * When a log parts, its contents get other names. Then the documents are rebuilt from the log
- * before anybody looks at them.
+ * When a log forks, the operations after the fork get their branch's name. The documents are then rebuilt
+ * from the log before anybody reads them.
  */
 import { assert } from '../../base/assert.ts';
 import type { DocumentId, ReplicaId } from '../../base/ids.ts';
@@ -44,14 +43,14 @@ export interface DeliveryContext {
   forkPrefix(): Prefix | undefined;
   /** This log's certificate is here. */
   certified(author: ReplicaId): void;
-  /** A log has parted: a snapshot's names no longer match. */
+  /** A log has forked: a snapshot's names no longer match. */
   forked(): void;
 }
 
 export class Delivery {
   readonly #context: DeliveryContext;
   #documents: Documents;
-  /** A log has parted, and the documents still use the old names. */
+  /** A log has forked, and the documents still use the old names. */
   #isOutdated = false;
 
   constructor(context: DeliveryContext) {
@@ -139,7 +138,7 @@ export class Delivery {
     );
   }
 
-  /** A batch that the disk held when the replica began: nobody is told of it. */
+  /** A batch that was read from disk on opening. It causes no effects. */
   loaded(batch: Batch): void {
     this.#context.hybridClock.observe(batch.stamp, this.#context.config.clock.wallMs());
     this.#named(batch);
@@ -158,8 +157,8 @@ export class Delivery {
   // ── Whose it is ───────────────────────────────────────────────────────────────────────────────────────────
 
   /**
-   * The first batch of a log says whose log it is; the first batch of a branch belongs to its
-   * author. Does nothing for any other batch.
+   * A log's first batch identifies its device; the first batch of a branch belongs to its author. Does
+   * nothing for any other batch.
    */
   #named(batch: Batch): void {
     this.certify(batch);
@@ -197,7 +196,7 @@ export class Delivery {
 
   // ── Forks ─────────────────────────────────────────────────────────────────────────────────────────────────
 
-  /** A log parts: its one clock name now stands for two branches. */
+  /** A log has forked: its one clock name now stands for two branches. */
   split(split: Split): void {
     const { author, at, branch } = split;
     const { output, ownLog, devices, writeQueue } = this.#context;
@@ -213,8 +212,8 @@ export class Delivery {
   }
 
   /**
-   * Rebuilds the documents from the log, with the names that apply now, and tells editors what has
-   * become different.
+   * Rebuilds the documents from the log, with the names that apply now, and notifies editors of the
+   * differences.
    */
   catchUp(): void {
     if (!this.#isOutdated || this.#context.isReading()) return;

@@ -1,8 +1,7 @@
 /**
- * What two sides wrote without each other, from where they parted (the fork) to where each has what
- * the other wrote (the join). Time does not decide this, since it says nothing about who knew what.
- * What counts is what each batch builds on: the first batch that builds on one of the other side is
- * behind the join, and so is everything that builds on it.
+ * What two sides of a partition wrote concurrently, from where they diverged (the fork) to where each has
+ * what the other wrote (the join). Wall-clock time cannot decide this. Dependencies do: the first batch that
+ * depends on one of the other side is after the join, and so is everything that depends on it.
  */
 import type { BatchId, DocumentId, ReplicaId } from '../../base/ids.ts';
 import { textSection, type Batch, type Operations } from '../../sync/batch.ts';
@@ -19,7 +18,7 @@ export interface DivergedBatch {
 }
 
 export interface Divergence {
-  /** How many batches were delivered before the sides parted. */
+  /** How many batches were delivered before the sides diverged. */
   readonly fork: number;
   /** In the order of delivery. */
   readonly mine: readonly DivergedBatch[];

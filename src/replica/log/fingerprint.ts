@@ -1,17 +1,17 @@
 /**
- * Which changes a replica has, in 32 bytes. They are equal on two replicas if and only if both have
- * the same changes.
+ * Which changes a replica has, in 32 bytes. They are equal on two replicas if and only if both have the same
+ * changes.
  *
- * A hash of the texts would cost their whole length at each look, and could not tell two histories
- * of one text apart. But each log is a chain: a batch names the hash of the one before it, so the
- * hash of the last one stands for the whole log (Merkle 1987; Haber and Stornetta 1991). We hash
- * the last batch of each log, in the order of the replicas' ids.
+ * A hash of the texts would cost their whole length each time, and could not tell two histories of one text
+ * apart. But each log is a chain: a batch names the hash of the one before it, so the hash of the last one
+ * stands for the whole log (Merkle 1987; Haber and Stornetta 1991). We hash the last batch of each log, in
+ * the order of the replicas' ids.
  *
- * With thousands of logs we hash the batches that no other builds on. There are few of them once
- * somebody has written.
+ * With thousands of logs we hash the batches that no other builds on. There are few of them once somebody has
+ * written.
  *
- * The root in heartbeats (`write-queue.ts`) says the same of what the disk holds. While a disk is
- * full or slow, a screen shows more than that, and two screens that differ must not show one cloth.
+ * The root in heartbeats (`write-queue.ts`) does the same for what the disk holds. While a disk is full or
+ * slow, a screen shows more than that, and two screens that differ must not show the same fingerprint.
  */
 import { utf8 } from '../../base/bytes.ts';
 import type { BatchId, ReplicaId } from '../../base/ids.ts';

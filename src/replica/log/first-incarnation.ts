@@ -1,16 +1,15 @@
 /**
- * The incarnation with which a device begins its first log in a space. Any would do, except for one
- * thing. When several people write into a page that is empty for each of them, their words stand in
- * the order of their replica ids (`crdt/text/SPEC.md`, TEXT3), and a guest's first words should
- * come after the heading of the person who invited them. An id is a hash. So a founder picks the
- * incarnation with the least id out of several, and a guest picks the one with the greatest.
+ * The incarnation with which a device begins its first log in a space. Any would do, except for one thing.
+ * When several people write into a page that is empty for each of them, their texts stand in the order of
+ * their replica ids (`crdt/text/SPEC.md`, TEXT3), and a joiner's first text should come after the heading of
+ * the person who invited them. An id is a hash. So a founder picks the incarnation with the least id out of
+ * several, and a joiner picks the one with the greatest.
  */
 import { replicaIdOf, type SpaceId } from '../../base/ids.ts';
 import type { ReplicaConfig } from '../config.ts';
 
 /**
- * Enough that a guest practically never comes before a founder, and few enough to cost no time on
- * joining.
+ * Enough that a joiner practically never comes before a founder, and few enough to cost no time on joining.
  */
 const choices = 16;
 

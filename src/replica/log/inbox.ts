@@ -1,11 +1,10 @@
 /**
- * Batches of others, from bytes to a valid signature. Form, space and certificate are checked
- * before a batch is held, let alone applied. What waits for an answer is bounded, since its sender
- * is a stranger until the signature says otherwise. Dropping something for lack of room loses
- * nothing: sync asks for it again.
+ * Validates the batches that peers send: format, space, certificate and Ed25519 signature, before a batch is
+ * held, let alone applied. The bytes that wait for verification are bounded, since their sender is untrusted
+ * until then. Dropping a batch for lack of room loses nothing: sync requests it again.
  *
- * Batches that came in one message are handed on together, once the last signature is checked. So
- * sixty batches of a history change a shown text once, and not sixty times.
+ * Batches of one message are passed on together, once the last signature is checked. So sixty batches of a
+ * history change a shown text once, and not sixty times.
  */
 import type { BatchId, ReplicaId } from '../../base/ids.ts';
 import type { BatchLog } from '../../sync/batch-log.ts';
@@ -103,7 +102,7 @@ export class Inbox {
   }
 
   /**
-   * Takes the batches of one message. Returns what each says it is; undefined for a pack or a
+   * Receives the batches of one message. Returns each one decoded but unverified; undefined for a pack or a
    * malformed one.
    */
   receive(batches: readonly Uint8Array[], from: ReplicaId): readonly (Batch | undefined)[] {

@@ -1,10 +1,10 @@
 /**
- * Our own log grows here: pending edits become a batch. From then on the batch is delivered and
- * kept like any other. Its signature is made in the transaction that keeps it.
+ * Our own log grows here: pending edits become a batch. From then on the batch is delivered and stored like
+ * any other. Its signature is made in the transaction that stores it.
  *
- * Each batch costs a signature and a transaction. So what is edited while one is under way gathers
- * and shares the next, unless the write queue lets it follow at once. Typing goes out without delay,
- * but a burst does not become one batch per character.
+ * Each batch costs a signature and a transaction. So what is edited while one is under way gathers and shares
+ * the next, unless the write queue lets it follow at once. Typing goes out without delay, but a burst does
+ * not become one batch per character.
  */
 import type { BatchId, ReplicaId } from '../../base/ids.ts';
 import { batchDependenciesMax } from '../../base/limits.ts';
@@ -35,7 +35,7 @@ export interface OwnBatchesContext {
   readonly name: ReplicaId;
   readonly hybridClock: HybridLogicalClock;
   readonly documents: Pick<Documents, 'hasPending' | 'drainPending'>;
-  /** Records to write, before any edit. The one that is written is taken out. */
+  /** Records to write, before any edit. The one that is written is removed. */
   readonly records: RecordBody[];
 }
 
@@ -52,8 +52,8 @@ export function closeBatch(context: OwnBatchesContext): Batch | undefined {
   const sealed = config.goesOnFrom === undefined ? undefined : log.tailOf(config.goesOnFrom)?.id;
   const closure = tail === undefined && sealed !== undefined ? { closes: sealed } : {};
   const frontier = log.dependenciesFor(name);
-  // Others may have built on it. We name it all the same: then everyone who has the seal has what
-  // it seals.
+  // Others may have built on it. We name it all the same: then everyone who has the closing batch has the
+  // closed log.
   const dependencies = [
     ...new Set([...(sealed === undefined || tail !== undefined ? [] : [sealed]), ...frontier]),
   ].slice(0, batchDependenciesMax);

@@ -1,10 +1,10 @@
 /**
- * The log that this replica writes: how it grows, where it ends, and whether we may continue it.
- * `own-batches.ts` makes its batches.
+ * The hash-chained log that this replica writes: appends pending edits as batches (`own-batches.ts`), tracks
+ * where it ends, and decides whether we may continue it.
  *
- * Others may bring batches of it that this disk lacks. Either the disk has lost them
- * (`recovery.ts`), or a copy of our profile writes the same log, which then parts. Neither loses
- * anything, but the slot goes on under another name once everything is kept.
+ * Peers may send batches of it that this disk lacks. Either the disk has lost them (`recovery.ts`), or a copy
+ * of our profile writes the same log, which then forks. Neither loses anything, but the tab continues under
+ * another replica id once everything is stored.
  */
 import type { BatchId, ReplicaId } from '../../base/ids.ts';
 import { batchDependenciesMax, clockEntriesMax, logsWrittenMax } from '../../base/limits.ts';
@@ -39,7 +39,7 @@ export interface OwnLogContext {
   /** Stands in for the log while that is being read. */
   resumed(): ResumedLog | undefined;
   peerNetwork(): PeerNetwork | undefined;
-  /** A log's first batch says whose log it is. */
+  /** A log's first batch, its certificate, identifies its device. */
   certify(batch: Batch): void;
   /** As `History.prepareFork`. */
   prepareFork(logIndex: number): boolean;
@@ -160,9 +160,9 @@ export class OwnLog {
   }
 
   /**
-   * A batch of our own log may come from outside: our disk lost it, or a copy of our profile wrote
-   * it. We accept it as our next batch only while nothing of ours waits for that place. And we
-   * rename nothing under operations that no batch holds yet.
+   * A batch of our own log may come from outside: our disk lost it, or a copy of our profile wrote it. We
+   * accept it as our next batch only while nothing of ours waits for that sequence number. And we rename
+   * nothing under operations that no batch holds yet.
    */
   holdsBack({ replicaId, previous }: Batch, forkIndex: number | undefined): boolean {
     const { log, writeQueue } = this.#context;
@@ -173,13 +173,13 @@ export class OwnLog {
     return goesOnOurs && (hasPending || writeQueue.ownUnstored > 0);
   }
 
-  /** A log parts. If it is ours, what was written here takes the name of the branch. */
+  /** A log has forked. If it is ours, what was written here takes the name of the branch. */
   split({ author, log, at, branch }: Split): void {
     if (log !== this.#name || author !== this.#replicaId) return;
     this.#name = branch;
     const { writeQueue, config } = this.#context;
-    // Peers that said they have these batches may have those of the other branch. Until they say it
-    // again, no other device counts as having them.
+    // Peers that acknowledged these batches may have those of the other branch. Until they acknowledge again,
+    // no other device counts as having them.
     const [from, count] = [Math.max(1, at), writeQueue.durable.get(branch) ?? 0];
     const rows = Array.from({ length: Math.max(0, count - from) }, (_, n) => ({
       replicaId: author,
@@ -199,7 +199,7 @@ export class OwnLog {
     if (head === undefined) return { type: 'whole' };
     if (isForked) return { type: 'forked', branch: this.#name };
     const last = log.find(head);
-    // A later log of this slot took its place while its end could not be read.
+    // A later log of this tab index replaced it while its end could not be read.
     const isOver = log.closedLogs.isClosed(this.#name);
     if (log.isTip(head) && !isOver) return { type: 'whole' };
     return { type: 'lost', beyond: last === undefined ? 0 : count - last.sequence - 1 };
@@ -221,8 +221,8 @@ export class OwnLog {
   }
 
   /**
-   * The record of where a log of this device ends is damaged. If the log is not ours, its own
-   * replica says where it ends.
+   * The record of where a log of this device ends is damaged. If the log is not ours, its own replica
+   * rewrites it.
    */
   rewriteHead(author: ReplicaId): void {
     if (author !== this.#replicaId) return;

@@ -1,7 +1,6 @@
 /**
- * Operations under the names that they have where logs have branches: see `Names` in
- * src/sync/pasts.ts. A range of characters may lie across the place where a log parts; then it
- * becomes one range on each side.
+ * Renames the operations of a text after a log has forked: see `Names` in src/sync/pasts.ts. A range of
+ * characters may lie across the fork; then it becomes one range on each side.
  */
 import { assertNever } from '../../base/assert.ts';
 import { opId, type OpId } from '../../crdt/context.ts';

@@ -1,11 +1,11 @@
 /**
- * Says what our disk holds, and hears what others' disks hold. SPEC.md in src/sync: SYNC11, SYNC17,
- * SYNC22.
+ * Exchanges version vectors: sends what our disk holds, and records what peers' disks hold. SPEC.md in
+ * src/sync: SYNC11, SYNC17, SYNC22.
  *
- * Each heartbeat carries a hash of the sender's durable clock, so a lost acknowledgement or batch
- * is noticed within a second or two. Whole clocks are compared only if the hashes differ for longer
- * than writing explains. What a transaction has just kept is said entry by entry: soon to its
- * author, and to everyone in a while.
+ * Each heartbeat carries a hash of the sender's durable clock, so a lost acknowledgement or batch is noticed
+ * within a second or two. Whole clocks are compared only if the hashes differ for longer than writing
+ * explains; equal clocks with different roots go to `anti-entropy.ts`. What a transaction has just stored is
+ * acknowledged entry by entry: soon to its author, and to everyone a little later.
  */
 import type { BatchId, ReplicaId } from '../../base/ids.ts';
 import type { Crypto } from '../../base/ports.ts';
@@ -37,11 +37,11 @@ import { foldClock, unfoldClock } from '../../sync/fold-clock.ts';
 const disagreementsMax = 3;
 
 /**
- * Heads may explain nothing although both sides have said what changed. After this many in a row, a
+ * Heads may explain nothing although both sides have sent their changed entries. After this many in a row, a
  * walk is worth its rounds.
  */
 const unexplainedMax = 2;
-/** With many logs, the entries told to a peer that has few: it asks for everything anyway. */
+/** With many logs, the entries sent to a peer that has few: it asks for everything anyway. */
 const changesForNewcomers = 32;
 /** How many batches we go back through to find the entries that changed last. */
 const changesBackMax = 16_384;
@@ -50,7 +50,7 @@ export interface AcknowledgementsContext {
   readonly replicaId: ReplicaId;
   readonly crypto: Crypto;
   readonly log: BatchLog;
-  /** What our disk holds: we never say anything else. */
+  /** What our disk holds: we acknowledge nothing else. */
   readonly durable: ReadonlyVectorClock;
   readonly peers: ReadonlyMap<ReplicaId, PeerRecord>;
   readonly upByPeer: ReadonlyMap<ReplicaId, Link>;
@@ -114,13 +114,13 @@ export class Acknowledgements {
     this.#durableChangedMs = this.#context.nowMs();
   }
 
-  /** The disk has batches of others: tell each author soon, and everyone in a while. */
+  /** The disk has batches of others: acknowledge them to each author soon, and to everyone later. */
   storedOthers(batches: readonly Batch[]): void {
     const nowMs = this.#context.nowMs();
     this.#durableChangedMs = nowMs;
     const logs = new Set(batches.map(batch => this.#context.log.nameOf(batch)));
     for (const [peer, link] of this.#context.upByPeer) {
-      // An author hears at once, and everyone else with the next heartbeat.
+      // An author is notified at once, and everyone else with the next heartbeat.
       if (this.#piggybacks(peer)) this.#sayEntries(link, logs, !logs.has(peer));
     }
     const peers = [...this.#context.upByPeer.keys()];
@@ -140,7 +140,7 @@ export class Acknowledgements {
     return this.#hash.bytes;
   }
 
-  /** `asks`: the peer should say what its disk holds as well. */
+  /** `asks`: the peer should send its own clock as well. */
   sendClock(link: Link, asks: boolean, lane: Lane = 'data'): void {
     const { durable, antiEntropy, log, send } = this.#context;
     const root = antiEntropy.root();
@@ -170,7 +170,7 @@ export class Acknowledgements {
     if (clock.size > 0) say();
   }
 
-  /** Says the entries that changed last and that the peer is not known to have, up to `most`. */
+  /** Sends the entries that changed last and that the peer is not known to have, up to `most`. */
   #sayChanges(link: Link, most: number): void {
     const { log, durable } = this.#context;
     const changed = new Set<ReplicaId>();
@@ -199,8 +199,8 @@ export class Acknowledgements {
     this.#note(link, peer, clock);
     if (message.asks) this.sendClock(link, false, 'control');
     if (!message.partial && durable.size > clockToldMax) {
-      // The peer has few logs yet, or its version does not know heads. Then only changes tell it
-      // that there is more.
+      // The peer has few logs yet, or its version does not know heads. Then only changes show it that there
+      // is more.
       link.isWordy = clock.size > clockToldMax;
       this.#sayChanges(link, link.isWordy ? clockToldMax : changesForNewcomers);
     }
@@ -235,7 +235,7 @@ export class Acknowledgements {
     if (link.unexplained >= unexplainedMax) antiEntropy.walk(link);
   }
 
-  /** `isWhole`: it has told us everything that it holds. */
+  /** `isWhole`: it has sent its whole clock. */
   #learned(link: Link, peer: ReplicaId, isWhole: boolean): void {
     const { requests, trace } = this.#context;
     trace({ type: 'clocks-exchanged', peer, behind: link.clock.ahead, ahead: link.clock.behind });
@@ -252,7 +252,7 @@ export class Acknowledgements {
     unfoldClock(log, whole);
     return whole;
   }
-  /** Reads again what it said before we knew of a seal. */
+  /** Reinterprets its clock after we have learnt that a log is closed. */
   unfold(link: Link): void {
     if (link.peer !== undefined) this.#note(link, link.peer, this.unfolded(link.clock));
   }
@@ -283,7 +283,7 @@ export class Acknowledgements {
     this.sendClock(link, true, 'control');
   }
 
-  /** `said`: what is new, or everything that it has said on this link. */
+  /** `entries`: what is new, or everything that it has sent on this link. */
   #note(link: Link, peer: ReplicaId, said: ReadonlyVectorClock): void {
     if (said !== link.clock) link.clock.merge(said);
     const record = this.#context.peers.get(peer);

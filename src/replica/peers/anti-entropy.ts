@@ -1,12 +1,13 @@
 /**
- * Finds what clocks cannot see. After a fork, or after a store has lost batches, two replicas may
- * count alike and hold different batches. Then their roots differ, a Merkle walk (`merkle-walk.ts`)
- * names what is missing, and we ask for that by id. SPEC.md in src/sync: SYNC50–SYNC52.
+ * Anti-entropy with Merkle trees (Demers et al. 1987; as in Dynamo): finds the differences that version
+ * vectors cannot show. After a fork, or after a store has lost batches, two replicas may have equal clocks
+ * and hold different batches. Then their Merkle roots differ, a walk down both trees (`sync/merkle-walk.ts`)
+ * finds what is missing, and we request that by id. SPEC.md in src/sync: SYNC50–SYNC52.
  *
- * A walk is needed only if the counts say that nothing is missing. So it begins in three cases:
- * clocks are equal and roots are not; a batch has come that builds on another place in its log than
- * ours; or a batch waits for something that nobody's clock shows. Nothing is taken on trust: what
- * comes is decoded, hashed and verified like any other batch.
+ * A walk is needed only if the clocks show nothing missing. So it begins in three cases: clocks are equal and
+ * roots are not; a batch has arrived whose predecessor differs from ours; or a batch waits for something that
+ * nobody's clock shows. Nothing is trusted: what arrives is decoded, hashed and verified like any other
+ * batch.
  */
 import { backoffMs } from '../../base/backoff.ts';
 import { toHex } from '../../base/bytes.ts';
@@ -78,7 +79,7 @@ export class AntiEntropy {
     this.#context = context;
   }
 
-  /** The first bytes of our root, which we say beside a whole clock. */
+  /** The first bytes of our root, which we send with a whole clock. */
   root(): Uint8Array {
     return (this.#context.history?.()?.summary.root() ?? this.#context.held.root.hash()).subarray(
       0,
@@ -103,8 +104,8 @@ export class AntiEntropy {
   }
 
   /**
-   * A whole clock has come, with the root over what it covers. If the clocks are equal and the
-   * roots differ, both sides notice it, and the one with the lesser name begins.
+   * A whole clock has arrived, with the root over what it covers. If the clocks are equal and the roots
+   * differ, both sides notice it, and the one with the lower replica id begins.
    */
   clockCame(link: Link, peer: ReplicaId, clock: ReadonlyVectorClock, root: Uint8Array): void {
     const { durable, replicaId } = this.#context;
@@ -123,16 +124,13 @@ export class AntiEntropy {
     return this.#waiting !== undefined && nowMs - this.#waiting.sinceMs >= stuckAfterMs;
   }
 
-  /**
-   * This peer sent a batch that builds on something unknown in a log that we know: there are two
-   * such logs.
-   */
+  /** This peer sent a batch whose predecessor is unknown, in a log that we know: that log has forked. */
   forked(peer: ReplicaId): void {
     const link = this.#context.upByPeer.get(peer);
     if (link !== undefined) this.#begin(link);
   }
 
-  /** Heads and changes have not shown what differs. */
+  /** Starts a walk, because the exchange of heads and changed entries has not shown what differs. */
   walk(link: Link): void {
     this.#begin(link);
   }
@@ -186,7 +184,7 @@ export class AntiEntropy {
     const fetching = this.#fetching.get(link);
     if (fetching?.asked.delete(shortOf(id)) !== true) return;
     fetching.touchedMs = this.#context.nowMs();
-    // The walk was worth it.
+    // The walk found something, so the backoff starts over.
     this.#walks.set(link, { nextMs: -Infinity, count: 0 });
     if (fetching.asked.size === 0) this.#want(link, fetching);
   }

@@ -58,7 +58,7 @@ interface Missing {
   dueMs: number;
 }
 
-/** Our place in one author's tree. */
+/** Our node in one author's tree. */
 interface Tree {
   /** The neighbour that was first with the author's last batch. It is never pruned. */
   parent: ReplicaId | undefined;

@@ -1,9 +1,8 @@
 /**
- * Where carets are: our own, which we share with our name, and those of others while they write.
+ * Tracks carets: our own, which we share in our presence, and those of others while they write.
  *
- * If only its owner told where a caret is, each letter would cost a message. So everyone works out
- * where typing leaves a caret (`caretAfter`), the owner included. The owner says only what nobody
- * could work out.
+ * If a caret moved only when its owner sent it, each letter would cost a message. So everyone computes where
+ * typing leaves a caret (`caretAfter`), the owner included. The owner sends only what nobody could compute.
  */
 import type { DocumentId, ReplicaId } from '../../base/ids.ts';
 import type { TextChange } from '../../crdt/text/messages.ts';
@@ -21,7 +20,7 @@ interface Caret {
 }
 
 export class Carets {
-  /** Undefined until others can be met. */
+  /** Undefined until the network is attached. */
   #presence: Presence | undefined;
   readonly #textOf: (documentId: DocumentId) => Text;
   #own: PresenceState = { name: 'Someone', colour: 1 };
@@ -30,7 +29,7 @@ export class Carets {
     this.#textOf = textOf;
   }
 
-  /** What we say of ourselves, our caret included. */
+  /** Our presence, with our caret. */
   get own(): PresenceState {
     return this.#own;
   }

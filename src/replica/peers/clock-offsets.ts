@@ -1,35 +1,35 @@
 /**
- * Finds out whose clock is wrong. Its owner cannot see it, since one's own clock looks right.
- * Stamps do not tell either: they follow the stamps of others, and stay ahead after a fast clock
- * has been set. So each replica says with its presence what its clock shows *now*, and its peers
- * take the difference to their own. Time zones play no part in this.
+ * Finds out whose clock is wrong. Its owner cannot see it, since one's own clock looks right. Timestamps do
+ * not show it either: they follow the stamps of others, and stay ahead after a fast clock has been set. So
+ * each replica sends with its presence what its clock shows *now*, and its peers take the difference to their
+ * own. Time zones play no part in this.
  *
  *     offsets, ours among them:
  *
- *     −2 h    0    0    the middle is right: the first is told, and nobody else
- *     −2 h    0         two middles: nobody knows who is wrong, so both are told that they differ
+ *     −2 h    0    0    the middle is right: the first is warned, and nobody else
+ *     −2 h    0         two middles: nobody knows who is wrong, so both are warned that they differ
  *
- * A message travels for less time than what counts as a difference. Peers of earlier versions do
- * not say their time. For them we take the stamp of what they have just written, and they tell us
- * when our stamp is ahead of their clock.
+ * A message travels for less time than what counts as a difference. Peers of earlier versions do not send
+ * their time. For them we take the stamp of what they have just written, and they notify us when our stamp is
+ * ahead of their clock.
  */
 import type { DeviceId, ReplicaId } from '../../base/ids.ts';
 import { clockDriftMaxMs } from '../../base/limits.ts';
 import type { Link } from './peers.ts';
 
 /**
- * How often we say what our clock shows. A peer that cannot hear that is told at most this often
- * how far its clock is ahead.
+ * How often we send our wall-clock time. A peer that cannot read that is notified at most this often of how
+ * far its clock is ahead.
  */
 export const sendClockEveryMs = 30_000;
-/** What a peer said counts for this long: a peer that is there says it again before then. */
+/** A peer's time counts for this long: a connected peer sends it again before then. */
 export const heardForMs = 3 * sendClockEveryMs;
 
 export interface ClockOffset {
   /** Their clock minus ours. */
   readonly byMs: number;
   readonly atMs: number;
-  /** True if they said the time themselves; otherwise it was read from a stamp. */
+  /** True if they sent the time themselves; otherwise it was read from a stamp. */
   readonly isSaid: boolean;
 }
 

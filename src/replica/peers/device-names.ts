@@ -14,7 +14,7 @@ import { recordKinds, type Batch } from '../../sync/batch.ts';
 
 export interface DeviceName {
   readonly name: string;
-  /** It says that it is an always-on copy, where nobody can answer a question. */
+  /** It declares that it is an always-on copy, where nobody can answer a question. */
   readonly isAlwaysOn: boolean;
 }
 
@@ -25,7 +25,7 @@ export class DeviceNames {
   readonly names = new Map<DeviceId, DeviceName & { readonly wallMs: number }>();
   /** Every name that each device has signed, in the order of delivery. */
   readonly allNames = new Map<DeviceId, Set<string>>();
-  /** When each device last said that it has the key of a lock, in milliseconds since 1970. */
+  /** When each device last confirmed that it has the key of an access list, in milliseconds since 1970. */
   readonly rekeyedMs = new Map<DeviceId, number>();
   /** How many of each log's batches are names. */
   readonly countByLog = new Map<ReplicaId, number>();

@@ -1,7 +1,6 @@
 /**
- * Which replicas belong to which device, by their certificates, and what each device has said its
- * disk holds. We count copies of a change in devices: two tabs share one disk, and another tab of
- * ours is no second copy.
+ * Which replicas belong to which device, by their certificates, and what each device has acknowledged. We
+ * count copies of a change in devices: two tabs share one disk, and another tab of ours is no second copy.
  */
 import { deviceIdOf, type DeviceId, type ReplicaId } from '../../base/ids.ts';
 import type { Crypto } from '../../base/ports.ts';
@@ -36,7 +35,7 @@ export class Devices {
   readonly #settled: VectorClock = new Map();
 
   readonly #log: ComparedLog;
-  /** False for a device that a lock has left out: its batches are here, but it is no copy. */
+  /** False for a device that a key rotation has removed: its batches are here, but it is no copy. */
   readonly #isIn: (deviceKey: Uint8Array) => boolean;
 
   constructor(
@@ -75,7 +74,7 @@ export class Devices {
       if ((this.#ackedByDevice.get(deviceId)?.get(name) ?? 0) > sequence) holding++;
     return { holding, known: others.length + 1 };
   }
-  /** All devices but ours, ascending, each as a status shows one that has said nothing yet. */
+  /** All devices but ours, ascending, each as a status shows one that has acknowledged nothing yet. */
   get others(): readonly DeviceStatus[] {
     return (this.#ascending ??= [...this.#others.values()]
       .filter(({ deviceId }) => !this.#out.has(deviceId))
@@ -100,7 +99,7 @@ export class Devices {
     if (owner !== this.ownId && !this.#isIn(deviceKey)) this.#out.set(owner, deviceKey);
     this.#own(replicaId, owner);
   }
-  /** More devices may be in. */
+  /** More devices may have become writers. */
   letIn(): void {
     for (const [device, deviceKey] of this.#out) if (this.#isIn(deviceKey)) this.#out.delete(device);
     this.#ascending = undefined;
@@ -128,7 +127,7 @@ export class Devices {
   }
 
   /**
-   * A log parts. What other devices hold of it may be of either branch, until they say it again.
+   * A log has forked. What other devices hold of it may be of either branch, until they acknowledge again.
    */
   split({ log, at }: Split): void {
     if ((this.#settled.get(log) ?? 0) > at) this.#settled.set(log, at);
@@ -159,10 +158,9 @@ export class Devices {
   }
 
   /**
-   * A peer's disk holds what `acked` covers, beside what it said before. `clock` is what we have
-   * ourselves. Tells `settle` about every batch of this device that another is now known to hold.
-   * `authorOf` says who signed what a clock names. False if the peer's device says nothing about
-   * copies: it is unknown, out, or ours.
+   * A peer has acknowledged `acked`, beyond its earlier clocks. `clock` is what we have ourselves. Calls
+   * `settle` for every batch of this device that another is now known to hold. `authorOf` maps a clock name
+   * to its author. False if the peer's device does not count as a copy: it is unknown, removed, or ours.
    */
   acknowledged(
     peer: ReplicaId,

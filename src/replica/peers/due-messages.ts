@@ -1,28 +1,27 @@
 /**
- * Some messages may wait a little, so that many of them become one: acknowledgements of what our
- * disk has, and our caret's place. This file says when each is due, and for whom; the exchange
- * sends them.
+ * Some messages may wait a little, so that many of them become one: acknowledgements of what our disk has,
+ * and our caret's position. This file decides when each is due, and for whom; the exchange sends them.
  */
 import type { ReplicaId } from '../../base/ids.ts';
 
 /**
- * Acknowledgements follow a transaction of the write queue, which has already gathered a burst. The
- * author hears this soon.
+ * Acknowledgements follow a transaction of the write queue, which has already gathered a burst. The author is
+ * acknowledged this soon.
  */
 export const acknowledgeEveryMs = 20;
 /**
- * Everyone else hears this often. While eight people write together, telling all of them at once
+ * Everyone else is notified this often. While eight people write together, notifying all of them at once
  * would be most of the traffic.
  */
 const gossipEveryMs = 1000;
-/** In a burst of caret moves, presence is said this often. */
+/** In a burst of caret moves, presence is sent this often. */
 const presenceEveryMs = 80;
 /**
- * Others know from the text where typing has left a caret, so we say it only once the typing pauses
- * for this long.
+ * Others know from the text where typing has left a caret, so we send it only once the typing pauses for this
+ * long.
  */
 const typedPresenceMs = 400;
-/** If the typing goes on, we say it after this time, for peers that did not know where it began. */
+/** If the typing goes on, we send it after this time, for peers that did not know where it began. */
 const typedPresenceMsMax = 2000;
 
 /** Logs whose durable end has moved. */
@@ -45,14 +44,14 @@ export class AcknowledgementsDue {
     this.#allAtMs = Math.min(this.#allAtMs, nowMs + gossipEveryMs);
   }
 
-  /** The logs whose authors should hear now, each about its own. */
+  /** The logs whose authors should be acknowledged now, each for its own. */
   drainForAuthors(nowMs: number): readonly ReplicaId[] {
     if (nowMs < this.#authorsAtMs) return [];
     this.#authorsAtMs = Infinity;
     return taken(this.#forAuthors);
   }
 
-  /** The logs that everyone should hear about now. */
+  /** The logs that should be acknowledged to everyone now. */
   drainForAll(nowMs: number): readonly ReplicaId[] {
     if (nowMs < this.#allAtMs) return [];
     this.#allAtMs = Infinity;
@@ -70,7 +69,7 @@ function taken(set: Set<ReplicaId>): readonly ReplicaId[] {
 export class PresenceDue {
   #atMs = Infinity;
   #sentMs = -Infinity;
-  /** Somebody moved a caret, and that waits to be said: typing does not put it off. */
+  /** Somebody moved a caret, and that waits to be sent: typing does not put it off. */
   #moved = false;
 
   nextDueMs(): number {

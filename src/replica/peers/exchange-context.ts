@@ -25,7 +25,7 @@ export interface ExchangeContext {
   readonly held: MerkleTree;
   /** Of those, the ones that no other builds on. */
   readonly heads: ReadonlySet<BatchId>;
-  /** Takes the place of `held` once the log is long. */
+  /** Replaces `merkleTree` once the log is long. */
   readonly history?: () => History | undefined;
   /** Packs of this peer are still being checked. */
   readonly isUnpacking?: (peer: ReplicaId | undefined) => boolean;
@@ -40,18 +40,18 @@ export interface ExchangeContext {
   refuse(reason: string, from: ReplicaId | undefined): void;
   /** Submits the batches of one message. Returns them decoded but unverified; undefined if malformed. */
   received(batches: readonly Uint8Array[], from: ReplicaId): readonly (Batch | undefined)[];
-  /** Under a lock: the records that count here, and those that a peer sends ahead of their logs. */
+  /** In a restricted space: our valid access records, and those that a peer sends ahead of their logs. */
   records(): readonly { readonly batch: Batch }[];
   /** Our log has history that was erased, so none of it may be sent (ERASE3). */
   isBehind?(): boolean;
   recordsCame(batches: readonly Uint8Array[]): void;
   acknowledged(peer: ReplicaId, clock: ReadonlyVectorClock): void;
-  /** A message for the group; false if it is not one. */
+  /** A message for the Raft group; false if it is not one. */
   agreed(peer: ReplicaId, bytes: Uint8Array): boolean;
   verifyingBytes(): number;
   /** The content of a text; undefined if it was never edited. */
   textOf(documentId: DocumentId): string | undefined;
-  /** What we tell membership about links, and what comes from it. */
+  /** Our calls to membership about links, and its answers. */
   readonly members: LinkTableContext['members'] & {
     message(peer: ReplicaId, bytes: Uint8Array): void;
     roundTripMsTo(peer: ReplicaId): number | undefined;

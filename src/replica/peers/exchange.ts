@@ -1,11 +1,12 @@
 /**
- * The sync protocol on a replica's links: wires its parts together, and routes each message to one
- * of them, to membership or to the group. src/sync/SPEC.md numbers the rules.
+ * The sync protocol on a replica's links: wires its components together, and routes each message to one of
+ * them, to membership or to the Raft group. src/sync/SPEC.md numbers the rules.
  *
- * We push our own batches to every peer as soon as the disk has them. Everything else moves by
- * clocks: a peer's clock shows what it has and we lack, and we ask **one** peer at a time for it.
- * That also finds whatever a cut or a lossy link has lost, since each heartbeat of membership
- * carries a hash of the sender's clock.
+ * We push our own batches to every peer as soon as the disk has them (`pushes.ts`). Everything else is pulled
+ * by version vectors: a peer's clock shows what it has and we lack, and we ask **one** peer at a time for it
+ * (`requests.ts`). That also finds whatever a cut or a lossy link has lost, since each heartbeat carries a
+ * hash of the sender's clock (`acknowledgements.ts`). What clocks cannot show, Merkle anti-entropy finds
+ * (`anti-entropy.ts`).
  */
 import { assertNever } from '../../base/assert.ts';
 import type { ReplicaId } from '../../base/ids.ts';
@@ -161,7 +162,7 @@ export class Exchange {
     }
     if (isGossip(bytes)) {
       this.linkTable.touch(link);
-      // Control may overtake the hello. We can drop what it says: it comes again.
+      // A control message may overtake the hello. We can drop it: it is sent again.
       if (link.peer !== undefined) this.#context.members.message(link.peer, bytes);
       return;
     }
@@ -318,14 +319,12 @@ export class Exchange {
     for (const link of this.linkTable.upByPeer.values()) this.#acknowledgements.sendClock(link, true);
   }
 
-  /**
-   * A log was sealed. What peers said about the log that seals it covers the sealed one as well.
-   */
+  /** A log was closed. What peers acknowledged of the log that closes it covers the closed one as well. */
   logClosed(): void {
     for (const link of this.linkTable.links.values()) this.#acknowledgements.unfold(link);
   }
 
-  /** A batch of this peer's builds on another place in its log than ours. */
+  /** A batch from this peer has another predecessor in its log than ours: that log has forked. */
   forked(peer: ReplicaId): void {
     this.#antiEntropy.forked(peer);
   }

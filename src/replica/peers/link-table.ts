@@ -1,7 +1,7 @@
 /**
- * Links come, fall silent and go. This table knows from their hellos who is at the other ends, and
- * which links carry anything. The exchange handles what is said on a link that is up. SPEC.md in
- * src/sync: SYNC15, SYNC16, SYNC18.
+ * The state of a replica's links: who is at the other end, known from its hello, and whether the link is up,
+ * silent or switched off. The exchange handles the messages of a link that is up. SPEC.md in src/sync:
+ * SYNC15, SYNC16, SYNC18.
  */
 import { deadlineMs, type Deadline } from '../../base/deadlines.ts';
 import type { ReplicaId } from '../../base/ids.ts';
@@ -29,7 +29,7 @@ export interface LinkTableContext {
     linkDown(peer: ReplicaId): void;
     received(peer: ReplicaId): void;
     roundTripMsTo(peer: ReplicaId): number | undefined;
-    /** Whether membership has stopped hearing the peer; undefined if it does not watch it. */
+    /** Whether membership receives nothing from the peer; undefined if it does not watch it. */
     isSilent(peer: ReplicaId): boolean | undefined;
   };
   nowMs(): number;
@@ -37,7 +37,7 @@ export interface LinkTableContext {
   trace(event: TraceEvent): void;
   refuse(reason: string, from: ReplicaId | undefined): void;
   sendHello(link: Link, hello: Extract<SyncMessage, { type: 'hello' }>): void;
-  /** Says everything that a peer should know from the start. */
+  /** Sends everything that a peer should know from the start. */
   greet(link: Link): void;
   /**
    * The link starts afresh, or ends before its peer was known. What was asked on it may be lost.
@@ -53,7 +53,7 @@ export class LinkTable {
   readonly #context: LinkTableContext;
   readonly links = new Map<LinkId, Link>();
   readonly peers = new Map<ReplicaId, PeerRecord>();
-  /** The links on which a peer has said hello. */
+  /** The links on which a peer has sent its hello. */
   readonly upByPeer = new Map<ReplicaId, Link>();
   /** Peers whose link is switched off here, whether they have one now or not. */
   readonly #switchedOff = new Set<ReplicaId>();
@@ -74,7 +74,7 @@ export class LinkTable {
     return false;
   }
 
-  /** The links on which a peer has said hello, and whether they carry anything now. */
+  /** The links on which a peer has sent its hello, and whether they carry anything now. */
   *linked(): Iterable<LinkedPeer> {
     for (const [replicaId, { linkId, silent }] of this.upByPeer) {
       const isConnected = !silent && !this.#switchedOff.has(replicaId);
@@ -102,7 +102,7 @@ export class LinkTable {
     this.#context.members.linkDown(peer);
     this.#context.presence.forget(peer);
     this.#context.peerDown(peer);
-    // A peer that said goodbye is not missing. If its link is switched off, it keeps that switch.
+    // A peer that left in order is not missing. If its link is switched off, it keeps that switch.
     const farewell = reason === 'goodbye' && !this.#wasSilence(link);
     if (farewell) this.left(peer);
     this.#context.emit({ type: 'presence-changed' });
@@ -202,7 +202,7 @@ export class LinkTable {
     const slept = nowMs - (this.#tickedMs ?? nowMs) >= wakeAfterMs;
     this.#tickedMs = nowMs;
     for (const link of [...this.links.values()]) {
-      // A sleeping device hears nothing, which says nothing about the link.
+      // A sleeping device receives nothing, which is no sign of a bad link.
       if (slept) link.heardMs = nowMs;
       this.#tickLink(link, nowMs);
     }
@@ -232,7 +232,7 @@ export class LinkTable {
     this.touch(link);
     if (link.peer !== undefined) this.#context.members.received(link.peer);
   }
-  /** Something came that membership hears for itself. */
+  /** A message has arrived that membership handles itself. */
   touch(link: Link): void {
     const nowMs = this.#context.nowMs();
     link.heardMs = nowMs;

@@ -1,7 +1,7 @@
 /**
- * Who is there, for one replica. This file runs its membership (src/membership), which knows
- * neither links nor sync. It turns membership's tokens into the replica's and a peer's id into its
- * link, and brings what membership hears to the status. `list()` says who is alive.
+ * Runs a replica's gossip membership, with its phi-accrual failure detector (src/membership), which knows
+ * neither links nor sync. It maps membership's tokens to the replica's and peer ids to links, and reports
+ * changes of members to the status. `list()` returns who is alive.
  */
 import { deviceIdOf, type DeviceId, type ReplicaId } from '../../base/ids.ts';
 import type { MembershipEffect, MembershipInput, MembershipToken } from '../../membership/effects.ts';
@@ -16,8 +16,8 @@ import type { Effect, Token } from '../effects.ts';
 import { cleanName, type Profile } from './profile.ts';
 
 /**
- * A member as we believe it to be now. `alive` and `suspect` are there; `left` said goodbye, `dead`
- * did not answer.
+ * A member as we believe it to be now. `alive` and `suspect` are present; `left` announced that it leaves,
+ * `dead` stopped answering.
  */
 export interface Member {
   readonly replicaId: ReplicaId;
@@ -45,22 +45,22 @@ export interface MembersContext {
   emit(effect: Effect): void;
   send(peer: ReplicaId, lane: Lane, bytes: Uint8Array): void;
   drop(peer: ReplicaId, reason: string): void;
-  /** A heartbeat said what `peer` holds. */
+  /** A heartbeat carried the hash of `peer`'s disk. */
   stateHashCame(peer: ReplicaId, hash: Uint8Array): void;
   /** The peer has joined or left the active view. */
   neighbour(peer: ReplicaId, active: boolean): void;
-  /** A member came, is doubted, answered, left or died, or says something new about itself. */
+  /** A member has joined, is suspected, has refuted that, has left or failed, or has changed its record. */
   changed(peer: ReplicaId, state: MemberState): void;
 }
 
-/** If a tick follows the last one sooner than this, it says nothing about our health. */
+/** If a tick follows the last one sooner than this, it is no measure of our health. */
 const tickEveryMs = 200;
 
 export class Members {
   readonly #context: MembersContext;
   readonly #membership: Membership;
   readonly #tokens = new Map<Token, MembershipToken>();
-  /** Sessions that we have met: we can dial these. */
+  /** Sessions that signaling has discovered: we can dial these. */
   readonly #met = new Set<string>();
   readonly #devices = new Map<ReplicaId, DeviceId>();
   readonly #role: Role;
@@ -118,7 +118,7 @@ export class Members {
   stateOf(peer: ReplicaId): MemberState | undefined {
     return this.#membership.member(peer)?.state;
   }
-  /** What the record of a present member says. */
+  /** The record of a present member. */
   memberOf(peer: ReplicaId): MemberRecord | undefined {
     return this.#membership.isPresent(peer) ? this.#membership.member(peer)?.record : undefined;
   }
@@ -185,13 +185,13 @@ export class Members {
     const own = this.#taken(token);
     if (own !== undefined) this.#step({ type: 'signed', token: own, signature });
   }
-  /** False if nobody here asked. */
+  /** False if the token is not ours. */
   verified(token: Token, holds: boolean): boolean {
     const own = this.#taken(token);
     if (own !== undefined) this.#step({ type: 'verified', token: own, holds });
     return own !== undefined;
   }
-  /** We leave, and tell everyone with a link, in words signed before. After that we say nothing. */
+  /** Sends our signed farewell record on every link. After that we send nothing. */
   leave(): void {
     this.#step({ type: 'leave' });
   }

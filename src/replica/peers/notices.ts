@@ -1,23 +1,23 @@
 /**
- * Carets and acknowledgements in a crowd, where nobody is linked with everyone. Rules
+ * Carets and acknowledgements in a large space (a crowd), where nobody is linked with everyone. Rules
  * SYNC100–SYNC104 in src/sync/SPEC.md.
  *
- * If they were said on links alone, most of a space would not hear them. If they were passed on
- * unsigned, anyone could speak for anyone. So each member signs a **notice** of itself, which
- * crosses the overlay:
+ * If they were sent on direct links alone, most members would not receive them. If they were forwarded
+ * unsigned, anyone could speak for anyone. So each member signs a **notice** of its own state, which is
+ * flooded over the overlay:
  *
- *     say        a moment after our presence changed, or our disk came to rest
- *     take       from a present member, under its session, newer than the last, and signed by it
- *     pass on    to all neighbours but those that brought it; a new one is told all that is known
+ *     send       a moment after our presence changed, or our disk came to rest
+ *     accept     from a present member, under its session, newer than the last, and signed by it
+ *     forward    to all neighbours but those that brought it; a new neighbour gets all that are known
  *     count      equal hashes are equal disks: that member holds all that ours does
  *
- * Notices go to all neighbours and not along the tree of broadcast.ts. That tree is repaired by
- * naming what was missed, and the caret of a moment ago is not worth a name. When a crowd comes to
- * rest, each member has something to say, and every neighbour would bring it to every other. So
- * what is passed on waits and gathers, and most of it has come from the other side by then.
+ * Notices go to all neighbours and not along the tree of broadcast.ts. That tree is repaired by announcing
+ * what was missed, which an outdated caret is not worth. When a crowd comes to rest, each member sends a
+ * notice, and every neighbour would bring it to every other. So forwarded notices wait and are batched, and
+ * most of them have arrived from the other side by then.
  *
- * So while somebody writes, we may count fewer copies than there are, but never more. At rest the
- * number is exact.
+ * So while somebody writes, we may count fewer copies than there are, but never more. At rest the number is
+ * exact.
  */
 import { equalBytes } from '../../base/bytes.ts';
 import type { ReplicaId } from '../../base/ids.ts';
@@ -27,8 +27,8 @@ import type { Effect, Token } from '../effects.ts';
 import type { History } from '../history/history.ts';
 
 /**
- * The time between two notices of ours. A caret that is dragged about is said once a second, and
- * crosses each link.
+ * The time between two notices of ours. A caret that is dragged about is sent once a second, and crosses each
+ * link.
  */
 const noticeEveryMs = 1000;
 /** The time between two messages of notices on a link. The first goes at once. */
@@ -36,9 +36,9 @@ const gatherMs = 100;
 /** This many surely fit into one message. */
 const togetherMax = 256;
 /**
- * A disk is at rest when nothing has come to it for this long. By then, acknowledgements of what
- * was typed have crossed the overlay. Everyone in a crowd says so, and everyone checks all of it.
- * So the wait grows with their number, and nobody hears more than ten a second.
+ * A disk is at rest when nothing has come to it for this long. By then, acknowledgements of what was typed
+ * have crossed the overlay. Everyone in a crowd announces that, and everyone checks all of it. So the wait
+ * grows with their number, and nobody receives more than ten a second.
  */
 const restAfterMsOf = (presentCount: number): number => Math.max(1000, 100 * presentCount);
 
@@ -49,7 +49,7 @@ export interface NoticesContext {
   newToken(): Token;
   emit(effect: Effect): void;
   refuse(reason: string, from: ReplicaId | undefined): void;
-  /** Whether there are more members than links. If not, nothing is said. */
+  /** Whether there are more members than links. If not, no notice is sent. */
   isCrowd(): boolean;
   presentCount(): number;
   /** The members of the active view that have a link. */
@@ -79,7 +79,7 @@ export class Notices {
   readonly #early = new Map<ReplicaId, Checking>();
   readonly #checking = new Map<Token, Checking>();
   #signing: { readonly token: Token; readonly notice: Omit<Notice, 'signature'> } | undefined;
-  /** By neighbour: what we will tell it. */
+  /** By neighbour: what we will send it. */
   readonly #waiting = new Map<ReplicaId, Map<ReplicaId, Notice>>();
   #passedMs = -Infinity;
   #sequence = 0;
@@ -124,7 +124,7 @@ export class Notices {
     for (const notice of this.#known.values()) this.#compare(notice);
   }
 
-  /** Tells a new neighbour everything that is known: it was spread before this link existed. */
+  /** Sends a new neighbour everything that is known: it was spread before this link existed. */
   neighbourUp(peer: ReplicaId): void {
     if (!this.#context.isCrowd()) return;
     for (const notice of this.#known.values()) this.#tell(peer, notice);
@@ -156,7 +156,7 @@ export class Notices {
     this.#context.emit({ type: 'verify', token, deviceKey, signature, message: noticeMessage(notice) });
   }
 
-  /** False if nobody here asked. */
+  /** False if the token is not ours. */
   verified(token: Token, holds: boolean): boolean {
     const checking = this.#checking.get(token);
     if (checking === undefined) return false;
@@ -186,7 +186,7 @@ export class Notices {
     this.#known.delete(peer);
     this.#early.delete(peer);
   }
-  /** Its link ended, and what it said there is forgotten. The member may still be there. */
+  /** Its link ended, and the presence that it sent there is forgotten. The member may still be there. */
   linkDown(peer: ReplicaId): void {
     const known = this.#known.get(peer);
     if (known !== undefined && this.#context.memberOf(peer)?.session === known.session)

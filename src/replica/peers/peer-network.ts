@@ -1,7 +1,7 @@
 /**
- * A replica in company: who is there (`members.ts`), what is said on the links to them
- * (`exchange.ts`) and what they say of themselves (`presence.ts`). A replica that is alone writes
- * and keeps without any of this, so the app loads it with the links, after the page.
+ * A replica's side of the mesh: gossip membership with phi-accrual failure detection (`members.ts`), the sync
+ * protocol (`exchange.ts`) and presence (`presence.ts`). A replica that is alone edits and stores without any
+ * of this, so the app loads it after the page, and `Replica.attachNetwork` attaches it.
  */
 import type { ReplicaId } from '../../base/ids.ts';
 import type { Counters } from '../../base/trace.ts';
@@ -84,7 +84,7 @@ export class PeerNetwork {
     });
   }
 
-  /** `own`: what we have said of ourselves so far. */
+  /** `own`: our presence so far. */
   open(own: PresenceState): void {
     this.members.setAway(own.away === true);
     this.members.open(own);
@@ -97,7 +97,7 @@ export class PeerNetwork {
     return new Set([...this.exchange.linkTable.peers.keys(), ...this.members.presentIds()]);
   }
 
-  /** The peers that have a link with us, then all others that membership knows a way to. */
+  /** The peers that have a link with us, then all others that membership knows a route to. */
   reached(): readonly ReachedPeer[] {
     const reached: ReachedPeer[] = [];
     const linked = new Map<ReplicaId, ReachedPeer>();
@@ -115,7 +115,7 @@ export class PeerNetwork {
     return reached;
   }
 
-  /** False if nobody here asked. */
+  /** False if the token is not ours. */
   verified(token: Token, holds: boolean): boolean {
     return this.exchange.verified(token, holds) || this.members.verified(token, holds);
   }

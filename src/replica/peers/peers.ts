@@ -1,6 +1,6 @@
 /**
- * What a replica knows of each link and of each peer. These are plain records; link-table.ts and
- * the parts of exchange.ts change them.
+ * What a replica knows of each link and of each peer. These are plain records; link-table.ts and the
+ * components of exchange.ts change them.
  */
 import type { ReplicaId } from '../../base/ids.ts';
 import type { LinkId } from '../../net/transport.ts';
@@ -34,11 +34,11 @@ export interface Link {
   heardMs: number;
   /** Silent for longer than chance explains. */
   silent: boolean;
-  /** What the peer's disk holds, as it last said. */
+  /** What the peer's disk holds, as it last acknowledged. */
   readonly clock: HeldClock;
   /**
-   * It says whole clocks however many logs there are: an earlier version, which does not understand
-   * `heads` either.
+   * It sends whole clocks however many logs there are: an earlier version, which does not understand `heads`
+   * either.
    */
   isWordy: boolean;
   /** How many heads in a row did not show what differs. A walk can. */
@@ -51,15 +51,15 @@ export interface Link {
   disagreements: number;
   /** When to ask for what its clock showed us, unless it has come by then. */
   askAtMs: number | undefined;
-  /** How far its clock is from ours, as we last heard. */
+  /** How far its clock is from ours, as last measured. */
   clockOffset: ClockOffset | undefined;
-  /** When we last told it that its stamps are ahead. */
+  /** When we last notified it that its stamps are ahead. */
   reportedAheadMs: number;
   /** How far its last request was answered, in our order of delivery. */
   servedTo: number;
   /** Replaces fields of our presence on this link. */
   presence?: object;
-  /** It has asked for a look: `preview.ts`. */
+  /** It has asked for a preview: `preview.ts`. */
   looked: boolean;
 }
 
@@ -86,7 +86,7 @@ export function openLink(linkId: LinkId, clock: HeldClock, nowMs: number, proven
   };
 }
 
-/** A peer we meet or met in this session; outlives its links. */
+/** A peer that we have connected to in this session; it outlives its links. */
 export interface PeerRecord {
   readonly replicaId: ReplicaId;
   /**
@@ -94,6 +94,6 @@ export interface PeerRecord {
    */
   linkId: LinkId;
   heardMs: number;
-  /** What its disk holds, from the last link on which it said so. */
+  /** What its disk holds, from the last link on which it acknowledged. */
   acknowledged: HeldClock;
 }

@@ -21,9 +21,7 @@ import { cleanName, type Profile } from './profile.ts';
 export interface PresenceState extends Profile {
   /** Its page is hidden: the person looks elsewhere. It still sends heartbeats. */
   readonly away?: boolean;
-  /**
-   * Its disk is kept: by a browser that has promised not to evict it, or by a process of its own.
-   */
+  /** Its storage is safe from eviction: a browser has granted persistence, or it is a process of its own. */
   readonly protected?: boolean;
   readonly selection?: {
     readonly documentId: DocumentId;
@@ -40,13 +38,13 @@ export class Presence {
   readonly #ownId: ReplicaId;
   readonly #awareness: Awareness;
   readonly #announced: { readonly bundles?: true; readonly packs?: true; trees?: true };
-  /** What peers said of themselves, parsed at most once per peer. */
+  /** Peers' states, parsed at most once per peer. */
   readonly #parsed = new Map<
     ReplicaId,
     { readonly state: unknown; readonly presence: PresenceState | undefined }
   >();
 
-  /** We announce whether we take `bundles` (`bundler.ts`) and `packs`. */
+  /** We announce whether we accept `bundles` (`bundler.ts`) and `packs`. */
   constructor(ownId: ReplicaId, bundles = false, packs = false) {
     this.#announced = { ...(bundles && { bundles }), ...(packs && { packs }) };
     this.#ownId = ownId;
@@ -61,7 +59,10 @@ export class Presence {
     this.#awareness.setLocalState({ ...state, ...this.#announced });
   }
 
-  /** From now on our state says that we keep a tree for each author (`broadcast.ts`). False if it did before. */
+  /**
+   * From now on our state announces that we keep a tree for each author (`broadcast.ts`). False if it did
+   * before.
+   */
   announceTrees(): boolean {
     if (this.#announced.trees) return false;
     this.#announced.trees = true;
@@ -81,8 +82,8 @@ export class Presence {
   }
 
   /**
-   * Takes a peer's update, and what its clock showed if it says so. Returns the reason if the
-   * update was dropped.
+   * Receives a peer's update, and its wall-clock time if it has one. Returns the reason if the update was
+   * dropped.
    */
   receive(
     from: ReplicaId,
@@ -104,10 +105,7 @@ export class Presence {
     return { ok: true, wallMs: wallMsIn(state) };
   }
 
-  /**
-   * `peer`'s own edit has left its caret here. The peer says so itself only later, once for a
-   * stretch of typing.
-   */
+  /** `peer`'s own edit has left its caret here. The peer sends it only later, once for a run of typing. */
   moved(peer: ReplicaId, selection: PresenceState['selection']): void {
     const states = this.#awareness.getStates();
     const state = states.get(clientIdOf(peer));
@@ -150,7 +148,7 @@ export class Presence {
   }
 }
 
-/** Undefined if it is not JSON, which cannot say that. */
+/** Undefined if it is not JSON, which has no such value. */
 function fromJson(text: string): unknown {
   try {
     return JSON.parse(text);
@@ -165,7 +163,7 @@ function wallMsIn(state: unknown): number | undefined {
   return typeof wallMs === 'number' && wallMs >= 0 && wallMs <= stampWallMsMax ? wallMs : undefined;
 }
 
-/** A peer can write anything at all: we take what has the right form, and nothing else. */
+/** A peer can write anything at all: we accept what has the right form, and nothing else. */
 function parseState(state: unknown): PresenceState | undefined {
   if (typeof state !== 'object' || state === null) return undefined;
   const { name, colour, away, protected: isProtected, selection } = state as Record<string, unknown>;

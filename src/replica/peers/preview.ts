@@ -1,4 +1,4 @@
-/** Versions up to 1.0 ask for the words of a page before its log is there, and are still answered (SYNC80). */
+/** Versions up to 1.0 ask for the text of a page before its log is there, and are still answered (SYNC80). */
 import { textUpTo } from '../../base/bytes.ts';
 import type { DocumentId } from '../../base/ids.ts';
 import { lookBytesMax } from '../../base/limits.ts';
@@ -6,7 +6,7 @@ import type { SyncMessage } from '../../sync/messages.ts';
 import type { ExchangeContext } from './exchange-context.ts';
 import type { Link } from './peers.ts';
 
-/** A shorter log arrives as soon as its words would. */
+/** A shorter log arrives as soon as its text would. */
 export const lookedAtBatchesMin = 256;
 
 export function answerPreview(

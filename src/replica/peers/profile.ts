@@ -1,4 +1,4 @@
-/** What people say about themselves. Others read it as it comes, so both sides clean it. */
+/** A member's name and colour. Peers show them as they arrive, so both sides clean them. */
 import { nameLengthMax } from '../../base/limits.ts';
 import { plainLine } from '../../base/plain-line.ts';
 

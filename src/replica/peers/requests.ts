@@ -1,6 +1,7 @@
 /**
- * Gets what we lack, and gives what others lack. We ask one peer at a time, by clock: asking all of
- * them would bring everything once per peer. SPEC.md in src/sync: SYNC20, SYNC21.
+ * The pull side of sync: requests the batches that we lack, and serves those that peers lack. We ask one peer
+ * at a time, by version vector: asking all of them would bring everything once per peer. SPEC.md in src/sync:
+ * SYNC20, SYNC21.
  */
 import { deadlineMs, type Deadline } from '../../base/deadlines.ts';
 import type { BatchId, ReplicaId } from '../../base/ids.ts';
@@ -49,7 +50,7 @@ export interface RequestsContext {
   came(link: Link, id: BatchId): void;
   verifyingBytes(): number;
   readonly isUnpacking?: (peer: ReplicaId | undefined) => boolean;
-  /** Looks hash by hash for what differs: `anti-entropy.ts`. */
+  /** Starts a Merkle walk: `anti-entropy.ts`. */
   walk(link: Link): void;
 }
 
@@ -198,8 +199,8 @@ export class Requests {
   }
 
   /**
-   * If there are many logs: the few that lack something, and from which number on. Undefined if a
-   * whole clock says it better.
+   * If there are many logs: the few that lack something, and from which number on. Undefined if a whole clock
+   * is shorter.
    */
   #missing(link: Link): ReadonlyVectorClock | undefined {
     const { clock } = this.#context.log;

@@ -14,13 +14,13 @@ export interface WallClocksContext {
   readonly links: ReadonlyMap<LinkId, Link>;
   nowMs(): number;
   wallMs(): number;
-  /** Tells everyone soon, with our presence. */
+  /** Sends it to everyone soon, with our presence. */
   sendClock(isRoutine?: boolean): void;
   sendData(link: Link, message: SyncMessage): void;
   emit(effect: Effect): void;
 }
 
-/** What we say and hear about clocks. */
+/** Sends our wall-clock time, and records those of peers. */
 export class WallClocks {
   readonly #context: WallClocksContext;
   /**
@@ -59,8 +59,8 @@ export class WallClocks {
   }
 
   /**
-   * The peer has just written something. If it does not say its time, it cannot hear ours either,
-   * so we tell it when its clock is ahead.
+   * The peer has just written something. If it does not send its time, it cannot read ours either, so we
+   * notify it when its clock is ahead.
    */
   stamped(link: Link, stampMs: number): void {
     if (link.clockOffset?.isSaid === true) return;

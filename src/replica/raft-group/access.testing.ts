@@ -1,6 +1,6 @@
 /**
- * Stories of a group under a lock that end in what was seen. `access.test.ts` plays them on the code
- * as it is, and scripts/plants/group.test.mjs with a bug in it.
+ * Scenarios of a Raft group after a key rotation; each returns what it observed. `access.test.ts` runs them
+ * on the code as it is, and scripts/plants/group.test.mjs with a planted bug.
  */
 import { toHex } from '../../base/bytes.ts';
 import { counterMax } from '../../base/limits.ts';
@@ -25,7 +25,7 @@ export function book(tabs: readonly [Tab, ...Tab[]], requestId: string, place: n
 export async function follow(lock: ModelLock, ...tabs: readonly Tab[]): Promise<void> {
   for (const tab of tabs) await tab.follow(lock);
 }
-/** Until all are of one group under the lock, and it decides. */
+/** Until all are of one group under the access list, and it decides. */
 export function renewed(...tabs: readonly [Tab, ...Tab[]]): void {
   const hash = hashOf(tabs[0].options.lock);
   tabs[0].world.until(() => {
@@ -58,7 +58,7 @@ export function tell(from: Tab, to: Tab, epochRecord: SignedEpochRecord): void {
 /** A device that is always on, and so decides once it is a member. */
 export const alwaysOn = { traits: { isAlwaysOn: true } };
 
-/** Cy is away while Eli is removed, follows Eli's charter in the old room, and brings it along. */
+/** Cy is away while Eli is removed, follows Eli's epoch record in the old room, and brings it along. */
 export async function cyBringsElisEpochRecord(): Promise<Record<string, unknown>> {
   const world = new Groups();
   const ana = await world.add({ isFounder: true });
@@ -73,7 +73,7 @@ export async function cyBringsElisEpochRecord(): Promise<Record<string, unknown>
   const { restrictedEpochId } = ana.group.view();
   world.heal();
   await cy.follow(lock);
-  // Also what Eli signs once he has seen the lock, and what Cy signed before it.
+  // Also what Eli signs once he has seen the access list, and what Cy signed before it.
   for (const epochRecord of [highestEpochRecord(eli), highestEpochRecord(eli, lock), highestEpochRecord(cy)])
     tell(cy, ana, epochRecord);
   ask(cy, 'late', 2);
@@ -91,7 +91,7 @@ export const nobodyIsMoved = {
   early: ['confirmed', 'confirmed'],
 };
 
-/** A reader's changed client takes itself for a writer that is always on, and wishes a place. */
+/** A reader's modified client poses as a writer that is always on, and requests a place. */
 export async function readerWantsAVote(): Promise<Record<string, unknown>> {
   const world = new Groups();
   const ana = await world.add({ isFounder: true });

@@ -1,7 +1,7 @@
 /**
- * How long this device is there. The right to decide stays with the device that is there most, and
- * others have seen little of that: so each counts for itself, on its disk, and has it written into
- * the group's store when it meets the leader.
+ * Measures how long this device is online. The vote stays with the device that is online most, and others see
+ * little of that. So each device counts its own time, on its disk, and writes it to the Raft group's store
+ * when it reaches the leader.
  */
 import { equalBytes } from '../../base/bytes.ts';
 import { decode, Writer } from '../../base/codec.ts';
@@ -23,20 +23,18 @@ import { attendanceKeyOf } from './rows.ts';
 
 const version = 1;
 const minuteMs = 60_000;
-/** What passes at once is not counted beyond this: the device slept. */
+/** A longer gap between two ticks is not counted: the device slept. */
 const awakeMs = 5000;
-/**
- * What the group has written is left alone on the same day while it is off by no more than this.
- */
+/** The stored value is not updated on the same day while it is off by no more than this. */
 const toleratedShare = 1 / 8;
 const tellAgainMs = minuteMs;
 
 const written = 'peerloom/there/';
 const writtenKeyOf = (device: DeviceId): string => `${written}${device}`;
-/** Behind all of them. */
+/** The end of their key range. */
 const afterWritten = 'peerloom/there0';
 
-/** As the device has said itself; 0 for one that has not. */
+/** As the device has reported it; 0 if it has not. */
 export function thereMinutesOf(machine: Machine, device: DeviceId): number {
   const value = machine.get(writtenKeyOf(device))?.value;
   return (value && read(value))?.minutes ?? 0;
@@ -50,9 +48,8 @@ function attendancesIn(machine: Machine): readonly Attendance[] {
 export const devicesOf = (machine: Machine): number => attendancesIn(machine).length;
 
 /**
- * Whole days since anybody is known here to have met the decider; undefined: nobody ever has. A
- * group is not to be begun anew while that one is only away, which with one device deciding is most
- * of the time.
+ * Whole days since any device is known here to have reached the leader; undefined if none ever has. The group
+ * must not be restarted while its leader is only away, which with a single voter is most of the time.
  */
 export function quietDaysOf(machine: Machine, wallMs: number): number | undefined {
   const days = attendancesIn(machine).map(({ day }) => day);
@@ -70,7 +67,7 @@ function read(bytes: Uint8Array): Attendance | undefined {
   return decoded.ok ? decoded.value : undefined;
 }
 
-/** Of one seat. Tabs of one device are there together, so the first seat counts for all. */
+/** Of one tab index. The tabs of a device are online together, so the primary tab counts for all. */
 export class TabAttendance {
   readonly #key: Uint8Array;
   #attendance: Attendance;
@@ -84,7 +81,7 @@ export class TabAttendance {
     this.#attendance = (row && read(row.value)) ?? noAttendance;
   }
 
-  /** What is to be kept, every few minutes. */
+  /** The transaction to store, every few minutes. */
   pass(nowMs: number, wallMs: number): StoreTransaction | undefined {
     this.#countedMs += Math.min(awakeMs, nowMs - (this.#lastMs ?? nowMs));
     this.#lastMs = nowMs;
@@ -94,7 +91,7 @@ export class TabAttendance {
     return { agreement: [{ key: this.#key, value: encode(this.#attendance) }], durability: 'relaxed' };
   }
 
-  /** Has it written where somebody leads, and what stands there is no longer true. */
+  /** Proposes the new value if there is a leader, and the stored one is outdated. */
   notify(nowMs: number, driver: Driver, device: DeviceId): readonly DriverEffect[] {
     const { minutes, day } = this.#attendance;
     const value = driver.machine.get(writtenKeyOf(device))?.value;

@@ -1,6 +1,6 @@
 /**
- * Whether the page of this member is seen, and what follows for who leads: browsers slow hidden
- * pages down, so they stand for election last and hand over to one that is seen, or always on.
+ * Sets the election priority by page visibility. Browsers slow hidden pages down, so a hidden member stands
+ * for election last, and transfers leadership to one that is visible or always on.
  */
 import type { Driver } from '../../consensus/raft/driver.ts';
 import type { MemberId } from '../../consensus/member.ts';
@@ -32,7 +32,7 @@ export class Attention {
     return this.#hiddenSinceMs !== undefined && nowMs - this.#hiddenSinceMs >= this.#hiddenMs;
   }
 
-  /** Members that are there and seen, or always on. */
+  /** Members that are connected and visible, or always on. */
   attentive(epochId: string | undefined): ReadonlySet<MemberId> {
     const members = new Set<MemberId>();
     for (const { known, peer } of this.#knownMembers.here(epochId))
@@ -45,7 +45,7 @@ export class Attention {
     return driver?.configuration.incoming.some(voter => attentive.has(voter)) === true;
   }
 
-  /** With which we stand for election. */
+  /** Our election priority. */
   priority(nowMs: number, driver: Driver | undefined, epochId: string | undefined): number {
     if (this.#isAlwaysOn || this.#hiddenSinceMs === undefined) return 3;
     return this.isLongHidden(nowMs) && this.isRelieved(driver, epochId) ? 0 : 1;

@@ -1,11 +1,10 @@
 /**
- * What the app asks of the group: the replicated store, locks with fencing tokens, bookings.
- * Answers come back through functions, since nothing here waits; a caller that wants promises makes
- * them around it.
+ * The client of a space's Raft group: the replicated store, locks with fencing tokens, and bookings. Answers
+ * come through callbacks, since a core never waits; a caller may wrap them in promises.
  *
- * A caller that asks while nobody can decide waits. An answer may stay out for as long as a
- * majority is away, so a person must be shown what is known meanwhile (`Group.view`), and what was
- * asked should be such that asking it again does no harm: wishes have names, writes compare.
+ * A request waits while there is no quorum, which lasts for as long as a majority is away. So people must be
+ * shown what is known meanwhile (`RaftGroup.view`), and requests should be idempotent: booking requests have
+ * ids, and writes compare.
  */
 import type { Clock } from '../../base/ports.ts';
 import type { Outcome } from '../../consensus/driver/effects.ts';
@@ -75,16 +74,13 @@ export class HeldLock {
     this.#held = held;
   }
   /**
-   * False: stop. For what others guard themselves, the token tells them when this was asked too
-   * late.
+   * False once the lease may have ended: stop then. A resource with its own fence detects a late write by the
+   * token.
    */
   get holds(): boolean {
     return this.#held.holds;
   }
-  /**
-   * Done where the lock is held under this very token when it is decided; a paused holder's write
-   * is refused.
-   */
+  /** Commits only if the lock is still held under this token; a paused holder's write is refused. */
   put(key: string, value: Uint8Array, done: (answer: Answer<Written>) => void): void {
     const holds = [{ type: 'holds', lock: this.name, token: this.token }] as const;
     this.#client.write(transaction(holds, [{ type: 'put', key, value }]), done);
@@ -156,7 +152,7 @@ export class RaftGroupClient {
 
   // ── The store ─────────────────────────────────────────────────────────────────────────────────────────────
 
-  /** ReadIndex: answers once the state here has all that was agreed on before this was called. */
+  /** ReadIndex: answers once the state here has all that was committed before this was called. */
   catchUp(done: (answer: Answer<undefined>) => void): void {
     const read = ++this.#lastNumber;
     // Where one member decides alone, this is answered before it returns.
@@ -169,7 +165,7 @@ export class RaftGroupClient {
   get(key: string, done: (answer: Answer<Version | undefined>) => void): void {
     this.catchUp(answer => done(answer.ok ? { ok: true, value: this.peek(key) } : answer));
   }
-  /** As it is known here, and perhaps not the latest. */
+  /** A local read, which may be stale. */
   peek(key: string): Version | undefined {
     return this.#read(group => group.machine?.get(key));
   }
@@ -194,8 +190,8 @@ export class RaftGroupClient {
     this.write(remove(key), done);
   }
   /**
-   * Writes where `revision` wrote the key last (0: where there is none). Where not, `found` is what
-   * stands there.
+   * Writes if the key was last written at `revision` (0: if it is absent). Otherwise `found` is its current
+   * version.
    */
   compareAndSet(
     key: string,
@@ -299,21 +295,24 @@ export class RaftGroupClient {
     return this.#read(group => group.machine?.wish(requestId));
   }
   /**
-   * Until when a wish holds its place unless it is confirmed, by the wall clock of the decider;
-   * undefined: it holds none.
+   * Until when a request holds its place unless it is confirmed, by the leader's wall clock; undefined if it
+   * holds none.
    */
   heldUntilMs(requestId: string): number | undefined {
     return this.#read(group => group.machine && heldUntilMs(group.machine, requestId));
   }
 
-  /** Whole days since anybody is known here to have met the decider; undefined: nobody ever has. */
+  /** Whole days since any device is known here to have reached the leader; undefined if none ever has. */
   quietDays(): number | undefined {
     return this.#read(group => group.machine && quietDaysOf(group.machine, this.#clock.wallMs()));
   }
 
   // ── Places in hand ────────────────────────────────────────────────────────────────────────────────────────
 
-  /** Things whose places are alike, and how many each has: of these some are booked ahead. */
+  /**
+   * Resources with interchangeable places, and how many each has. Some of these places are booked ahead
+   * (`places-in-hand.ts`).
+   */
   setAlike(places: ReadonlyMap<string, number>): void {
     this.#read(group => group.inHand?.setAlike(places));
   }
@@ -325,8 +324,8 @@ export class RaftGroupClient {
     return this.#read(group => group.devices) ?? 1;
   }
   /**
-   * The name of a wish that has its place already, for the next who wishes; undefined: ask the
-   * group, as for any other.
+   * The id of a request that already has a place, for the next person who books; undefined if the group must
+   * be asked.
    */
   claim(resource: string, done: (requestId: string | undefined) => void): void {
     const take = ++this.#lastNumber;
@@ -335,7 +334,7 @@ export class RaftGroupClient {
     this.#taking.delete(take);
     done(undefined);
   }
-  /** Taken, and perhaps in no sheet since a page was killed. Each is to be settled. */
+  /** Claimed, and perhaps in no sheet because a page was killed. Each must be settled. */
   unsettled(): readonly string[] {
     return this.#read(group => group.inHand?.unsettled) ?? [];
   }
@@ -343,7 +342,7 @@ export class RaftGroupClient {
     this.#within(group => group.inHand?.settle(requestId, isWished));
   }
 
-  /** False: any wish for it would be refused, now and ever after. */
+  /** False if any request for it would be refused, now and later. */
   hasRoom(resource: string): boolean {
     return this.#read(group => group.machine?.hasRoom(resource)) ?? true;
   }

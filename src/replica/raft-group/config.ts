@@ -1,7 +1,4 @@
-/**
- * What a space's group is begun with, what the replica lends it, and what it tells those who look
- * on.
- */
+/** The configuration of a space's Raft group, the ports that the replica gives it, and its events. */
 import type { DeviceId, ReplicaId } from '../../base/ids.ts';
 import type { Clock, Crypto, Random } from '../../base/ports.ts';
 import type { SpaceId } from '../../base/ids.ts';
@@ -14,16 +11,17 @@ import type { Traits } from './messages.ts';
 
 export interface RaftGroupTuning {
   /**
-   * One beat of the courier, so that no timer of its own is needed, nor slowed down while hidden.
+   * One tick of the commit Worker, so that it needs no timer of its own, and is not slowed down while hidden.
    */
   readonly tickMs: number;
   readonly electionTicks: number;
   readonly snapshotEveryEntries: number;
   /**
-   * Hidden for longer, a tab hands on to one that is seen. A page that closes is hidden for less.
+   * After this long hidden, a tab transfers leadership to a visible one. A page that closes is hidden for
+   * less.
    */
   readonly hiddenMs: number;
-  /** A place that is held on a booking sheet is held for so long: somebody asks at home. */
+  /** How long a hold on a booking sheet lasts: time to ask at home. */
   readonly holdMs: number;
   readonly bounds: PolicyBounds;
 }
@@ -42,9 +40,9 @@ export const raftGroupTuningDefault: RaftGroupTuning = {
 
 export interface RaftGroupConfig {
   readonly stored: Pick<StoredSpace, 'agreement' | 'damaged'>;
-  /** Names this tab's rows in the store it shares: its slot. */
+  /** Selects this tab's rows in the store that the device's tabs share. */
   readonly tabIndex: number;
-  /** Another tab has had this seat until now. */
+  /** Another tab has had this tab index until now. */
   readonly isTakenOver?: boolean;
   /** This device made the space, and nobody can have founded its group before. */
   readonly isFounder: boolean;
@@ -52,8 +50,8 @@ export interface RaftGroupConfig {
   readonly random: Random;
   readonly tuning?: RaftGroupTuning;
   /**
-   * A copy of this store is found out before it speaks: our member is nobody else's, though
-   * a copy may be met.
+   * A copy of this store is detected before it sends anything. So our member id is unique, even if a copy
+   * connects.
    */
   readonly isOriginal?: boolean;
 }
@@ -61,19 +59,19 @@ export interface RaftGroupConfig {
 export interface LinkedPeer {
   readonly replicaId: ReplicaId;
   readonly linkId: LinkId;
-  /** Heard lately, and not switched off: as the status shows it. */
+  /** Not silent and not switched off, as the status shows it. */
   readonly isConnected: boolean;
 }
 
-/** One that words come to: on a link, or through a neighbour who passes them on. */
+/** A peer that messages reach: on a link, or through a neighbour that forwards them. */
 export interface ReachedPeer extends LinkedPeer {
-  /** Whose link it is, where it has none with us. */
+  /** The forwarding neighbour, if it has no link with us. */
   readonly through: ReplicaId | undefined;
 }
 
 /** What a group needs of `Access` (src/sync/access/access.ts). Keys are in hex. */
 export interface RaftGroupAccess {
-  /** Those in force, by id. A newcomer has none at first, and then nobody may write. */
+  /** Those in force, by id. A joiner has none at first, and then nobody may write. */
   readonly accessLists: readonly {
     readonly signer: string;
     readonly batch: { readonly id: string };
@@ -92,11 +90,11 @@ export interface RaftGroupHost {
   readonly deviceId: DeviceId;
   /** As in `ReplicaConfig`. */
   readonly coalesces?: boolean | undefined;
-  /** Undefined in a space without a lock. */
+  /** Undefined in a space without an access list. */
   readonly gate?: { readonly access: RaftGroupAccess; readonly generation?: number } | undefined;
   deviceOf(peer: ReplicaId): DeviceId | undefined;
   keyOf(peer: ReplicaId): Uint8Array | undefined;
-  /** The peers that have a link with us, then all others to whom membership knows a way. */
+  /** The peers that have a link with us, then all others to whom membership knows a route. */
   reached(): Iterable<ReachedPeer>;
   newToken(): Token;
   emit(effect: Effect): void;
@@ -107,7 +105,7 @@ export type RaftGroupEvent =
   /** Its view, or what may be read of its state, is different. */
   | { readonly type: 'changed' }
   | { readonly type: 'answered'; readonly request: number; readonly outcome: Outcome }
-  /** The wish that has a place which this device had in hand; undefined: there was none. */
+  /** The request that has a place which this device had in hand; undefined if there was none. */
   | { readonly type: 'given'; readonly take: number; readonly wish: string | undefined }
-  /** `ok`: the state has all that was agreed on when this was asked. Not: nobody will tell. */
+  /** `ok`: the state has all that was committed when the read began. Otherwise the read was abandoned. */
   | { readonly type: 'readable'; readonly read: number; readonly ok: boolean };

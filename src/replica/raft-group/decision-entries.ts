@@ -7,10 +7,10 @@ import type { Value } from '../../crdt/value.ts';
 
 /** Where in the history of a space's groups a state was read. */
 export interface Position {
-  /** Of the charter; empty before the first lock. */
+  /** The hash of the epoch record's access lists; empty before the first key rotation. */
   readonly accessHash: string;
   readonly epoch: number;
-  /** The first digits of the key that signed the charter. */
+  /** The first digits of the key that signed the epoch record. */
   readonly signer: string;
   readonly member: number;
   readonly index: number;
@@ -24,7 +24,7 @@ export interface Deciders extends Position {
   readonly devices: readonly DeviceId[];
 }
 
-/** UTF-16 units of a wish's or a resource's name; those of sheets have fewer than 150. */
+/** UTF-16 units of a request id or a resource's name; those of sheets have fewer than 150. */
 export const nameLengthMax = 200;
 
 export const placeIn = (state: WishState): number => ('place' in state ? state.place : 0);

@@ -1,11 +1,11 @@
 /**
- * The decider's record: the outcome of every wish, copied from the group's state into a document.
- * The group's log reaches only members that meet its leader. A document also reaches readers, members
- * who only meet each other, and backups. Format: docs/protocols/agreement.md.
+ * The decision record: the outcome of every booking request, copied from the Raft group's state into a
+ * document. The group's log reaches only members that connect to its leader. A document also reaches readers,
+ * members who only connect to each other, and backups. Format: docs/protocols/agreement.md.
  *
- * Each entry names its charter and a log index, and the latest counts. Wall clocks cannot tell which
- * that is, so an entry is a multi-value register and readers rank its siblings. A member overwrites
- * an entry only if its own state is later and differs, so a new epoch rewrites only what it changes.
+ * Each entry names its epoch record and a log index, and the latest counts. Wall clocks cannot tell which
+ * that is, so an entry is a multi-value register and readers rank its siblings. A member overwrites an entry
+ * only if its own state is later and differs, so a new epoch rewrites only what it changes.
  */
 import { decisionRecordIdOf, type DeviceId, type DocumentId, type SpaceId } from '../../base/ids.ts';
 import type { Crypto } from '../../base/ports.ts';
@@ -45,7 +45,7 @@ export interface RecordHost {
   transact(documentId: DocumentId, edits: (document: Document) => void): unknown;
 }
 
-/** Beside the names of wishes. */
+/** A key beside the request ids. */
 const decidersKey = 'peerloom/deciders';
 /** A removed device may have written the highest epoch there is. */
 const epochsMax = 2 ** 32;
@@ -64,15 +64,15 @@ export class DecisionRecord {
   readonly documentId: DocumentId;
   readonly #crypto: Crypto;
   readonly #host: RecordHost;
-  /** Another object after a fork or a lock. */
+  /** Another object after a fork or a key rotation. */
   #document: Document | undefined;
-  /** Wishes whose registers have changed since they were read. */
+  /** Requests whose registers have changed since they were read. */
   readonly #stale = new Set<string>();
   readonly #entries = new Map<string, Entry>();
   readonly #byResource = new Map<string, Map<string, Entry>>();
   /**
-   * By wish: a confirmation that a concurrent entry outranks, or that `taken` has overwritten. An overwritten
-   * one is in memory only, so that its conflict can still be written into the sheet (LOCK21).
+   * By request id: a confirmation that a concurrent entry outranks, or that `taken` has overwritten. An
+   * overwritten one is in memory only, so that its conflict can still be written into the sheet (LOCK21).
    */
   readonly #outranked = new Map<string, Entry>();
   /** The siblings of the deciders' register, the latest last. */
@@ -80,14 +80,17 @@ export class DecisionRecord {
   #latestEntry: Entry | undefined;
   #latest: Position | undefined;
   #lock: unknown;
-  /** By `locksHash`. A later lock ranks higher, and an unknown one as 1. */
+  /** By `accessHash`. A later access list ranks higher, and an unknown one as 1. */
   #accessListRanks = new Map<string, number>();
   #conflicts: readonly Conflict[] | undefined;
   /** The member's state for which `#later` and `#isComplete` hold. */
   #state:
     | { readonly machine: unknown; readonly index: number | undefined; readonly changes: number }
     | undefined;
-  /** Exactly the wishes whose entry is not this member's decision. Only they can need a write or cause a conflict. */
+  /**
+   * Exactly the requests whose entry is not this member's decision. Only they can need a write or cause a
+   * conflict.
+   */
   readonly #differing = new Set<string>();
   readonly #later = new Map<string, Later>();
   /** The record lacks nothing that this member knows. */
@@ -100,7 +103,7 @@ export class DecisionRecord {
     this.#host = host;
   }
 
-  /** The recorded outcome of a wish, if it is later than this member's state, or there is none. */
+  /** The recorded outcome of a request, if it is later than this member's state, or there is none. */
   decisionOf(requestId: string): WishState | undefined {
     this.#read();
     const entry = this.#entries.get(requestId);
@@ -110,7 +113,7 @@ export class DecisionRecord {
     const place = placeIn(state);
     const hasPlace =
       requests.has(requestId) || this.#host.replica.group?.machine?.owner(resource, place) === requestId;
-    // Two epochs may have given one place to two wishes.
+    // Two epochs may have given one place to two requests.
     if (hasPlace && (owners.get(place) ?? requestId) !== requestId) return { type: 'taken' };
     return requests.has(requestId) ? state : undefined;
   }
@@ -142,14 +145,14 @@ export class DecisionRecord {
     return later;
   }
 
-  /** The place that an earlier epoch confirmed for a wish. */
+  /** The place that an earlier epoch confirmed for a request. */
   placeBefore(requestId: string): number | undefined {
     this.#read();
     const entry = this.#entries.get(requestId);
     return entry?.state.type === 'confirmed' && !this.#isLater(entry) ? entry.state.place : undefined;
   }
 
-  /** Places that some epoch has confirmed to one wish, and that another has now. */
+  /** Places that some epoch has confirmed to one request, and that another has now. */
   conflicts(): readonly Conflict[] {
     this.#read();
     if (this.#conflicts !== undefined) return this.#conflicts;
@@ -176,14 +179,17 @@ export class DecisionRecord {
     this.#read();
     const [latest, own] = [this.#latest, this.#epoch];
     if (latest === undefined || own === undefined || this.#compareEpochs(latest, own) <= 0) return undefined;
-    // Locks of earlier roots have no order here. Stopping by a guess could leave nobody who decides.
+    // Access lists of earlier roots have no order here. Stopping by a guess could leave nobody who decides.
     const [theirs, ours] = [latest, own].map(({ accessHash }) => this.#accessListRanks.get(accessHash));
     const isGuess = latest.accessHash !== own.accessHash && ours === undefined && theirs !== inForceRank;
     if (isGuess && (theirs === undefined || latest.epoch <= own.epoch) && !this.#hasEnded(own))
       return undefined;
     return { epoch: latest.epoch % epochsMax, deciders: this.#latestDeciders?.devices ?? [] };
   }
-  /** Needs no order of locks: a later leader has overwritten its deciders, or its own lock has a higher epoch. */
+  /**
+   * Needs no order of access lists: a later leader has overwritten its deciders, or its own access list has a
+   * higher epoch.
+   */
   #hasEnded(epoch: Position): boolean {
     const orders = this.#allDeciders.map(deciders => Math.sign(this.#compareEpochs(deciders, epoch)));
     if (orders.includes(1) && !orders.includes(0)) return true;
@@ -201,8 +207,8 @@ export class DecisionRecord {
     return deciders && this.#compareEpochs(deciders, this.#latest ?? deciders) === 0 ? deciders : undefined;
   }
   /**
-   * Whether a lock has removed too many voters of the latest recorded epoch. Where they are not recorded,
-   * its signer stands for them. Undefined if the record is empty, or this member knows better.
+   * Whether a key rotation has removed too many voters of the latest recorded epoch. Where they are not
+   * recorded, its signer stands for them. Undefined if the record is empty, or this member knows better.
    */
   areDecidersRemoved(removed: readonly DeviceId[]): boolean | undefined {
     this.#read();
@@ -237,7 +243,7 @@ export class DecisionRecord {
     );
   }
 
-  /** When a leader last recorded a decision. That shows it alive to those who never meet it. */
+  /** When a leader last recorded a decision. That shows it alive to those who never connect to it. */
   lastDecidedMs(nowWallMs: number): number | undefined {
     this.#read();
     let lastMs: number | undefined;
@@ -251,7 +257,7 @@ export class DecisionRecord {
   inheritance(): { readonly decisions: readonly Decision[]; readonly epochBefore: number } {
     this.#read();
     const decisions = [...this.#entries.values()].sort(this.#compare).reverse();
-    // Each lock begins an epoch, up to two higher (renewal.ts), whether or not it decides anything.
+    // Each key rotation begins an epoch, up to two higher (renewal.ts), whether or not it decides anything.
     const locks = this.#host.replica.gate?.access.accessLists[0]?.older.length ?? 0;
     return { decisions, epochBefore: ((this.#latest?.epoch ?? 1) % epochsMax) + 2 * locks };
   }
@@ -306,7 +312,7 @@ export class DecisionRecord {
     const own = this.#position;
     return own === undefined || this.#compare(entry, own) > 0;
   };
-  /** As charters rank (LOCK12, `compareEpochs`), and then by index. */
+  /** As epoch records rank (LOCK12, `compareEpochs`), and then by index. */
   readonly #compare = (a: Position, b: Position): number => {
     const status = ({ accessHash }: Position): number => this.#accessListRanks.get(accessHash) ?? 1;
     return (

@@ -1,23 +1,25 @@
 /**
- * Replicas of our device that speak as the member that we are. A copied profile has our keys and
- * our rows: once its log has parted from ours it is a replica of its own, and still the same
- * member. Only our device key makes our number, so a peer that says it is such a copy, or a tab
- * whose seat we have taken and whose last words are still on their way: that one's link ends within
- * a moment.
+ * Detects other replicas of our device that use our member id. A copied profile has our keys and our rows:
+ * once its log has forked from ours it is a replica of its own, but still the same Raft member. Only our
+ * device key yields our member id. So a peer that claims it is either such a copy, or a tab whose tab index
+ * we have taken over and whose last messages are still in flight. That tab's link ends within a moment.
  */
 import type { ReplicaId } from '../../base/ids.ts';
 import type { RaftGroupHost } from './config.ts';
 import { encodeMemberStatus, type MemberStatus } from './messages.ts';
 import type { LinkId } from '../../net/transport.ts';
 
-/** How long after its end a tab may still be heard. */
+/** How long after its end a tab's messages may still arrive. */
 const lastWordsMs = 1000;
 
 export class Doubles {
   readonly #host: Pick<RaftGroupHost, 'clock' | 'reached' | 'emit'>;
-  /** Since when each has been heard. */
+  /** When each one's first message arrived. */
   readonly #heard = new Map<ReplicaId, number>();
-  /** The links that stood when we took the seat over. A tab that thaws may still deliver old words on one (AGREE38). */
+  /**
+   * The links that were up when we took the tab index over. A tab that thaws may still deliver old messages
+   * on one (AGREE38).
+   */
   readonly #earlierLinks = new Set<LinkId>();
 
   constructor(host: Pick<RaftGroupHost, 'clock' | 'reached' | 'emit'>, isTakenOver: boolean) {
@@ -43,7 +45,7 @@ export class Doubles {
     return false;
   }
 
-  /** We give the number up. They have to as well, and may not have heard it from us yet. */
+  /** We give the member id up. They have to as well, and may not have received our status yet. */
   notify(status: MemberStatus): void {
     const bytes = encodeMemberStatus(status);
     for (const { replicaId, linkId, through } of this.#host.reached())

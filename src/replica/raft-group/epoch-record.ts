@@ -1,14 +1,14 @@
 /**
- * What makes a group the one of a space: the signed record of its epoch
- * (src/consensus/voters/epoch.ts), and how a member's number comes about.
+ * The signed epoch record that identifies a space's Raft group (src/consensus/voters/epoch.ts), and the
+ * derivation of member ids.
  *
- * Founding is the first epoch. The replica that made the space founds, once; should two have done
- * so all the same, their records rank like those of two recoveries, and all end in one group.
+ * Founding is the first epoch. The replica that made the space founds, once. If two have done so all the
+ * same, their records rank like those of two recoveries, and all members end in one group.
  *
- * Under a lock a charter has version 2: it also names the locks in force.
+ * In a restricted space the record has version 2: it also names the access lists in force.
  *
- * A member's number is hashed from its device's key and a nonce that its store keeps: nobody but
- * that device can claim it, and a store that is lost draws another nonce and so is another member.
+ * A member id is hashed from the device's key and a stored nonce. So no other device can claim it, and a
+ * device that loses its store picks another nonce and becomes another member.
  */
 import { fromHex, toHex } from '../../base/bytes.ts';
 import { Writer, type Reader } from '../../base/codec.ts';
@@ -20,16 +20,16 @@ import { decodeEpoch, encodeEpoch, type EpochRecord } from '../../consensus/vote
 export const nonceBytes = 8;
 const recordBytesMax = 256;
 export const signatureBytes = 64;
-/** Of the hash that names a charter on links. */
+/** Of the hash that identifies an epoch record on links. */
 export const epochIdBytes = 8;
 
 export const accessHashBytes = 16;
-/** Without a lock a charter is its record, which begins with version 1. */
+/** In an open space the encoding is the bare `EpochRecord`, which begins with version 1. */
 const restrictedVersion = 2;
 
 export interface UnsignedEpochRecord {
   readonly record: EpochRecord;
-  /** Of the locks under which it was signed (`locksHashOf`); undefined: there were none. */
+  /** Of the access lists under which it was signed (`accessHashOf`); undefined if there were none. */
   readonly accessHash?: string | undefined;
 }
 export interface SignedEpochRecord extends UnsignedEpochRecord {
@@ -59,7 +59,7 @@ export function readEpochRecord(reader: Reader): SignedEpochRecord {
 export function signedBytes(crypto: Crypto, spaceId: SpaceId, epochRecord: UnsignedEpochRecord): Uint8Array {
   return crypto.hashParts('peerloom/epoch', [fromHex(spaceId), encodeUnsigned(epochRecord)]);
 }
-/** Two members with the same are in one group. In hex. */
+/** In hex. Members with the same epoch id are in one group. */
 export function epochIdOf(crypto: Crypto, epochRecord: SignedEpochRecord): string {
   return toHex(crypto.hashParts('peerloom/charter', [encodeUnsigned(epochRecord)]).subarray(0, epochIdBytes));
 }

@@ -1,6 +1,6 @@
 /**
- * Signing what begins an epoch, and checking what others say has begun one. What is heard counts
- * only under the locks in force, from a device that may write, and above what we go by.
+ * Signs our own epoch records, and verifies those of peers. A received record counts only under the access
+ * lists in force, from a device that may write, and if it outranks ours.
  */
 import { fromHex } from '../../base/bytes.ts';
 import type { ReplicaId } from '../../base/ids.ts';
@@ -11,8 +11,8 @@ import type { RaftGroupHost } from './config.ts';
 import { accessHashOf, mayWrite } from './writers.ts';
 
 /**
- * Charters whose signatures are being checked. There is one in honest use; what is not heard now is
- * said again.
+ * Epoch records whose signatures are being checked. Honest use needs one; a record that is dropped is sent
+ * again.
  */
 const verifyingMax = 4;
 
@@ -32,7 +32,7 @@ export class EpochSigning {
     { readonly epochRecord: SignedEpochRecord; readonly from: ReplicaId }
   >();
 
-  /** `own`: of the epoch that we go by; `follow`: there is a higher one, and it is signed. */
+  /** `own`: the record of our current epoch. `follow`: called with a verified higher one. */
   constructor(
     host: RaftGroupHost,
     own: () => SignedEpochRecord | undefined,
@@ -46,7 +46,7 @@ export class EpochSigning {
   get isSigning(): boolean {
     return this.#signing !== undefined;
   }
-  /** `signed` is called unless that fails, or a higher epoch is heard of before. */
+  /** `signed` is called unless that fails, or a higher epoch arrives first. */
   sign(record: EpochRecord, signed: (epochRecord: SignedEpochRecord) => void): void {
     const { crypto, spaceId } = this.#host;
     const token = this.#host.newToken();
@@ -54,7 +54,7 @@ export class EpochSigning {
     this.#signing = { token, epochRecord, signed };
     this.#host.emit({ type: 'sign', token, message: signedBytes(crypto, spaceId, epochRecord) });
   }
-  /** False: this was not ours to answer. */
+  /** False if the token is not ours. */
   signed(token: Token, signature: Uint8Array | undefined): boolean {
     if (this.#signing?.token !== token) return false;
     const { epochRecord, signed } = this.#signing;
@@ -74,7 +74,7 @@ export class EpochSigning {
     const message = signedBytes(crypto, spaceId, epochRecord);
     this.#host.emit({ type: 'verify', token, deviceKey: fromHex(record.signer), signature, message });
   }
-  /** False: this was not ours to answer. */
+  /** False if the token is not ours. */
   verified(token: Token, holds: boolean): boolean {
     const waiting = this.#verifying.get(token);
     if (waiting === undefined) return false;
@@ -82,8 +82,7 @@ export class EpochSigning {
     const { epochRecord, from } = waiting;
     if (!holds) this.#host.refuse('agreement: signature of an epoch', from);
     if (!holds || !this.#isAbove(epochRecord)) return true;
-    // Whatever we were about to sign is of a lower one, unless it is higher: then it is heard of by
-    // all the same.
+    // What we were about to sign is abandoned, whether it ranks lower or higher.
     this.#signing = undefined;
     this.#follow(epochRecord);
     return true;
@@ -91,7 +90,7 @@ export class EpochSigning {
   #isAbove({ record, accessHash }: SignedEpochRecord): boolean {
     if (accessHash !== accessHashOf(this.#host) || !mayWrite(this.#host, record.signer)) return false;
     const own = this.#own();
-    // Ours is from before these locks, and its number says nothing any more.
+    // Ours is from before these access lists, so its epoch number no longer counts.
     if (own === undefined || own.accessHash !== accessHash) return true;
     return compareEpochs(record, own.record) > 0;
   }

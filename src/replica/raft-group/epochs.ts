@@ -1,9 +1,9 @@
 /**
- * Starts and follows epochs. An epoch is one Raft group, identified by a signed charter.
+ * Starts and follows epochs. An epoch is one Raft group, identified by a signed epoch record.
  *
- *     restore()            sign a charter, store it, start with a founding log
- *     recover(), renew()   sign a charter, store it, start with our own log as the only voter
- *     a higher charter     verify it, store it, start with an empty log as a learner
+ *     restore()            sign a record, store it, start with a founding log
+ *     recover(), renew()   sign a record, store it, start with our own log as the only voter
+ *     a higher record      verify it, store it, start with an empty log as a learner
  */
 import { assert } from '../../base/assert.ts';
 import { toHex } from '../../base/bytes.ts';
@@ -105,7 +105,7 @@ export class Epochs {
     if (refusal === undefined) this.#startFromOwnLog(this.#oldGroup());
     return refusal;
   }
-  /** Undefined unless our group is from before the locks in force. */
+  /** Undefined unless our group is from before the access lists in force. */
   #oldGroup(): OldGroup | undefined {
     const [driver, epochRecord] = [this.#local.driver, this.#local.memberState?.epochRecord];
     if (
@@ -122,7 +122,7 @@ export class Epochs {
     const old = this.#oldGroup();
     if (old === undefined || this.#isBusy || !this.#renewal.isDue(nowMs, old)) return;
     if (!this.#local.hasStored(old.driver.status().lastIndex)) return;
-    // A leader would confirm more while the charter is being signed.
+    // A leader would confirm more while the epoch record is being signed.
     old.driver.freeze();
     this.#startFromOwnLog(old);
   }
@@ -157,7 +157,7 @@ export class Epochs {
       });
     });
   }
-  /** Also true for a newcomer that is not yet admitted as a writer. */
+  /** Also true for a joiner that is not yet admitted as a writer. */
   get #isBusy(): boolean {
     if (this.#local.isPaused || !mayWrite(this.#host, toHex(this.#host.deviceKey))) return true;
     return this.signing.isSigning || (this.#local.writes.isBusy && this.#local.driver === undefined);

@@ -52,7 +52,7 @@ export interface TabOptions {
   readonly Group?: typeof RaftGroup;
   /** It has found out that its store is a copy. */
   readonly isCopy?: boolean;
-  /** The locks that it works under. Only tabs under the same ones have links. */
+  /** The access lists that it works under. Only tabs under the same ones have links. */
   readonly lock?: ModelLock;
   /** What it knows of them, if that is less. */
   readonly gate?: { access: RaftGroupAccess };
@@ -154,13 +154,13 @@ export class Tab {
     }, host.clock);
     this.flush();
   }
-  /** Another tab of its device is gone, and this one sits down in its place. */
+  /** Another tab of its device is gone, and this one takes over its tab index. */
   async take(tabIndex: number): Promise<void> {
     this.run(group => group.close());
     this.options = { ...this.options, tabIndex };
     await this.open();
   }
-  /** It hears of a lock, and opens the space again under it. */
+  /** It learns of a key rotation, and reopens the space under the new access list. */
   async follow(lock: ModelLock): Promise<void> {
     this.kill();
     this.options = { ...this.options, lock };
@@ -252,7 +252,7 @@ export class Groups {
     await tab.open();
     return tab;
   }
-  /** Nobody follows it yet. `atOnce`: how many locks are in force. */
+  /** Nobody follows it yet. `atOnce`: how many access lists are in force. */
   lock(signer: Tab, stay: readonly Tab[], atOnce = 1): ModelLock {
     const locks = Array.from({ length: atOnce }, () => ({
       signer: toHex(signer.deviceKey),

@@ -1,11 +1,11 @@
 /**
- * Until when places are held, by the wall clock. The machine's own time stands still while nobody
- * decides, so a hold of two minutes would last for as long as the decider is away, and two minutes
- * more. The leader writes down when each hold ends, and cancels what is past that: so the next one
- * to decide does, too. Both are commands that every released version applies.
+ * Ends held places by the wall clock. The state machine's own time stands still while there is no leader, so
+ * a hold of two minutes would last for as long as the leader is away, and two minutes more. So the leader
+ * stores when each hold ends, and cancels those that are past it, as the next leader does too. Both are
+ * commands that every released version applies.
  *
- * Clocks of two deciders may differ, and a hold then ends that much sooner or later. Nobody has
- * been promised the place.
+ * The clocks of two leaders may differ, and a hold then ends that much sooner or later. Nobody has been
+ * promised the place.
  */
 import { decode, Writer } from '../../base/codec.ts';
 import { commandBytesMax, counterMax, storeKeyBytesMax, bookingRequestsMax } from '../../base/limits.ts';
@@ -19,7 +19,7 @@ const key = 'peerloom/holds';
 const holdsBytesMax = commandBytesMax / 2;
 /** Where nobody was away the machine's own time comes first, and says *expired*. */
 const graceMs = 2000;
-/** How long what was asked is given to be agreed on. */
+/** How long a proposal may take to commit before it is repeated. */
 const askAgainMs = 5000;
 
 function encode(holds: ReadonlyMap<string, number>): Uint8Array<ArrayBuffer> {

@@ -1,6 +1,4 @@
-/**
- * What each peer has said of itself as a member of the group, and which of them is which member.
- */
+/** The member status that each peer has sent, and which peer is which Raft member. */
 import { equalBytes } from '../../base/bytes.ts';
 import type { DeviceId, ReplicaId } from '../../base/ids.ts';
 import type { MemberId } from '../../consensus/member.ts';
@@ -14,7 +12,7 @@ export interface KnownMember extends MemberStatus {
   readonly deviceId: DeviceId;
 }
 
-/** What it has said, and the way to it. */
+/** Its status, and the route to it. */
 export interface MemberHere {
   readonly known: KnownMember;
   readonly peer: ReachedPeer;
@@ -28,7 +26,7 @@ export class KnownMembers {
     this.#host = host;
   }
 
-  /** False while it is not known whose device speaks; it will say so again. */
+  /** False while the peer's device is unknown; it will send its status again. */
   received(replicaId: ReplicaId, status: MemberStatus): boolean {
     const deviceKey = this.#host.keyOf(replicaId);
     const deviceId = this.#host.deviceOf(replicaId);
@@ -36,7 +34,7 @@ export class KnownMembers {
     const before = this.#known.get(replicaId);
     const isSame = before?.deviceId === deviceId && equalBytes(before.nonce, status.nonce);
     const member = isSame ? before.member : memberIdOf(this.#host.crypto, deviceKey, status.nonce);
-    // Last, since a member may come to speak through another tab of its device.
+    // Last, since a member may come to run in another tab of its device.
     this.#known.delete(replicaId);
     this.#known.set(replicaId, { ...status, replicaId, member, deviceId });
     return true;
@@ -55,7 +53,7 @@ export class KnownMembers {
     }
     return here;
   }
-  /** The replica that said last that it is this member. */
+  /** The replica that last claimed to be this member. */
   find(member: MemberId): KnownMember | undefined {
     let found: KnownMember | undefined;
     for (const known of this.#known.values()) if (known.member === member) found = known;

@@ -1,6 +1,6 @@
 /**
- * What the member that leads does beside: it chooses who votes among those who are there, and has
- * it written whose device each member is on.
+ * The leader's duties beyond Raft itself: it chooses the voters among the connected members, and stores which
+ * device each member is on.
  */
 import { isId, type DeviceId } from '../../base/ids.ts';
 import { utf8 } from '../../base/bytes.ts';
@@ -19,10 +19,10 @@ import { thereMinutesOf } from './attendance.ts';
 import { Holds } from './holds.ts';
 import type { KnownMembers } from './known-members.ts';
 
-/** How long what the leader has written of its members is given to be agreed on. */
+/** How long the leader waits for its entry about members to commit before it proposes it again. */
 const tellAgainMs = 5000;
 
-/** Where the device of a member is written, for those who never met it. */
+/** The key of a member's device, for those that never connected to it. */
 const deviceKeyOf = (member: MemberId): string => `peerloom/member/${member}`;
 
 export function writtenDeviceOf(machine: Machine, member: MemberId): DeviceId | undefined {

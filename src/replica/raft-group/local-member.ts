@@ -1,6 +1,6 @@
 /**
- * This tab's Raft member: its driver and its stored state (the seat). It carries out the driver's
- * effects on the disk and the links. Raft is safe only if a member remembers its votes, so after a
+ * This tab's Raft member: its driver (`consensus/raft/driver.ts`) and its stored state. It carries out the
+ * driver's effects on the disk and the links. Raft is safe only if a member remembers its votes, so after a
  * lost or copied store, and in each new epoch, the member is replaced by one with a new id.
  */
 import { toHex } from '../../base/bytes.ts';
@@ -22,10 +22,10 @@ export class LocalMember {
   readonly questions = new Questions(told => this.notify(told));
   /** Determines the member id until the first replacement. */
   readonly firstNonce: Uint8Array;
-  /** The disk had no trace of a member in this seat. */
+  /** The disk had no trace of a member under this tab index. */
   readonly isNew: boolean;
   isPaused = false;
-  /** Writes that have finished during the pause. Told of them, a sole voter would go on deciding. */
+  /** Writes that have finished during the pause. If notified of them, a sole voter would go on deciding. */
   readonly #heldBack: (() => void)[] = [];
   /** Until this member is replaced. */
   supersededBy: LaterEpoch | undefined;
@@ -61,7 +61,7 @@ export class LocalMember {
   get epochId(): string | undefined {
     return this.#epochId;
   }
-  /** Undefined until the seat is on disk. */
+  /** Undefined until the member state is on disk. */
   get driver(): Driver | undefined {
     return this.#driver;
   }
@@ -96,7 +96,7 @@ export class LocalMember {
     this.notifyIfChanged();
   }
 
-  /** Replaces the member. The new driver starts once `seat` is on disk. */
+  /** Replaces the member. The new driver starts once `memberState` is on disk. */
   replace(memberState: MemberState): void {
     this.questions.giveUp();
     this.#driver = this.supersededBy = undefined;
@@ -110,7 +110,7 @@ export class LocalMember {
     });
     if (this.announcedEpochRecord !== undefined) this.#context.sender.epochRecord(memberState.epochRecord);
   }
-  /** The charter to send to peers. */
+  /** The epoch record to send to peers. */
   get announcedEpochRecord(): SignedEpochRecord | undefined {
     const epochRecord = this.#stateWriter?.epochRecord;
     return epochRecord && this.#driver === undefined && this.#waitsForDisk(epochRecord)
@@ -118,9 +118,9 @@ export class LocalMember {
       : epochRecord;
   }
   /**
-   * Peers discard their logs when they receive a charter that replaces theirs. If this tab then closed without having
-   * stored it, the new epoch would have no voter (AGREE26). A first charter replaces no log. It is sent at once,
-   * as released versions do (LOCK13), so that shared Lab links replay unchanged.
+   * Peers discard their logs when they receive an epoch record that replaces theirs. If this tab then closed
+   * without having stored it, the new epoch would have no voter (AGREE26). A first record replaces no log. It
+   * is sent at once, as released versions do (LOCK13), so that shared Lab links replay unchanged.
    */
   #waitsForDisk({ accessHash, record }: SignedEpochRecord): boolean {
     const isOwnTakeover = record.before > 0 && record.signer === toHex(this.#host.deviceKey);
@@ -172,7 +172,7 @@ export class LocalMember {
     const status = driver?.status();
     const nonce = this.#stateWriter?.nonce ?? this.firstNonce;
     const traits = { ...this.#context.config.traits, isVisible: this.#context.attention.isVisible };
-    // A member announces no role until its seat is on disk, and none in an epoch that has ended.
+    // A member announces no role until its state is on disk, and none in an epoch that has ended.
     if (driver === undefined || status === undefined || this.supersededBy !== undefined)
       return { nonce, traits, epochId: undefined, role: 'none', term: 0, leaderId: 0, ...nowhere };
     const { term, leaderId, commitIndex, lastIndex } = status;

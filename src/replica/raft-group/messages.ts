@@ -1,6 +1,6 @@
 /**
- * What replicas say to each other about their group; docs/protocols/agreement.md has the bytes. The
- * first byte tells these from messages of sync, membership and introductions.
+ * The messages that replicas exchange about their Raft group; docs/protocols/agreement.md has the bytes. The
+ * first byte distinguishes them from those of sync, membership and introductions.
  */
 import { toHex } from '../../base/bytes.ts';
 import { decode, Writer, type Decoded } from '../../base/codec.ts';
@@ -20,7 +20,7 @@ const codes = { status: 0xd1, frame: 0xd2, epochRecord: 0xd3, relayed: 0xd4 } as
 export const roles = ['none', 'follower', 'candidate', 'leader'] as const;
 export type MemberRole = (typeof roles)[number];
 
-/** What one must know of a member to choose voters. As it says of itself. */
+/** What the leader needs to know of a member to choose voters, as that member reports it. */
 export interface Traits {
   readonly isAlwaysOn: boolean;
   readonly isVisible: boolean;
@@ -46,7 +46,7 @@ export interface MemberStatus {
   readonly lastIndex: number;
 }
 
-/** A standing or a frame for one whom its sender has no link with: relay.ts. */
+/** A status or a frame for a member that has no link with its sender: relay.ts. */
 export interface Relayed {
   readonly from: ReplicaId;
   readonly to: ReplicaId;
@@ -93,7 +93,7 @@ export function encodeRelayed({ from, to, hopsLeft, signature, bytes }: Relayed)
     .finish();
 }
 
-/** Copies: a log keeps what comes for good, and a channel's buffer is its own. */
+/** Copies its bytes: a log retains them, and the channel reuses its buffer. */
 export function decodeRaftGroupMessage(bytes: Uint8Array): Decoded<RaftGroupMessage> {
   return decode(bytes, (reader): RaftGroupMessage => {
     switch (reader.byte()) {

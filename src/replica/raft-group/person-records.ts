@@ -1,8 +1,7 @@
 /**
- * What devices have signed about whose they are, as it stands in the group's store: *this is me
- * too*, *that one is not me any more*, and who has released what another device had booked. Any
- * member can write there what it likes. So a statement counts for those alone whose signatures
- * under it hold.
+ * The signed statements about persons in the Raft group's store: *this device is mine too*, *that one is no
+ * longer mine*, and who has released another device's booking. Any member can write anything there. So a
+ * statement counts only for the devices whose signatures on it are valid.
  */
 import { fromHex, toHex } from '../../base/bytes.ts';
 import { decode, Writer, type Decoded, type Reader } from '../../base/codec.ts';
@@ -15,18 +14,16 @@ const version = 1;
 const deviceKeyBytes = 32;
 const signatureBytes = 64;
 const signaturesMax = 2;
-/** Threads of one person: one a device, and those of devices that were taken out. */
+/** Pairings (threads) of one person: one a device, and those of removed devices. */
 const endedMax = 256;
 const nameBytesMax = 4 * nameLengthMax;
 
 export type Statement =
-  /** `asker` and `asked` are the same person's. `nonce`, in hex: said again it is another one. */
+  /** `asker` and `asked` are the same person's. `nonce`, in hex, makes a repeated statement a new one. */
   | { readonly type: 'same'; readonly asker: DeviceId; readonly asked: DeviceId; readonly nonce: string }
-  /**
-   * `device` is not its person’s any more. `ended`: ids of the threads that held that one together.
-   */
+  /** `device` is no longer its person's. `ended`: the ids of the threads that connected that person. */
   | { readonly type: 'apart'; readonly device: DeviceId; readonly ended: readonly string[] }
-  /** `who` has given up what another device had booked. */
+  /** `who` has cancelled another device's booking. `wish` is the request id; the name is stored. */
   | { readonly type: 'released'; readonly wish: string; readonly who: string; readonly wallMs: number };
 const types = ['same', 'apart', 'released'] as const;
 
@@ -85,7 +82,7 @@ export function decodePersonRecord(bytes: Uint8Array): Decoded<PersonRecord> {
   });
 }
 
-/** What is signed. The space is part of it, so that what is said in one counts in no other. */
+/** What is signed. The space is part of it, so that a statement of one counts in no other. */
 export function messageOf(crypto: Crypto, spaceId: SpaceId, statement: Statement): Uint8Array {
   return crypto.hashParts('peerloom/person', [fromHex(spaceId), encodeStatement(statement)]);
 }

@@ -1,17 +1,17 @@
 /**
- * Whose devices are whose. A person is a set of device keys: no account, and no name that one could
- * take. Pure: the same store gives the same persons on every device.
+ * Derives which devices belong to one person. A person is a set of device keys: there is no account, and no
+ * name that someone could claim. Pure: the same store gives the same persons on every device.
  *
- * Each *same* is a thread between two devices, and all that hang together are one person. To take a
- * device out by cutting its threads would tear apart what it held together. So they are tied to a
- * knot in its place:
+ * Each *same* statement is an edge (a **thread**) between two devices, and a person is a connected component.
+ * Removing a device by deleting its edges would split the component. So a placeholder node (a **knot**)
+ * replaces it:
  *
- *     phone ── laptop ── tablet     the laptop is taken out     phone ── ○ ── tablet     laptop
+ *     phone ── laptop ── tablet     the laptop is removed     phone ── ○ ── tablet     laptop
  *
- * Threads count in whatever order they came, so that one which is written again after it was cut
- * stays cut. Taking out counts in the order that the group has agreed on: of two devices that take
- * out each other the first did. It names the threads that it is about, so that what is signed by
- * one that is not of the person does not begin to count when it is.
+ * Threads count in any order, so one that is written again after it was cut stays cut. Removals count in the
+ * order of the Raft log: of two devices that remove each other, the first wins. A removal names the threads
+ * that it is about, so one that was signed by a stranger does not begin to count when that device joins the
+ * person.
  */
 import { toHex, fromHex } from '../../base/bytes.ts';
 import { deviceIdOf, type DeviceId, type SpaceId } from '../../base/ids.ts';
@@ -34,14 +34,15 @@ export const personRecordsMax = 1024;
 export interface Readable {
   readonly crypto: Crypto;
   readonly spaceId: SpaceId;
-  /** Whether a signature does. */
+  /** Verifies a signature. */
   readonly holds: (signed: Signed) => boolean;
   /**
-   * Under a lock, the keys in hex whose signatures count. A statement has no date, so what a removed
-   * device signed before the lock cannot be told from what it signs now and has another bring in.
+   * In a restricted space, the keys in hex whose signatures count. A statement has no date, so what a removed
+   * device signed before the key rotation cannot be distinguished from what it signs now and has another
+   * device bring in.
    */
   readonly writers?: ReadonlySet<string> | undefined;
-  /** The ids of statements that count all the same, since the lock has kept them (LOCK36). */
+  /** The ids of statements that count all the same, since the key rotation has preserved them (LOCK36). */
   readonly kept?: ReadonlySet<string> | undefined;
 }
 
@@ -60,7 +61,7 @@ interface Cut {
   readonly by: DeviceId;
   readonly revision: number;
 }
-/** Those that hang together, by each of them; knots, too. */
+/** The connected component of each device and knot. */
 type Tied = ReadonlyMap<string, ReadonlySet<string>>;
 
 export class Persons {
@@ -68,7 +69,7 @@ export class Persons {
   readonly questions: readonly Question[];
   readonly #founder: DeviceId | undefined;
   readonly #threads: readonly Thread[];
-  /** What an end of a thread is tied to in the place of a device that was taken out. */
+  /** The knot that replaces a removed device at the end of a thread. */
   readonly #knots = new Map<string, string>();
   readonly #tied: Tied;
   readonly #persons = new Map<DeviceId, readonly DeviceId[]>();
@@ -114,7 +115,7 @@ export class Persons {
       }
   }
 
-  /** The devices of the person whose this one is; itself alone where nobody has said more. */
+  /** The devices of this device's person; itself alone if no statement names it. */
   of(device: DeviceId): readonly DeviceId[] {
     return this.#persons.get(device) ?? [device];
   }
@@ -133,20 +134,20 @@ export class Persons {
   isSame(a: DeviceId, b: DeviceId): boolean {
     return this.of(a).includes(b);
   }
-  /** Whether one device may take another out. */
+  /** Whether one device may remove another from its person. */
   canRemove(by: DeviceId, device: DeviceId): boolean {
     return this.of(device).length > 1 && (by === this.#founder || (by !== device && this.isSame(by, device)));
   }
   /**
-   * Whether one device may give up what another has booked: any other of its person's, also once it
-   * was taken out, and the founder where there is none.
+   * Whether one device may cancel what another has booked: any other of its person's, also once it was
+   * removed, and the founder where there is none.
    */
   canRelease(by: DeviceId, device: DeviceId): boolean {
     const knots = this.#threads.flatMap(({ id }) => this.#knots.get(`${id} ${device}`) ?? []);
     const others = [device, ...knots].flatMap(end => this.#tiedTo(end)).filter(one => one !== device);
     return others.length > 0 ? others.includes(by) : by === this.#founder && by !== device;
   }
-  /** What holds its person together: to take one out names all of it. */
+  /** The threads of its person: a removal names all of them. */
   threadsOf(device: DeviceId): readonly string[] {
     const person = this.#tied.get(device);
     return this.#threads

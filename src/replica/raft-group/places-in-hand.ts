@@ -1,17 +1,16 @@
 /**
- * Places that are alike, such as tickets: each device books some ahead whenever it meets the
- * decider, and gives them out alone, for certain, offline too. The group gave each to one device,
- * so nothing can be sold twice.
+ * Escrow for interchangeable places, such as tickets: each device books a few ahead whenever it reaches the
+ * leader, and assigns them on its own, even offline. These are its places **in hand**. The Raft group gave
+ * each to one device, so nothing can be sold twice.
  *
- * A place in hand is a wish that nobody has made yet: its name is drawn and booked like any other,
- * and the next who wishes on this device gets that name. So there is no command of its own, and a
- * released member sees a wish that was confirmed early.
+ * A place in hand is a booking request that nobody has made yet: its id is generated and booked like any
+ * other, and the next person who books on this device gets that id. So it needs no command of its own, and a
+ * released version sees a request that was confirmed early.
  *
- *     drawn ──▶ on the disk ──▶ booked by the group ──▶ in hand ── take ──▶ given, on the disk ──▶ told ──▶ settled: its sheet has it
+ *     drawn ──▶ on the disk ──▶ booked by the group ──▶ in hand ── claim ──▶ given, on the disk ──▶ reported ──▶ settled: its sheet has it
  *                                                        └── few are left: cancelled
  *
- * Only the first seat of a device has places in hand: one tab of it sits there, so two never give
- * out the same one.
+ * Only the primary tab of a device has places in hand, so two tabs never assign the same one.
  */
 import { equalBytes } from '../../base/bytes.ts';
 import { decode, Writer } from '../../base/codec.ts';
@@ -28,7 +27,7 @@ import type { RaftGroupHost } from './config.ts';
 import { inHandKeyOf } from './rows.ts';
 
 const version = 1;
-/** So many of each thing at most. */
+/** At most this many of each resource. */
 const inHandMax = 3;
 /**
  * Nobody takes more than this part of what each device could have, so that most places stay with
@@ -64,7 +63,7 @@ export class PlacesInHand {
   readonly #host: Pick<RaftGroupHost, 'deviceId' | 'newToken' | 'emit'>;
   readonly #random: Random;
   readonly #key: Uint8Array;
-  /** By the name of the wish. */
+  /** By request id. */
   readonly #held: Map<string, Held>;
   /** What the disk has not answered yet. */
   readonly #writing = new Map<Token, (isKept: boolean) => void>();
@@ -86,7 +85,7 @@ export class PlacesInHand {
     this.#held = row === undefined ? new Map<string, Held>() : read(row.value);
   }
 
-  /** Things whose places are alike, and how many each has. */
+  /** Resources with interchangeable places, and how many each has. */
   setAlike(places: ReadonlyMap<string, number>): void {
     this.#alike = places;
   }
@@ -103,8 +102,8 @@ export class PlacesInHand {
   }
 
   /**
-   * Gives one out, once the disk has that: the name of a wish that has its place. Undefined: there
-   * is none, or the disk refuses.
+   * Assigns one, once the disk has that, and returns the id of its request. Undefined if there is none, or
+   * the disk refuses.
    */
   claim(machine: Machine, resource: string, done: (requestId: string | undefined) => void): void {
     const [requestId] = this.#inHand(machine, resource);
@@ -112,7 +111,7 @@ export class PlacesInHand {
       done(undefined);
       return;
     }
-    // Not even where the disk refuses is it given again: nobody knows whether it was written.
+    // It is not assigned again even if the disk refuses: nobody knows whether it was written.
     this.#held.set(requestId, { resource, stage: 'given' });
     this.#write(isKept => done(isKept ? requestId : undefined));
   }
@@ -130,8 +129,8 @@ export class PlacesInHand {
   }
 
   /**
-   * Another store has the same ones, and may have given them out: nobody gives them again, nor
-   * takes them back.
+   * A copy of our store has the same ones, and may have assigned them: nobody assigns or cancels them any
+   * more.
    */
   forget(): void {
     for (const [requestId, { stage }] of this.#held) if (stage !== 'given') this.#held.delete(requestId);
@@ -152,7 +151,7 @@ export class PlacesInHand {
     let isOver = false;
     for (const [requestId, { resource, stage }] of this.#held) {
       const type = machine.wish(requestId)?.type;
-      // A thing that nobody has offered was never booked.
+      // A resource that nobody has offered was never booked.
       const isNothing = stage === 'returned' && type === undefined && machine.places(resource) === 0;
       const isLost = isNothing || (type !== undefined && type !== 'confirmed');
       if (isLost && stage !== 'given') {
@@ -165,15 +164,15 @@ export class PlacesInHand {
       if (!isDue || this.#notKept.has(requestId)) continue;
       if (stage === 'returned') {
         this.#askedMs.set(requestId, nowMs);
-        // One that was never booked is booked first: a wish that is cancelled can never come to
-        // have a place. It asks for an owned place, so that it keeps nobody from the last free one.
+        // One that was never booked is booked first: a request that is cancelled can never come to have a
+        // place. It asks for an owned place, so that it keeps nobody from the last free one.
         const [place = 0] = machine.owners(resource).keys();
         if (type === undefined) ask({ type: 'book', wish: requestId, resource, place });
         ask({ type: 'cancel', wish: requestId });
       } else if (stage === 'drawn' && type === undefined) {
         this.#askedMs.set(requestId, nowMs);
         const places = this.#alike.get(resource) ?? 0;
-        // Places may have run short since the name was drawn, and the last ones are for people's requests.
+        // Places may have run short since the id was generated, and the last ones are for people's requests.
         if (wantedInHand(driver, resource, places) <= 0) continue;
         if (machine.places(resource) < places) ask({ type: 'offer', resource, places });
         ask({ type: 'book', wish: requestId, resource, place: 0 });
@@ -207,7 +206,7 @@ export class PlacesInHand {
       if (!isKept) this.#planAtMs += askAgainMs;
     });
   }
-  /** As a sheet names its wishes. */
+  /** In the form of a sheet's request ids. */
   #digits(): string {
     const bytes = Array.from({ length: 8 }, () => this.#random.below(256));
     return bytes.map(byte => byte.toString(16).padStart(2, '0')).join('');
@@ -222,7 +221,7 @@ export class PlacesInHand {
     const agreement = [{ key: this.#key, value: writer.finish() }];
     this.#host.emit({ type: 'keep-rows', token, transaction: { agreement, durability: 'strict' } });
   }
-  /** False: this was not ours. */
+  /** False if the token is not ours. */
   stored(token: Token, { ok }: CommitResult): boolean {
     const done = this.#writing.get(token);
     this.#writing.delete(token);

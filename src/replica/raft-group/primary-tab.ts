@@ -1,7 +1,6 @@
 /**
- * What one tab of a device does for all of them, from the first seat. It counts how long the device
- * is there, and has places in hand. Its rows outlive the members of the seat, and the next tab to
- * sit there goes on with them.
+ * The duties of a device's primary tab, the one with tab index 0: it measures how long the device is online,
+ * and holds places in hand. Its rows outlive its Raft members, and the next primary tab continues with them.
  */
 import type { Random } from '../../base/ports.ts';
 import type { Driver, DriverEffect } from '../../consensus/raft/driver.ts';
@@ -25,7 +24,7 @@ export class PrimaryTab {
 
   pass(nowMs: number, driver: Driver): readonly DriverEffect[] {
     const transaction = this.#attendance.pass(nowMs, this.#host.clock.wallMs());
-    // Where the disk refuses it, the next one tells.
+    // If the disk refuses this write, the next one makes up for it.
     if (transaction !== undefined)
       this.#host.emit({ type: 'keep-rows', token: this.#host.newToken(), transaction });
     return [

@@ -1,4 +1,6 @@
-/** What was asked of the driver, by its own number, and under which number the answer is told. */
+/**
+ * Maps the driver's numbers for requests and reads to the numbers under which the caller gets the answers.
+ */
 import type { Outcome } from '../../consensus/driver/effects.ts';
 import type { RaftGroupEvent } from './config.ts';
 
@@ -11,7 +13,7 @@ export class Questions {
     this.#notify = tell;
   }
 
-  /** False: `asked` is undefined, since the driver did not take it. */
+  /** False: `asked` is undefined, since the driver refused it. */
   requested(asked: number | undefined, request: number): boolean {
     if (asked !== undefined) this.#requests.set(asked, request);
     return asked !== undefined;

@@ -1,7 +1,7 @@
 /**
  * A space's Raft group, as one replica takes part in it: requests, inputs and the leader's duties.
- * `local-member.ts` runs the member, `epochs.ts` founds and recovers groups, and
- * `receiver.ts` routes messages.
+ * `local-member.ts` runs the Raft member, whose election timer `tick` advances, `epochs.ts` founds and
+ * recovers groups, and `receiver.ts` routes messages.
  *
  * It is loaded lazily and attached by `Replica.join`. Earlier messages are dropped, and peers resend.
  */
@@ -49,8 +49,8 @@ export class RaftGroup {
     return this.#local.driver?.machine;
   }
   /**
-   * What was confirmed before a lock, for as long as we wait for the state of the group under it:
-   * the decider may be away for days.
+   * The bookings confirmed before a key rotation, while we wait for the state of the new epoch: its leader
+   * may be away for days.
    */
   get confirmedBefore(): readonly Booked[] {
     const memberState = this.#local.memberState;
@@ -58,14 +58,14 @@ export class RaftGroup {
       ? []
       : memberState.before;
   }
-  /** The current epoch's charter, for diagnostics. */
+  /** The current epoch's signed record, for diagnostics. */
   get epochRecord(): SignedEpochRecord | undefined {
     return this.#local.memberState?.epochRecord;
   }
   get epochId(): string | undefined {
     return this.#local.epochId;
   }
-  /** The current charter's rank (`rankOf`). */
+  /** The current epoch record's rank (`rankOf`). */
   get rank(): string | undefined {
     return this.#local.memberState && rankOf(this.#host, this.#local.memberState.epochRecord);
   }

@@ -1,4 +1,4 @@
-/** Decodes the messages of a group, direct or relayed, and routes them. */
+/** Decodes the messages of a Raft group, direct or relayed, and routes them. */
 import type { ReplicaId } from '../../base/ids.ts';
 import type { EpochSigning } from './epoch-signing.ts';
 import type { RaftGroupHost } from './config.ts';
@@ -20,7 +20,7 @@ export class RaftGroupReceiver {
   }
 
   message(peer: ReplicaId, bytes: Uint8Array): void {
-    // Not refused: it may be a newcomer whose entry is on its way.
+    // Not refused: it may be a joiner whose entry is on its way.
     if (this.#host.gate !== undefined && this.#host.keyOf(peer) === undefined) return;
     const message = this.#decode(peer, bytes);
     if (message?.type === 'relayed') this.#context.relay.came(peer, message.relayed);

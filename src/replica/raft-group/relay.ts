@@ -1,13 +1,13 @@
 /**
- * Words between members that have no link with each other: beyond eight members, and where a road
- * between two is blocked. Each goes to the neighbour through whom membership's records reach the
- * addressee, who passes it on in the same way (docs/adr/0021-relayed-notices.md).
+ * Relays Raft messages between members that have no link with each other: beyond eight members, and where the
+ * path between two is blocked. Each goes to the neighbour through which membership's records reach the
+ * addressee, who forwards it in the same way (docs/adr/0021-relayed-notices.md).
  *
- *     send ──▶ signed ──▶ neighbour ── passed on, unread ──▶ … ──▶ addressee: verified ──▶ delivered as if it had come on a link
+ *     send ──▶ signed ──▶ neighbour ── forwarded, unread ──▶ … ──▶ addressee: verified ──▶ delivered as if it had come on a link
  *
- * On a link the handshake has proven who speaks. Here the peer that passes on could say anything,
- * so the sender's device signs over sender, addressee and word. What a neighbour can still do is
- * what a bad road does: lose, delay and repeat, which Raft bears.
+ * On a link the handshake has authenticated the sender. Here the forwarding peer could forge anything, so the
+ * sender's device signs sender, addressee and message. A neighbour can still do what a bad network does:
+ * lose, delay and duplicate, which Raft tolerates.
  */
 import { fromHex } from '../../base/bytes.ts';
 import type { ReplicaId } from '../../base/ids.ts';
@@ -22,7 +22,7 @@ import type { Token } from '../effects.ts';
 import type { RaftGroupHost } from './config.ts';
 import { encodeRelayed, type Relayed } from './messages.ts';
 
-/** Above this a word goes where it is not lost: losing it costs more than its waiting. */
+/** A longer message uses the reliable lane: losing it costs more than its waiting. */
 export const controlBytesMax = 4096;
 export const laneOf = (bytes: Uint8Array): 'control' | 'data' =>
   bytes.length > controlBytesMax ? 'data' : 'control';
@@ -32,7 +32,7 @@ export class Relay {
   readonly #deliver: (from: ReplicaId, bytes: Uint8Array) => void;
   readonly #signing = new Map<Token, { readonly to: ReplicaId; readonly bytes: Uint8Array }>();
   readonly #verifying = new Map<Token, { readonly from: ReplicaId; readonly bytes: Uint8Array }>();
-  /** What each neighbour may still have us pass on, in bytes, as of then. */
+  /** The bytes that each neighbour may still have us forward, and when that was computed. */
   readonly #allowances = new Map<ReplicaId, { bytes: number; atMs: number }>();
 
   constructor(host: RaftGroupHost, deliver: (from: ReplicaId, bytes: Uint8Array) => void) {
@@ -41,8 +41,8 @@ export class Relay {
   }
 
   /**
-   * To one that is reached through others. Lost where it cannot be signed, or nobody leads there by
-   * then.
+   * To a member that is reached through others. The message is lost if it cannot be signed, or no route is
+   * left by then.
    */
   send(to: ReplicaId, bytes: Uint8Array): void {
     // While earlier signatures do not come, more of them are of no use.
@@ -51,7 +51,7 @@ export class Relay {
     this.#signing.set(token, { to, bytes });
     this.#host.emit({ type: 'sign', token, message: this.#signedBytes(this.#host.replicaId, to, bytes) });
   }
-  /** False: this was not ours to answer. */
+  /** False if the token is not ours. */
   signed(token: Token, signature: Uint8Array | undefined): boolean {
     const waiting = this.#signing.get(token);
     if (waiting === undefined) return false;
@@ -62,7 +62,7 @@ export class Relay {
     return true;
   }
 
-  /** `neighbour` passes it on to us, or begins it. */
+  /** `neighbour` has forwarded it to us, or is its sender. */
   came(neighbour: ReplicaId, relayed: Relayed): void {
     const { from, to, hopsLeft } = relayed;
     if (from === this.#host.replicaId) this.#host.refuse('agreement: our own word came back', neighbour);
@@ -74,7 +74,7 @@ export class Relay {
   }
   #pass(relayed: Relayed, cameFrom?: ReplicaId): void {
     const through = this.#wayTo(relayed.to);
-    // Back where it came from it would go round for as long as it may.
+    // If it were sent back where it came from, it would circle until its hops ran out.
     if (through === undefined || through.replicaId === cameFrom) return;
     this.#emit(through.linkId, encodeRelayed(relayed));
   }
@@ -100,7 +100,7 @@ export class Relay {
     const message = this.#signedBytes(from, to, bytes);
     this.#host.emit({ type: 'verify', token, deviceKey, signature, message });
   }
-  /** False: this was not ours to answer. */
+  /** False if the token is not ours. */
   verified(token: Token, holds: boolean): boolean {
     const waiting = this.#verifying.get(token);
     if (waiting === undefined) return false;
@@ -110,7 +110,7 @@ export class Relay {
     return true;
   }
 
-  /** The space is part of it, so that a word of one is none of another. */
+  /** The space is part of it, so that a message cannot be replayed in another. */
   #signedBytes(from: ReplicaId, to: ReplicaId, bytes: Uint8Array): Uint8Array {
     const ids = [this.#host.spaceId, from, to].map(fromHex);
     return this.#host.crypto.hashParts('peerloom/relayed', [...ids, bytes]);
@@ -125,7 +125,7 @@ export class Relay {
     this.#allowances.set(neighbour, { bytes: left, atMs: nowMs });
     return true;
   }
-  /** A few times a second: of neighbours that are none any more nothing is kept. */
+  /** Called a few times a second; forgets former neighbours. */
   tick(): void {
     if (this.#allowances.size === 0) return;
     const neighbours = new Set<ReplicaId>();

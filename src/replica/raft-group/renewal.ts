@@ -1,15 +1,15 @@
 /**
- * Which member begins the group again after a lock, and when.
+ * Which member restarts the Raft group after a key rotation, and when.
  *
- * The group from before cannot stay for good. Raft believes its members, and a removed device can
- * still tell anything to those that have not heard of the lock. Nor can the lock's signer always
- * begin: the decider may only be away, with bookings that it alone knows. So the old group goes on
- * among those that stay, until one of them begins an epoch under the lock from its own log:
+ * The old group cannot stay for good. Raft trusts its members, and a removed device can still send anything
+ * to those that have not learnt of the rotation. Nor can the access list's signer always restart it: the
+ * leader may only be away, with bookings that it alone knows. So the old group goes on among the devices that
+ * stay, until one of them begins an epoch under the new access list from its own log:
  *
- *     it can still decide      its leader, which has all that was confirmed
- *     too few voters stay      the lock's signer, or a member beside it that knows more
+ *     it still has a quorum    its leader, which has all that was confirmed
+ *     too few voters stay      the list's signer, or a connected member with a longer log
  *
- * Each waits a few seconds first. If another has begun already, its charter comes meanwhile.
+ * Each waits a few seconds first. If another has begun already, its epoch record arrives meanwhile.
  */
 import { fromHex, toHex } from '../../base/bytes.ts';
 import { deviceIdOf } from '../../base/ids.ts';
@@ -24,14 +24,14 @@ import { mayWrite } from './writers.ts';
 import { Machine } from '../../consensus/machine/machine.ts';
 
 /**
- * A charter is said again every 2 s, so the shortest wait outlasts that. Of members that are linked
- * and could all begin, the one with the better claim is heard before the next one's turn.
+ * An epoch record is resent every 2 s, so the shortest wait outlasts that. Among linked members that could
+ * all begin, the record of the one with the better claim arrives before the next one's turn.
  */
 const waitMs = { leader: 3000, signer: 5000, other: 8000 };
 /** A removed device may have signed the highest epoch there is. Honest ones never get this far. */
 const epochsMax = 2 ** 32;
 
-/** Our member of a group from before the locks in force. */
+/** Our member of a group from before the access lists in force. */
 export interface OldGroup {
   readonly driver: Driver;
   readonly record: EpochRecord;
@@ -60,7 +60,7 @@ export class Renewal {
   }
 
   /**
-   * The epoch that the new one follows. A leader that goes on without the lock's signer stays one
+   * The epoch that the new one follows. A leader that goes on without the access list's signer stays one
    * below the others: it may have been given up, or got its right from the removed device.
    */
   epochBefore(old: OldGroup): number {
@@ -100,7 +100,7 @@ export class Renewal {
     return [...(gate?.access.writers ?? [])].some(key => deviceIdOf(crypto, fromHex(key)) === device);
   }
 
-  /** The lock's signer is here, and of this group. Its further tabs may have rows from long ago. */
+  /** The access list's signer is here, and of this group. Its further tabs may have rows from long ago. */
   #hasSigner({ epochId }: OldGroup): boolean {
     if (this.#isPrimaryTab && this.#isSigner(this.#host.deviceKey)) return true;
     return this.#company.some(

@@ -1,6 +1,6 @@
 /**
- * The rows of one member, one strict transaction at a time. What the disk refuses is tried again,
- * and meanwhile nothing is promised.
+ * Writes a Raft member's rows, one strict transaction at a time. A refused write is retried, and meanwhile
+ * the member acknowledges nothing.
  */
 import type { CommitResult, StoreTransaction } from '../../storage/store.ts';
 import type { Token } from '../effects.ts';
@@ -33,15 +33,15 @@ export class RowQueue {
     return this.#underway?.retryAtMs ?? Infinity;
   }
   /**
-   * `done` when it is on the disk. In the place of whatever was under way: that was of a member
-   * that is no more.
+   * Calls `done` when it is on the disk. It replaces any write under way, which belonged to a member that has
+   * been replaced.
    */
   write(transaction: StoreTransaction, done: () => void): void {
     const token = this.#host.newToken();
     this.#underway = { token, transaction, done, retryAtMs: undefined };
     this.#host.emit({ type: 'keep-rows', token, transaction });
   }
-  /** False: this is not ours, or not any more, or was refused. */
+  /** False if the token is not ours or is outdated, or the write was refused. */
   stored(token: Token, result: CommitResult): boolean {
     const underway = this.#underway;
     if (underway?.token !== token) return false;

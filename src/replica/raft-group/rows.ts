@@ -1,16 +1,16 @@
 /**
- * A member of the space's group on disk. Everything of one step is one strict transaction (term,
- * vote, commit index, entries, snapshot), so that no kill leaves one without the other. One row an
- * entry, so that an entry costs a row and not the log.
+ * The stored state of a Raft member. Everything of one step is one strict transaction (term, vote, commit
+ * index, entries, snapshot), so that no crash leaves one without the other. Each entry has its own row, so
+ * that appending one does not rewrite the log.
  *
- *     key = seat (2, big-endian)  kind (1)  index (8, big-endian, of an entry)
+ *     key = tab index (2, big-endian)  kind (1)  index (8, big-endian, of an entry)
  *
- * A **seat** is a tab's slot: tabs of one device share a store, and each is a member of its own.
- * When anything of a seat is damaged or missing, the member is lost: what it promised is not known
- * any more, so it must not vote under its old name, and another begins.
+ * The tabs of one device share a store, and each is a member of its own. If any row of a member is damaged or
+ * missing, the member is lost: its votes are no longer known, so it must not vote under its old id, and
+ * another one begins.
  *
- * A member whose charter names locks has the highest bit of its seat set. A tab that knows nothing
- * of the lock would take its rows for damaged, and write over them.
+ * A member whose epoch record names access lists has the highest bit of its tab index set. A tab that does
+ * not know of the access list would otherwise take its rows for damaged, and overwrite them.
  */
 import { toHex } from '../../base/bytes.ts';
 import { decode, Writer } from '../../base/codec.ts';
@@ -32,9 +32,9 @@ import { nonceBytes, readEpochRecord, writeEpochRecord, type SignedEpochRecord }
 const version = 1;
 const kinds = { member: 0, snapshot: 1, entry: 2, before: 3, attendance: 4, inHand: 5 } as const;
 
-/** Who writes here, and for which epoch of the group. */
+/** A member's identity, its epoch and its log. */
 export interface MemberState {
-  /** Makes the member's number: `memberIdOf`. */
+  /** Determines the member id: `memberIdOf`. */
   readonly nonce: Uint8Array;
   readonly epochRecord: SignedEpochRecord;
   readonly log: StoredLog;
@@ -59,7 +59,10 @@ function keyOf(tabIndex: number, kind: number, index?: number): Uint8Array {
   return key;
 }
 const tabIndexOf = (key: Uint8Array): number => ((key[0] ?? 0) << 8) | (key[1] ?? 0);
-/** Of the device (primary-tab.ts): no member's, so they outlive them, and none is lost with them. */
+/**
+ * Rows of the device (primary-tab.ts). They belong to no member, so they outlive members, and losing one
+ * loses no member.
+ */
 export const attendanceKeyOf = (tabIndex: number): Uint8Array => keyOf(tabIndex, kinds.attendance);
 export const inHandKeyOf = (tabIndex: number): Uint8Array => keyOf(tabIndex, kinds.inHand);
 const isMembers = (key: Uint8Array, tabIndex: number): boolean =>
@@ -69,7 +72,7 @@ const restrictedBit = 0x8000;
 type Rows = Pick<StoredSpace, 'agreement' | 'damaged'>;
 export const rowsOfTab = ({ agreement }: Rows, tabIndex: number): AgreementRow[] =>
   agreement.filter(({ key }) => (tabIndexOf(key) & ~restrictedBit) === tabIndex);
-/** The rows as a tab sees them that works under no lock. */
+/** The rows as a tab without an access list sees them. */
 export function withoutRestricted({ agreement, damaged }: Rows): Rows {
   return {
     agreement: agreement.filter(({ key }) => tabIndexOf(key) < restrictedBit),
@@ -165,9 +168,8 @@ function readRows({ agreement, damaged }: Rows, tabIndex: number): StoredMemberS
 }
 
 /**
- * For a caller that finds that a store is a copy, before anybody speaks out of it: makes another
- * member of the one that is in this seat, which has what that one has agreed on and has promised
- * nothing. Undefined: there is none.
+ * For a store that turns out to be a copy, before it has sent anything: replaces the member of this tab index
+ * by a new one that has the same log and has cast no vote. Undefined if there is no member.
  */
 export function renewMemberState(
   stored: Rows,
@@ -180,7 +182,7 @@ export function renewMemberState(
   return new MemberStateWriter(tabIndex, stored, kept).begin({ ...kept, nonce, log: inheritedLog(kept.log) });
 }
 
-/** Writes one seat. It knows what is there, or will be when what it gave out last is written. */
+/** Writes one member's rows. It tracks what the disk holds once its last transaction is written. */
 export class MemberStateWriter {
   readonly #tabIndex: number;
   readonly #keys: Set<string>;

@@ -1,7 +1,7 @@
 /**
- * What a member says: its standing and its group's charter to everybody, its frames to other
- * members. All of it may be lost, so that all of it is said again. Links carry it where there are
- * links; where there are none, neighbours do (relay.ts).
+ * Sends a Raft member's messages: its status and its epoch record to everybody, and its frames to other
+ * members. Any of them may be lost, so all are resent. They use a direct link if there is one, and neighbours
+ * otherwise (relay.ts).
  */
 import { equalBytes } from '../../base/bytes.ts';
 import type { ReplicaId } from '../../base/ids.ts';
@@ -13,13 +13,10 @@ import { encodeEpochRecordMessage, encodeFrame, encodeMemberStatus, type MemberS
 import { laneOf, type Relay } from './relay.ts';
 import type { KnownMembers } from './known-members.ts';
 
-/**
- * A standing is said again this often, since one may be lost, and at most so often while it changes
- * all the time.
- */
+/** A status is resent this often, since one may be lost; and at most this often while it keeps changing. */
 const statusEveryMs = 2000;
 const statusSoonestMs = 500;
-/** Through others, who have their own to say: less often, and not for every entry. */
+/** A relayed status loads other members, so it is sent less often, and not for every entry. */
 const relayedStatusEveryMs = 5000;
 /**
  * Each relayed message costs a signature, and most pairs in a large room have no link. A follower needs
@@ -42,7 +39,7 @@ export class RaftGroupSender {
   readonly #relayed = new Map<ReplicaId, Said>();
   /** When a routine heartbeat was last relayed to each peer. */
   readonly #heartbeatMs = new Map<ReplicaId, number>();
-  /** As of the latest standing. */
+  /** As of the latest status. */
   #isLeader = false;
   #epochRecordSentMs = -Infinity;
 
@@ -52,12 +49,12 @@ export class RaftGroupSender {
     this.#relay = relay;
   }
 
-  /** Where it is due. On a new link `charter` goes with it. */
+  /** To the peers for which it is due. On a new link `epochRecord` goes with it. */
   status(status: MemberStatus, epochRecord: SignedEpochRecord | undefined, isVoter: boolean): void {
     this.#isLeader = status.role === 'leader';
     const nowMs = this.#host.clock.monotonicMs();
     const bytes = encodeMemberStatus(status);
-    // How far it has come its frames tell those who need to know.
+    // Those that need its progress learn it from its frames.
     let lasting: Uint8Array | undefined;
     const links = new Set<LinkId>();
     const apart = new Set<ReplicaId>();
@@ -88,8 +85,8 @@ export class RaftGroupSender {
   }
 
   /**
-   * To all neighbours, unless one is named. Who has none hears it from one of them: it bears its
-   * own signature.
+   * To all neighbours, unless one is named. A member without a link to us gets it from one of them: it is
+   * signed.
    */
   epochRecord(epochRecord: SignedEpochRecord, to?: LinkId): void {
     const bytes = encodeEpochRecordMessage(epochRecord);
@@ -97,10 +94,7 @@ export class RaftGroupSender {
       if (through === undefined && (to === undefined || to === linkId))
         this.#host.emit({ type: 'send', linkId, lane: 'data', bytes });
   }
-  /**
-   * A peer that is of a lower epoch, or of none, may not have heard of ours: a cut swallows what is
-   * said.
-   */
+  /** A peer in a lower epoch, or in none, may have missed our record, for example during a partition. */
   resendEpochRecord(epochRecord: SignedEpochRecord, epochId: string | undefined): void {
     const nowMs = this.#host.clock.monotonicMs();
     if (nowMs - this.#epochRecordSentMs < statusEveryMs) return;
@@ -116,7 +110,7 @@ export class RaftGroupSender {
     const tabs = this.#knownMembers
       .here(epochId)
       .flatMap(({ known, peer }) => (known.member === to ? peer : []));
-    // A frozen tab keeps its link for a while after another has taken its seat.
+    // A frozen tab keeps its link for a while after another has taken its tab index.
     const peer = tabs.find(({ isConnected }) => isConnected) ?? tabs[0];
     if (peer === undefined) return;
     const { replicaId, linkId, through } = peer;
@@ -138,7 +132,10 @@ export class RaftGroupSender {
   }
 }
 
-/** Of a member that is in no log yet, and of what a standing says that changes with every entry. */
+/**
+ * The progress of a member without a log, and a stand-in for the fields of a status that change with every
+ * entry.
+ */
 export const nowhere = { commitIndex: 0, applied: 0, lastTerm: 0, lastIndex: 0 };
 
 const followSameLeader = (own: MemberStatus, other: MemberStatus | undefined): boolean =>

@@ -1,6 +1,6 @@
 /**
- * What people are told of the group that decides: who leads, who votes, whether it can decide now,
- * and what if not.
+ * The state of the Raft group as people see it: who leads, who votes, whether it has a quorum, and if not,
+ * why.
  */
 import type { DeviceId, ReplicaId } from '../../base/ids.ts';
 import { membersOf } from '../../consensus/raft/configuration.ts';
@@ -17,15 +17,15 @@ import type { KnownMembers } from './known-members.ts';
 
 export interface RaftGroupMember {
   readonly member: MemberId;
-  /** Undefined for one that was never met and that nobody has told of. */
+  /** Undefined if we never connected to it, and the store does not name its device. */
   readonly deviceId: DeviceId | undefined;
-  /** The tab that speaks for it, if it is linked. */
+  /** The tab that runs it, if it is linked. */
   readonly replicaId: ReplicaId | undefined;
   readonly isSelf: boolean;
   readonly isReachable: boolean;
-  /** It has said so since this tab opened. */
+  /** It has reported that since this tab opened. */
   readonly isAlwaysOn: boolean;
-  /** Has, on its disk and in its state, all up to here; undefined while it has not said. */
+  /** The last index that it has stored and applied; undefined until it reports one. */
   readonly applied: number | undefined;
 }
 
@@ -45,11 +45,11 @@ export interface RaftGroupView {
   readonly state: 'none' | 'waiting' | 'member';
   readonly epoch: number;
   /**
-   * The key of the device that has begun it, in hex: who made the space, or went on without them.
-   * Under a lock it is the lock's signer, whichever device has carried the group on.
+   * The key of the device that has begun it, in hex: who made the space, or went on without them. In a
+   * restricted space it is the access list's signer, whichever device has carried the group on.
    */
   readonly founderKey: string | undefined;
-  /** Names the epoch under a lock, where its number and its founder do not. */
+  /** Identifies the epoch in a restricted space, where its number and its founder do not. */
   readonly restrictedEpochId?: string | undefined;
   readonly role: MemberRole;
   readonly term: number;
@@ -61,7 +61,7 @@ export interface RaftGroupView {
   readonly learners: number;
   readonly reachable: number;
   readonly majority: number;
-  /** Voters are being changed: what is decided meanwhile the earlier ones must agree to as well. */
+  /** A joint configuration is in force: the outgoing voters must agree as well. */
   readonly isChanging: boolean;
   readonly protection: Protection | undefined;
   /** Whether something that is asked now can be decided, as far as we know. */
@@ -106,13 +106,13 @@ export function supersededView(view: RaftGroupView, { deciders }: LaterEpoch): R
 export type RecoveryRefusal =
   /** A majority is there: nothing is lost. */
   | { readonly reason: 'not-needed' }
-  /** Somebody reachable knows more of what was agreed on: it has to begin there. */
+  /** A reachable member has a more up-to-date log, so recovery has to begin there. */
   | { readonly reason: 'behind'; readonly further: ReplicaId }
-  /** We know nothing of what was agreed on. */
+  /** We have no committed state. */
   | { readonly reason: 'knows-nothing' }
   | { readonly reason: 'under-way' };
 
-/** What this member knows of it. `driver` and `seat` are undefined while no group is known. */
+/** What this member knows of it. `driver` and `memberState` are undefined while no group is known. */
 export function viewOf(
   host: Pick<RaftGroupHost, 'replicaId' | 'deviceId' | 'gate'>,
   driver: Driver | undefined,
@@ -191,7 +191,7 @@ export function viewOf(
   };
 }
 
-/** Every lock begins an epoch, and a booking that is given up after it is no conflict. */
+/** Every key rotation begins an epoch, and a booking that is cancelled after it is no conflict. */
 export function notCancelled(booked: readonly Booked[], driver: Driver | undefined): readonly Booked[] {
   return booked.filter(({ wish: requestId }) => driver?.machine.wish(requestId)?.type !== 'cancelled');
 }

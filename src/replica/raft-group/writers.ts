@@ -1,7 +1,7 @@
 /**
- * Under a lock a group consists of the devices that may write. Readers have links too, and a changed
- * client can say on them what it likes. So the group sees its peers through one filter: a device that
- * may not write has no key here, is not reached, and is no way to another.
+ * In a restricted space the Raft group consists of the devices that may write. Readers have links too, and a
+ * modified client can send anything on them. So the group sees its peers through one filter: a device that
+ * may not write has no key here, is not reached, and is no route to another.
  */
 import { fromHex, toHex } from '../../base/bytes.ts';
 import type { ReplicaId } from '../../base/ids.ts';
@@ -20,28 +20,28 @@ export function amongWriters(host: RaftGroupHost): RaftGroupHost {
   return { ...host, keyOf, reached };
 }
 
-/** `deviceKey`: in hex. Without a lock every device may. */
+/** `deviceKey`: in hex. Without an access list every device may. */
 export function mayWrite({ gate }: RaftGroupHost, deviceKey: string): boolean {
   return gate?.access.writers.has(deviceKey) !== false;
 }
 
-/** How a charter names the locks in force; undefined in a space that has none. */
+/** The hash by which an epoch record names the access lists in force; undefined in a space that has none. */
 export function accessHashOf({ crypto, gate }: Pick<RaftGroupHost, 'crypto' | 'gate'>): string | undefined {
   const ids = gate?.access.accessLists.map(({ batch }) => fromHex(batch.id));
   return ids && toHex(crypto.hashParts('peerloom/charter-locks', ids).subarray(0, accessHashBytes));
 }
 
 /**
- * A string of fixed length that sorts as charters rank (LOCK12, `compareEpochs`). A charter names
- * its locks only by a hash. So one from before the locks in force ranks just below those under
- * them, and thus above anything that a removed device begins under the earlier locks.
+ * A string of fixed length that sorts as epoch records rank (LOCK12, `compareEpochs`). A record names its
+ * access lists only by a hash. So one from before the lists in force ranks just below those under them, and
+ * thus above anything that a removed device begins under the earlier lists.
  */
 export function rankOf(
   host: Pick<RaftGroupHost, 'crypto' | 'gate'>,
   { record, accessHash }: SignedEpochRecord,
 ): string {
   const locks = host.gate?.access.accessLists ?? [];
-  // Each lock holds one key more than the one before it.
+  // Each access list holds one key more than the one before it.
   const generation = Math.max(0, ...locks.map(({ older }) => older?.length ?? 0));
   const inForce = accessHash === accessHashOf(host) ? 1 + locks.length : 0;
   const { epoch, signer, member } = record;

@@ -1,4 +1,4 @@
-/** What the store needs of a group. The simulator and the Lab supply their own. */
+/** What the store needs of a Raft group. The simulator and the Lab supply their own. */
 import type { Command, Result } from '../../consensus/machine/commands.ts';
 import type { Machine } from '../../consensus/machine/machine.ts';
 import type { Answer, RaftGroupClient } from '../raft-group/client.ts';
@@ -8,7 +8,7 @@ export interface StoreState {
   readonly machine: Machine;
   /** Changes with a takeover. Revisions, leases and log indexes mean something only within one. */
   readonly epochId: string;
-  /** Sorts as charters rank. */
+  /** Sorts as epoch records rank. */
   readonly rank: string;
 }
 

@@ -1,4 +1,7 @@
-/** Where `space.store` lies in the group's store, and how its values are encoded: docs/protocols/agreement.md. */
+/**
+ * Where `space.store` lies in the Raft group's store, and how its values are encoded:
+ * docs/protocols/agreement.md.
+ */
 import { utf8 } from '../../base/bytes.ts';
 import { decode, Writer } from '../../base/codec.ts';
 import { prefixRange } from '../../consensus/machine/client-transaction.ts';
@@ -8,7 +11,7 @@ import { immutable, readValue, writeValue, type Value } from '../../crdt/value.t
 
 /** Of a program's keys and locks. The group's own keys begin with `peerloom/`. */
 export const appPrefix = 'app/';
-/** Every commit puts the head of its charter, so the heads also show what a takeover has kept. */
+/** Every commit puts the head of its epoch, so the heads also show what a takeover has kept. */
 export const headPrefix = 'store/head/';
 
 /** Leaves room for a prefix within `storeKeyBytesMax`. */

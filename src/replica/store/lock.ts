@@ -1,8 +1,8 @@
 /**
  * A lock of the store: a lease that is renewed until it is released (Burrows 2006, *Chubby*).
  *
- * Log indexes order the holders within one charter. A takeover may continue from a shorter log, so
- * an index can come twice. The fencing token therefore begins with the charter's rank.
+ * Log indexes order the holders within one epoch. A takeover may continue from a shorter log, so an index can
+ * come twice. The fencing token therefore begins with the epoch's rank.
  */
 import type { Command, Comparison, Result } from '../../consensus/machine/commands.ts';
 import { HeldLease } from '../../consensus/machine/held-lease.ts';
@@ -55,7 +55,7 @@ export class LockLease {
     else this.#onEnd.add(ended);
     return () => void this.#onEnd.delete(ended);
   }
-  /** `done`: the group has answered, or cannot be asked now. In that case the lease expires. */
+  /** `done`: the Raft group has answered, or cannot be asked now. In that case the lease expires. */
   release(done: () => void = () => undefined): void {
     if (this.#hasEnded) {
       done();
@@ -82,7 +82,7 @@ function renew(session: StoreSession, grant: Grant): void {
 }
 
 function revoke(session: StoreSession, { state, lease }: Grant, done: () => void = () => undefined): void {
-  // Under another charter this number may name somebody else's lease.
+  // In another epoch this number may name somebody else's lease.
   if (session.state?.epochId !== state.epochId) done();
   else if (session.backend.canDecide()) session.backend.ask({ type: 'revoke', lease }, done);
   else {
@@ -218,7 +218,7 @@ class Waiter {
     const command = dequeue(state, name, key && lease);
     if (command !== undefined) backend.ask(command, () => undefined);
   }
-  /** Gives up its lease and its place. Unless it has ended, the next step takes new ones. */
+  /** Gives up its lease and its position in the queue. Unless it has ended, the next step takes new ones. */
   #giveUp(): void {
     const ticket = this.#ticket;
     if (ticket === undefined) return;

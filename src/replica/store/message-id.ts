@@ -1,7 +1,7 @@
 /**
- * The id of an outbox message names its stream and its place there. A stream is delivered in order,
- * so a receiver keeps one high-water mark for it. A takeover may use revisions again, so each
- * charter has streams of its own; that also tells the spaces of different senders apart.
+ * The id of an outbox message names its stream and its position there. A stream is delivered in order, so a
+ * receiver keeps one high-water mark for it. A takeover may use revisions again, so each epoch has streams of
+ * its own; that also tells the spaces of different senders apart.
  */
 import { transactionOpsMax } from '../../base/limits.ts';
 import type { Value } from '../../crdt/value.ts';

@@ -2,12 +2,12 @@
 export type StoreFailureReason =
   /** Other transactions changed what it depended on, in every attempt. */
   | 'conflict'
-  /** It was given up before anything was sent to the decider. */
+  /** It was given up before anything was sent to the leader. */
   | 'unavailable'
   /** It was sent and not answered. It may have committed, or may commit later. */
   | 'in-doubt'
   | 'full'
-  /** A lock has left this device out. */
+  /** A key rotation has removed this device. */
   | 'removed'
   /** The lock under which it was to commit is no longer held. */
   | 'lock-lost'

@@ -12,10 +12,10 @@ import { failed, succeeded, type Cancel, type Done, type StoreOutcome } from './
 
 /** The last commit that a session has seen: the store's part of a session token. */
 export interface StorePosition {
-  /** Of the charter under which it committed. */
+  /** Of the epoch in which it committed. */
   readonly epochId: string;
   readonly revision: number;
-  /** Of the charter under which it was seen. */
+  /** Of the epoch in which it was seen. */
   readonly rank: string;
 }
 
@@ -40,7 +40,10 @@ export class StoreSession {
     this.clock = clock;
   }
 
-  /** Undefined while there is none, or it is behind what was read here: a tab may change its seat. */
+  /**
+   * Undefined while there is none, or it is behind what was read here: a tab may take over another tab's
+   * member.
+   */
   get state(): StoreState | undefined {
     const state = this.backend.state();
     if (state === undefined) return undefined;
@@ -59,7 +62,7 @@ export class StoreSession {
     return { epochId: last.key.slice(headPrefix.length), revision: last.revision, rank: state.rank };
   }
 
-  /** Call it when the group has changed, and a few times a second. */
+  /** Call it when the Raft group has changed, and a few times a second. */
   poll(): void {
     this.#isDue = true;
     if (this.#isPolling) return;
@@ -132,6 +135,6 @@ function hasReached(
 ): boolean | 'taken-over' {
   if (position === undefined) return true;
   if ((machine.get(headPrefix + position.epochId)?.revision ?? 0) >= position.revision) return true;
-  // A later charter has all that it will ever have of an earlier one.
+  // A later epoch has all that it will ever have of an earlier one.
   return rank > position.rank && 'taken-over';
 }

@@ -155,7 +155,7 @@ export class Transactor {
     this.#asked = { job };
     this.session.backend.ask(command, answer => {
       this.#asked = undefined;
-      // The group did not take it. The next poll tries again.
+      // The Raft group did not accept it. The next poll tries again.
       if (!answer.ok && answer.reason === 'unavailable') return;
       answered(answer.ok ? answer.value : 'in-doubt');
       this.session.poll();

@@ -1,10 +1,10 @@
 /**
  * Lets a commit that compares the head get through while others keep writing.
  *
- * Such a commit fails whenever any other lands first, so a client near the decider would starve one
- * that is a round trip away. Therefore the failure itself stores a claim, and the other clients hold
- * back their commits until the claims before them are gone. Isolation does not depend on this: a
- * client that ignores claims only causes another failure.
+ * Such a commit fails whenever any other lands first, so a client near the leader would starve one that is a
+ * round trip away. Therefore the failure itself stores a claim, and the other clients hold back their commits
+ * until the claims before them are gone. Isolation does not depend on this: a client that ignores claims only
+ * causes another failure.
  */
 import { transactionOpsMax } from '../../base/limits.ts';
 import type { Clock, Random } from '../../base/ports.ts';

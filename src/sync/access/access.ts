@@ -1,7 +1,7 @@
 /**
- * Who may write, as a pure function of a set of signed records. It does not ask in which order they
- * came, who had heard what, or what was written in documents. So all who have the same records
- * agree, and no group has to decide. Rules: SPEC.md.
+ * Who may write, as a pure function of a set of signed records. It does not ask in which order they came, who
+ * had received what, or what was written in documents. So all who have the same records agree, and no
+ * consensus has to decide. Rules: SPEC.md.
  */
 import type { BatchId } from '../../base/ids.ts';
 import {
@@ -13,17 +13,20 @@ import {
   type PublicKey,
 } from './records.ts';
 
-/** How the id of a first lock begins, in hex. Every secret under that lock and after it has it. */
+/**
+ * How the id of a founder's first access list begins, in hex. Every secret under that list and later ones
+ * contains it.
+ */
 export type Root = string;
 
 export function rootOf({ batch }: AccessList): Root {
   return batch.id.slice(0, 2 * accessKeyBytes);
 }
 
-/** The locks of one founder, each after those before it. */
+/** The access lists of one founder, each after those before it. */
 export type AccessChain = readonly AccessList[];
 
-/** The locks that count: the first lock of this root, and what admins have made after it. */
+/** The access lists that count: the first access list of this root, and what admins have made after it. */
 export function lineOf(records: Iterable<AccessRecord>, root: Root): AccessChain {
   const accessLists = [...records].filter(record => record.type === 'lock').sort(byId);
   const first = accessLists.find(accessList => accessList.before.length === 0 && rootOf(accessList) === root);
@@ -47,7 +50,7 @@ export const authorityOf = ({ signer, grants }: Authorized): PublicKey => grants
 export const adminsIn = ({ devices }: AccessList): PublicKey[] =>
   devices.flatMap(({ deviceKey, role: place }) => (place === 'writer' ? [] : deviceKey));
 
-/** For a lock after the first (LOCK25). */
+/** For an access list after the first (LOCK25). */
 export function isByAdmin(lock: Authorized, line: AccessChain): boolean {
   const authority = authorityOf(lock);
   if (authority === line[0]?.signer) return true;
@@ -60,7 +63,7 @@ export function inForce(line: AccessChain): readonly AccessList[] {
   return line.filter(({ batch }) => !before.has(batch.id)).sort(byId);
 }
 
-/** These locks and all before them. */
+/** These access lists and all before them. */
 export function upTo(line: AccessChain, ids: readonly BatchId[]): AccessChain {
   const reached = new Set(ids);
   for (const accessList of line.toReversed())
@@ -69,18 +72,18 @@ export function upTo(line: AccessChain, ids: readonly BatchId[]): AccessChain {
 }
 
 export interface Access {
-  /** The locks that it is judged by, by id. */
+  /** The access lists that it is judged by, by id. */
   readonly accessLists: readonly AccessList[];
   readonly writers: ReadonlySet<PublicKey>;
-  /** The links that count, by their public halves. A lock stands for the link that it keeps. */
+  /** The links that count, by their public halves. An access list stands for the link that it keeps. */
   readonly links: ReadonlyMap<PublicKey, Link | AccessList>;
   readonly entries: readonly Entry[];
 }
 
 /**
- * The signer of all locks may write, and so may those on the list of every lock, and those who entered by a link
- * made under exactly these locks. Links and entries are judged from the lists outwards, so nobody
- * comes in by a link of their own. `locks`: by id.
+ * The signer of all access lists may write, and so may those on the list of every access list, and those who
+ * entered by a link made under exactly these access lists. Links and entries are judged from the lists
+ * outwards, so nobody comes in by a link of their own. `locks`: by id.
  */
 export function accessOf(records: Iterable<AccessRecord>, accessLists: readonly AccessList[]): Access {
   const [first, ...others] = accessLists;
@@ -115,7 +118,7 @@ export function idsOf(accessLists: readonly AccessList[]): BatchId[] {
   return accessLists.map(({ batch }) => batch.id);
 }
 
-/** Whether `ids` are exactly these locks. */
+/** Whether `ids` are exactly these access lists. */
 export function isUnder(ids: readonly BatchId[], accessLists: readonly AccessList[]): boolean {
   return ids.length === accessLists.length && accessLists.every(({ batch }, at) => batch.id === ids[at]);
 }

@@ -1,7 +1,7 @@
 /**
- * Batches that do not count so far: their authors may not write, and nothing that counts names them.
- * They stand outside log, frontier, clock, tree and snapshot. A batch that counts may name them
- * later, and then they are taken from here. If one was dropped for lack of room, sync asks again.
+ * Batches that the gate has not admitted so far: their authors may not write, and no admitted batch depends
+ * on them. They stand outside log, frontier, clock, tree and snapshot. An admitted batch may depend on them
+ * later, and then they are moved from here. If one was dropped for lack of room, sync asks again.
  */
 import type { BatchId } from '../../base/ids.ts';
 import { asideBatchesMax, asideBytesMax } from '../../base/limits.ts';

@@ -1,4 +1,7 @@
-/** What a carrier holds of earlier generations. docs/protocols/erasure.md has the bytes. */
+/**
+ * What a carrier batch holds of earlier generations, that is, of logs from before history was erased.
+ * docs/protocols/erasure.md has the bytes.
+ */
 import { decode, readSome, Writer, type Reader } from '../../base/codec.ts';
 import { idBytes, type ReplicaId } from '../../base/ids.ts';
 import { branchesMax, counterMax } from '../../base/limits.ts';
@@ -9,7 +12,7 @@ import { recordKinds, type Batch, type RecordBody, type Section } from '../batch
 const version = 1;
 export const carriedSection = 3;
 
-/** A section of an old batch, with what that batch and its log said about it. */
+/** A section of an old batch, with what that batch and its log recorded about it. */
 export interface Carried extends Section {
   readonly author: ReplicaId;
   /** As `Context.forebears`, if the author's log had forked. */
@@ -51,7 +54,9 @@ export function carriedBy(carrier: Batch, section: Section, log: BatchLog | unde
   });
 }
 
-/** `carried`: signed locks and names of earlier generations. `base`: the requests that a base honours. */
+/**
+ * `carried`: signed access lists and names of earlier generations. `base`: the requests that a base honours.
+ */
 type ListKind = 'carried' | 'base';
 
 export function encodeList(kind: ListKind, items: readonly Uint8Array[]): RecordBody {

@@ -89,7 +89,7 @@ export class Club implements Ciphers {
     );
   }
 
-  /** Of a device that has followed these locks, and keeps no record yet. */
+  /** Of a device that has followed these access lists, and keeps no record yet. */
   keyringUnder(first: AccessList, ...accessLists: AccessList[]): Keyring & Required<Pick<Keyring, 'key'>> {
     const under = idsOf(accessLists.length > 0 ? accessLists : [first]).sort();
     return { ...emptyKeyring, key: keyOf(this.secretUnder(first, ...accessLists), undefined), under };

@@ -1,5 +1,5 @@
 /**
- * Curve arithmetic that answers at once. Who may write is a function of the records, and a function
+ * A port for synchronous Ed25519 and X25519. Who may write is a function of the records, and a function
  * cannot wait for WebCrypto. Records are few, so the milliseconds that each costs here do no harm.
  */
 export interface Curves {

@@ -1,9 +1,9 @@
 /**
- * The keys of locks and links: how a lock is made, and how a device gets its key out of it.
+ * Key rotation: makes an access list with a new key, and recovers the key from it.
  *
- * The key rides in the lock, sealed to each device on the list. So anybody may hand a lock to
- * anybody, on any path, and no message carries a key. Each pad below is used once, the lock's
- * signature covers what is sealed, and the key's hash shows whether it was opened rightly.
+ * The key travels in the access list, encrypted to each listed device. So anybody may hand the list to
+ * anybody, on any path, and no other message carries a key. Each pad below is used once, the list's signature
+ * covers the ciphertexts, and the key's hash shows whether it was decrypted correctly.
  */
 import { concatBytes, equalBytes, fromHex, toHex, utf8 } from '../../base/bytes.ts';
 import type { BatchId, SpaceId } from '../../base/ids.ts';
@@ -33,11 +33,11 @@ export interface RotationPlan {
   /** Those of them, beside the signer, that are admins. */
   readonly admins?: readonly PublicKey[] | undefined;
   readonly older: readonly Uint8Array[];
-  /** The secret from before a first lock, if its link is to stay good. */
+  /** The secret from before a first access list, if its link is to stay good. */
   readonly keptSecret: Uint8Array | undefined;
 }
 
-/** How many random bytes `makeLock` takes. */
+/** How many random bytes `rotateKey` takes. */
 export const rotationRandomBytes = accessKeyBytes + 32;
 
 export function rotateKey(
@@ -68,7 +68,7 @@ export function rotateKey(
   };
 }
 
-/** `agreed`: X25519 of the device's sealing key and the lock's `ephemeral`. */
+/** `agreed`: X25519 of the device's encryption key and the access list's `ephemeral`. */
 export function keyForDevice(
   crypto: Crypto,
   accessList: AccessList,
@@ -82,7 +82,7 @@ export function keyForDevice(
   );
 }
 
-/** For those who have the link that a first lock keeps. */
+/** For those who have the link that a first access list keeps. */
 export function keyForLink(
   crypto: Crypto,
   accessList: AccessList,
@@ -108,7 +108,7 @@ export function keyHashOf(crypto: Crypto, key: Uint8Array): Uint8Array {
   return crypto.hashParts('peerloom/lock-key', [key.subarray(0, accessKeyBytes)]).subarray(0, accessKeyBytes);
 }
 
-/** The secret of the space under the locks in force. `keys`: theirs, in the order of their ids. */
+/** The secret of the space under the access lists in force. `keys`: theirs, in the order of their ids. */
 export function secretOf(crypto: Crypto, keys: readonly Uint8Array[], root: Root): Uint8Array<ArrayBuffer> {
   const [only] = keys;
   const key = keys.length === 1 && only ? only : crypto.hashParts('peerloom/lock-keys', keys);
@@ -119,7 +119,7 @@ export function rootIn(secret: Uint8Array): Root {
   return toHex(secret.subarray(accessKeyBytes));
 }
 
-/** The storage keys of the secrets before this lock. */
+/** The storage keys of the secrets before this access list. */
 export function olderKeysOf(crypto: Crypto, accessList: AccessList, secret: Uint8Array): Uint8Array[] {
   const key = secret.subarray(0, accessKeyBytes);
   return accessList.older.map((encrypted, at) => xor(encrypted, olderPadOf(crypto, key, at)));
@@ -127,7 +127,7 @@ export function olderKeysOf(crypto: Crypto, accessList: AccessList, secret: Uint
 
 // ── Links ───────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** The seed of the link from before the first lock. */
+/** The seed of the link from before the first access list. */
 export function keptSeedOf(crypto: Crypto, firstSecret: Uint8Array): Uint8Array {
   return crypto.hashParts('peerloom/kept-link', [firstSecret]).subarray(0, accessKeyBytes);
 }

@@ -1,6 +1,6 @@
 /**
- * What happens to a device's keyring. Each change is a function from keyring to keyring, so that the
- * tabs of a device can apply theirs one after the other to the one that is kept.
+ * What happens to a device's keyring. Each change is a function from keyring to keyring, so that the tabs of
+ * a device can apply theirs one after the other to the stored one.
  */
 import { fromBase64Url, toBase64Url } from '../../base/bytes.ts';
 import type { BatchId, SpaceId } from '../../base/ids.ts';
@@ -26,9 +26,9 @@ export function recordsIn(crypto: Crypto, spaceId: SpaceId, { records }: Keyring
 }
 
 /**
- * A link of version 2 is opened. A device that has a copy does not go by it yet: anybody who knows
- * the space's id can make up a link, and the device would bring them its whole copy. It goes once it
- * has seen the link's lock (`succession.ts`). `hasFirstSecret`: it has had the space without a lock.
+ * A link of version 2 is opened. A device that has a copy does not go by it yet: anybody who knows the
+ * space's id can make up a link, and the device would bring them its whole copy. It goes once it has seen the
+ * link's access list (`succession.ts`). `hasFirstSecret`: it has had the space without an access list.
  */
 export function withLink(keyring: Keyring, key: Key, hasFirstSecret: boolean): Keyring {
   if (keyring.key?.secret === key.secret) return { ...keyring, key: { ...keyring.key, ...key } };
@@ -40,17 +40,17 @@ export function withoutInvitation({ invited: _, ...keyring }: Keyring): Keyring 
   return keyring;
 }
 
-/** What a device takes along when it follows a lock. */
+/** What a device takes along when it follows an access list. */
 export interface Move {
-  /** The secret that it leaves; undefined for the one from before the first lock. */
+  /** The secret that it leaves; undefined for the one from before the first access list. */
   readonly from: string | undefined;
   readonly key: Key;
   readonly under: readonly BatchId[];
-  /** The locks of the line. */
+  /** The access lists of the chain. */
   readonly records: readonly AccessRecord[];
 }
 
-/** `firstSecret`: the one from before the first lock, if the device has it. */
+/** `firstSecret`: the one from before the first access list, if the device has it. */
 export function withMove(
   keyring: Keyring,
   { from, key, under, records }: Move,

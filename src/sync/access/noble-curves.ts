@@ -1,4 +1,4 @@
-/** The Curves port on @noble/curves. It is loaded with the first lock. */
+/** The Curves port on @noble/curves. It is loaded with the first access list. */
 import { ed25519, x25519 } from '@noble/curves/ed25519.js';
 import type { Curves } from './curves.ts';
 

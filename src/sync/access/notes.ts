@@ -1,7 +1,8 @@
 /**
- * What is said in an old room: which locks one has, and the locks that the other lacks. A note holds
- * no address, and no key but those that its locks seal. So anybody in the room may be told, and it
- * does not matter who tells: each lock is checked by its signature. Bytes: docs/protocols/locks.md.
+ * The notes that are exchanged in the signaling room of an old key: which access lists the sender has, and
+ * those that the receiver lacks. A note holds no address, and no key but those that its lists encrypt. So
+ * anybody in the room may receive one, and it does not matter who sends it: each list is checked by its
+ * signature. Bytes: docs/protocols/locks.md.
  */
 import { decode, Writer } from '../../base/codec.ts';
 import type { BatchId } from '../../base/ids.ts';
@@ -12,11 +13,11 @@ import { readIds, writeIds, type Evidence } from './records.ts';
 const version = 1;
 
 export interface Note {
-  /** It begins a talk: what was said to its sender before may have been lost. */
+  /** It begins an exchange: what was sent to its sender before may have been lost. */
   readonly greets?: true;
-  /** The locks in force, as the sender knows them. */
+  /** The access lists in force, as the sender knows them. */
   readonly have: readonly BatchId[];
-  /** Batches: locks, then acceptances of them. */
+  /** Batches: access lists, then acceptances of them. */
   readonly accessLists: readonly Uint8Array[];
 }
 
@@ -38,12 +39,12 @@ export function decodeNote(bytes: Uint8Array): Note | undefined {
   return read.ok ? read.value : undefined;
 }
 
-/** One side of the talks in a room. A thing is said once after a greeting, so every talk ends. */
+/** One side of the exchanges in a room. Each thing is sent once after a greeting, so every exchange ends. */
 export class Notes {
-  /** By session, the latest last: whether it knows what we have, and the locks it was given. */
+  /** By session, the latest last: whether it knows what we have, and the access lists it was given. */
   readonly #told = new Map<string, { knows: boolean; readonly given: Set<string> }>();
 
-  /** What a device that has left the room says to each session that it sees there. */
+  /** What a device that has left the room sends to each session that it sees there. */
   greeting(session: string, line: AccessChain): Note {
     this.#told.delete(session);
     this.#toldTo(session).knows = true;
@@ -51,8 +52,8 @@ export class Notes {
   }
 
   /**
-   * `line`: ours, with what the note has added to it. `acceptances`, and the lineage among them, go to a device that follows
-   * none of these locks.
+   * `line`: ours, with what the note has added to it. `acceptances`, and the lineage among them, go to a
+   * device that follows none of these access lists.
    */
   answers(session: string, note: Note, line: AccessChain, acceptances: readonly Evidence[] = []): Note[] {
     if (note.greets) this.#told.delete(session);

@@ -1,6 +1,6 @@
 /**
- * The locks and acceptances that a device has heard of, from anybody and on any path. Each is
- * verified once. `succession.ts` decides what follows from them.
+ * The access lists and acceptances that a device has received, from anybody and on any path. Each is verified
+ * once. `succession.ts` decides what follows from them.
  */
 import type { BatchId, SpaceId } from '../../base/ids.ts';
 import { accessRecordsMax } from '../../base/limits.ts';
@@ -19,7 +19,7 @@ export class ReceivedRecords {
   readonly #ciphers: Ciphers;
   readonly #spaceId: SpaceId;
   readonly #locks = new Map<BatchId, AccessList>();
-  /** One for each signer and lock. */
+  /** One for each signer and access list. */
   readonly #receipts = new Map<string, Receipt>();
   /** Links and entries. They may show that the signer of an offer is a writer. */
   readonly #admissions = new Map<string, AccessRecord>();
@@ -42,13 +42,13 @@ export class ReceivedRecords {
     return this.#locks.has(id);
   }
 
-  /** Takes a record that was verified before. */
+  /** Adds a record that was verified before. */
   add(record: AccessRecord): void {
     if (record.type === 'lock') this.#locks.set(record.batch.id, record);
     else if (record.type === 'receipt') this.#receipts.set(keyOf(record), record);
   }
 
-  /** Takes untrusted bytes. A receipt counts only if its signer `isKnown`. False: nothing was new. */
+  /** Receives untrusted bytes. A receipt counts only if its signer `isKnown`. False: nothing was new. */
   receive(batches: readonly Uint8Array[], isKnown: (signer: PublicKey) => boolean): boolean {
     const isNew = (record: AccessRecord): boolean => {
       if (record.type !== 'receipt') return record.type === 'lock' && !this.has(record.batch.id);

@@ -1,9 +1,9 @@
 /**
- * Records: the batches that say who may write. docs/protocols/locks.md has the bytes.
+ * Access records: the batches that decide who may write. docs/protocols/locks.md has the bytes.
  *
- * Each record names its signer, so it can be judged alone, without its log's certificate and without
- * what it builds on. A newcomer needs that: it must know who may write before the history arrives.
- * A batch of these kinds that does not decode or verify is still a batch, but no record.
+ * Each record names its signer, so it can be judged alone, without its log's certificate and without what it
+ * builds on. A joiner needs that: it must know who may write before the history arrives. A batch of these
+ * kinds that does not decode or verify is still a batch, but no record.
  */
 import { concatBytes, fromHex, utf8 } from '../../base/bytes.ts';
 import { decode, readSome, Writer, type Reader } from '../../base/codec.ts';
@@ -29,17 +29,17 @@ import { generationMax } from '../generation.ts';
 
 /** An Ed25519 public key in hex: of a device, or of a link. */
 export type PublicKey = string;
-/** A lock's key, its hash, a root and a link's seed all have this length. */
+/** An access list's key, its hash, a root and a link's seed all have this length. */
 export const accessKeyBytes = 16;
 const keyBytes = 32;
 
-/** `founder`: the lock's signer. `owner`: another admin, which released versions read as a writer. */
+/** `founder`: the access list's signer. `owner`: another admin, which released versions read as a writer. */
 const roles = ['founder', 'owner', 'writer'] as const;
 
 export interface Listed {
   readonly deviceKey: PublicKey;
   readonly role: (typeof roles)[number];
-  /** The lock's key, sealed to this device. */
+  /** The access list's key, encrypted to this device. */
   readonly encrypted: Uint8Array;
 }
 
@@ -54,19 +54,19 @@ export const grantsMax = 16;
 export interface AccessListFields {
   readonly type: 'lock';
   readonly signer: PublicKey;
-  /** The locks in force when it was made, ascending; none for a first lock. */
+  /** The access lists in force when it was made, ascending; none for a first access list. */
   readonly before: readonly BatchId[];
   /** What the signer is called. */
   readonly name: string;
   readonly keyHash: Uint8Array;
-  /** X25519: the public half of the pair that sealed the key to the devices. */
+  /** X25519: the public half of the pair that encrypted the key to the devices. */
   readonly ephemeral: Uint8Array;
   readonly devices: readonly Listed[];
-  /** The storage keys of earlier secrets, sealed with this lock's key. */
+  /** The storage keys of earlier secrets, encrypted with this access list's key. */
   readonly older: readonly Uint8Array[];
-  /** The link from before a first lock stays good: its public half, and the key sealed to it. */
+  /** The link from before a first access list stays good: its public half, and the key encrypted to it. */
   readonly keptLink: { readonly link: PublicKey; readonly encrypted: Uint8Array } | undefined;
-  /** Only if the signer has become an admin since the locks before. */
+  /** Only if the signer has become an admin since the access lists before. */
   readonly grants?: readonly Grant[];
   /** How often history has been erased. Undefined for never. */
   readonly generation?: number;
@@ -141,7 +141,7 @@ export function writeIds(writer: Writer, ids: readonly BatchId[]): void {
   for (const id of ids) writer.id(id);
 }
 
-/** What a batch says as a record. Nothing is verified. */
+/** Decodes a batch as a record. Nothing is verified. */
 export function readRecord(batch: Batch): AccessRecord | undefined {
   const { body } = batch;
   if (body.type !== 'record' || body.kind >= recordKinds.name) return undefined;
@@ -151,7 +151,7 @@ export function readRecord(batch: Batch): AccessRecord | undefined {
 
 /** The same from bytes, which must be a batch of this space. */
 export function decodeRecord(crypto: Crypto, spaceId: SpaceId, bytes: Uint8Array): AccessRecord | undefined {
-  // A record is kept, and its bytes may lie in a frame's buffer.
+  // A record outlives this call, and its bytes may lie in a frame's buffer.
   const batch = decodeBatch(crypto, bytes.slice());
   return batch.ok && batch.value.spaceId === spaceId ? readRecord(batch.value) : undefined;
 }
@@ -234,7 +234,9 @@ export function areGrantsSigned(
   );
 }
 
-/** Whether its signer has signed it, and so have an entry's link and the issuers of a lock's grants. */
+/**
+ * Whether its signer has signed it, and so have an entry's link and the issuers of an access list's grants.
+ */
 export function isSigned(curves: Curves, record: AccessRecord): boolean {
   const { batch, signer } = record;
   if (!curves.verify(fromHex(signer), signedMessage(batch.id), batch.signature)) return false;
@@ -243,7 +245,7 @@ export function isSigned(curves: Curves, record: AccessRecord): boolean {
   return curves.verify(fromHex(record.link), entryMessage(batch.spaceId, signer), record.proof);
 }
 
-/** A record, or other signed bytes that travel with locks. Released versions skip those. */
+/** A record, or other signed bytes that travel with access lists. Released versions skip those. */
 export interface Evidence {
   readonly batch: { readonly id: string; readonly bytes: Uint8Array };
 }

@@ -1,8 +1,8 @@
 /**
- * What a device does about the locks that it has heard of: a pure function of those and its keyring.
+ * Decides which of the received access lists a device follows: a pure function of those and its keyring.
  *
- * It follows its founder unasked. Before the first lock that is the device which the space's secret
- * names, if it names one. A first lock by anybody else is an offer, since nothing proves that its
+ * It follows its founder unasked. Before the first access list that is the device which the space's secret
+ * names, if it names one. A first access list by anybody else is an offer, since nothing proves that its
  * signer made the space.
  */
 import { fromHex } from '../../base/bytes.ts';
@@ -29,32 +29,32 @@ import type { Listed, AccessList, AccessRecord, PublicKey, Receipt } from './rec
 export interface Holder {
   readonly crypto: Crypto;
   readonly device: PublicKey;
-  /** The secret from before the first lock, if the device has it. */
+  /** The secret from before the first access list, if the device has it. */
   readonly firstSecret: Uint8Array | undefined;
   readonly keyring: Keyring;
-  /** Under the locks by which it works; undefined if there are none. */
+  /** Under the access lists by which it works; undefined if there are none. */
   readonly writers: ReadonlySet<PublicKey> | undefined;
   /** The other roots whose signers are admins here. */
   readonly adminRoots?: ReadonlySet<Root>;
 }
 
-/** Locks that a device can go to. */
+/** Access lists that a device can go to. */
 export interface AccessTransition {
   readonly line: AccessChain;
   /** By id. */
   readonly accessLists: readonly AccessList[];
-  /** From a link. Without one, the locks have the key. */
+  /** From a link. Without one, the access lists have the key. */
   readonly key?: Key;
 }
 
 export interface Succession {
-  /** The locks of the founder whom it follows, later ones included. */
+  /** The access lists of the founder whom it follows, later ones included. */
   readonly line: AccessChain;
   readonly follow?: AccessTransition;
   readonly offer?: AccessTransition;
   /** An admin's offer is open, so nothing may leave under the present key (LOCK37). */
   readonly isPaused?: boolean;
-  /** Its founder's lock in force that does not list it. */
+  /** Its founder's access list in force that does not list it. */
   readonly leftOut?: AccessList;
   /** Somebody else's that does not. */
   readonly elsewhere?: AccessList;
@@ -104,7 +104,7 @@ function adminOfferAmong(
     });
 }
 
-/** Whether `next` has a lock that takes effect although the offer is open (LOCK38). */
+/** Whether `next` has an access list that takes effect although the offer is open (LOCK38). */
 function overrides(
   { keyring, device }: Holder,
   { follow, leftOut }: Succession,
@@ -130,7 +130,7 @@ function linesAmong(heard: readonly AccessList[]): AccessChain[] {
 /** An offer that leaves the device out. */
 export interface LeftBehind {
   readonly line: AccessChain;
-  /** Its lock in force that does not list the device. */
+  /** Its access list in force that does not list the device. */
   readonly lock: AccessList;
   /** By a writer other than the offer's signer. Without one the offer proves nothing. */
   readonly acceptance: Receipt | undefined;
@@ -159,7 +159,9 @@ export function leftBehindOf(
 /** How many of them a device passes on. One is enough, but the receiver may not know every signer. */
 const acceptancesMax = 16;
 
-/** What a device shows to those who follow other locks. The founder's locks need no acceptance. */
+/**
+ * What a device shows to those who follow other access lists. The founder's access lists need no acceptance.
+ */
 export function acceptancesOf(
   holder: Holder,
   line: AccessChain,
@@ -169,7 +171,7 @@ export function acceptancesOf(
   return records.filter(record => record.type === 'receipt').slice(0, acceptancesMax);
 }
 
-/** Whether the device can tell that the space's secret names the signer of these locks. */
+/** Whether the device can tell that the space's secret names the signer of these access lists. */
 export function isFounders({ crypto, firstSecret }: Holder, [first]: AccessChain): boolean {
   return (
     first !== undefined &&
@@ -190,14 +192,14 @@ function ownLineAmong({ crypto, keyring, firstSecret }: Holder, lines: readonly 
 function inLine(holder: Holder, line: AccessChain): Partial<Succession> {
   const { key, under } = holder.keyring;
   const accessLists = inForce(line);
-  // A newcomer that has not found the lock of its key has heard too little, not too much.
+  // A joiner that has not found the access list of its key has received too little, not too much.
   if (accessLists.length === 0 || (key !== undefined && (under === undefined || isUnder(under, accessLists))))
     return {};
   const leftOut = accessLists.find(accessList => !admits(holder, accessList, accessLists));
   return leftOut === undefined ? { follow: { line, accessLists } } : { leftOut };
 }
 
-/** The other founders' lines that the device has to reckon with. */
+/** The other founders' chains that the device has to reckon with. */
 function linesBeside(holder: Holder, own: AccessChain, lines: readonly AccessChain[]): AccessChain[] {
   const { keyring, writers, device, adminRoots } = holder;
   const passed = new Set([
@@ -211,7 +213,7 @@ function linesBeside(holder: Holder, own: AccessChain, lines: readonly AccessCha
     if (isOwnFirstAccessList(holder, first, own)) return true;
     const isVouched = first.signer === device || adminRoots?.has(rootOf(first)) === true;
     if (!isVouched && writers?.has(first.signer) === false) return false;
-    // Each lock holds the keys before it, so one with fewer is from a time that we have left.
+    // Each access list holds the keys before it, so one with fewer is from a time that we have left.
     if (first.older.length < (ours?.older.length ?? 0)) return false;
     // Otherwise two admins could each go over to the other's root (LOCK28).
     const isRival =
@@ -229,8 +231,8 @@ function linesBeside(holder: Holder, own: AccessChain, lines: readonly AccessCha
 }
 
 /**
- * Whether the device signed `first` without ever having had a lock's key. Such a lock holds none of the keys
- * of the founder's line, so `latestFirst` cannot show that it is the later one (LOCK15).
+ * Whether the device signed `first` without ever having had an access list's key. Such an access list holds
+ * none of the keys of the founder's chain, so `latestFirst` cannot show that it is the later one (LOCK15).
  */
 function isOwnFirstAccessList(
   { device, keyring }: Holder,
@@ -259,8 +261,8 @@ function amongOthers(holder: Holder, own: AccessChain, lines: readonly AccessCha
 }
 
 /**
- * A founder's profile from before its first lock may sign another one. Whether those locks let in a
- * device that ours leave out.
+ * A founder's profile from before its first access list may sign another one. Whether those access lists let
+ * in a device that ours leave out.
  */
 function undoes(theirs: readonly AccessList[], ours: readonly AccessList[]): boolean {
   const isIn = ({ deviceKey }: Listed) => ours.every(accessList => isListed(accessList, deviceKey));
@@ -300,8 +302,8 @@ function admits(
 }
 
 /**
- * Opens the keys of a way. `agreed`: for each of its locks, X25519 of the device's sealing key and
- * the lock's. Undefined if a lock lists the device but holds no key for it.
+ * Opens the keys of a transition. `agreed`: for each of its access lists, X25519 of the device's encryption
+ * key and the access list's. Undefined if an access list lists the device but holds no key for it.
  */
 export function moveOf(
   { crypto, device, firstSecret, keyring }: Holder,
@@ -322,12 +324,12 @@ export function moveOf(
   return { key: keyOf(secretOf(crypto, keys, rootOf(firstOf(line))), seed), ...place };
 }
 
-/** A line that was made from its first lock is never empty. */
+/** A chain that was made from its first access list is never empty. */
 export function firstOf(line: AccessChain): AccessList {
   return line[0] as AccessList;
 }
 
-/** Of first locks, without asking a clock. Of two at once, the one that lets in fewer. */
+/** Of first access lists, without asking a clock. Of two at once, the one that lets in fewer. */
 function latestFirst(one: AccessList, other: AccessList): number {
   return (
     other.older.length - one.older.length ||

@@ -1,6 +1,6 @@
 /**
- * A relay whose tunnels run in a Worker. The Worker that keeps batches then hands a keystroke
- * straight to it. On the page's thread it would wait until the page has drawn what was typed.
+ * A relay whose tunnels run in a Worker. The commit Worker then hands a keystroke straight to it. On the
+ * page's thread it would wait until the page has drawn what was typed.
  */
 import { Relay } from './relay.ts';
 import type { FromTunnel } from './tunnel-messages.ts';

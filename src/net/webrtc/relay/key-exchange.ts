@@ -1,11 +1,11 @@
 /**
- * The keys of one relayed link. Each end draws an X25519 key for this link alone and sends its
- * public half in a sealed signal, where a direct link's description names its certificate. Both
- * derive one AES key for each direction. The space's secret does not go into them, so a server that
- * has kept the records cannot read them even if it gets an invitation later.
+ * The keys of one relayed link. Each end draws an X25519 key for this link alone and sends its public half in
+ * an encrypted signal, where a direct link's description names its certificate. Both derive one AES key for
+ * each direction. The space's secret does not go into them, so a server that has kept the records cannot read
+ * them even if it gets an invitation later.
  *
- * The exchange proves nothing about who is at the other end. The handshake does: its proofs cover
- * both public keys, as they cover both certificates on a direct link.
+ * The exchange proves nothing about who is at the other end. The handshake does: its proofs cover both public
+ * keys, as they cover both certificates on a direct link.
  */
 import { concatBytes, fromHex, toHex, utf8 } from '../../../base/bytes.ts';
 

@@ -1,7 +1,7 @@
 /**
- * The records of one relayed link, sealed with AES-256-GCM. A record's nonce is its number in its
- * direction, and is not sent, as in TLS 1.3 (RFC 8446, section 5.3). So if the server drops,
- * repeats, reorders or changes one, the next one that comes does not open.
+ * The records of one relayed link, encrypted with AES-256-GCM. A record's nonce is its number in its
+ * direction, and is not sent, as in TLS 1.3 (RFC 8446, section 5.3). So if the server drops, repeats,
+ * reorders or changes one, the next one that comes does not open.
  *
  *     body   = dial, base64url(AES-GCM(kind, bytes))      dial: the link's name, 16 hex digits
  *

@@ -1,8 +1,8 @@
 /**
- * The upper half of one relayed link: the key exchange, and the two lanes as the handshake and the
- * mesh expect them. Its tunnel (tunnels.ts) seals and carries what it is given at once. So the
- * data lane waits here: for receipts, as on a direct link, and while the server asks for a pause.
- * The control lane never waits, and heartbeats are behind one window of data at most.
+ * The upper half of one relayed link: the key exchange, and the two lanes as the handshake and the mesh
+ * expect them. Its tunnel (tunnels.ts) encrypts and carries what it is given at once. So the data lane waits
+ * here: for receipts, as on a direct link, and while the server asks for a pause. The control lane never
+ * waits, and heartbeats are behind one window of data at most.
  */
 import { assert, assertNever } from '../../../base/assert.ts';
 import { toHex, utf8 } from '../../../base/bytes.ts';
@@ -100,7 +100,7 @@ export class RelayedCarrier implements Carrier {
     return true;
   }
 
-  /** A port for the Worker that keeps batches: frames that it posts there leave at once. */
+  /** A port for the commit Worker: frames that it posts there leave at once. */
   lendOutbox(): MessagePort {
     const { port1, port2 } = new MessageChannel();
     this.#command({ type: 'outbox', port: port1 });
@@ -139,8 +139,8 @@ export class RelayedCarrier implements Carrier {
   }
 
   /**
-   * When a direct link takes over, the other end is about to see that too. A goodbye might reach it
-   * first, and would say that we have left.
+   * When a direct link takes over, the other end is about to see that too. A goodbye might reach it first,
+   * and would mean that we have left.
    */
   close(reason: string): void {
     if (this.#state === 'closed') return;

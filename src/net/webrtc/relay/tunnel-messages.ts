@@ -1,4 +1,4 @@
-/** What the relayed links of a page and their tunnels say to each other, across threads or not. */
+/** The messages between the relayed links of a page and their tunnels, across threads or not. */
 import type { LinkId } from '../../transport.ts';
 import type { TunnelKeys } from './key-exchange.ts';
 import type { LinkRecord } from './records.ts';

@@ -1,10 +1,10 @@
 /**
- * The lower half of relayed links: records sealed, and carried through signaling servers. It takes
- * and gives plain messages (tunnel-messages.ts), so it runs in a Worker as well as beside the mesh.
+ * The lower half of relayed links: records encrypted, and carried through signaling servers. It receives and
+ * sends plain messages (tunnel-messages.ts), so it runs in a Worker as well as beside the mesh.
  *
- * Two ends may know one server by different addresses, so they cannot name it to each other. Both
- * join on every server where they meet. The dialler takes the first on which it sees the other end,
- * and that end answers where the first record came. A tunnel stays on its socket and ends with it.
+ * Two ends may know one server by different addresses, so they cannot name it to each other. Both join on
+ * every server that they share. The dialler picks the first on which it sees the other end, and that end
+ * answers where the first record came. A tunnel stays on its socket and ends with it.
  */
 import { assertNever } from '../../../base/assert.ts';
 import { deadlineMs, type Deadline } from '../../../base/deadlines.ts';
@@ -78,7 +78,7 @@ export class Tunnels {
     }
   }
 
-  /** The others hear from the server that we have left. */
+  /** The others learn from the server that we have left. */
   close(): void {
     for (const tunnel of this.#tunnels.values()) this.#forget(tunnel);
     clearTimeout(this.#lingering);

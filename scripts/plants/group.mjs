@@ -11,7 +11,7 @@ export const plants = [
   plant(
     'highest-epoch-wins',
     'a charter is ranked by its number, whatever locks it names and whichever device signed it',
-    'cyBringsElisCharter',
+    'cyBringsElisEpochRecord',
     'epoch-signing.ts',
     [
       'if (accessHash !== accessHashOf(this.#host) || !mayWrite(this.#host, record.signer)) return false;',
@@ -22,7 +22,7 @@ export const plants = [
   plant(
     'removed-device-signs',
     'a charter that names the locks in force counts, whichever device signed it',
-    'cyBringsElisCharter',
+    'cyBringsElisEpochRecord',
     'epoch-signing.ts',
     [' || !mayWrite(this.#host, record.signer)', ''],
   ),

@@ -7,7 +7,7 @@ import { testFit } from './suite.mjs';
 const named = plants.map(plant => [plant.name, plant]);
 /** What each story ends in once its bug is planted. src/replica/raft-group/access.test.ts has the right end. */
 const harm = {
-  cyBringsElisCharter: { areInAnasGroup: [false, false] },
+  cyBringsElisEpochRecord: { areInAnasGroup: [false, false] },
   readerWantsAVote: { votes: true },
 };
 

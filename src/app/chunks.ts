@@ -14,7 +14,7 @@ const loadTimeline = () => import('./history/timeline.ts');
  * `import()` answers in a later task even if the chunk is there. The browser would draw a frame in
  * between, without the page's words. A promise that we keep answers in the same turn.
  */
-function kept<Chunk>(ask: () => Promise<Chunk>): () => Promise<Chunk> {
+function memoized<Chunk>(ask: () => Promise<Chunk>): () => Promise<Chunk> {
   let asked: Promise<Chunk> | undefined;
   return () =>
     (asked ??= ask().catch((error: unknown) => {
@@ -25,14 +25,14 @@ function kept<Chunk>(ask: () => Promise<Chunk>): () => Promise<Chunk> {
 
 export const load = {
   // While a space is opening.
-  editor: kept(async () => {
+  editor: memoized(async () => {
     const [editor, preview] = await Promise.all([
       import('./editor/editor.ts'),
       import('./editor/preview/preview.ts'),
     ]);
     return { ...editor, ...preview };
   }),
-  documentEngine: kept(() => import('../replica/documents/document-engine.ts')),
+  documentEngine: memoized(() => import('../replica/documents/document-engine.ts')),
   /** For a guest at once; for everybody else once the page is on its way to the screen. */
   links: () => import('./runtime/links.ts'),
   peerNetwork: () => import('../replica/peers/peer-network.ts'),
@@ -83,7 +83,7 @@ export const load = {
   /** The way in for guests. */
   joining: () => Promise.all([import('./sharing/ws-joining.ts'), import('./sharing/ws-waiting.ts')]),
   /** In a space that has a lock, and under the link in the share dialog. */
-  accessScreens: kept(() => import('./access/access-screens.ts')),
+  accessScreens: memoized(() => import('./access/access-screens.ts')),
   /** With the network view: the Lab's picture of what happened when. */
   diagram: () => import('./network/diagram/ws-loom.ts'),
   merge: () => Promise.all([import('./merge/ws-merged.ts'), loadTimeline()]),
@@ -94,7 +94,7 @@ export const load = {
     return book;
   },
   /** With the first lock that the space has or hears of. */
-  spaceAccess: kept(() => import('../space/web/space-access.ts')),
+  spaceAccess: memoized(() => import('../space/web/space-access.ts')),
   /** On a device that reads. */
   unsharedText: () => import('./runtime/unshared-text.ts'),
   /** With the first link that has to go through the server. */

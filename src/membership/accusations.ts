@@ -90,7 +90,7 @@ export class Accusations {
       incarnation: member.incarnation,
       accuser: self,
     };
-    if (this.#take(member, rumour, undefined))
+    if (this.#accept(member, rumour, undefined))
       this.#context.trace({ type: 'suspected', replicaId: peer, phi, threshold: phiSuspect });
   }
 
@@ -119,7 +119,7 @@ export class Accusations {
     else if (accuser === replicaId || !table.isPresent(accuser))
       this.#context.refuse('suspect: by nobody', from);
     else if (monitor.isReceiving(replicaId)) outbox.send(replicaId, rumour);
-    else this.#take(member, rumour, from);
+    else this.#accept(member, rumour, from);
   }
 
   dead(rumour: DeadRumour, from: ReplicaId, asked: boolean): void {
@@ -176,7 +176,7 @@ export class Accusations {
   }
 
   /** Returns whether this was news. */
-  #take(member: Member, rumour: SuspectRumour, from: ReplicaId | undefined): boolean {
+  #accept(member: Member, rumour: SuspectRumour, from: ReplicaId | undefined): boolean {
     const { replicaId, accuser } = rumour;
     if (member.suspicion === undefined) {
       const { nowMs, table, changed } = this.#context;

@@ -46,25 +46,25 @@ export function encodeGossip(
   switch (message.type) {
     case 'heartbeat':
       writer.varUint(message.sequence).bytes(message.stateHash);
-      writeRequest(writer, message.tableHash);
+      writeUint32(writer, message.tableHash);
       writer.varUint(message.echo).varUint(message.heldMs);
       break;
     case 'probe':
-      writeRequest(writer, message.nonce);
+      writeUint32(writer, message.nonce);
       break;
     case 'probe-request':
-      writeRequest(writer, message.nonce);
+      writeUint32(writer, message.nonce);
       writer.id(message.target).byte(message.hops);
       break;
     case 'ack':
-      writeRequest(writer, message.nonce);
+      writeUint32(writer, message.nonce);
       writer.byte(Number(message.heard));
       break;
     case 'gossip':
       break;
     case 'compare':
       writer.byte(Math.log2(message.sums.length));
-      for (const sum of message.sums) writeRequest(writer, sum);
+      for (const sum of message.sums) writeUint32(writer, sum);
       break;
     case 'share':
       writer.byte(Math.log2(message.parts)).varUint(message.of.length);
@@ -91,10 +91,10 @@ export function decodeGossip(bytes: Uint8Array): Decoded<Gossip> {
 }
 
 /** Four bytes, little-endian. */
-function writeRequest(writer: Writer, request: number): void {
-  for (let shift = 0; shift < 32; shift += 8) writer.byte((request >>> shift) & 255);
+function writeUint32(writer: Writer, value: number): void {
+  for (let shift = 0; shift < 32; shift += 8) writer.byte((value >>> shift) & 255);
 }
-function readRequest(reader: Reader): number {
+function readUint32(reader: Reader): number {
   const [a, b, c, d] = [reader.byte(), reader.byte(), reader.byte(), reader.byte()];
   return (a | (b << 8) | (c << 16) | (d << 24)) >>> 0;
 }
@@ -107,26 +107,26 @@ function readMessage(reader: Reader): GossipMessage {
         type: 'heartbeat',
         sequence,
         stateHash: reader.bytes(stateHashBytes),
-        tableHash: readRequest(reader),
+        tableHash: readUint32(reader),
         echo: reader.varUint(counterMax),
         heldMs: reader.varUint(counterMax),
       };
     }
     case codes.probe:
-      return { type: 'probe', nonce: readRequest(reader) };
+      return { type: 'probe', nonce: readUint32(reader) };
     case codes['probe-request']: {
-      const [nonce, target, hops] = [readRequest(reader), reader.id(idBytes) as ReplicaId, reader.byte()];
+      const [nonce, target, hops] = [readUint32(reader), reader.id(idBytes) as ReplicaId, reader.byte()];
       if (hops > probeHopsMax) reader.fail('too many hops');
       return { type: 'probe-request', nonce, target, hops };
     }
     case codes.ack:
-      return { type: 'ack', nonce: readRequest(reader), heard: readFlag(reader) };
+      return { type: 'ack', nonce: readUint32(reader), heard: readFlag(reader) };
     case codes.gossip:
       return { type: 'gossip' };
     case codes.compare: {
       const parts = readParts(reader);
       if (4 * parts > reader.left) reader.fail('short');
-      return { type: 'compare', sums: Array.from({ length: parts }, () => readRequest(reader)) };
+      return { type: 'compare', sums: Array.from({ length: parts }, () => readUint32(reader)) };
     }
     case codes.share: {
       const parts = readParts(reader);

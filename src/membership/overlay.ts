@@ -60,7 +60,7 @@ export class Overlay {
    * Sessions that signaling has discovered, and from when we try each if it is no member's by then. A
    * newcomer begins with these.
    */
-  readonly #met = new Map<string, number>();
+  readonly #discovered = new Map<string, number>();
 
   constructor(context: OverlayContext) {
     this.#context = context;
@@ -76,7 +76,7 @@ export class Overlay {
   discovered(session: string): void {
     // If we were cut off, we no longer are: earlier failures mean nothing.
     this.#failures = 0;
-    if (this.#met.size < knownPeersMax) this.#met.set(session, this.#turnMs());
+    if (this.#discovered.size < knownPeersMax) this.#discovered.set(session, this.#turnMs());
   }
   /**
    * A newcomer dials for itself, and gossip soon makes it a member. If a whole crowd dialled it at
@@ -84,12 +84,12 @@ export class Overlay {
    * and take turns.
    */
   #turnMs(): number {
-    if (this.#met.size <= activeMax || this.#active.size < activeMin) return 0;
+    if (this.#discovered.size <= activeMax || this.#active.size < activeMin) return 0;
     const { random } = this.#context;
-    return this.#context.nowMs() + strangerAfterMs + random.below(this.#met.size * strangerTurnMs);
+    return this.#context.nowMs() + strangerAfterMs + random.below(this.#discovered.size * strangerTurnMs);
   }
   unmet(session: string): void {
-    this.#met.delete(session);
+    this.#discovered.delete(session);
     this.#strangers.delete(session);
   }
 
@@ -109,7 +109,7 @@ export class Overlay {
    * room before it knows how many there are, so we may need a link that we have not dialled.
    */
   get #isLonely(): boolean {
-    return this.#met.size >= fullMeshMax && this.#active.size < activeMin;
+    return this.#discovered.size >= fullMeshMax && this.#active.size < activeMin;
   }
 
   linkDown(peer: ReplicaId): void {
@@ -121,7 +121,7 @@ export class Overlay {
   gone(peer: ReplicaId): void {
     this.#passive.delete(peer);
     this.#dialling.delete(peer);
-    if (this.#active.has(peer) || this.#pending.has(peer)) this.#part(peer, 'gone');
+    if (this.#active.has(peer) || this.#pending.has(peer)) this.#dropNeighbour(peer, 'gone');
   }
 
   received(peer: ReplicaId, request: NeighbourRequest): void {
@@ -138,10 +138,10 @@ export class Overlay {
       case 'accept':
         if (!this.#pending.has(peer)) return;
         if (this.#active.size < activeMax || this.#makeRoom()) this.#activate(peer);
-        else this.#part(peer, 'full');
+        else this.#dropNeighbour(peer, 'full');
         return;
       case 'refuse':
-        if (this.#pending.has(peer)) this.#part(peer, 'refused');
+        if (this.#pending.has(peer)) this.#dropNeighbour(peer, 'refused');
         return;
       case 'part':
         this.#avoid(peer);
@@ -161,7 +161,7 @@ export class Overlay {
     this.#giveUpDials(nowMs);
     for (const [peer, untilMs] of this.#avoided) if (nowMs >= untilMs) this.#avoided.delete(peer);
     for (const [peer, sinceMs] of this.#pending)
-      if (nowMs - sinceMs >= dialPatienceMs) this.#part(peer, 'unanswered');
+      if (nowMs - sinceMs >= dialPatienceMs) this.#dropNeighbour(peer, 'unanswered');
     let missing = this.#missing() - this.#dialling.size;
     for (; missing > 0 && this.#dialling.size < Math.max(1, diallingMax - this.#failures); missing--) {
       const peer = this.#candidate();
@@ -189,7 +189,7 @@ export class Overlay {
       if (nowMs - sinceMs < dialPatienceMs) continue;
       this.#strangers.delete(session);
       this.#avoid(session);
-      this.#met.set(session, this.#turnMs());
+      this.#discovered.set(session, this.#turnMs());
     }
   }
 
@@ -202,7 +202,7 @@ export class Overlay {
     const { table, random } = this.#context;
     const dueMs = this.#active.size < activeMin ? Infinity : this.#context.nowMs();
     const strangers: string[] = [];
-    for (const [session, turnMs] of this.#met)
+    for (const [session, turnMs] of this.#discovered)
       if (turnMs <= dueMs && !this.#avoided.has(session) && !table.hasSession(session))
         strangers.push(session);
     const drawn = strangers[strangers.length === 0 ? 0 : random.below(strangers.length)];
@@ -271,11 +271,11 @@ export class Overlay {
       if (others > most) [best, most] = [peer, others];
     }
     if (best === undefined) return false;
-    this.#part(best, 'room');
+    this.#dropNeighbour(best, 'room');
     return true;
   }
 
-  #part(peer: ReplicaId, reason: string): void {
+  #dropNeighbour(peer: ReplicaId, reason: string): void {
     this.#context.send(peer, 'part');
     this.linkDown(peer);
     this.#avoid(peer);

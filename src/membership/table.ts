@@ -46,7 +46,7 @@ export class Table {
    * Present members in no order, and the index of each, so that we can pick one at random in constant time.
    */
   readonly #present: ReplicaId[] = [];
-  readonly #places = new Map<ReplicaId, number>();
+  readonly #indexes = new Map<ReplicaId, number>();
   readonly #byPrefix = new Map<string, ReplicaId[]>();
   readonly #bySession = new Map<string, ReplicaId>();
   /**
@@ -85,7 +85,7 @@ export class Table {
     return this.#members.values();
   }
   isPresent(replicaId: ReplicaId): boolean {
-    return this.#places.has(replicaId);
+    return this.#indexes.has(replicaId);
   }
   /**
    * The incarnation at which a member went, even if nothing more is known about it. Undefined if it
@@ -242,14 +242,14 @@ export class Table {
       const watchers = this.#watchers.get(watched) ?? new Set();
       this.#watchers.set(watched, watchers.add(replicaId));
     }
-    this.#places.set(replicaId, this.#present.push(replicaId) - 1);
+    this.#indexes.set(replicaId, this.#present.push(replicaId) - 1);
     const prefix = prefixOf(replicaId);
     this.#byPrefix.set(prefix, [...this.withPrefix(prefix), replicaId]);
     this.#count(replicaId, hash);
   }
   #remove(replicaId: ReplicaId): void {
-    const place = this.#places.get(replicaId);
-    if (place === undefined) return;
+    const index = this.#indexes.get(replicaId);
+    if (index === undefined) return;
     this.changes++;
     const record = this.#members.get(replicaId)?.record;
     if (record !== undefined && this.#bySession.get(record.session) === replicaId)
@@ -260,10 +260,10 @@ export class Table {
       if (watchers?.size === 0) this.#watchers.delete(watched);
     }
     const last = this.#present.pop() as ReplicaId;
-    this.#places.delete(replicaId);
+    this.#indexes.delete(replicaId);
     if (last !== replicaId) {
-      this.#present[place] = last;
-      this.#places.set(last, place);
+      this.#present[index] = last;
+      this.#indexes.set(last, index);
     }
     const prefix = prefixOf(replicaId);
     const others = this.withPrefix(prefix).filter(id => id !== replicaId);

@@ -65,7 +65,7 @@ export class FlowWindow {
   #receiptedBytes = 0;
   #receiptsCome = false;
   /** When the last receipt came, or when something was put in while nothing was under way. */
-  #heardMs = 0;
+  #receiptMs = 0;
   #rateBytesPerS: number | undefined;
   #nearestMs = Infinity;
   #marks: Mark[] = [];
@@ -88,11 +88,11 @@ export class FlowWindow {
 
   /** Whether we may put more into a channel that shows `bufferedBytes`. */
   hasRoom(bufferedBytes: number, nowMs: number): boolean {
-    if (!this.#receiptsCome && nowMs - this.#heardMs >= overdueMs) return bufferedBytes < firstWindowBytes;
+    if (!this.#receiptsCome && nowMs - this.#receiptMs >= overdueMs) return bufferedBytes < firstWindowBytes;
     if (this.underWayBytes < this.windowBytes) return true;
-    if (bufferedBytes > 0 || nowMs - this.#heardMs < overdueMs + this.#windowMs) return false;
+    if (bufferedBytes > 0 || nowMs - this.#receiptMs < overdueMs + this.#windowMs) return false;
     this.#receiptedBytes = this.#putBytes;
-    this.#heardMs = nowMs;
+    this.#receiptMs = nowMs;
     this.#marks = [];
     this.#begin(nowMs);
     return true;
@@ -100,7 +100,7 @@ export class FlowWindow {
 
   /** `bytes` were put into the channel. */
   put(bytes: number, nowMs: number): void {
-    if (this.underWayBytes === 0 && nowMs - this.#heardMs >= restMs) this.#rested(nowMs);
+    if (this.underWayBytes === 0 && nowMs - this.#receiptMs >= restMs) this.#rested(nowMs);
     this.#putBytes += bytes;
     const last = this.#marks.at(-1);
     if (last === undefined || (nowMs - last.atMs >= markEveryMs && this.#marks.length < marksMax))
@@ -121,7 +121,7 @@ export class FlowWindow {
     if (totalBytes <= this.#receiptedBytes) return 'stale';
     this.#receiptsCome = true;
     this.#receiptedBytes = totalBytes;
-    this.#heardMs = nowMs;
+    this.#receiptMs = nowMs;
     for (
       let mark = this.#marks[0];
       mark !== undefined && mark.totalBytes <= totalBytes;
@@ -151,7 +151,7 @@ export class FlowWindow {
    * nothing about the rate.
    */
   #rested(nowMs: number): void {
-    this.#heardMs = nowMs;
+    this.#receiptMs = nowMs;
     this.#nearestMs = Infinity;
     this.#marks = [];
     this.#begin(nowMs);

@@ -57,13 +57,13 @@ export function encodeFrames(message: Uint8Array, messageId: number): Uint8Array
   }
   const frames: Uint8Array<ArrayBuffer>[] = [];
   for (let at = 0; at < message.length;) {
-    const place = new Writer().varUint(messageId).varUint(frames.length).finish();
-    const payload = message.subarray(at, at + frameBytesMax - 1 - place.length);
+    const index = new Writer().varUint(messageId).varUint(frames.length).finish();
+    const payload = message.subarray(at, at + frameBytesMax - 1 - index.length);
     at += payload.length;
-    const frame = new Uint8Array(1 + place.length + payload.length);
+    const frame = new Uint8Array(1 + index.length + payload.length);
     frame[0] = headerByte((frames.length === 0 ? FIRST : 0) | (at === message.length ? LAST : 0));
-    frame.set(place, 1);
-    frame.set(payload, 1 + place.length);
+    frame.set(index, 1);
+    frame.set(payload, 1 + index.length);
     frames.push(frame);
   }
   return frames;

@@ -32,8 +32,8 @@ function mutated(bytes: Uint8Array, other: Uint8Array, random: SeededRandom): Ui
     default: {
       const changed = bytes.slice();
       for (let flips = 1 + random.below(3); flips > 0 && changed.length > 0; flips--) {
-        const place = random.below(random.below(2) === 0 ? Math.min(8, changed.length) : changed.length);
-        changed[place] = (changed[place] ?? 0) ^ (1 << random.below(8));
+        const index = random.below(random.below(2) === 0 ? Math.min(8, changed.length) : changed.length);
+        changed[index] = (changed[index] ?? 0) ^ (1 << random.below(8));
       }
       return changed;
     }
@@ -180,10 +180,10 @@ test(
       const end = new End('answerer', 2);
       const changedAt = random.below(honest.length + 1);
       let changed = false;
-      for (const [word, said] of honest.entries()) {
-        const other = honest[random.below(honest.length)] ?? said;
-        const bytes = word === changedAt ? mutated(said, other, random) : said;
-        changed ||= bytes.length !== said.length || bytes.some((byte, at) => byte !== said[at]);
+      for (const [word, received] of honest.entries()) {
+        const other = honest[random.below(honest.length)] ?? received;
+        const bytes = word === changedAt ? mutated(received, other, random) : received;
+        changed ||= bytes.length !== received.length || bytes.some((byte, at) => byte !== received[at]);
         end.hear(bytes);
         if (end.machine.heldBytes > handshakeBytesMax) throw new Error('holds more than a hello');
       }

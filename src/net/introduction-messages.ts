@@ -27,21 +27,21 @@ export function isIntroductionMessage(bytes: Uint8Array): boolean {
   return ((bytes[0] ?? 0) & 0xf0) === 0xb0;
 }
 
-export function encodeIntroductionMessage(word: IntroductionMessage): Uint8Array<ArrayBuffer> {
-  const writer = new Writer().byte(codes[word.type]);
-  switch (word.type) {
+export function encodeIntroductionMessage(message: IntroductionMessage): Uint8Array<ArrayBuffer> {
+  const writer = new Writer().byte(codes[message.type]);
+  switch (message.type) {
     case 'peers':
-      writer.byte(word.peers.length);
-      for (const peer of word.peers) writer.id(peer);
+      writer.byte(message.peers.length);
+      for (const peer of message.peers) writer.id(peer);
       break;
     case 'relay':
-      writer.id(word.to).varString(word.body);
+      writer.id(message.to).varString(message.body);
       break;
     case 'relayed':
-      writer.id(word.from).varString(word.body);
+      writer.id(message.from).varString(message.body);
       break;
     default:
-      assertNever(word);
+      assertNever(message);
   }
   return writer.finish();
 }

@@ -28,9 +28,9 @@ const words: readonly IntroductionMessage[] = [
 ];
 
 test('[NET120] every word decodes to itself, and none can be taken for a message of replicas', () => {
-  for (const word of words) {
-    const bytes = encodeIntroductionMessage(word);
-    expect(decodeIntroductionMessage(bytes)).toEqual({ ok: true, value: word });
+  for (const message of words) {
+    const bytes = encodeIntroductionMessage(message);
+    expect(decodeIntroductionMessage(bytes)).toEqual({ ok: true, value: message });
     expect(isIntroductionMessage(bytes)).toBe(true);
   }
   for (let code = 0; code < 0xb0; code++) expect(isIntroductionMessage(Uint8Array.of(code))).toBe(false);
@@ -146,13 +146,13 @@ describe('introductions', () => {
     const mesh = new Mesh(ana, bo, cy);
     mesh.link(ana, bo);
     mesh.link(ana, cy);
-    const word = encodeIntroductionMessage({ type: 'relay', to: cy, body: 'x'.repeat(signalBytesMax) });
+    const message = encodeIntroductionMessage({ type: 'relay', to: cy, body: 'x'.repeat(signalBytesMax) });
     let carried = 0;
     const floodFor = (ms: number): void => {
       for (let sent = 0; sent < 100; sent++) {
         mesh.nowMs += ms / 100;
-        for (const effect of mesh.at(ana).received(bo, word, mesh.nowMs))
-          if (effect.type === 'send') carried += word.length;
+        for (const effect of mesh.at(ana).received(bo, message, mesh.nowMs))
+          if (effect.type === 'send') carried += message.length;
       }
     };
     floodFor(0);
@@ -184,8 +184,8 @@ describe('introductions', () => {
     for (let n = 0; n < 20; n++) {
       const neighbour = `f${n.toString(16).padStart(31, '0')}`;
       core.linkUp(neighbour, 0);
-      const word = encodeIntroductionMessage({ type: 'peers', peers: crowd(100 * n) });
-      for (const effect of core.received(neighbour, word, 0))
+      const message = encodeIntroductionMessage({ type: 'peers', peers: crowd(100 * n) });
+      for (const effect of core.received(neighbour, message, 0))
         if (effect.type === 'refuse' && effect.reason === 'crowd') crowds++;
     }
     expect([...core.known()].length).toBe(knownPeersMax);
@@ -200,8 +200,8 @@ describe('introductions', () => {
         fc.constantFrom(...words),
         fc.uint8Array({ maxLength: 60 }),
         fc.nat(60),
-        (word, noise, at) => {
-          const bytes = encodeIntroductionMessage(word).slice(0, 80);
+        (message, noise, at) => {
+          const bytes = encodeIntroductionMessage(message).slice(0, 80);
           bytes.set(noise.subarray(0, Math.max(0, bytes.length - at)), Math.min(at, bytes.length));
           for (const effect of core.received(bo, bytes, 1e6 * noise.length))
             expect(effect.type).toBeDefined();

@@ -120,12 +120,12 @@ export class Introductions {
     if (neighbour === undefined) return [];
     const decoded = decodeIntroductionMessage(bytes);
     if (!decoded.ok) return [refuse(decoded.reason)];
-    const word = decoded.value;
+    const message = decoded.value;
     if (!this.#spend(neighbour, bytes.length, nowMs)) return [refuse('too-fast')];
-    switch (word.type) {
+    switch (message.type) {
       case 'peers': {
         const before = neighbour.peers;
-        const named = word.peers.filter(peer => peer !== this.#self && peer !== linkId);
+        const named = message.peers.filter(peer => peer !== this.#self && peer !== linkId);
         const room = knownPeersMax - [...this.known()].length;
         const unknown = named.filter(peer => !this.knows(peer));
         const fresh = unknown.slice(0, Math.max(0, room));
@@ -136,16 +136,16 @@ export class Introductions {
         return [...effects, ...this.#forgotten(before)];
       }
       case 'relay': {
-        if (!this.#neighbours.has(word.to)) return [refuse('not-linked')];
-        const relayed = encodeIntroductionMessage({ type: 'relayed', from: linkId, body: word.body });
-        return [{ type: 'send', linkId: word.to, bytes: relayed }];
+        if (!this.#neighbours.has(message.to)) return [refuse('not-linked')];
+        const relayed = encodeIntroductionMessage({ type: 'relayed', from: linkId, body: message.body });
+        return [{ type: 'send', linkId: message.to, bytes: relayed }];
       }
       case 'relayed':
         // The neighbour may not have listed the sender, because they were linked only a moment ago.
         // Decryption authenticates it.
-        if (word.from === this.#self) return [refuse('ourselves')];
-        if (neighbour.peers.has(word.from)) this.#routes.set(word.from, linkId);
-        return [{ type: 'signal', from: word.from, body: word.body }];
+        if (message.from === this.#self) return [refuse('ourselves')];
+        if (neighbour.peers.has(message.from)) this.#routes.set(message.from, linkId);
+        return [{ type: 'signal', from: message.from, body: message.body }];
     }
   }
 

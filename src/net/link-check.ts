@@ -17,7 +17,7 @@ const linkAnswerMs = 1500;
 export const socketAnswerMs = 1000;
 
 export class LinkCheck {
-  #unheard = new Set<LinkId>();
+  #silent = new Set<LinkId>();
   #beganMs = -Infinity;
   #lastTick: { readonly nowMs: number; readonly wallMs: number } | undefined;
 
@@ -29,19 +29,19 @@ export class LinkCheck {
   }
 
   begin(linkIds: readonly LinkId[], nowMs: number): void {
-    this.#unheard = new Set(linkIds);
+    this.#silent = new Set(linkIds);
     this.#beganMs = nowMs;
   }
   received(linkId: LinkId, nowMs: number): void {
-    if (nowMs - this.#beganMs >= staleMs) this.#unheard.delete(linkId);
+    if (nowMs - this.#beganMs >= staleMs) this.#silent.delete(linkId);
   }
   /** The link has ended. */
   forget(linkId: LinkId): void {
-    this.#unheard.delete(linkId);
+    this.#silent.delete(linkId);
   }
 
   /** A link stays among these until something arrives on it, or it is forgotten. */
   failed(nowMs: number): LinkId[] {
-    return nowMs - this.#beganMs >= linkAnswerMs ? [...this.#unheard] : [];
+    return nowMs - this.#beganMs >= linkAnswerMs ? [...this.#silent] : [];
   }
 }

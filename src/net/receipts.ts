@@ -48,8 +48,8 @@ export function decodeReceipt(frame: Uint8Array): Decoded<number> {
 /** What the receiving end has counted, and when to report it. */
 export class Receipts {
   #totalBytes = 0;
-  #toldBytes = 0;
-  #toldMs = -Infinity;
+  #reportedBytes = 0;
+  #reportedMs = -Infinity;
   readonly #bytesMin: number;
 
   /** Less than `bytesMin` is receipted only at rest. */
@@ -64,11 +64,11 @@ export class Receipts {
 
   /** The total, if it should be sent now. `resting`: nothing more may come, so anything unreported is due. */
   due(nowMs: number, resting = false): number | undefined {
-    const untold = this.#totalBytes - this.#toldBytes;
+    const untold = this.#totalBytes - this.#reportedBytes;
     if (untold < (resting ? 1 : this.#bytesMin)) return undefined;
-    if (!resting && untold < receiptEveryBytes && nowMs - this.#toldMs < receiptEveryMs) return undefined;
-    this.#toldBytes = this.#totalBytes;
-    this.#toldMs = nowMs;
+    if (!resting && untold < receiptEveryBytes && nowMs - this.#reportedMs < receiptEveryMs) return undefined;
+    this.#reportedBytes = this.#totalBytes;
+    this.#reportedMs = nowMs;
     return this.#totalBytes;
   }
 }

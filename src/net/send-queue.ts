@@ -60,14 +60,14 @@ export class SendQueue {
     }
     this.#frames.splice(0, sent);
     if (this.#frames.length === 0) this.window.leftRoom();
-    this.#sayDrained();
+    this.#notifyDrained();
   }
 
   /** What waits here is lost. What the channel has already taken will go. */
   discard(): void {
     this.#frames = [];
     this.#bytes = 0;
-    this.#sayDrained();
+    this.#notifyDrained();
   }
 
   /** Like `discard`, for a link that has ended: it has no room to report. */
@@ -76,7 +76,7 @@ export class SendQueue {
     this.discard();
   }
 
-  #sayDrained(): void {
+  #notifyDrained(): void {
     if (!this.#refused || this.#bytes >= sendQueueBytesMax / 2) return;
     this.#refused = false;
     this.#channel.drained();

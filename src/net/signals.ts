@@ -159,12 +159,12 @@ export type GateRefusal =
 
 /** Stands before one connection. What it lets through is bounded, and all for one certificate. */
 export class SignalGate {
-  #taken = 0;
+  #accepted = 0;
   #pinned: Uint8Array | undefined;
 
   /** Undefined if the signal may pass. */
   refuses(data: SignalData): GateRefusal | undefined {
-    if (++this.#taken > dialSignalsMax) return 'too-many';
+    if (++this.#accepted > dialSignalsMax) return 'too-many';
     if (data === askToDial || data.type === 'candidate') return undefined;
     const read = fingerprintOf(data.sdp);
     if (!read.ok) return read.reason;

@@ -120,19 +120,19 @@ export function transportSuite(name: string, open: () => Promise<TransportPair>)
 
     test('[NET61] a message arrives whole, once, on the lane and link it was sent on', async () => {
       const { left, right, until } = await linked();
-      const said = numbered(7, 100);
+      const received = numbered(7, 100);
       // The control lane may lose what is sent before it is open on both sides.
       await until(() => {
-        left.end.transport.send(left.link, 'control', said);
+        left.end.transport.send(left.link, 'control', received);
         return right.messages('control').length > 0;
       });
-      left.end.transport.send(left.link, 'data', said);
+      left.end.transport.send(left.link, 'data', received);
       right.say(8);
       await until(() => right.messages('data').length === 1 && left.messages('data').length === 1);
       for (const lane of ['control', 'data'] as const) {
         for (const message of right.messages(lane)) {
           expect(message.linkId).toBe(right.link);
-          expect([...message.bytes]).toEqual([...said]);
+          expect([...message.bytes]).toEqual([...received]);
         }
       }
       expect(left.numbers('data')).toEqual([8]);
@@ -157,9 +157,9 @@ export function transportSuite(name: string, open: () => Promise<TransportPair>)
       const { left, right, until } = await linked();
       const length = 500_000;
       let accepted = 0;
-      let said = left.say(accepted, 'data', length);
-      for (; said.ok && accepted < 100; said = left.say(accepted, 'data', length)) accepted++;
-      expect(said).toEqual({ ok: false, reason: 'full' });
+      let received = left.say(accepted, 'data', length);
+      for (; received.ok && accepted < 100; received = left.say(accepted, 'data', length)) accepted++;
+      expect(received).toEqual({ ok: false, reason: 'full' });
       expect(accepted * length).toBeGreaterThan(sendQueueBytesMax / 2);
       expect(accepted * length).toBeLessThan(sendQueueBytesMax * 2);
       await until(() => left.heard.some(event => event.type === 'drained'));

@@ -41,12 +41,12 @@ export interface FullCopies extends Copies {
 export function fullCopiesOf(
   devices: readonly DeviceStatus[],
   isWhole: boolean,
-  isKeeping: boolean,
+  isStoring: boolean,
 ): FullCopies {
   return {
     holding: Number(isWhole) + devices.filter(({ lacks }) => lacks === 0).length,
     known: 1 + devices.length,
-    coming: Number(!isWhole && isKeeping) + devices.filter(({ isCatchingUp }) => isCatchingUp).length,
+    coming: Number(!isWhole && isStoring) + devices.filter(({ isCatchingUp }) => isCatchingUp).length,
   };
 }
 

@@ -34,9 +34,9 @@ export function openReplica(
     }
     const head = stored.heads.find(row => row.replicaId === replicaId);
     // A loss is not reported again once the next log has begun.
-    const told = head === undefined && takenBack > 0 ? { takenBack } : {};
+    const latest = head === undefined && takenBack > 0 ? { takenBack } : {};
     const before = goesOnFrom === undefined ? {} : { goesOnFrom };
-    const replica = new Replica({ ...config, ...told, ...before, replicaId, incarnation }, stored, restore);
+    const replica = new Replica({ ...config, ...latest, ...before, replicaId, incarnation }, stored, restore);
     const own = replica.ownLog(head?.batchId);
     if (own.type === 'whole') return replica;
     if (own.type === 'lost') takenBack = (head === undefined ? takenBack : 0) + own.beyond;

@@ -22,7 +22,7 @@ export interface Output {
 export function outputOf(traced: boolean, pack: (effects: readonly Effect[]) => readonly Effect[]): Output {
   const refusals = new Counters();
   /** For each text, the last of these effects that is about it. */
-  const told = new Map<DocumentId, { readonly author: ReplicaId; readonly changes: TextChange[] }>();
+  const latest = new Map<DocumentId, { readonly author: ReplicaId; readonly changes: TextChange[] }>();
   let effects: Effect[] = [];
   let lastToken = 0;
   const emit = (effect: Effect): void => {
@@ -41,20 +41,20 @@ export function outputOf(traced: boolean, pack: (effects: readonly Effect[]) => 
       trace(from === undefined ? { type: 'refused', reason } : { type: 'refused', reason, from });
     },
     textChanged: (documentId, changes, author) => {
-      const before = told.get(documentId);
+      const before = latest.get(documentId);
       if (before?.author === author) {
         for (const change of changes) before.changes.push(change);
         return;
       }
       const effect = { type: 'text-changed' as const, documentId, changes: [...changes], author };
-      told.set(documentId, effect);
+      latest.set(documentId, effect);
       emit(effect);
     },
     drain: () => {
-      const taken = effects;
+      const drained = effects;
       effects = [];
-      told.clear();
-      return pack(taken);
+      latest.clear();
+      return pack(drained);
     },
   };
 }

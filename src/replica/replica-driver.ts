@@ -67,13 +67,13 @@ export interface CommitRequest {
 
 /** For the port `commit`: puts the signature into the batch and the frame, which must be its own copies. */
 export function fillIn(
-  keep: Pick<CommitRequest, 'transaction' | 'sign' | 'frame'>,
+  request: Pick<CommitRequest, 'transaction' | 'sign' | 'frame'>,
   signature: Uint8Array,
 ): void {
-  const own = keep.sign && keep.transaction.batches?.[keep.sign.batch];
+  const own = request.sign && request.transaction.batches?.[request.sign.batch];
   assert(own !== undefined, 'what is signed is in the transaction');
   fillSignature(own.bytes, signature);
-  if (keep.frame !== undefined) fillSignature(keep.frame, signature);
+  if (request.frame !== undefined) fillSignature(request.frame, signature);
 }
 
 export interface ReplicaPorts {
@@ -172,8 +172,8 @@ export class ReplicaDriver {
   open(profile: Profile): void {
     this.run(this.replica.open(profile));
   }
-  attachNetwork(Others: typeof PeerNetwork): void {
-    this.run(this.replica.attachNetwork(Others));
+  attachNetwork(Network: typeof PeerNetwork): void {
+    this.run(this.replica.attachNetwork(Network));
   }
   leave(): void {
     this.run(this.replica.leave());
@@ -203,10 +203,10 @@ export class ReplicaDriver {
     edit: TextEdit,
     isUndoable: boolean,
   ): { readonly back: TextEdit; readonly changes: readonly TextChange[] } | undefined {
-    const taken = this.replica.revertEdit(documentId, edit, isUndoable);
-    if (taken === undefined) return undefined;
-    this.run(taken.effects);
-    return { back: taken.back, changes: taken.changes };
+    const reverted = this.replica.revertEdit(documentId, edit, isUndoable);
+    if (reverted === undefined) return undefined;
+    this.run(reverted.effects);
+    return { back: reverted.back, changes: reverted.changes };
   }
   /** False if it changed nothing. */
   transact(documentId: DocumentId, edits: (document: Document) => void): boolean {
@@ -234,8 +234,8 @@ export class ReplicaDriver {
   setPresenceField(name: string, value: unknown): void {
     this.run(this.replica.setPresenceField(name, value));
   }
-  select(place: Parameters<Replica['select']>[0]): void {
-    this.run(this.replica.select(place));
+  select(caret: Parameters<Replica['select']>[0]): void {
+    this.run(this.replica.select(caret));
   }
 
   join(begin: (host: RaftGroupHost) => RaftGroup): void {

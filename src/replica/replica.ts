@@ -143,9 +143,9 @@ export class Replica extends ReplicaView {
     if (this.isReader) return undefined;
     const caret = this.#wiring.carets.ownIn(documentId);
     const nowMs = isUndoable ? this.#wiring.config.clock.monotonicMs() : undefined;
-    const taken = this.#wiring.delivery.documents.revertEdit(documentId, edit, nowMs);
-    if (taken === undefined) return undefined;
-    const { edit: back, changes } = taken;
+    const reverted = this.#wiring.delivery.documents.revertEdit(documentId, edit, nowMs);
+    if (reverted === undefined) return undefined;
+    const { edit: back, changes } = reverted;
     if (caret !== undefined) this.#wiring.carets.ownTyped(caret, changes);
     return { back, changes, effects: this.#edited() };
   }
@@ -227,8 +227,8 @@ export class Replica extends ReplicaView {
   }
 
   /** Where our caret is, shared with the others; undefined if it is nowhere. */
-  select(place: { documentId: DocumentId; anchor: number; head: number } | undefined): readonly Effect[] {
-    const how = this.#wiring.carets.select(place);
+  select(caret: { documentId: DocumentId; anchor: number; head: number } | undefined): readonly Effect[] {
+    const how = this.#wiring.carets.select(caret);
     this.#wiring.peerNetwork?.exchange.presence.changed(how);
     return this.#wiring.output.drain();
   }

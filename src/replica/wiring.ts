@@ -164,9 +164,9 @@ export class Wiring {
     return this.#peerNetwork;
   }
   /** Called once. `agreed`: as `ExchangeContext` has it. */
-  attachNetwork(Others: typeof PeerNetwork, agreed: PeerNetworkHost['agreed']): void {
+  attachNetwork(Network: typeof PeerNetwork, agreed: PeerNetworkHost['agreed']): void {
     assert(this.#peerNetwork === undefined, 'the peer network is attached only once');
-    this.#peerNetwork = new Others({
+    this.#peerNetwork = new Network({
       config: this.config,
       log: this.log,
       writeQueue: this.writeQueue,

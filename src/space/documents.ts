@@ -27,7 +27,7 @@ export type Changed =
 type Reader = (documentId: DocumentId, changed: Changed) => void;
 
 /** The listeners for changes of one document. */
-class Told<Change> {
+class Listeners<Change> {
   readonly #listeners = new Set<Notify<Change>>();
 
   subscribe(notify: Notify<Change>): () => void {
@@ -59,7 +59,7 @@ export interface Cursor {
 export class TextSession {
   readonly documentId: DocumentId;
   readonly #documents: SpaceDocuments;
-  readonly #told = new Told<TextChange>();
+  readonly #listeners = new Listeners<TextChange>();
   /** The selections that `cursors` last found in the text. */
   #selections = new Map<ReplicaId, Selection>();
 
@@ -127,11 +127,11 @@ export class TextSession {
   }
   /** Like the replica's method; subscribers are told. */
   revertEdit(edit: TextEdit, isUndoable: boolean): TextEdit | undefined {
-    const taken = this.#driver.revertEdit(this.documentId, edit, isUndoable);
-    if (taken === undefined) return undefined;
-    this.tell(taken.changes, undefined);
-    this.#wrote(taken.changes);
-    return taken.back;
+    const reverted = this.#driver.revertEdit(this.documentId, edit, isUndoable);
+    if (reverted === undefined) return undefined;
+    this.tell(reverted.changes, undefined);
+    this.#wrote(reverted.changes);
+    return reverted.back;
   }
   /** Edits text and marks in one step. Subscribers are notified, unless the editor shows the changes itself. */
   transact(edits: (transaction: TextTransaction) => void, isShown = false): readonly TextChange[] {
@@ -166,11 +166,11 @@ export class TextSession {
    * `edit`.
    */
   subscribe(notify: Notify<TextChange>): () => void {
-    return this.#told.subscribe(notify);
+    return this.#listeners.subscribe(notify);
   }
   /** For the documents of the space only: the changes are already in the text. */
   tell(changes: readonly TextChange[], author: Profile | undefined): void {
-    this.#told.tell(changes, author);
+    this.#listeners.tell(changes, author);
   }
 
   /** Where our caret is; undefined if the editor has no focus. */
@@ -210,7 +210,7 @@ export class TextSession {
 export class ValuesSession {
   readonly documentId: DocumentId;
   readonly #documents: SpaceDocuments;
-  readonly #told = new Told<DocumentChange>();
+  readonly #listeners = new Listeners<DocumentChange>();
 
   constructor(documents: SpaceDocuments, documentId: DocumentId) {
     this.documentId = documentId;
@@ -229,10 +229,10 @@ export class ValuesSession {
   }
   /** Something was changed, by others or, if there is no author, by this replica. */
   subscribe(notify: Notify<DocumentChange>): () => void {
-    return this.#told.subscribe(notify);
+    return this.#listeners.subscribe(notify);
   }
   tell(changes: readonly DocumentChange[], author: Profile | undefined): void {
-    this.#told.tell(changes, author);
+    this.#listeners.tell(changes, author);
   }
 }
 

@@ -182,11 +182,10 @@ describe('laws', () => {
     fc.assert(
       fc.property(batches, fc.nat(), fc.nat(7), (batch, at, bit) => {
         const flipped = batch.bytes.slice();
-        const logIndex = at % flipped.length;
-        flipped[logIndex] = (flipped[logIndex] ?? 0) ^ (1 << bit);
+        const index = at % flipped.length;
+        flipped[index] = (flipped[index] ?? 0) ^ (1 << bit);
         const decoded = decodeBatch(nobleCrypto, flipped);
-        if (decoded.ok)
-          expect(decoded.value.id === batch.id).toBe(logIndex >= flipped.length - signatureBytes);
+        if (decoded.ok) expect(decoded.value.id === batch.id).toBe(index >= flipped.length - signatureBytes);
       }),
     );
   });

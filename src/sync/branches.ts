@@ -72,9 +72,9 @@ export class Branches {
   readonly #forked = new Map<ReplicaId, number>();
 
   /** `logIndexOf`: where a delivered batch stands in the order of delivery. */
-  constructor(crypto: Crypto, placeOf: (batch: Named) => number | undefined) {
+  constructor(crypto: Crypto, logIndexOf: (batch: Named) => number | undefined) {
     this.#crypto = crypto;
-    this.#logIndexOf = placeOf;
+    this.#logIndexOf = logIndexOf;
   }
 
   /** Authors whose log forks somewhere. */

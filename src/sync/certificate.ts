@@ -35,13 +35,18 @@ export function certificateFor(
  *
  * In a restricted space the secret is not asked for: newcomers lack the earlier ones, and readers have it.
  */
-export function certificateHolds(crypto: Crypto, keys: SpaceKeys, batch: Batch, isLocked = false): boolean {
+export function certificateHolds(
+  crypto: Crypto,
+  keys: SpaceKeys,
+  batch: Batch,
+  isRestricted = false,
+): boolean {
   if (batch.body.type !== 'certificate') return false;
   const { deviceKey, sealingKey, tabIndex, proof } = batch.body;
   if (isWeakKey(deviceKey) || isWeakEncryptionKey(sealingKey)) return false;
   const named = replicaIdOf(crypto, deviceKey, batch.spaceId, tabIndex, batch.incarnation);
   return (
     named === batch.replicaId &&
-    (isLocked || equalBytes(proof, proofOf(crypto, keys, batch.replicaId, deviceKey, sealingKey)))
+    (isRestricted || equalBytes(proof, proofOf(crypto, keys, batch.replicaId, deviceKey, sealingKey)))
   );
 }

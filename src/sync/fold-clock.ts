@@ -10,13 +10,13 @@ import type { BatchLog } from './batch-log.ts';
 export function foldClock(
   log: BatchLog,
   clock: ReadonlyVectorClock,
-  heard: ReadonlyVectorClock,
+  received: ReadonlyVectorClock,
 ): ReadonlyVectorClock {
   if (log.closedLogs.size === 0) return clock;
   const folded = new Map(clock);
   for (const { closing: sealing, last } of log.closedLogs.all) {
     const [by, name] = [log.nameOf(sealing), log.nameOf(last)];
-    const isKnown = (clock.get(by) ?? 0) > 0 && (heard.get(by) ?? 0) > 0;
+    const isKnown = (clock.get(by) ?? 0) > 0 && (received.get(by) ?? 0) > 0;
     if (isKnown && clock.get(name) === last.sequence + 1) folded.delete(name);
   }
   return folded;

@@ -81,7 +81,7 @@ export class Packed implements Subtree {
   children(): readonly (Packed | undefined)[] {
     assert(this.count > bucketKeysMax, 'a bucket has no children');
     const ends = new Array<number>(fanOut).fill(0);
-    for (let logIndex = 0; logIndex < this.count; logIndex++) ends[this.#digitOf(logIndex)] = logIndex + 1;
+    for (let index = 0; index < this.count; index++) ends[this.#digitOf(index)] = index + 1;
     let from = 0;
     return ends.map(end => {
       if (end === 0) return undefined;
@@ -108,50 +108,50 @@ export class Packed implements Subtree {
     return bytes;
   }
   has(key: Key): boolean {
-    return this.#compare(this.#logIndexOf(key), key) === 0;
+    return this.#compare(this.#indexOf(key), key) === 0;
   }
   numberOf(key: Key): number | undefined {
-    const logIndex = this.#logIndexOf(key);
-    return this.#compare(logIndex, key) === 0 ? this.#numberAt(logIndex) : undefined;
+    const index = this.#indexOf(key);
+    return this.#compare(index, key) === 0 ? this.#numberAt(index) : undefined;
   }
   number(key: Key, number: number): void {
-    const logIndex = this.#logIndexOf(key);
-    assert(this.#compare(logIndex, key) === 0, 'only a key that is here has a number');
-    this.#replace(logIndex, logIndex + 1, entryOf(key, number));
+    const index = this.#indexOf(key);
+    assert(this.#compare(index, key) === 0, 'only a key that is here has a number');
+    this.#replace(index, index + 1, entryOf(key, number));
   }
   keyOf(number: number): Key | undefined {
-    for (let logIndex = 0; logIndex < this.count; logIndex++)
-      if (this.#numberAt(logIndex) === number) return this.keys()[logIndex];
+    for (let index = 0; index < this.count; index++)
+      if (this.#numberAt(index) === number) return this.keys()[index];
     return undefined;
   }
-  #numberAt(logIndex: number): number {
+  #numberAt(index: number): number {
     let number = 0;
     for (let n = keyBytes; n < entryBytes; n++)
-      number = number * 256 + this.#packed.charCodeAt(logIndex * entryBytes + n);
+      number = number * 256 + this.#packed.charCodeAt(index * entryBytes + n);
     return number;
   }
   add(key: Key): boolean {
-    const logIndex = this.#logIndexOf(key);
-    if (this.#compare(logIndex, key) === 0) return false;
-    this.#replace(logIndex, logIndex, entryOf(key, 0));
+    const index = this.#indexOf(key);
+    if (this.#compare(index, key) === 0) return false;
+    this.#replace(index, index, entryOf(key, 0));
     this.#hash = undefined;
     return true;
   }
   delete(key: Key): boolean {
-    const logIndex = this.#logIndexOf(key);
-    if (this.#compare(logIndex, key) !== 0) return false;
-    this.#replace(logIndex, logIndex + 1, new Uint8Array());
+    const index = this.#indexOf(key);
+    if (this.#compare(index, key) !== 0) return false;
+    this.#replace(index, index + 1, new Uint8Array());
     this.#hash = undefined;
     return true;
   }
 
   /** The digit of the key at `index` that says in which child it is. */
-  #digitOf(logIndex: number): number {
-    const byte = this.#packed.charCodeAt(logIndex * entryBytes + (this.#depth >> 1));
+  #digitOf(index: number): number {
+    const byte = this.#packed.charCodeAt(index * entryBytes + (this.#depth >> 1));
     return this.#depth % 2 === 0 ? byte >> 4 : byte & 15;
   }
   /** The index of `key`, or the index at which it would be inserted. */
-  #logIndexOf(key: Key): number {
+  #indexOf(key: Key): number {
     let [low, high] = [0, this.count];
     while (low < high) {
       const middle = (low + high) >> 1;
@@ -161,10 +161,10 @@ export class Packed implements Subtree {
     return low;
   }
   /** Negative if the key at `index` comes before `key`; positive past the end. */
-  #compare(logIndex: number, key: Key): number {
-    if (logIndex >= this.count) return 1;
+  #compare(index: number, key: Key): number {
+    if (index >= this.count) return 1;
     for (let n = 0; n < keyBytes; n++) {
-      const difference = this.#packed.charCodeAt(logIndex * entryBytes + n) - hexByte(key, n);
+      const difference = this.#packed.charCodeAt(index * entryBytes + n) - hexByte(key, n);
       if (difference !== 0) return difference;
     }
     return 0;

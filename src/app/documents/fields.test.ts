@@ -118,7 +118,7 @@ const samples: Record<string, Sample> = {
     (document, _node, bo, ana) => {
       const name = addRequest(document, request(document, bo));
       Object.assign(ana.group, {
-        wish: () => ({ type: 'confirmed', place: 1 }),
+        decisionOf: () => ({ type: 'confirmed', place: 1 }),
         owners: () => new Map([[1, name]]),
       });
     },

@@ -44,7 +44,7 @@ export interface PageEditor {
   /** Where the text begins that is at the top of the window. */
   placeAtTop(): number;
   /** Puts this place at the top of the window, and the caret there. */
-  goOnAt(place: number): void;
+  goOnAt(position: number): void;
   /** What loads later. */
   extend(extension: Extension): void;
   /** The character under this point of the window; undefined beside the text. */
@@ -116,15 +116,15 @@ interface Look {
  * four times as long.
  */
 const drawnLengthMax = 2 * pageLengthMax;
-const words: Look = { language: markdownKeys, preview: [] };
-const source: Look = { language: markdown, preview: [], plainer: words };
+const plainText: Look = { language: markdownKeys, preview: [] };
+const source: Look = { language: markdown, preview: [], plainer: plainText };
 
 export function openEditor(options: PageEditorOptions): PageEditor {
   const { parent, page, values, onComment, onTitle, onPlain, extensions = [], preview = [] } = options;
   const isLong = page.text().length > drawnLengthMax;
-  let look: Look = isLong ? words : { language: markdown, preview, plainer: source };
+  let look: Look = isLong ? plainText : { language: markdown, preview, plainer: source };
   let title: string | undefined;
-  const sayTitle = (doc: Text): void => {
+  const reportTitle = (doc: Text): void => {
     const now = titleOf(doc.iterLines());
     if (now !== title) onTitle((title = now));
   };
@@ -152,13 +152,13 @@ export function openEditor(options: PageEditorOptions): PageEditor {
         commentMarks(page, values, onComment),
         EditorView.updateListener.of(update => {
           if (!update.docChanged) return;
-          sayTitle(update.state.doc);
-          if (look !== words && update.state.doc.length > drawnLengthMax) grown(update.view);
+          reportTitle(update.state.doc);
+          if (look !== plainText && update.state.doc.length > drawnLengthMax) grown(update.view);
         }),
       ],
     });
   };
-  const takePlainer = (error: unknown): void => {
+  const fallBack = (error: unknown): void => {
     if (look.plainer === undefined) throw error;
     console.error(error);
     if (look.plainer === source) onPlain?.('failed');
@@ -175,10 +175,10 @@ export function openEditor(options: PageEditorOptions): PageEditor {
         const drawn = look.plainer === undefined ? new EditorView(config) : new SteadyView(config, ended);
         easeFocus();
         parent.append(drawn.dom);
-        sayTitle(drawn.state.doc);
+        reportTitle(drawn.state.doc);
         return drawn;
       } catch (error) {
-        takePlainer(error);
+        fallBack(error);
       }
     }
   };
@@ -198,9 +198,9 @@ export function openEditor(options: PageEditorOptions): PageEditor {
       if (hasFocus) view.focus();
     });
 
-  const ended = (error: unknown, stand: Stand): void => drawAnew(() => takePlainer(error), stand);
+  const ended = (error: unknown, stand: Stand): void => drawAnew(() => fallBack(error), stand);
   const grown = (long: EditorView): void => {
-    look = words;
+    look = plainText;
     drawAnew(
       () => {
         long.destroy();
@@ -246,8 +246,8 @@ export function openEditor(options: PageEditorOptions): PageEditor {
     },
     placeAtTop: () =>
       view.lineBlockAtHeight(view.scrollDOM.getBoundingClientRect().top + topMargin - view.documentTop).from,
-    goOnAt: place => {
-      const line = view.state.doc.lineAt(Math.min(place, view.state.doc.length));
+    goOnAt: position => {
+      const line = view.state.doc.lineAt(Math.min(position, view.state.doc.length));
       view.dispatch({
         selection: { anchor: wordsFrom(view.state, line) },
         effects: EditorView.scrollIntoView(line.from, { y: 'start', yMargin: topMargin / 2 - spaceAbove }),

@@ -35,7 +35,7 @@ const client = {
     if (trouble !== 'unavailable') apply(command);
     done({ ok: trouble === undefined });
   },
-  wish: (requestId: string) => (cancelled.has(requestId) ? { type: 'cancelled' } : undefined),
+  decisionOf: (requestId: string) => (cancelled.has(requestId) ? { type: 'cancelled' } : undefined),
 };
 
 interface Device {

@@ -17,14 +17,14 @@ export class LocalDocuments {
   readonly #documents: SpaceDocuments;
   readonly #writerOf: AuthorOf;
   readonly #pages = new Map<DocumentId, PageSession>();
-  readonly #isNewcomer: boolean;
+  readonly #isJoiner: boolean;
   readonly #undo: StoredUndo;
 
   constructor(spaceId: SpaceId, documents: SpaceDocuments, writerOf: AuthorOf) {
     this.#undo = new StoredUndo(spaceId, documents.driver);
     this.#documents = documents;
     this.#writerOf = writerOf;
-    this.#isNewcomer = this.#replica.clock.size === 0;
+    this.#isJoiner = this.#replica.clock.size === 0;
   }
 
   get #replica(): Replica {
@@ -46,7 +46,7 @@ export class LocalDocuments {
   #makePage(text: TextSession): PageSession {
     const { documentId } = text;
     const { driver } = this.#documents;
-    const isNewcomer = this.#isNewcomer;
+    const isJoiner = this.#isJoiner;
     const history = new LocalHistory(driver, documentId, this.#writerOf, edits => {
       // The text contains words that are in no batch yet, and so in no version. Places in the two
       // would differ.
@@ -74,11 +74,11 @@ export class LocalDocuments {
         return driver.replica.delivered.at(-1)?.pack !== undefined && !driver.replica.isBatching;
       },
       get isFirstCopy() {
-        return isNewcomer && lastEditMs(driver.replica, documentId) < performance.timeOrigin;
+        return isJoiner && lastEditMs(driver.replica, documentId) < performance.timeOrigin;
       },
       get isNewHere() {
         const beginnings = beginningsOf(driver.replica.text(documentId));
-        return isNewcomer && beginnings.every(({ author }) => author !== driver.replica.replicaId);
+        return isJoiner && beginnings.every(({ author }) => author !== driver.replica.replicaId);
       },
       text: () => text.text(),
       start: length => text.start(length),

@@ -15,7 +15,7 @@ import type { ValuesSession } from '../session/document-session.ts';
 import { restoreMarkOf, setRestored } from '../session/restored.ts';
 
 /** A place that takes longer to arrive is handed back (src/services/bookings/places-alike.ts). */
-const takenWithinMs = 30_000;
+const claimedWithinMs = 30_000;
 /** A decision is on the disk a moment later. */
 const storedSoonMs = 50;
 
@@ -74,7 +74,7 @@ export class RaftGroupServices {
   take(resource: string, done: (requestId: string | undefined) => void): void {
     const startedMs = performance.now();
     this.group.client.claim(resource, requestId =>
-      done(performance.now() - startedMs < takenWithinMs ? requestId : undefined),
+      done(performance.now() - startedMs < claimedWithinMs ? requestId : undefined),
     );
   }
   heldUntilMs(requestId: string): number | undefined {

@@ -148,7 +148,7 @@ export class Handshake {
   /** Known from their hello on, but believed only once the proofs hold. */
   #theirs: { readonly peer: ProvenPeer; readonly hello: Uint8Array } | undefined;
   #proofSent = false;
-  #readyHeard = false;
+  #isReadyReceived = false;
   /**
    * They give the same name as ours. Anybody in the space can claim that, so it must be proven like
    * everything else.
@@ -213,17 +213,17 @@ export class Handshake {
       case 'hearing':
         return this.#proofCame(bytes);
       case 'verified':
-        return this.#heard(bytes);
+        return this.#receivedAfterProof(bytes);
       case 'up':
-        if (!this.#readyHeard && isReady(bytes)) {
-          this.#readyHeard = true;
+        if (!this.#isReadyReceived && isReady(bytes)) {
+          this.#isReadyReceived = true;
           return [];
         }
         return [{ type: 'frame', bytes }];
       case 'verifying':
         // They may have been faster than we were. Frames wait until we have sent `ready`.
-        if (!isReady(bytes) || !this.#proofSent || this.#readyHeard) return this.#refuse('early-frame');
-        this.#readyHeard = true;
+        if (!isReady(bytes) || !this.#proofSent || this.#isReadyReceived) return this.#refuse('early-frame');
+        this.#isReadyReceived = true;
         return [];
       case 'refused':
         return [];
@@ -258,7 +258,7 @@ export class Handshake {
     return undefined;
   }
 
-  #hearing(): { readonly peer: ProvenPeer; readonly hello: Uint8Array } {
+  #awaitingProof(): { readonly peer: ProvenPeer; readonly hello: Uint8Array } {
     assert(this.#theirs !== undefined, 'their hello is here');
     return this.#theirs;
   }
@@ -267,7 +267,7 @@ export class Handshake {
   #transcript(prover: Role): Uint8Array<ArrayBuffer> {
     const { role, fingerprints } = this.#channel;
     const own = { fingerprint: fingerprints.local, hello: this.#hello };
-    const theirs = { fingerprint: fingerprints.remote, hello: this.#hearing().hello };
+    const theirs = { fingerprint: fingerprints.remote, hello: this.#awaitingProof().hello };
     const sides =
       role === 'dialler' ? { dialler: own, answerer: theirs } : { dialler: theirs, answerer: own };
     return transcriptOf(prover, this.#identity.topic, sides);
@@ -294,7 +294,7 @@ export class Handshake {
     const message = this.#transcript(otherRole(this.#channel.role));
     if (!sameSecretBytes(mac, this.#mac(message))) return this.#refuse('wrong-mac');
     this.#state = 'verifying';
-    return [{ type: 'verify', deviceKey: this.#hearing().peer.deviceKey, message, signature }];
+    return [{ type: 'verify', deviceKey: this.#awaitingProof().peer.deviceKey, message, signature }];
   }
 
   #verified(holds: boolean): HandshakeEffect[] {
@@ -305,7 +305,7 @@ export class Handshake {
     const copy: HandshakeEffect[] = this.#isCopy ? [{ type: 'copy' }] : [];
     if (!this.#proofSent) return copy;
     const ready: HandshakeEffect = { type: 'say', bytes: encodeReady() };
-    return this.#readyHeard ? [...copy, ready, ...this.#up()] : [...copy, ready];
+    return this.#isReadyReceived ? [...copy, ready, ...this.#up()] : [...copy, ready];
   }
 
   /**
@@ -313,15 +313,15 @@ export class Handshake {
    * So a frame that overtook `ready` on another channel means the same as `ready`. Before our proof has gone,
    * nobody can have verified us.
    */
-  #heard(bytes: Uint8Array): HandshakeEffect[] {
+  #receivedAfterProof(bytes: Uint8Array): HandshakeEffect[] {
     if (!this.#proofSent) return this.#refuse('early-frame');
-    this.#readyHeard = isReady(bytes);
-    return this.#readyHeard ? this.#up() : [...this.#up(), { type: 'frame', bytes }];
+    this.#isReadyReceived = isReady(bytes);
+    return this.#isReadyReceived ? this.#up() : [...this.#up(), { type: 'frame', bytes }];
   }
 
   #up(): HandshakeEffect[] {
     if (this.#isCopy) return this.#refuse('ourselves');
-    const { peer } = this.#hearing();
+    const { peer } = this.#awaitingProof();
     this.#state = 'up';
     return [{ type: 'up', peer }];
   }

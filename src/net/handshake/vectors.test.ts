@@ -39,7 +39,7 @@ function end(role: 'dialler' | 'answerer', seed: number, mine: number, theirs: n
   return { machine, privateKey };
 }
 
-function said(effects: readonly HandshakeEffect[]): Uint8Array {
+function received(effects: readonly HandshakeEffect[]): Uint8Array {
   const [effect] = effects;
   if (effect?.type !== 'say') throw new Error('says nothing');
   return effect.bytes;
@@ -48,11 +48,11 @@ function said(effects: readonly HandshakeEffect[]): Uint8Array {
 test('[NET100] the example in the document is what the machine says, byte by byte', () => {
   const dialler = end('dialler', 0x01, 0xd1, 0xa5, 0);
   const answerer = end('answerer', 0x02, 0xa5, 0xd1, 3);
-  const hellos = { dialler: said(dialler.machine.start()), answerer: said(answerer.machine.start()) };
+  const hellos = { dialler: received(dialler.machine.start()), answerer: received(answerer.machine.start()) };
   const asked = dialler.machine.step({ type: 'arrived', bytes: hellos.answerer })[0];
   if (asked?.type !== 'sign') throw new Error('signs nothing');
   const signature = new Uint8Array(sign(null, asked.message, dialler.privateKey));
-  const proof = said(dialler.machine.step({ type: 'signed', signature }));
+  const proof = received(dialler.machine.step({ type: 'signed', signature }));
   answerer.machine.step({ type: 'arrived', bytes: hellos.dialler });
   const verify = answerer.machine.step({ type: 'arrived', bytes: proof })[0];
   expect(verify).toMatchObject({ type: 'verify', message: asked.message, signature });

@@ -35,10 +35,10 @@ const held = (what: 'fd' | 'task'): number => {
 };
 
 /** One peer stays, and the others come one after another. `met`: how many of them it met. */
-async function comeAndGo(place: MeetingPlace, seed: number): Promise<{ stays: MeshEnd; met: number }> {
+async function comeAndGo(index: MeetingPlace, seed: number): Promise<{ stays: MeshEnd; met: number }> {
   const random = new SeededRandom(seed);
   const space = newSpace();
-  const stays = await openEnd(place, space, seed);
+  const stays = await openEnd(index, space, seed);
   let up = 0;
   let met = 0;
   stays.transport.subscribe(event => {
@@ -47,7 +47,7 @@ async function comeAndGo(place: MeetingPlace, seed: number): Promise<{ stays: Me
   });
   stays.setOnline(true);
   for (let join = 0; join < joinsEach; join++) {
-    const comes = await openEnd(place, space, seed + join);
+    const comes = await openEnd(index, space, seed + join);
     comes.setOnline(true);
     // Every third leaves at some point while it is being dialled.
     const leavesAfter = join % 3 === 2 ? random.below(12) : Infinity;
@@ -70,16 +70,16 @@ test(
   '[NET96] after hundreds of joins and leaves no connection is left, and no descriptor or thread of one',
   { tags: 'slow' },
   async () => {
-    const place = {
+    const index = {
       platform: nodePlatform,
       signalingUrls: [`ws://127.0.0.1:${String(server.port)}/signal`],
     };
     // After the first few, the library has all its threads and pools.
-    (await comeAndGo(place, 0)).stays.transport.close();
+    (await comeAndGo(index, 0)).stays.transport.close();
     await soon(200);
     const [descriptors, threads] = [held('fd'), held('task')];
     const all = await Promise.all(
-      Array.from({ length: rooms }, (_, room) => comeAndGo(place, 1000 * (room + 1))),
+      Array.from({ length: rooms }, (_, room) => comeAndGo(index, 1000 * (room + 1))),
     );
     expect(all.reduce((sum, { met }) => sum + met, 0)).toBeGreaterThan((rooms * joinsEach) / 2);
     // Those that stay are still there and ticking. Anything they hold now, they hold for nobody.

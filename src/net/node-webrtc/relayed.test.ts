@@ -25,7 +25,7 @@ afterAll(endNodeWebRtc);
 afterAll(() => harness.stop());
 
 /** `onTheWay`: what the server gets instead of each text that goes to the relay. */
-function place(servers: readonly SignalingServer[], onTheWay = (text: string) => [text]): MeetingPlace {
+function index(servers: readonly SignalingServer[], onTheWay = (text: string) => [text]): MeetingPlace {
   const openSocket: Platform['openSocket'] = (url, first) => {
     const socket = nodePlatform.openSocket(url, first);
     const send = socket.send.bind(socket);
@@ -44,7 +44,7 @@ function place(servers: readonly SignalingServer[], onTheWay = (text: string) =>
   };
 }
 
-transportSuite('Mesh in Node, relayed', () => openPair(place([server])));
+transportSuite('Mesh in Node, relayed', () => openPair(index([server])));
 
 const ends: MeshEnd[] = [];
 afterEach(() => {
@@ -81,7 +81,7 @@ async function pair(at: MeetingPlace) {
 
 test('[NET160] the server sees neither what is said nor who says it', async () => {
   const seen: string[] = [];
-  const at = place([server], text => {
+  const at = index([server], text => {
     const { body = '' } = JSON.parse(text) as { body?: string };
     seen.push(text, toHex(fromBase64Url(body.slice(16)) ?? new Uint8Array()));
     return [text];
@@ -112,7 +112,7 @@ test.each([
   async (_, fault, expected) => {
     let isDue = false;
     const { isUp, send, messages, downs } = await pair(
-      place([server], text => {
+      index([server], text => {
         // The one long message.
         if (!isDue || text.length < 1000) return [text];
         isDue = false;
@@ -145,7 +145,7 @@ test('[NET162] the proofs cover both public keys, and a key of small order gives
 test('[NET162] an end with the key for signals, but without the secret, gets no link', async () => {
   const space = newSpace();
   const stranger = await newIdentity(space, { authentication: newSpace().authentication });
-  const at = place([server]);
+  const at = index([server]);
   const { route } = watched(await openEnd(at, space, 1), await openEnd(at, space, 2, stranger));
   await until(() => counted('handshake: wrong-mac') > 0);
   expect(route()).toBeUndefined();
@@ -157,7 +157,7 @@ test(
   async () => {
     const limits = { frameBytesPerRoomBurst: 1_000_000, frameBytesPerRoomPerSecond: 50_000 };
     const narrow = await harness.started({ limits });
-    const { isUp, route, send, messages, downs } = await pair(place([narrow]));
+    const { isUp, route, send, messages, downs } = await pair(index([narrow]));
     await until(isUp);
     let sent = 0;
     await until(() => {
@@ -178,10 +178,10 @@ test(
   { tags: 'rest' },
   async () => {
     const off = await harness.started({ withoutRelay: true });
-    const { route } = await pair(place([off]));
+    const { route } = await pair(index([off]));
     await until(() => counted('relay: relay-off') > 0);
     expect(route()).toBeUndefined();
-    await until((await pair(place([off, server]))).isUp);
+    await until((await pair(index([off, server]))).isUp);
     const { signal } = new AbortController();
     const probed = (url: string) => probeRelay({ url, openSocket: nodePlatform.openSocket, signal });
     expect([await probed(urlOf(off)), await probed(urlOf(server))]).toEqual(['off', 'on']);
@@ -192,7 +192,7 @@ test(
 
 test('[NET165] when the server of a link goes, the link comes back through the other one', async () => {
   const both = [await harness.started(), await harness.started()];
-  const { isUp, send, messages, downs } = await pair(place(both));
+  const { isUp, send, messages, downs } = await pair(index(both));
   await until(isUp);
   await both.find(({ metrics }) => metrics.get('frames') > 0)?.close();
   await until(() => downs().length > 0 && isUp());
@@ -203,7 +203,7 @@ test('[NET165] when the server of a link goes, the link comes back through the o
 
 test('[NET166] the code of the relay is asked for again if it did not load', { tags: 'rest' }, async () => {
   let asked = 0;
-  const at = place([server]);
+  const at = index([server]);
   const load = () =>
     asked++ === 0 ? Promise.reject(new Error('offline')) : Promise.resolve(relayInThread(nodePlatform));
   await until((await pair({ ...at, relay: { load, patienceMs: 0 } })).isUp);
@@ -225,7 +225,7 @@ test('TURN over TCP or TLS is never contacted: one warning says so, and the rela
   ];
   const makePeer: Platform['makePeer'] = options =>
     nodePlatform.makePeer({ ...options, config: { iceServers, iceTransportPolicy: 'relay' } });
-  const { isUp, route } = await pair({ ...place([server]), platform: { ...nodePlatform, makePeer } });
+  const { isUp, route } = await pair({ ...index([server]), platform: { ...nodePlatform, makePeer } });
   await until(isUp);
   expect(route()).toBe('relayed');
   expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining(address), { code: 'PEERLOOM_TURN' });
@@ -236,7 +236,7 @@ test(
   '[NET45] after a change of network, a link that stays silent is made again',
   { tags: 'rest' },
   async () => {
-    const { isUp, downs, send, messages } = await pair(place([server]));
+    const { isUp, downs, send, messages } = await pair(index([server]));
     await until(isUp);
     ends.at(-1)?.transport.checkLinks();
     await until(() => downs().length > 0 && isUp());

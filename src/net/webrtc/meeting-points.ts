@@ -62,7 +62,7 @@ export class MeetingPoints {
   setOnline(online: boolean): void {
     this.#isOnline = online;
     for (const [at, point] of this.#points.entries()) this.#switch(point, online && at < this.#wanted);
-    if (this.#points.length > 0) this.#sayState();
+    if (this.#points.length > 0) this.#notifyState();
   }
 
   /**
@@ -151,7 +151,7 @@ export class MeetingPoints {
       if (isNeeded !== (point.state !== 'off')) this.#switch(point, isNeeded);
       if (point.state !== 'unreachable') hoped++;
     }
-    this.#sayState();
+    this.#notifyState();
   }
 
   #received(point: Point, message: ServerMessage): void {
@@ -192,7 +192,7 @@ export class MeetingPoints {
     this.#events.present(peer);
   }
 
-  #sayState(): void {
+  #notifyState(): void {
     const states = new Set(this.#points.map(({ state }) => state));
     const order = ['connected', 'connecting', 'unreachable'] as const;
     const state = order.find(one => states.has(one)) ?? 'off';

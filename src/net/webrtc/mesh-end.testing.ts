@@ -31,14 +31,14 @@ export class MeshEnd implements TransportEnd {
   readonly #channels = new Map<LinkId, RTCDataChannel>();
 
   constructor(
-    place: MeetingPlace,
+    index: MeetingPlace,
     topic: string,
     signals: EncryptedSignals,
     identity: LinkIdentity | Promise<LinkIdentity>,
     seed: number,
   ) {
     this.transport = new Mesh({
-      ...place,
+      ...index,
       topic,
       signals,
       identity,
@@ -89,20 +89,20 @@ export class MeshEnd implements TransportEnd {
 }
 
 export async function openEnd(
-  place: MeetingPlace,
+  index: MeetingPlace,
   space: Space,
   seed: number,
   identity?: LinkIdentity | Promise<LinkIdentity>,
 ): Promise<MeshEnd> {
   const { topic, signaling } = space;
   const signals = await EncryptedSignals.create(signaling, topic);
-  return new MeshEnd(place, topic, signals, identity ?? (await newIdentity(space)), seed);
+  return new MeshEnd(index, topic, signals, identity ?? (await newIdentity(space)), seed);
 }
 
-export async function openPair(place: MeetingPlace) {
+export async function openPair(index: MeetingPlace) {
   const space = newSpace();
-  const left = await openEnd(place, space, 1);
-  const right = await openEnd(place, space, 2);
+  const left = await openEnd(index, space, 1);
+  const right = await openEnd(index, space, 2);
   const pass = async (): Promise<void> => {
     await new Promise(resolve => setTimeout(resolve, 5));
     left.transport.tick();

@@ -13,15 +13,15 @@ import { browserPlatform, type MakePeer } from './platform.ts';
 import type { LinkIdentity } from './proven-link.ts';
 import { newIdentity, newSpace } from './space.testing.ts';
 
-const place = {
+const index = {
   platform: browserPlatform,
   signalingUrls: [`${location.origin.replace(/^http/, 'ws')}${signalingPath}`],
 };
 
-transportSuite('Mesh', () => openPair(place));
+transportSuite('Mesh', () => openPair(index));
 
 async function linkedPair({ borrowsLate = false } = {}) {
-  const { left, right, pass } = await openPair(place);
+  const { left, right, pass } = await openPair(index);
   left.borrowsLate = borrowsLate;
   const heard: TransportEvent[] = [];
   const links: LinkId[] = [];
@@ -78,9 +78,9 @@ test(
     const space = newSpace();
     const identity = await newIdentity(space);
     const [ana, first, second] = await Promise.all([
-      openEnd(place, space, 1),
-      openEnd(place, space, 2, identity),
-      openEnd(place, space, 3, identity),
+      openEnd(index, space, 1),
+      openEnd(index, space, 2, identity),
+      openEnd(index, space, 3, identity),
     ]);
     const ends = [ana, first, second];
     const heard: TransportEvent[] = [];
@@ -128,7 +128,7 @@ test(
 test('[NET101] a link is open for frames, the outbox lane among them, once the other end is proven and not before', async () => {
   const space = newSpace();
   const thief = await newIdentity(space, { authentication: new Uint8Array(32) });
-  const [ana, eve] = [await openEnd(place, space, 1), await openEnd(place, space, 2, thief)];
+  const [ana, eve] = [await openEnd(index, space, 1), await openEnd(index, space, 2, thief)];
   const heard: TransportEvent[] = [];
   for (const { transport } of [ana, eve]) transport.subscribe(event => heard.push(event));
   ana.setOnline(true);
@@ -158,7 +158,7 @@ test(
       peer.on('connect', () => connected++);
       return peer;
     };
-    const counted = { ...place, platform: { ...browserPlatform, makePeer } };
+    const counted = { ...index, platform: { ...browserPlatform, makePeer } };
     let introduce: (identity: LinkIdentity) => void = () => undefined;
     const identity = new Promise<LinkIdentity>(resolve => (introduce = resolve));
     const ends = [await openEnd(counted, space, 1), await openEnd(counted, space, 2, identity)];

@@ -211,7 +211,7 @@ export class Mesh implements Transport {
     this.conditioner.setOnline(online);
     this.#room.setOnline(online);
     if (online) return;
-    this.#takeBack(this.#connections.peers());
+    this.#discardUnsent(this.#connections.peers());
     this.#connections.giveUpAll('switched off');
   }
 
@@ -228,7 +228,7 @@ export class Mesh implements Transport {
    */
   setLink(linkId: LinkId, on: boolean): void {
     this.conditioner.set(linkId, 'both', { cut: !on });
-    if (!on) this.#takeBack([linkId]);
+    if (!on) this.#discardUnsent([linkId]);
     if (on) this.#dialer.hurry(performance.now(), linkId);
     this.tick();
   }
@@ -237,7 +237,7 @@ export class Mesh implements Transport {
    * Discards what has not left yet, here or in the Worker: everything that is sent while a link is
    * off is lost.
    */
-  #takeBack(linkIds: readonly LinkId[]): void {
+  #discardUnsent(linkIds: readonly LinkId[]): void {
     this.#config.outbox.recall(linkIds);
     for (const linkId of linkIds) this.#connections.open(linkId)?.discardQueue();
   }

@@ -30,7 +30,7 @@ export class OldRoom {
   readonly present = new Set<LinkId>();
   readonly #self = toHex(crypto.getRandomValues(new Uint8Array(16)));
   readonly #signals: Promise<EncryptedSignals>;
-  readonly #meeting: MeetingPoints;
+  readonly #meetingPoints: MeetingPoints;
   #work: Promise<void> = Promise.resolve();
 
   constructor(
@@ -40,7 +40,7 @@ export class OldRoom {
   ) {
     const nothing = (): void => undefined;
     this.#signals = EncryptedSignals.create(signaling, topic);
-    this.#meeting = new MeetingPoints(
+    this.#meetingPoints = new MeetingPoints(
       { ...servers, topic, self: this.#self },
       {
         state: nothing,
@@ -60,11 +60,11 @@ export class OldRoom {
   }
 
   setOnline(online: boolean): void {
-    this.#meeting.setOnline(online);
+    this.#meetingPoints.setOnline(online);
   }
 
   send(to: LinkId, text: string): void {
-    this.#inOrder(async signals => this.#meeting.send(to, await this.#encrypted(signals, to, text)));
+    this.#inOrder(async signals => this.#meetingPoints.send(to, await this.#encrypted(signals, to, text)));
   }
 
   /** Without a server: a note in answer to a pasted offer, if that was made under this room's key. */
@@ -77,7 +77,7 @@ export class OldRoom {
   }
 
   close(): void {
-    this.#meeting.close();
+    this.#meetingPoints.close();
   }
 
   #encrypted(signals: EncryptedSignals, to: LinkId, text: string): Promise<string> {

@@ -117,14 +117,14 @@ export class ProvenLink<Under extends Carrier> {
       // Opening a carrier takes one round trip at least.
       timeoutMs: deadlineMs(handshakeDeadline, performance.now() - this.#madeMs, this.#timeouts),
     });
-    this.#take(this.#handshake.start());
+    this.#run(this.#handshake.start());
     if (this.#early !== undefined) this.#step({ type: 'arrived', bytes: this.#early });
     this.#early = undefined;
   }
 
   #step(input: HandshakeInput): void {
     if (this.#ended) return;
-    if (this.#handshake !== undefined) this.#take(this.#handshake.step(input));
+    if (this.#handshake !== undefined) this.#run(this.#handshake.step(input));
     else if (input.type === 'arrived') this.#hold(input.bytes);
   }
 
@@ -137,7 +137,7 @@ export class ProvenLink<Under extends Carrier> {
     else this.#early = bytes.slice();
   }
 
-  #take(effects: readonly HandshakeEffect[]): void {
+  #run(effects: readonly HandshakeEffect[]): void {
     for (const effect of effects) {
       switch (effect.type) {
         case 'say':

@@ -35,7 +35,7 @@ export class Room {
   readonly #sessions = new Sessions();
   readonly #introductions: Introductions;
   /** Sessions that we have reported as ones that can be dialled. */
-  readonly #met = new Set<LinkId>();
+  readonly #discovered = new Set<LinkId>();
   /** Sessions that are this very replica: copies of our store, running elsewhere. */
   readonly #copies = new Set<LinkId>();
   #online = true;
@@ -92,7 +92,7 @@ export class Room {
 
   tick(nowMs: number): void {
     this.#introduced(this.#introductions.tick(nowMs));
-    for (const session of this.#met) if (!this.#reachable(session)) this.#noLonger(session);
+    for (const session of this.#discovered) if (!this.#reachable(session)) this.#noLonger(session);
     for (const session of this.#copies) if (!this.#reachable(session)) this.copied(session, false);
   }
 
@@ -141,12 +141,12 @@ export class Room {
     if (!this.#online || this.#sessions.isOld(peer) || this.#copies.has(peer) || !this.#reachable(peer))
       return;
     this.#dialer.present(peer, performance.now());
-    if (this.#met.has(peer)) return;
-    this.#met.add(peer);
+    if (this.#discovered.has(peer)) return;
+    this.#discovered.add(peer);
     this.#events.notify({ type: 'met', session: peer, isMet: true });
   }
   #noLonger(session: LinkId): void {
-    if (this.#met.delete(session)) this.#events.notify({ type: 'met', session, isMet: false });
+    if (this.#discovered.delete(session)) this.#events.notify({ type: 'met', session, isMet: false });
   }
   /** We have nothing to send to a copy, so we do not dial it again. The room shows how long it stays. */
   copied(session: LinkId, isThere: boolean): void {

@@ -12,8 +12,8 @@ const serversMax = 4;
 const SERVER = /^wss?:\/\/[\w.:[\]-]{1,260}(?:\/[\w.~-]{1,64}){0,8}\/signal$/;
 
 /** Of what came from outside, the addresses of servers, once each. */
-export function serversAmong(said: readonly unknown[]): string[] {
-  const servers = said.filter(
+export function serversAmong(received: readonly unknown[]): string[] {
+  const servers = received.filter(
     (url): url is string => typeof url === 'string' && SERVER.test(url) && URL.canParse(url),
   );
   return [...new Set(servers)].slice(0, serversMax);

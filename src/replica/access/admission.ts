@@ -26,7 +26,7 @@ export interface AdmissionContext {
 export class Admission {
   readonly #context: AdmissionContext;
   /** Access lists that have not been reported yet. */
-  readonly #locks: Uint8Array[] = [];
+  readonly #unreported: Uint8Array[] = [];
   #access: Access | undefined;
 
   constructor(context: AdmissionContext) {
@@ -58,13 +58,17 @@ export class Admission {
   }
 
   found({ body, bytes }: Batch): void {
-    if (body.type === 'record' && body.kind === recordKinds.lock && this.#locks.length < accessRecordsMax)
-      this.#locks.push(bytes);
+    if (
+      body.type === 'record' &&
+      body.kind === recordKinds.lock &&
+      this.#unreported.length < accessRecordsMax
+    )
+      this.#unreported.push(bytes);
   }
 
   notify(): void {
     const { config, output, devices } = this.#context;
-    for (const bytes of this.#locks.splice(0)) output.emit({ type: 'lock-came', bytes });
+    for (const bytes of this.#unreported.splice(0)) output.emit({ type: 'lock-came', bytes });
     if (this.#access === config.gate?.access) return;
     this.#access = config.gate?.access;
     devices.letIn();

@@ -313,12 +313,12 @@ test(
     });
     for (let n = 0; n <= asideBatchesMax; n++) aside.add(item(n));
     aside.trim();
-    const taken: { batch: Batch }[] = [];
-    aside.take(item(asideBatchesMax + 1), () => false, taken);
-    const oldest = Number(taken[0]?.batch.id);
+    const admitted: { batch: Batch }[] = [];
+    aside.take(item(asideBatchesMax + 1), () => false, admitted);
+    const oldest = Number(admitted[0]?.batch.id);
     expect(oldest).toBeGreaterThan(0);
-    expect(taken.every(({ batch }, at) => Number(batch.id) === oldest + at)).toBe(true);
-    expect(taken.length).toBeGreaterThan(100_000);
+    expect(admitted.every(({ batch }, at) => Number(batch.id) === oldest + at)).toBe(true);
+    expect(admitted.length).toBeGreaterThan(100_000);
     expect(aside.isNamed(String(oldest - 1) as BatchId)).toBe(true);
   },
 );

@@ -198,8 +198,7 @@ export class Gate {
       this.isErased({
         incarnation,
         sequence:
-          Math.max(...log.branchesOf(replicaId).map(({ base, logIndexes: places }) => base + places.length)) -
-          1,
+          Math.max(...log.branchesOf(replicaId).map(({ base, logIndexes }) => base + logIndexes.length)) - 1,
       }),
     );
   }
@@ -249,9 +248,9 @@ export class Gate {
     const signer = this.#device;
     const own = [...this.#records.values(), ...this.#early.values()].filter(one => one.signer === signer);
     if (writers.has(signer)) {
-      const hasSaid = own.some(record => record.type !== 'lock' && this.#records.has(record.batch.id));
+      const hasWritten = own.some(record => record.type !== 'lock' && this.#records.has(record.batch.id));
       const isFounder = accessLists[0]?.signer === signer;
-      return hasSaid || isFounder
+      return hasWritten || isFounder
         ? []
         : [encodeRecord({ type: 'receipt', signer, under: idsOf(accessLists) })];
     }
@@ -297,27 +296,27 @@ export class Gate {
     if (this.isErased(batch)) return [];
     const { writers } = this.#access;
     this.note(batch);
-    const taken: Arrival[] = [];
-    if (this.counts(batch)) this.#aside.take(arrival, has, taken);
+    const admitted: Arrival[] = [];
+    if (this.counts(batch)) this.#aside.take(arrival, has, admitted);
     else this.#aside.add(arrival);
     // If a certificate has rotted on the disk, the rest of its log has waited here for its author.
-    const isCertified = batch.body.type === 'certificate' && taken.length > 0;
-    if (isCertified || this.#access.writers.size > writers.size) this.#takeAll(has, taken);
-    this.#aside.passed(taken);
+    const isCertified = batch.body.type === 'certificate' && admitted.length > 0;
+    if (isCertified || this.#access.writers.size > writers.size) this.#admitAll(has, admitted);
+    this.#aside.passed(admitted);
     this.#aside.trim();
-    return taken;
+    return admitted;
   }
 
   /** Returns the batches that were set aside and can be admitted by now. */
   release(has: Has): readonly Arrival[] {
-    const taken: Arrival[] = [];
-    this.#takeAll(has, taken);
-    this.#aside.passed(taken);
-    return taken;
+    const admitted: Arrival[] = [];
+    this.#admitAll(has, admitted);
+    this.#aside.passed(admitted);
+    return admitted;
   }
-  #takeAll(has: Has, taken: Arrival[]): void {
+  #admitAll(has: Has, admitted: Arrival[]): void {
     for (const arrival of this.#aside.items())
-      if (this.counts(arrival.batch)) this.#aside.take(arrival, has, taken);
+      if (this.counts(arrival.batch)) this.#aside.take(arrival, has, admitted);
   }
 
   /** What a device has written itself counts for it, also before its link is known. */

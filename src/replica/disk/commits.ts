@@ -112,14 +112,14 @@ export class Commits {
       assert(signature !== undefined, 'what was kept was signed');
       fillSignature(signed.bytes, signature);
     }
-    const kept = writeQueue.committed(this.#nowMs);
+    const stored = writeQueue.committed(this.#nowMs);
     if (before !== undefined) output.trace({ type: 'kept-again' });
     if (signed !== undefined) {
       const { replicaId, sequence } = signed;
       output.trace({ type: 'batch-persisted', replicaId, sequence });
       exchange?.pushed(signed, push);
     }
-    if (kept.length > Number(signed !== undefined)) exchange?.storedOthers(kept);
+    if (stored.length > Number(signed !== undefined)) exchange?.storedOthers(stored);
     return true;
   }
 

@@ -35,7 +35,7 @@ export interface RecoveryContext {
 export class Recovery {
   readonly #context: RecoveryContext;
   #openedMs = 0;
-  readonly #takenBack = new Set<BatchId>();
+  readonly #recovered = new Set<BatchId>();
   #asks = false;
 
   constructor(context: RecoveryContext) {
@@ -60,13 +60,13 @@ export class Recovery {
 
   /** A peer has sent a batch of our own log. */
   revertEdit(id: BatchId): void {
-    this.#takenBack.add(id);
+    this.#recovered.add(id);
   }
   tookBack(id: BatchId): boolean {
-    return this.#takenBack.has(id);
+    return this.#recovered.has(id);
   }
   get takenBack(): ReadonlySet<BatchId> {
-    return this.#takenBack;
+    return this.#recovered;
   }
 
   #isUnanswered(): boolean {

@@ -77,7 +77,7 @@ export class WriteQueue {
   readonly held: MerkleTree;
   /** Of these, the ones that no other builds on: they stand for everything below them. */
   readonly heads = new Set<BatchId>();
-  #unkept: Batch[] = [];
+  #unstored: Batch[] = [];
   #settled: OutboxRow[] = [];
   /** Outbox rows to put back. */
   #unsettled: OutboxRow[] = [];
@@ -106,16 +106,16 @@ export class WriteQueue {
   }
   /** Batches the disk has not confirmed. */
   get unkeptCount(): number {
-    return this.#inFlight.reduce((count, { batches }) => count + batches.length, this.#unkept.length);
+    return this.#inFlight.reduce((count, { batches }) => count + batches.length, this.#unstored.length);
   }
   /** These batches, in the order of delivery. */
   get unkept(): Batch[] {
-    return [...this.#inFlight.flatMap(({ batches }) => batches), ...this.#unkept];
+    return [...this.#inFlight.flatMap(({ batches }) => batches), ...this.#unstored];
   }
   /** Own batches the disk has not confirmed. */
   get ownUnstored(): number {
     const { isOwn } = this.#log;
-    return this.#inFlight.filter(({ own }) => own && isOwn(own)).length + this.#unkept.filter(isOwn).length;
+    return this.#inFlight.filter(({ own }) => own && isOwn(own)).length + this.#unstored.filter(isOwn).length;
   }
 
   /** Our own batch in the transaction that is answered next. A transaction has at most one. */
@@ -130,7 +130,7 @@ export class WriteQueue {
   /** Whether a new batch of our edits would go to the disk at once, behind those in flight. */
   canFollow(nowMs: number): boolean {
     const last = this.#inFlight.findLast(({ own }) => own !== undefined);
-    const isWaiting = this.#unkept.some(batch => this.#log.isOwn(batch));
+    const isWaiting = this.#unstored.some(batch => this.#log.isOwn(batch));
     return last !== undefined && nowMs - last.takenMs >= followAfterMs && !isWaiting && this.#isPipeOpen;
   }
   /**
@@ -147,7 +147,7 @@ export class WriteQueue {
   }
 
   add(batch: Batch, nowMs: number): void {
-    this.#unkept.push(batch);
+    this.#unstored.push(batch);
     if (this.#log.isOwn(batch)) this.#schedule(nowMs);
     else if (this.#log.coalesces === true)
       this.#burst = { firstMs: this.#burst?.firstMs ?? nowMs, lastMs: nowMs };
@@ -155,7 +155,7 @@ export class WriteQueue {
   }
   /** A pack is worth a transaction of its own, so it is due at once. */
   addPacked(batch: Batch): void {
-    this.#unkept.push(batch);
+    this.#unstored.push(batch);
     this.#schedule(0);
   }
   settle(row: OutboxRow, nowMs: number): void {
@@ -187,12 +187,12 @@ export class WriteQueue {
     this.#schedule(nowMs + this.#gatherMs);
   }
   get #isIdle(): boolean {
-    const count = this.#unkept.length + this.#settled.length + this.#unsettled.length + this.#rewrites.size;
+    const count = this.#unstored.length + this.#settled.length + this.#unsettled.length + this.#rewrites.size;
     return count === 0 && this.#headRewrite === undefined && this.#snapshot === undefined;
   }
   /** The disk holds everything that is here, so a snapshot made now matches its log. */
   get isAtRest(): boolean {
-    return this.#inFlight.length === 0 && this.#unkept.length === 0 && this.#failure === undefined;
+    return this.#inFlight.length === 0 && this.#unstored.length === 0 && this.#failure === undefined;
   }
   /**
    * Only while at rest. The snapshot is the next transaction, and a strict one, so it never
@@ -214,7 +214,7 @@ export class WriteQueue {
 
   /** The person goes on typing: perhaps there is room again. */
   hurry(nowMs: number): void {
-    if (this.#failure !== undefined && this.#unkept.length > 0) this.#dueMs = nowMs;
+    if (this.#failure !== undefined && this.#unstored.length > 0) this.#dueMs = nowMs;
   }
 
   #schedule(dueMs: number): void {
@@ -231,13 +231,16 @@ export class WriteQueue {
   /** The transaction to commit now, if it is time for one. */
   drain(nowMs: number): StoreTransaction | undefined {
     const isOwn = (batch: Batch): boolean => this.#log.isOwn(batch);
-    const follows = this.#inFlight.length > 0 && this.#isPipeOpen && this.#unkept.some(isOwn);
+    const follows = this.#inFlight.length > 0 && this.#isPipeOpen && this.#unstored.some(isOwn);
     if (!follows && (this.nextDueMs() ?? Infinity) > nowMs) return undefined;
     this.#dueMs = this.#burst = undefined;
     if (this.#isIdle) return undefined;
     // After a failure several of our own may wait, and a transaction carries one signature.
-    const second = this.#unkept.filter(isOwn)[1];
-    const batches = this.#unkept.splice(0, second === undefined ? Infinity : this.#unkept.indexOf(second));
+    const second = this.#unstored.filter(isOwn)[1];
+    const batches = this.#unstored.splice(
+      0,
+      second === undefined ? Infinity : this.#unstored.indexOf(second),
+    );
     const own = batches.filter(isOwn);
     const [settled, unsettled, rewrites, headRewrite, snapshot] = [
       this.#settled,
@@ -246,8 +249,8 @@ export class WriteQueue {
       this.#headRewrite,
       this.#snapshot,
     ];
-    const taken = { batches, settled, unsettled, rewrites, headRewrite, snapshot };
-    this.#inFlight.push({ ...taken, own: own[0], takenMs: nowMs });
+    const contents = { batches, settled, unsettled, rewrites, headRewrite, snapshot };
+    this.#inFlight.push({ ...contents, own: own[0], takenMs: nowMs });
     this.#settled = [];
     this.#unsettled = [];
     this.#rewrites = new Map();
@@ -322,8 +325,8 @@ export class WriteQueue {
     for (const batch of rewrites?.values() ?? []) this.#log.history?.()?.stored(batch, true);
     this.#failure = undefined;
     for (const batch of batches) this.holds(batch);
-    if (this.#unkept.some(batch => this.#log.isOwn(batch))) this.#schedule(nowMs);
-    else if (this.#unkept.length > 0 && this.#burst === undefined) this.#schedule(nowMs + this.#gatherMs);
+    if (this.#unstored.some(batch => this.#log.isOwn(batch))) this.#schedule(nowMs);
+    else if (this.#unstored.length > 0 && this.#burst === undefined) this.#schedule(nowMs + this.#gatherMs);
     else if (this.#rewrites.size > 0 || this.#headRewrite !== undefined || this.#snapshot !== undefined)
       this.#schedule(nowMs + this.#gatherMs);
     else if (this.#unsettled.length > 0) this.#schedule(nowMs + this.#gatherMs);
@@ -336,7 +339,7 @@ export class WriteQueue {
    * order, and is tried again.
    */
   failed(reason: StoreFailure, nowMs: number): void {
-    this.#unkept = this.unkept;
+    this.#unstored = this.unkept;
     for (const { settled, unsettled, rewrites, headRewrite, snapshot } of this.#inFlight.toReversed()) {
       this.#settled = [...settled, ...this.#settled];
       this.#unsettled = [...unsettled, ...this.#unsettled];

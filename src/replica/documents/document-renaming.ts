@@ -148,8 +148,8 @@ class As {
   #listOps(op: ListOp): readonly ListOp[] | undefined {
     switch (op.type) {
       case 'insert': {
-        const place = this.#place(op.place);
-        return place && [{ ...op, place }];
+        const position = this.#position(op.place);
+        return position && [{ ...op, place: position }];
       }
       case 'delete': {
         const { replicaId, counter } = op.id;
@@ -161,8 +161,8 @@ class As {
         });
       }
       case 'move': {
-        const [element, place] = [idOf(op.element, this.#names), this.#place(op.place)];
-        return element && place && [{ ...op, element, place }];
+        const [element, position] = [idOf(op.element, this.#names), this.#position(op.place)];
+        return element && position && [{ ...op, element, place: position }];
       }
       case 'set': {
         const element = idOf(op.element, this.#names);
@@ -175,13 +175,13 @@ class As {
     switch (op.type) {
       case 'create': {
         const parent = op.parent === 'root' ? op.parent : idOf(op.parent, this.#names);
-        const place = this.#place(op.place);
-        return parent && place && { ...op, parent, place };
+        const position = this.#position(op.place);
+        return parent && position && { ...op, parent, place: position };
       }
       case 'move': {
         const [node, parent] = [idOf(op.node, this.#names), this.#parent(op.parent)];
-        const place = this.#place(op.place);
-        return node && parent && place && { ...op, node, parent, place };
+        const position = this.#position(op.place);
+        return node && parent && position && { ...op, node, parent, place: position };
       }
       case 'set': {
         const node = idOf(op.node, this.#names);
@@ -194,7 +194,7 @@ class As {
     return typeof parent === 'string' ? parent : idOf(parent, this.#names);
   }
 
-  #place({ parent, side }: InsertPosition): InsertPosition | undefined {
+  #position({ parent, side }: InsertPosition): InsertPosition | undefined {
     if (parent === null) return { parent, side };
     const id = idOf(parent, this.#names);
     return id && { parent: id, side };
@@ -215,9 +215,9 @@ class As {
     for (const one of op.seen) {
       const line = this.#reading.lineOf(one.replicaId);
       let { increments, decrements } = one;
-      line.forEach((replicaId, place) => {
+      line.forEach((replicaId, position) => {
         const share =
-          value instanceof ClearableCounter && place + 1 < line.length
+          value instanceof ClearableCounter && position + 1 < line.length
             ? value.counter.tally.shareOf(replicaId)
             : one;
         const part = {

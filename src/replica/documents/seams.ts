@@ -25,7 +25,7 @@ export interface Seam {
   readonly insert: string;
 }
 
-interface Meeting {
+interface Merge {
   /** The authors whose beginnings have come. */
   readonly authors: Set<ReplicaId>;
   readonly sinceMs: number;
@@ -33,7 +33,7 @@ interface Meeting {
 
 export class Seams {
   readonly #replica: Replica;
-  readonly #meetings = new Map<DocumentId, Meeting>();
+  readonly #merges = new Map<DocumentId, Merge>();
 
   constructor(replica: Replica) {
     this.#replica = replica;
@@ -41,9 +41,9 @@ export class Seams {
 
   /** Effect `beginning-came`. */
   came(documentId: DocumentId, author: ReplicaId, nowMs: number): void {
-    const meeting = this.#meetings.get(documentId);
-    if (meeting === undefined) this.#meetings.set(documentId, { authors: new Set([author]), sinceMs: nowMs });
-    else meeting.authors.add(author);
+    const merge = this.#merges.get(documentId);
+    if (merge === undefined) this.#merges.set(documentId, { authors: new Set([author]), sinceMs: nowMs });
+    else merge.authors.add(author);
   }
 
   /**
@@ -51,10 +51,10 @@ export class Seams {
    * after every step.
    */
   due(nowMs: number): readonly Seam[] {
-    if (this.#meetings.size === 0 || this.#isReading) return [];
-    return [...this.#meetings].flatMap(([documentId, meeting]) => {
-      const { seams, isOver } = this.#seamsOf(documentId, meeting, nowMs);
-      if (isOver) this.#meetings.delete(documentId);
+    if (this.#merges.size === 0 || this.#isReading) return [];
+    return [...this.#merges].flatMap(([documentId, merge]) => {
+      const { seams, isOver } = this.#seamsOf(documentId, merge, nowMs);
+      if (isOver) this.#merges.delete(documentId);
       return seams;
     });
   }
@@ -66,7 +66,7 @@ export class Seams {
 
   #seamsOf(
     documentId: DocumentId,
-    { authors, sinceMs }: Meeting,
+    { authors, sinceMs }: Merge,
     nowMs: number,
   ): { readonly seams: readonly Seam[]; readonly isOver: boolean } {
     const text = this.#replica.text(documentId);

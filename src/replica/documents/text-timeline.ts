@@ -99,8 +99,8 @@ export class TextTimeline {
     return this.#read;
   }
   /** No batch up to this log index changes the text, beyond those that were ingested. */
-  skipTo(place: number): void {
-    this.#read = Math.max(this.#read, place);
+  skipTo(logIndex: number): void {
+    this.#read = Math.max(this.#read, logIndex);
   }
   /** It needs nothing from the disk. Only then are its texts right. */
   get isCurrent(): boolean {

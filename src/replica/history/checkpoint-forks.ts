@@ -42,7 +42,7 @@ export function writeForks(writer: Writer, log: BatchLog): void {
 
 export function readForks(reader: Reader): StoredForks {
   const readName = () => reader.id(idBytes) as ReplicaId;
-  const readPlaces = (): Numbers => {
+  const readLogIndexes = (): Numbers => {
     const logIndexes = new Numbers();
     for (let left = reader.varUint(reader.left), logIndex = 0; left > 0; left--)
       logIndexes.push((logIndex += reader.varUint()));
@@ -53,7 +53,7 @@ export function readForks(reader: Reader): StoredForks {
       name: readName(),
       author: readName(),
       parent: readName(),
-      logIndexes: readPlaces(),
+      logIndexes: readLogIndexes(),
     })),
     steps: readSome(reader, reader.left, () => ({
       logIndex: reader.varUint(),

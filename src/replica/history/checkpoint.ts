@@ -50,12 +50,12 @@ const readKeys = (reader: Reader): string[] => readSome(reader, reader.left, () 
 function writeBlocks(writer: Writer, index: BatchIndex, records: readonly Batch[]): void {
   writer.varUint(index.blocks.length);
   for (const { key, from, to } of index.blocks) writer.id(key).varUint(to - from);
-  const sealed = records
+  const closed = records
     .flatMap(({ body }) => (body.type === 'certificate' ? (body.closes ?? []) : []))
     .map(id => ({ id, logIndex: index.logIndexOf(id) ?? Infinity }))
     .filter(({ logIndex }) => logIndex < index.blocksEnd);
-  writer.varUint(sealed.length);
-  for (const { id, logIndex } of sealed) writer.id(id).varUint(logIndex);
+  writer.varUint(closed.length);
+  for (const { id, logIndex } of closed) writer.id(id).varUint(logIndex);
 }
 
 function readBlocks(reader: Reader, index: BatchIndex): void {

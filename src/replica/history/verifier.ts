@@ -121,7 +121,7 @@ export class Verifier {
       if (batch === undefined)
         return { type: 'needs', next: { replicaId, sequence }, clock: new Map(log.clock), done: index.size };
       ahead?.delete(sequence);
-      if (!this.#take(batch)) return { type: 'other-history' };
+      if (!this.#ingest(batch)) return { type: 'other-history' };
     }
     if (state.logs.some(({ replicaId, id }) => log.tailOf(replicaId)?.id !== id))
       return { type: 'other-history' };
@@ -130,7 +130,7 @@ export class Verifier {
       : { type: 'false' };
   }
 
-  #take(batch: Batch): boolean {
+  #ingest(batch: Batch): boolean {
     if (this.#log.admit(batch, ignore) !== 'delivered') return false;
     const held = this.#setup.held.get(batch.replicaId);
     this.#index.add(batch);

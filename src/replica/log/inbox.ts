@@ -63,7 +63,7 @@ export interface Received {
 }
 
 /** Batches that came together and are handed on together. */
-interface Group {
+interface MessageBatches {
   /** Signatures that are still being checked. */
   left: number;
   readonly sound: Received[];
@@ -78,7 +78,7 @@ export class Inbox {
   /** The replica's `History` takes them from here, the oldest first. Pieces of a checkpoint queue here too. */
   readonly packs: ReceivedPack[] = [];
   readonly #context: InboxContext;
-  readonly #verifying = new Map<Token, { readonly received: Received; readonly group: Group }>();
+  readonly #verifying = new Map<Token, { readonly received: Received; readonly group: MessageBatches }>();
   #verifyingBytes = 0;
   /** Batches that came before their log's certificate. */
   readonly #uncertified = new Map<ReplicaId, Map<BatchId, Received>>();
@@ -106,7 +106,7 @@ export class Inbox {
    * malformed one.
    */
   receive(batches: readonly Uint8Array[], from: ReplicaId): readonly (Batch | undefined)[] {
-    const group: Group = { left: 0, sound: [] };
+    const group: MessageBatches = { left: 0, sound: [] };
     return batches.map(bytes => {
       if ((isPack(bytes) || bytes[0] === checkpointMessage) && this.#context.config.packs === true) {
         const { length } = this.packs;
@@ -157,14 +157,14 @@ export class Inbox {
     this.packs.splice(1, 0, ...due);
     const held = this.#uncertified.get(replicaId);
     this.#uncertified.delete(replicaId);
-    const group: Group = { left: 0, sound: [] };
+    const group: MessageBatches = { left: 0, sound: [] };
     for (const received of held?.values() ?? []) {
       this.#uncertifiedBytes -= received.batch.bytes.length;
       this.#verify(received, group);
     }
   }
 
-  #examine(batch: Batch, from: ReplicaId, group: Group): void {
+  #examine(batch: Batch, from: ReplicaId, group: MessageBatches): void {
     const { config, log, refuse, isLost } = this.#context;
     if (batch.spaceId !== config.keys.spaceId) refuse('batch: another space', from);
     else if ((log.has(batch.id, batch) && !isLost(batch)) || log.isWaiting(batch.id)) return;
@@ -178,7 +178,7 @@ export class Inbox {
     } else this.#verify({ batch, from }, group);
   }
 
-  #verify(received: Received, group: Group): void {
+  #verify(received: Received, group: MessageBatches): void {
     const { deviceKeyOf, newToken, emit } = this.#context;
     const { id, replicaId, body, signature, bytes } = received.batch;
     // The replica id is a hash of the device key, so we can trust the key of a valid certificate at

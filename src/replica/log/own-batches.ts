@@ -49,13 +49,13 @@ export function closeBatch(context: OwnBatchesContext): Batch | undefined {
   const { keys, crypto, replicaId, device, tabIndex, incarnation, clock } = config;
   const tail = log.tailOf(name);
   if (tail !== undefined && !documents.hasPending && records.length === 0) return undefined;
-  const sealed = config.goesOnFrom === undefined ? undefined : log.tailOf(config.goesOnFrom)?.id;
-  const closure = tail === undefined && sealed !== undefined ? { closes: sealed } : {};
+  const closed = config.goesOnFrom === undefined ? undefined : log.tailOf(config.goesOnFrom)?.id;
+  const closure = tail === undefined && closed !== undefined ? { closes: closed } : {};
   const frontier = log.dependenciesFor(name);
   // Others may have built on it. We name it all the same: then everyone who has the closing batch has the
   // closed log.
   const dependencies = [
-    ...new Set([...(sealed === undefined || tail !== undefined ? [] : [sealed]), ...frontier]),
+    ...new Set([...(closed === undefined || tail !== undefined ? [] : [closed]), ...frontier]),
   ].slice(0, batchDependenciesMax);
   const joins = frontier.length > batchDependenciesMax;
   const body =

@@ -103,7 +103,7 @@ export class OwnLog {
     return clock.size >= logsWrittenMax && (clock.get(this.#name) ?? 0) < 2;
   }
   /** There is room for its certificate as long as others accept it. */
-  get #hasPlace(): boolean {
+  get #hasRoom(): boolean {
     const { clock } = this.#ends;
     return clock.has(this.#name) ? !this.isShutOut : clock.size < clockEntriesMax;
   }
@@ -114,7 +114,7 @@ export class OwnLog {
     if (config.gate?.isReader === true) return;
     const { records } = this;
     const follows = records.length === 0 && writeQueue.canFollow(config.clock.monotonicMs());
-    if ((writeQueue.ownUnstored > 0 && !follows) || this.recovery.isRecovering || !this.#hasPlace) return;
+    if ((writeQueue.ownUnstored > 0 && !follows) || this.recovery.isRecovering || !this.#hasRoom) return;
     const documents = this.#context.documents();
     const batch = closeBatch({ config, log: this.#ends, name: this.#name, hybridClock, documents, records });
     if (batch === undefined) return;
@@ -211,12 +211,12 @@ export class OwnLog {
    */
   get isElsewhere(): boolean {
     const { writeQueue } = this.#context;
-    const isForkKept = this.#context.log
+    const isForkStored = this.#context.log
       .proofsOfForks()
       .some(proof => proof.every(({ replicaId, id }) => replicaId === this.#replicaId && writeQueue.has(id)));
     const { takenBack, isRecovering } = this.recovery;
     return (
-      isForkKept || (!isRecovering && takenBack.size > 0 && [...takenBack].every(id => writeQueue.has(id)))
+      isForkStored || (!isRecovering && takenBack.size > 0 && [...takenBack].every(id => writeQueue.has(id)))
     );
   }
 

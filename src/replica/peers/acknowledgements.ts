@@ -99,11 +99,11 @@ export class Acknowledgements {
     const { upByPeer } = this.#context;
     for (const author of this.#due.drainForAuthors(nowMs)) {
       const link = upByPeer.get(author);
-      if (link !== undefined && !this.#piggybacks(author)) this.#sayEntries(link, [author]);
+      if (link !== undefined && !this.#piggybacks(author)) this.#sendEntries(link, [author]);
     }
     const logs = this.#due.drainForAll(nowMs);
     if (logs.length === 0) return;
-    for (const [peer, link] of upByPeer) if (!this.#piggybacks(peer)) this.#sayEntries(link, logs);
+    for (const [peer, link] of upByPeer) if (!this.#piggybacks(peer)) this.#sendEntries(link, logs);
   }
 
   /**
@@ -121,7 +121,7 @@ export class Acknowledgements {
     const logs = new Set(batches.map(batch => this.#context.log.nameOf(batch)));
     for (const [peer, link] of this.#context.upByPeer) {
       // An author is notified at once, and everyone else with the next heartbeat.
-      if (this.#piggybacks(peer)) this.#sayEntries(link, logs, !logs.has(peer));
+      if (this.#piggybacks(peer)) this.#sendEntries(link, logs, !logs.has(peer));
     }
     const peers = [...this.#context.upByPeer.keys()];
     if (!this.#context.coalesces || !peers.every(peer => this.#piggybacks(peer))) this.#due.add(logs, nowMs);
@@ -155,7 +155,7 @@ export class Acknowledgements {
     send(link, lane, { type: 'heads', asks, count: this.#count, yours, root, heads: told });
   }
 
-  #sayEntries(link: Link, names: Iterable<ReplicaId>, isRoutine = false): void {
+  #sendEntries(link: Link, names: Iterable<ReplicaId>, isRoutine = false): void {
     const [{ send }, durable] = [this.#context, this.#clock];
     let clock: VectorClock = new Map();
     const say = (): void => {
@@ -171,7 +171,7 @@ export class Acknowledgements {
   }
 
   /** Sends the entries that changed last and that the peer is not known to have, up to `most`. */
-  #sayChanges(link: Link, most: number): void {
+  #sendChanges(link: Link, most: number): void {
     const { log, durable } = this.#context;
     const changed = new Set<ReplicaId>();
     const { delivered } = log;
@@ -185,7 +185,7 @@ export class Acknowledgements {
       lacked--;
       if (batch.sequence < (durable.get(name) ?? 0)) changed.add(name);
     }
-    if (changed.size > 0) this.#sayEntries(link, changed);
+    if (changed.size > 0) this.#sendEntries(link, changed);
   }
 
   // ── What others' disks hold ───────────────────────────────────────────────────────────────────────────────
@@ -202,7 +202,7 @@ export class Acknowledgements {
       // The peer has few logs yet, or its version does not know heads. Then only changes show it that there
       // is more.
       link.isWordy = clock.size > clockToldMax;
-      this.#sayChanges(link, link.isWordy ? clockToldMax : changesForNewcomers);
+      this.#sendChanges(link, link.isWordy ? clockToldMax : changesForNewcomers);
     }
     this.#learned(link, peer, !message.partial);
     if (message.root !== undefined) antiEntropy.clockCame(link, peer, clock, message.root);
@@ -228,7 +228,7 @@ export class Acknowledgements {
       if (missing !== undefined) mergeAllBut(log, link.clock, missing);
       link.clock.merge(new Map([[replicaId, yours]]));
       this.#note(link, peer, link.clock);
-      this.#sayChanges(link, clockToldMax);
+      this.#sendChanges(link, clockToldMax);
     }
     this.#learned(link, peer, true);
     link.unexplained = isSame || missing !== undefined || link.clock.named > 0 ? 0 : link.unexplained + 1;
@@ -284,10 +284,10 @@ export class Acknowledgements {
   }
 
   /** `entries`: what is new, or everything that it has sent on this link. */
-  #note(link: Link, peer: ReplicaId, said: ReadonlyVectorClock): void {
-    if (said !== link.clock) link.clock.merge(said);
+  #note(link: Link, peer: ReplicaId, entries: ReadonlyVectorClock): void {
+    if (entries !== link.clock) link.clock.merge(entries);
     const record = this.#context.peers.get(peer);
     if (record !== undefined) record.acknowledged = link.clock;
-    this.#context.acknowledged(peer, said);
+    this.#context.acknowledged(peer, entries);
   }
 }

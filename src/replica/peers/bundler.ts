@@ -43,10 +43,10 @@ export class Bundler {
     const nowMs = this.#nowMs();
     const leaving = new Map<LinkId, Uint8Array[]>();
     // A link's bundle takes the place of its first message, and so stays ahead of a `drop-link`.
-    const logIndexes: (Effect | LinkId)[] = [];
+    const order: (Effect | LinkId)[] = [];
     for (const effect of effects) {
       if (effect.type !== 'send' || effect.lane !== 'control' || !this.#acceptsBundles(effect.linkId)) {
-        logIndexes.push(effect);
+        order.push(effect);
         continue;
       }
       const { linkId, bytes, routine } = effect;
@@ -56,14 +56,12 @@ export class Bundler {
         waiting.messages.set(routine, bytes);
       } else if (leaving.get(linkId)?.push(bytes) === undefined) {
         leaving.set(linkId, [bytes]);
-        logIndexes.push(linkId);
+        order.push(linkId);
       }
     }
     for (const [linkId, { sinceMs }] of this.#waiting)
-      if (nowMs - sinceMs >= waitMsMax && !leaving.has(linkId)) logIndexes.push(linkId);
-    return logIndexes.flatMap(place =>
-      typeof place === 'string' ? this.#sends(place, leaving.get(place)) : place,
-    );
+      if (nowMs - sinceMs >= waitMsMax && !leaving.has(linkId)) order.push(linkId);
+    return order.flatMap(item => (typeof item === 'string' ? this.#sends(item, leaving.get(item)) : item));
   }
 
   #sends(linkId: LinkId, messages: readonly Uint8Array[] = []): Send[] {

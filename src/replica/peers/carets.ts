@@ -62,19 +62,19 @@ export class Carets {
    * Our caret; undefined when it is nowhere. `typed`: it is where our edit left it, and everyone
    * who sees the edit knows that.
    */
-  select(place: Caret | undefined): 'typed' | 'moved' {
+  select(caret: Caret | undefined): 'typed' | 'moved' {
     const { selection, ...own } = this.#own;
-    if (place === undefined) this.#share(own);
+    if (caret === undefined) this.#share(own);
     else {
-      const text = this.#textOf(place.documentId);
-      const anchor = Math.min(place.anchor, text.length);
-      const head = Math.min(place.head, text.length);
+      const text = this.#textOf(caret.documentId);
+      const anchor = Math.min(caret.anchor, text.length);
+      const head = Math.min(caret.head, text.length);
       const known =
-        selection?.documentId === place.documentId &&
+        selection?.documentId === caret.documentId &&
         text.indexOf(selection.anchor) === anchor &&
         text.indexOf(selection.head) === head;
       if (known) return 'typed';
-      this.#share({ ...own, selection: this.#selectionAt(place) });
+      this.#share({ ...own, selection: this.#selectionAt(caret) });
     }
     return 'moved';
   }

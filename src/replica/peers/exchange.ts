@@ -69,7 +69,7 @@ export class Exchange {
       },
       () => context.nowMs(),
     );
-    const parts = { ...context, links, peers, upByPeer };
+    const shared = { ...context, links, peers, upByPeer };
     const sendData = (link: Link, message: SyncMessage) => this.#send(link, 'data', message);
     const give = (link: Link, logIndexes: readonly number[], given = (): void => undefined): void => {
       const history = context.history?.();
@@ -81,9 +81,9 @@ export class Exchange {
         given();
       }
     };
-    this.#antiEntropy = new AntiEntropy({ ...parts, sendData, give });
+    this.#antiEntropy = new AntiEntropy({ ...shared, sendData, give });
     this.#requests = new Requests({
-      ...parts,
+      ...shared,
       sendData,
       give,
       came: (link, id) => this.#antiEntropy.came(link, id),
@@ -93,12 +93,12 @@ export class Exchange {
     this.pushes = new Pushes(context, upByPeer, send);
     this.presence = new PresenceExchange(context, upByPeer, send, () => this.stateHash());
     this.#wallClocks = new WallClocks({
-      ...parts,
+      ...shared,
       sendData,
       sendClock: isRoutine => this.presence.scheduleClock(isRoutine === true),
     });
     this.#acknowledgements = new Acknowledgements({
-      ...parts,
+      ...shared,
       requests: this.#requests,
       antiEntropy: this.#antiEntropy,
       send,

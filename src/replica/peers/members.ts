@@ -61,7 +61,7 @@ export class Members {
   readonly #membership: Membership;
   readonly #tokens = new Map<Token, MembershipToken>();
   /** Sessions that signaling has discovered: we can dial these. */
-  readonly #met = new Set<string>();
+  readonly #discovered = new Set<string>();
   readonly #devices = new Map<ReplicaId, DeviceId>();
   readonly #role: Role;
   #profile: Profile = { name: 'Someone', colour: 1 };
@@ -80,9 +80,9 @@ export class Members {
       slot: tabIndex,
       logIncarnation: incarnation,
       versions: [protocolVersion],
-      profile: this.#saidProfile,
+      profile: this.#publishedProfile,
       stateHash: () => context.stateHash(),
-      reaches: session => this.#met.has(session),
+      reaches: session => this.#discovered.has(session),
       traced: Boolean(traced),
       refusals: context.refusals,
     });
@@ -151,12 +151,12 @@ export class Members {
   }
   setProfile({ name, colour }: Profile): void {
     this.#profile = { name: cleanName(name), colour: Math.min(12, Math.max(1, Math.floor(colour))) };
-    this.#sayProfile();
+    this.#publishProfile();
   }
   setAway(away: boolean): void {
     if (this.#visible === !away) return;
     this.#visible = !away;
-    this.#sayProfile();
+    this.#publishProfile();
   }
   tick(): void {
     const nowMs = this.#context.config.clock.monotonicMs();
@@ -165,8 +165,8 @@ export class Members {
     this.#step({ type: 'tick' });
   }
   met(session: string, isMet: boolean): void {
-    if (isMet) this.#met.add(session);
-    else this.#met.delete(session);
+    if (isMet) this.#discovered.add(session);
+    else this.#discovered.delete(session);
     this.#step({ type: isMet ? 'met' : 'unmet', session });
   }
   linkUp(peer: ReplicaId, session: string): void {
@@ -182,12 +182,12 @@ export class Members {
     this.#step({ type: 'alive', peer });
   }
   signed(token: Token, signature: Uint8Array): void {
-    const own = this.#taken(token);
+    const own = this.#removeToken(token);
     if (own !== undefined) this.#step({ type: 'signed', token: own, signature });
   }
   /** False if the token is not ours. */
   verified(token: Token, holds: boolean): boolean {
-    const own = this.#taken(token);
+    const own = this.#removeToken(token);
     if (own !== undefined) this.#step({ type: 'verified', token: own, holds });
     return own !== undefined;
   }
@@ -198,11 +198,11 @@ export class Members {
 
   // ── Inside ────────────────────────────────────────────────────────────────────────────────────────────────
 
-  get #saidProfile() {
+  get #publishedProfile() {
     return { ...this.#profile, role: this.#role, visible: this.#visible };
   }
-  #sayProfile(): void {
-    if (this.#opened) this.#step({ type: 'profile', profile: this.#saidProfile });
+  #publishProfile(): void {
+    if (this.#opened) this.#step({ type: 'profile', profile: this.#publishedProfile });
   }
 
   #deviceOf({ replicaId, deviceKey }: MemberRecord): DeviceId {
@@ -214,7 +214,7 @@ export class Members {
     return deviceId;
   }
 
-  #taken(token: Token): MembershipToken | undefined {
+  #removeToken(token: Token): MembershipToken | undefined {
     const own = this.#tokens.get(token);
     this.#tokens.delete(token);
     return own;

@@ -83,7 +83,7 @@ export class Notices {
   readonly #waiting = new Map<ReplicaId, Map<ReplicaId, Notice>>();
   #passedMs = -Infinity;
   #sequence = 0;
-  #saidMs = -Infinity;
+  #sentMs = -Infinity;
   #presenceDueMs = -Infinity;
   #restDueMs = Infinity;
   #comparedWith: Uint8Array | undefined;
@@ -94,11 +94,11 @@ export class Notices {
 
   nextDueMs(): number {
     if (!this.#context.isCrowd()) return Infinity;
-    return Math.min(this.#sayDueMs(), this.#passDueMs());
+    return Math.min(this.#sendDueMs(), this.#passDueMs());
   }
-  #sayDueMs(): number {
+  #sendDueMs(): number {
     if (this.#signing !== undefined) return Infinity;
-    return Math.max(this.#saidMs + noticeEveryMs, Math.min(this.#presenceDueMs, this.#restDueMs));
+    return Math.max(this.#sentMs + noticeEveryMs, Math.min(this.#presenceDueMs, this.#restDueMs));
   }
   #passDueMs(): number {
     return this.#waiting.size === 0 ? Infinity : this.#passedMs + gatherMs;
@@ -116,7 +116,7 @@ export class Notices {
       this.#waiting.clear();
       return;
     }
-    if (nowMs >= this.#sayDueMs()) this.#say(nowMs);
+    if (nowMs >= this.#sendDueMs()) this.#sendOwn(nowMs);
     if (nowMs >= this.#passDueMs()) this.#pass(nowMs);
     const stateHash = this.#context.stateHash();
     if (this.#comparedWith === stateHash) return;
@@ -127,7 +127,7 @@ export class Notices {
   /** Sends a new neighbour everything that is known: it was spread before this link existed. */
   neighbourUp(peer: ReplicaId): void {
     if (!this.#context.isCrowd()) return;
-    for (const notice of this.#known.values()) this.#tell(peer, notice);
+    for (const notice of this.#known.values()) this.#forward(peer, notice);
   }
 
   came(from: ReplicaId, notice: Notice): void {
@@ -164,7 +164,7 @@ export class Notices {
     const { notice, from } = checking;
     if (!holds) this.#context.refuse('notice: signature', from);
     else if (this.#isLater(notice) && this.#context.memberOf(notice.replicaId)?.session === notice.session)
-      this.#take(notice, from);
+      this.#accept(notice, from);
     return true;
   }
   signed(token: Token, signature: Uint8Array | undefined): boolean {
@@ -200,21 +200,21 @@ export class Notices {
     return known?.session !== session || sequence > known.sequence;
   }
 
-  #say(nowMs: number): void {
+  #sendOwn(nowMs: number): void {
     this.#presenceDueMs = this.#restDueMs = Infinity;
     const { replicaId, session } = this.#context;
     const [stateHash, update] = [this.#context.stateHash(), this.#context.presence()];
     const last = this.#known.get(replicaId);
     if (last !== undefined && equalBytes(last.stateHash, stateHash) && equalBytes(last.update, update))
       return;
-    this.#saidMs = nowMs;
+    this.#sentMs = nowMs;
     const notice = { replicaId, session, sequence: ++this.#sequence, stateHash, update };
     const token = this.#context.newToken();
     this.#signing = { token, notice };
     this.#context.emit({ type: 'sign', token, message: noticeMessage(notice) });
   }
 
-  #take(notice: Notice, from: ReplicaId): void {
+  #accept(notice: Notice, from: ReplicaId): void {
     const { replicaId, session, update } = notice;
     const isNewSession = this.#known.get(replicaId)?.session !== session;
     this.#spread(notice, from);
@@ -230,10 +230,10 @@ export class Notices {
       if (this.#known.size <= noticesMax) break;
       this.#known.delete(oldest);
     }
-    for (const peer of this.#context.neighbours()) if (peer !== from) this.#tell(peer, notice);
+    for (const peer of this.#context.neighbours()) if (peer !== from) this.#forward(peer, notice);
   }
 
-  #tell(peer: ReplicaId, notice: Notice): void {
+  #forward(peer: ReplicaId, notice: Notice): void {
     if (peer === notice.replicaId) return;
     const waiting = this.#waiting.get(peer) ?? new Map<ReplicaId, Notice>();
     this.#waiting.set(peer, waiting.set(notice.replicaId, notice));

@@ -28,7 +28,7 @@ export class WallClocks {
    * device has slept.
    */
   #differenceMs: number | undefined;
-  #saidMs = -Infinity;
+  #sentMs = -Infinity;
 
   constructor(context: WallClocksContext) {
     this.#context = context;
@@ -38,8 +38,8 @@ export class WallClocks {
     const differenceMs = this.#context.wallMs() - nowMs;
     const before = (this.#differenceMs ??= differenceMs);
     const hasJumped = Math.abs(differenceMs - before) > clockDriftMaxMs / 2;
-    if (!hasJumped && nowMs - this.#saidMs < sendClockEveryMs) return;
-    this.#saidMs = nowMs;
+    if (!hasJumped && nowMs - this.#sentMs < sendClockEveryMs) return;
+    this.#sentMs = nowMs;
     this.#context.sendClock(!hasJumped);
     if (!hasJumped) return;
     // Earlier comparisons with our clock are no longer valid.

@@ -304,13 +304,17 @@ test(
     book([bo], 'alone', 2);
     // It knows no lock at first, and nobody knows its entry.
     const gate = {
-      access: { ...lock.access, locks: lock.access.accessLists.slice(0, 0), writers: new Set<string>() },
+      access: {
+        ...lock.access,
+        accessLists: lock.access.accessLists.slice(0, 0),
+        writers: new Set<string>(),
+      },
     };
     const newcomer = await world.add({ lock, gate });
     world.pass(10_000);
     expect([newcomer.group.view().state, newcomer.group.found()]).toEqual(['none', { reason: 'under-way' }]);
     lock.access.writers.add(toHex(newcomer.deviceKey));
-    gate.access = { ...lock.access, locks: [...lock.access.accessLists] };
+    gate.access = { ...lock.access, accessLists: [...lock.access.accessLists] };
     goOn([bo, newcomer], 'alone');
     await ana.follow(lock);
     goOn([ana, bo, newcomer], 'alone');

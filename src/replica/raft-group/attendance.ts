@@ -27,7 +27,7 @@ const minuteMs = 60_000;
 const awakeMs = 5000;
 /** The stored value is not updated on the same day while it is off by no more than this. */
 const toleratedShare = 1 / 8;
-const tellAgainMs = minuteMs;
+const proposeAgainMs = minuteMs;
 
 const written = 'peerloom/there/';
 const writtenKeyOf = (device: DeviceId): string => `${written}${device}`;
@@ -73,7 +73,7 @@ export class TabAttendance {
   #attendance: Attendance;
   #countedMs = 0;
   #lastMs: number | undefined;
-  #toldMs = -Infinity;
+  #proposedMs = -Infinity;
 
   constructor(stored: Pick<StoredSpace, 'agreement'>, tabIndex: number) {
     this.#key = attendanceKeyOf(tabIndex);
@@ -98,10 +98,10 @@ export class TabAttendance {
     const before = (value && read(value)) ?? noAttendance;
     const tolerated = Math.max(attendanceStepMinutes, before.minutes * toleratedShare);
     const isOff = Math.abs(minutes - before.minutes) >= tolerated || day !== before.day;
-    if (!isOff || nowMs - this.#toldMs < tellAgainMs) return [];
+    if (!isOff || nowMs - this.#proposedMs < proposeAgainMs) return [];
     const { leaderId, configuration, id } = driver.status();
     if (leaderId === 0 || !membersOf(configuration).has(id)) return [];
-    this.#toldMs = nowMs;
+    this.#proposedMs = nowMs;
     return driver.request(put(writtenKeyOf(device), encode(this.#attendance))).effects;
   }
 }

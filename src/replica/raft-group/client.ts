@@ -123,20 +123,20 @@ export class RaftGroupClient {
     this.#clock = clock;
   }
 
-  onEvent(told: RaftGroupEvent): void {
-    if (told.type === 'changed') for (const look of this.#watching) look();
-    else if (told.type === 'answered') {
-      const done = this.#asked.get(told.request);
-      this.#asked.delete(told.request);
-      done?.(told.outcome);
-    } else if (told.type === 'given') {
-      const done = this.#taking.get(told.take);
-      this.#taking.delete(told.take);
-      done?.(told.wish);
+  onEvent(event: RaftGroupEvent): void {
+    if (event.type === 'changed') for (const look of this.#watching) look();
+    else if (event.type === 'answered') {
+      const done = this.#asked.get(event.request);
+      this.#asked.delete(event.request);
+      done?.(event.outcome);
+    } else if (event.type === 'given') {
+      const done = this.#taking.get(event.take);
+      this.#taking.delete(event.take);
+      done?.(event.wish);
     } else {
-      const done = this.#reading.get(told.read);
-      this.#reading.delete(told.read);
-      done?.(told.ok);
+      const done = this.#reading.get(event.read);
+      this.#reading.delete(event.read);
+      done?.(event.ok);
     }
   }
 

@@ -79,7 +79,7 @@ export class DecisionRecord {
   #allDeciders: readonly Deciders[] = [];
   #latestEntry: Entry | undefined;
   #latest: Position | undefined;
-  #lock: unknown;
+  #access: unknown;
   /** By `accessHash`. A later access list ranks higher, and an unknown one as 1. */
   #accessListRanks = new Map<string, number>();
   #conflicts: readonly Conflict[] | undefined;
@@ -258,8 +258,8 @@ export class DecisionRecord {
     this.#read();
     const decisions = [...this.#entries.values()].sort(this.#compare).reverse();
     // Each key rotation begins an epoch, up to two higher (renewal.ts), whether or not it decides anything.
-    const locks = this.#host.replica.gate?.access.accessLists[0]?.older.length ?? 0;
-    return { decisions, epochBefore: ((this.#latest?.epoch ?? 1) % epochsMax) + 2 * locks };
+    const accessLists = this.#host.replica.gate?.access.accessLists[0]?.older.length ?? 0;
+    return { decisions, epochBefore: ((this.#latest?.epoch ?? 1) % epochsMax) + 2 * accessLists };
   }
 
   /**
@@ -331,13 +331,13 @@ export class DecisionRecord {
   #read(): void {
     const { replica } = this.#host;
     const [document, { gate }] = [replica.document(this.documentId), replica];
-    if (document !== this.#document || gate?.access.accessLists[0] !== this.#lock) {
+    if (document !== this.#document || gate?.access.accessLists[0] !== this.#access) {
       if (document !== this.#document)
         document.subscribe(({ changes }) => {
           for (const { path } of changes) if (path[0] !== undefined) this.#stale.add(path[0]);
         });
       this.#document = document;
-      this.#lock = gate?.access.accessLists[0];
+      this.#access = gate?.access.accessLists[0];
       this.#accessListRanks = accessListRanksOf(this.#crypto, gate);
       for (const requestId of [decidersKey, ...this.#entries.keys(), ...document.keys()])
         this.#stale.add(requestId);

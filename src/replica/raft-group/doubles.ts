@@ -10,12 +10,12 @@ import { encodeMemberStatus, type MemberStatus } from './messages.ts';
 import type { LinkId } from '../../net/transport.ts';
 
 /** How long after its end a tab's messages may still arrive. */
-const lastWordsMs = 1000;
+const lastMessagesMs = 1000;
 
 export class Doubles {
   readonly #host: Pick<RaftGroupHost, 'clock' | 'reached' | 'emit'>;
   /** When each one's first message arrived. */
-  readonly #heard = new Map<ReplicaId, number>();
+  readonly #firstSeenMs = new Map<ReplicaId, number>();
   /**
    * The links that were up when we took the tab index over. A tab that thaws may still deliver old messages
    * on one (AGREE38).
@@ -29,17 +29,17 @@ export class Doubles {
 
   /** On its own link: what a neighbour passes on may be old. */
   received(peer: ReplicaId): void {
-    if (!this.#heard.has(peer)) this.#heard.set(peer, this.#host.clock.monotonicMs());
+    if (!this.#firstSeenMs.has(peer)) this.#firstSeenMs.set(peer, this.#host.clock.monotonicMs());
   }
 
   /** Whether one of them is there, and no tab that has ended. */
   get isThere(): boolean {
-    if (this.#heard.size === 0) return false;
+    if (this.#firstSeenMs.size === 0) return false;
     const nowMs = this.#host.clock.monotonicMs();
     for (const { replicaId, linkId, isConnected, through } of this.#host.reached()) {
       if (this.#earlierLinks.has(linkId)) continue;
-      const heardMs = this.#heard.get(replicaId);
-      if (isConnected && through === undefined && heardMs !== undefined && nowMs - heardMs >= lastWordsMs)
+      const heardMs = this.#firstSeenMs.get(replicaId);
+      if (isConnected && through === undefined && heardMs !== undefined && nowMs - heardMs >= lastMessagesMs)
         return true;
     }
     return false;
@@ -49,8 +49,8 @@ export class Doubles {
   notify(status: MemberStatus): void {
     const bytes = encodeMemberStatus(status);
     for (const { replicaId, linkId, through } of this.#host.reached())
-      if (through === undefined && this.#heard.has(replicaId))
+      if (through === undefined && this.#firstSeenMs.has(replicaId))
         this.#host.emit({ type: 'send', linkId, lane: 'data', bytes });
-    this.#heard.clear();
+    this.#firstSeenMs.clear();
   }
 }

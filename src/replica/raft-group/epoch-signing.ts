@@ -82,7 +82,7 @@ export class EpochSigning {
     const { epochRecord, from } = waiting;
     if (!holds) this.#host.refuse('agreement: signature of an epoch', from);
     if (!holds || !this.#isAbove(epochRecord)) return true;
-    // What we were about to sign is abandoned, whether it ranks lower or higher.
+    // We follow this record, so the one that we were about to sign is abandoned.
     this.#signing = undefined;
     this.#follow(epochRecord);
     return true;

@@ -20,7 +20,7 @@ import { Holds } from './holds.ts';
 import type { KnownMembers } from './known-members.ts';
 
 /** How long the leader waits for its entry about members to commit before it proposes it again. */
-const tellAgainMs = 5000;
+const proposeAgainMs = 5000;
 
 /** The key of a member's device, for those that never connected to it. */
 const deviceKeyOf = (member: MemberId): string => `peerloom/member/${member}`;
@@ -36,7 +36,7 @@ export class Leadership {
   readonly #knownMembers: KnownMembers;
   readonly #bounds: PolicyBounds;
   #policy: { readonly term: number; readonly policy: VoterPolicy } | undefined;
-  readonly #told = new Map<MemberId, number>();
+  readonly #proposed = new Map<MemberId, number>();
   readonly #holds = new Holds();
 
   constructor(knownMembers: KnownMembers, bounds: PolicyBounds) {
@@ -80,8 +80,8 @@ export class Leadership {
     for (const member of membersOf(driver.configuration)) {
       const device = member === own.member ? own.device : this.#knownMembers.find(member)?.deviceId;
       if (device === undefined || writtenDeviceOf(driver.machine, member) !== undefined) continue;
-      if (nowMs - (this.#told.get(member) ?? -Infinity) < tellAgainMs) continue;
-      this.#told.set(member, nowMs);
+      if (nowMs - (this.#proposed.get(member) ?? -Infinity) < proposeAgainMs) continue;
+      this.#proposed.set(member, nowMs);
       effects.push(...driver.request(put(deviceKeyOf(member), utf8(device))).effects);
     }
     return effects;

@@ -19,7 +19,7 @@ import type { RaftGroupContext } from './context.ts';
 
 export class LocalMember {
   readonly writes: RowQueue;
-  readonly questions = new Questions(told => this.notify(told));
+  readonly questions = new Questions(event => this.notify(event));
   /** Determines the member id until the first replacement. */
   readonly firstNonce: Uint8Array;
   /** The disk had no trace of a member under this tab index. */
@@ -32,7 +32,7 @@ export class LocalMember {
   readonly #context: RaftGroupContext;
   readonly #host: RaftGroupHost;
   readonly #writer: MemberStateWriter;
-  #stateWriter: MemberState | undefined;
+  #memberState: MemberState | undefined;
   #epochId: string | undefined;
   #driver: Driver | undefined;
   /** No copy of our store can have this member id. */
@@ -47,16 +47,16 @@ export class LocalMember {
     this.firstNonce = this.newNonce();
     const stored = host.gate === undefined ? withoutRestricted(config.stored) : config.stored;
     const read = readMemberState(stored, config.tabIndex);
-    const kept = read.type === 'kept' ? read.memberState : undefined;
-    this.#writer = new MemberStateWriter(config.tabIndex, stored, kept);
-    this.#isIdUnique = config.isOriginal === true || kept === undefined;
+    const restored = read.type === 'kept' ? read.memberState : undefined;
+    this.#writer = new MemberStateWriter(config.tabIndex, stored, restored);
+    this.#isIdUnique = config.isOriginal === true || restored === undefined;
     this.isNew = read.type === 'none';
     if (read.type === 'lost') host.refuse('agreement: stored member lost', undefined);
-    if (kept !== undefined) this.#start(kept);
+    if (restored !== undefined) this.#start(restored);
   }
 
   get memberState(): MemberState | undefined {
-    return this.#stateWriter;
+    return this.#memberState;
   }
   get epochId(): string | undefined {
     return this.#epochId;
@@ -82,7 +82,7 @@ export class LocalMember {
     const view = viewOf(
       this.#host,
       this.#driver,
-      this.#stateWriter,
+      this.#memberState,
       this.#context.knownMembers,
       this.#epochId,
     );
@@ -101,7 +101,7 @@ export class LocalMember {
     this.questions.giveUp();
     this.#driver = this.supersededBy = undefined;
     this.#isIdUnique = true;
-    this.#stateWriter = memberState;
+    this.#memberState = memberState;
     this.#epochId = epochIdOf(this.#host.crypto, memberState.epochRecord);
     this.writes.write(this.#writer.begin(memberState), () => {
       this.#start(memberState);
@@ -112,7 +112,7 @@ export class LocalMember {
   }
   /** The epoch record to send to peers. */
   get announcedEpochRecord(): SignedEpochRecord | undefined {
-    const epochRecord = this.#stateWriter?.epochRecord;
+    const epochRecord = this.#memberState?.epochRecord;
     return epochRecord && this.#driver === undefined && this.#waitsForDisk(epochRecord)
       ? undefined
       : epochRecord;
@@ -131,7 +131,7 @@ export class LocalMember {
     const { tickMs, electionTicks, snapshotEveryEntries } = this.#context.tuning;
     const id = memberIdOf(this.#host.crypto, this.#host.deviceKey, memberState.nonce);
     const { epoch } = memberState.epochRecord.record;
-    this.#stateWriter = memberState;
+    this.#memberState = memberState;
     this.#epochId = epochIdOf(this.#host.crypto, memberState.epochRecord);
     const config = { id, random, tickMs, electionTicks, snapshotEveryEntries, epoch };
     const idle = this.#host.coalesces === true && { readsTime: hasStoreReservations };
@@ -144,7 +144,7 @@ export class LocalMember {
   }
   /** The stored votes are lost, so a new member with an empty log takes over. */
   #startOver(): void {
-    const memberState = this.#stateWriter;
+    const memberState = this.#memberState;
     if (memberState === undefined) return;
     this.#host.refuse('agreement: stored member lost', undefined);
     this.replace({ ...memberState, nonce: this.newNonce(), log: emptyLog() });
@@ -154,7 +154,7 @@ export class LocalMember {
    * new member that keeps the committed state and has cast no vote.
    */
   copied(): void {
-    const [memberState, driver] = [this.#stateWriter, this.#driver];
+    const [memberState, driver] = [this.#memberState, this.#driver];
     if (this.#isIdUnique || memberState === undefined || driver === undefined) return;
     this.#host.refuse('agreement: member copied', undefined);
     this.#context.doubles.notify(this.status());
@@ -170,7 +170,7 @@ export class LocalMember {
   status(): MemberStatus {
     const driver = this.#driver;
     const status = driver?.status();
-    const nonce = this.#stateWriter?.nonce ?? this.firstNonce;
+    const nonce = this.#memberState?.nonce ?? this.firstNonce;
     const traits = { ...this.#context.config.traits, isVisible: this.#context.attention.isVisible };
     // A member announces no role until its state is on disk, and none in an epoch that has ended.
     if (driver === undefined || status === undefined || this.supersededBy !== undefined)
@@ -230,8 +230,8 @@ export class LocalMember {
       }
     }
   }
-  notify(told: RaftGroupEvent): void {
-    this.#host.emit({ type: 'group', told });
+  notify(event: RaftGroupEvent): void {
+    this.#host.emit({ type: 'group', told: event });
   }
   /** Emits `changed` if anything in `view()` may have changed. */
   notifyIfChanged(): void {

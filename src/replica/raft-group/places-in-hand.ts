@@ -66,8 +66,8 @@ export class PlacesInHand {
   /** By request id. */
   readonly #held: Map<string, Held>;
   /** What the disk has not answered yet. */
-  readonly #writing = new Map<Token, (isKept: boolean) => void>();
-  readonly #notKept = new Set<string>();
+  readonly #writing = new Map<Token, (isStored: boolean) => void>();
+  readonly #unstored = new Set<string>();
   readonly #askedMs = new Map<string, number>();
   #alike: ReadonlyMap<string, number> = new Map();
   #planAtMs = -Infinity;
@@ -113,17 +113,17 @@ export class PlacesInHand {
     }
     // It is not assigned again even if the disk refuses: nobody knows whether it was written.
     this.#held.set(requestId, { resource, stage: 'given' });
-    this.#write(isKept => done(isKept ? requestId : undefined));
+    this.#write(isStored => done(isStored ? requestId : undefined));
   }
   /** Given out, and not known to be in a sheet: a page may have been killed in between. */
   get unsettled(): readonly string[] {
     return [...this.#held].flatMap(([requestId, { stage }]) => (stage === 'given' ? [requestId] : []));
   }
   /** Whether its sheet has it. Where not, the place is handed back. */
-  settle(requestId: string, isWished: boolean): void {
+  settle(requestId: string, isRequested: boolean): void {
     const held = this.#held.get(requestId);
     if (held?.stage !== 'given') return;
-    if (isWished) this.#held.delete(requestId);
+    if (isRequested) this.#held.delete(requestId);
     else this.#held.set(requestId, { ...held, stage: 'returned' });
     this.#write();
   }
@@ -161,7 +161,7 @@ export class PlacesInHand {
         continue;
       }
       const isDue = nowMs - (this.#askedMs.get(requestId) ?? -Infinity) >= askAgainMs;
-      if (!isDue || this.#notKept.has(requestId)) continue;
+      if (!isDue || this.#unstored.has(requestId)) continue;
       if (stage === 'returned') {
         this.#askedMs.set(requestId, nowMs);
         // One that was never booked is booked first: a request that is cancelled can never come to have a
@@ -194,16 +194,16 @@ export class PlacesInHand {
     for (let n = ahead.length; n < wanted; n++) {
       const requestId = `${this.#host.deviceId}.${this.#digits()}`;
       this.#held.set(requestId, { resource, stage: 'drawn' });
-      this.#notKept.add(requestId);
+      this.#unstored.add(requestId);
       drawn.push(requestId);
     }
     // The disk knows of it before the group does: a place that nobody knows of would be lost.
-    this.#write(isKept => {
+    this.#write(isStored => {
       for (const requestId of drawn) {
-        this.#notKept.delete(requestId);
-        if (!isKept) this.#held.delete(requestId);
+        this.#unstored.delete(requestId);
+        if (!isStored) this.#held.delete(requestId);
       }
-      if (!isKept) this.#planAtMs += askAgainMs;
+      if (!isStored) this.#planAtMs += askAgainMs;
     });
   }
   /** In the form of a sheet's request ids. */
@@ -212,7 +212,7 @@ export class PlacesInHand {
     return bytes.map(byte => byte.toString(16).padStart(2, '0')).join('');
   }
 
-  #write(done: (isKept: boolean) => void = () => undefined): void {
+  #write(done: (isStored: boolean) => void = () => undefined): void {
     const writer = new Writer().byte(version).varUint(this.#held.size);
     for (const [requestId, { resource, stage }] of this.#held)
       writer.varString(requestId).varString(resource).byte(stages.indexOf(stage));

@@ -5,11 +5,11 @@ import type { Outcome } from '../../consensus/driver/effects.ts';
 import type { RaftGroupEvent } from './config.ts';
 
 export class Questions {
-  readonly #notify: (told: RaftGroupEvent) => void;
+  readonly #notify: (event: RaftGroupEvent) => void;
   readonly #requests = new Map<number, number>();
   readonly #reads = new Map<number, number>();
 
-  constructor(tell: (told: RaftGroupEvent) => void) {
+  constructor(tell: (event: RaftGroupEvent) => void) {
     this.#notify = tell;
   }
 

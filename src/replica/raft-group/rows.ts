@@ -131,8 +131,8 @@ function decodeBefore(bytes: Uint8Array): readonly Booked[] {
 }
 
 export function readMemberState(stored: Rows, tabIndex: number): StoredMemberState {
-  const locked = readRows(stored, tabIndex | restrictedBit);
-  return locked.type === 'none' ? readRows(stored, tabIndex) : locked;
+  const restricted = readRows(stored, tabIndex | restrictedBit);
+  return restricted.type === 'none' ? readRows(stored, tabIndex) : restricted;
 }
 function readRows({ agreement, damaged }: Rows, tabIndex: number): StoredMemberState {
   const rows = new Map<string, Uint8Array>();

@@ -26,7 +26,7 @@ const learnerStatusEveryMs = 60_000;
 /** A leader's heartbeats to an idle learner. On a link, the bundler gives them the same pace. */
 const relayedHeartbeatEveryMs = 1000;
 
-interface Said {
+interface Sent {
   readonly bytes: Uint8Array;
   readonly atMs: number;
 }
@@ -35,8 +35,8 @@ export class RaftGroupSender {
   readonly #host: RaftGroupHost;
   readonly #knownMembers: KnownMembers;
   readonly #relay: Relay;
-  readonly #said = new Map<LinkId, Said>();
-  readonly #relayed = new Map<ReplicaId, Said>();
+  readonly #sent = new Map<LinkId, Sent>();
+  readonly #relayed = new Map<ReplicaId, Sent>();
   /** When a routine heartbeat was last relayed to each peer. */
   readonly #heartbeatMs = new Map<ReplicaId, number>();
   /** As of the latest status. */
@@ -70,16 +70,16 @@ export class RaftGroupSender {
         continue;
       }
       links.add(linkId);
-      const said = this.#said.get(linkId);
-      if (!isDue(said, bytes, nowMs, statusEveryMs)) continue;
-      this.#said.set(linkId, { bytes, atMs: nowMs });
+      const sent = this.#sent.get(linkId);
+      if (!isDue(sent, bytes, nowMs, statusEveryMs)) continue;
+      this.#sent.set(linkId, { bytes, atMs: nowMs });
       // When a link begins its control lane may open a moment later, and lose what comes before.
-      const lane = said === undefined ? 'data' : 'control';
-      const routine = said !== undefined && equalBytes(said.bytes, bytes) ? 'standing' : undefined;
+      const lane = sent === undefined ? 'data' : 'control';
+      const routine = sent !== undefined && equalBytes(sent.bytes, bytes) ? 'standing' : undefined;
       this.#host.emit({ type: 'send', linkId, lane, bytes, routine });
-      if (said === undefined && epochRecord !== undefined) this.epochRecord(epochRecord, linkId);
+      if (sent === undefined && epochRecord !== undefined) this.epochRecord(epochRecord, linkId);
     }
-    for (const linkId of this.#said.keys()) if (!links.has(linkId)) this.#said.delete(linkId);
+    for (const linkId of this.#sent.keys()) if (!links.has(linkId)) this.#sent.delete(linkId);
     for (const peer of this.#relayed.keys()) if (!apart.has(peer)) this.#relayed.delete(peer);
     for (const peer of this.#heartbeatMs.keys()) if (!apart.has(peer)) this.#heartbeatMs.delete(peer);
   }
@@ -145,8 +145,8 @@ const followSameLeader = (own: MemberStatus, other: MemberStatus | undefined): b
   own.leaderId !== 0 &&
   own.leaderId === other.leaderId;
 
-function isDue(said: Said | undefined, bytes: Uint8Array, nowMs: number, everyMs: number): boolean {
-  if (said === undefined) return true;
-  const sinceMs = nowMs - said.atMs;
-  return sinceMs >= (equalBytes(said.bytes, bytes) ? everyMs : statusSoonestMs);
+function isDue(sent: Sent | undefined, bytes: Uint8Array, nowMs: number, everyMs: number): boolean {
+  if (sent === undefined) return true;
+  const sinceMs = nowMs - sent.atMs;
+  return sinceMs >= (equalBytes(sent.bytes, bytes) ? everyMs : statusSoonestMs);
 }

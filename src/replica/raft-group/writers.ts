@@ -40,10 +40,10 @@ export function rankOf(
   host: Pick<RaftGroupHost, 'crypto' | 'gate'>,
   { record, accessHash }: SignedEpochRecord,
 ): string {
-  const locks = host.gate?.access.accessLists ?? [];
+  const accessLists = host.gate?.access.accessLists ?? [];
   // Each access list holds one key more than the one before it.
-  const generation = Math.max(0, ...locks.map(({ older }) => older?.length ?? 0));
-  const inForce = accessHash === accessHashOf(host) ? 1 + locks.length : 0;
+  const generation = Math.max(0, ...accessLists.map(({ older }) => older?.length ?? 0));
+  const inForce = accessHash === accessHashOf(host) ? 1 + accessLists.length : 0;
   const { epoch, signer, member } = record;
   return [hex(generation, 3) + hex(inForce, 2), hex(epoch, 13), signer.slice(0, 16), hex(member, 13)].join(
     '-',

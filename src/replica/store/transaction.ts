@@ -100,8 +100,10 @@ export class StoreTransaction {
    * of an outbox's messages must come in their order, and then take no room one by one.
    */
   once(id: string): boolean {
-    const place = positionOf(checkedName(id, 'an id'));
-    return place.isDerived ? this.#onceDerived(id, place) : this.#raiseMark(place.stream, place.sequence);
+    const position = positionOf(checkedName(id, 'an id'));
+    return position.isDerived
+      ? this.#onceDerived(id, position)
+      : this.#raiseMark(position.stream, position.sequence);
   }
   /**
    * Earlier versions keep one high-water mark for ids that differ only in their last number. What

@@ -21,7 +21,7 @@ export async function openTabPlatform(world: AccessWorld, tab: TabProcess): Prom
   const locks = {
     ...(await load.locks()),
     ...(node.device.part === 'cheat' && { gateOf: changedGateOf }),
-    ...(!node.device.isHonest && { SpaceLocks: ChangedAccessLists }),
+    ...(!node.device.isHonest && { SpaceAccess: ChangedAccessLists }),
     enterOldRoom: oldRoomsOf(world, tab),
   };
   return {

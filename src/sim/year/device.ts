@@ -207,7 +207,7 @@ export class VirtualDevice {
         locks: () =>
           Promise.resolve({
             ...locks,
-            SpaceLocks: SpaceAccess,
+            SpaceAccess,
             loadMover: () => Promise.resolve(mover),
             gateOf: (held, key) => locks.gateOf(held, key, ciphers),
             enterOldRoom: world.network.enterOldRoom,

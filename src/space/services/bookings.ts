@@ -16,7 +16,7 @@ export class BookingService implements Service {
   #sheets: Sheets | undefined;
   /** The sheets or the group have changed since the deciders were recorded. */
   #isChanged = true;
-  #wasPromised = false;
+  #wasUnverified = false;
   readonly #catalogue: ReturnType<Sheets['valuesOf']>;
   readonly #runtime: SpaceRuntime;
   readonly #group: RaftGroupService;
@@ -45,8 +45,8 @@ export class BookingService implements Service {
       placeBefore: requestId => decisions.record.placeBefore(requestId),
       recorded: requestId => decisions.record.decisionOf(requestId),
       removed: () => {
-        const hasLocks = replica.gate?.access.accessLists.every(({ batch }) => replica.has(batch.id));
-        return hasLocks === true ? replica.removedDevices : [];
+        const hasAccessLists = replica.gate?.access.accessLists.every(({ batch }) => replica.has(batch.id));
+        return hasAccessLists === true ? replica.removedDevices : [];
       },
       conflicts: () => decisions.record.conflicts(),
     };
@@ -73,9 +73,9 @@ export class BookingService implements Service {
     });
   }
   tick(): void {
-    const isPromised = this.#runtime.replica.history?.unverified !== undefined;
-    if (this.#wasPromised && !isPromised) this.submitter?.look();
-    this.#wasPromised = isPromised;
+    const isUnverified = this.#runtime.replica.history?.unverified !== undefined;
+    if (this.#wasUnverified && !isUnverified) this.submitter?.look();
+    this.#wasUnverified = isUnverified;
     const { group } = this.#runtime.replica;
     if (!this.#isChanged || group === undefined) return;
     this.#isChanged = false;

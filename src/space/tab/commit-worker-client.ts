@@ -69,7 +69,7 @@ export class CommitWorkerClient implements OutboxCarrier {
   #failed(): void {
     this.#detach()?.terminate();
     this.#asked = [];
-    for (const setting of this.#settings.values()) this.#tell(setting);
+    for (const setting of this.#settings.values()) this.#post(setting);
     for (const number of [...this.#waiting.keys()]) this.#answer(number, notCommitted);
     for (const number of [...this.#scrubs.keys()]) this.#scrubbed(number, notScrubbed);
     for (const number of [...this.#verifying.keys()]) this.#verified(number, undefined);
@@ -110,7 +110,7 @@ export class CommitWorkerClient implements OutboxCarrier {
     const number = ++this.#lastNumber;
     return new Promise(resolve => {
       this.#waiting.set(number, resolve);
-      this.#tell({ type: 'commit', number, commit });
+      this.#post({ type: 'commit', number, commit });
     });
   }
 
@@ -119,7 +119,7 @@ export class CommitWorkerClient implements OutboxCarrier {
     const number = ++this.#lastNumber;
     return new Promise(resolve => {
       this.#scrubs.set(number, resolve);
-      this.#tell({ type: 'scrub', number, after, recordsMax });
+      this.#post({ type: 'scrub', number, after, recordsMax });
     });
   }
 
@@ -129,7 +129,7 @@ export class CommitWorkerClient implements OutboxCarrier {
     const number = ++this.#lastNumber;
     return new Promise(resolve => {
       this.#verifying.set(number, resolve);
-      this.#tell({ type: 'verify', number, signed });
+      this.#post({ type: 'verify', number, signed });
     });
   }
 
@@ -142,23 +142,23 @@ export class CommitWorkerClient implements OutboxCarrier {
     // what is written, must still reach the Worker.
     try {
       const channel = lend();
-      if (channel !== undefined) this.#tell({ type: 'adopt', linkId, channel }, [channel]);
+      if (channel !== undefined) this.#post({ type: 'adopt', linkId, channel }, [channel]);
     } catch {
       // This browser cannot transfer channels, so the data lane carries what the outbox lane would.
     }
   }
 
   divert(linkId: LinkId, port: MessagePort | undefined): void {
-    this.#tell({ type: 'divert', linkId, port }, port && [port]);
+    this.#post({ type: 'divert', linkId, port }, port && [port]);
   }
 
   recall(linkIds: readonly LinkId[]): void {
-    this.#tell({ type: 'recall', linkIds });
+    this.#post({ type: 'recall', linkIds });
   }
 
   close(): void {
     this.#asked = undefined;
-    this.#tell({ type: 'close' });
+    this.#post({ type: 'close' });
     this.#detach();
   }
 
@@ -176,11 +176,11 @@ export class CommitWorkerClient implements OutboxCarrier {
   }
   #set(setting: Setting): void {
     this.#settings.set(setting.type, setting);
-    this.#tell(setting);
+    this.#post(setting);
   }
-  #tell(message: ToCommitWorker, transferred: Transferable[] = []): void {
+  #post(message: ToCommitWorker, transferred: Transferable[] = []): void {
     if (this.#asked === undefined) this.#worker?.postMessage(message, transferred);
-    else this.#asked.push(() => this.#tell(message, transferred));
+    else this.#asked.push(() => this.#post(message, transferred));
   }
 }
 

@@ -27,51 +27,51 @@ let signingKey: CryptoKey | undefined;
 let secret: string | undefined;
 let isKeyReplaced = (): Promise<boolean> => Promise.resolve(false);
 
-interface Asked extends CommitRequest {
+interface PendingCommit extends CommitRequest {
   readonly number: number;
   /** Its links, without those that were recalled. */
   readonly to: Set<LinkId>;
 }
-const unanswered = new Set<Asked>();
-const commits = new CommitQueue<Asked>({
+const unanswered = new Set<PendingCommit>();
+const commits = new CommitQueue<PendingCommit>({
   write: (group, done) => void commit(group).then(done),
-  refuse: (asked, result) => answer(asked, { result, signature: undefined, sent: [] }),
+  refuse: (pending, result) => answer(pending, { result, signature: undefined, sent: [] }),
 });
 
-const say = (message: FromCommitWorker): void => {
+const post = (message: FromCommitWorker): void => {
   self.postMessage(message);
 };
 
-const beatEvery = (ms: number) => setInterval(() => say({ type: 'tick' }), ms);
+const beatEvery = (ms: number) => setInterval(() => post({ type: 'tick' }), ms);
 let beat = beatEvery(tickEveryMs);
 
 // A process's first number format reads the locale data, for some 40 ms. Here that does not delay a newcomer's page.
 new Intl.NumberFormat().format(0);
 
-async function commit(group: readonly [Asked, ...Asked[]]): Promise<CommitResult> {
+async function commit(group: readonly [PendingCommit, ...PendingCommit[]]): Promise<CommitResult> {
   const store = await opening;
   const signatures = await Promise.all(group.map(async ({ sign }) => sign && (await signed(sign.message))));
-  const keeping = keep(store, group, signatures);
+  const persisting = persist(store, group, signatures);
   // Read while the strict write is under way, which takes longer.
   const checking = group.some(({ sign }) => sign !== undefined) && isKeyReplaced();
-  const kept = await keeping;
+  const persisted = await persisting;
   if (await checking) {
     for (const { to } of unanswered) to.clear();
-    say({ type: 'key-replaced' });
+    post({ type: 'key-replaced' });
   }
   // A cause can be anything, and not everything can be passed between threads.
-  const result = kept.ok ? kept : { ok: false as const, reason: kept.reason };
-  for (const [at, asked] of group.entries()) {
-    const { frame, to } = asked;
+  const result = persisted.ok ? persisted : { ok: false as const, reason: persisted.reason };
+  for (const [at, pending] of group.entries()) {
+    const { frame, to } = pending;
     const sent = result.ok && frame !== undefined ? [...to].filter(id => lane.send(id, frame)) : [];
-    answer(asked, { result, signature: signatures[at], sent });
+    answer(pending, { result, signature: signatures[at], sent });
   }
   return result;
 }
 
-function answer(asked: Asked, committed: Committed): void {
-  unanswered.delete(asked);
-  say({ type: 'committed', number: asked.number, committed });
+function answer(pending: PendingCommit, committed: Committed): void {
+  unanswered.delete(pending);
+  post({ type: 'committed', number: pending.number, committed });
 }
 
 async function scrub({
@@ -81,14 +81,14 @@ async function scrub({
 }: Extract<ToCommitWorker, { type: 'scrub' }>): Promise<void> {
   const store = await opening;
   const step = (await store?.scrub(after, recordsMax)) ?? { ok: false, reason: 'closed' };
-  say({ type: 'scrubbed', number, step });
+  post({ type: 'scrubbed', number, step });
 }
 
 async function verify({ number, signed }: Extract<ToCommitWorker, { type: 'verify' }>): Promise<void> {
   const holds = await Promise.all(
     signed.map(({ deviceKey, message, signature }) => verifier.verify(deviceKey, message, signature)),
   );
-  say({ type: 'verified', number, holds });
+  post({ type: 'verified', number, holds });
 }
 
 async function signed(message: Uint8Array): Promise<Uint8Array | undefined> {
@@ -102,7 +102,7 @@ async function signed(message: Uint8Array): Promise<Uint8Array | undefined> {
 }
 
 /** A batch that cannot be signed is not kept: without its signature it belongs to nobody. */
-async function keep(
+async function persist(
   store: IndexedDbStore | undefined,
   group: readonly [CommitRequest, ...CommitRequest[]],
   signatures: readonly (Uint8Array | undefined)[],
@@ -134,10 +134,10 @@ self.onmessage = ({ data: message }: MessageEvent<ToCommitWorker>) => {
       ({ secret } = message);
       break;
     case 'commit': {
-      const asked = { ...message.commit, number: message.number, to: new Set(message.commit.linkIds) };
-      unanswered.add(asked);
-      if (asked.follows === undefined) void commit([asked]);
-      else commits.add(asked);
+      const pending = { ...message.commit, number: message.number, to: new Set(message.commit.linkIds) };
+      unanswered.add(pending);
+      if (pending.follows === undefined) void commit([pending]);
+      else commits.add(pending);
       break;
     }
     case 'scrub':

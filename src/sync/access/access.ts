@@ -31,15 +31,15 @@ export function lineOf(records: Iterable<AccessRecord>, root: Root): AccessChain
   const accessLists = [...records].filter(record => record.type === 'lock').sort(byId);
   const first = accessLists.find(accessList => accessList.before.length === 0 && rootOf(accessList) === root);
   if (first === undefined) return [];
-  const line = new Map([[first.batch.id, first]]);
-  for (let size = 0; size < line.size;) {
-    size = line.size;
+  const chain = new Map([[first.batch.id, first]]);
+  for (let size = 0; size < chain.size;) {
+    size = chain.size;
     for (const accessList of accessLists) {
-      const follows = accessList.before.length > 0 && accessList.before.every(id => line.has(id));
-      if (follows && isByAdmin(accessList, [...line.values()])) line.set(accessList.batch.id, accessList);
+      const follows = accessList.before.length > 0 && accessList.before.every(id => chain.has(id));
+      if (follows && isByAdmin(accessList, [...chain.values()])) chain.set(accessList.batch.id, accessList);
     }
   }
-  return [...line.values()];
+  return [...chain.values()];
 }
 
 type Authorized = Pick<AccessList, 'signer' | 'grants' | 'before'>;
@@ -48,27 +48,29 @@ type Authorized = Pick<AccessList, 'signer' | 'grants' | 'before'>;
 export const authorityOf = ({ signer, grants }: Authorized): PublicKey => grants?.[0]?.issuer ?? signer;
 
 export const adminsIn = ({ devices }: AccessList): PublicKey[] =>
-  devices.flatMap(({ deviceKey, role: place }) => (place === 'writer' ? [] : deviceKey));
+  devices.flatMap(({ deviceKey, role: logIndex }) => (logIndex === 'writer' ? [] : deviceKey));
 
 /** For an access list after the first (LOCK25). */
-export function isByAdmin(lock: Authorized, line: AccessChain): boolean {
-  const authority = authorityOf(lock);
-  if (authority === line[0]?.signer) return true;
-  return lock.before.every(id => line.some(one => one.batch.id === id && adminsIn(one).includes(authority)));
+export function isByAdmin(accessList: Authorized, chain: AccessChain): boolean {
+  const authority = authorityOf(accessList);
+  if (authority === chain[0]?.signer) return true;
+  return accessList.before.every(id =>
+    chain.some(one => one.batch.id === id && adminsIn(one).includes(authority)),
+  );
 }
 
 /** Those that are before no other, by id: one, unless two were signed at once. */
-export function inForce(line: AccessChain): readonly AccessList[] {
-  const before = new Set(line.flatMap(accessList => accessList.before));
-  return line.filter(({ batch }) => !before.has(batch.id)).sort(byId);
+export function inForce(chain: AccessChain): readonly AccessList[] {
+  const before = new Set(chain.flatMap(accessList => accessList.before));
+  return chain.filter(({ batch }) => !before.has(batch.id)).sort(byId);
 }
 
 /** These access lists and all before them. */
-export function upTo(line: AccessChain, ids: readonly BatchId[]): AccessChain {
+export function upTo(chain: AccessChain, ids: readonly BatchId[]): AccessChain {
   const reached = new Set(ids);
-  for (const accessList of line.toReversed())
+  for (const accessList of chain.toReversed())
     if (reached.has(accessList.batch.id)) for (const id of accessList.before) reached.add(id);
-  return line.filter(({ batch }) => reached.has(batch.id));
+  return chain.filter(({ batch }) => reached.has(batch.id));
 }
 
 export interface Access {

@@ -48,8 +48,8 @@ export function decodeCarried({ documentId, kind, operations }: Section): Carrie
 /** Without what `carrier` claims in the name of a log of its own generation, which signs for itself (ERASE11). */
 export function carriedBy(carrier: Batch, section: Section, log: BatchLog | undefined): Carried[] {
   return decodeCarried(section).filter(({ author }) => {
-    const place = log?.branchNamed(author)?.logIndexes.at(0);
-    const first = place === undefined ? undefined : log?.at(place);
+    const logIndex = log?.branchNamed(author)?.logIndexes.at(0);
+    const first = logIndex === undefined ? undefined : log?.at(logIndex);
     return (first === undefined ? 0 : generationOf(first)) < generationOf(carrier);
   });
 }

@@ -21,10 +21,10 @@ export interface Note {
   readonly accessLists: readonly Uint8Array[];
 }
 
-export function encodeNote({ greets, have, accessLists: locks }: Note): Uint8Array {
+export function encodeNote({ greets, have, accessLists }: Note): Uint8Array {
   const writer = new Writer().byte(version).byte(greets ? 1 : 0);
   writeIds(writer, have);
-  for (const lock of locks) writer.varBytes(lock);
+  for (const accessList of accessLists) writer.varBytes(accessList);
   return writer.finish();
 }
 
@@ -32,9 +32,9 @@ export function decodeNote(bytes: Uint8Array): Note | undefined {
   const read = decode(bytes, reader => {
     if (reader.byte() !== version) reader.fail('unknown version');
     const greets = reader.byte() === 1;
-    const [have, locks] = [readIds(reader), [] as Uint8Array[]];
-    while (reader.left > 0) locks.push(reader.varBytes(noteBytesMax));
-    return { ...(greets && { greets }), have, accessLists: locks };
+    const [have, accessLists] = [readIds(reader), [] as Uint8Array[]];
+    while (reader.left > 0) accessLists.push(reader.varBytes(noteBytesMax));
+    return { ...(greets && { greets }), have, accessLists };
   });
   return read.ok ? read.value : undefined;
 }
@@ -42,27 +42,27 @@ export function decodeNote(bytes: Uint8Array): Note | undefined {
 /** One side of the exchanges in a room. Each thing is sent once after a greeting, so every exchange ends. */
 export class Notes {
   /** By session, the latest last: whether it knows what we have, and the access lists it was given. */
-  readonly #told = new Map<string, { knows: boolean; readonly given: Set<string> }>();
+  readonly #sent = new Map<string, { knows: boolean; readonly given: Set<string> }>();
 
   /** What a device that has left the room sends to each session that it sees there. */
-  greeting(session: string, line: AccessChain): Note {
-    this.#told.delete(session);
-    this.#toldTo(session).knows = true;
-    return { greets: true, have: haveOf(line), accessLists: [] };
+  greeting(session: string, chain: AccessChain): Note {
+    this.#sent.delete(session);
+    this.#sentTo(session).knows = true;
+    return { greets: true, have: haveOf(chain), accessLists: [] };
   }
 
   /**
    * `line`: ours, with what the note has added to it. `acceptances`, and the lineage among them, go to a
    * device that follows none of these access lists.
    */
-  answers(session: string, note: Note, line: AccessChain, acceptances: readonly Evidence[] = []): Note[] {
-    if (note.greets) this.#told.delete(session);
-    const told = this.#toldTo(session);
-    const theirs = upTo(line, note.have);
+  answers(session: string, note: Note, chain: AccessChain, acceptances: readonly Evidence[] = []): Note[] {
+    if (note.greets) this.#sent.delete(session);
+    const told = this.#sentTo(session);
+    const theirs = upTo(chain, note.have);
     const unknown =
       theirs.length === 0
-        ? [...line, ...acceptances]
-        : line.filter(accessList => !theirs.includes(accessList));
+        ? [...chain, ...acceptances]
+        : chain.filter(accessList => !theirs.includes(accessList));
     const lacked = unknown.filter(({ batch }) => !told.given.has(batch.id));
     const asks = !told.knows && note.have.some(id => !theirs.some(({ batch }) => batch.id === id));
     const packs: Uint8Array[][] = asks || lacked.length > 0 ? [[]] : [];
@@ -77,18 +77,18 @@ export class Notes {
       packed += batch.bytes.length;
     }
     told.knows ||= packs.length > 0;
-    return packs.map(locks => ({ have: haveOf(line), accessLists: locks }));
+    return packs.map(accessLists => ({ have: haveOf(chain), accessLists }));
   }
 
-  #toldTo(session: string) {
-    const told = this.#told.get(session) ?? { knows: false, given: new Set<string>() };
-    this.#told.set(session, told);
-    const [oldest = session] = this.#told.keys();
-    if (this.#told.size > roomPeersMax) this.#told.delete(oldest);
+  #sentTo(session: string) {
+    const told = this.#sent.get(session) ?? { knows: false, given: new Set<string>() };
+    this.#sent.set(session, told);
+    const [oldest = session] = this.#sent.keys();
+    if (this.#sent.size > roomPeersMax) this.#sent.delete(oldest);
     return told;
   }
 }
 
-function haveOf(line: AccessChain): BatchId[] {
-  return idsOf(inForce(line)).slice(0, concurrentAccessListsMax);
+function haveOf(chain: AccessChain): BatchId[] {
+  return idsOf(inForce(chain)).slice(0, concurrentAccessListsMax);
 }

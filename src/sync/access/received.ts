@@ -18,7 +18,7 @@ import type { LeftBehind, Succession } from './succession.ts';
 export class ReceivedRecords {
   readonly #ciphers: Ciphers;
   readonly #spaceId: SpaceId;
-  readonly #locks = new Map<BatchId, AccessList>();
+  readonly #accessLists = new Map<BatchId, AccessList>();
   /** One for each signer and access list. */
   readonly #receipts = new Map<string, Receipt>();
   /** Links and entries. They may show that the signer of an offer is a writer. */
@@ -30,7 +30,7 @@ export class ReceivedRecords {
   }
 
   get accessLists(): AccessList[] {
-    return [...this.#locks.values()];
+    return [...this.#accessLists.values()];
   }
   get receipts(): Receipt[] {
     return [...this.#receipts.values()];
@@ -39,12 +39,12 @@ export class ReceivedRecords {
     return [...this.#admissions.values()];
   }
   has(id: BatchId): boolean {
-    return this.#locks.has(id);
+    return this.#accessLists.has(id);
   }
 
   /** Adds a record that was verified before. */
   add(record: AccessRecord): void {
-    if (record.type === 'lock') this.#locks.set(record.batch.id, record);
+    if (record.type === 'lock') this.#accessLists.set(record.batch.id, record);
     else if (record.type === 'receipt') this.#receipts.set(keyOf(record), record);
   }
 
@@ -52,8 +52,8 @@ export class ReceivedRecords {
   receive(batches: readonly Uint8Array[], isKnown: (signer: PublicKey) => boolean): boolean {
     const isNew = (record: AccessRecord): boolean => {
       if (record.type !== 'receipt') return record.type === 'lock' && !this.has(record.batch.id);
-      const isOfLocks = record.under.length > 0 && record.under.every(id => this.has(id));
-      return isOfLocks && !this.#receipts.has(keyOf(record)) && isKnown(record.signer);
+      const isOfAccessLists = record.under.length > 0 && record.under.every(id => this.has(id));
+      return isOfAccessLists && !this.#receipts.has(keyOf(record)) && isKnown(record.signer);
     };
     let isNews = false;
     for (const bytes of batches) {
@@ -72,7 +72,10 @@ export class ReceivedRecords {
 
   /** Drops the oldest beyond the limit, except those that are `needed`. */
   trim(needed: readonly AccessRecord[]): void {
-    for (const records of [this.#locks, this.#receipts, this.#admissions] as Map<string, AccessRecord>[])
+    for (const records of [this.#accessLists, this.#receipts, this.#admissions] as Map<
+      string,
+      AccessRecord
+    >[])
       for (const [key, record] of records)
         if (records.size > accessRecordsMax && !needed.includes(record)) records.delete(key);
   }
@@ -82,9 +85,9 @@ const keyOf = ({ signer, under }: Receipt): string => `${signer} ${under[0] ?? '
 
 /** What a device must still know when it next opens, perhaps offline. */
 export function newsOf(
-  { line, leftOut, offer }: Succession,
+  { line: chain, leftOut, offer }: Succession,
   leftBehind: LeftBehind | undefined,
 ): AccessRecord[] {
   const { line: other = [], acceptance } = leftBehind ?? {};
-  return [...(leftOut ? line : []), ...(offer?.line ?? []), ...other, ...(acceptance ? [acceptance] : [])];
+  return [...(leftOut ? chain : []), ...(offer?.line ?? []), ...other, ...(acceptance ? [acceptance] : [])];
 }

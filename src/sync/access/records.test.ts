@@ -117,7 +117,7 @@ test('a talk in an old room brings each side the locks that it lacks, and ends',
     [[first, one], [first, one], 0],
     [[first, one], [first, other], 3],
   ] as const) {
-    const sides = [left, right].map(line => ({ notes: new Notes(), line: [...line] }));
+    const sides = [left, right].map(chain => ({ notes: new Notes(), line: [...chain] }));
     const queue = [{ to: 1, note: sides[0]?.notes.greeting('1', left) }];
     let count = 0;
     for (const { to, note } of queue) {

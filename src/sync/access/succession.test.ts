@@ -56,7 +56,8 @@ function went(device: Device, from: Holder, way: AccessTransition | undefined): 
   if (move === undefined) throw new Error('no way');
   return withMove(from.keyring, move, from.firstSecret, 0);
 }
-const secretUnder = (...locks: [AccessList, ...AccessList[]]) => toBase64Url(club.secretUnder(...locks));
+const secretUnder = (...accessLists: [AccessList, ...AccessList[]]) =>
+  toBase64Url(club.secretUnder(...accessLists));
 
 describe('the founder', () => {
   test('[LOCK14] is followed unasked to the last lock, by all who are on it', () => {
@@ -78,14 +79,14 @@ describe('the founder', () => {
 
   test('[LOCK1] [LOCK6] may sign two at once: who is on both lists has one key, in either order', () => {
     const beside = club.lock(ana, [bo, cy], [first], older(2));
-    for (const heard of [
+    for (const received of [
       [first, second, beside],
       [beside, second, first],
     ]) {
-      const { key } = went(bo, holder(bo), successionOf(holder(bo), heard).follow);
+      const { key } = went(bo, holder(bo), successionOf(holder(bo), received).follow);
       expect(key?.secret).toBe(secretUnder(first, second, beside));
       expect([secretUnder(first, second), secretUnder(first, beside)]).not.toContain(key?.secret);
-      expect(outcome(successionOf(holder(cy), heard))).toEqual({ leftOut: second });
+      expect(outcome(successionOf(holder(cy), received))).toEqual({ leftOut: second });
     }
   });
 
@@ -142,13 +143,13 @@ describe('an offer that leaves a device out', () => {
     ) as Receipt;
   /** What Ana makes of these records. She knows Bo and Cy, and not Eli. */
   function told(records: readonly (AccessList | Receipt)[], keyring = emptyKeyring) {
-    const heard = new ReceivedRecords(club, club.spaceId);
-    for (const record of newsIn(club.crypto, club.spaceId, keyring)) heard.add(record);
-    heard.receive(
+    const received = new ReceivedRecords(club, club.spaceId);
+    for (const record of newsIn(club.crypto, club.spaceId, keyring)) received.add(record);
+    received.receive(
       records.map(({ batch }) => batch.bytes),
       signer => signer !== eli.key,
     );
-    return leftBehindOf(holder(ana, keyring), heard.accessLists, heard.receipts);
+    return leftBehindOf(holder(ana, keyring), received.accessLists, received.receipts);
   }
 
   test('[LOCK20] is accepted only by the signed receipt of another known writer', () => {
@@ -177,7 +178,7 @@ describe('an offer that leaves a device out', () => {
     const given = (have: readonly AccessList[]) =>
       new Notes()
         .answers('', { have: have.map(({ batch }) => batch.id), accessLists: [] }, [offer], accepted)
-        .flatMap(({ accessLists: locks }) => locks).length;
+        .flatMap(({ accessLists }) => accessLists).length;
     expect([given([]), given([first]), given([offer])]).toEqual([2, 2, 0]);
     expect(acceptancesOf(holder(cy), [offer], accepted)).toEqual(accepted);
     expect(acceptancesOf(holder(cy), [first], [receipt(cy, first)])).toEqual([]);

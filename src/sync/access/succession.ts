@@ -62,21 +62,21 @@ export interface Succession {
   readonly isInvitationOld?: boolean;
 }
 
-export function successionOf(holder: Holder, heard: readonly AccessList[]): Succession {
-  const lines = linesAmong(heard);
-  const line = ownLineAmong(holder, lines);
-  const next = { line, ...amongOthers(holder, line, lines), ...inLine(holder, line) };
-  const offer = adminOfferAmong(holder, line, lines);
+export function successionOf(holder: Holder, received: readonly AccessList[]): Succession {
+  const lines = linesAmong(received);
+  const chain = ownLineAmong(holder, lines);
+  const next = { line: chain, ...amongOthers(holder, chain, lines), ...inLine(holder, chain) };
+  const offer = adminOfferAmong(holder, chain, lines);
   const isPaused = offer !== undefined && !overrides(holder, next, offer);
-  return { ...(isPaused ? { line, offer, isPaused } : next), ...byLink(holder, line, lines) };
+  return { ...(isPaused ? { line: chain, offer, isPaused } : next), ...byLink(holder, chain, lines) };
 }
 
 /** The latest offer that would be open if the person had not declined it. */
-export function declinedOf(holder: Holder, heard: readonly AccessList[]): AccessTransition | undefined {
+export function declinedOf(holder: Holder, received: readonly AccessList[]): AccessTransition | undefined {
   const { keyring } = holder;
   if (keyring.declined.length === 0) return undefined;
-  const lines = linesAmong(heard);
-  const declined = lines.filter(line => keyring.declined.includes(rootOf(firstOf(line))));
+  const lines = linesAmong(received);
+  const declined = lines.filter(chain => keyring.declined.includes(rootOf(firstOf(chain))));
   return amongOthers(
     { ...holder, keyring: { ...keyring, declined: [] } },
     ownLineAmong(holder, lines),
@@ -84,8 +84,8 @@ export function declinedOf(holder: Holder, heard: readonly AccessList[]): Access
   ).offer;
 }
 
-export const ownLineOf = (holder: Holder, heard: readonly AccessList[]): AccessChain =>
-  ownLineAmong(holder, linesAmong(heard));
+export const ownLineOf = (holder: Holder, received: readonly AccessList[]): AccessChain =>
+  ownLineAmong(holder, linesAmong(received));
 
 function adminOfferAmong(
   holder: Holder,
@@ -93,9 +93,9 @@ function adminOfferAmong(
   lines: readonly AccessChain[],
 ): AccessTransition | undefined {
   return linesBeside(holder, own, lines)
-    .map(line => ({ line, accessLists: inForce(line) }))
-    .find(({ line, accessLists }) => {
-      const first = firstOf(line);
+    .map(chain => ({ line: chain, accessLists: inForce(chain) }))
+    .find(({ line: chain, accessLists }) => {
+      const first = firstOf(chain);
       if (first.signer === holder.device || first.signer === own[0]?.signer) return false;
       return (
         holder.adminRoots?.has(rootOf(first)) === true &&
@@ -120,11 +120,11 @@ function overrides(
   );
 }
 
-function linesAmong(heard: readonly AccessList[]): AccessChain[] {
-  return heard
+function linesAmong(received: readonly AccessList[]): AccessChain[] {
+  return received
     .filter(({ before }) => before.length === 0)
     .sort(latestFirst)
-    .map(first => lineOf(heard, rootOf(first)));
+    .map(first => lineOf(received, rootOf(first)));
 }
 
 /** An offer that leaves the device out. */
@@ -142,16 +142,18 @@ export interface LeftBehind {
  */
 export function leftBehindOf(
   holder: Holder,
-  heard: readonly AccessList[],
+  received: readonly AccessList[],
   receipts: readonly Receipt[],
 ): LeftBehind | undefined {
-  const lines = linesAmong(heard);
-  const all = linesBeside(holder, ownLineAmong(holder, lines), lines).flatMap(line => {
-    const accessLists = inForce(line);
+  const lines = linesAmong(received);
+  const all = linesBeside(holder, ownLineAmong(holder, lines), lines).flatMap(chain => {
+    const accessLists = inForce(chain);
     const accessList = accessLists.find(one => !admits(holder, one, accessLists));
     const accepts = ({ signer, under }: Receipt): boolean =>
-      signer !== firstOf(line).signer && signer !== holder.device && upTo(line, under).length > 0;
-    return accessList === undefined ? [] : [{ line, lock: accessList, acceptance: receipts.find(accepts) }];
+      signer !== firstOf(chain).signer && signer !== holder.device && upTo(chain, under).length > 0;
+    return accessList === undefined
+      ? []
+      : [{ line: chain, lock: accessList, acceptance: receipts.find(accepts) }];
   });
   return all.find(({ acceptance }) => acceptance !== undefined) ?? all[0];
 }
@@ -164,10 +166,10 @@ const acceptancesMax = 16;
  */
 export function acceptancesOf(
   holder: Holder,
-  line: AccessChain,
+  chain: AccessChain,
   records: readonly AccessRecord[],
 ): Receipt[] {
-  if (isFounders(holder, line)) return [];
+  if (isFounders(holder, chain)) return [];
   return records.filter(record => record.type === 'receipt').slice(0, acceptancesMax);
 }
 
@@ -186,17 +188,17 @@ function ownLineAmong({ crypto, keyring, firstSecret }: Holder, lines: readonly 
     root === undefined
       ? firstSecret !== undefined && isFounderOf(crypto, firstSecret, fromHex(authorityOf(first)))
       : rootOf(first) === root;
-  return lines.find(line => isOwn(firstOf(line))) ?? [];
+  return lines.find(chain => isOwn(firstOf(chain))) ?? [];
 }
 
-function inLine(holder: Holder, line: AccessChain): Partial<Succession> {
+function inLine(holder: Holder, chain: AccessChain): Partial<Succession> {
   const { key, under } = holder.keyring;
-  const accessLists = inForce(line);
+  const accessLists = inForce(chain);
   // A joiner that has not found the access list of its key has received too little, not too much.
   if (accessLists.length === 0 || (key !== undefined && (under === undefined || isUnder(under, accessLists))))
     return {};
   const leftOut = accessLists.find(accessList => !admits(holder, accessList, accessLists));
-  return leftOut === undefined ? { follow: { line, accessLists } } : { leftOut };
+  return leftOut === undefined ? { follow: { line: chain, accessLists } } : { leftOut };
 }
 
 /** The other founders' chains that the device has to reckon with. */
@@ -207,9 +209,9 @@ function linesBeside(holder: Holder, own: AccessChain, lines: readonly AccessCha
     ...keyring.rooms.map(({ secret }) => rootIn(bytesIn(secret))),
   ]);
   const [ours] = own;
-  return lines.filter(line => {
-    const first = firstOf(line);
-    if (line === own || passed.has(rootOf(first))) return false;
+  return lines.filter(chain => {
+    const first = firstOf(chain);
+    if (chain === own || passed.has(rootOf(first))) return false;
     if (isOwnFirstAccessList(holder, first, own)) return true;
     const isVouched = first.signer === device || adminRoots?.has(rootOf(first)) === true;
     if (!isVouched && writers?.has(first.signer) === false) return false;
@@ -225,7 +227,7 @@ function linesBeside(holder: Holder, own: AccessChain, lines: readonly AccessCha
     return (
       first.signer !== ours?.signer ||
       first.older.length > ours.older.length ||
-      !undoes(inForce(line), inForce(own))
+      !undoes(inForce(chain), inForce(own))
     );
   });
 }
@@ -246,16 +248,16 @@ function amongOthers(holder: Holder, own: AccessChain, lines: readonly AccessCha
   const { device } = holder;
   const [ours] = own;
   let found: Partial<Succession> = {};
-  for (const line of linesBeside(holder, own, lines)) {
-    const [first, accessLists] = [firstOf(line), inForce(line)];
+  for (const chain of linesBeside(holder, own, lines)) {
+    const [first, accessLists] = [firstOf(chain), inForce(chain)];
     const elsewhere = accessLists.find(accessList => !admits(holder, accessList, accessLists));
     const isTrusted = first.signer === device || first.signer === ours?.signer;
     const isFoundersNext = first.signer === ours?.signer && first.older.length > ours.older.length;
     if (elsewhere !== undefined)
       found = { elsewhere, ...(isFoundersNext && { leftOut: elsewhere }), ...found };
-    else if (!isTrusted) found = { offer: { line, accessLists }, ...found };
+    else if (!isTrusted) found = { offer: { line: chain, accessLists }, ...found };
     else if (ours === undefined || isOwnFirstAccessList(holder, first, own) || latestFirst(first, ours) < 0)
-      return { follow: { line, accessLists } };
+      return { follow: { line: chain, accessLists } };
   }
   return found;
 }
@@ -278,13 +280,13 @@ function byLink(
   const { invited: key, under = [] } = keyring;
   if (key === undefined) return {};
   const secret = bytesIn(key.secret);
-  const line = lines.find(one => rootOf(firstOf(one)) === rootIn(secret));
-  const accessList = line?.find(one => isKeyOf(crypto, one, secret));
-  if (line === undefined || accessList === undefined) return {};
-  if (line !== own) return { offer: { line, accessLists: [accessList], key } };
-  return upTo(line, under).includes(accessList)
+  const chain = lines.find(one => rootOf(firstOf(one)) === rootIn(secret));
+  const accessList = chain?.find(one => isKeyOf(crypto, one, secret));
+  if (chain === undefined || accessList === undefined) return {};
+  if (chain !== own) return { offer: { line: chain, accessLists: [accessList], key } };
+  return upTo(chain, under).includes(accessList)
     ? { isInvitationOld: true }
-    : { follow: { line, accessLists: [accessList], key } };
+    : { follow: { line: chain, accessLists: [accessList], key } };
 }
 
 /** `locks`: all that are in force. */
@@ -307,11 +309,11 @@ function admits(
  */
 export function moveOf(
   { crypto, device, firstSecret, keyring }: Holder,
-  { line, accessLists, key }: AccessTransition,
+  { line: chain, accessLists, key }: AccessTransition,
   agreed: readonly Uint8Array[],
 ): Move | undefined {
-  const place = { from: keyring.key?.secret, under: idsOf(accessLists), records: line };
-  if (key !== undefined) return { key, ...place };
+  const logIndex = { from: keyring.key?.secret, under: idsOf(accessLists), records: chain };
+  if (key !== undefined) return { key, ...logIndex };
   const keys: Uint8Array[] = [];
   let seed: Uint8Array | undefined;
   for (const [at, accessList] of accessLists.entries()) {
@@ -321,12 +323,12 @@ export function moveOf(
     if (encrypted === undefined) seed = firstSecret && keptSeedOf(crypto, firstSecret);
     keys.push(opened);
   }
-  return { key: keyOf(secretOf(crypto, keys, rootOf(firstOf(line))), seed), ...place };
+  return { key: keyOf(secretOf(crypto, keys, rootOf(firstOf(chain))), seed), ...logIndex };
 }
 
 /** A chain that was made from its first access list is never empty. */
-export function firstOf(line: AccessChain): AccessList {
-  return line[0] as AccessList;
+export function firstOf(chain: AccessChain): AccessList {
+  return chain[0] as AccessList;
 }
 
 /** Of first access lists, without asking a clock. Of two at once, the one that lets in fewer. */

@@ -5,5 +5,5 @@ import { Tunnels } from './tunnels.ts';
 
 export function relayInThread({ openSocket }: Pick<Platform, 'openSocket'>): Relay {
   // Tunnels are not called while they report, just as if they ran in a Worker.
-  return new Relay(tell => new Tunnels(openSocket, message => queueMicrotask(() => tell(message))));
+  return new Relay(notify => new Tunnels(openSocket, message => queueMicrotask(() => notify(message))));
 }

@@ -12,7 +12,7 @@ import { relayInWorker } from './in-worker.ts';
 const startWorker = (): Worker => new Worker(new URL('relay.worker.ts', import.meta.url), { type: 'module' });
 
 /** While `isClosed()`, connections may use TURN only, and there is none. */
-function place(isClosed: () => boolean, start = startWorker): MeetingPlace {
+function index(isClosed: () => boolean, start = startWorker): MeetingPlace {
   return {
     platform: {
       ...browserPlatform,
@@ -26,7 +26,7 @@ function place(isClosed: () => boolean, start = startWorker): MeetingPlace {
   };
 }
 
-transportSuite('Mesh, relayed through a Worker', () => openPair(place(() => true)));
+transportSuite('Mesh, relayed through a Worker', () => openPair(index(() => true)));
 
 const ends: MeshEnd[] = [];
 afterEach(() => {
@@ -52,7 +52,7 @@ test(
   async () => {
     let isClosed = true;
     const connections: { destroy(): void }[] = [];
-    const at = place(() => isClosed);
+    const at = index(() => isClosed);
     const makePeer: typeof at.platform.makePeer = options => {
       const peer = at.platform.makePeer(options);
       connections.push(peer);
@@ -90,7 +90,7 @@ test(
     // The second is the dialler's, who then need not wait for its attempt to run out.
     const start = (): Worker => (++started === 2 ? new Worker('data:text/javascript,(') : startWorker());
     const { routes } = await relayed(
-      place(
+      index(
         () => true,
         () => {
           const worker = start();

@@ -7,9 +7,9 @@ import type { FromTunnel } from './tunnel-messages.ts';
 
 /** `start` starts relay.worker.ts. */
 export function relayInWorker(start: () => Worker): Relay {
-  return new Relay((tell, failed) => {
+  return new Relay((notify, failed) => {
     const worker = start();
-    worker.onmessage = ({ data }: MessageEvent<FromTunnel>) => tell(data);
+    worker.onmessage = ({ data }: MessageEvent<FromTunnel>) => notify(data);
     worker.onerror = failed;
     return {
       obey: message => worker.postMessage(message, message.type === 'outbox' ? [message.port] : []),

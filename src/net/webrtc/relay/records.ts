@@ -53,8 +53,10 @@ export class Records {
   /** The body for the server. Promises resolve in the order of the calls. */
   encrypt({ kind, bytes }: LinkRecord): Promise<string> {
     const plain = concatBytes(Uint8Array.of(kinds.indexOf(kind)), bytes);
-    const sealing = crypto.subtle.encrypt(numbered(this.#encrypted++), this.#keys.sending, plain);
-    const body = this.#encrypting.then(async () => this.#dial + toBase64Url(new Uint8Array(await sealing)));
+    const encrypting = crypto.subtle.encrypt(numbered(this.#encrypted++), this.#keys.sending, plain);
+    const body = this.#encrypting.then(
+      async () => this.#dial + toBase64Url(new Uint8Array(await encrypting)),
+    );
     this.#encrypting = body;
     return body;
   }

@@ -12,7 +12,7 @@ export interface TunnelPort {
 }
 
 /** `failed`: these tunnels do not run. Others are started for the next link. */
-export type StartTunnels = (tell: (message: FromTunnel) => void, failed: () => void) => TunnelPort;
+export type StartTunnels = (notify: (message: FromTunnel) => void, failed: () => void) => TunnelPort;
 
 export class Relay {
   readonly #start: StartTunnels;

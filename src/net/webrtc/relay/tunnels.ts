@@ -37,16 +37,16 @@ interface Tunnel {
 
 export class Tunnels {
   readonly #openSocket: Platform['openSocket'];
-  readonly #tell: (message: FromTunnel) => void;
+  readonly #notify: (message: FromTunnel) => void;
   readonly #tunnels = new Map<LinkId, Tunnel>();
   readonly #rooms = new Map<string, RelayRoom>();
   /** Until when each of these servers is not asked. */
   readonly #off = new Map<string, number>();
   #lingering: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(openSocket: Platform['openSocket'], tell: (message: FromTunnel) => void) {
+  constructor(openSocket: Platform['openSocket'], notify: (message: FromTunnel) => void) {
     this.#openSocket = openSocket;
-    this.#tell = tell;
+    this.#notify = notify;
   }
 
   obey(message: ToTunnel): void {
@@ -89,7 +89,7 @@ export class Tunnels {
     const urls = config.urls.filter(url => (this.#off.get(url) ?? 0) <= performance.now());
     const tunnel = { peer, dial, initiator: config.initiator, urls, records: new Records(dial, config.keys) };
     this.#tunnels.set(peer, tunnel);
-    this.#say(tunnel, { type: 'listening' });
+    this.#notifyTunnel(tunnel, { type: 'listening' });
     if (urls.length === 0) this.#end(tunnel, 'relay-off');
     for (const url of urls) {
       if (!this.#rooms.has(url)) this.#rooms.set(url, this.#join(url, config));
@@ -117,7 +117,7 @@ export class Tunnels {
           if (tunnel.urls.includes(url)) void this.#receive(tunnel, body);
         },
         pause: forMs => {
-          for (const tunnel of here()) this.#say(tunnel, { type: 'pause', forMs });
+          for (const tunnel of here()) this.#notifyTunnel(tunnel, { type: 'pause', forMs });
         },
         lost: reason => {
           if (reason === 'relay-off') this.#off.set(url, performance.now() + relayOffMs);
@@ -133,7 +133,7 @@ export class Tunnels {
     if (room === undefined || tunnel.room !== undefined || !tunnel.urls.includes(url)) return;
     tunnel.room = room;
     tunnel.urls = [url];
-    this.#say(tunnel, { type: 'opened' });
+    this.#notifyTunnel(tunnel, { type: 'opened' });
     this.#linger();
   }
 
@@ -149,12 +149,12 @@ export class Tunnels {
       this.#end(tunnel, 'broken-record');
     } else if (record.kind === 'goodbye') this.#end(tunnel, 'goodbye');
     else if (record.kind === 'broken') this.#end(tunnel, 'connection failed');
-    else this.#say(tunnel, { type: 'record', record });
+    else this.#notifyTunnel(tunnel, { type: 'record', record });
   }
 
   #end(tunnel: Tunnel, reason: TunnelEnd): void {
     this.#forget(tunnel);
-    this.#say(tunnel, { type: 'closed', reason });
+    this.#notifyTunnel(tunnel, { type: 'closed', reason });
   }
 
   #forget({ peer, outbox }: Tunnel): void {
@@ -182,7 +182,7 @@ export class Tunnels {
     }
   }
 
-  #say({ peer, dial }: Tunnel, event: TunnelEvent): void {
-    this.#tell({ peer, dial, ...event });
+  #notifyTunnel({ peer, dial }: Tunnel, event: TunnelEvent): void {
+    this.#notify({ peer, dial, ...event });
   }
 }

@@ -9,8 +9,8 @@ import { pathToFileURL } from 'node:url';
 import { ROOT } from './run.mjs';
 
 /**
- * Whether the user who installed left the tools out. Nothing installed at all is no such wish: then
- * everything is fetched.
+ * Whether the user who installed left the tools out. Nothing installed at all does not count: then everything
+ * is fetched.
  */
 export function isWithoutTools(root = ROOT) {
   const modules = join(root, 'node_modules');

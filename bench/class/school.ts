@@ -1,6 +1,6 @@
 /**
- * What a class without direct links asks of the server. Its frames are recorded in virtual time, with
- * the receipts, seals and envelopes of relayed links, and are then replayed through the server's buckets.
+ * What a class without direct links asks of the server. Its frames are recorded in virtual time, with the
+ * receipts, encryption and envelopes of relayed links, and are then replayed through the server's buckets.
  */
 import { FrameBuckets, frameBytesMin } from '../../signaling-server/limits/frame-buckets.ts';
 import type { ServerLimits } from '../../signaling-server/limits/limits.mjs';

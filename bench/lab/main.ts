@@ -30,7 +30,7 @@ const frameMsMax = 33;
 const huntMsMax = 60_000;
 const watchedMs = 10_000;
 const dragSteps = 60;
-/** From the Loom to the button: who presses it has looked at what it will change. */
+/** From the diagram to the button: who presses it has looked at what it will change. */
 const readsMs = 1500;
 /** Each writes a word every so often, so that there is something to draw. */
 const writtenEveryMs = 500;

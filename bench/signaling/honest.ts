@@ -20,7 +20,7 @@ const connectingMax = 100;
 const socketsPerAddress = 128;
 const sendersMax = 200;
 const warmUpMs = 1000;
-/** A sealed candidate. */
+/** An encrypted candidate. */
 const bodyLength = 400;
 const timeDigits = 16;
 

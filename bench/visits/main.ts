@@ -10,7 +10,7 @@ import { waitsOf, type Setting, type Waits } from '../../src/sim/consensus/waits
 import { quantile, wholeOption, type Target } from '../report.ts';
 import { errorMessage } from '../../src/base/errors.ts';
 
-/** Of wishes that their own device submits, those that are to be certain at once, in hundredths. */
+/** Of requests that their own device submits, those that are to be certain at once, in hundredths. */
 const leastSoon: Readonly<Record<string, number>> = {
   'visits-couple': 44,
   'visits-three': 30,

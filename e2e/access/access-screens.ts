@@ -13,7 +13,7 @@ export const person = ({ page }: Writer, name: string): Locator =>
 export const come = async (browser: Browser, link: string, name: string): Promise<Writer> =>
   Writer.open(await browser.newContext(), link, name);
 
-/** Presses a button, and waits until the tab works under a new lock. */
+/** Presses a button, and waits until the tab works under a new access list. */
 export async function pressAndFollow(writer: Writer, name: string): Promise<void> {
   const lockMs = async () => (await accessStateOf(writer))?.lock?.wallMs;
   const before = await lockMs();

@@ -297,7 +297,8 @@ test('[ERASE20] [ERASE21] what was quoted, cached or attached leaves every scree
       await expect.poll(async () => markedIn(await storageOf(one))).toEqual([]);
     }
     await expect.poll(() => markedInFolder(outputDir)).toEqual([]);
-    // The host's files are encrypted, and the old link opens these. Only locks and one-byte placeholders may be left.
+    // The host's files are encrypted, and the old link opens these. Only access lists and one-byte
+    // placeholders may be left.
     const old = mailboxKeysOf(nobleCrypto, spaceKeysOf(nobleCrypto, invitationOf(link).secret).storage);
     for (const { name } of [old, fileMailboxKeysOf(nobleCrypto, old)])
       await expect

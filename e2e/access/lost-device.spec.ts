@@ -190,7 +190,7 @@ test('[LOCK40] a report that a reload interrupts is finished in a second tab @sl
 
   await press(ana.page, 'I lost a device…');
   await ana.page.getByRole('checkbox', { name: /^Your / }).check();
-  // The loss is recorded, and the removal never gets as far as its lock.
+  // The loss is recorded, and the removal never gets as far as its key rotation.
   await ana.page.evaluate('void (peerloom.session.runtime.locks.loaded.lock = () => new Promise(() => {}))');
   await press(ana.page, 'Remove it everywhere');
   await expect(ana.page.getByText('Not yet: removing it…')).toBeVisible();
@@ -251,7 +251,7 @@ test('[MAIL22] a device with a fast clock is lost during a new link, and its own
   await toSettings(lost.page);
   const { code } = await makeCode(lost.page, 'Make a recovery code');
   await lost.page.getByRole('link', { name: 'Choir' }).click();
-  // The lock reaches the old mailbox, and nothing reaches the new one.
+  // The access list reaches the old mailbox, and nothing reaches the new one.
   await context.route('**/mailbox', route => {
     const request = decodeRequest(route.request().postDataBuffer()!);
     const isContent = request.ok && request.value.type === 'put' && !request.value.isLock;

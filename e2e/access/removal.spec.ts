@@ -151,7 +151,7 @@ test(
   async ({ browser, server }) => {
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
     await ana.append('Signed words. ');
-    // Enough batches for a first look, were there no lock.
+    // Enough batches for a preview, were there no access list.
     await writeBatches(ana, 300);
     await lockWithout(ana, [], true);
     const text = await ana.text();

@@ -1,4 +1,4 @@
-/** Locks through the session, for tests of what is behind the screens. */
+/** Key rotations through the session, for tests of what is behind the screens. */
 import { expect } from '@playwright/test';
 import type { DeviceId } from '../../src/base/ids.ts';
 import type { LockState } from '../../src/space/access/api.ts';
@@ -19,7 +19,7 @@ export async function linkOf({ page }: Writer, kind: 'edit' | 'read'): Promise<s
   );
 }
 
-/** Signs a lock without these devices, and resolves with its time once the signer works under it. */
+/** Signs an access list without these devices, and resolves with its time once the signer works under it. */
 export async function lockWithout(
   signer: Writer,
   out: readonly Writer[],

@@ -98,7 +98,7 @@ test(
     const context = bo.page.context();
     await bo.page.close();
     expect(await ana.slot('Table 4').locator('.owner').count()).toBe(0);
-    // Another tab of the same device, which nobody tells of the wish.
+    // Another tab of the same device, which nobody tells of the request.
     const again = await context.newPage();
     await again.goto(link);
     await expect(ana.slot('Table 4').locator('.owner')).toHaveText(/Bo/);

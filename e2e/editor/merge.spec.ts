@@ -1,6 +1,6 @@
 /**
- * After a stretch apart: one line that stands in nobody's way, and behind it what was merged, of
- * which either side can be taken back.
+ * After a partition: one unobtrusive line, and behind it what was merged, of which either side can be
+ * reverted.
  */
 import { expect, test } from '../support/test.ts';
 import { Writer, allEqual } from '../support/writer.ts';
@@ -29,7 +29,7 @@ test('back from offline it is said what was merged; one side’s words can go an
   await bo.page.keyboard.press('ControlOrMeta+Delete');
   await bo.type('nine');
   await bo.connectedTo(0);
-  // A stretch of one's own is longer than a hiccup.
+  // An offline period counts only if it is longer than a hiccup.
   await ana.page.waitForTimeout(4500);
   await ana.switchNetwork(true);
   await allEqual(

@@ -73,7 +73,7 @@ test('a to-do list, an editor and a drawing: what one does, the other sees @rest
       await bo.keyboard.press('ControlOrMeta+Home');
       await bo.keyboard.type('Well! ');
       await expect(ana.getByRole('textbox').last()).toHaveText('Well! Written by two.');
-      // Once for each stretch that she typed without a pause.
+      // Once for each run that she typed without a pause.
       await expect(async () => {
         await ana.keyboard.press('ControlOrMeta+z');
         expect(await bo.getByRole('textbox').last().innerText()).toBe('Well! ');

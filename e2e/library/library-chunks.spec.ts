@@ -1,4 +1,4 @@
-/** The parts of `peerloom/space` that a page loads on demand: locks and files. */
+/** The parts of `peerloom/space` that a page loads on demand: access control and files. */
 import type { BrowserContext, Page } from '@playwright/test';
 import { useLibrary } from './library.ts';
 import { expect, test } from '../support/test.ts';

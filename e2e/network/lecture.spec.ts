@@ -1,9 +1,9 @@
 /**
- * The lecture hall is the cluster: the lecturer parts the room before a row, both sides write and
- * book, and it heals by itself.
+ * Lecture mode: the lecturer partitions the room before a row, both sides write and book, and the partition
+ * heals by itself.
  *
- * Three of the devices are pages, the others run in processes of their own (phones.ts).
- * `PEERLOOM_HALL=40 npm run e2e -- hall` fills the hall.
+ * Three of the devices are pages, the others run in processes of their own (phones.ts). `PEERLOOM_HALL=40 npm
+ * run e2e -- lecture` fills the room.
  */
 import { bookers, errorsOf, type Booker } from '../bookings/booking.ts';
 import type { PhoneState } from './phone.ts';

@@ -1,4 +1,4 @@
-/** Some of the phones in a lecture hall: phones.ts asks, and is answered. */
+/** Some of the phones in a lecture: phones.ts asks, and is answered. */
 import process from 'node:process';
 import { Phone, type PhoneState } from './phone.ts';
 

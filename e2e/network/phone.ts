@@ -1,6 +1,6 @@
 /**
- * A device that sits in a lecture hall, in this process: the replica, the group, the mesh, the
- * levers and the seat that the app has, and nobody who looks at it. It lets the lecturer part it.
+ * A student's device in a lecture, run in this process without a screen: the app's replica, Raft member, mesh
+ * and network faults. It lets the lecturer partition it.
  */
 import { openMember, type OpenMember } from '../../headless/open-member.ts';
 import { Lecture } from '../../src/app/network/lecture/lecture.ts';

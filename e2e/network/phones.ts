@@ -1,6 +1,6 @@
 /**
- * The phones of a lecture hall. Each process has ten at most: with many more its one thread answers
- * late, and others take its phones for gone.
+ * The phones of a lecture. Each process has ten at most: with many more its one thread answers late, and
+ * others take its phones for gone.
  */
 import { fork, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';

@@ -1,6 +1,6 @@
 /**
- * What releases stored of a space with two locks opens whole: a profile, an always-on folder, a
- * sealed file, a vault and mailboxes. Each is opened alone, so that nothing can come from another.
+ * What releases stored of a space with two access lists opens whole: a profile, an always-on folder, an
+ * encrypted file, a vault and mailboxes. Each is opened alone, so that nothing can come from another.
  */
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';

@@ -120,7 +120,7 @@ for (const [name, look] of [
     await yoko.append('\n\nBring the long table.');
     await ana.append('\n\nAna brings the lanterns.');
     await ana.connectedTo(0);
-    // A stretch of one's own is longer than a hiccup.
+    // An offline period counts only if it is longer than a hiccup.
     await page.waitForTimeout(4500);
     await yoko.switchNetwork(true);
     await page.getByRole('button', { name: 'Review' }).click();

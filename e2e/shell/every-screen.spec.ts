@@ -172,7 +172,7 @@ for (const { colorScheme, width } of ways) {
       await ana.append(', and pegs');
       await bo.append(' for four');
       await bo.connectedTo(0);
-      // A stretch of one's own is longer than a hiccup.
+      // An offline period counts only if it is longer than a hiccup.
       await page.waitForTimeout(4500);
       await ana.switchNetwork(true);
       await expect(page.getByRole('button', { name: 'Review' })).toBeVisible();

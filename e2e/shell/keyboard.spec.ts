@@ -154,7 +154,7 @@ test(
     await behind(boKeys, 'holds the '.length);
     await boKeys.type('long ');
     await bo.connectedTo(0);
-    // A stretch of one's own is longer than a hiccup.
+    // An offline period counts only if it is longer than a hiccup.
     await ana.page.waitForTimeout(4500);
     await keys.back(ana.pill.getByRole('button'));
     await keys.press('Enter');

@@ -1,10 +1,10 @@
 /**
- * Crash points in Chromium: the whole browser is killed with SIGKILL at a named moment of the way
- * to IndexedDB, and started again on the same profile. What the page had said is kept is there,
- * whole, and the page goes on. PEERLOOM_KILLS says how many kills at each point; docs/testing.md.
+ * Crash points in Chromium: the whole browser is killed with SIGKILL at a named moment of the way to
+ * IndexedDB, and started again on the same profile. What the page had said is saved is there, whole, and the
+ * page goes on. PEERLOOM_KILLS says how many kills at each point; docs/testing.md.
  *
- * The moments are in the courier's Worker, which is served with a few lines before it: they
- * announce one, and stop the Worker there for good.
+ * The moments are in the commit Worker, which is served with a few lines before it: they announce one, and
+ * stop the Worker there for good.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -176,7 +176,7 @@ test('reading links, the kept link and a removal all work through the mailbox @s
   const rae = await come(browser, reading, 'Rae');
   await expect(rae.page.getByRole('article')).toContainText('Before.');
   await leave(rae);
-  // The link from before the lock leads to the first mailbox, where the lock waits.
+  // The link from before the key rotation leads to the first mailbox, where the access list waits.
   let bo = await come(browser, first, 'Bo');
   await bo.shows('Before. ');
   await bo.append('Bo. ');

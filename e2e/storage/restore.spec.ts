@@ -164,7 +164,7 @@ test('a file from the other side of a lock opens for a member, and others learn 
   await expect(fresh.editor).toContainText('Dig first.');
   await fresh.page.context().close();
 
-  // Bo was away for the lock, and gets it from the file.
+  // Bo was away during the key rotation, and gets the access list from the file.
   const back = await Writer.open(bos, server.url);
   await restore(back, after);
   await expect(back.editor).toContainText('Dig first. Then sow.');

@@ -1,7 +1,7 @@
 /**
- * Switches while the disk is still busy. What is typed is handed to the courier, which sends it
- * once the disk has it: by then its link may be off. The disk here is slow to answer, so that every
- * change is caught in between.
+ * Switches while the disk is still busy. What is typed is handed to the commit Worker, which sends it once
+ * the disk has it: by then its link may be off. The disk here is slow to answer, so that every change is
+ * caught in between.
  */
 import type { Browser, BrowserContext } from '@playwright/test';
 import { expect, test } from '../support/test.ts';
@@ -9,7 +9,7 @@ import { allEqual, Writer } from '../support/writer.ts';
 
 const answerLateMs = 400;
 
-/** The courier's own script, on a disk that confirms what it has taken only after a while. */
+/** The commit Worker's own script, on a disk that confirms what it has taken only after a while. */
 async function onSlowDisk(browser: Browser): Promise<BrowserContext> {
   // The script would come from the service worker's cache, past the route.
   const context = await browser.newContext({ serviceWorkers: 'block' });
@@ -39,8 +39,8 @@ for (const lever of ['the tab', 'one link'] as const) {
       await expect(bo.editor).toContainText('Before.');
       await ana.connectedTo(1);
       /**
-       * `typing` first, if there is any; then the switch in the very turn in which that is with the
-       * courier.
+       * `typing` first, if there is any; then the switch in the very turn in which that is with the commit
+       * Worker.
        */
       const turn = (on: boolean, typing = '') =>
         ana.page.evaluate(

@@ -287,7 +287,7 @@ test(
   },
 );
 
-/** Signs a lock that lists nobody else, and waits until the tab has opened the space again. */
+/** Signs an access list that lists nobody else, and waits until the tab has opened the space again. */
 async function lockAlone(writer: Writer): Promise<void> {
   await writer.page.evaluate(async () => {
     const locks = await globalThis.peerloom?.session.locks();

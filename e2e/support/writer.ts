@@ -198,9 +198,9 @@ export class Writer {
 
   async shareLink(): Promise<string> {
     await this.page.getByRole('button', { name: 'Share' }).click();
-    // Under a lock, an editing link is made only when it is chosen.
+    // Under an access list, an editing link is made only when it is chosen.
     const isUnchosen = await this.page.evaluate(() => {
-      // The first release has no locks.
+      // The first release has no access lists.
       const session = globalThis.peerloom?.session;
       return session && 'lockState' in session && session.lockState()?.hasEditLink === false;
     });

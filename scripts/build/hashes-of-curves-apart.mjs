@@ -1,5 +1,5 @@
 /**
- * The curves of locks need SHA-512, which shares a module with the SHA-256 that every space needs. A
+ * The curves of access control need SHA-512, which shares a module with the SHA-256 that every space needs. A
  * module is in one chunk, so the curves get their own copy.
  * @type {import('vite').Plugin}
  */

@@ -10,8 +10,8 @@ import { playSeeds } from '../sim/processes.mjs';
 /** Within which a bug has to be found. */
 export const plantedSeeds = 200;
 /**
- * Of virtual time, in each seed: what a bug needs to show is soon there. A group is played faster
- * than a space, so for longer. Locks come as often in a short seed as in a long one.
+ * Of virtual time, in each seed: what a bug needs to show is soon there. A Raft group runs faster than a
+ * space, so for longer. Key rotations come as often in a short seed as in a long one.
  */
 export const plantedMinutesOf = scenario =>
   ({ locks: 0.5, mailbox: 3 })[scenario] ?? (hasOwnWorld(scenario) ? 5 : 2);

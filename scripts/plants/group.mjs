@@ -1,4 +1,4 @@
-/** Bugs to plant in the group of a locked space, each with the story that must find it. */
+/** Bugs to plant in the Raft group of a restricted space, each with the story that must find it. */
 const plant = (name, says, story, file, ...edits) => ({
   name,
   says,

@@ -1,5 +1,5 @@
 /**
- * Bugs to plant in locks (docs/adr/0010); each name begins with the rule of src/sync/access/SPEC.md
+ * Bugs to plant in access control (docs/adr/0010); each name begins with the rule of src/sync/access/SPEC.md
  * that it breaks.
  */
 const plant = (name, fromSeed, says, file, ...edits) => ({

@@ -127,7 +127,7 @@ export class DottedVersionVectorSet<T> {
     else this.#siblings.splice(place, 0, sibling);
   }
 
-  /** The place of that replica's sibling, or the place where it would be. */
+  /** The index of that replica's sibling, or where it would be inserted. */
   #placeOf(replicaId: ReplicaId): number {
     let low = 0;
     let high = this.#siblings.length;

@@ -11,7 +11,7 @@ import { assert } from '../base/assert.ts';
 import type { ReplicaId } from '../base/ids.ts';
 import { counterMax } from '../base/limits.ts';
 
-/** An event's place in the total order. */
+/** An event's position in the total order. */
 export interface LamportTime {
   /** Whole, `1 <= time <= counterMax`. */
   readonly time: number;

@@ -8,9 +8,9 @@ import { HybridLogicalClock } from '../clocks/hybrid-logical-clock.ts';
 import type { Context } from './context.ts';
 
 /**
- * `replicaId`: 32 lower-case hex digits, drawn at random once for each place that writes (a tab, a
- * process). Two places must never use one id at the same time. `wallMs`: the time in milliseconds
- * since 1970; in a browser or in Node, `Date.now`.
+ * `replicaId`: 32 lower-case hex digits, generated at random once for each writer (a tab, a process). Two
+ * writers must never use one id at the same time. `wallMs`: the time in milliseconds since 1970; in a browser
+ * or in Node, `Date.now`.
  */
 export function logContext(replicaId: string, wallMs: () => number): Context {
   assert(isId(replicaId), 'a replica id is 32 lower-case hex digits');

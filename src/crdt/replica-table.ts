@@ -10,7 +10,7 @@ import { clockEntriesMax, counterMax } from '../base/limits.ts';
 import { opId, type OpId } from './context.ts';
 import { readReplicaId } from './state-codec.ts';
 
-/** Each replica other than `author` that `ids` name, with its place in the table. */
+/** Each replica other than `author` that `ids` name, with its index in the table. */
 export function replicaTable(ids: Iterable<OpId>, author: ReplicaId): ReadonlyMap<ReplicaId, number> {
   const table = new Map<ReplicaId, number>();
   for (const { replicaId } of ids)
@@ -25,8 +25,8 @@ export function writeReplicaTable(writer: Writer, table: ReadonlyMap<ReplicaId, 
 }
 
 /**
- * `replicaIds`, all different, in their order, each with its place. Canonical encodings name
- * replicas by these.
+ * `replicaIds`, all different, in their order, each with its index. Canonical encodings name replicas by
+ * these.
  */
 export function indexesOf(replicaIds: Iterable<ReplicaId>): ReadonlyMap<ReplicaId, number> {
   return new Map([...replicaIds].sort().map((replicaId, place) => [replicaId, place]));
@@ -45,7 +45,7 @@ export function readReplicaIds(reader: Reader): readonly ReplicaId[] {
   return replicaIds;
 }
 
-/** Replica ids by their place. */
+/** Replica ids by their index. */
 export interface ReplicaIds {
   readonly length: number;
   at(place: number): ReplicaId | undefined;

@@ -1,10 +1,9 @@
 /**
- * The replicas that a document names, once each. Everything in the document names them by their
- * places in this list, in a byte or two and not in sixteen. Otherwise a map of a thousand registers
- * would have sixteen thousand bytes of ids.
+ * The replicas that a document names, once each. Everything in the document names them by their indexes in
+ * this list, in a byte or two and not in sixteen. Otherwise a map of a thousand registers would have sixteen
+ * thousand bytes of ids.
  *
- * A value that stands alone has no such list and writes whole ids; `undefined` stands for the list
- * then.
+ * A value that stands alone has no such list and writes whole ids; `undefined` stands for the list then.
  */
 import { fromHex } from '../base/bytes.ts';
 import type { Reader, Writer } from '../base/codec.ts';

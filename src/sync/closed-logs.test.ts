@@ -16,7 +16,9 @@ const deviceOf = (name: string) => ({
   sealingKey: nobleCrypto.sha256(utf8(`sealing ${name}`)),
 });
 
-/** A log of `count` batches of a slot's incarnation, which seals the log that ends with `seals`. */
+/**
+ * A log of `count` batches of one incarnation of a tab index, which closes the log that ends with `seals`.
+ */
 function logOf(
   device: string,
   incarnation: number,

@@ -1,16 +1,16 @@
 /**
- * Bookings: each place of a resource goes to one wish, and each wish is decided once, however often
- * and by whomever it is submitted. A slot is a resource with one place, seats are numbered places,
- * and a ticket is any free place.
+ * Bookings: each place of a resource goes to one booking request, and each request is decided once, however
+ * often and by whomever it is submitted. A slot is a resource with one place, seats are numbered places, and
+ * a ticket is any free place. In public and stored names, `wish` is a request's id.
  *
- * A client session alone is not enough. While its author is offline, perhaps for weeks, a wish is
- * kept in a document, and any of the author's replicas may submit it, under sessions that have
- * expired since. So wishes are remembered by their own names, for good. If there is no room for
- * more, new ones are refused; old ones are never forgotten.
+ * A client session alone is not enough. While its author is offline, perhaps for weeks, a request is stored
+ * in a document, and any of the author's replicas may submit it, under sessions that have expired since. So
+ * requests are remembered by their own ids, for good. If there is no room for more, new ones are refused; old
+ * ones are never forgotten.
  *
- * Reserve, confirm and cancel are try, confirm and cancel (Pardon & Pautasso 2014). Several
- * resources are reserved one by one, and confirmed once all of them are. A client that disappears
- * in between blocks nothing for longer than its reservation lasts.
+ * Reserve, confirm and cancel are try, confirm and cancel (Pardon & Pautasso 2014). Several resources are
+ * reserved one by one, and confirmed once all of them are. A client that disappears in between blocks nothing
+ * for longer than its reservation lasts.
  */
 import type { Reader, Writer } from '../../base/codec.ts';
 import {
@@ -24,18 +24,18 @@ import { done, refused, type Result, type WishState } from './commands.ts';
 
 interface Resource {
   places: number;
-  /** From place to wish. */
+  /** From place to request. */
   readonly owners: Map<number, string>;
   /** All places below are owned. */
   lowestFree: number;
 }
-/** A place that a wish has for good. */
+/** A place that a request has for good. */
 export interface Booked {
   readonly wish: string;
   readonly resource: string;
   readonly place: number;
 }
-/** The outcome of a wish that is not merely reserved. */
+/** The outcome of a request that is not merely reserved. */
 export interface Decision {
   readonly wish: string;
   readonly resource: string;
@@ -52,15 +52,18 @@ interface Wish {
 
 const noOwners: ReadonlyMap<number, string> = new Map();
 
-/** A state's number is its place in this list. */
+/** A state's number is its index in this list. */
 const states = ['reserved', 'confirmed', 'taken', 'cancelled', 'expired'] as const;
 
 export class Bookings {
   readonly #resources = new Map<string, Resource>();
   readonly #wishes = new Map<string, Wish>();
-  /** Reserved wishes. */
+  /** Reserved requests. */
   readonly #reserved = new Set<string>();
-  /** The wish of each change, in order. It only grows, by at most three entries a wish. It is not stored. */
+  /**
+   * The request of each change, in order. It only grows, by at most three entries a request. It is not
+   * stored.
+   */
   readonly changed: string[] = [];
 
   get mayExpire(): boolean {
@@ -69,13 +72,13 @@ export class Bookings {
   wish(wish: string): WishState | undefined {
     return this.#wishes.get(wish)?.state;
   }
-  /** Wishes that have a place for a while. */
+  /** Booking requests that have a place for a while. */
   reserved(): Iterable<string> {
     return this.#reserved;
   }
   /**
-   * When the wish loses its place unless it is confirmed, by the machine's time. Undefined if it
-   * has no place, or has one for good.
+   * When the request loses its place unless it is confirmed, by the machine's time. Undefined if it has no
+   * place, or has one for good.
    */
   endsMs(wish: string): number | undefined {
     const known = this.#wishes.get(wish);
@@ -89,14 +92,14 @@ export class Bookings {
     return this.#resources.get(resource)?.places ?? 0;
   }
   /**
-   * Whether a wish for it can be decided. Nothing here is ever forgotten, so what is kept must have
-   * a limit.
+   * Whether a request for it can be decided. Nothing here is ever forgotten, so what is stored must have a
+   * limit.
    */
   hasRoom(resource: string): boolean {
     const isKept = this.#resources.has(resource) || this.#resources.size < resourcesMax;
     return isKept && this.#wishes.size < bookingRequestsMax;
   }
-  /** The places of a resource that are confirmed or reserved, and the wish that has each. */
+  /** The places of a resource that are confirmed or reserved, and the request that has each. */
   owners(resource: string): ReadonlyMap<number, string> {
     return this.#resources.get(resource)?.owners ?? noOwners;
   }
@@ -135,7 +138,7 @@ export class Bookings {
     const known = this.#wishes.get(wish);
     if (known !== undefined) {
       if (known.resource !== name || known.place !== place) return refused('other-wish');
-      // Booking a reserved wish confirms it; any other wish was decided before.
+      // Booking a reserved request confirms it; any other request was decided before.
       return known.state.type === 'reserved' && endsMs === undefined ? this.confirm(wish) : told(known.state);
     }
     const resource = this.#resources.get(name);

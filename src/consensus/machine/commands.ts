@@ -62,7 +62,7 @@ export type Command =
   | { readonly type: 'release'; readonly lock: string; readonly token: number }
   /** The resource has this many places, numbered from 1. There may be more later, never fewer. */
   | { readonly type: 'offer'; readonly resource: string; readonly places: number }
-  /** `place` 0: the lowest free one. */
+  /** `wish`: the booking request's id. `place` 0: the lowest free one. */
   | { readonly type: 'book'; readonly wish: string; readonly resource: string; readonly place: number }
   | {
       readonly type: 'reserve';
@@ -96,8 +96,7 @@ export type LogEntry =
 export type WishState =
   | { readonly type: 'reserved' | 'confirmed'; readonly place: number }
   /**
-   * Somebody else has the place, or all places are taken. This is final: to try again, make another
-   * wish.
+   * Somebody else has the place, or all places are taken. This is final: to try again, make another request.
    */
   | { readonly type: 'taken' }
   | { readonly type: 'cancelled' | 'expired' };
@@ -111,7 +110,7 @@ export type Refusal =
   | 'no-such-resource'
   | 'no-such-place'
   | 'no-such-wish'
-  /** This wish was for another place or resource. */
+  /** This request was for another place or resource. */
   | 'other-wish'
   /** It is not the holder, or no longer is. */
   | 'not-holder'

@@ -18,7 +18,7 @@ import type { Command, Comparison, LogEntry, Operation } from './commands.ts';
 
 const version = 1;
 
-/** A type's number is its place in this list: new ones go at the end. */
+/** A type's number is its index in this list: new ones go at the end. */
 const entryTypes = ['advance', 'open-session', 'request'] as const;
 const commandTypes = [
   'nothing',

@@ -96,19 +96,19 @@ export class Machine {
   wish(wish: string): WishState | undefined {
     return this.#bookings.wish(wish);
   }
-  /** Wishes that lose their place unless they are confirmed in time. */
+  /** Booking requests that lose their place unless they are confirmed in time. */
   reserved(): Iterable<string> {
     return this.#bookings.reserved();
   }
   /**
-   * How long the wish keeps its place without being confirmed, by the time that the log has told.
-   * Undefined if it has no place, or has one for good.
+   * How long the request keeps its place without being confirmed, by the log's clock. Undefined if it has no
+   * place, or has one for good.
    */
   reservedForMs(wish: string): number | undefined {
     const endsMs = this.#bookings.endsMs(wish);
     return endsMs === undefined ? undefined : Math.max(0, endsMs - this.#nowMs);
   }
-  /** The wish that has a place. */
+  /** The request that has a place. */
   owner(resource: string, place: number): string | undefined {
     return this.#bookings.owner(resource, place);
   }

@@ -6,7 +6,7 @@ import { readWishState, writeWishState } from './bookings.ts';
 import type { Refusal, Result, Version } from './commands.ts';
 import { readVersion, writeVersion } from './revisions.ts';
 
-/** A type's number is its place in this list: new ones go at the end. */
+/** A type's number is its index in this list: new ones go at the end. */
 const types = ['done', 'transacted', 'granted', 'acquired', 'held', 'wish', 'refused'] as const;
 const refusals = [
   'full',

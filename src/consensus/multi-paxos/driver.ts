@@ -47,7 +47,7 @@ export class MultiPaxosDriver extends EngineDriver<SlotChange, MultiPaxosEngine>
   }
 }
 
-/** w where nothing else is said: as many slots may be under way at once. */
+/** The default w: how many slots may be in flight at once. */
 const windowDefault = 1024;
 
 /** The store of a group's first voters: they begin with the same state, and nothing is promised. */

@@ -157,7 +157,7 @@ export class MultiPaxosEngine implements Engine<SlotChange> {
     if (promises.length > 0) this.#hasWork = true;
     this.#stored.push(...promises);
   }
-  /** Neighbouring slots that were accepted are told in one message. */
+  /** Neighbouring slots that were accepted are acknowledged in one message. */
   #keepPromises(): void {
     const all = this.#stored;
     this.#stored = [];

@@ -1,11 +1,10 @@
 /**
- * One ballot of one member (*Paxos Made Moderately Complex*, figures 6 and 7: scout and commander):
- * it gathers promises, sends out again what others may have decided, fills holes, and then needs
- * one round trip for a slot.
+ * The leader of one Multi-Paxos ballot (*Paxos Made Moderately Complex*, figures 6 and 7: scout and
+ * commander). It gathers promises, proposes again what others may have decided, fills holes, and then needs
+ * one round trip per slot.
  *
- * A slot waits until a majority of **its** voters has promised the ballot and told what it accepted
- * there. So voters that a change brings are asked when they are known, and nothing else is special
- * about a change.
+ * A slot waits until a majority of **its** voters has promised the ballot and reported what it accepted
+ * there. So new voters are asked once they are known, and nothing else is special about a reconfiguration.
  */
 import { assert } from '../../base/assert.ts';
 import { readIndexPendingMax } from '../../base/limits.ts';
@@ -31,9 +30,9 @@ interface Sent {
 export class Leader {
   readonly ballot: Ballot;
   readonly #learner: Learner;
-  /** The first slot of which a member has not told; `Infinity` where it has told all. */
+  /** The first slot that a member has not reported on; `Infinity` if it has reported on all. */
   readonly #toldTo = new Map<MemberId, number>();
-  /** What was accepted under the highest ballot, of slots where nothing is sent out yet. */
+  /** For slots without a proposal yet: what was accepted under the highest ballot. */
   readonly #found = new Map<number, Accepted>();
   #foundTo = 0;
   /** Undecided, or decided above one that is not: from `#first` on, without a hole. */
@@ -44,7 +43,7 @@ export class Leader {
   readonly rounds = new ReadRounds();
   /** Not waiting for a round yet. */
   #reads: { readonly from: MemberId; readonly context: Uint8Array }[] = [];
-  /** All of these have told a majority's worth: asked for each slot, and nearly always the same. */
+  /** The voters of which a majority has reported. Cached, since each slot asks and they rarely change. */
   #open: readonly MemberId[] | undefined = undefined;
 
   constructor(ballot: Ballot, learner: Learner) {
@@ -52,7 +51,7 @@ export class Leader {
     this.#learner = learner;
     this.#first = learner.decidedTo + 1;
   }
-  /** The first slot in which nothing is sent out. */
+  /** The first slot without a proposal. */
   get next(): number {
     return this.#first + this.#sent.length;
   }
@@ -134,7 +133,7 @@ export class Leader {
     this.#queue.push(value);
     this.#pendingBytes += bytesOf(value);
   }
-  /** What is to be sent out now, one slot after the other, as much as fits into a message. */
+  /** The proposals to send now, in slot order, as many as fit into a message. */
   take(tick: number, countMax: number, bytesMax: number): Accept | undefined {
     const { decidedTo, members } = this.#learner;
     const slot = this.next;
@@ -164,7 +163,7 @@ export class Leader {
     if (queued > 0) this.#queue = this.#queue.slice(queued);
     return values.length === 0 ? undefined : { type: 'accept', ballot: this.ballot, decidedTo, slot, values };
   }
-  /** This member has them on disk. Each slot counts by itself; what is decided is told in order. */
+  /** This member has persisted them. Each slot counts by itself; decisions are reported in order. */
   accepted(from: MemberId, slot: number, upTo: number): void {
     for (let at = Math.max(slot, this.#first); at <= Math.min(upTo, this.next - 1); at++) {
       const sent = this.#sent[at - this.#first] as Sent;

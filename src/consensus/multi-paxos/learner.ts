@@ -1,8 +1,7 @@
 /**
- * What is decided, slot after slot, and with it who votes on the next ones. A follower is told how
- * far the leader knows all to be decided, and needs no second message for it: what it accepted
- * under that leader's very ballot is what was decided. What it has under another ballot, or not at
- * all, it asks for.
+ * The learner of Multi-Paxos: what is decided, slot by slot, and so who votes on the next slots. The leader
+ * sends a follower its highest decided slot, and no second message is needed: what the follower accepted
+ * under that same ballot is what was decided. It requests what it has under another ballot, or not at all.
  */
 import { isSame, type Ballot } from './ballot.ts';
 import { changeMembers, since, type Members } from './members.ts';

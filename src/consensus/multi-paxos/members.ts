@@ -32,11 +32,11 @@ export function votersAt({ voters }: Members, slot: number): readonly MemberId[]
   return nobodyVotes;
 }
 
-/** `ids` was decided in `slot`. What only slots up to there went by is forgotten. */
+/** `ids` was decided in `slot`. Voter sets that only earlier slots used are dropped. */
 export function changeMembers({ window, voters }: Members, slot: number, ids: readonly MemberId[]): Members {
   return { window, voters: since([...voters, { from: slot + window, ids }], slot + 1) };
 }
-/** What slots from `slot` on go by. */
+/** The voter sets that slots from `slot` on use. */
 export function since(voters: readonly Voters[], slot: number): readonly Voters[] {
   return voters.filter((_, at) => (voters[at + 1]?.from ?? Infinity) > slot);
 }

@@ -9,7 +9,10 @@
 import type { Ballot } from './ballot.ts';
 import type { Accepted, Snapshot, Value } from './slots.ts';
 
-/** Would you promise this ballot, from `slot` on? (`canvass`) Do! (`prepare`) */
+/**
+ * `canvass` asks whether the acceptor would promise this ballot from `slot` on. `prepare` asks for the
+ * promise.
+ */
 export interface Prepare {
   readonly type: 'canvass' | 'prepare';
   readonly ballot: Ballot;
@@ -73,7 +76,7 @@ export interface Learn {
   readonly type: 'learn';
   readonly slot: number;
 }
-/** This was, one slot after the other. */
+/** The decided values, in slot order. */
 export interface Decided {
   readonly type: 'decided';
   readonly accepted: readonly Accepted[];

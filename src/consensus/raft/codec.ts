@@ -26,7 +26,7 @@ import { isOfNoTerm, type Message } from './messages.ts';
 const version = 1;
 const nothingBefore = new Uint8Array(0);
 
-/** A type's number is its place in this list: new ones go at the end. */
+/** A type's number is its index in this list: new ones go at the end. */
 const types = [
   'pre-vote',
   'pre-vote-response',

@@ -16,7 +16,7 @@ export interface EntryId {
   readonly index: number;
 }
 
-/** What a proposal asks for: an entry that no leader has given a place yet. */
+/** What a proposal asks for: an entry that no leader has given an index yet. */
 export type Proposal =
   | { readonly type: 'normal'; readonly data: Uint8Array }
   | { readonly type: 'configuration'; readonly change: ConfigurationChange };
@@ -25,7 +25,7 @@ export type Proposal =
 export type Entry = Proposal & EntryId;
 
 /**
- * Gives a proposal its place. It copies field by field because spreading takes several times as
+ * Gives a proposal its term and index. It copies field by field because spreading takes several times as
  * long, and this runs for every entry.
  */
 export function entryOf(proposal: Proposal, term: number, index: number): Entry {

@@ -109,9 +109,9 @@ export class RaftLog {
   }
 
   /**
-   * The last place up to `index` where this log might still match another that has an entry of
-   * `term` there. Terms only rise along a log, so an entry with a later term cannot match. The
-   * returned term is 0 if unknown here (thesis, section 3.5, skipping whole terms).
+   * The last index up to `index` where this log might still match another that has an entry of `term` there.
+   * Terms only rise along a log, so an entry with a later term cannot match. The returned term is 0 if
+   * unknown here (thesis, section 3.5, skipping whole terms).
    */
   lastPossibleMatch(index: number, term: number): EntryId {
     for (let at = index; at > 0; at--) {

@@ -1,7 +1,7 @@
 /**
- * What a member has on disk: decisions, each with the votes that show it to anybody; a snapshot in
- * place of the older ones; and all that it has said at the height that is not decided yet, by which
- * it stands after a restart.
+ * What a Tendermint member persists: decisions, each with the votes that prove it; a snapshot in place of the
+ * older ones; and its own messages at the undecided height, so that it does not contradict them after a
+ * restart.
  */
 import {
   changeDecisions,

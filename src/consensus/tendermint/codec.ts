@@ -22,7 +22,7 @@ const nothingBefore = new Uint8Array(0);
 /** Of all members, in both stages of some rounds. */
 const votesMax = 8 * raftMembersMax;
 
-/** The number of a type is its place here: new ones come at the end. */
+/** The number of a type is its index here: new ones come at the end. */
 const types = [
   'pending',
   'proposal',

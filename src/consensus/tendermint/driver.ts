@@ -22,8 +22,8 @@ export class TendermintDriver extends BftDriver<ChainChange, TendermintEngine, S
   }
 
   /**
-   * These vote from the next height on, when more than two thirds of those who vote were told the
-   * same by their people. A wish holds for some election timeouts.
+   * Proposes voters. They vote from the next height on, once more than two thirds of the current voters
+   * propose the same. A proposal lasts some election timeouts. The name is public.
    */
   wishVoters(voters: readonly MemberId[]): readonly TendermintDriverEffect[] {
     assert(voters.length > 0, 'somebody votes');

@@ -21,9 +21,7 @@ type HeightMessage = Extract<Message, { type: 'proposal' | 'votes' | 'status' }>
 const nothing = new Uint8Array(0);
 /** Of one sender: what it says of a height that begins here in a moment. */
 const earlyMax = 16;
-/**
- * As parts of an election timeout: a round's first stage, and how long a wish for members holds.
- */
+/** As parts of an election timeout: a round's first stage, and how long a proposal of voters lasts. */
 export const waitShare = 3;
 const proposalTimeouts = 4;
 /**
@@ -69,7 +67,9 @@ export class TendermintEngine
     if (this.#proposedVoters !== undefined && --this.#proposedVoters.leftTicks <= 0)
       this.#proposedVoters = undefined;
   }
-  /** It is decided when two thirds wish the same at the same time: a liar alone changes nobody. */
+  /**
+   * It is decided when two thirds propose the same at the same time, so one Byzantine member changes nothing.
+   */
   wishVoters(voters: readonly MemberId[]): void {
     this.isDirty = true;
     const item = encodeItem({ type: 'members', voters: [...new Set(voters)].sort((a, b) => a - b) });

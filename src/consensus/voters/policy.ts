@@ -1,14 +1,13 @@
 /**
- * Who should vote, as the leader sees it. Servers are few and stay. Tabs are many and go, and most
- * of the time one is open or none. So one device decides, the one that is there most, and it keeps
- * the right while it is away. Three vote only while three are there: then any of them may close
- * without a word. When one has closed, the other two are still a majority, and make one of
- * themselves the only voter at once.
+ * Who should vote, as the leader sees it. Servers are few and stay. Tabs are many and go, and most of the
+ * time one is open or none. So one device decides, the one that is there most, and it keeps the right while
+ * it is away. Three vote only while three are there: then any of them may close without notice. When one has
+ * closed, the other two are still a majority, and make one of themselves the only voter at once.
  *
- * If everyone voted, decisions would need a majority of tabs that are closed. If three kept the
- * vote while away, two of three people would have to look in at the same time. What this policy
- * proposes is only a wish: whatever the leader believes, the joint change ensures that no two
- * groups decide side by side (raft/configuration.ts).
+ * If everyone voted, decisions would need a majority of tabs that are closed. If three kept the vote while
+ * away, two of three people would have to be online at the same time. What this policy proposes is only a
+ * proposal: whatever the leader believes, the joint change ensures that no two groups decide side by side
+ * (raft/configuration.ts).
  */
 import { isJoint, membersOf, type Configuration, type ConfigurationChange } from '../raft/configuration.ts';
 import type { MemberId } from '../member.ts';

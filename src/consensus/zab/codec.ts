@@ -21,7 +21,7 @@ import type { Standing, Zxid } from './zxid.ts';
 const version = 1;
 const nothingBefore = new Uint8Array(0);
 
-/** The number of a type is its place here: new ones come at the end. */
+/** The number of a type is its index here: new ones come at the end. */
 const datagrams = [
   'look',
   'welcome',

@@ -1,7 +1,6 @@
 /**
- * The place of an entry in the order: the epoch in which it was proposed, and which one of that
- * epoch it was. It names all before it, too: of an epoch there is one leader, who begins with one
- * log.
+ * The zxid, an entry's position in Zab's order: the epoch in which it was proposed, and its counter in that
+ * epoch. It also identifies all entries before it, since an epoch has one leader, who begins with one log.
  */
 export interface Zxid {
   readonly epoch: number;

@@ -9,7 +9,7 @@ import { kindMax } from '../map/codec.ts';
 import { leafKind, mapCode } from './kinds.ts';
 import type { ContainerId } from './messages.ts';
 
-/** The root map has no parent. It has place 0 in the table without being written. */
+/** The root map has no parent. It has index 0 in the table without being written. */
 export const rootId: ContainerId = { parent: undefined, key: '', kind: mapCode };
 
 /**
@@ -50,7 +50,7 @@ export class ContainerTable {
     for (const { parent, id } of this.#rows) writer.varUint(parent).varUint(id.kind).varString(id.key);
   }
 
-  /** The place of the very object `id`, or 0. */
+  /** The index of the very object `id`, or 0. */
   #find(id: ContainerId): number {
     if (this.#known !== undefined) return this.#known.get(id) ?? 0;
     const rows = this.#rows;
@@ -83,11 +83,11 @@ function nameOf(parent: number, { key, kind }: ContainerId): string {
   return `${String(parent)} ${String(kind)} ${key}`;
 }
 
-/** The containers that a table of `count` rows names, by place: 0 is the root, 1 the first row. */
+/** The containers that a table of `count` rows names, by index: 0 is the root, 1 the first row. */
 export interface ContainerRows {
   readonly length: number;
   id(place: number): ContainerId;
-  /** The place of the map around it. */
+  /** The index of the map around it. */
   parent(place: number): number;
 }
 
@@ -131,9 +131,9 @@ function readRow(
 }
 
 /**
- * The same for a reader that only looks. It keeps nine bytes per row: where the row stands, how
- * deep its container is, and a slot to find out whether a container is named twice. Anything else
- * is read again.
+ * The same for a reader that only validates. It keeps nine bytes per row: where the row stands, how deep its
+ * container is, and a hash table entry to find out whether a container is named twice. Anything else is read
+ * again.
  */
 class LookedAtRows implements ContainerRows {
   readonly length: number;

@@ -72,10 +72,7 @@ export function decodeDocumentHistory(
   );
 }
 
-/**
- * Consecutive entries of one author that share their bytes. `place`: the container's place in the
- * table.
- */
+/** Consecutive entries of one author that share their bytes. `place`: the container's index in the table. */
 interface Segment {
   readonly place: number;
   readonly first: number;

@@ -9,8 +9,8 @@ import type { LeafChange, LeafOp } from './kinds.ts';
 import type { MapOp } from '../map/messages.ts';
 
 /**
- * The name of a value: its place and its kind, but not who made it. So two replicas that create the
- * same value at once have created one. `parent` is the map around it; only the root map has none.
+ * The name of a value: its path and its kind, but not who made it. So two replicas that create the same value
+ * at once have created one. `parent` is the map around it; only the root map has none.
  */
 export interface ContainerId {
   readonly parent: ContainerId | undefined;

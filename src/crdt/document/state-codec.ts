@@ -85,7 +85,7 @@ function readDocument(reader: Reader, context: Context, options: DocumentOptions
 
 interface Row {
   readonly container: Container;
-  /** The place of the map around it: 0 is the root, 1 the first row. */
+  /** The index of the map around it: 0 is the root, 1 the first row. */
   readonly parent: number;
   readonly key: Uint8Array;
 }

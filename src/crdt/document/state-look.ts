@@ -62,7 +62,7 @@ interface Open {
   /** The name of the last row inside it. */
   lastKey: string | undefined;
   lastKind: number;
-  /** Who made it present: rising places, and their counters. */
+  /** Who made it present: rising indexes, and their counters. */
   live: { readonly places: Uint16Array; readonly counters: Float64Array } | undefined;
 }
 

@@ -27,7 +27,7 @@ export function textVersionsOf(document: Document, id: ContainerId, text: Text):
   );
 }
 
-/** Whether both name the same place. */
+/** Whether both name the same container. */
 function isSame(a: ContainerId | undefined, b: ContainerId | undefined): boolean {
   if (a === b) return true;
   if (a === undefined || b === undefined) return false;

@@ -47,10 +47,7 @@ const stepTypes: readonly StepType[] = [
   ...(['repeat', 'sync', 'reload', 'adopt', 'collect'] as const),
 ];
 
-/**
- * A plan uses only a few kinds of values in a few places. Otherwise its edits would hardly ever
- * meet.
- */
+/** A plan uses only a few kinds of values under a few keys. Otherwise its edits would hardly ever meet. */
 export function drawPlan(random: SeededRandom, stepsMax: number): Plan {
   const peerCount = 2 + random.below(7);
   // Sometimes one kind under one key, removed again and again: only this shows what concurrent

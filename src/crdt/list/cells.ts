@@ -1,11 +1,10 @@
 /**
- * The contents of one replica's slots, by counter. Almost all elements are inserted, stay where
- * they are and are never overwritten. For those a cell is the bare value, in eight bytes. Only
- * elements that were moved or set get an object.
+ * What a list holds in one replica's slots (the ids of positions, see `Slots`), by counter. Almost all
+ * elements are inserted, stay where they are and are never overwritten. For those a cell is the bare value,
+ * in eight bytes. Only elements that were moved or set get an object.
  *
- * - a value: an element in the place and form in which it was inserted;
- * - an `Element`: the slot it was inserted into (`isBornIn`), or the slot it moved to and is in
- *   now;
+ * - a value: an element at the position and in the form in which it was inserted;
+ * - an `Element`: the slot it was inserted into (`isBornIn`), or the slot it moved to and is in now;
  * - `left`: a slot that a move made, and that is empty now;
  * - nothing: a deleted element, or no slot of this list.
  *

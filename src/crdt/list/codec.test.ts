@@ -140,8 +140,7 @@ describe('a list as bytes', () => {
   );
 
   test('[LIST10] deleted elements cost a reader nothing, however many the bytes claim', () => {
-    // One replica, one stretch of 2^40 slots at the root, no moves, nothing alive, nothing set,
-    // nothing moved.
+    // One replica, one run of 2^40 slots at the root, no moves, nothing alive, nothing set, nothing moved.
     const claimed = [0, 128, 128, 128, 128, 128, 32, 0];
     const bytes = Uint8Array.from([1, 1, 0xb0, ...Array<number>(15).fill(0), 1, ...claimed, 0, 0, 0, 0]);
     const decoded = decodeList(bytes, contextOf('c'));
@@ -171,14 +170,14 @@ describe('a list as bytes', () => {
       ['number too large', [1, 9]],
       ['replicas not sorted', [1, 2, ...Array<number>(32).fill(0)]],
       ['counter out of range', [...head, 1, 0, 0, 0, 0, 0, 0, 0]],
-      // One stretch that hangs on itself, and one that hangs on nothing.
+      // One run that hangs on itself, and one that hangs on nothing.
       ['a slot hangs nowhere', [...head, 1, 0, 1, 1, 0, 0, 0, 0, 0]],
       ['a slot hangs nowhere', [...head, 1, 0, 1, 1, 9, 0, 0, 0, 0]],
       ['unknown replica', [...head, 1, 0, 1, 3, 0, 0, 0, 0, 0]],
       ['unknown slot', [...head, 1, 0, 1, 0, 1, 4, 0, 0, 0]],
       ['unknown slot', [...head, 1, 0, 1, 0, 0, 1, 0, 2, 0, 0, 0, 0]],
       ['slot of two kinds', [...head, 1, 0, 1, 0, 1, 0, 1, 0, 1, 0, 0, 0]],
-      // Two stretches where one would do, and an unnecessary replica.
+      // Two runs where one would do, and an unnecessary replica.
       ['not the one encoding', [...head, 2, 0, 1, 0, 0, 1, 1, 0, 0, 0, 0, 0]],
       ['not the one encoding', [...head, 0, 0, 0, 0, 0]],
       ['trailing bytes', [1, 0, 0, 0, 0]],

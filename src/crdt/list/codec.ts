@@ -16,7 +16,7 @@ const INSERT = 0;
 const DELETE = 1;
 const MOVE = 2;
 const SET = 3;
-/** Insert and move, bits 2 to 4: the place. */
+/** Insert and move, bits 2 to 4: the position. */
 const PLACE_SHIFT = 2;
 /** Insert, bits 5 to 7: how many values, or 0 if that follows as a varint. */
 const COUNT_SHIFT = 5;

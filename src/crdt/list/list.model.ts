@@ -70,7 +70,7 @@ function last<Op extends ListMoveOp | ListSetOp>(ops: readonly Op[]): Op | undef
     .at(-1);
 }
 
-/** One random local edit; places and counts are taken modulo what exists. */
+/** One random local edit; positions and counts are taken modulo what exists. */
 export interface ListEdit {
   readonly type: 'insert' | 'delete' | 'move' | 'set';
   readonly at: number;
@@ -98,7 +98,7 @@ export function replayList(before: readonly Value[], changes: readonly ListChang
   return values;
 }
 
-/** Throws unless every element is in exactly one place, which its id names. */
+/** Throws unless every element is in exactly one position, which its id names. */
 export function checkList(list: List): void {
   checkTree(list.slots.tree);
   const ids = new Set<string>();

@@ -1,19 +1,17 @@
 /**
- * A list of values that many replicas edit at once: elements are inserted, overwritten, deleted and
- * moved. (The cards of a board are nodes of a tree: ../tree/concurrent-moves.ts.)
+ * A list of values that many replicas edit at once: elements are inserted, overwritten, deleted and moved.
+ * (The cards of a board are nodes of a tree: ../tree/concurrent-moves.ts.)
  *
- * The obvious way to move an element is to delete it and insert it again. But then two people who
- * move it at once have it twice, and a person who overwrites it meanwhile writes to the deleted
- * one. Here an element is one thing for ever, named by the slot that it was inserted into, and its
- * **position is a register** that holds a slot (Kleppmann 2020, *Moving Elements in List CRDTs*,
- * section 3): A move makes a fresh slot and writes it into the register, where the last writer
- * wins. The old slot stays, hidden. A register's stamp only rises, so a slot that has lost never
- * wins again.
+ * The obvious way to move an element is to delete it and insert it again. But then two people who move it at
+ * once have it twice, and a person who overwrites it meanwhile writes to the deleted one. Here an element is
+ * one thing for ever, named by the slot that it was inserted into, and its **position is a register** that
+ * holds a slot (Kleppmann 2020, *Moving Elements in List CRDTs*, section 3): A move makes a fresh slot and
+ * writes it into the register, where the last writer wins. The old slot stays, hidden. A register's stamp
+ * only rises, so a slot that has lost never wins again.
  *
- * Slots are ordered like a text's characters (../slots/slots.ts), so words that are inserted at one
- * place at once are not interleaved. Unlike in the paper, a deleted element stays deleted, whatever
- * was moved or set at the same time (SPEC.md, LIST5). So everything about it except its id can be
- * forgotten at once.
+ * Slots are ordered like a text's characters (../slots/slots.ts), so words that are inserted at one position
+ * at once are not interleaved. Unlike in the paper, a deleted element stays deleted, whatever was moved or
+ * set at the same time (SPEC.md, LIST5). So everything about it except its id can be forgotten at once.
  */
 import { assert, assertNever } from '../../base/assert.ts';
 import { compareHybridTime } from '../../clocks/hybrid-logical-clock.ts';
@@ -206,7 +204,7 @@ export class List {
     const agent = this.slots.agent(target.replicaId);
     const cells = this.cells.of(agent);
     const hidden = (index: number, count: number) => changes.delete(index, count);
-    // Elements that are still where they were inserted are hidden a stretch at a time.
+    // Elements that are still where they were inserted are hidden a run at a time.
     let from = 0;
     let to = 0;
     const hideRun = () => {

@@ -70,7 +70,7 @@ function lookAtLiving(reader: Reader, slots: LookedAtSlots, place: number): numb
 interface TailEntry {
   /** The number of the living element. */
   readonly index: number;
-  /** The write, by the place of its replica in the table, its counter and its stamp. */
+  /** The write, by the index of its replica in the table, its counter and its stamp. */
   readonly place: number;
   readonly counter: number;
   readonly stamp: HybridTime;

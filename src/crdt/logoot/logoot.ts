@@ -1,8 +1,8 @@
 /**
- * Logoot (Weiss, Urso and Molli 2009): a list in which each element has a position from a dense
- * order, and the list is its elements sorted. Nothing refers to a neighbour, so a deleted element
- * leaves no tombstone. The price is a position on every element, and that two runs inserted at one
- * place at once interleave (Kleppmann et al. 2019). `List` and `Text` have neither problem.
+ * Logoot (Weiss, Urso and Molli 2009): a list in which each element has a position from a dense order, and
+ * the list is its elements sorted. Nothing refers to a neighbour, so a deleted element leaves no tombstone.
+ * The price is a position on every element, and that two runs inserted at one position at once interleave
+ * (Kleppmann et al. 2019). `List` and `Text` have neither problem.
  */
 import type { VectorClock } from '../../clocks/vector-clock.ts';
 import type { Applied, Context, OpId } from '../context.ts';

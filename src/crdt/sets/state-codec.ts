@@ -90,7 +90,7 @@ export function encodeORSet(set: ORSet, replicas?: Replicas): Uint8Array<ArrayBu
 export function decodeORSet(bytes: Uint8Array, context: Context, replicas?: Replicas): Decoded<ORSet> {
   return decodeTwice(bytes, reader => {
     readVersion(reader, setVersion);
-    /** By place: the first counter of each replica that was not seen. */
+    /** By index: the first counter of each replica that was not seen. */
     const nexts: number[] = [];
     const seen = readEntries(reader, replicas, (_, end) => {
       const next = readNext(reader, end);
@@ -123,7 +123,7 @@ export function decodeORSet(bytes: Uint8Array, context: Context, replicas?: Repl
   });
 }
 
-/** At least one dot, rising by the place of its replica, and each of them seen. */
+/** At least one dot, rising by the index of its replica, and each of them seen. */
 function readDots(
   reader: Reader,
   nexts: readonly number[],
@@ -143,8 +143,8 @@ function readDots(
 }
 
 /**
- * Whether no dot belongs to two values. This takes eight bytes per dot, which itself has at least
- * two: the counter in 48 bits, after the place.
+ * Whether no dot belongs to two values. This takes eight bytes per dot, which itself has at least two: the
+ * counter in 48 bits, after the index.
  */
 function lookAtDots(reader: Reader, elements: Uint8Array, nexts: readonly number[], count: number): void {
   const dots = new BigUint64Array(count);

@@ -29,8 +29,8 @@ export class Numbers {
   }
 
   /**
-   * The numbers from place `from` to `to` rise. Returns how many of all numbers stand before the
-   * first of these that is greater than `number`.
+   * The numbers from index `from` to `to` rise. Returns how many of all numbers stand before the first of
+   * these that is greater than `number`.
    */
   countUpTo(number: number, from: number, to: number): number {
     let low = from;

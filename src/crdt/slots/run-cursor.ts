@@ -1,29 +1,29 @@
 /**
- * Goes through the stretches of one replica as they stand in bytes (`slots-bytes.ts`), one after
- * another, without building anything.
+ * Goes through the runs of one replica as they stand in bytes (`slots-bytes.ts`), one after another, without
+ * building anything.
  */
 import type { Reader } from '../../base/codec.ts';
 import { counterMax } from '../../base/limits.ts';
 
 export class RunCursor {
   start = 0;
-  /** The counter after its last slot. Before the first stretch, the first possible start. */
+  /** The counter after its last slot. Before the first run, the first possible start. */
   end: number;
-  /** The place of the parent's replica; -1 for the root. */
+  /** The index of the parent's replica; -1 for the root. */
   parent = -1;
   parentCounter = 0;
   side: 'left' | 'right' = 'right';
   readonly #reader: Reader;
   readonly #replicaCount: number;
 
-  /** `end`: where the stretch before the next one ends. */
+  /** `end`: where the run before the next one ends. */
   constructor(reader: Reader, replicaCount: number, end = 0) {
     this.#reader = reader;
     this.#replicaCount = replicaCount;
     this.end = end;
   }
 
-  /** How many stretches a replica has. Each takes at least three bytes. */
+  /** How many runs a replica has. Each takes at least three bytes. */
   static readCount(reader: Reader): number {
     return reader.varUint(Math.floor(reader.left / 3));
   }
@@ -41,8 +41,8 @@ export class RunCursor {
   }
 
   /**
-   * Whether its first slot, of the replica `place`, is right of the one before it. Then it only
-   * continues the stretch that ends there.
+   * Whether its first slot, of the replica `place`, is right of the one before it. Then it only continues the
+   * run that ends there.
    */
   isChained(place: number): boolean {
     return this.parent === place && this.side === 'right' && this.parentCounter === this.start - 1;

@@ -1,11 +1,11 @@
 /**
- * A sequence of slots as bytes. Every replica's slots stand in the order of their counters, as
- * **stretches**: slots that each hang right of the one before. Where a stretch hangs determines its
- * order, so no order is written. Nothing depends on how the engine happened to cut its runs, so
+ * The encoding of a sequence of slots (slots.ts). Every replica's slots are written in the order of their
+ * counters, as **runs**: slots that each hang right of the one before. Where a run hangs determines its
+ * order, so no order is written. Nothing depends on how the engine happened to cut its runs in memory, so
  * equal slots have equal bytes.
  *
- * Reading back inserts stretch by stretch, parents first. `slots-look.ts` has already checked that
- * each has a parent and that there is no ring.
+ * Reading back inserts run by run, parents first. `slots-look.ts` has already checked that each has a parent
+ * and that there is no ring.
  */
 import { assert } from '../../base/assert.ts';
 import type { Reader, Writer } from '../../base/codec.ts';
@@ -16,9 +16,7 @@ import { marksOf, type Slots } from './slots.ts';
 import { ReplicaReader, writeReplica, type Replicas } from '../replicas.ts';
 import { RunCursor } from './run-cursor.ts';
 
-/**
- * The replicas that a state names, sorted. Elsewhere only their places in this list are written.
- */
+/** The replicas that a state names, sorted. Elsewhere only their indexes in this list are written. */
 export class ReplicaTable {
   readonly ids: readonly ReplicaId[];
   readonly #places: ReadonlyMap<ReplicaId, number>;
@@ -56,7 +54,7 @@ export class ReplicaTable {
 export interface Run {
   readonly start: number;
   readonly end: number;
-  /** The place of the parent's replica. */
+  /** The index of the parent's replica. */
   readonly parent: number;
   readonly parentCounter: number;
   readonly side: 'left' | 'right';
@@ -92,10 +90,7 @@ export function writeSlots(writer: Writer, slots: Slots, table: ReplicaTable): v
   }
 }
 
-/**
- * By place in `table`: the stretches by counter. They may still hang nowhere; `slots-look.ts` finds
- * that out.
- */
+/** By index in `table`: the runs by counter. They may still hang nowhere; `slots-look.ts` finds that out. */
 export function readRuns(reader: Reader, table: ReplicaTable): readonly (readonly Run[])[] {
   return table.ids.map(() => {
     const count = RunCursor.readCount(reader);
@@ -125,7 +120,7 @@ function runOf(runs: readonly Run[], counter: number): number {
 export type Ranges = readonly (readonly [start: number, end: number])[];
 
 /**
- * Fills the empty `slots`. `shown`: by place in `table`, the slots that are shown, all of them in
+ * Fills the empty `slots`. `shown`: by index in `table`, the slots that are shown, all of them in
  * `stretches`; `undefined` if all are shown.
  */
 export function buildSlots(
@@ -140,7 +135,7 @@ export function buildSlots(
     firsts.push(count);
     count += own.length;
   }
-  // The children of a stretch, as a linked list of numbers: most stretches have none or one.
+  // The children of a run, as a linked list of numbers: most runs have none or one.
   const firstChild = new Int32Array(count).fill(-1);
   const nextChild = new Int32Array(count).fill(-1);
   const places = new Int32Array(count);

@@ -1,9 +1,9 @@
 /**
- * Checks the slots of a list or a tree while they are bytes. Are they what `slots-bytes.ts` writes,
- * and does every stretch hang on the root in the end? Building them to find out would take dozens
- * of bytes for each byte, and a sender could make us hold that for a megabyte with one mistake at
- * its end. So this keeps almost nothing: where every fourth stretch and every eighth slot of a move
- * stands in the bytes. What lies between is read again on request.
+ * Checks the slots of a list or a tree while they are bytes. Are they what `slots-bytes.ts` writes, and does
+ * every run hang on the root in the end? Building them to find out would take dozens of bytes for each byte,
+ * and a sender could make us hold that for a megabyte with one mistake at its end. So this keeps almost
+ * nothing: where every fourth run and every eighth slot of a move stands in the bytes. What lies between is
+ * read again on request.
  */
 import type { Reader } from '../../base/codec.ts';
 import { counterMax } from '../../base/limits.ts';
@@ -11,7 +11,7 @@ import { ReplicaReader, type Replicas } from '../replicas.ts';
 import { Numbers } from './numbers.ts';
 import { RunCursor } from './run-cursor.ts';
 
-/** Two numbers for each sample. A stretch has at least three bytes. */
+/** Two numbers for each sample. A run has at least three bytes. */
 const runsPerSample = 4;
 /** Two numbers for each sample. Such a slot has at least one byte. */
 const movesASample = 8;
@@ -21,14 +21,14 @@ export class LookedAtSlots {
   readonly #reader: Reader;
   readonly #limits: Float64Array | undefined;
   /**
-   * By replica: how many stretches stand before its own, and how many samples of them. It has one
-   * entry more than there are replicas.
+   * By replica: how many runs stand before its own, and how many samples of them. It has one entry more than
+   * there are replicas.
    */
   readonly #runs: Uint32Array;
   readonly #runSamples: Uint32Array;
   /**
-   * For every fourth stretch of a replica: where the one before it ends, where it stands in the
-   * bytes, and how many slots come before it.
+   * For every fourth run of a replica: where the one before it ends, where it stands in the bytes, and how
+   * many slots come before it.
    */
   readonly #ends = new Numbers();
   readonly #runsAt = new Numbers();
@@ -40,7 +40,7 @@ export class LookedAtSlots {
   readonly #movesAt = new Numbers();
   #slotCount = 0;
 
-  /** Reads the table of replicas and their stretches. */
+  /** Reads the table of replicas and their runs. */
   constructor(reader: Reader, replicas: Replicas | undefined) {
     this.#reader = reader;
     const names = new ReplicaReader(reader, replicas);
@@ -94,7 +94,7 @@ export class LookedAtSlots {
     return this.#countOf(this.#runs, place) > 0;
   }
 
-  /** Reads its stretches again, from the first on. */
+  /** Reads its runs again, from the first on. */
   runsOf(place: number): { readonly cursor: RunCursor; readonly count: number } {
     const sample = this.#runSamples[place] as number;
     const count = this.#countOf(this.#runs, place);
@@ -175,7 +175,7 @@ export class LookedAtSlots {
     return found === undefined ? -1 : found.slots + counter - found.start;
   }
 
-  /** The stretch that holds `counter`: its number, and how many slots come before it. */
+  /** The run that holds `counter`: its number, and how many slots come before it. */
   #find(
     place: number,
     counter: number,
@@ -202,7 +202,7 @@ export class LookedAtSlots {
     return undefined;
   }
 
-  /** Follows every stretch up to the root, and takes each step once. */
+  /** Follows every run up to the root, and takes each step once. */
   #hangTogether(count: number): void {
     const parents = new Int32Array(count);
     let at = 0;
@@ -223,8 +223,8 @@ export class LookedAtSlots {
 }
 
 /**
- * Whether `parents` leads to the top from everywhere. It has places in itself, or -1 for the top,
- * and is overwritten.
+ * Whether `parents` leads to the top from everywhere. It has indexes in itself, or -1 for the top, and is
+ * overwritten.
  */
 export function leadsUp(parents: Int32Array): boolean {
   for (let from = 0; from < parents.length; from++) {

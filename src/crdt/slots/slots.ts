@@ -1,14 +1,14 @@
 /**
- * A sequence of slots: places in a line that many replicas add to at once. A list keeps its
- * elements in slots, and moves an element by giving it a fresh one (Kleppmann 2020). A tree orders
- * siblings by their slots.
+ * A sequence of positions that many replicas insert into at once. A **slot** is one such position, with a
+ * permanent id; the name is public. A list keeps its elements in slots, and moves an element by giving it a
+ * fresh one (Kleppmann 2020). A tree orders siblings by their slots.
  *
- * The obvious positions are fractions or strings between two neighbours. They interleave what two
- * people insert at one place, or they carry the author in every key and grow with every change of
- * author. Instead, a slot is like a character in a text, and the text's own tree of runs keeps the
- * slots (../text/runs.ts, rules TEXT2 and TEXT3). A thousand elements inserted at once are one run,
- * an id names each slot, and its index is found in O(log n). The characters themselves mean nothing
- * here. A hidden slot is never shown again, but its id stays, since others hang on it.
+ * The obvious positions are fractions or strings between two neighbours. They interleave what two people
+ * insert at one position, or they carry the author in every key and grow with every change of author.
+ * Instead, a slot is like a character in a text, and the text's own tree of runs keeps the slots
+ * (../text/runs.ts, rules TEXT2 and TEXT3). A thousand elements inserted at once are one run, an id names
+ * each slot, and its index is found in O(log n). The characters themselves mean nothing here. A hidden slot
+ * is never shown again, but its id stays, since others hang on it.
  */
 import { assert } from '../../base/assert.ts';
 import type { ReplicaId } from '../../base/ids.ts';
@@ -118,10 +118,7 @@ export class Slots {
     return blocks.startOf(run) + (runs.visible[run] as number) - count;
   }
 
-  /**
-   * Hides shown slots with consecutive ids of one agent. Calls `hidden` for each stretch as it
-   * goes.
-   */
+  /** Hides shown slots with consecutive ids of one agent. Calls `hidden` for each run as it goes. */
   hide(agent: Agent, counter: number, count: number, hidden?: (index: number, count: number) => void): void {
     const { runs } = this.tree;
     const end = counter + count;
@@ -153,7 +150,7 @@ export class Slots {
     return this.tree.agents.get(replicaId);
   }
 
-  /** All shown slots in order, as stretches of consecutive ids. */
+  /** All shown slots in order, as runs of consecutive ids. */
   *shown(): IterableIterator<Slot & { readonly count: number }> {
     const { blocks, runs } = this.tree;
     for (const run of blocks.all()) {

@@ -134,7 +134,7 @@ const bombs: readonly (readonly [
   ['a batch after many others', counted('01', at => `${id(at)}05`, 1024, '01ff'), ops(decodeDocumentBatch)],
 ];
 
-/** One replica whose slots are one stretch from the root. Lists and trees both begin like this. */
+/** One replica whose slots are one run from the root. Lists and trees both begin like this. */
 const slots = (count: number) => `0101${id(0)}0100${varint(count)}00`;
 const many = 50_000;
 const list = (bytes: Uint8Array) => decodeList(bytes, context);

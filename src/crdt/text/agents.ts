@@ -15,7 +15,7 @@ const noPairs: ReadonlySet<number> = new Set<number>();
 
 export class Agent {
   readonly replicaId: ReplicaId;
-  /** Its place among the agents. */
+  /** Its index among the agents. */
   readonly place: number;
   readonly #runs: Runs;
   #pairs: Set<number> | undefined = undefined;
@@ -111,8 +111,8 @@ export class Agent {
   }
 
   /**
-   * Sets `#chunk` to the one for `counter`. Returns the place in it of the last run that starts
-   * there or before, or -1.
+   * Sets `#chunk` to the one for `counter`. Returns the index in it of the last run that starts there or
+   * before, or -1.
    */
   #seek(counter: number): number {
     const { start } = this.#runs;
@@ -146,7 +146,7 @@ export class Agent {
 export class Agents {
   readonly runs: Runs;
   readonly #byId = new Map<ReplicaId, Agent>();
-  /** By place. The first is nobody, the root's agent, whose replica id is empty. */
+  /** By index. The first is nobody, the root's agent, whose replica id is empty. */
   readonly list: Agent[];
   #last: Agent | undefined = undefined;
 

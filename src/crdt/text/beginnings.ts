@@ -1,8 +1,8 @@
 /**
- * The beginnings of a text. If the text is empty for somebody, their first character hangs on the
- * root of the tree, and everything that is later written on it hangs on that character. So what
- * several people began apart stands side by side, in the order of their replica ids, and each
- * stretch stays whole. Nearly every text has one beginning.
+ * The beginnings of a text. If the text is empty for somebody, their first character hangs on the root of the
+ * tree, and everything that is later written on it hangs on that character. So what several people began
+ * apart stands side by side, in the order of their replica ids, and each one's text stays whole. Nearly every
+ * text has one beginning.
  */
 import type { ReplicaId } from '../../base/ids.ts';
 import type { OpId } from '../context.ts';

@@ -1,21 +1,21 @@
 /**
- * The runs in text order, found by position. This is a B-tree with blocks of runs at the bottom and
- * branches above, each with the visible length below it. A flat array of blocks is as fast up to
- * some ten thousand runs, and then becomes quadratic; a linked list with markers (Yjs) is slow at
- * ten times that size. Blocks and branches are numbers, like runs. Their contents stand in one
- * array, with a fixed number of places for each.
+ * The runs in text order, found by position. This is a B-tree with blocks of runs at the bottom and branches
+ * above, each with the visible length below it. A flat array of blocks is as fast up to some ten thousand
+ * runs, and then becomes quadratic; a linked list with markers (Yjs) is slow at ten times that size. Blocks
+ * and branches are numbers, like runs. Their contents stand in one array, with a fixed number of entries for
+ * each.
  *
- * The cursor remembers one run and where it starts, and is checked first: people edit where they
- * edited last. **Every** change of a visible length goes through `addVisible`, which also keeps the
- * cursor right. Blocks and branches are updated only when somebody edits another block or asks for
- * a length, so typing touches no tree.
+ * The cursor remembers one run and where it starts, and is checked first: people edit where they edited last.
+ * **Every** change of a visible length goes through `addVisible`, which also keeps the cursor right. Blocks
+ * and branches are updated only when somebody edits another block or asks for a length, so typing touches no
+ * tree.
  */
 import { ROOT } from './runs.ts';
 import type { Runs } from './runs.ts';
 
 /**
- * How many places a node has. It is split when the last one is taken. Tuned on automerge-paper; 32
- * to 64 perform alike.
+ * How many children fit into a node. It is split when it is full. Tuned on automerge-paper; 32 to 64 perform
+ * alike.
  */
 const places = 48;
 /** How many children loaded nodes have: full ones would split at the first edit. */
@@ -276,7 +276,7 @@ export class Blocks {
     return runs.subarray(0, length);
   }
 
-  /** The place of `run` among all children. */
+  /** The index of `run` among all children. */
   #placeOf(run: number): number {
     const children = this.#children;
     const block = this.#runs.block[run] as number;
@@ -289,8 +289,8 @@ export class Blocks {
   }
 
   /**
-   * Puts `child` at the place `at` of `node`, which is `level` levels above the blocks. Then splits
-   * what is full.
+   * Puts `child` at the index `at` of `node`, which is `level` levels above the blocks. Then splits what is
+   * full.
    */
   #insertChild(node: number, at: number, child: number, level: number): void {
     const count = this.#counts[node] as number;

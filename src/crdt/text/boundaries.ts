@@ -1,12 +1,12 @@
 /**
- * Which marks apply where. A mark covers everything between two places, so the marks of a text
- * change only where some mark begins or ends. These places are kept in text order, each with the
- * marks that apply from there to the next. A character that is typed later has no entry here, but
- * still has marks: those of the place before it.
+ * Which marks apply where. A mark covers everything between two positions, so the marks of a text change only
+ * where some mark begins or ends. These positions are kept in text order, each with the marks that apply from
+ * there to the next. A character that is typed later has no entry here, but still has marks: those of the
+ * position before it.
  *
- * Peritext (Litt, Lim, Kleppmann, van Hardenberg 2022, section 4) keeps every operation at every
- * place that it covers, and compares them on reading. Here a place keeps only the winning one,
- * since an operation that has lost once has lost for good.
+ * Peritext (Litt, Lim, Kleppmann, van Hardenberg 2022, section 4) keeps every operation at every position
+ * that it covers, and compares them on reading. Here a position keeps only the winning one, since an
+ * operation that has lost once has lost for good.
  */
 import { lastWhere } from '../../base/search.ts';
 import type { MarkOrder } from './mark-order.ts';
@@ -56,10 +56,7 @@ export class Boundaries {
     }
   }
 
-  /**
-   * The index in `list` of the last place at or before `point`; -1 if `point` is before all of
-   * them.
-   */
+  /** The index in `list` of the last position at or before `point`; -1 if `point` is before all of them. */
   slotOf(point: Point): number {
     return lastWhere(
       this.#list.length,
@@ -68,8 +65,8 @@ export class Boundaries {
   }
 
   /**
-   * The last place with at most `index` characters shown before it. The character at `index` has
-   * its marks.
+   * The last position with at most `index` characters shown before it. The character at `index` has its
+   * marks.
    */
   slotAt(index: number): number {
     return lastWhere(

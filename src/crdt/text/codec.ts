@@ -181,7 +181,7 @@ let lastRead = opId('' as ReplicaId, -1);
 /** Encoding is one synchronous call, so all texts can share one buffer. */
 const scratch = new Writer();
 
-/** The replicas other than the author that `ops` refer to, each with its place in the table. */
+/** The replicas other than the author that `ops` refer to, each with its index in the table. */
 function foreignReplicas(ops: readonly TextOp[], replicaId: ReplicaId): ReadonlyMap<ReplicaId, number> {
   let table = noReplicas;
   for (let i = 0; i < ops.length; i++) {

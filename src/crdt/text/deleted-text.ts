@@ -62,9 +62,9 @@ export interface Restoration {
 }
 
 /**
- * How to restore the part of `deleted` that is not shown, neither itself nor restored. Characters
- * that stand together in the text, tombstones included, come back together. Between others there
- * may be text, or a place that means something, so each group goes back to its own place.
+ * How to restore the part of `deleted` that is not shown, neither itself nor restored. Characters that stand
+ * together in the text, tombstones included, come back together. Between others there may be text, or a
+ * position that means something, so each group goes back to its own position.
  */
 export function planRestore(
   tree: RunTree,

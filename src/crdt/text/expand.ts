@@ -58,8 +58,8 @@ export function spanOver(
 }
 
 /**
- * Just after the nearest character to the left. A restored character no longer counts as a place,
- * since its places have moved.
+ * Just after the nearest character to the left. A restored character no longer counts as a position, since
+ * its positions have moved.
  */
 function placeBefore(tree: RunTree, restores: Restores | undefined, point: NonNullable<Point>): Point {
   let place = previousPoint(tree, point);

@@ -51,8 +51,8 @@ export class Extras {
     if (!this.restores.add(op)) return;
     this.marks.moved();
     if (!marked) return;
-    // An end of a mark moves from where its character was to where it is. Marks can only differ
-    // between these two places.
+    // An end of a mark moves from where its character was to where it is. Marks can only differ between these
+    // two positions.
     const after = this.#resolved(op);
     op.ranges.forEach((range, i) => {
       redraw.add(() => this.#hull([range, ...(before[i] ?? []), ...(after[i] ?? [])]));

@@ -13,8 +13,8 @@ import { ROOT } from './runs.ts';
 export type InsertPosition = Pick<InsertOp, 'parent' | 'side'>;
 
 /**
- * Puts `text` just behind the first `offset` characters of `run`. `at`: the position of that place,
- * or -1 if unknown.
+ * Puts `text` just behind the first `offset` characters of `run`. `at`: the position of that position, or -1
+ * if unknown.
  */
 export function insertAfter(
   tree: RunTree,

@@ -1,10 +1,10 @@
 /**
- * A history as bytes; docs/protocols/text-history.md describes them. `history-replay.ts` explains
- * why it is written as positions.
+ * A history as bytes; docs/protocols/text-history.md describes them. `history-replay.ts` explains why it is
+ * written as positions.
  *
- * Events are longer than the history's entries. Ten characters that were deleted in one go may have
- * been written in three, so they are three stretches of ids and one stretch of text. Each kind of
- * number has its own column, so a general compressor finds similar values side by side.
+ * Events are longer than the history's entries. Ten characters that were deleted in one go may have been
+ * written in three, so they are three ranges of ids and one range of text. Each kind of number has its own
+ * column, so a general compressor finds similar values side by side.
  */
 import { assert } from '../../base/assert.ts';
 import { utf8 } from '../../base/bytes.ts';
@@ -114,10 +114,7 @@ class HistoryWriter {
     return whole.finish();
   }
 
-  /**
-   * Marks and the like have no place of their own in the text, and the columns have no room for
-   * them.
-   */
+  /** Marks and the like have no position of their own in the text, and the columns have no room for them. */
   #other({ log, counter, length, other }: Entry): void {
     assert(other !== undefined, 'an entry has its operation');
     this.#flushDeletion();

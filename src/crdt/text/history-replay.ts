@@ -1,12 +1,11 @@
 /**
  * The text that grows while a history is written or read, and what both sides infer from it.
  *
- * An operation names its parent or target by an id, which says little and costs much. People edit
- * near their last edit, but neighbouring characters may have been written years apart. The cursor's
- * position takes only a small number, and mostly none at all. So a history is written as positions
- * in the text at that time, and the reader infers the ids as an editor would (SPEC.md, TEXT3). The
- * writer checks this by doing the same, and writes ids only where the result differs. That happens
- * where people wrote at one place at once.
+ * An operation names its parent or target by an id, which says little and costs much. People edit near their
+ * last edit, but neighbouring characters may have been written years apart. The cursor's position takes only
+ * a small number, and mostly none at all. So a history is written as positions in the text at that time, and
+ * the reader infers the ids as an editor would (SPEC.md, TEXT3). The writer checks this by doing the same,
+ * and writes ids only where the result differs. That happens where people wrote at one position at once.
  */
 import { opId } from '../context.ts';
 import type { OpId } from '../context.ts';
@@ -14,7 +13,7 @@ import type { InsertPosition } from './gap.ts';
 import { ROOT } from './runs.ts';
 import type { Text } from './text.ts';
 
-/** A stretch of one replica's characters that stand next to each other. */
+/** A range of one replica's characters that stand next to each other. */
 export interface Piece {
   readonly target: OpId;
   readonly length: number;

@@ -159,8 +159,8 @@ describe('a history as bytes', () => {
   });
 
   /**
-   * Every kind of event: concurrent places, pairs, deletes in both directions and of deleted
-   * characters, counters of other documents.
+   * Every kind of event: concurrent positions, pairs, deletes in both directions and of deleted characters,
+   * counters of other documents.
    */
   function example(): TextHistory {
     const { room, histories } = roomWithHistories(2);

@@ -1,12 +1,11 @@
 /**
- * Everything that ever happened to a text, as an append-only log. Only this log has deleted text,
- * since tombstones in the tree have none. So it can be left out, loaded later, and pruned
- * (`garbage.ts`) without affecting the text.
+ * Everything that ever happened to a text, as an append-only log. Only this log has deleted text, since
+ * tombstones in the tree have none. So it can be left out, loaded later, and pruned (`garbage.ts`) without
+ * affecting the text.
  *
- * One entry is a stretch that one replica typed or deleted in one go, kept by replica and counter.
- * The entries also have an order in which each comes after those that it builds on. If an insert
- * only continues the last one of its replica, it joins that one, even if others wrote in between:
- * it builds on nothing else.
+ * One entry is a range that one replica typed or deleted in one go, kept by replica and counter. The entries
+ * also have an order in which each comes after those that it builds on. If an insert only continues the last
+ * one of its replica, it joins that one, even if others wrote in between: it builds on nothing else.
  *
  * What was pruned becomes the **base**: a state and its version. The entries continue from there.
  */
@@ -29,7 +28,7 @@ export type TextVersion = ReadonlyMap<ReplicaId, number>;
 /** What one replica wrote, by counter. */
 export class ReplicaLog {
   readonly replicaId: ReplicaId;
-  /** Its place among the logs. */
+  /** Its index among the logs. */
   readonly place: number;
   readonly #history: TextHistory;
   /**
@@ -71,8 +70,7 @@ export class ReplicaLog {
 }
 
 /**
- * A stretch of typing or deleting, as it is now: `length` characters from `counter` on, with one
- * counter each.
+ * A range of typing or deleting, as it is now: `length` characters from `counter` on, with one counter each.
  */
 export interface Entry {
   readonly log: ReplicaLog;
@@ -108,9 +106,9 @@ const ERASE = DELETE + FLAG;
 const pageEntries = 128;
 
 /**
- * What `Entry` says, as `fields` numbers per entry, at these places. A keystroke at a new place
- * makes an entry, and objects would survive every garbage collection. Replicas are given by the
- * places of their logs, -1 for none.
+ * What `Entry` says, as `fields` numbers per entry, at these offsets. A keystroke at a new position makes an
+ * entry, and objects would survive every garbage collection. Replicas are given by the indexes of their logs,
+ * -1 for none.
  */
 const fields = 7;
 const KIND = 0;
@@ -143,7 +141,7 @@ export class TextHistory {
   size = 0;
   /** How many entries are in the indexes of their logs. */
   #indexed = 0;
-  /** By place. */
+  /** By index. */
   readonly #logs: ReplicaLog[] = [];
   /** The last of `#pages`. */
   #page: number[] = [];
@@ -315,8 +313,8 @@ export class TextHistory {
   }
 
   /**
-   * The place of the log of `replicaId`, which is mostly `log`. What an operation refers to is
-   * here, so that log exists.
+   * The index of the log of `replicaId`, which is mostly `log`. What an operation refers to is here, so that
+   * log exists.
    */
   #placeOf(log: ReplicaLog, replicaId: ReplicaId): number {
     return (log.replicaId === replicaId ? log : this.logs.get(replicaId))?.place ?? -1;

@@ -150,9 +150,7 @@ export class LocalEdits {
   }
 }
 
-/**
- * `at`; if that is inside a surrogate pair, the place before the pair (after it for `assoc` -1).
- */
+/** `at`; if that is inside a surrogate pair, the position before the pair (after it for `assoc` -1). */
 export function snap(tree: RunTree, at: number, assoc: -1 | 1 = 1): number {
   if (at <= 0 || at >= tree.blocks.visible) return at;
   const run = tree.blocks.locate(at);

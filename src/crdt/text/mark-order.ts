@@ -1,14 +1,13 @@
 /**
- * Which of two marks with one name counts where both apply: the one with the later stamp, then the
- * one with the greater id.
+ * Which of two marks with one name counts where both apply: the one with the later stamp, then the one with
+ * the greater id.
  *
- * Stamps are finite, and a person who writes the last possible one would own the name for ever, as
- * with a register (../registers/lww-register.ts). So causality settles marks with the last stamp.
- * Each names the highest of those that it was written over (`follows`), and ranks one above it.
- * Nobody can just claim a rank: it is the length of a chain of marks that all exist, so none of
- * them is ever dropped. This is a total order, and not only a relation between two marks. So a mark
- * that has lost once has lost for good, and the places where marks change need to remember only the
- * winner (boundaries.ts).
+ * Stamps are finite, and a person who writes the last possible one would own the name for ever, as with a
+ * register (../registers/lww-register.ts). So causality settles marks with the last stamp. Each names the
+ * highest of those that it was written over (`follows`), and ranks one above it. Nobody can just claim a
+ * rank: it is the length of a chain of marks that all exist, so none of them is ever dropped. This is a total
+ * order, and not only a relation between two marks. So a mark that has lost once has lost for good, and the
+ * positions where marks change need to remember only the winner (boundaries.ts).
  */
 import { compareHybridTime, isLastHybridTime } from '../../clocks/hybrid-logical-clock.ts';
 import { compareOpIds, opKey, type OpId } from '../context.ts';

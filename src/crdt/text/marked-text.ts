@@ -15,8 +15,7 @@ export interface MarkedText {
 export type MarkedTarget = Pick<Text, 'localInsert' | 'localMark' | 'indexOf' | 'spans'>;
 
 /**
- * Inserts `pieces` at `position`, and writes only the marks that they do not already get from their
- * place.
+ * Inserts `pieces` at `position`, and writes only the marks that they do not already get from their position.
  */
 export function insertMarked(
   text: MarkedTarget,

@@ -1,7 +1,7 @@
 /**
- * The obvious marked text. Every character, tombstones included, asks every existing mark whether
- * it covers the character. Of those with one name, the latest counts. Restores are a list, and a
- * place follows them one character at a time.
+ * The obvious marked text. Every character, tombstones included, asks every existing mark whether it covers
+ * the character. Of those with one name, the latest counts. Restores are a list, and a position follows them
+ * one character at a time.
  */
 import { compareHybridTime } from '../../clocks/hybrid-logical-clock.ts';
 import { compareOpIds } from '../context.ts';
@@ -50,7 +50,7 @@ export class MarkedModel extends ModelText {
   /** The marks of each shown character as plain records, without those that have no value. */
   marks(): Record<string, Value>[] {
     const walk = this.walk();
-    // Characters stand at even places, and the places before and after them are half a step away.
+    // Characters stand at even positions, and the positions before and after them are half a step away.
     const order = new Map(walk.map((node, i) => [node.id === null ? '' : keyOf(node.id), 2 * i]));
     const placeOf = ({ id, assoc }: RelativePosition): number => {
       if (id === null) return assoc === 1 ? Infinity : 0;

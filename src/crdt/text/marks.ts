@@ -1,14 +1,12 @@
 /**
- * The marks of a text: bold, links, comments. If characters carried their marks, every keystroke
- * would have to carry them, too, and a new mark would miss what somebody types inside it at the
- * same time. So a mark is a span between two places, each tied to one side of a character, and it
- * is kept beside the text (Peritext; Litt, Lim, Kleppmann, van Hardenberg 2022, section 3). A text
- * without marks has none of this.
+ * The marks of a text: bold, links, comments. If characters carried their marks, every keystroke would have
+ * to carry them, too, and a new mark would miss what somebody types inside it at the same time. So a mark is
+ * a span between two positions, each tied to one side of a character, and it is kept beside the text
+ * (Peritext; Litt, Lim, Kleppmann, van Hardenberg 2022, section 3). A text without marks has none of this.
  *
- * Where spans overlap, each name is a register: the later stamp wins, place by place. An operation
- * is dropped only if a later one has the same name and the same two ends. All others are kept: when
- * a deletion is undone, the ends move with their characters (`restores.ts`), and a covered mark may
- * show again.
+ * Where spans overlap, each name is a register: the later stamp wins, position by position. An operation is
+ * dropped only if a later one has the same name and the same two ends. All others are kept: when a deletion
+ * is undone, the ends move with their characters (`restores.ts`), and a covered mark may show again.
  */
 import { isLastHybridTime } from '../../clocks/hybrid-logical-clock.ts';
 import { compareOpIds, opKey } from '../context.ts';
@@ -33,7 +31,7 @@ export interface MarkSpan {
   readonly marks: MarkSet;
 }
 
-/** Between two places, one operation counts for a name, or none does. */
+/** Between two positions, one operation counts for a name, or none does. */
 export interface MarkSegment {
   readonly start: RelativePosition;
   readonly end: RelativePosition;

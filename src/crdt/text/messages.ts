@@ -116,8 +116,8 @@ export interface TextChange {
 }
 
 /**
- * A place between two characters that survives edits: just after (`assoc` -1) or just before
- * (`assoc` 1) the character `id`. If `id` is null, it is the start of the text (-1) or its end (1).
+ * A position between two characters that survives edits: just after (`assoc` -1) or just before (`assoc` 1)
+ * the character `id`. If `id` is null, it is the start of the text (-1) or its end (1).
  */
 export interface RelativePosition {
   readonly id: OpId | null;

@@ -1,7 +1,7 @@
 /**
- * Places between characters, including tombstones, that can be compared. Marks begin and end at
- * such places. Two places with nothing shown between them are still different: text may be typed
- * between them.
+ * Positions between characters, including tombstones, that can be compared. Marks begin and end at such
+ * positions. Two positions with nothing shown between them are still different: text may be typed between
+ * them.
  */
 import { assert } from '../../base/assert.ts';
 import { opId } from '../context.ts';
@@ -11,8 +11,8 @@ import type { RunTree } from './run-tree.ts';
 import { ROOT } from './runs.ts';
 
 /**
- * Just before (`assoc` 1) or after (-1) a character. The place after the root is the start of the
- * text, and `undefined` is its end.
+ * Just before (`assoc` 1) or after (-1) a character. The position after the root is the start of the text,
+ * and `undefined` is its end.
  */
 export type Point = { readonly agent: Agent; readonly counter: number; readonly assoc: -1 | 1 } | undefined;
 
@@ -30,7 +30,7 @@ export function positionOf(point: Point): RelativePosition {
   return { id: agent.place === 0 ? null : opId(agent.replicaId, counter), assoc };
 }
 
-/** Which place comes first in the text: negative if `a` does. */
+/** Which position comes first in the text: negative if `a` does. */
 export function comparePoints(tree: RunTree, a: Point, b: Point): number {
   if (a === undefined || b === undefined) return (a === undefined ? 1 : 0) - (b === undefined ? 1 : 0);
   const runA = runAt(a);
@@ -39,7 +39,7 @@ export function comparePoints(tree: RunTree, a: Point, b: Point): number {
   return a.counter - b.counter || b.assoc - a.assoc;
 }
 
-/** How many characters are shown before the place. */
+/** How many characters are shown before the position. */
 export function indexOfPoint(tree: RunTree, point: Point): number {
   if (point === undefined) return tree.blocks.visible;
   const run = runAt(point);
@@ -48,19 +48,19 @@ export function indexOfPoint(tree: RunTree, point: Point): number {
   return at + point.counter - (tree.runs.start[run] as number) + (point.assoc === 1 ? 0 : 1);
 }
 
-/** The run that holds the character of the place. */
+/** The run that holds the character of the position. */
 export function runAt(point: NonNullable<Point>): number {
   const run = point.agent.place === 0 ? ROOT : point.agent.find(point.counter);
   assert(run >= 0, 'a validated place is known');
   return run;
 }
 
-/** The place just before the shown character at `index`, or the end of the text. */
+/** The position just before the shown character at `index`, or the end of the text. */
 export function pointBefore(tree: RunTree, index: number): Point {
   return index >= tree.blocks.visible ? undefined : shownPoint(tree, index, 1);
 }
 
-/** The place just after the shown character before `index`, or the start of the text. */
+/** The position just after the shown character before `index`, or the start of the text. */
 export function pointAfter(tree: RunTree, index: number): NonNullable<Point> {
   if (index === 0) return { agent: tree.agents.at(0), counter: 0, assoc: -1 };
   return shownPoint(tree, index - 1, -1);
@@ -72,7 +72,7 @@ function shownPoint(tree: RunTree, index: number, assoc: -1 | 1): NonNullable<Po
   return { agent: tree.agentOf(run), counter, assoc };
 }
 
-/** The place just before the character that follows that of `point`; tombstones count. */
+/** The position just before the character that follows that of `point`; tombstones count. */
 export function nextPoint(tree: RunTree, point: NonNullable<Point>): Point {
   const run = runAt(point);
   if (point.counter + 1 < tree.runs.end(run))
@@ -83,8 +83,8 @@ export function nextPoint(tree: RunTree, point: NonNullable<Point>): Point {
 }
 
 /**
- * The place just after the character that precedes that of `point`, or the start of the text;
- * tombstones count.
+ * The position just after the character that precedes that of `point`, or the start of the text; tombstones
+ * count.
  */
 export function previousPoint(tree: RunTree, point: NonNullable<Point>): NonNullable<Point> {
   const run = runAt(point);

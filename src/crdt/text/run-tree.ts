@@ -1,15 +1,15 @@
 /**
- * The compressed Fugue tree: the runs, where they stand in the text, and how inserts and deletes
- * change them. Nothing here checks operations; `validate.ts` has done that.
+ * The compressed Fugue tree: the runs, where they stand in the text, and how inserts and deletes change them.
+ * Nothing here checks operations; `validate.ts` has done that.
  *
- * An insert is placed among its siblings, the sorted list on the parent's run. If it has no smaller
- * sibling, it stands right next to the parent. Otherwise it stands just behind the smaller
- * sibling's subtree, which ends where the next sibling's begins. Either place is found by walking
- * down one side of a subtree, so we take the shorter walk.
+ * An insert is placed among its siblings, the sorted list on the parent's run. If it has no smaller sibling,
+ * it stands right next to the parent. Otherwise it stands just behind the smaller sibling's subtree, which
+ * ends where the next sibling's begins. Either position is found by walking down one side of a subtree, so we
+ * take the shorter walk.
  *
- * Two runs are joined only if nothing can ever tell them apart again: the second hangs on the first
- * by its id alone (`CHAIN`), is its only right child and has no left children. Then they stand next
- * to each other, and no order of delivery can have put anything between them.
+ * Two runs are joined only if nothing can ever tell them apart again: the second hangs on the first by its id
+ * alone (`CHAIN`), is its only right child and has no left children. Then they stand next to each other, and
+ * no order of delivery can have put anything between them.
  */
 import { assert } from '../../base/assert.ts';
 import type { ReplicaId } from '../../base/ids.ts';
@@ -62,10 +62,7 @@ export class RunTree {
     return from < to ? this.pool.slice(at + from, at + to) : '';
   }
 
-  /**
-   * Whether the place before the character at `offset` of a visible `run` is inside a surrogate
-   * pair.
-   */
+  /** Whether the position before the character at `offset` of a visible `run` is inside a surrogate pair. */
   splitsPair(run: number, offset: number): boolean {
     if (!this.runs.astral || offset <= 0 || offset >= (this.runs.visible[run] as number)) return false;
     return splitsPair(this.textOf(run, offset - 1, offset + 1), 1);
@@ -213,8 +210,8 @@ export class RunTree {
   }
 
   /**
-   * Puts `run` behind the subtree of `before`, which is the same place as before the subtree of
-   * `after` (0 for none). Takes the shorter walk.
+   * Puts `run` behind the subtree of `before`, which is the same position as before the subtree of `after` (0
+   * for none). Takes the shorter walk.
    */
   #insertBetween(before: number, after: number, run: number): void {
     const { runs, blocks } = this;

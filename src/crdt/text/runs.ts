@@ -1,21 +1,19 @@
 /**
  * The runs: what the engine stores instead of characters (RGASplit, Briot et al. 2016).
  *
- * Fugue (Weidner and Kleppmann 2023) is a tree with one node per character. The text is its
- * in-order walk: left children, the character, right children, with siblings ordered by id. One
- * object per character would cost a hundred bytes each. But people type forwards, and then every
- * character is the right child of the one before and has the next id. A run is such a chain, all of
- * it visible or all of it tombstones.
+ * Fugue (Weidner and Kleppmann 2023) is a tree with one node per character. The text is its in-order walk:
+ * left children, the character, right children, with siblings ordered by id. One object per character would
+ * cost a hundred bytes each. But people type forwards, and then every character is the right child of the one
+ * before and has the next id. A run is such a chain, all of it visible or all of it tombstones.
  *
- * Where this departs from RGASplit: a run is a node of a **compressed Fugue tree**. Only its first
- * character may have left children and only its last may have right children; an insert anywhere
- * else first splits the run. So the siblings are in two short sorted lists of the run. Only the
- * head of a run keeps its character's origin. And a place among siblings is found by binary search
- * instead of a scan.
+ * Where this departs from RGASplit: a run is a node of a **compressed Fugue tree**. Only its first character
+ * may have left children and only its last may have right children; an insert anywhere else first splits the
+ * run. So the siblings are in two short sorted lists of the run. Only the head of a run keeps its character's
+ * origin. And a position among siblings is found by binary search instead of a scan.
  *
- * A run is a number, and its data is in columns. One object per run, with its lists and its text,
- * took 220 bytes that the garbage collector had to move about; it never looks at forty bytes of
- * numbers. Loading takes over the columns as they were read (`state-columns.ts`).
+ * A run is a number, and its data is in columns. One object per run, with its lists and its text, took 220
+ * bytes that the garbage collector had to move about; it never looks at forty bytes of numbers. Loading takes
+ * over the columns as they were read (`state-columns.ts`).
  */
 import type { Agents } from './agents.ts';
 
@@ -48,7 +46,7 @@ export class Runs {
    * them.
    */
   astral = false;
-  /** The author's place among the agents. */
+  /** The author's index among the agents. */
   agent: Int32Array;
   /**
    * The counter of the first character. Counters do not fit into 32 bits, so this is not a typed

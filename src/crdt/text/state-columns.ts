@@ -49,7 +49,7 @@ export function readColumns(reader: Reader): StateColumns {
   // Without any character beyond U+007F there are no surrogates. So most long texts need no search.
   const astral = text.length < textBytes;
 
-  // With a few spare places: otherwise the first edits would copy all columns.
+  // With a few spare rows: otherwise the first edits would copy all columns.
   const runs = new Runs(count + 1 + spareRuns);
   runs.count = count + 1;
   const { agent, start, length, visible, textAt, hang, parentAgent, parentCounter } = runs;

@@ -9,7 +9,7 @@ export const textStateVersion = 1;
 
 /** Bit 0 of a header: shown. */
 export const VISIBLE = 1;
-/** Bits 1 and 2: how the run hangs, as in `runs.ts`. `ODD`: the column of odd places says it. */
+/** Bits 1 and 2: how the run hangs, as in `runs.ts`. `ODD`: the column of odd indexes says it. */
 export const HANG_SHIFT = 1;
 export const ODD = 3;
 /** Bit 3: it has one left child. */
@@ -31,7 +31,7 @@ export interface Order {
 
 /** The checked contents of the bytes. */
 export interface StateColumns {
-  /** Sorted, so places in it compare like ids. */
+  /** Sorted, so indexes in it compare like ids. */
   readonly replicas: readonly ReplicaId[];
   /** In text order, behind the root. The agent of the `n`-th replica, counted from 1, is `n`. */
   readonly runs: Runs;

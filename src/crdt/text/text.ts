@@ -1,11 +1,11 @@
 /**
- * A text that many replicas edit at once, and that ends the same for all of them. It is an RGA (Roh
- * et al. 2011) whose inserts also record a side, which makes it Fugue (Weidner and Kleppmann 2023):
- * words typed at one place at the same time are never interleaved, forwards or backwards.
+ * A text that many replicas edit at once, and that ends the same for all of them. It is an RGA (Roh et al.
+ * 2011) whose inserts also record a side, which makes it Fugue (Weidner and Kleppmann 2023): words typed at
+ * one position at the same time are never interleaved, forwards or backwards.
  *
- * A local edit takes effect at once and returns the operations for the log. `apply` takes those of
- * others, in any order in which each operation comes after the ones that it builds on. SPEC.md has
- * the rules, and `runs.ts` the idea behind the layout.
+ * A local edit takes effect at once and returns the operations for the log. `apply` takes those of others, in
+ * any order in which each operation comes after the ones that it builds on. SPEC.md has the rules, and
+ * `runs.ts` the idea behind the layout.
  */
 import { assert, assertNever } from '../../base/assert.ts';
 import { utf8 } from '../../base/bytes.ts';
@@ -227,7 +227,7 @@ export class Text {
     );
   }
 
-  /** Marks everything from one known place to another. */
+  /** Marks everything from one known position to another. */
   localMarkSpan(
     start: RelativePosition,
     end: RelativePosition,
@@ -292,8 +292,8 @@ export class Text {
   }
 
   /**
-   * The place before (`assoc` 1) or after (-1) the character that is there now. Inside a pair, it
-   * is the place before the pair.
+   * The position before (`assoc` 1) or after (-1) the character that is there now. Inside a pair, it is the
+   * position before the pair.
    */
   relativePosition(index: number, assoc: -1 | 1): RelativePosition {
     assertInside(index, this.length);

@@ -16,7 +16,7 @@ import { pairsOf } from './surrogates.ts';
  * it.
  */
 export interface Known {
-  /** The counter after the known stretch that holds `counter`, or 0 if that is unknown. */
+  /** The counter after the known range that holds `counter`, or 0 if that is unknown. */
   knownEnd(replicaId: ReplicaId, counter: number): number;
   /** Whether the ids `counter - 1` and `counter` are one character. */
   cutsPair(replicaId: ReplicaId, counter: number): boolean;
@@ -86,8 +86,8 @@ function refuseRestore({ id, ranges }: RestoreOp, known: Known): string | undefi
 export function refuseRange({ target, length }: IdRange, known: Known): string | undefined {
   const { replicaId, counter } = target;
   const end = counter + length;
-  // Each step passes one stretch of known ids, so a length from outside cannot cause more steps
-  // than our own text has stretches.
+  // Each step passes one range of known ids, so a length from outside cannot cause more steps than our own
+  // text has ranges.
   for (let at = counter; at < end;) {
     at = known.knownEnd(replicaId, at);
     if (at === 0) return 'unknown target';

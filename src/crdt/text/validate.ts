@@ -1,15 +1,14 @@
 /**
- * Decides whether a list of operations may be applied, before anything changes, so a refused list
- * leaves no trace.
+ * Decides whether a list of operations may be applied, before anything changes, so a refused list leaves no
+ * trace.
  *
- * Operations of one list build on each other (a word, then its correction), so the check keeps the
- * ids that earlier operations of the list will add in a `Pending`, beside those in the tree.
+ * Operations of one list build on each other (a word, then its correction), so the check keeps the ids that
+ * earlier operations of the list will add in a `Pending`, beside those in the tree.
  *
- * The result depends only on the operations and on what they build on, never on what this replica
- * happens to have deleted meanwhile. Otherwise one replica would refuse what another had applied,
- * and the two would differ for ever. That is why a repeated id is compared by its place in the tree
- * and not by its text (tombstones have none), and why surrogate pairs are remembered after their
- * text is gone (`Agent.pairs`).
+ * The result depends only on the operations and on what they build on, never on what this replica happens to
+ * have deleted meanwhile. Otherwise one replica would refuse what another had applied, and the two would
+ * differ for ever. That is why a repeated id is compared by its position in the tree and not by its text
+ * (tombstones have none), and why surrogate pairs are remembered after their text is gone (`Agent.pairs`).
  */
 import { isId } from '../../base/ids.ts';
 import type { ReplicaId } from '../../base/ids.ts';
@@ -45,7 +44,7 @@ class Pending {
   readonly ranges: Range[] = [];
   readonly pairs = new Set<number>();
 
-  /** The last stretch that starts at or before `counter`. */
+  /** The last range that starts at or before `counter`. */
   floor(counter: number): Range | undefined {
     const slot = this.#slotOf(counter);
     return slot < 0 ? undefined : this.ranges[slot];
@@ -91,7 +90,7 @@ export class Validator implements Known {
         else if (!isRange(target.counter, length)) reason = 'target out of range';
         else if (target.replicaId === id.replicaId && target.counter + length > id.counter)
           reason = 'target is not older';
-        // Mostly it is one stretch of the text, without pairs.
+        // Mostly it is one range of the text, without pairs.
         else if (
           i > 0 ||
           this.#agents.runs.astral ||
@@ -171,7 +170,7 @@ export class Validator implements Known {
     );
   }
 
-  /** The stretch that holds the id, from the tree or from the list. */
+  /** The range that holds the id, from the tree or from the list. */
   #find(replicaId: ReplicaId, counter: number): Range | undefined {
     const run = this.#agents.find(replicaId, counter);
     if (run >= 0) {

@@ -1,15 +1,14 @@
 /**
- * Earlier versions of a text: what it said, what changed, who wrote it, and a live text to go on
- * from there.
+ * Earlier versions of a text: what it said, what changed, who wrote it, and a live text to go on from there.
  *
- * Looking at a version replays nothing. Text order never changes, so a version is a walk of the
- * current tree that leaves some characters out: those whose counters the version has not seen, and
- * those that a delete in the version removed. Counters have no gaps, so both tests work on whole
- * stretches, and a version costs one pass over the runs.
+ * Looking at a version replays nothing. Text order never changes, so a version is a walk of the current tree
+ * that leaves some characters out: those whose counters the version has not seen, and those that a delete in
+ * the version removed. Counters have no gaps, so both tests work on whole ranges, and a version costs one
+ * pass over the runs.
  *
- * Versions end with whole batches. If one ends inside a stretch that a replica typed or deleted in
- * one go, it has the first characters of the stretch, in the order of its counters (a batch does
- * not say in which direction its deletes went).
+ * Versions end with whole batches. If one ends inside a range that a replica typed or deleted in one go, it
+ * has the first characters of the range, in the order of its counters (a batch does not say in which
+ * direction its deletes went).
  */
 import { assert } from '../../base/assert.ts';
 import type { ReplicaId } from '../../base/ids.ts';
@@ -333,7 +332,7 @@ export function wholeVersion(log: ReplicaLog, end: number, text: Text): number {
     : entry.counter + wholeCount(entry, end - entry.counter, text);
 }
 
-/** The stretches of `[start, end)` of a replica that a version shows. */
+/** The ranges of `[start, end)` of a replica that a version shows. */
 function shownIn(view: View, replicaId: ReplicaId, start: number, end: number): Ranges {
   const stop = Math.min(end, view.version.get(replicaId) ?? 0);
   const deleted = view.deleted.get(replicaId) ?? [];

@@ -147,8 +147,7 @@ describe('a tree as bytes', () => {
 
   test('[TREE12] what no tree can be is refused', () => {
     const head = [1, 1, 0xb0, ...Array<number>(15).fill(0)];
-    // After the head: one stretch of slots at the root, slots of moves, and the subject of the
-    // case.
+    // After the head: one run of slots at the root, slots of moves, and the subject of the case.
     const one = [1, 0, 1, 0, 0];
     const two = [1, 0, 2, 0, 0];
     const moved = [1, 0, 2, 0, 1, 1];

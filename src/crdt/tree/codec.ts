@@ -14,7 +14,7 @@ const treeOpsVersion = 1;
 const CREATE = 0;
 const MOVE = 1;
 const SET = 2;
-/** Create and move, bits 2 to 4: the place. */
+/** Create and move, bits 2 to 4: the position. */
 const PLACE_SHIFT = 2;
 /** Create and move, bits 5 and 6: the parent. */
 const PARENT_SHIFT = 5;

@@ -70,7 +70,7 @@ function isTop(node: Link): boolean {
   return node.up?.left !== node && node.up?.right !== node;
 }
 
-/** Rotates `node` into the place of the one above it. */
+/** Rotates `node` above its parent. */
 function rotate(node: Link): void {
   const above = node.up as Link;
   const top = above.up;

@@ -12,8 +12,7 @@ import type { Value } from '../value.ts';
 export type Parent = OpId | 'root' | 'trash';
 
 /**
- * `create`: the node `id` is created in `parent`, in the slot `id`. That is its place before every
- * move.
+ * `create`: the node `id` is created in `parent`, in the slot `id`. That is its position before every move.
  */
 export interface TreeCreateOp {
   readonly type: 'create';
@@ -48,7 +47,7 @@ export interface TreeSetOp {
 /** An operation of a `Tree`. */
 export type TreeOp = TreeCreateOp | TreeMoveOp | TreeSetOp;
 
-/** The place of the `index`-th child of `parent`. */
+/** The position of the `index`-th child of `parent`. */
 export interface Spot {
   readonly parent: Parent;
   readonly index: number;

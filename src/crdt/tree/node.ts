@@ -40,10 +40,7 @@ export class TreeNode {
   chunk: Chunk | undefined = undefined;
   children: Children | undefined = undefined;
   entries: Map<string, Entry> | undefined = undefined;
-  /**
-   * Its place among everything that is looked up from far below; made on first use. Invariant: its
-   * parent has one, too.
-   */
+  /** Its node in the link-cut tree; made on first use. Invariant: its parent has one, too. */
   link: Link | undefined = undefined;
   /** Whether the current call has moved it. */
   touched = false;

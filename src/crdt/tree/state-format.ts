@@ -3,8 +3,8 @@
 export const treeVersion = 1;
 
 /**
- * Codes of a parent: the same as for the node before, the root, or the trash. Higher codes are the
- * place of its replica, followed by its counter.
+ * Codes of a parent: the same as for the node before, the root, or the trash. Higher codes are the index of
+ * its replica, followed by its counter.
  */
 export const SAME = 0;
 export const ROOT = 1;

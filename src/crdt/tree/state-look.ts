@@ -19,7 +19,7 @@ export function lookAtTree(reader: Reader, replicas: Replicas | undefined): void
   new TreeLook(reader, replicas).look();
 }
 
-/** An id, by the place of its replica. */
+/** An id, by the index of its replica. */
 interface Id {
   readonly place: number;
   readonly counter: number;

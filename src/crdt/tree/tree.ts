@@ -1,15 +1,14 @@
 /**
- * A tree that many replicas edit at once. Nodes are created, moved with everything in them, and
- * deleted. Each carries a few values, like the pages of a workspace or the lines of an outline.
- * `concurrent-moves.ts` explains what happens to moves made at the same time. Deleting a node moves
- * it to the trash, from where it can be moved back.
+ * A tree that many replicas edit at once. Nodes are created, moved with everything in them, and deleted. Each
+ * carries a few values, like the pages of a workspace or the lines of an outline. `concurrent-moves.ts`
+ * explains what happens to moves made at the same time. Deleting a node moves it to the trash, from where it
+ * can be moved back.
  *
- * Siblings have the order of the slots that they were created in or moved to (../slots/slots.ts).
- * There is one sequence of slots for the whole tree, and the children of a node use a part of it.
- * So an operation carries one id for its place, however many siblings there are. Keys between two
- * neighbours (fractional indexing) would grow, and would interleave what two people add at one
- * place. The sequence knows nothing about parents: an operation only chooses which slot the new one
- * goes next to.
+ * Siblings have the order of the slots that they were created in or moved to (../slots/slots.ts). There is
+ * one sequence of slots for the whole tree, and the children of a node use a part of it. So an operation
+ * carries one id for its position, however many siblings there are. Keys between two neighbours (fractional
+ * indexing) would grow, and would interleave what two people add at one position. The sequence knows nothing
+ * about parents: an operation only chooses which slot the new one goes next to.
  */
 import { assert } from '../../base/assert.ts';
 import { compareHybridTime, type HybridTime } from '../../clocks/hybrid-logical-clock.ts';
@@ -194,9 +193,8 @@ export class Tree {
   }
 
   /**
-   * The caller promises that no missing operation with a stamp up to `stamp` will ever come. So
-   * everything that was kept to put such operations in their place is forgotten, and they are
-   * refused from now on.
+   * The caller promises that no missing operation with a stamp up to `stamp` will ever come. So everything
+   * that was kept to put such operations in their position is forgotten, and they are refused from now on.
    */
   stable(stamp: HybridTime): void {
     this.log.settle(stamp);

@@ -185,7 +185,7 @@ describe('what is undone', () => {
       expect([alice.indexOf(place), bob.indexOf(place)]).toEqual([0, 0]);
     }
     send(bob, undo.undo()?.ops);
-    // Bob deletes what has come back. After he undoes that, the places are there again.
+    // Bob deletes what has come back. After he undoes that, the positions are there again.
     const bobs = new TextUndo(bob);
     send(alice, bobs.localDelete(1, 1, 0));
     expect(alice.toString()).toBe('ac');

@@ -1,13 +1,12 @@
 /**
- * Undo and redo of our own edits. Going back to the last state would also take back what others
- * have written since, and undoing by position would then hit the wrong place. So we remember what
- * an edit did to which ids. A **new** edit takes back what is left of it, and the reversal of that
- * edit is the redo. (Selective undo by own operations, as Weiss, Urso, Molli 2010, "Logoot-Undo",
- * ask for; they count each operation up and down, here a reversal is an edit like any other, so
- * nothing new has to converge.)
+ * Undo and redo of our own edits. Going back to the last state would also revert what others have written
+ * since, and undoing by position would then hit the wrong position. So we remember what an edit did to which
+ * ids. A **new** edit reverts what is left of it, and the reversal of that edit is the redo. (Selective undo
+ * by own operations, as Weiss, Urso, Molli 2010, "Logoot-Undo", ask for; they count each operation up and
+ * down, here a reversal is an edit like any other, so nothing new has to converge.)
  *
- * Edits that follow closely are one group. The stack never asks for the time: the caller gives it
- * with each edit.
+ * Edits that follow closely are one group. The stack never asks for the time: the caller gives it with each
+ * edit.
  */
 
 /** How a type of data takes its edits back. */

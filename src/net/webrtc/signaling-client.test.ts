@@ -69,7 +69,7 @@ test('[NET90] a server that shuts down is called again exactly when it asked for
   vi.advanceTimersByTime(1);
   expect(ServerEnd.all).toHaveLength(2);
   expect(states).toEqual(['connecting', 'connected', 'unreachable', 'unreachable']);
-  // The server's wish counts once; later attempts are spaced as usual.
+  // The server's request counts once; later attempts are spaced as usual.
   ServerEnd.all[1]?.onclose?.();
   vi.advanceTimersByTime(5_000);
   expect(ServerEnd.all.length).toBeGreaterThan(2);

@@ -139,7 +139,7 @@ test(
     scene.heal();
     expect(scene.converge()).toBeDefined();
     expect(named).toEqual(new Set([replica.replicaId, scene.peer(1).replicaId]));
-    // A newcomer knows no seal, so it is told of all logs.
+    // A joiner knows of no closed log, so it is sent all logs.
     const newcomer = namedIn(scene);
     scene.add({ device: 7 });
     expect(scene.converge()).toBeDefined();

@@ -1,6 +1,4 @@
-/**
- * The group under locks: who is a member, which charters count, and how bookings go on.
- */
+/** The Raft group under access lists: who is a member, which epoch records count, and how bookings go on. */
 import { expect, test } from 'vitest';
 import { share } from '../../../scripts/commit.mjs';
 import { toHex } from '../../base/bytes.ts';
@@ -50,7 +48,7 @@ async function club(decider?: 'ana' | 'bo' | 'eli') {
 }
 const signerOf = (tab: Tab): Tab | undefined =>
   tab.world.tabs.find(({ deviceKey }) => toHex(deviceKey) === tab.group.epochRecord?.record.signer);
-/** They are one group under their lock, have lost nothing, and confirm a new booking. */
+/** They are one group under their access list, have lost nothing, and confirm a new booking. */
 function goOn(tabs: readonly [Tab, ...Tab[]], ...kept: readonly string[]): void {
   renewed(...tabs);
   const place = 50 + tabs[0].client.owners('hall').size;
@@ -219,7 +217,7 @@ test(
     expect(ana.group.view().epoch).toBe(counterMax);
     await follow(world.lock(ana, [bo]), ana, bo);
     renewed(ana, bo);
-    // His charter took the logs. What they had is told until it is asked for again.
+    // His epoch record took the logs. What they had is reported until it is asked for again.
     expect(bo.group.view().conflicts).toMatchObject([{ wish: 'early' }]);
     book([bo, ana], 'early', 1);
     goOn([ana, bo]);
@@ -302,7 +300,7 @@ test(
     ana.kill();
     await bo.follow(lock);
     book([bo], 'alone', 2);
-    // It knows no lock at first, and nobody knows its entry.
+    // It knows no access list at first, and nobody knows its entry.
     const gate = {
       access: {
         ...lock.access,

@@ -112,7 +112,7 @@ export class DocumentText extends Handle {
     );
   }
 
-  /** The place before (`assoc` 1) or after (-1) the character that is there now. */
+  /** The position before (`assoc` 1) or after (-1) the character that is there now. */
   relativePosition(index: number, assoc: -1 | 1): RelativePosition {
     return this.#text.relativePosition(index, assoc);
   }

@@ -1,7 +1,7 @@
 /**
- * A member's rows, in the sealed records of a `Store`. A record's checksum cannot show that a row is
- * missing, outdated or back from deletion. So each commit also replaces a manifest, which has the
- * number of commits and a digest of all rows. A disk that disagrees with it does not open.
+ * A member's rows, in the checksummed records of a `Store`. A record's checksum cannot show that a row is
+ * missing, outdated or back from deletion. So each commit also replaces a manifest, which has the number of
+ * commits and a digest of all rows. A disk that disagrees with it does not open.
  */
 import { utf8 } from '../../../base/bytes.ts';
 import { Reader, Writer } from '../../../base/codec.ts';

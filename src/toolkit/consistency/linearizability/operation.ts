@@ -31,8 +31,8 @@ export interface Operation<Input, Output> {
 export type History<Input, Output> = readonly Operation<Input, Output>[];
 
 /**
- * What an object does when its operations come one at a time: a sequential specification, and words
- * for it.
+ * What an object does when its operations come one at a time: a sequential specification, and how to describe
+ * it.
  */
 export interface Model<State, Input, Output> {
   readonly name: string;

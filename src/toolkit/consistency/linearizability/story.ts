@@ -1,6 +1,6 @@
 /**
- * A failing history as picture and table tell it: each operation with its words, its place, and the
- * state after it.
+ * A failing history, prepared for the picture and the table: each operation with its description, its
+ * position in the order, and the state after it.
  */
 import type { NotLinearizable } from './check.ts';
 import type { History, Model, Operation } from './operation.ts';
@@ -30,7 +30,7 @@ export interface Story {
   readonly sentence: string;
   /** By invocation. */
   readonly operations: readonly Told[];
-  /** Those of them that are placed, by their places. */
+  /** Those of them that are placed, by position. */
   readonly placed: readonly Told[];
 }
 

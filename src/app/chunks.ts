@@ -1,7 +1,7 @@
 /**
- * What is loaded when. Each line is a separate chunk, requested by the code that needs it. The
- * first few are enough to show a page and write on it. After a failure the next use requests the
- * chunk again (src/ui/import-chunk.ts).
+ * The app's lazy chunks, such as the editor and the Raft group with its bookings. Each line is one dynamic
+ * import, requested by the code that needs it. The first few are enough to show a page and write on it. After
+ * a failure the next use requests the chunk again (src/ui/import-chunk.ts).
  */
 import type { LazyAdapters } from '../space/runtime/platform.ts';
 import { Jobs } from '../space/runtime/jobs.ts';
@@ -11,8 +11,8 @@ import { afterFirstPicture } from '../ui/after-frame.ts';
 const loadTimeline = () => import('./history/timeline.ts');
 
 /**
- * `import()` answers in a later task even if the chunk is there. The browser would draw a frame in
- * between, without the page's words. A promise that we keep answers in the same turn.
+ * `import()` answers in a later task even if the chunk is there. The browser would draw a frame in between,
+ * without the page's text. A cached promise answers in the same turn.
  */
 function memoized<Chunk>(ask: () => Promise<Chunk>): () => Promise<Chunk> {
   let asked: Promise<Chunk> | undefined;
@@ -33,10 +33,12 @@ export const load = {
     return { ...editor, ...preview };
   }),
   documentEngine: memoized(() => import('../replica/documents/document-engine.ts')),
-  /** For a guest at once; for everybody else once the page is on its way to the screen. */
+  /** For a joiner at once; for everybody else once the page is on its way to the screen. */
   links: () => import('./runtime/links.ts'),
   peerNetwork: () => import('../replica/peers/peer-network.ts'),
-  /** For a guest at once, since a long history begins with a checkpoint. Otherwise the runtime asks for it. */
+  /**
+   * For a joiner at once, since a long history begins with a checkpoint. Otherwise the runtime asks for it.
+   */
   packs: () => import('../space/tab/tab-history.ts'),
 
   // Once the page is shown and can be written on.
@@ -77,23 +79,23 @@ export const load = {
   lecture: () => import('./network/lecture/ws-hall.ts'),
   /** Instead of the app, on a page that is not a secure context. */
   insecure: () => import('./sharing/ws-insecure.ts'),
-  /** With the first file that somebody brings. */
+  /** With the first file that somebody imports. */
   importFiles: () => import('./import/ws-intake.ts'),
   history: () => Promise.all([import('./history/ws-history.ts'), loadTimeline()]),
-  /** The way in for guests. */
+  /** The screens of a joiner. */
   joining: () => Promise.all([import('./sharing/ws-joining.ts'), import('./sharing/ws-waiting.ts')]),
-  /** In a space that has a lock, and under the link in the share dialog. */
+  /** In a space that has an access list, and under the link in the share dialog. */
   accessScreens: memoized(() => import('./access/access-screens.ts')),
-  /** With the network view: the Lab's picture of what happened when. */
+  /** With the network view: the Lab's space-time diagram. */
   diagram: () => import('./network/diagram/ws-loom.ts'),
   merge: () => Promise.all([import('./merge/ws-merged.ts'), loadTimeline()]),
   network: () => import('./network/ws-network.ts'),
-  /** With the first who says that two devices are theirs, or releases what another has booked. */
+  /** When somebody first pairs two devices, or cancels another's booking. */
   persons: async () => {
     const [book] = await Promise.all([import('./people/person-book.ts'), import('./people/ws-person.ts')]);
     return book;
   },
-  /** With the first lock that the space has or hears of. */
+  /** With the first access list that the space stores or receives. */
   spaceAccess: memoized(() => import('../space/web/space-access.ts')),
   /** On a device that reads. */
   unsharedText: () => import('./runtime/unshared-text.ts'),
@@ -101,7 +103,7 @@ export const load = {
   relay: () => import('./runtime/relay.ts'),
   /** What is shown where no document is. */
   emptyScreens: () => import('./shell/empty-screens.ts'),
-  /** Why no server takes a socket: for a guest who reaches none. */
+  /** Why the signaling server refuses a socket: for a joiner who reaches none. */
   serverChecks: () => import('./network/server-checks.ts'),
   templates: () => import('./documents/templates.ts'),
   vault: () => import('./vault/vault.ts'),

@@ -1,4 +1,7 @@
-/** Opens the space that arrival.ts has begun with, and shows it, or the reason why it cannot. */
+/**
+ * Starts the app: opens the replica of the space that arrival.ts chose, and shows it or the reason why it
+ * cannot. Once the first page shows, the session joins the space's Raft group (runtime/local-raft-group.ts).
+ */
 import { MissingInBrowser, storageForKeys } from '../storage/indexeddb/missing-in-browser.ts';
 import { keptAside } from '../storage/indexeddb/spaces-aside.ts';
 import type { Arrival } from './runtime/arrival.ts';
@@ -14,7 +17,7 @@ import { showAtField, watchLengthLimits } from '../ui/length-limit.ts';
 import { tooLongText } from '../ui/length-strings.ts';
 import { errorMessage } from '../base/errors.ts';
 
-/** Whether a route leads to a place in the space that this tab has open. */
+/** Whether a route leads into the space that this tab has open. */
 let isOpen: ((route: Route) => boolean) | undefined;
 /** Once a space is open, it waits until everything is saved. */
 let reload = (): void => location.reload();
@@ -30,10 +33,10 @@ const own = () => ({
 });
 
 /**
- * On a first visit the fonts would share the line with the editor and a guest's text, so the frame uses the system's
- * until then. A guest may be typing by the time they arrive, so its page changes to both at once, with one layout.
- * Anyone else's are requested before the first word: a browser would wait until it has laid out a word in them, and
- * would draw that word twice.
+ * On a first visit the fonts would share the line with the editor and a joiner's text, so the frame uses the
+ * system's until then. A joiner may be typing by the time they arrive, so its page changes to both at once,
+ * with one layout. Anyone else's are requested before the first word: a browser would wait until it has laid
+ * out a word in them, and would draw that word twice.
  */
 async function loadFacesAfterEditor(isJoiner: boolean): Promise<void> {
   const { classList } = document.documentElement;
@@ -105,7 +108,7 @@ async function show(root: HTMLElement, arrival: Arrival): Promise<void> {
   isOpen = candidate => isRouteOf(candidate, spaceId);
   // For the benchmark, the end-to-end tests, and curious people at the console.
   Object.assign(globalThis, { peerloom: { session } });
-  // A guest who reloads while nothing has arrived is still on the way in.
+  // A joiner who reloads before anything has arrived is still joining.
   const isBlank = session.lastDocument === undefined || session.page.text() === '';
   shell.showSpace(root, session, { joining: isJoiner && isBlank });
   afterOpening(() => {

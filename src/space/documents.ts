@@ -1,7 +1,7 @@
 /**
- * The documents of an open space, as editors and screens use them: one session for each requested
- * document, and the listeners for its changes. The app's pages and boards and the library's
- * documents are all of this kind.
+ * The sessions through which editors and screens edit a replica's CRDTs. Each requested document has one,
+ * which outlives a reopening of the replica and notifies listeners of changes. The app's pages and boards and
+ * the library's documents all use them.
  */
 import type { DocumentId, ReplicaId } from '../base/ids.ts';
 import type { Clock } from '../base/ports.ts';
@@ -44,7 +44,7 @@ const shifted = (changes: readonly TextChange[], by: number): TextChange[] =>
 
 type Selection = Readonly<Record<'anchor' | 'head', RelativePosition>>;
 
-/** Somebody's selection, at its current place in the text (UTF-16 code units). */
+/** Somebody's selection, at its current position in the text (UTF-16 code units). */
 export interface Cursor {
   readonly replicaId: ReplicaId;
   readonly profile: Profile;
@@ -93,8 +93,8 @@ export class TextSession {
   }
 
   /**
-   * A local edit that the editor already shows. Each change refers to the text after the ones
-   * before it. `isApart`: undo takes it back alone.
+   * A local edit that the editor already shows. Each change refers to the text after the ones before it.
+   * `isApart`: undo reverts it alone.
    */
   edit(changes: readonly TextChange[], isApart?: boolean): void {
     this.#driver.edit(this.documentId, changes, isApart);
@@ -125,7 +125,7 @@ export class TextSession {
     if (changes.length > 0) this.#wrote(changes);
     return changes;
   }
-  /** Like the replica's method; subscribers are told. */
+  /** Like the replica's method; subscribers are notified. */
   revertEdit(edit: TextEdit, isUndoable: boolean): TextEdit | undefined {
     const reverted = this.#driver.revertEdit(this.documentId, edit, isUndoable);
     if (reverted === undefined) return undefined;
@@ -340,7 +340,10 @@ export class SpaceDocuments {
     this.#cursorsMoved();
   }
 
-  /** Closes the seams that are due. An always-on copy never edits a page. */
+  /**
+   * Removes the duplicate line breaks that concurrent edits left, where that is due. An always-on copy never
+   * edits a page.
+   */
   tick(): void {
     const { isAlwaysOn, isRecovering } = this.driver.replica;
     if (isAlwaysOn || isRecovering) return;

@@ -1,9 +1,10 @@
 /**
- * The editor of one page: the entry of the chunk that is loaded when a space is shown.
+ * The CodeMirror editor of one page, where a keystroke begins its way to the text CRDT (Fugue). It is the
+ * entry of the chunk that is loaded when a space is shown.
  *
- * What a page looks like must never decide whether people can read and write it. The page holds the
- * text, and gets each edit before it is drawn. So a view that cannot draw the text is dropped, and
- * one with a plainer look replaces it, at the same caret.
+ * What a page looks like must never decide whether people can read and write it. The page holds the text, and
+ * gets each edit before it is drawn. So a view that cannot draw the text is dropped, and one with a plainer
+ * look replaces it, at the same caret.
  */
 import { EditorSelection, EditorState, StateEffect, type Extension, type Text } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
@@ -39,11 +40,11 @@ export interface PageEditor {
   markdown(): string;
   /** Shows which thread is open. `reveal`: also scrolls to its text. */
   readThread(thread: string | undefined, reveal: boolean): void;
-  /** Selects a stretch of the text and scrolls to it. */
+  /** Selects a range of the text and scrolls to it. */
   reveal(from: number, to: number): void;
   /** Where the text begins that is at the top of the window. */
   placeAtTop(): number;
-  /** Puts this place at the top of the window, and the caret there. */
+  /** Puts this position at the top of the window, and the caret there. */
   goOnAt(position: number): void;
   /** What loads later. */
   extend(extension: Extension): void;
@@ -262,7 +263,7 @@ export function openEditor(options: PageEditorOptions): PageEditor {
       const at = view.posAtCoords({ x, y });
       const box = at === null ? null : view.coordsAtPos(at, -1);
       if (at === null || box === null) return undefined;
-      // A place is between two characters. This takes the character that the point is over.
+      // A position is between two characters. This takes the character that the point is over.
       return pagePosition(view.state, x < box.left && at > 0 ? at - 1 : at);
     },
     close: () => {

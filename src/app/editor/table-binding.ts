@@ -1,4 +1,8 @@
-/** Ties an editor's tables to their labels in the page: edits write them, and order and caret follow them. */
+/**
+ * Dispatches an editor's transactions to its page. An edit of a table or list also writes the CRDT marks that
+ * identify rows and columns, so that concurrent edits merge by cell. All other edits go straight to
+ * src/space/codemirror/binding.ts.
+ */
 import { Transaction, type EditorState, type Extension } from '@codemirror/state';
 import type { EditorView } from '@codemirror/view';
 import { opKey, type OpId } from '../../crdt/context.ts';

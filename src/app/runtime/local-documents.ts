@@ -1,6 +1,6 @@
 /**
- * The documents of the open space as the screens hold them: the documents of every space
- * (src/space/documents.ts), plus a page's past.
+ * The document sessions of the app. They extend the library's (src/space/document-sessions.ts) with what only
+ * a page needs: earlier versions, and what was merged after a partition.
  */
 import type { DocumentId, SpaceId } from '../../base/ids.ts';
 import { beginningsOf } from '../../crdt/text/beginnings.ts';
@@ -48,8 +48,8 @@ export class LocalDocuments {
     const { driver } = this.#documents;
     const isJoiner = this.#isJoiner;
     const history = new LocalHistory(driver, documentId, this.#writerOf, edits => {
-      // The text contains words that are in no batch yet, and so in no version. Places in the two
-      // would differ.
+      // The text contains edits that are in no batch yet, and so in no version. Positions in the two would
+      // differ.
       if (driver.replica.isBatching) return false;
       text.transact(edits);
       return true;
@@ -112,14 +112,17 @@ export class LocalDocuments {
     };
   }
 
-  /** What two sides wrote on a page while they were apart. */
+  /** What the two sides of a partition wrote on a page. */
   async merged(documentId: DocumentId, lanes: Divergence): Promise<readonly ApartRange[]> {
     const { LogReader, readTimeline } = await import('../history/timeline.ts');
     return (await readTimeline(new LogReader(this.#replica), documentId, lanes.fork)).merge(lanes);
   }
 }
 
-/** Meeting a newcomer makes members write a few batches, such as their names, which arrive with the first copy. */
+/**
+ * A joiner's arrival makes members write a few batches, such as their names, which arrive with the first
+ * copy.
+ */
 const otherBatchesMax = 64;
 
 /** When this text was last edited; 0 if not in the latest batches. */

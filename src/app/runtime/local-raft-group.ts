@@ -1,4 +1,7 @@
-/** The space's group and its bookings, as the screens see them. Their code loads after the first page. */
+/**
+ * The screens' access to the space's Raft group, which orders bookings. It loads the Raft code after the
+ * first page is shown, and answers from the replicated record of decisions until then.
+ */
 import type { DeviceId } from '../../base/ids.ts';
 import type { RaftGroupClient, WishState } from '../../replica/raft-group/client.ts';
 import type { RaftGroupView, RecoveryRefusal } from '../../replica/raft-group/view.ts';
@@ -41,8 +44,8 @@ export class LocalRaftGroup implements RaftGroupSession {
   }
 
   /**
-   * Loads and joins the group, at a moment when it does not hold up the page's drawing or its first
-   * words. A reader is no member, and only reads the decider's record.
+   * Loads and joins the Raft group, at a moment when that does not delay the page's drawing or its first
+   * text. A reader is no member, and only reads the record of decisions.
    */
   begin(): void {
     const loadNow = (): void => void this.#join();
@@ -50,17 +53,17 @@ export class LocalRaftGroup implements RaftGroupSession {
     else setTimeout(loadNow);
   }
 
-  /** Resolves once they are loaded. Until then `wish` knows no decision. */
+  /** Resolves once the services are loaded. Until then `decisionOf` knows no decision. */
   async decisions(): Promise<RaftGroupServices['known']> {
     return (await this.#join()).known;
   }
 
-  /** The store, locks and bookings; undefined until the client is loaded. */
+  /** The replicated store, lease locks and bookings; undefined until the client is loaded. */
   get client(): RaftGroupClient | undefined {
     return this.#joined?.client;
   }
   /**
-   * Of the group's own state, returns only what this disk has too, so that a decision that was shown
+   * Of the Raft group's own state, returns only what this disk has too, so that a decision that was shown
    * outlives a crash.
    */
   decisionOf(requestId: string): WishState | undefined {

@@ -1,4 +1,7 @@
-/** The services behind `LocalGroup`, once their code is loaded. */
+/**
+ * The lazy chunk behind `LocalRaftGroup`. It starts this tab's member of the Raft group and the submitter of
+ * booking requests, and tells the screens what has been decided.
+ */
 import { toHex } from '../../base/bytes.ts';
 import type { DeviceId } from '../../base/ids.ts';
 import { DecidedRequests } from '../../services/bookings/decided-requests.ts';
@@ -14,7 +17,7 @@ import type { PersonBook } from '../people/person-book.ts';
 import type { ValuesSession } from '../session/document-session.ts';
 import { restoreMarkOf, setRestored } from '../session/restored.ts';
 
-/** A place that takes longer to arrive is handed back (src/services/bookings/places-alike.ts). */
+/** A place that takes longer to arrive is released (src/services/bookings/places-alike.ts). */
 const claimedWithinMs = 30_000;
 /** A decision is on the disk a moment later. */
 const storedSoonMs = 50;
@@ -123,7 +126,7 @@ export class RaftGroupServices {
       // If the chunk does not load, devices are shown without persons; the next change retries.
       void this.#runtime.jobs.attempt('loading persons', () => this.loadPersons());
   }
-  /** Where nobody has said whose devices are whose, the founder may release what others have. */
+  /** Where no devices have been paired, the founder may cancel others' bookings. */
   canRelease(device: DeviceId): boolean {
     return (
       this.persons?.canRelease(device) ?? this.#founderKey === toHex(this.#runtime.platform.device.deviceKey)

@@ -1,4 +1,7 @@
-/** A member of a group that Raft orders: the driver of all engines, and what Raft alone can do. */
+/**
+ * One member of a Raft group: the generic driver (../driver.ts), which connects an engine to the replicated
+ * state machine, plus what only Raft offers, such as leader leases and leadership transfer.
+ */
 import { checkType } from '../../base/arguments.ts';
 import type { Clock } from '../../base/ports.ts';
 import { EngineDriver, type EngineDriverConfig, type EngineKind } from '../driver/driver.ts';

@@ -1,6 +1,6 @@
 /**
- * Elections: standing for one, and voting (Ongaro's thesis, sections 3.4, 3.6.1, 4.2.3, 6.4.1 and
- * 9.6).
+ * Raft's leader election: pre-vote, candidacy and voting (Ongaro's thesis, sections 3.4, 3.6.1, 4.2.3, 6.4.1
+ * and 9.6).
  */
 import { assertNever } from '../../base/assert.ts';
 import type { EntryId } from './entry.ts';

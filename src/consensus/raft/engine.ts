@@ -1,6 +1,6 @@
 /**
- * Raft below the port (`../engine.ts`). Its messages and entries become bytes; its `ready()`
- * becomes writes, messages and decisions.
+ * Adapts the Raft core (raft.ts) to the interface of all consensus engines (../engine.ts). Its messages and
+ * entries become bytes; its `ready()` becomes writes, messages and decisions.
  */
 import { raftUncommittedBytesMax, snapshotBytesMax } from '../../base/limits.ts';
 import type { Random } from '../../base/ports.ts';
@@ -39,7 +39,7 @@ export class RaftEngine implements Engine<LogChange> {
   readonly #id: MemberId;
   readonly #log: MemoryLogStorage;
   readonly #host: EngineHost<LogChange>;
-  /** Stands before each message. */
+  /** The prefix of each message. */
   readonly #before: Uint8Array;
   /** The configuration as of the last applied entry. */
   #configuration: Configuration;

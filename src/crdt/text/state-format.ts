@@ -9,7 +9,7 @@ export const textStateVersion = 1;
 
 /** Bit 0 of a header: shown. */
 export const VISIBLE = 1;
-/** Bits 1 and 2: how the run hangs, as in `runs.ts`. `ODD`: the column of odd indexes says it. */
+/** Bits 1 and 2: how the run hangs, as in `runs.ts`. `ODD`: the column of odd positions says it. */
 export const HANG_SHIFT = 1;
 export const ODD = 3;
 /** Bit 3: it has one left child. */

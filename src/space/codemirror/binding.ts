@@ -1,10 +1,10 @@
 /**
- * Ties a CodeMirror view to a page.
+ * Binds a CodeMirror view to a page's text CRDT (Fugue): local transactions become edits of the text, and
+ * remote edits become transactions.
  *
- * Positions are UTF-16 code units on both sides, and the editor must treat only `\n` as a line
- * break, so the two texts are equal unit for unit. Whatever a page sends is shown in the same
- * turn, except for what would cut a word that is being composed (held-changes.ts), and for a long
- * history while it arrives.
+ * Positions are UTF-16 code units on both sides, and the editor must treat only `\n` as a line break, so the
+ * two texts are equal unit for unit. Whatever a page sends is shown in the same turn, except for what would
+ * cut a word that is being composed (held-changes.ts), and for a long history while it arrives.
  */
 import {
   Annotation,
@@ -108,7 +108,7 @@ export const boundTo = (page: BoundText): Extension => [
   reportSelectionTo(page),
 ];
 
-/** The cursors of others, at their places in the shown text. */
+/** The cursors of others, at their positions in the shown text. */
 function cursorsOf(page: BoundText, held: HeldChanges | undefined): readonly RemoteCursor[] {
   const cursors = page.cursors();
   if (held === undefined) return cursors;
@@ -142,9 +142,7 @@ function show(
   if (view.contentHeight !== height) view.lineBlockAtHeight(0);
 }
 
-/**
- * Makes the editor show everything that its page has, for code that needs the same places in both.
- */
+/** Makes the editor show everything that its page has, for code that needs the same positions in both. */
 export function showHeld(view: EditorView): void {
   const page = view.state.facet(boundPage);
   const held = heldOf(view.state);

@@ -1,4 +1,7 @@
-/** Connects a replica's driver to a platform's disk, mesh and timers. */
+/**
+ * Executes the effects of a replica, which does no I/O itself, on a platform's store, WebRTC mesh and timers,
+ * and feeds their events back to it.
+ */
 import { isFileMessage, type TransportEvent } from '../../net/transport.ts';
 import {
   ReplicaDriver,

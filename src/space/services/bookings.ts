@@ -1,4 +1,4 @@
-/** Submits the booking requests of all sheets to the group, also those of devices that are away. */
+/** Submits the booking requests of all sheets to the Raft group, also those of devices that are offline. */
 import { fromHex } from '../../base/bytes.ts';
 import { catalogueIdOf, deviceIdOf, isId, type DocumentId } from '../../base/ids.ts';
 import type { Asker, Sheets } from '../../services/bookings/submitter-ports.ts';
@@ -14,7 +14,7 @@ export class BookingService implements Service {
   /** Undefined on a reader. */
   submitter: RequestSubmitter | undefined;
   #sheets: Sheets | undefined;
-  /** The sheets or the group have changed since the deciders were recorded. */
+  /** The sheets or the Raft group have changed since the deciders were recorded. */
   #isChanged = true;
   #wasUnverified = false;
   readonly #catalogue: ReturnType<Sheets['valuesOf']>;
@@ -51,7 +51,7 @@ export class BookingService implements Service {
       conflicts: () => decisions.record.conflicts(),
     };
     const sheets = (this.#sheets = sheetsOf(this.#catalogue, documents));
-    // Nothing is decided on the word of a checkpoint's signer.
+    // Nothing is decided from unverified history, for which only a checkpoint's signer vouches.
     this.submitter = new RequestSubmitter(
       sheets,
       asker,
@@ -93,7 +93,8 @@ export class BookingService implements Service {
       const isFounder = epoch === 1 && member === voters[0]?.member;
       record.writeDeciders(devices, isFounder && String(devices) === deviceId);
     } else if (gate?.access.writers.has(signer) === false) {
-      // The lock may have cut off the signer's entry. Then everybody would go on waiting for this device.
+      // A key rotation may have cut off the signer's entry. Then everybody would go on waiting for this
+      // device.
       const recorded = record.deciders() ?? [this.#runtime.locks.state.founder];
       if (recorded.includes(deviceId))
         record.writeFollowed(devices.length > 0 ? devices : [deviceIdOf(nobleCrypto, fromHex(signer))]);

@@ -1,4 +1,7 @@
-/** This replica's member of the space's Raft group. One client serves all seats and all keys. */
+/**
+ * Runs this replica's member of the space's Raft group. Only the device's primary tab has its vote. One
+ * client outlives changes of the primary tab and key rotations.
+ */
 import { RaftGroupClient } from '../../replica/raft-group/client.ts';
 import { raftGroupTuningDefault, type RaftGroupTuning } from '../../replica/raft-group/config.ts';
 import { RaftGroup } from '../../replica/raft-group/raft-group.ts';
@@ -19,7 +22,7 @@ declare global {
 
 export class RaftGroupService implements Service {
   readonly client: RaftGroupClient;
-  /** Every member may come to decide, so every member keeps the record. */
+  /** Every member may become the leader, so every member maintains the record of decisions. */
   readonly decisions: DecisionService;
   readonly confirmers: ConfirmerService;
   readonly tuning: RaftGroupTuning;
@@ -27,7 +30,7 @@ export class RaftGroupService implements Service {
   tabIndex: number | undefined;
   readonly #runtime: SpaceRuntime;
   readonly #subscribers = new Set<() => void>();
-  /** Gives up the first seat, or the wait for it. */
+  /** Aborting them gives up the role of primary tab, or the wait for it. */
   #memberJobs: Jobs | undefined;
   /** Undefined if no other tab shares the disk. */
   readonly #chooser: PrimaryTabChooser | undefined;
@@ -73,7 +76,7 @@ export class RaftGroupService implements Service {
     const { driver, origin, isProtected, platform } = this.#runtime;
     const { host, random } = platform;
     const traits = { ...host.traits(), isVisible: host.isVisible(), isPersisted: isProtected };
-    // Two tabs that found at the same time would found two groups.
+    // Two tabs that found at the same time would found two Raft groups.
     const isFounder = origin.isFounder && !this.#isFounded && memberStorage.tabIndex === 0;
     const config = { ...memberStorage, ...origin, isFounder, traits, random, tuning: this.tuning };
     this.tabIndex = memberStorage.tabIndex;

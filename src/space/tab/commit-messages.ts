@@ -1,4 +1,4 @@
-/** What the page and its courier say to each other. */
+/** The messages between the page and its commit Worker (commit.worker.ts). */
 import type { SpaceId } from '../../base/ids.ts';
 import type { LinkId } from '../../net/transport.ts';
 import type { Committed, CommitRequest } from '../../replica/replica-driver.ts';

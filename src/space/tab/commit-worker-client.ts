@@ -1,6 +1,6 @@
 /**
- * The page's side of the courier (commit.worker.ts): the disk, the outbox lane and the beat of an
- * open space.
+ * The page's side of the commit Worker (commit.worker.ts), through which an open space writes to IndexedDB,
+ * sends its own batches and gets its ticks.
  */
 import type { SpaceId } from '../../base/ids.ts';
 import type { LinkId } from '../../net/transport.ts';
@@ -97,13 +97,13 @@ export class CommitWorkerClient implements OutboxCarrier {
     this.#set({ type: 'key', secret });
   }
 
-  /** A slow beat comes twice a second. */
+  /** Slow ticks come twice a second. */
   setSlow(isSlow: boolean): void {
     if (isSlow !== this.#isSlow) this.#set({ type: 'pace', isSlow });
     this.#isSlow = isSlow;
   }
 
-  /** Signs, keeps, then sends. Never rejects. */
+  /** Signs, persists, then sends. Never rejects. */
   commit(commit: CommitRequest): Promise<Committed> {
     // The app starts the Worker once its page shows, but a repair of the disk comes before that.
     if (!this.#settings.has('key')) this.begin();
@@ -138,8 +138,8 @@ export class CommitWorkerClient implements OutboxCarrier {
       this.#asked.push(() => this.adopt(linkId, lend));
       return;
     }
-    // The catch also covers making the channel: requests that wait behind this one, such as to keep
-    // what is written, must still reach the Worker.
+    // The catch also covers making the channel: requests that wait behind this one, such as to persist what
+    // is written, must still reach the Worker.
     try {
       const channel = lend();
       if (channel !== undefined) this.#post({ type: 'adopt', linkId, channel }, [channel]);

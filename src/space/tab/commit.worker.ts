@@ -1,9 +1,10 @@
 /**
- * The Worker of an open space. It signs batches, keeps them and then sends them, one after another,
- * while the page draws what was typed. It checks others' signatures if many are due. And it
- * provides the beat, since a hidden tab's own timers slow down to one per second or per minute.
+ * The commit Worker of an open space. It signs batches (Ed25519), persists them in IndexedDB with group
+ * commit, and only then sends them, while the page draws what was typed. It verifies others' signatures if
+ * many are due. And it provides the ticks, since a hidden tab's own timers slow down to one per second or per
+ * minute.
  *
- * Before a batch leaves, it rereads the device's keyring. A tab that slept through a lock still has
+ * Before a batch leaves, it rereads the device's keyring. A tab that slept through a key rotation still has
  * its old links, and no event is sure to reach it before the next keystroke does.
  */
 import { assertNever } from '../../base/assert.ts';
@@ -45,7 +46,8 @@ const post = (message: FromCommitWorker): void => {
 const beatEvery = (ms: number) => setInterval(() => post({ type: 'tick' }), ms);
 let beat = beatEvery(tickEveryMs);
 
-// A process's first number format reads the locale data, for some 40 ms. Here that does not delay a newcomer's page.
+// A process's first number format reads the locale data, for some 40 ms. Here that does not delay a joiner's
+// page.
 new Intl.NumberFormat().format(0);
 
 async function commit(group: readonly [PendingCommit, ...PendingCommit[]]): Promise<CommitResult> {
@@ -101,7 +103,7 @@ async function signed(message: Uint8Array): Promise<Uint8Array | undefined> {
   }
 }
 
-/** A batch that cannot be signed is not kept: without its signature it belongs to nobody. */
+/** A batch that cannot be signed is not stored: without its signature it belongs to nobody. */
 async function persist(
   store: IndexedDbStore | undefined,
   group: readonly [CommitRequest, ...CommitRequest[]],

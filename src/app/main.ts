@@ -1,6 +1,6 @@
 /**
- * The page's entry. These few lines ask for everything that opening a space waits for. start.ts
- * goes on from there, and loads the screens and the replica.
+ * The page's entry. These few lines start loading everything that opening a space waits for. start.ts goes on
+ * from there, and loads the screens and the replica.
  */
 import { arrive } from './runtime/arrival.ts';
 import { appRoot } from './session/app-root.ts';
@@ -11,7 +11,7 @@ import { loadLanguage, loadLocaleData } from '../ui/language.ts';
 const root = document.querySelector<HTMLElement>('#app') ?? document.body;
 
 async function main(): Promise<void> {
-  // A page beside this one, which a server of plain files has under its file's name only.
+  // The Lab is a separate page, which a static file server serves only under its file name.
   const lab = /^#\/lab(\/.*)?$/.exec(location.hash);
   if (lab !== null) {
     location.replace(`${appRoot}lab.html#${lab[1] ?? ''}`);
@@ -21,7 +21,7 @@ async function main(): Promise<void> {
   const language = loadLanguage();
   Object.assign(globalThis, { peerloomImport: (path: string) => language.then(() => importChunk(path)) });
   const arrival = arrive();
-  // In the order in which they are needed. A guest's link takes many round trips after its code has
+  // In the order in which they are needed. A joiner's connection takes many round trips after its code has
   // loaded, and the mailbox's text has to be checked and stored. The editor loads meanwhile.
   if (arrival.type === 'opening') {
     const engine = load.documentEngine().catch(() => undefined);
@@ -37,8 +37,8 @@ async function main(): Promise<void> {
   const starting = import('./start.ts');
   if (arrival.type === 'opening') preload('editor');
   await language;
-  // The first screen formats a number, and this thread is idle while the chunks load. A guest's is not: its commit
-  // Worker reads the locale data.
+  // The first screen formats a number, and this thread is idle while the chunks load. A joiner's is not: its
+  // commit Worker reads the locale data.
   if (arrival.type !== 'opening' || !arrival.isJoiner) loadLocaleData();
   const { start } = await starting;
   start(root, arrival);

@@ -34,7 +34,7 @@ export function showFailed(root: HTMLElement, failure: Failure): void {
   render(html`<ws-failed .failure=${failure}></ws-failed>`, root);
 }
 
-/** Shown beside everything else. `apply` takes the new version and reloads. */
+/** Shown beside everything else. `apply` activates the new version and reloads. */
 export function showUpdate(root: HTMLElement, apply: () => void, message = frameStrings.newVersion): void {
   const shown = root.querySelector('ws-update');
   const toast = shown ?? document.createElement('ws-update');

@@ -1,4 +1,7 @@
-/** A guest's browser, without a screen or a timer: it reads the view, and keeps its people's answers in the inbox. */
+/**
+ * The guest's side of a guest link, without UI or timers: it reads the view that members publish, and stores
+ * its people's answers in the inbox (src/services/guest-links/SPEC.md).
+ */
 import { equalBytes, fromHex, toHex } from '../base/bytes.ts';
 import { noReply, type SheetReply } from '../base/sheet-reply.ts';
 import type { MailboxFailure } from '../services/mailbox/ports.ts';
@@ -334,7 +337,7 @@ export class GuestClient {
     if (person.delivery !== 'unsent' || isClosed(view)) return;
     const { own: answer, ownerSecret, requests, seed } = person;
     const waiting = requests.filter(({ state }) => state === 'unsent' || state === 'sent');
-    // First, so that whoever finds the answer also finds its places in line.
+    // First, so that whoever finds the answer also finds its queue entries.
     await this.#queue.update(person, waiting);
     const bytes = await encryptAnswer(this.#ports, this.#link, seed, fromHex(view.inboxKey), answer);
     const put = signPut(this.#ports.curves, ownerSecret, inboxTokenOf(this.#link), bytes);
@@ -343,7 +346,7 @@ export class GuestClient {
     const fresh = requests.flatMap(({ state, since }) => (state === 'unsent' ? since : []));
     if (fresh.length === 0) return;
     for (const bell of view.bells ?? []) this.#ports.ring?.(bell);
-    // A request that the host had lost has a new place in line.
+    // A request that the host had lost has a new position in the queue.
     person.rivals = new Map([...person.rivals].filter(([since]) => !fresh.includes(since)));
     await this.#fetchLine();
   }

@@ -1,4 +1,6 @@
-/** What a guest can tell about a request while nobody decides (GUEST18). It never says "Confirmed". */
+/**
+ * Forecasts the outcome of a guest's request while no decider is online (GUEST18). It never says "Confirmed".
+ */
 import { nodeHashOf, requestKeyOf } from '../services/guest-links/answer.ts';
 import { isOnWaitingList, type GuestPerson, type ShownRequest } from './person.ts';
 import type { QueueEntry } from '../services/guest-links/queue.ts';

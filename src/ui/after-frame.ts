@@ -1,7 +1,6 @@
 /**
- * Runs work that does not belong to a frame after that frame, so that it does not delay it. To ask
- * for code takes the page's thread, and to read the code takes the machine. A hidden tab draws
- * nothing, so there it runs soon.
+ * Defers work until after the next frame, so that it does not delay that frame. Requesting a chunk uses the
+ * main thread, and parsing it uses the processor. A hidden tab draws nothing, so there the work runs soon.
  */
 export function afterFrame(run: () => void): void {
   if (document.hidden) setTimeout(run);
@@ -9,15 +8,12 @@ export function afterFrame(run: () => void): void {
   else requestAnimationFrame(() => setTimeout(run));
 }
 
-/**
- * The longest wait, in case nothing is drawn that counts as a picture, or the browser does not
- * report it.
- */
+/** The longest wait, in case nothing counts as a paint, or the browser does not report it. */
 const pictureWithinMs = 500;
 
 /**
- * Runs `run` once the page's first picture is on the screen. All of that picture is new, so the
- * machine takes two or three more frames to paint it.
+ * Runs `run` once the page's first paint is on the screen. All of it is new, so painting takes two or three
+ * more frames.
  */
 export function afterFirstPicture(run: () => void): void {
   const done = (): void => {

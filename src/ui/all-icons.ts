@@ -1,6 +1,4 @@
-/**
- * The icons of the first page together with all others, for everything that loads after that page.
- */
+/** All icons, including those of the initial bundle (icons.ts), for code that loads later. */
 import { svg } from 'lit';
 import { icon, icons as first } from './icons.ts';
 

@@ -1,11 +1,10 @@
 /**
- * Whether another program shows this page in a browser of its own: a link that is tapped in a chat
- * opens there. What such a browser keeps is separate from the person's own browser, and goes with
- * the program, or sooner.
+ * Detects in-app browsers, in which a link that is tapped in a chat opens. What such a browser stores is
+ * separate from the person's own browser, and goes with the program, or sooner.
  *
- * No browser says so, but most programs put their name into the user agent. Of the others,
- * Android's web view calls itself `wv`, and Apple's leaves out `Safari/`, as an app on the home
- * screen does. This is a guess, so it keeps nobody out.
+ * No browser says so, but most programs put their name into the user agent. Of the others, Android's web view
+ * calls itself `wv`, and Apple's leaves out `Safari/`, as an app on the home screen does. This is a guess, so
+ * it keeps nobody out.
  */
 
 const programs: readonly (readonly [string, RegExp])[] = [

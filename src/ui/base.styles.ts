@@ -1,4 +1,4 @@
-/** What each shadow root starts from: boxes, controls, focus, and words for screen readers. */
+/** The base styles of every shadow root: boxes, controls, focus, and text for screen readers. */
 import { css, unsafeCSS } from 'lit';
 import { hueRules } from './hues.ts';
 
@@ -133,7 +133,7 @@ export const base = css`
   }
 `;
 
-/** The mark, and the name beside it. */
+/** The logo, and the name beside it. */
 export const brand = css`
   .mark {
     width: 24px;
@@ -159,7 +159,7 @@ export const hues = unsafeCSS(
   hueRules.map(([selector, colour]) => `${selector} { --c: ${colour}; }`).join('\n'),
 );
 
-/** How good a state is, shown by the colour of its picture. */
+/** How good a state is, shown by the colour of its icon. */
 export const tones = css`
   .safe .icon {
     color: var(--safe);

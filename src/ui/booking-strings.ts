@@ -1,6 +1,6 @@
 /**
- * What a booking sheet says of wishes, and of the devices that confirm them. Pure; the Lab says the
- * same. Labels and headings are in words.ts.
+ * UI strings for the outcomes of booking requests, and for the devices that confirm them. Pure; the Lab uses
+ * them too. Labels and headings are in app/documents/bookings/strings.ts.
  */
 import { resourcesMax } from '../base/limits.ts';
 import type { DeviceId } from '../base/ids.ts';
@@ -26,8 +26,8 @@ const seatNumber = (place: number): string => t('booking.seatNumber', 'No. {plac
 const isDecided = (state: WishState): boolean => state.type === 'confirmed';
 
 /**
- * `agreed`: voters known to have it. `owner`: who has the place, if it is known. `heldUntil`: until
- * when, for people. `hasRoom`: it can be decided.
+ * `agreed`: voters known to have it. `owner`: who has the place, if it is known. `heldUntil`: the hold's end,
+ * formatted. `hasRoom`: it can be decided.
  */
 export function requestStrings(
   { isWithdrawn, isHeld, isWanted, place }: BookingRequest,
@@ -78,7 +78,7 @@ export function requestStrings(
           : t('booking.takenBy', 'Taken by {owner}', { owner: nameOf(owner) }),
       actions: ['put-away'],
     };
-  // The ticket that the device had in hand was released, or the device was removed.
+  // The ticket that the device held was released, or the device was removed.
   if (state?.type === 'cancelled' && !isWithdrawn)
     return { tone: 'broken', words: t('booking.revoked', 'No longer confirmed'), actions: ['put-away'] };
   if (state?.type === 'expired')
@@ -141,14 +141,14 @@ export function requestStrings(
   return { tone: 'waiting', words, actions: ['withdraw'] };
 }
 
-/** What stands above a sheet while the space keeps no more things that are booked. */
+/** Shown above a sheet while the Raft group has no room for more resources. */
 export const noRoomStrings = t(
   'booking.limitReached',
   'This space has reached its limit of {most} different things to book. You can still book what has been booked before. For anything new, start another space.',
   { most: numberOf(resourcesMax) },
 );
 
-/** Enough are there, though they may still be finding out who leads. */
+/** Enough voters are reachable, though they may still be electing a leader. */
 const canDecide = (group: RaftGroupView | undefined): boolean =>
   group?.decides === true ||
   (group?.state === 'member' &&
@@ -181,10 +181,7 @@ export function awaitedOf(
   return { who: needed === owners.length ? 'all' : 'some', names: wholeListOf(owners), needed };
 }
 
-/**
- * Whether a copy that is always on would change anything: some of those who decide are at times
- * away.
- */
+/** Whether an always-on copy would change anything: some voters are sometimes offline. */
 export const wouldCopyHelp = (group: RaftGroupView | undefined): boolean =>
   group !== undefined && group.voters.length > 0 && !group.voters.some(({ isAlwaysOn }) => isAlwaysOn);
 
@@ -194,7 +191,7 @@ export interface DecidingStrings {
   readonly detail: string;
 }
 
-/** `nameOfDevice`: of another one; undefined where nobody has said. */
+/** `nameOfDevice`: of another one; undefined if unknown. */
 export function decidingStrings(
   group: RaftGroupView | undefined,
   nameOfDevice: (deviceId: DeviceId) => string | undefined,
@@ -313,7 +310,7 @@ function togetherSentence(others: readonly string[], isVoter: boolean, devices: 
     : t('booking.together', '{names} confirm bookings together.', { names });
 }
 
-/** `needed`: so many of the missing ones have to come. */
+/** `needed`: how many of the missing voters must come online. */
 function waitingStrings(missing: readonly string[], needed: number): DecidingStrings {
   const count = new Set(missing).size;
   const names = wholeListOf([...new Set(missing)]);

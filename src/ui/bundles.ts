@@ -1,10 +1,10 @@
 /**
- * Splits a list of thousands of lines into short lists. The browser draws only those in sight
- * (`content-visibility`). If each line could be skipped separately, the browser would watch each
- * one, and check each for the pointer: 20 ms per frame with five thousand cards.
+ * Splits a list of thousands of lines into short lists. The browser draws only the visible ones
+ * (`content-visibility`). If each line could be skipped separately, the browser would watch each one, and
+ * check each for the pointer: 20 ms per frame with five thousand cards.
  *
- * The lines themselves say where a short list ends. So when one line comes, goes or moves, no other
- * line moves to another list.
+ * The lines themselves say where a short list ends. So when one line comes, goes or moves, no other line
+ * moves to another list.
  */
 import { html } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';

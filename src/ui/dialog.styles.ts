@@ -1,6 +1,7 @@
 /**
- * A native dialog in the look of the rest, and a sheet at the bottom of a phone. Its buttons, in `.choices`, stay in
- * sight while the rest scrolls. `--covered` and `--visible` come from `followKeyboard`, for a keyboard that covers the page.
+ * Styles of a native dialog, which becomes a bottom sheet on a phone. Its buttons, in `.choices`, stay
+ * visible while the rest scrolls. `--covered` and `--visible` come from `followKeyboard`, for a keyboard that
+ * covers the page.
  */
 import { css } from 'lit';
 

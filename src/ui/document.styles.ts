@@ -1,4 +1,4 @@
-/** What boards, polls and bookings share: the sheet, its name, and a line below it. */
+/** The styles that boards, polls and booking sheets share: the surface, its title, and a line below that. */
 import { css } from 'lit';
 
 export const documentStyles = css`

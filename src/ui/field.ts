@@ -13,7 +13,7 @@ import { draftOf, storeDraft } from './drafts.ts';
 import { isLetter } from './letter-key.ts';
 import { titleLengthMax } from '../base/values.ts';
 
-/** One stretch of typing, from the first keystroke until the person leaves the field. */
+/** One period of typing, from the first keystroke until the person leaves the field. */
 export interface Typing {
   /** The stored text before the first keystroke. */
   readonly before: string;
@@ -113,7 +113,7 @@ class Binding extends Directive {
     const element = this.#element;
     this.#known = this.#stored.read();
     if (element.value === this.#known) return;
-    // Only the part that differs, so that a caret which rests in the field keeps its place.
+    // Only the part that differs, so that a caret which rests in the field keeps its position.
     const [old, text] = [element.value, this.#known];
     const most = Math.min(old.length, text.length);
     let [start, end] = [0, 0];

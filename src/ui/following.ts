@@ -1,6 +1,6 @@
 /**
- * Something that a controller follows. Following begins while the host is connected. It ends when
- * the host is disconnected, or when the controller follows something else.
+ * Manages a controller's subscription to a target. It begins while the host is connected, and ends when the
+ * host is disconnected or the controller follows another target.
  */
 import type { ReactiveController, ReactiveControllerHost } from 'lit';
 

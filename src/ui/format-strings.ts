@@ -1,4 +1,4 @@
-/** The words within dates, times, sizes and lists. */
+/** UI strings within dates, times, sizes and lists. */
 import { t } from './messages.ts';
 
 export const strings = {

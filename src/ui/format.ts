@@ -1,8 +1,8 @@
 /**
- * Dates, times, numbers and lists in the page's locale. Nothing that is stored comes from here.
+ * Formats dates, times, numbers and lists in the page's locale. Nothing that is stored comes from here.
  *
- * A time of writing was read from someone's clock, which may be in another year. So "today 04:12" is
- * said only if it can have been today, and a time ahead of our own clock is shown with its whole date.
+ * A time of writing was read from someone's clock, which may be in another year. So "today 04:12" is shown
+ * only if it can have been today, and a time ahead of our own clock is shown with its whole date.
  */
 import { clockDriftMaxMs } from '../base/limits.ts';
 import { strings } from './format-strings.ts';

@@ -1,7 +1,6 @@
 /**
- * The few pictures that the interface uses. They are inline, so that none is fetched and each takes
- * the colour of its words. Outlines after Lucide (ISC licence); the mark and the `kept` knot are
- * Peerloom's own.
+ * The icons of the initial bundle. They are inline, so that none is fetched and each takes the colour of its
+ * text. Outlines after Lucide (ISC licence); the logo and the `kept` knot are Peerloom's own.
  */
 import { svg, html, type TemplateResult } from 'lit';
 
@@ -10,7 +9,7 @@ export function icon(paths: TemplateResult): TemplateResult {
 }
 
 export const icons = {
-  /** Two crossing threads: kept, and kept together. */
+  /** Two crossing threads: stored here and elsewhere. */
   kept: icon(svg`<path d="M3 6.5c6 0 12 11 18 11"/><path d="M3 17.5c6 0 12-11 18-11"/>`),
   /** One thread: only this device. */
   single: icon(svg`<path d="M3 15c4.5 0 4.5-6 9-6s4.5 6 9 6"/>`),
@@ -36,7 +35,7 @@ export const icons = {
 
 export type IconName = keyof typeof icons;
 
-/** The mark: two warps and two wefts, each passing over one and under the other. */
+/** The logo: two warps and two wefts, each passing over one and under the other. */
 export const mark = html`<svg class="mark" viewBox="0 0 24 24" aria-hidden="true" focusable="false">
   <path class="weft" d="M2.5 8h9.9M19.6 8h1.9M2.5 16h1.9M11.6 16h9.9" />
   <path class="warp" d="M8 2.5v1.9M8 11.6v9.9M16 2.5v9.9M16 19.6v1.9" />

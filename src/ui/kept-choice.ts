@@ -1,6 +1,6 @@
-/** What someone chose for the look of this browser: a word by a key. */
+/** Stores this browser's display preferences in local storage: one string per key. */
 
-/** Undefined: nothing was chosen yet, or the browser keeps nothing for us. */
+/** Undefined if nothing was chosen yet, or the browser denies storage. */
 export function keptChoice(key: string): string | undefined {
   try {
     return localStorage.getItem(key) ?? undefined;

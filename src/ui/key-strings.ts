@@ -1,4 +1,4 @@
-/** What is printed on the keys. */
+/** UI strings: the names of keyboard keys. */
 import { t } from './messages.ts';
 
 export const strings = {

@@ -1,8 +1,8 @@
 /**
- * The person who types comes first. Each letter that someone else types, and each word of the
- * status that changes, causes a frame to be drawn, and a key that is pressed meanwhile waits for
- * the next frame. So while someone types here, others' changes are let in only when a letter of
- * their own has just been drawn: at that moment the next key press is farthest away.
+ * Gives local typing priority over remote updates. Each letter that someone else types, and each change of
+ * the status, causes a frame, and a key that is pressed meanwhile waits for the next frame. So while the user
+ * types, others' changes are applied only just after one of the user's letters has been drawn: the next key
+ * press is then farthest away.
  */
 import { afterFrame } from './after-frame.ts';
 
@@ -13,8 +13,8 @@ const drawingMs = 30;
 /** After the page has made a frame, it takes about this long to reach the screen. */
 const drawnMs = 8;
 /**
- * More than this are not single letters but a whole document that arrives, and its pieces are
- * better taken one by one.
+ * More than this are not single letters but a whole document that arrives, and its pieces are better applied
+ * one by one.
  */
 const waitingMax = 32;
 
@@ -45,7 +45,7 @@ export function letIn(): void {
     try {
       task();
     } catch (error) {
-      // What others have sent is not lost because a word could not be drawn.
+      // What others have sent is not lost because one task failed.
       reportError(error);
     }
   }

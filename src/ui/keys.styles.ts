@@ -1,4 +1,4 @@
-/** Keys of a keyboard in a line of words. */
+/** Styles for keyboard keys within a line of text. */
 import { css } from 'lit';
 
 export const keyStyles = css`

@@ -1,9 +1,9 @@
 /**
- * Shortcuts for the keyboards that people have.
+ * Keyboard shortcuts that work on all layouts.
  *
- * On Windows half of Europe types @ and ę with the key AltGr, which is Ctrl and Alt together; on a
- * Mac, Alt types ß. So no shortcut has Alt and a letter. If the letters are Cyrillic or Greek, a
- * shortcut is the key at the same place, as it is in operating systems.
+ * On Windows half of Europe types @ and ę with the key AltGr, which is Ctrl and Alt together; on a Mac, Alt
+ * types ß. So no shortcut has Alt and a letter. If the letters are Cyrillic or Greek, a shortcut is the same
+ * physical key, as it is in operating systems.
  */
 import type { Press } from './letter-key.ts';
 import { strings } from './key-strings.ts';
@@ -25,7 +25,7 @@ const names: Readonly<Record<string, string>> = {
   Click: strings.click,
 };
 
-/** The words on the keys: for each press, its keys. */
+/** The keys' labels: for each press, its keys. */
 export function keyNames(keys: string): readonly (readonly string[])[] {
   return keys.split(' ').map(press => press.split('+').map(key => names[key] ?? key));
 }

@@ -1,4 +1,4 @@
-/** A field with `maxlength` drops what does not fit without a word, also the end of a paste. This reports it. */
+/** A field with `maxlength` silently drops what does not fit, also the end of a paste. This reports it. */
 
 /** `exceeded` is called with the field and its limit. Returns a function that stops the watch. */
 export function watchLengthLimits(

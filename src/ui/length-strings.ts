@@ -1,4 +1,4 @@
-/** What a field says when text does not fit into it. */
+/** The UI string for text that does not fit into its field. */
 import { numberOf } from './format.ts';
 import { t } from './messages.ts';
 

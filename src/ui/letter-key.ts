@@ -1,4 +1,4 @@
-/** Apart from keys.ts, since the first page needs only this. */
+/** Matches a letter shortcut. It is separate from keys.ts, since the initial bundle needs only this. */
 
 export type Press = Pick<
   KeyboardEvent,

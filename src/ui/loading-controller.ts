@@ -1,4 +1,4 @@
-/** What a component shows with code that loads when it is first shown. */
+/** Renders a part of a component whose code is loaded when it is first shown. */
 import {
   html,
   nothing,

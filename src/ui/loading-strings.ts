@@ -1,4 +1,4 @@
-/** Shown in place of a part whose code did not load. */
+/** UI strings shown in place of a part whose code did not load. */
 import { t } from './messages.ts';
 
 export const strings = {

@@ -3,13 +3,13 @@ import { unsafeCSS } from 'lit';
 import type { ReactiveController, ReactiveControllerHost } from 'lit';
 
 /**
- * On such a screen, a phone on its side included, what stands beside the page opens over it, and
- * the state moves to a bar at the bottom.
+ * On such a screen, a phone on its side included, side panels open over the page, and the status moves to a
+ * bar at the bottom.
  */
 export const phone = '(max-width: 699px), (max-height: 479px)';
 /** The same for `@media` in styles. */
 export const onPhone = unsafeCSS(phone);
-/** Wide enough for People beside the page. */
+/** Wide enough for the People panel beside the page. */
 export const wide = '(min-width: 900px) and (min-height: 480px)';
 
 export class MediaController implements ReactiveController {

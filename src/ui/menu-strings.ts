@@ -1,4 +1,4 @@
-/** The headings of long menus, and the values beside their items. */
+/** UI strings: the headings of long menus, and the values beside their items. */
 import { t } from './messages.ts';
 
 export const menuStrings = {

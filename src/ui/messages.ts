@@ -1,8 +1,8 @@
 /**
  * Messages in ICU MessageFormat, formatted by FormatJS (docs/adr/0113-messages.md).
  *
- * Only words files call these, with a literal id, literal English and an object literal of values.
- * The build replaces each id by its index in the catalogues, and parses the English beforehand.
+ * Only strings files call these, with a literal id, literal English and an object literal of values. The
+ * build replaces each id by its index in the catalogues, and parses the English beforehand.
  */
 import { parse } from '@formatjs/icu-messageformat-parser';
 import { formatToParts, type Formatters } from 'intl-messageformat';

@@ -26,7 +26,7 @@ export class CardMotion implements ReactiveController {
         : this.#measure();
   }
 
-  /** Call it after an update: plays the motion from the places that were measured before it. */
+  /** Call it after an update: plays the motion from the positions that were measured before it. */
   played(): void {
     const before = this.#places;
     if (before.size === 0) return;

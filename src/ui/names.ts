@@ -1,4 +1,4 @@
-/** What people are called. */
+/** Formats people's names and initials for display. */
 import { englishName, isNumberedName } from '../base/stored-names.ts';
 import { nameStrings } from './name-strings.ts';
 

@@ -1,6 +1,6 @@
 /**
- * What the panels beside a page have in common: a list, a small button that removes one of its
- * lines, and the words for an empty list.
+ * The styles that the side panels share: a list, a small button that removes one of its lines, and the text
+ * for an empty list.
  */
 import { css } from 'lit';
 

@@ -1,7 +1,7 @@
 /**
- * What the pill says. Pure. Its words are verbs that people use; each says what is true now, never
- * more. What is said below it, and in the notices under the bar, loads later: evidence-strings.ts,
- * app/status/notice-strings.ts.
+ * UI strings for the status pill, the sync indicator in the top bar. Pure. Its labels are everyday verbs;
+ * each says what is true now, never more. The strings of its details, and of the notices under the bar, load
+ * later: evidence-strings.ts, app/status/notice-strings.ts.
  */
 import { assertNever } from '../base/assert.ts';
 import type { Keeping, SyncStatus } from '../replica/status.ts';
@@ -10,14 +10,14 @@ import { nameOf } from './names.ts';
 import type { Copies } from '../replica/peers/devices.ts';
 import { t } from './messages.ts';
 
-/** The hue of a state. `calm` is ink: there is nothing to worry about, and nothing to promise. */
+/** The hue of a state. `calm` is the text colour: there is nothing to worry about, and nothing to promise. */
 export type Tone = 'safe' | 'waiting' | 'broken' | 'calm';
 
 export interface PillStrings {
   readonly icon: IconName;
   readonly tone: Tone;
   readonly word: string;
-  /** What follows the dot, quieter; empty if the word says it all. */
+  /** What follows the dot, quieter; empty if the label says it all. */
   readonly detail: string;
   /** It says that nobody else is online, and nothing more urgent. */
   readonly isAlone?: boolean;
@@ -178,7 +178,7 @@ const keepingStrings: PillStrings = {
   detail: '',
 };
 
-/** Stands above what the pill rests on. */
+/** The heading of the pill's details. */
 export const evidenceTitle = t('pill.evidenceTitle', 'Where your work is');
 
 export type NotKeptReason = Extract<Keeping, { type: 'not-kept' }>['reason'];

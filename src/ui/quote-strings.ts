@@ -1,4 +1,4 @@
-/** In the language's quotation marks. */
+/** Puts text in the language's quotation marks. */
 import { t } from './messages.ts';
 
 export const quoted = (text: string): string => t('ui.quoted', '“{text}”', { text });

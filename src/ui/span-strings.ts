@@ -1,4 +1,4 @@
-/** The words within spans of time. */
+/** UI strings within time spans. */
 import { t } from './messages.ts';
 
 export const spanStrings = {

@@ -1,7 +1,7 @@
 /**
- * How a part of the screen reports what has happened there. The event rises through everything
- * around that part, so nothing in between has to pass it on. The part that needs the event listens
- * for it, and declares it under a noun and a participle: `document-moved`.
+ * Dispatches a typed custom event from a component. The event bubbles through all ancestors, so nothing in
+ * between has to pass it on. The component that needs the event listens for it, and declares it under a noun
+ * and a participle: `document-moved`.
  */
 type Detail<Name extends keyof HTMLElementEventMap> =
   HTMLElementEventMap[Name] extends CustomEvent<infer D> ? D : never;

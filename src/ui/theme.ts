@@ -1,6 +1,6 @@
 /**
- * Light, dark, or like the system. The choice is for this browser, and is read before anything is
- * drawn.
+ * The colour theme: light, dark, or the system's. The choice is for this browser, and is read before anything
+ * is drawn.
  */
 import { keepChoice, keptChoice } from './kept-choice.ts';
 

@@ -1,6 +1,6 @@
 /**
- * Our only Trusted Types policy: it allows the addresses of our own scripts for the Worker and the
- * service worker. The page's policy refuses everything else that could become a script.
+ * Our only Trusted Types policy: it allows the addresses of our own scripts for the Worker and the service
+ * worker. The Content Security Policy refuses everything else that could become a script.
  */
 interface ScriptUrlPolicy {
   createScriptURL(url: string): string;

@@ -30,7 +30,7 @@ export class WsQr extends LitElement {
   ];
 
   @property() text = '';
-  /** Says what the code contains, for people who do not see it. */
+  /** Says what the code contains, for screen readers. */
   @property() label = '';
   @state() private rows: readonly (readonly boolean[])[] = [];
 

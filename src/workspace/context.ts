@@ -29,7 +29,7 @@ export class WorkspaceContext {
   /** For `space.until`: a program may wait for hundreds of bookings at once. */
   readonly steps: Watched;
   readonly #people: SignedDirectory;
-  /** Called for changes outside documents: of names, of persons and of the group's state. */
+  /** Called for changes outside documents: of names, of persons and of the Raft group's state. */
   readonly #watchers = new Set<() => void>();
   #reportedDirectory = new Directory();
   #isStale = false;

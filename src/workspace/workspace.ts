@@ -44,7 +44,10 @@ export interface CreateOptions {
   readonly folder?: readonly string[];
   /** For a board. By default To do, Doing and Done. */
   readonly columns?: readonly string[];
-  /** For a booking sheet: each device holds a few tickets, which nobody else can book while it is away. True by default. */
+  /**
+   * For a booking sheet: each device holds a few tickets, which nobody else can book while it is offline.
+   * True by default.
+   */
   readonly offlineSignUp?: boolean;
 }
 

@@ -1,4 +1,4 @@
-/** Loads the locks of a space for a component, and draws it again when they change. */
+/** Loads a space's access lists (`Locks`) for a component, and re-renders it when they change. */
 import type { ReactiveControllerHost } from 'lit';
 import type { Locks } from '../../space/access/api.ts';
 import type { SpaceSession } from '../session/space-session.ts';

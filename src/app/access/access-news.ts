@@ -1,6 +1,6 @@
 /**
- * What a member is told once about a new lock. A lock lists who is in, so who went is worked out
- * from the log and from whom this browser knew, and kept until the next lock.
+ * The one-time notice about a key rotation. An access list names only who stays, so who was removed is
+ * derived from the log and from the devices this browser knew. The result is stored until the next rotation.
  */
 import { isId, type DeviceId } from '../../base/ids.ts';
 import type { LockInForce, LockState } from '../../space/access/api.ts';
@@ -8,11 +8,11 @@ import type { SpaceSession } from '../session/space-session.ts';
 import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
 
 export interface AccessNews {
-  /** Which lock this is about. */
+  /** Which access list this is about. The name is stored. */
   readonly lock: string;
   /** Known devices that it does not list. */
   readonly out: readonly DeviceId[];
-  /** Those of them that were in until this lock. */
+  /** Those of them that had access until this rotation. */
   readonly went: readonly DeviceId[];
   readonly isRead: boolean;
 }
@@ -20,7 +20,7 @@ export interface AccessNews {
 const keyOf = ({ spaceId }: SpaceSession): string => `peerloom-lock-${spaceId}`;
 const idOf = ({ deviceId, wallMs }: LockInForce): string => `${deviceId} ${String(wallMs)}`;
 
-/** `before`: the last result, which stands in for a browser that keeps nothing. */
+/** `before`: the previous result, used if the browser has no storage. */
 export function newsOf(
   session: SpaceSession,
   { lock, links, role, removed }: LockState,
@@ -29,7 +29,7 @@ export function newsOf(
   if (lock === undefined) return undefined;
   const kept = before?.lock === idOf(lock) ? before : keptNews(session);
   if (kept?.lock === idOf(lock)) {
-    // The log of a device that was away brings more of them.
+    // The log of a device that was offline can reveal more removed devices.
     const more = removed.filter(deviceId => !kept.out.includes(deviceId));
     if (more.length === 0) return kept;
     return keepNews(session, { ...kept, out: [...kept.out, ...more], went: [...kept.went, ...more] });
@@ -38,7 +38,7 @@ export function newsOf(
   const known = new Set([...session.met().keys(), ...devices.map(({ deviceId }) => deviceId)]);
   for (const { deviceId } of [...lock.devices, ...peers]) if (deviceId !== undefined) known.delete(deviceId);
   const out = [...new Set([...known, ...removed])];
-  // It is no news to those who came after it.
+  // Devices that joined after the rotation get no notice.
   const cameAfter = role !== 'writer' || links.some(({ entered }) => entered.includes(session.deviceId));
   const went = out.filter(deviceId => kept?.out.includes(deviceId) !== true);
   return keepNews(session, { lock: idOf(lock), out, went, isRead: cameAfter });

@@ -1,4 +1,4 @@
-/** Everything that screens show of locks, as one chunk. */
+/** All UI for access lists and key rotation, as one chunk. */
 import './ws-access.ts';
 import './ws-links.ts';
 import './ws-lock-progress.ts';

@@ -1,4 +1,4 @@
-/** What the list of who stays knows and says of each device. */
+/** The facts shown about each device in the dialog that chooses who keeps access. */
 import { catalogueIdOf, type DeviceId } from '../../base/ids.ts';
 import type { Candidate } from '../../space/access/api.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
@@ -30,7 +30,7 @@ export function listedOf(session: SpaceSession, candidate: Candidate, isLate: bo
   };
 }
 
-/** When and by which link it came, and what it last wrote. */
+/** When and by which link it joined, and what it last wrote. */
 export function factsOf(session: SpaceSession, one: Listed, nowMs: number): readonly [string, string] {
   const { link, lastEdit } = one;
   const when = whenOf(one.firstMs, nowMs);

@@ -19,7 +19,7 @@ const cleaners: Readonly<Record<NonNullable<BrowserStore['quotes']>, Cleaner | u
   drafts: forgetDrafts,
 };
 
-/** Call it once the device has moved. It may be repeated. */
+/** Call it once the device has moved to the erased history. Idempotent. */
 export function forgetErased(session: SpaceSession): void {
   const gate = session.runtime?.replica.gate;
   if (gate === undefined || gate.isBehind) return;
@@ -32,7 +32,7 @@ export function forgetErased(session: SpaceSession): void {
   if (!isDone) keepChoice(doneKey, String(gate.generation));
 }
 
-/** The stacks that earlier replicas of this tab have stored for a reload. */
+/** The undo stacks that earlier replicas of this tab have stored for a reload. */
 function forgetUndo({ spaceId, runtime }: SpaceSession, store: BrowserStore): void {
   try {
     removeKeys(store, spaceId, key => key.endsWith(runtime?.replica.replicaId ?? ''));

@@ -1,4 +1,7 @@
-/** What the devices of a lock are called. A lock lists keys; names come from the log and from meetings. */
+/**
+ * Display names for the devices of an access list. The list holds only keys; names come from the log and from
+ * past connections.
+ */
 import type { DeviceId } from '../../base/ids.ts';
 import { kindIn } from '../../space/access/device-kind.ts';
 import type { LockSigner } from '../../space/access/api.ts';
@@ -9,7 +12,7 @@ import { strings } from './strings.ts';
 import { nameOf } from '../../ui/names.ts';
 import { englishName } from '../../base/stored-names.ts';
 
-/** Undefined: neither has a name for it. */
+/** Undefined if neither source has a name for it. */
 export function storedName(session: SpaceSession, deviceId: DeviceId | undefined): string | undefined {
   const name = deviceId && new Naming(session).chosenName(deviceId)?.trim();
   if (name !== undefined && name !== '') return englishName(name);
@@ -18,13 +21,13 @@ export function storedName(session: SpaceSession, deviceId: DeviceId | undefined
   return signed === '' ? undefined : signed;
 }
 
-/** `storedName` as it is drawn. */
+/** `storedName` for display. */
 export function knownName(session: SpaceSession, deviceId: DeviceId | undefined): string | undefined {
   const name = storedName(session, deviceId);
   return name && nameOf(name);
 }
 
-/** The signer of a lock that an admin may not have made. The name in it proves nothing. */
+/** The signer of an access list that may not be an admin's. The name in the list proves nothing. */
 export const signerOf = (session: SpaceSession, { deviceId, name }: LockSigner): string =>
   nameOf(new Naming(session).label(deviceId, englishName(name), 'takeover'));
 

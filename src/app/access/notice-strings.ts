@@ -1,4 +1,4 @@
-/** The notices about who has access, and their buttons. */
+/** UI strings: the notices about who has access, and their buttons. */
 import { onDay, wholeListOf, listOf, dayOf } from '../../ui/format.ts';
 import type { NoticeText } from '../status/notice-text.ts';
 import { t } from '../../ui/messages.ts';

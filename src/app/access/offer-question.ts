@@ -1,4 +1,7 @@
-/** Puts an offer to change access as a question whose two buttons say what they do. */
+/**
+ * Presents an offer (an access list from a non-admin, which each member accepts or declines) as a question
+ * whose two buttons say what they do.
+ */
 import type { DeviceId } from '../../base/ids.ts';
 import type { Offer } from '../../space/access/api.ts';
 import { nameOf } from '../../ui/names.ts';
@@ -61,7 +64,7 @@ export function offerQuestion(session: SpaceSession, offer: Offer, lastWrites: L
     .status()
     .devices.map(({ deviceId }) => deviceId)
     .filter(deviceId => !staying.includes(deviceId) && !lost.some(one => one.deviceId === deviceId));
-  // The question covers every device that goes, so that a report of a loss cannot hide a removal.
+  // The question covers every device that is removed, so that a report of a loss cannot hide a removal.
   const out = [
     ...lost.map(one => all.deviceOf(ownerOf(one) ?? who, kindName(one.kind))),
     ...namesOfRemoved(session, others, staying),

@@ -1,4 +1,4 @@
-/** Makes a lock from a screen. */
+/** Starts a key rotation from the UI. */
 import type { LockRefusal, Locks, NewLock } from '../../space/access/api.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 

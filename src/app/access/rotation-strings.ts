@@ -1,4 +1,4 @@
-/** The dialog that changes who has access. */
+/** UI strings: the dialog that changes who has access. */
 import type { MailboxStatus } from '../../space/mailbox/mailbox.ts';
 import type { Reason } from './staying.ts';
 import { t } from '../../ui/messages.ts';

@@ -1,6 +1,7 @@
 /**
- * Who stays under a new lock: what the app proposes, and what a tick changes. Pure. A name proves
- * nothing, so where a member and an intruder look alike there is no proposal and the person chooses.
+ * Which devices keep access in a key rotation: what the app proposes, and what a checkbox changes. Pure. A
+ * name proves nothing, so where a member and an intruder look alike there is no proposal and the user
+ * chooses.
  */
 import type { DeviceId } from '../../base/ids.ts';
 import type { Candidate } from '../../space/access/api.ts';
@@ -14,7 +15,7 @@ export interface Listed extends Candidate {
   readonly isNamed: boolean;
   /** It has been online together with this device. */
   readonly isMet: boolean;
-  /** It has signed that it is this person's. */
+  /** It has signed a statement that it belongs to this user. */
   readonly isOurs: boolean;
   readonly isAlwaysOn: boolean;
   /** It appeared after the list was first shown. */
@@ -24,12 +25,12 @@ export interface Listed extends Candidate {
 export interface Occasion {
   /** `renew`: a link has leaked. `reading`: the link stays good, so nobody can be kept out. */
   readonly type: 'remove' | 'renew' | 'reading';
-  /** The devices that the person has asked to go on without. */
+  /** The devices that the user has asked to remove. */
   readonly going: readonly DeviceId[];
-  /** Set if a person goes, and not only a device of theirs. */
+  /** Set if a whole person is removed, not just one of their devices. */
   readonly goingName: string | undefined;
   readonly nowMs: number;
-  /** The devices that are their person's only on the word of a lost one. */
+  /** Devices whose only link to their person is a lost device's signature. */
   readonly doubted?: readonly DeviceId[];
 }
 
@@ -65,17 +66,17 @@ export function proposalFor(one: Listed, all: readonly Listed[], occasion: Occas
   if (one.wasKept) return { stays: true };
   if (one.invitedBy !== undefined && going.includes(one.invitedBy)) return choose('their-link');
   if (type === 'remove') return one.isNamed ? { stays: true } : choose('unnamed');
-  // Any other device came by a link that may be the leaked one.
+  // Any other device joined by a link that may be the leaked one.
   if (!one.isNamed && !one.isMet && one.lastEdit === undefined) return { stays: false, reason: 'no-trace' };
   // A group has one always-on copy. An intruder's would be a second.
   const isTheCopy = one.isAlwaysOn && one.isMet && all.filter(other => other.isAlwaysOn).length === 1;
   return isTheCopy ? { stays: true } : choose('any-link');
 }
 
-/** The devices that go with this one: all of its person's, unless that person is us. */
+/** The devices that are removed with this one: all of its person's, unless that person is the local user. */
 export type Together = (deviceId: DeviceId) => readonly DeviceId[];
 
-/** A person goes as a whole. Each device is kept alone, so a lost one can stay out. */
+/** A person is removed as a whole. Devices are kept one by one, so a lost one can stay out. */
 export function withChoice(
   chosen: ReadonlyMap<DeviceId, boolean>,
   deviceId: DeviceId,

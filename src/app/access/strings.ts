@@ -1,4 +1,4 @@
-/** What is said about who may read and write. A pair is a strong sentence and the rest. */
+/** UI strings about who may read and write. A pair is a bold sentence and the rest. */
 import type { LockRefusal } from '../../space/access/api.ts';
 import { onDay, listOf, dayOf } from '../../ui/format.ts';
 import { bold } from '../../ui/bold.ts';

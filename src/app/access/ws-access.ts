@@ -1,6 +1,7 @@
 /**
- * In Share, above the link: whether it is for editing or for reading. Where there is no such link,
- * it says why and what helps. Under a lock an editing link is made only when somebody chooses it.
+ * In the Share dialog, above the link: the choice between an editing and a reading link. If there is no such
+ * link, it explains why and what to do. In a restricted space an editing link is created only when somebody
+ * chooses it.
  */
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';

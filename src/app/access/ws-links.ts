@@ -1,4 +1,4 @@
-/** In Share, below the link: the links that work, and the way to end them all. */
+/** In the Share dialog, below the link: the active links, and a button that revokes them all. */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import type { EditingLink } from '../../space/access/api.ts';
@@ -15,7 +15,7 @@ import { nameOf } from '../../ui/names.ts';
 import { notices, strings as noticeWords } from './notice-strings.ts';
 
 const words = all.links;
-/** A space without a lock has one link, and no record of who used it. */
+/** An unrestricted space has one link, and no record of who used it. */
 const onlyLink: EditingLink = { deviceId: undefined, wallMs: 0, entered: [] };
 
 @customElement('ws-links')

@@ -1,4 +1,4 @@
-/** How many devices have the new lock, for as long as some lack it. */
+/** Shows how many devices have the new access list, for as long as some lack it. */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import type { SpaceSession } from '../session/space-session.ts';

@@ -1,6 +1,6 @@
 /**
- * The line under the bar that says where this device stands with the lock of its space. It also
- * holds the dialog for a new lock, which People and Share ask for.
+ * The notice under the top bar that shows this device's status under the space's access list. It also hosts
+ * the key rotation dialog, which the People panel and the Share dialog open.
  */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
@@ -31,7 +31,7 @@ import { noticeText, type NoticeText } from '../status/notice-text.ts';
 import { deviceLabel } from '../people/device-name.ts';
 import { kindName } from '../people/kind-strings.ts';
 
-/** A link is mostly confirmed with the first device that is met. */
+/** A link is usually confirmed by the first device that connects. */
 const enteringMs = 10_000;
 
 interface Line {
@@ -47,7 +47,7 @@ export class WsLocks extends LitElement {
 
   @property({ attribute: false }) session: SpaceSession | undefined;
   @property({ attribute: false }) view: SessionView | undefined;
-  /** A guest's screen is shown in place of the page, and says why nothing comes. */
+  /** The joiner's waiting screen replaces the page, and already explains why nothing arrives. */
   @property({ type: Boolean }) waiting = false;
   @state() private news: AccessNews | undefined;
   @state() private hasLasted = false;
@@ -69,7 +69,7 @@ export class WsLocks extends LitElement {
       hostConnected: () => {
         ended = new AbortController();
         const { signal } = ended;
-        // Listening here costs the first page nothing.
+        // Listening here adds nothing to the initial bundle.
         const asked = (event: Event): void => void this.#ask((event as CustomEvent<RotationQuestion>).detail);
         this.getRootNode().addEventListener('lock-asked', asked, { signal });
         const timer = setTimeout(() => (this.hasLasted = true), enteringMs);
@@ -96,10 +96,10 @@ export class WsLocks extends LitElement {
     this.#expiry.show(this.#line?.expires === true ? this.news?.lock : undefined);
   }
 
-  /** The most pressing thing only. */
+  /** Only the most urgent notice. */
   #notice(session: SpaceSession, state: LockState): Line | undefined {
     const { leftOut, leftBehind, offer, lock, role } = state;
-    // Otherwise it takes a blink, and a line that comes and goes would move the page.
+    // Otherwise it is over in a moment, and a flashing notice would shift the page.
     if (state.isMoving)
       return this.view?.status.keeping.type === 'not-kept' ? line(notices.moving()) : undefined;
     if (state.isInvited) return line(notices.invited());
@@ -115,7 +115,7 @@ export class WsLocks extends LitElement {
     }
     const change = this.#change(session, state);
     const isErasing = lock?.erasure?.unmoved.includes(session.deviceId) === true;
-    // Until the mailbox has the lock, a removed member reads on.
+    // Until the mailbox has the new access list, a removed member can still read.
     if (change?.urgency === 'urgent' && this.view?.mailbox?.isLockPending === true && !isErasing)
       return change;
     const closedKey = `peerloom-offer-${session.spaceId}`;
@@ -300,7 +300,7 @@ export class WsLocks extends LitElement {
     return line(text, html`${answer(no, false)} ${answer(yes, true)}`);
   }
 
-  /** Again whenever more of an admin's log has arrived, as from the mailbox. */
+  /** Runs again whenever more of an admin's log arrives, for example from the mailbox. */
   async #readLastWrites(session: SpaceSession): Promise<void> {
     const admins = adminsOf(session);
     const logs = [...(session.replica?.clock ?? [])]
@@ -312,7 +312,7 @@ export class WsLocks extends LitElement {
     this.lastWrites = new Map(candidates.map(({ deviceId, lastMs }) => [deviceId, lastMs]));
   }
 
-  /** It goes when it is pressed, so the focus returns to the page. */
+  /** The button disappears when pressed, so the focus returns to the page. */
   #button(label: string, run: () => void, look = ''): TemplateResult {
     const pressed = (): void => {
       run();

@@ -1,6 +1,6 @@
 /**
- * The dialog for a new lock: what it does, what it cannot, and who stays. On a device that is no
- * admin it first says so; going on from there makes an offer.
+ * The key rotation dialog: what a rotation does, what it cannot do, and who keeps access. A device that is
+ * not an admin is told so first; continuing from there makes an offer, which each member accepts or declines.
  */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
@@ -45,10 +45,10 @@ import { wholeListOf } from '../../ui/format.ts';
 import { strings } from './rotation-strings.ts';
 
 export type RotationQuestion =
-  /** `isLost`: only this device goes, and its person's others stay. */
+  /** `isLost`: only this device is removed; its person's other devices stay. */
   | { readonly type: 'remove'; readonly device: DeviceId; readonly name: string; readonly isLost?: boolean }
   | { readonly type: 'renew' }
-  /** A first lock for the sake of reading links, where it has to be an offer. */
+  /** A first access list, needed for reading links, where it has to be an offer. */
   | { readonly type: 'reading' };
 
 interface Asked {
@@ -68,10 +68,10 @@ export class WsNewLock extends LitElement {
   @state() private step: 'not-founder' | 'choosing' | 'locking' = 'choosing';
   /** Undefined while the log is read. */
   @state() private rows: readonly Row[] | undefined;
-  /** What the person has said, over what is proposed. */
+  /** The user's choices, which override the proposals. */
   @state() private chosen: ReadonlyMap<DeviceId, boolean> = new Map();
   @state() private failure: TemplateResult | string = '';
-  /** By fingerprint: what the person has said about a recovery code. */
+  /** By fingerprint: the user's choice about a recovery code. */
   @state() private keptCodes: ReadonlyMap<string, boolean> = new Map();
   @state() private withdrawsAtOnce = false;
   @state() private undoes = false;
@@ -158,7 +158,7 @@ export class WsNewLock extends LitElement {
         const { stays, reason } = shown(one.deviceId) ?? proposalFor(one, listed, occasion);
         return { ...one, stays, ...(reason && { reason }) };
       });
-      // What needs a look stands first. Rows never move under the pointer, so late ones come last.
+      // Rows that need attention come first. Rows never move under the pointer, so late ones come last.
       const rank = ({ deviceId, stays }: Row): number => {
         if (before === undefined) return stays === undefined ? 1 : 2 * Number(stays);
         const at = before.findIndex(row => row.deviceId === deviceId);
@@ -190,7 +190,7 @@ export class WsNewLock extends LitElement {
     };
   }
 
-  /** The devices that stay, that go, or that the person has yet to choose for. */
+  /** The devices that stay, that are removed, or that the user has yet to decide on. */
   #those(stays: boolean | undefined): DeviceId[] {
     const rows = this.rows?.filter(row => (this.chosen.get(row.deviceId) ?? row.stays) === stays);
     return rows?.map(({ deviceId }) => deviceId) ?? [];
@@ -366,7 +366,7 @@ export class WsNewLock extends LitElement {
     </label>`;
   }
 
-  /** The recovery codes that the lock would end, and what becomes of the old mailbox. */
+  /** The recovery codes that the rotation would revoke, and what becomes of the old mailbox. */
   #terms(session: SpaceSession, isLocking: boolean): TemplateResult {
     const said = strings.codes;
     const codes = this.#codes.map(
@@ -454,7 +454,7 @@ async function noteLoss({ runtime }: SpaceSession, keys: readonly PublicKey[]): 
   if (runtime !== undefined) await (await ownPerson(runtime)).lose(keys);
 }
 
-/** The founder's device, if the lock is made without it. */
+/** The founder's device, if the new access list omits it. */
 function lostFounder({ session, locks: { state } }: Asked): DeviceId | undefined {
   return isAdmin(session, state) ? undefined : state.founder;
 }
@@ -478,7 +478,7 @@ declare global {
     'ws-new-lock': WsNewLock;
   }
   interface HTMLElementEventMap {
-    /** Load the locks' screens before telling it. */
+    /** Load `access-screens.ts` before dispatching it. */
     'lock-asked': CustomEvent<RotationQuestion | AdminQuestion>;
   }
 }

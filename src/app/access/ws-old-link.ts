@@ -1,4 +1,4 @@
-/** In place of the waiting screen, for a guest whose link has ended: what happened, whom to ask. */
+/** Replaces the waiting screen for a joiner whose link was revoked: what happened, and whom to ask. */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import type { LockSigner } from '../../space/access/api.ts';

@@ -1,4 +1,7 @@
-/** The mark in the bar of a device that came by a reading link. Pressed, it says how to write. */
+/**
+ * The badge in the top bar of a device that joined by a reading link. Pressing it explains how to get write
+ * access.
+ */
 import { LitElement, html, type TemplateResult } from 'lit';
 import { customElement } from 'lit/decorators.js';
 import { base } from '../../ui/base.styles.ts';

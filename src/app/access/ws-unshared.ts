@@ -1,4 +1,4 @@
-/** For a device that wrote and now only reads: the words that never reached the others, to see and to export. */
+/** For a device that has lost write access: shows and exports its text that never reached the others. */
 import { LitElement, css, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
 import { showModal } from '../../ui/back.ts';

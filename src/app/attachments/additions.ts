@@ -1,4 +1,4 @@
-/** Files that are being read into this device, one after the other, and those that could not be. */
+/** The queue of files being added on this device, one at a time, and those that failed. */
 import { cleanFileName } from '../../space/files/file-list.ts';
 import type { SpaceFile } from '../../space/files/space-file.ts';
 import type { SpaceSession } from '../session/space-session.ts';

@@ -8,7 +8,7 @@ export async function filesIfAny(session: SpaceSession): Promise<Files | undefin
   return hasFiles(session.valuesOf(fileListIdOf(session.spaceId)).document) ? session.files?.() : undefined;
 }
 
-/** Calls `found` once the space has a file. From then on this tab keeps and serves copies. */
+/** Calls `found` once the space has a file. From then on this tab stores and serves copies. */
 export function watchFiles(session: SpaceSession, found?: (files: Files) => void): () => void {
   const look = (): void =>
     void filesIfAny(session).then(files => {

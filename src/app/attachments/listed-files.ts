@@ -1,4 +1,4 @@
-/** The names and folders of files, for the rail and the search. Reading them starts no transfers. */
+/** The names and folders of files, for the sidebar and the search. Reading them starts no transfers. */
 import { readFileList } from '../../space/files/file-list.ts';
 import { fileListIdOf } from '../../space/files/list-id.ts';
 import type { SpaceSession } from '../session/space-session.ts';

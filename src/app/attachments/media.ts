@@ -1,6 +1,6 @@
 /**
- * What may be shown in place. An object URL has the app's origin, so HTML or SVG behind one could
- * read the space's keys. It therefore gets a type only from this list; all else is only downloaded.
+ * The media types that may be shown inline. An object URL has the app's origin, so HTML or SVG behind one
+ * could read the space's keys. It therefore gets a type only from this list; all else is only downloaded.
  */
 export type MediaKind = 'image' | 'audio' | 'video';
 

@@ -8,7 +8,7 @@ import { additionsOf } from './additions.ts';
 
 const opened = new WeakMap<SpaceSession, Files>();
 
-/** This device holds files that nobody has made safe yet, and that no mailbox will deliver. */
+/** This device holds files that have too few copies elsewhere, and that no mailbox will deliver. */
 const holdsUnsafe = (files: Files, { mailbox }: SpaceSession): boolean =>
   files
     .list()

@@ -1,4 +1,4 @@
-/** What is said about files. */
+/** UI strings about files. */
 import type { DeviceId } from '../../base/ids.ts';
 import type { Files, FileStatus, ReleaseOutcome, SpaceFile } from '../../space/files/exports.ts';
 import { FileFailure } from '../../space/files/failure.ts';
@@ -227,7 +227,7 @@ export function failureSentence(name: string, error: unknown): string {
   }
 }
 
-/** For the dialog of a new lock; empty if every file has a copy on a device that stays. */
+/** For the key rotation dialog; empty if every file has a copy on a device that stays. */
 export function onlyCopiesWarning(files: Files, leaving: readonly string[]): string {
   const names = files
     .list()

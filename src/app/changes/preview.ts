@@ -1,4 +1,4 @@
-/** Puts the steps of an undo into sentences. */
+/** Describes the steps of an undo in sentences. */
 import { isEdit, type UndoStep } from '../../workspace/changes/plan-undo.ts';
 import type { Subject } from '../../workspace/changes/space-layout.ts';
 import { shownExcerpt } from '../../workspace/text/shown-text.ts';
@@ -16,7 +16,7 @@ function excerptOf(markdown: string): string {
   return letters.slice(0, excerptLetters).join('') + (letters.length > excerptLetters ? '…' : '');
 }
 
-/** `forGood`: taking the undo back does not restore it. */
+/** `forGood`: reverting the undo does not restore it. */
 export type Section = 'changes' | 'forGood' | 'stays';
 
 const isForGood = ({ effect }: UndoStep): boolean =>

@@ -1,4 +1,4 @@
-/** The words about one person's changes, and about undoing them. */
+/** UI strings about one person's changes, and about undoing them. */
 import type { Action } from '../../workspace/changes/list-changes.ts';
 import type { Effect } from '../../workspace/changes/plan-undo.ts';
 import { t } from '../../ui/messages.ts';

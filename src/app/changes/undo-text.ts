@@ -5,8 +5,8 @@ import type { SpaceSession } from '../session/space-session.ts';
 import { takeBack } from '../tables/undo.ts';
 
 /**
- * Takes back what these devices did to a text. Where their value had won over someone else's, the returned function
- * puts that one in its place.
+ * Reverts these devices' edits of a text. Where their value had won over someone else's, the returned
+ * function restores the other value.
  */
 export function undoText(
   session: SpaceSession,

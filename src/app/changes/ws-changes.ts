@@ -1,4 +1,7 @@
-/** The dialog that lists one person's changes, and lets an admin undo them, or take that back, after a preview. */
+/**
+ * The dialog that lists one person's changes, and lets an admin undo them, or revert that undo, after a
+ * preview.
+ */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, query, state } from 'lit/decorators.js';
 import type { DeviceId } from '../../base/ids.ts';
@@ -41,7 +44,7 @@ class WsChanges extends LitElement {
   runtime!: SpaceRuntime;
   /** The person whom the dialog was opened for comes first. */
   @state() people: readonly Devices[] = [];
-  /** The undo to take back. Undefined while people are undone. */
+  /** The undo to revert. Undefined while the dialog undoes people's changes. */
   @state() takingBack: UndoRecord | undefined;
   @state() private keepsComments = false;
   /** The plan changed between the preview and the press. */
@@ -57,7 +60,7 @@ class WsChanges extends LitElement {
   /** Of the undo that this dialog has made. */
   #undoId: string | undefined;
   #entries = new Map<Subject, CatalogueEntry>();
-  /** Tasks take turns. */
+  /** Tasks run one at a time. */
   #lastTask: Promise<void> = Promise.resolve();
 
   protected override firstUpdated(): void {
@@ -339,7 +342,7 @@ function open(
     document.body.append(Object.assign(new WsChanges(), { session, runtime, people, stage, takingBack }));
 }
 
-/** A lost device stays its person's, but is looked at alone. */
+/** A lost device still belongs to its person, but is listed separately. */
 function devicesWith(session: SpaceSession, deviceId: DeviceId): Devices {
   const isRemoved = session.lockState()?.removed.includes(deviceId) === true;
   return isRemoved ? [deviceId] : session.devicesOfPerson(deviceId);

@@ -1,4 +1,4 @@
-/** Cells that come as text with tabs: from a database, a terminal, a text file. */
+/** Parses tab-separated text as a table: from a database, a terminal or a text file. */
 import Papa from 'papaparse';
 import { writeMarkdown } from './write-markdown.ts';
 

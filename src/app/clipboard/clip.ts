@@ -1,8 +1,10 @@
-/** What somebody pastes. A browser shows it only while the event lasts, so all of it is read then. */
+/**
+ * A snapshot of pasted clipboard data. A browser exposes it only during the event, so all of it is read then.
+ */
 export interface Clip {
   readonly text: string;
   readonly html: string;
-  /** Word puts its pictures here alone. */
+  /** Word puts its pictures only here. */
   readonly rtf: string;
   readonly pictures: readonly File[];
   /** The language of code from VS Code, by its name there. */
@@ -35,12 +37,12 @@ function languageOf(json: string): string | undefined {
   }
 }
 
-/** Tags and styles that say more than the words do. */
+/** Tags and styles that carry formatting. */
 const formatting =
   /<(?:a|b|strong|i|em|h[1-6]|li|table|pre|code|kbd|blockquote|hr|img|s|del|strike|font|input|svg)\b|(?:font-(?:weight|style)|text-decoration|mso-list)\s*:|\bmono/i;
 export const isFormatted = ({ html }: Pick<Clip, 'html'>): boolean => formatting.test(html);
 
-/** Whether people would read anything in it. */
+/** Whether it has any visible text. */
 const hasWords = (html: string): boolean =>
   html
     .replace(/<!--.*?-->|<(style|title)\b.*?<\/\1>|<[^>]*>/gis, '')
@@ -69,16 +71,13 @@ function decoded(address: string): string {
   }
 }
 
-/**
- * Whether it is pictures and nothing else. Beside the words of a spreadsheet there is often a
- * picture of them.
- */
+/** Whether it is only pictures. A spreadsheet often puts a picture of the cells beside their text. */
 export function isPictures({ pictures, text, html }: Clip): boolean {
   if (pictures.length === 0) return false;
   if (html !== '' && !hasWords(html)) return true;
   return saysOnlyNames(text, pictures) && (html === '' || text.trim() !== '');
 }
 
-/** A picture that is written into Markdown whole. */
+/** A picture embedded in Markdown as a `data:` URL. */
 export const pictureAddress = /data:image\/[a-z\d.+-]+(?:;[\w.=-]+)*,[\w+/=%.~!*'-]*/gi;
 export const holdsPictures = (text: string): boolean => text.includes('data:image/');

@@ -1,4 +1,4 @@
-/** What people bring to a page from the clipboard, and take away from it. */
+/** The entry of the chunk that handles paste and copy in a page. */
 import type { Extension } from '@codemirror/state';
 import { roomOnPage } from './room-on-page.ts';
 import type { PictureTaker } from '../images/store-picture.ts';

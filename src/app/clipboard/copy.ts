@@ -1,6 +1,6 @@
 /**
- * Puts formatted text beside the text that is copied, so that a mail shows headings and
- * lists. A browser takes both only within the copy event.
+ * Adds HTML to copied text, so that an email shows headings and lists. A browser accepts both only during the
+ * copy event.
  */
 import type { Extension } from '@codemirror/state';
 import { ViewPlugin, type EditorView } from '@codemirror/view';
@@ -13,14 +13,14 @@ import { isInCode } from '../editor/transfer/surroundings.ts';
 /** Longer texts are handed on as files. */
 const unitsMax = 400_000;
 
-/** Undefined: nothing in it is more than its words. */
+/** Undefined if the text has no formatting. */
 function htmlOf(text: string, shown: string, imageStore: ImageStore): string | undefined {
   const fragment = fragmentOf(text, imageStore);
   if (text === shown && fragment.querySelector(':not(p, br)') === null) return undefined;
   const box = document.createElement('div');
   box.setAttribute(markdownAttribute, encodeMarkdown(text));
   const [only, ...others] = fragment.children;
-  // A part of a sentence goes into a sentence.
+  // Part of a sentence is copied inline, without a paragraph around it.
   box.append(...(only?.localName === 'p' && others.length === 0 ? only.childNodes : [fragment]));
   return box.outerHTML;
 }
@@ -31,7 +31,7 @@ class Copies {
 
   constructor(view: EditorView) {
     this.#view = view;
-    // Above the text: by then the editor has put the Markdown there.
+    // On an ancestor of the text: by then the editor has put the Markdown on the clipboard.
     for (const type of ['copy', 'cut'] as const)
       view.dom.addEventListener(type, event => this.#copied(event), { signal: this.#ended.signal });
   }

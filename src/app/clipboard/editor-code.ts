@@ -1,10 +1,10 @@
-/** Code from an editor for code: its letters and spaces are what counts. */
+/** Recognises code pasted from a code editor, whose characters and whitespace must be preserved. */
 import type { Clip } from './clip.ts';
 import { isCodeStyled } from './foreign-tree.ts';
 import { isBlank, isElement, textOf, treeOf, type Child } from './html-tree.ts';
 import { writeMarkdown } from './write-markdown.ts';
 
-/** Prose in an editor for code. */
+/** A code editor's modes for prose. */
 const proseModes = new Set(['markdown', 'plaintext', 'mdx', 'restructuredtext', 'latex']);
 /** Where the usual name differs from that of VS Code. */
 const languages: Readonly<Record<string, string>> = {
@@ -13,17 +13,17 @@ const languages: Readonly<Record<string, string>> = {
   shellscript: 'sh',
 };
 
-/** Editors copy each letter in a typewriter's face, coloured as it was on the screen. */
+/** Code editors copy text in a monospace font, with its syntax colours. */
 export function isCode({ html, language }: Clip): boolean {
   if (language !== undefined) return true;
   const tree = treeOf(html);
   return tree.children.every(isCodeStyled) && textOf(tree).trim() !== '';
 }
 
-/** Undefined: it goes in as it is. */
+/** Undefined: paste it unchanged. */
 export function codeOf({ text, html, language = '' }: Clip): string | undefined {
   const lines = text.replace(/\r\n?/g, '\n').replace(/\n+$/, '');
-  // A name or a line goes into somebody's sentence as it is.
+  // A name or a single line is pasted inline, unchanged.
   if (!lines.includes('\n') || proseModes.has(language)) return undefined;
   // A text file in a browser: it may be Markdown.
   if (language === '' && isRaw(treeOf(html))) return undefined;

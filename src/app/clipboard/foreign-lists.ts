@@ -1,7 +1,7 @@
 /**
- * Lists as programs put them on the clipboard. Word writes paragraphs that only their style calls a
- * list, and its online version one list for each line. Google Docs puts a nested list beside its
- * item and not into it. All of them say how deep an item is, so the lists are built anew from that.
+ * Normalises lists in pasted HTML. Word writes paragraphs that only their style marks as a list, and Word
+ * Online writes one list per line. Google Docs puts a nested list beside its item instead of inside it. All
+ * of them record each item's depth, so the lists are rebuilt from that.
  */
 import {
   classesOf,
@@ -21,7 +21,7 @@ interface Item {
   readonly item: Element;
 }
 
-/** `siblings`, with what is a list for people as one. */
+/** `siblings`, with everything that looks like one list merged into one. */
 export function withLists(siblings: readonly Child[]): Child[] {
   const result: Child[] = [];
   let items: Item[] = [];
@@ -35,7 +35,7 @@ export function withLists(siblings: readonly Child[]): Child[] {
     if (paragraph !== undefined) items.push(paragraph);
     else if (list !== undefined) {
       const more = itemsOf(list, 1);
-      // Lists that do not say how deep they are, are lists of their own.
+      // Lists without a recorded depth stay separate.
       if (!saysLevel(list)) end();
       items.push(...more);
       if (!saysLevel(list)) end();

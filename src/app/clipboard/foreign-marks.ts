@@ -1,4 +1,7 @@
-/** Meaning that HTML carries in a tag or a class, and that Markdown has to carry in its text. */
+/**
+ * Converts what pasted HTML expresses by a tag or a class (superscripts, checkboxes) into text that Markdown
+ * can hold.
+ */
 import {
   classesOf,
   element,
@@ -46,7 +49,7 @@ function stateOf(node: Element): boolean | undefined {
   return /^(?:false|unchecked)$/.test(said) || classes.some(name => open.test(name)) ? false : undefined;
 }
 
-/** Gives the items of a list the boxes that Notion, Confluence, Quill and others draw from a class. */
+/** Gives the items of a list the checkboxes that Notion, Confluence, Quill and others draw from a class. */
 export function markTasks(list: Element): void {
   const items = list.children.filter(child => isElement(child, 'li'));
   const isTaskList =

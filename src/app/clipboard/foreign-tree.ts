@@ -1,6 +1,6 @@
 /**
- * Gives a tree from outside the shape that it has for people: lines that are boxes, tables that only
- * place things, code that is nothing but a typeface.
+ * Normalises a pasted HTML tree to the structure that a reader sees: `div`s used as lines, layout tables, and
+ * code marked only by a monospace font.
  */
 import { withLists } from './foreign-lists.ts';
 import { markTasks, scriptOf } from './foreign-marks.ts';
@@ -24,8 +24,8 @@ const isInline = (node: Child): boolean =>
   !isElement(node) || (!blocks.has(node.tagName) && node.children.every(isInline));
 
 /**
- * The blocks of a page, in groups that can be read one after the other. A book at once would hold up
- * a person who types.
+ * A page's blocks, in groups that are converted one at a time. Converting a whole book at once would block
+ * typing.
  */
 export function groupsOf(page: Element): Element[] {
   const [only, ...others] = page.children.filter(child => !isBlank(child));
@@ -60,7 +60,7 @@ export function shape(parent: Element): void {
 const withPlainSpaces = (text: string): string =>
   text.replace(/\u00a0+(?=\s|$)|(?<=^|\s)\u00a0+/g, spaces => ' '.repeat(spaces.length));
 
-/** Pictures that count who reads a mail are a dot that nobody sees. */
+/** Tracking pixels in emails. */
 const isDot = (size: Element['properties'][string]): boolean =>
   (typeof size === 'string' || typeof size === 'number') && Number.parseFloat(`${size}`) <= 2;
 
@@ -71,7 +71,7 @@ function isHidden(node: Element): boolean {
   return node.tagName === 'a' && node.children.every(isBlank);
 }
 
-/** What stands for `node`. */
+/** What replaces `node`. */
 function placed(node: Element): Child[] {
   if (node.tagName === 'table') {
     // Markdown has no captions: it becomes a paragraph above the table.
@@ -115,7 +115,7 @@ function placedTable(table: Element): Child[] {
     rows.some(row => cellsOf(row).some(hasTable));
   if (isForPlaces) return rows.flatMap(cellsOf).map(cell => element('div', cell.children));
   const [first] = rows;
-  // Markdown has no table without a head.
+  // A Markdown table needs a header row.
   if (first !== undefined) for (const cell of cellsOf(first)) cell.tagName = 'th';
   for (const cell of rows.flatMap(cellsOf)) {
     cell.children = inOneLine(cell.children);
@@ -155,7 +155,7 @@ export function isCodeStyled(node: Child): boolean {
   return node.children.length > 0 && node.children.every(isCodeStyled);
 }
 
-/** Google Docs and Word know no code: lines in a typewriter's face, one after the other, are that. */
+/** Google Docs and Word have no code blocks: consecutive lines in a monospace font become one. */
 function withCode(children: readonly Child[]): Child[] {
   const result: Child[] = [];
   let lines: Element[] = [];
@@ -177,8 +177,8 @@ function withCode(children: readonly Child[]): Child[] {
 }
 
 /**
- * In a mail each line is a box of its own, and an empty box parts two paragraphs. Without this all
- * of them would be paragraphs.
+ * In an email each line is its own `div`, and an empty one separates paragraphs. Without this, every line
+ * would become a paragraph.
  */
 function withLines(children: readonly Child[]): Child[] {
   if (!children.some(child => isLine(child, 'div'))) return [...children];

@@ -1,6 +1,5 @@
 /**
- * What is pasted with more than plain words, as Markdown: the entry of a chunk that loads at the
- * first such paste.
+ * Converts formatted clipboard content to Markdown. The entry of a chunk that loads at the first such paste.
  */
 import { literalText } from '../../workspace/text/stored-text.ts';
 import { cleanText } from '../documents/markdown-files.ts';
@@ -49,11 +48,11 @@ const isLocal = /^(?:file|cid|blob):/i;
 function localPictures({ html, rtf, pictures }: Clip): Blob[] {
   const count = html.match(/<img\b[^>]*\ssrc\s*=\s*["']?(?:file|cid|blob):/gi)?.length ?? 0;
   if (count === 0) return [];
-  // If they are not as many, nobody knows which is which.
+  // If the counts differ, the pictures cannot be matched up.
   return [picturesInRtf(rtf), [...pictures]].find(({ length }) => length === count) ?? [];
 }
 
-/** The pictures that HTML from another space holds, as that space keeps them. */
+/** The pictures that HTML from another space holds, as that space stores them. */
 export async function picturesIn(html: string): Promise<Uint8Array<ArrayBuffer>[]> {
   const sources = [...html.matchAll(/\ssrc="(data:image[^"]+)"/g)].map(([, source = '']) => source);
   const pictures = sources.flatMap(source => pictureInUrl(source) ?? []);

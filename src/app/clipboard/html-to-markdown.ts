@@ -1,10 +1,10 @@
 /**
- * HTML from outside as Markdown: what people copy in Google Docs, Word, LibreOffice, a mail or on a
- * web page, and `.html` files. Nothing in it runs, and nothing is loaded.
+ * Converts untrusted HTML to Markdown: what people copy in Google Docs, Word, LibreOffice, a mail or on a web
+ * page, and `.html` files. Nothing in it runs, and nothing is loaded.
  *
- * Converters that parse a string themselves hand it to the page's own parser, which Trusted Types
- * refuse. So DOMPurify parses it (html-tree.ts), its tree gets the shape that it has for people
- * (foreign-tree.ts), and libraries turn that into Markdown.
+ * Converters that parse a string themselves hand it to the page's own parser, which Trusted Types refuse. So
+ * DOMPurify parses it (html-tree.ts), its tree is normalised (foreign-tree.ts), and libraries turn that into
+ * Markdown.
  */
 import { defaultHandlers, toMdast, type Handle } from 'hast-util-to-mdast';
 import { safeHref } from '../../workspace/export/safe-href.ts';
@@ -27,11 +27,11 @@ export type TakePicture = (picture: NamedPicture) => Promise<readonly string[] |
 
 export interface FromHtml {
   readonly markdown: string;
-  /** It says no more than its words: nothing in it is a heading, a link or bold. */
+  /** It has no formatting: no heading, link or bold text. */
   readonly isPlain: boolean;
   /** Pictures on other sites, which have become links. */
   readonly linked: number;
-  /** Pictures that are neither here nor on the web. Their words are in the text. */
+  /** Pictures that are neither here nor on the web. Their alt text is in the text. */
   readonly missing: number;
 }
 
@@ -45,7 +45,10 @@ const wrapped = (type: 'strong' | 'emphasis' | 'delete', children: Found): Found
     ? [{ type, children: children as never }]
     : children;
 
-/** Google Docs and some editors write emphasis as a style, and plain words as bold ones that are not. */
+/**
+ * Google Docs and some editors express emphasis as a style, and wrap plain text in a bold tag that a style
+ * cancels.
+ */
 const styled: Handle = (state, node) => {
   if (isTypewritten(node) && wordsIn(node).trim() !== '') return defaultHandlers.code(state, node);
   let children = state.all(node);
@@ -81,7 +84,7 @@ const link =
       : { type: 'link', url: href, children: children as never };
   };
 
-/** Files from Google Docs lead through a page that counts who follows a link. */
+/** Links in Google Docs files go through a tracking redirect. */
 function withoutDetour(address: string): string {
   if (!/^https?:\/\/www\.google\.com\/url\?/.test(address) || !URL.canParse(address)) return address;
   return new URL(address).searchParams.get('q') ?? address;

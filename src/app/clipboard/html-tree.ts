@@ -1,6 +1,6 @@
 /**
- * HTML from outside as a plain tree, for the modules here that make Markdown of it. DOMPurify parses
- * it in a document that is never shown: nothing runs there, and nothing is loaded.
+ * Parses untrusted HTML into a plain tree, for the modules here that make Markdown of it. DOMPurify parses it
+ * in a document that is never shown: nothing runs there, and nothing is loaded.
  */
 import DOMPurify from 'dompurify';
 import { fromDom } from 'hast-util-from-dom';
@@ -9,8 +9,8 @@ export type Element = Extract<ReturnType<typeof fromDom>, { type: 'element' }>;
 export type Child = Element['children'][number];
 
 /**
- * The policy refuses a style in any document, and reports each one. But the style is all that tells
- * a bold word of Google Docs from a plain one. So it is read under this name.
+ * The Content Security Policy blocks and reports `style` attributes in any document. But only the style
+ * distinguishes bold from plain text in Google Docs, so the attribute is renamed to this.
  */
 const styleName = 'data-look';
 
@@ -44,7 +44,7 @@ function looksOfClasses(sheet: string): ReadonlyMap<string, string> {
   return looks;
 }
 
-/** Gives each `span` the look of its classes, behind its own. */
+/** Appends the styles of its classes to each `span`'s own. */
 function dress(node: Element, looks: ReadonlyMap<string, string>): void {
   if (node.tagName === 'span')
     node.properties.dataLook = [node.properties.dataLook, ...classesOf(node).map(name => looks.get(name))]
@@ -98,7 +98,7 @@ function endOfSheet(html: string, at: number): number {
   return end.exec(html) === null ? -1 : end.lastIndex;
 }
 
-/** Behind the `>` that ends the tag at `at`; one inside a value does not. */
+/** The index after the `>` that ends the tag at `at`. A `>` inside an attribute value does not end it. */
 function endOfTag(html: string, at: number): number {
   const next = /=\s*["']|>/g;
   next.lastIndex = at;
@@ -123,7 +123,7 @@ export const element = (
   properties: Element['properties'] = {},
 ): Element => ({ type: 'element', tagName, properties, children: [...children] });
 
-/** What the element's own style says about `property`, in small letters; otherwise ''. */
+/** The value of `property` in the element's inline style, in lower case; otherwise ''. */
 export function styleOf(node: Element, property: string): string {
   const style = node.properties.dataLook;
   if (typeof style !== 'string') return '';
@@ -143,7 +143,7 @@ export function textOf(node: Child): string {
   return 'children' in node ? node.children.map(textOf).join('') : '';
 }
 
-/** Nothing that anybody sees. */
+/** Whether it has no visible content. */
 export const isBlank = (node: Child): boolean =>
   node.type === 'comment' ||
   (node.type === 'text' && /^[\s\u200b\ufeff]*$/.test(node.value)) ||

@@ -1,4 +1,4 @@
-/** Pasted pictures, addresses and formatting. Mere text is left to the editor (editor/transfer). */
+/** Handles pasted pictures, URLs and formatting. Plain text is left to the editor (editor/transfer). */
 import type { Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { cleanText } from '../documents/markdown-files.ts';
@@ -15,7 +15,7 @@ import { strings } from './strings.ts';
 
 const load = () => import('./formatted.ts');
 
-/** Pasting an address over words makes them a link. */
+/** Pasting a URL over text makes that text a link. */
 function link(view: EditorView, { text }: Clip): boolean {
   const { state } = view;
   const { from, to, empty } = state.selection.main;
@@ -43,7 +43,7 @@ function link(view: EditorView, { text }: Clip): boolean {
   return true;
 }
 
-/** Cells without formatting: more than one row, each with a tab in the same place. */
+/** Cells without formatting: more than one row, each with a tab in it. */
 const isCells = (text: string): boolean =>
   // A cell in quotes may have several lines.
   /^[^\n]*\S\t[^\n]*\n[^\n]*\t/.test(text.replace(/\r\n?/g, '\n').replace(/(^|\t)"[^"]*"/gm, '$1q'));
@@ -57,7 +57,7 @@ async function insertFormatted(view: EditorView, clip: Clip): Promise<void> {
   try {
     markdown = await (await load()).formatted(clip, taker);
   } catch (error) {
-    // The plain words are here in any case.
+    // The plain text is available in any case.
     console.error(error);
   }
   place.fill(markdown === undefined ? typedMarkdown(view.state, cleanText(clip.text)) : cleanText(markdown));

@@ -1,6 +1,6 @@
 /**
- * Markdown that holds whole pictures as `data:` addresses: what Google Docs copies as Markdown, and
- * HackMD. On a page they would be walls of letters, so each becomes a picture of the space.
+ * Extracts pictures that pasted Markdown embeds as `data:` URLs, as Google Docs and HackMD do. On a page they
+ * would be walls of base64, so each is stored as a picture of the space.
  */
 import { pictureInUrl } from '../images/data-url.ts';
 import { pictureAddress } from './clip.ts';

@@ -1,6 +1,6 @@
 /**
- * Text that is pasted or dropped on a page is accepted as long as everybody can still write there
- * quickly. Beyond that, all of it is refused, and the person is told so before the editor reads it.
+ * Limits pasted and dropped text to the page length at which typing stays fast. Beyond that the whole paste
+ * is refused with a message, before the editor reads it.
  */
 import { Prec, type Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
@@ -23,7 +23,7 @@ function lengthOf(data: DataTransfer | null): number {
 
 const millions = (units: number): string => numberOf(units / 1e6, units < 1e7 ? 1 : 0);
 
-/** `say`: tells the person who writes. */
+/** `say`: shows a message to the user. */
 export function roomOnPage(say: (message: string) => void): Extension {
   const refuses = (data: DataTransfer | null, { state }: EditorView): boolean => {
     const length = lengthOf(data);

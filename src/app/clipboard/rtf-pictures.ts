@@ -15,7 +15,7 @@ export function picturesInRtf(rtf: string): Blob[] {
   return pictures;
 }
 
-/** Between the words that describe a picture and the end of its group. */
+/** Between a picture's control words and the end of its RTF group. */
 function digitsFrom(rtf: string, at: number): string | undefined {
   const description = /(?:\\[a-z]+-?\d*|\s|\{[^{}]*\})*/y;
   description.lastIndex = at;

@@ -1,4 +1,4 @@
-/** What is said when people paste. */
+/** UI strings about pasting. */
 import { t } from '../../ui/messages.ts';
 
 export const strings = {

@@ -1,7 +1,7 @@
 /**
- * Where something will stand that is still being made: a picture that gets smaller, a text that is
- * read. People go on writing meanwhile, and the place moves with the text around it. What comes
- * replaces what was selected in one edit, so one undo takes it back.
+ * Tracks the target of an asynchronous paste, such as a picture being resized or a text being converted.
+ * Editing continues meanwhile, and the target moves with the text around it. The result replaces the
+ * selection in one edit, so one undo reverts it.
  */
 import { Annotation, StateEffect, StateField, type Extension } from '@codemirror/state';
 import { Decoration, EditorView, WidgetType, type DecorationSet } from '@codemirror/view';
@@ -12,7 +12,7 @@ interface Range {
   readonly id: number;
   readonly from: number;
   readonly to: number;
-  /** What is said there while people wait. */
+  /** The placeholder shown meanwhile. */
   readonly words: string;
 }
 
@@ -27,7 +27,7 @@ const waiting = StateField.define<readonly Range[]>({
     const { changes, docChanged, effects } = transaction;
     let now = before;
     if (docChanged && now.length > 0) {
-      // What is pasted later comes later; what is typed at the place comes behind it.
+      // A later paste goes after an earlier one, and text typed at the target goes after it.
       const by = transaction.annotation(filled) ?? Infinity;
       now = now.map(one => {
         const from = changes.mapPos(one.from, one.id > by ? 1 : -1);
@@ -89,18 +89,18 @@ const look = EditorView.theme({
 
 export const pasteTargets: Extension = [waiting, look];
 
-/** People see nothing of what is quicker than this. */
+/** No placeholder is shown for a paste that is quicker than this. */
 const patienceMs = 300;
 
 export interface PasteTarget {
   say(words: string): void;
-  /** Puts Markdown there; undefined: what was there stays. The place is gone afterwards. */
+  /** Inserts the Markdown; with undefined, the old text stays. The target is closed afterwards. */
   fill(markdown: string | undefined): void;
 }
 
 let lastId = 0;
 
-/** At the selection. The caret goes to its end, so that people write on behind it. */
+/** At the selection. The caret moves to its end, so that typing continues after it. */
 export function openPasteTarget(view: EditorView): PasteTarget {
   const { from, to } = view.state.selection.main;
   const id = ++lastId;

@@ -1,5 +1,5 @@
 /**
- * Writes a tree as people write Markdown here: `-` for lists, one line for a line, and a backslash
+ * Serialises a syntax tree in this app's Markdown style: `-` for lists, one line for a line, and a backslash
  * only where the text would otherwise mean something else.
  */
 import { gfmToMarkdown } from 'mdast-util-gfm';
@@ -23,7 +23,7 @@ interface Beside {
 }
 const nothing: Beside = { opens: false, closes: false };
 
-/** Changes all below `parent` so that what it says can be written. */
+/** Normalises everything below `parent` so that Markdown can express it. */
 function tidy(parent: Parent, around = nothing): void {
   if (parent.type === 'heading') quieten(parent);
   if (parent.type === 'table' && parent.children[0] !== undefined) quieten(parent.children[0]);
@@ -64,7 +64,7 @@ const isEmpty = (node: Node): boolean =>
     'children' in node &&
     node.children.length === 0);
 
-/** A head is bold already. */
+/** A heading or a table header is already bold. */
 function quieten(parent: Parent): void {
   const children = parent.children as Node[];
   parent.children = children.flatMap((child): Node[] => {
@@ -106,7 +106,7 @@ function apart(node: Attention, { opens, closes }: Beside): Node[] {
   return [...head, ...(children.length === 0 ? [] : [node]), ...tail];
 }
 
-/** What the library escapes, and every reader of Markdown takes as it is. */
+/** Escapes that the library adds and no Markdown parser needs. */
 const needless = new RegExp(
   [
     // In a word, as in `file_name`.
@@ -125,7 +125,7 @@ const needless = new RegExp(
 const plainer: Handle = (node: Text, parent, state, info) =>
   defaultHandlers.text(node, parent, state, info).replace(needless, '');
 
-/** In a page, a line ends where it ends. */
+/** In a page, a plain newline is a line break. */
 const lineBreak: Handle = (node: Extract<Node, { type: 'break' }>, parent, state, info) =>
   defaultHandlers.break(node, parent, state, info).replace('\\\n', '\n');
 
@@ -158,7 +158,7 @@ export function writeMarkdown(tree: Node): string {
       link: addressed(defaultHandlers.link),
       image: addressed(defaultHandlers.image),
     },
-    // Columns as wide as their words would change in each line whenever somebody writes in one.
+    // Padded columns would change every row whenever somebody edits one.
     extensions: [gfmToMarkdown({ stringLength: () => 3 })],
   }).trimEnd();
 }

@@ -1,4 +1,4 @@
-/** Unsent comments and replies of a page, and the words that a new comment is about. */
+/** Unsent comments and replies of a page, and the text that a new comment is about. */
 import type { DocumentId } from '../../base/ids.ts';
 import { draftOf, hasDrafts, storeDraft } from '../../ui/drafts.ts';
 import type { TextAnchor } from '../session/document-session.ts';

@@ -1,11 +1,10 @@
 /**
- * What people say beside a page. A thread belongs to a stretch of the text, named by its first and
- * last character (`TextAnchor`), so it keeps its place whatever is written around it. It is stored
- * in the page's own document of named values, so it travels like anything else.
+ * The data model of a page's comments. A thread belongs to a range of the text, named by its first and last
+ * character (`TextAnchor`), so it keeps its position whatever is written around it. It is stored in the
+ * page's own document of named values, so it syncs like anything else.
  *
- * A thread is a map under a random id. Its comments are a list, and each element's signed id says
- * who wrote it. The name and colour beside it are for older versions.
- * Resolving is a mark that can be removed again.
+ * A thread is a map under a random id. Its comments are a list, and each element's signed id says who wrote
+ * it. The name and colour beside it are for older versions. Resolving is a mark that can be removed again.
  */
 import { isId, type ReplicaId } from '../../base/ids.ts';
 import { counterMax } from '../../base/limits.ts';
@@ -19,7 +18,7 @@ import { cleanTitle, keyOf, textValue } from '../../base/values.ts';
 
 /** A comment, in UTF-16 units. */
 export const commentLengthMax = 4000;
-/** How much of the thread's text is kept, for when the text is gone. */
+/** How much of the thread's text is stored, for when the text is gone. */
 const quoteLengthMax = 200;
 
 export interface Comment {
@@ -33,7 +32,7 @@ export interface Comment {
   readonly text: string;
 }
 
-/** What tells a thread's words from equal ones, once its anchor is gone (`thread-position.ts`). */
+/** Distinguishes a thread's quote from identical text once its anchor is gone (`thread-position.ts`). */
 export interface QuoteContext {
   readonly before: string;
   readonly after: string;
@@ -55,8 +54,8 @@ export interface CommentThread {
 const threads = (document: Document) => document.map('comments');
 
 /**
- * In the order of their ids, which has no meaning: a list on the screen sorts them by their places.
- * A thread whose comments are all deleted is left out, unless `isKept`.
+ * In the order of their ids, which has no meaning: a list on the screen sorts them by position. A thread
+ * whose comments are all deleted is left out, unless `isKept`.
  */
 export function readThreads(
   document: Document,
@@ -159,7 +158,7 @@ export function beginThread(
   map.list('words').push(wordsOf(words));
 }
 
-/** An answer opens a resolved thread again. */
+/** A reply reopens a resolved thread. */
 export function reply(document: Document, id: string, words: Words): void {
   if (!threads(document).has(id)) return;
   const map = threads(document).map(id);
@@ -171,7 +170,7 @@ export function setResolved(document: Document, id: string, resolved: boolean): 
   if (threads(document).has(id)) threads(document).map(id).set('resolved', resolved);
 }
 
-/** A thread without any comment does not exist. What somebody answers at the same time stays. */
+/** A thread without comments does not exist. A concurrent reply survives. */
 export function deleteComment(document: Document, id: string, comment: OpId): void {
   const list = threads(document).map(id).list('words');
   const at = list.indexOf(comment);

@@ -1,4 +1,4 @@
-/** What is said around comments. */
+/** UI strings about comments. */
 import { type Tag, t, rich } from '../../ui/messages.ts';
 
 export const strings = {

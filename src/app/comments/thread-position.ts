@@ -1,8 +1,8 @@
 /**
- * Where a thread is on its page. Its anchor names characters, and a cut and paste or a restored
- * version writes the same words as new characters. Then the thread is found by its quote and the
- * text around it, like a TextQuoteSelector of W3C Web Annotation. The result is never stored, so an
- * undo puts the thread back on its own characters.
+ * Where a thread is on its page. Its anchor names characters, and a cut and paste or a restored version
+ * writes the same text as new characters. Then the thread is found by its quote and the text around it, like
+ * a TextQuoteSelector of W3C Web Annotation. The result is never stored, so an undo puts the thread back on
+ * its own characters.
  */
 import type { PageSession } from '../session/document-session.ts';
 import { quoteOf, type CommentThread, type QuoteContext } from './comments.ts';
@@ -33,7 +33,7 @@ function occurrences(text: string, quote: string): number[] {
   return found;
 }
 
-/** What to store with a new thread, so that its words can be told from equal ones later. */
+/** What to store with a new thread, so that its quote can later be distinguished from identical text. */
 export function contextOf(page: Page, { anchor, quote: whole }: Quoted): QuoteContext | undefined {
   const from = page.positionOf(anchor)?.from;
   if (from === undefined) return undefined;
@@ -47,7 +47,7 @@ export function contextOf(page: Page, { anchor, quote: whole }: Quoted): QuoteCo
   };
 }
 
-/** Undefined: its words are not on the page. */
+/** Undefined if its quote is not on the page. */
 export function positionOfThread(
   page: Page,
   { anchor, quote, context }: Quoted & Pick<CommentThread, 'context'>,
@@ -56,7 +56,7 @@ export function positionOfThread(
   if (anchored === undefined || anchored.from < anchored.to) return anchored;
   const text = page.text();
   const { before = '', after = '', twins = [] } = context ?? {};
-  // Equal words that were there all along are not the ones that were commented on.
+  // Identical text that was there all along is not what was commented on.
   const taken = new Set(twins.map(twin => page.positionOf(twin)).map(at => at && at.from < at.to && at.from));
   const splitsWord = (at: number): boolean => at > 0 && insideWord.test(text.slice(at - 1, at + 1));
   let best: { readonly from: number; readonly to: number; readonly score: number } | undefined;
@@ -69,7 +69,7 @@ export function positionOfThread(
     // "rope" is not in "Europe". Only a short quote can be part of another word by chance.
     const isPart = (left === 0 && splitsWord(from)) || (right === 0 && splitsWord(to));
     if (isPart && quote.length < contextLength) continue;
-    // The most context wins, and then the nearest to where the words were.
+    // The most context wins, and then the nearest to where the quote was.
     const score = left + right - Math.abs(from - anchored.from) / (text.length + 1);
     if (best === undefined || score > best.score) best = { from, to, score };
   }

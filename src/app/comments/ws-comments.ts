@@ -1,6 +1,5 @@
 /**
- * The comments beside a page: threads in the order of their text, each with its answers. A separate
- * chunk.
+ * The comments beside a page: threads in the order of their text, each with its replies. A separate chunk.
  */
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
@@ -49,10 +48,7 @@ interface Placed extends CommentThread {
   readonly at: number | undefined;
 }
 
-/**
- * Typing moves the places of threads. We read them only this often, so that keystrokes cost
- * nothing.
- */
+/** Typing moves the positions of threads. We read them only this often, so that keystrokes cost nothing. */
 const readEveryMs = 1000;
 /** A quote only has to be recognised, not read in full. */
 const quoteShown = 90;
@@ -75,7 +71,7 @@ export class WsComments extends LitElement {
   readonly #controller = new ValuesController(this);
   readonly #people = new DirectoryController(this);
   #timer: number | undefined;
-  /** The places of the threads when they were last drawn. */
+  /** The threads' positions at the last render. */
   #places = '';
   /** The open thread, if it was already resolved when it was opened. */
   #amongResolved: string | undefined;
@@ -93,7 +89,7 @@ export class WsComments extends LitElement {
     });
   }
 
-  /** Focuses the field to write in: the draft, or the answer to the open thread. */
+  /** Focuses the field to write in: the draft, or the reply to the open thread. */
   async focusWriting(): Promise<void> {
     await this.updateComplete;
     const box = this.renderRoot.querySelector<HTMLTextAreaElement>(

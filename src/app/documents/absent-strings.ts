@@ -1,4 +1,4 @@
-/** What is shown in place of a document that is in no list. */
+/** UI strings for a document that is in no list. */
 import { t } from '../../ui/messages.ts';
 
 export const strings = {

@@ -6,7 +6,10 @@ import { nobleCrypto } from '../../base/crypto.ts';
 import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
 import { documentHref } from '../session/route.ts';
 
-/** Keeps the list by which the guests' page sends a writer to the app. A reader can answer only as a guest. */
+/**
+ * Maintains the list by which the guests' page redirects a writer to the app. A reader can answer only as a
+ * guest.
+ */
 export function listAnswerable(runtime: SpaceRuntime): void {
   const { documents, locks, spaceId } = runtime;
   const catalogue = documents.valuesOf(catalogueIdOf(nobleCrypto, spaceId));

@@ -3,7 +3,7 @@ import { scan } from './dates/grammar/scan.ts';
 
 export interface CellValue {
   readonly value: string | boolean;
-  /** The value says all that the cell does. A time of day, for one, is more. */
+  /** The value captures the whole cell. It does not if the cell also has a time of day, for example. */
   readonly isWhole: boolean;
 }
 export type CellReader = (cell: string) => CellValue | undefined;

@@ -134,7 +134,7 @@ export abstract class DocumentScreen extends LitElement implements DocumentEleme
     if (!(event.ctrlKey || event.metaKey) || event.altKey || event.defaultPrevented || this.isReader) return;
     const isRedo = event.shiftKey ? isLetter(event, 'Z') : event.ctrlKey && isLetter(event, 'Y');
     if (!isRedo && !isLetter(event, 'Z')) return;
-    // Fields and dialogs elsewhere keep the keys, and so does a screen that is covered.
+    // Fields and dialogs elsewhere handle their own keys, and so does a screen that is covered.
     const path = event.composedPath();
     const isElsewhere =
       !path.includes(this) &&

@@ -1,6 +1,6 @@
 /**
- * Writes incoming documents into the space, piece by piece: a person who types meanwhile waits for
- * no more than one piece.
+ * Writes imported documents into the space in small pieces, so that typing is never blocked for longer than
+ * one piece.
  */
 import { assertNever } from '../../base/assert.ts';
 import type { DocumentId } from '../../base/ids.ts';
@@ -22,14 +22,14 @@ import { descriptionLengthMax } from '../../workspace/model/description.ts';
 import type { ListItem } from './list.ts';
 import { firstColumns } from './board/column-strings.ts';
 
-/** What a page takes in one go, in UTF-16 units: some milliseconds. */
+/** How much is written to a page at once, in UTF-16 units: a few milliseconds of work. */
 const pieceUnits = 64 * 1024;
-/** What a board takes in one go: a transaction has to fit into a batch, and a frame. */
+/** How much is written to a board at once: a transaction has to fit into a batch, and into a frame. */
 const editUnits = 16 * 1024;
-/** What one thing adds to its words. */
+/** One item's overhead beyond its text. */
 const thingUnits = 200;
 
-/** Lets the page draw, and hear keys. A page that nobody sees never reports a pause. */
+/** Yields so that the page can render and handle keys. A hidden page never reports idle time. */
 export const pause = (): Promise<void> =>
   new Promise(resolve => {
     if (document.hidden) resolve();
@@ -40,7 +40,7 @@ export async function writePage(session: SpaceSession, documentId: DocumentId, t
   const page = session.pageOf(documentId);
   for (let at = 0; at < text.length;) {
     let end = Math.min(text.length, at + pieceUnits);
-    // Both halves of a character go together.
+    // Never split a surrogate pair.
     if (/[\ud800-\udbff]/.test(text[end - 1] ?? '')) end++;
     page.edit([{ from: at, to: at, insert: text.slice(at, end) }]);
     at = end;
@@ -48,10 +48,10 @@ export async function writePage(session: SpaceSession, documentId: DocumentId, t
   }
 }
 
-/** Hears of each group of things that is written. It stops the writing by throwing. */
+/** Called after each group of items is written. Throwing stops the import. */
 export type Progress = (written: number) => void;
 
-/** Adds things in groups that are small enough. */
+/** Adds items in groups that are small enough. */
 export async function addAll<T>(
   values: ValuesSession,
   things: readonly T[],

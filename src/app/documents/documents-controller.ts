@@ -1,7 +1,7 @@
 /**
- * Lets a component follow what a space holds, and which part of it is shown. The address bar is the
- * state: links and the browser's own Back button lead from document to document, and a reload
- * returns to the same one.
+ * Gives a component the space's list of documents, and which of them is shown. The address bar is the state:
+ * links and the browser's own Back button lead from document to document, and a reload returns to the same
+ * one.
  */
 import type { ReactiveControllerHost } from 'lit';
 import { compactionNote, lockNote, newDocumentId, type DocumentId } from '../../base/ids.ts';
@@ -43,16 +43,13 @@ declare global {
     'document-chosen': CustomEvent<ListedDocument>;
     'document-moved': CustomEvent<Moved>;
     'document-restored': CustomEvent<DocumentId>;
-    /** The first line of the shown page changed. A page without a title goes by that line. */
+    /** The first line of the shown page changed. A page without a title is named by that line. */
     'first-line-changed': CustomEvent<null>;
   }
 }
 
 export interface ListedDocument extends CatalogueEntry {
-  /**
-   * What the screen shows: its name; for a page without one, its first line; or else words that
-   * stand in for them.
-   */
+  /** What the screen shows: its name; for a page without one, its first line; or else a placeholder. */
   readonly shown: string;
   /** Set if `shown` is a translated placeholder: its stored form. */
   readonly placeholder?: string;
@@ -76,7 +73,7 @@ export interface DocumentsView {
   readonly removed: readonly ListedDocument[];
   /** Home is shown, not a document. */
   readonly atHome: boolean;
-  /** This person empties the trash, and sees what has left it. */
+  /** This person may empty the trash, and sees what was emptied from it. */
   readonly mayManage: boolean;
   /** Neither Home nor a document is shown, but the settings. */
   readonly atSettings: boolean;
@@ -97,10 +94,7 @@ export class DocumentsController {
   readonly #following: Following<SpaceSession>;
   /** The document in the address bar; undefined if the address names none. */
   #currentId: DocumentId | undefined;
-  /**
-   * The document that is shown in that case: the last one that was shown, or one that already has
-   * words on it.
-   */
+  /** The document that is shown in that case: the last one that was shown, or one that already has text. */
   #usualId: DocumentId | undefined;
   /** The last document that was shown while it was in the list. */
   #readId: DocumentId | undefined;
@@ -111,7 +105,7 @@ export class DocumentsController {
   #catalogue: LiveCatalogue | undefined;
   /** How each entry is shown. */
   #listed = new WeakMap<CatalogueEntry, ListedDocument>();
-  /** Documents that someone has written in since their first lines were last read. */
+  /** Documents that someone has edited since their first lines were last read. */
   readonly #written = new Set<DocumentId>();
   #reading: number | undefined;
   #recent: readonly RecentDocument[] = [];
@@ -125,7 +119,7 @@ export class DocumentsController {
     const hashChanged = (): void => this.#follow();
     this.#following = new Following(host, session => {
       addEventListener('hashchange', hashChanged);
-      // Nobody reported what was written meanwhile.
+      // No changes were reported meanwhile.
       this.#listed = new WeakMap();
       const ends = [
         // When others write on a page, its first line may change.
@@ -224,9 +218,9 @@ export class DocumentsController {
   }
 
   /**
-   * People copy the address, and come back to it. So it names the page that is shown: someone who
-   * is sent `/` would see an empty space. An untouched page has nothing to come back to. And an
-   * invitation keeps that place until something has arrived (invitation.ts).
+   * People copy the address, and come back to it. So it names the page that is shown: someone who is sent `/`
+   * would see an empty space. An untouched page has nothing to come back to. And an invitation stays in the
+   * address bar until something has arrived (invitation.ts).
    */
   #nameAddress(): void {
     const { current, documents, name, absence, atHome, atSettings } = this.view ?? {};
@@ -404,7 +398,7 @@ export class DocumentsController {
     session?.catalogue.transact(document => placeDocument(document, session.firstPage, documentId, before));
   }
 
-  /** Whether the document can move by `step` places. */
+  /** Whether the document can move by `step` positions. */
   canMove(documentId: DocumentId, step: -1 | 1): boolean {
     const documents = this.view?.documents ?? [];
     const at = documents.findIndex(one => one.documentId === documentId);

@@ -1,4 +1,4 @@
-/** What boards, polls and sheets say about renaming, deleting and undoing. */
+/** UI strings about renaming, deleting and undoing in boards, polls and sheets. */
 import type { Question } from '../../ui/ask.ts';
 import { type Verb } from './kind.ts';
 import { listOf } from '../../ui/format.ts';

@@ -1,6 +1,6 @@
 /**
- * What a person does in a board, a poll or a sheet: each action can be undone, and an action on
- * something that others have booked or voted for asks first, tells them, and leaves a trace.
+ * Undoable editing of a board, a poll or a sheet. Changing an item that others have booked or voted for asks
+ * for confirmation, notifies them, and leaves a visible record (a trace).
  */
 import { isGuestId, type DocumentId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
@@ -50,7 +50,7 @@ export class Editing {
   /** What the last action deleted, for the Undo notice; undefined after any other action. */
   lastDeleted: { readonly title: string } | undefined;
   readonly #steps: Record<'undo' | 'redo', Step[]> = { undo: [], redo: [] };
-  /** The typing that the top of the undo stack takes back. */
+  /** The typing that the top of the undo stack reverts. */
   #typing: Typing | undefined;
   /** Collects the inverses during `asOneStep`. */
   #group: Step[] | undefined;

@@ -1,4 +1,4 @@
-/** The end of a list of examples. */
+/** The UI string that ends a list of examples. */
 import { t } from '../../ui/messages.ts';
 
 export const andMore = (list: string, count: number): string =>

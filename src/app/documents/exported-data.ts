@@ -1,9 +1,9 @@
 /**
- * Peerloom's own JSON, as `export/exports.ts` writes it. It may have been edited, or come from
- * anybody, so every value is checked.
+ * Reads Peerloom's own JSON, as `export/exports.ts` writes it. It may have been edited, or come from anybody,
+ * so every value is checked.
  *
- * Votes and bookings belong to devices, and nobody can cast them again for others. They come back as
- * text, on a page beside the poll or the sheet. Tallies belong to nobody, and go on counting.
+ * Votes and bookings belong to devices, and nobody can cast them again for others. They come back as text, on
+ * a page beside the poll or the sheet. Tallies belong to nobody, and go on counting.
  */
 import { isKnownKind } from '../../base/document-kinds.ts';
 import { assertNever } from '../../base/assert.ts';

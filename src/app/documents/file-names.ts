@@ -42,10 +42,7 @@ export function foldersOfPath(path: string): IncomingFolder {
     .map((name, at, all) => ({ key: all.slice(0, at + 1).join('/'), title: name.replace(notionId, '') }));
 }
 
-/**
- * A path in one form: `/` between folders, no `..`, and accents as parts of their letters, which
- * macOS takes apart.
- */
+/** Normalises a path: `/` between folders, no `..`, and composed accents, which macOS decomposes. */
 export function cleanPath(path: string): string {
   const parts: string[] = [];
   for (const part of path.normalize('NFC').split(/[/\\]+/))
@@ -54,15 +51,15 @@ export function cleanPath(path: string): string {
   return parts.join('/');
 }
 
-/** Files of systems and programs that no person wrote. */
+/** Files that systems and programs generate. */
 export const isHidden = (path: string): boolean =>
   /(?:^|\/)(?:\.[^/]*|__MACOSX|node_modules|Thumbs\.db|desktop\.ini|Icon\r)(?:\/|$)/i.test(path) ||
   // Word puts these beside a document that it saves as a web page.
   /\/(?:filelist\.xml|colorschememapping\.xml|themedata\.thmx)$/i.test(path) ||
-  // Logseq's backups, the metadata of a TextBundle, and the locks of open Office files.
+  // Logseq's backups, the metadata of a TextBundle, and the lock files of open Office files.
   /(?:^|\/)(?:logseq\/(?:bak\/|version-files\/|[\w-]+\.(?:edn|css)$)|~\$[^/]*$)|\.textbundle\/info\.json$/i.test(
     path,
   );
 
-/** Whether an address names a file beside the page, and not a place of the web or on the page. */
+/** Whether an address names a file beside the page, rather than a web URL or an anchor in the page. */
 export const isBeside = (address: string): boolean => !/^<?(?:[a-z][a-z\d+.-]*:|\/\/|#|$)/i.test(address);

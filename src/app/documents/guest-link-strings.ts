@@ -1,4 +1,4 @@
-/** What other screens say of guest links. */
+/** UI strings about guest links, for other screens. */
 import { t } from '../../ui/messages.ts';
 import { listOf } from '../../ui/format.ts';
 

@@ -23,7 +23,7 @@ declare global {
   }
 }
 
-/** For a dialog that is about to make a lock. Empty if it ends no guest link. */
+/** For a dialog that is about to rotate the key. Empty if that revokes no guest link. */
 export function guestLinksWarning(
   session: Pick<SpaceSession, 'guestLinks' | 'firstPage'> & {
     readonly catalogue: Pick<SpaceSession['catalogue'], 'document'>;

@@ -1,4 +1,4 @@
-/** What a guest link means for each kind of document that can have one. */
+/** UI strings: what a guest link means for each kind of document that can have one. */
 import { isAnswerableKind } from '../../base/document-kinds.ts';
 import type { ListedDocument } from './documents-controller.ts';
 import { t } from '../../ui/messages.ts';

@@ -1,4 +1,4 @@
-/** What an import says of each kind of document. */
+/** UI strings of the import, for each kind of document. */
 import type { DocumentKind, ListKind } from '../../base/document-kinds.ts';
 import { assertNever } from '../../base/assert.ts';
 import { t } from '../../ui/messages.ts';

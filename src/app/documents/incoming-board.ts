@@ -1,4 +1,4 @@
-/** Boards as the readers of other programs' files make them. */
+/** Helpers for boards that importers build from other programs' files. */
 import type { BoardContent, Content } from './incoming.ts';
 
 export const boardOf = (columns: BoardContent['columns']): BoardContent => ({ kind: 'board', columns });

@@ -1,4 +1,4 @@
-/** What files become: documents as they are to be written, and what is to be said of the rest. */
+/** The types of an import: the documents to be written, and the warnings and refusals to report. */
 import type { DocumentId } from '../../base/ids.ts';
 import type { Dated } from '../../base/time-span.ts';
 import type { CardValues } from '../../workspace/model/card-values.ts';
@@ -10,9 +10,9 @@ import type { SlotValues } from '../../services/bookings/slot-values.ts';
 export interface PictureInText {
   /** Its file's path, or its whole `data:` address. */
   readonly source: string;
-  /** What it shows, in Markdown. */
+  /** Its alt text, in Markdown. */
   readonly words: string;
-  /** What stands there if nobody can read the picture. */
+  /** The fallback text if the picture cannot be read. */
   readonly instead: string;
   /** It is no picture, and is attached as a file. */
   readonly isFile?: true;
@@ -27,7 +27,7 @@ export interface Reading {
   readonly sample: string;
 }
 
-/** A file as somebody brought it, with its folders as far as the browser tells them. */
+/** A file that the user picked or dropped, with its folders as far as the browser reports them. */
 export interface Brought {
   readonly path: string;
   /** Undefined: the browser could not open it. */
@@ -92,7 +92,7 @@ export type NamedPart =
   | 'damaged-sheet'
   | 'long-sheet';
 
-/** What is worth knowing of a file that came in. */
+/** A warning about an imported file. */
 export type Flaw =
   | { readonly type: 'lost-links'; readonly count: number }
   | { readonly type: 'damaged-letters' }
@@ -107,14 +107,14 @@ export type Flaw =
   | { readonly type: 'skipped-named'; readonly what: NamedPart; readonly names: readonly string[] }
   | { readonly type: 'trello-files' }
   | { readonly type: 'trello-comments' }
-  /** A sentence that the page has worded. Workers send none. */
+  /** A sentence already translated on the main thread. Workers send none. */
   | { readonly type: 'remark'; readonly text: string }
   /** Who voted, or who had booked, is on a page of its own. */
   | { readonly type: 'as-text'; readonly what: 'votes' | 'bookings' };
 
 export interface IncomingDocument {
   readonly documentId: DocumentId;
-  /** Empty: a page that does not say. */
+  /** Empty for a page without a title. */
   readonly title: string;
   readonly path: string;
   readonly folder: IncomingFolder;

@@ -1,4 +1,4 @@
-/** Reads parsed JSON or YAML from anybody. A value of the wrong type reads as an empty one. */
+/** Reads untrusted, parsed JSON or YAML. A value of the wrong type reads as an empty one. */
 export type Values = Readonly<Record<string, unknown>>;
 
 export const valuesOf = (value: unknown): Values =>

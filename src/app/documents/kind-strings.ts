@@ -1,4 +1,7 @@
-/** What the first page says of documents. `also` lists search terms for the command. */
+/**
+ * UI strings about kinds of documents that the initial bundle needs. `also` lists search terms for the
+ * command.
+ */
 import { t } from '../../ui/messages.ts';
 import { nameStrings } from '../../ui/name-strings.ts';
 

@@ -1,6 +1,6 @@
 /**
- * What every kind of document has. Its folder has a `kind.ts`, which is always loaded, and names
- * two parts that are loaded on demand: `content.ts` and `screen.ts`.
+ * The interface that every kind of document implements. Its folder has a `kind.ts`, which is always loaded,
+ * and names two parts that are loaded on demand: `content.ts` and `screen.ts`.
  */
 import type { LitElement, TemplateResult } from 'lit';
 import type { DocumentId } from '../../base/ids.ts';
@@ -13,12 +13,12 @@ import type { IconName } from '../../ui/all-icons.ts';
 import type { Table } from '../../workspace/export/tables.ts';
 
 export interface Kind {
-  /** Its place in menus: the smallest comes first. */
+  /** Its position in menus: the smallest comes first. */
   readonly order: number;
-  /** In menus: its name alone, and the words for making one. */
+  /** In menus: its name alone, and the label for creating one. */
   readonly name: string;
   readonly command: string;
-  /** Other words by which people look for it. */
+  /** Further search terms for it. */
   readonly also: string;
   readonly icon: IconName;
   /** What a document is called until someone names it. */
@@ -53,7 +53,7 @@ export interface Items {
   };
 }
 
-/** Something that lies ahead for this person. */
+/** An upcoming date or task of this person. */
 export interface Upcoming {
   /** As in `partsOf`. */
   readonly key: string;
@@ -85,7 +85,7 @@ export interface Content {
    * docs/protocols/documents-as-json.md.
    */
   asJson(session: SpaceSession, documentId: DocumentId): Readonly<Record<string, unknown>>;
-  /** The words by which the search finds it, beside its name. */
+  /** The text by which the search finds it, besides its name. */
   partsOf(session: SpaceSession, documentId: DocumentId): readonly Part[];
 }
 

@@ -1,4 +1,4 @@
-/** Says what the limits of boards, polls and booking sheets cut from what comes in. */
+/** Fits imported items to the limits of boards, polls and booking sheets, and reports what was cut. */
 import { placesMax } from '../../services/bookings/booking-sheet.ts';
 import { titleLengthMax } from '../../base/values.ts';
 import type { ListKind } from '../../base/document-kinds.ts';

@@ -1,4 +1,6 @@
-/** Tells the markers of a copied list from content that looks like them, such as the day in "4. März". */
+/**
+ * Distinguishes the markers of a copied list from content that looks like them, such as the day in "4. März".
+ */
 
 const numbered = /^(\d{1,3})[.)]\s+(.*)$/su;
 const bulleted = /^[-*+•◦▪·–]\s+/u;

@@ -1,4 +1,4 @@
-/** What is said of a list that was pasted or imported. */
+/** UI strings about a pasted or imported list. */
 import { t } from '../../ui/messages.ts';
 import { examples } from './examples.ts';
 

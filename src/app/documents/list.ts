@@ -1,6 +1,6 @@
 /**
- * Lists from spreadsheets, mails and other programs, as what a board, a poll or a booking sheet has:
- * one item a row.
+ * Parses lists from spreadsheets, emails and other programs into items for a board, a poll or a booking
+ * sheet, one per row.
  */
 import type { Dated } from '../../base/time-span.ts';
 import type { CardValues } from '../../workspace/model/card-values.ts';
@@ -22,7 +22,7 @@ export interface ListItem {
   readonly rest: readonly (readonly [name: string, value: string])[];
   readonly tags: readonly string[];
   readonly people: readonly string[];
-  /** How many can be had of it, if the list says so. */
+  /** Its number of places, if the list gives one. */
   readonly places: number | undefined;
   /** What the list calls that number. */
   readonly placesName?: string;
@@ -42,7 +42,7 @@ export interface List {
   readonly remarks: readonly string[];
 }
 
-/** A table that was copied from a chat may still stand in the marks for code. */
+/** A table copied from a chat may still be inside a code fence. */
 const unfenced = (text: string): string => /^\s*```\w*\n([^]*\n)```\s*$/.exec(text)?.[1] ?? text;
 
 /** The cells of a file with a table. */
@@ -59,7 +59,7 @@ export function readText(source: string): List | ParsedRows {
   const layout = guessLayout(rows);
   const head = rows[layout.header] ?? [];
   const [first = []] = rows;
-  // One row is a list that lies on its side, unless it mixes words with numbers or dates.
+  // One row is a transposed list, unless it mixes words with numbers or dates.
   const isAlike = new Set(first.filter(Boolean).map(isValue)).size === 1;
   if (hasCells && rows.length === 1 && isAlike && !layout.roles.includes('skip')) return listOfLines(first);
   const isHeaded =
@@ -86,7 +86,7 @@ const listOfLines = (lines: readonly string[]): List => ({
 
 export const textOfRow = (row: readonly string[] = []): string => row.filter(Boolean).join(' ');
 
-/** What a card has no other place for. */
+/** The cells for which a card has no field. */
 export const noteOf = ({ rest, places, placesName = '', card }: ListItem): string =>
   [
     ...(places === undefined ? [] : [[placesName, String(places)] as const]),

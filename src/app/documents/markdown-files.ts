@@ -10,9 +10,7 @@ export const pageLengthMax = 4 * 1024 * 1024;
 
 const loneSurrogate = /[\ud800-\udbff](?![\udc00-\udfff])|(?<![\ud800-\udbff])[\udc00-\udfff]/g;
 
-/**
- * Text from outside in the form that a page holds: `\n` ends a line, and every character is whole.
- */
+/** Normalises external text for a page: `\n` ends a line, and there are no lone surrogates. */
 export function cleanText(text: string): string {
   return text.replace(/\r\n?/g, '\n').replace(loneSurrogate, '\ufffd');
 }

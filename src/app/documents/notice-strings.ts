@@ -1,4 +1,4 @@
-/** Notices, which are shown below their author's name. */
+/** UI strings for notices, which are shown below their author's name. */
 import { t } from '../../ui/messages.ts';
 
 export const strings = {

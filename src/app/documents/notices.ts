@@ -1,4 +1,4 @@
-/** Words a stored notice in the page's language, by its code. */
+/** Renders a stored notice in the page's language, by its code. */
 import { withLocalDates } from '../../ui/wall-dates.ts';
 import type { ReviewEntry } from '../../workspace/model/review.ts';
 import { recordedTitle } from './dates/local-dates.ts';

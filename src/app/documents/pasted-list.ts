@@ -1,4 +1,4 @@
-/** What a field needs to take a list: loaded with the first. */
+/** Handles a list pasted into a field. Loaded at the first such paste. */
 import type { ListKind } from '../../base/document-kinds.ts';
 import { textOfRow, type List } from './list.ts';
 import { readerFor } from './table-readers.ts';

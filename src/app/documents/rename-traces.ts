@@ -1,4 +1,4 @@
-/** Says what an item was called when people booked it or voted for it. */
+/** Reports what an item was called when people booked it or voted for it. */
 import type { DeviceId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';

@@ -1,4 +1,4 @@
-/** What kinds of documents put right after a merge. Every device runs it, with the same result. */
+/** The repairs that kinds of documents run after a merge. Every device runs them, with the same result. */
 import type { SpaceSession } from '../session/space-session.ts';
 import { repairMoves } from './board/moves.ts';
 

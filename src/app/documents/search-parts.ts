@@ -1,7 +1,6 @@
 /**
- * What is searched in a document: parts small enough that a hit in one leads to a place. The parts
- * of a page are pieces of its shown text. The other kinds of document name their
- * parts in their `content.ts`.
+ * Splits a document into parts for the search, small enough that a hit leads to a position. The parts of a
+ * page are pieces of its shown text. The other kinds of document name their parts in their `content.ts`.
  */
 import type { DocumentId } from '../../base/ids.ts';
 import type { PageView } from '../../workspace/text/shown-text.ts';

@@ -1,7 +1,6 @@
 /**
- * Tables for people, as an Excel workbook, and for programs, as CSV. Nothing that somebody wrote
- * becomes a formula: a workbook says of each cell what it is, and in CSV a sign in front keeps a
- * spreadsheet from computing.
+ * Exports tables as an Excel workbook or as CSV. User text never becomes a formula: a workbook declares each
+ * cell's type, and in CSV a leading character keeps a spreadsheet from evaluating it.
  */
 import { generateXlsxFileSync } from 'write-excel-file/sync';
 import type { Cell, Table } from '../../workspace/export/tables.ts';
@@ -9,9 +8,9 @@ import type { Cell, Table } from '../../workspace/export/tables.ts';
 // Both formats load as one chunk.
 export { csvOf } from '../../workspace/export/csv.ts';
 
-/** So many letters of a sheet's name. */
+/** Excel's limit for a worksheet's name. */
 const nameMax = 31;
-/** A cell holds no more. */
+/** Excel's limit for a cell. */
 const unitsMax = 32_767;
 const widthMax = 60;
 
@@ -32,7 +31,7 @@ function cellOf(cell: Cell) {
   if (cell instanceof Date)
     return { value: localTime(cell), type: Date, format: 'yyyy-mm-dd hh:mm', alignVertical: 'top' };
   if (typeof cell === 'number') return { value: cell, type: Number, alignVertical: 'top' };
-  // Still text after somebody has changed it there.
+  // The cell stays text even after it is edited in Excel.
   return { value: asText(cell), type: String, format: '@', wrap: true, alignVertical: 'top' };
 }
 
@@ -48,7 +47,7 @@ function widthOf(cells: readonly Cell[]): number {
   return Math.min(widthMax, lengths.reduce((most, length) => Math.max(most, length), 6) + 2);
 }
 
-/** No two sheets share a name, and some letters are not for names. */
+/** Worksheet names must be unique, and may not contain certain characters. */
 function freeName(name: string, taken: Set<string>): string {
   const plain =
     name
@@ -69,7 +68,7 @@ function freeName(name: string, taken: Set<string>): string {
 }
 
 export function workbookOf(tables: readonly Table[]): Promise<Blob> {
-  // Excel keeps this one for itself.
+  // Excel reserves this name.
   const taken = new Set(['history']);
   const sheets = tables.map(({ name, head, rows }) => ({
     sheet: freeName(name, taken),

@@ -140,7 +140,10 @@ export function guessLayout(rows: Rows, header = guessHeader(rows)): Layout {
   return { header, skipped, roles: guessRoles(rows[header] ?? [], body, width) };
 }
 
-/** The table itself says all of it: its first row names what each column means, and all others are items. */
+/**
+ * Whether the layout needs no guessing: the first row names what each column means, and all other rows are
+ * items.
+ */
 export function isEvident(rows: Rows, { header, roles, skipped }: Layout): boolean {
   const isNamed = roles.every(
     (role, at) => role === roleOfName(rows[0]?.[at] ?? '') || column(rows, at).length === 0,

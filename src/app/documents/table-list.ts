@@ -1,4 +1,4 @@
-/** Reads a table's rows as items. It words its remarks, so unlike list.ts it cannot run in a Worker. */
+/** Reads a table's rows as items. It translates its remarks, so unlike list.ts it cannot run in a Worker. */
 import { cardValues, readCardValues } from '../../workspace/model/card-values.ts';
 import { cellReader, type CellReader } from './cell-values.ts';
 import { guessLayout, type Layout, type Role } from './table-layout.ts';

@@ -1,4 +1,4 @@
-/** The text of a table's preview. */
+/** UI strings for a table's preview. */
 import { t } from '../../ui/messages.ts';
 
 export const strings = {

@@ -1,6 +1,6 @@
 /**
- * A field in which people write one card, answer or slot after the other also takes a whole list: a
- * browser would join its lines to one long name.
+ * Lets a field that adds one card, answer or slot at a time accept a whole pasted list. A browser would join
+ * its lines into one long name.
  */
 import type { ListKind } from '../../base/document-kinds.ts';
 import type { ListItem } from './list.ts';

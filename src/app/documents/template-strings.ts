@@ -1,4 +1,7 @@
-/** Templates are content, stored in their author's language. `doneColumn` must match each translation of "Done". */
+/**
+ * The templates' strings. They become content, stored in their author's language. `doneColumn` must match
+ * each translation of "Done".
+ */
 import { t } from '../../ui/messages.ts';
 
 export const strings = {

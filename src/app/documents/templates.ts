@@ -1,4 +1,4 @@
-/** What a new document can begin with. Nothing remembers that it was a template. */
+/** Templates for new documents. A document does not record which template it came from. */
 import type { DocumentId } from '../../base/ids.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { addCard, beginBoard, readBoard } from '../../workspace/model/board.ts';

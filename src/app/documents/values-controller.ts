@@ -1,4 +1,4 @@
-/** Tells a component about each change to a document of named values, and who made it. */
+/** Notifies a component of each change to a document of named values, and who made it. */
 import type { ReactiveControllerHost } from 'lit';
 import type { DocumentChange } from '../../crdt/document/messages.ts';
 import type { ValuesSession } from '../session/document-session.ts';

@@ -1,6 +1,6 @@
 /**
- * The part of write-excel-file that packs a workbook without a Worker: the page's policy refuses the
- * Worker of the usual one. vite.config.ts says where it is.
+ * The part of write-excel-file that packs a workbook without a Worker: the Content Security Policy refuses
+ * the Worker of the usual one. vite.config.ts says where it is.
  */
 declare module 'write-excel-file/sync' {
   interface SheetCell {

@@ -1,4 +1,4 @@
-/** Files that are dropped, pasted or chosen for a text become links at that place. */
+/** Files that are dropped, pasted or chosen for a text become links at that position. */
 import { Facet, type Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { chooseFiles } from '../attachments/entrance.ts';

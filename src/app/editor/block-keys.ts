@@ -27,7 +27,7 @@ function around(state: EditorState, at: number, name: string): SyntaxNode | unde
   return node ?? undefined;
 }
 
-/** Whether the items of the list at this place have an empty line between them. */
+/** Whether the items of the list at this position have an empty line between them. */
 function isLoose(state: EditorState, at: number): boolean {
   let second = around(state, at, 'ListItem')?.parent?.firstChild?.nextSibling;
   while (second?.name === 'QuoteMark') second = second.nextSibling;
@@ -99,7 +99,8 @@ export const enter: Command = view => {
   const gap = item && isLoose(state, at) ? `\n${quotes.trimEnd()}\n` : '\n';
   const isHeading = isMarked && !item && quotes === '';
   if (empty && at === words && at < line.to && (isHeading || box !== '')) {
-    // A heading or a task moves down whole. The box stays with its words, so that a tick from someone else does too.
+    // A heading or a task moves down whole. The checkbox stays with its text, so that a tick from someone
+    // else does too.
     const above = isHeading ? '' : `${line.text.slice(0, boxAt)}[ ] `;
     view.dispatch({
       changes: { from: line.from, insert: above + gap },

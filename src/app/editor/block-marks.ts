@@ -5,7 +5,7 @@ import { prefixOf } from '../../workspace/text/line-marks.ts';
 
 const names = new Set(['ListMark', 'QuoteMark', 'HeaderMark']);
 
-/** Where the words of a line begin. */
+/** Where a line's text begins, after its marks. */
 export function wordsFrom(state: EditorState, { from, text }: Line): number {
   const prefix = prefixOf(text);
   if (prefix === '') return from;
@@ -24,8 +24,8 @@ export function wordsFrom(state: EditorState, { from, text }: Line): number {
 }
 
 /**
- * How many blanks belong to the mark of an item. `text`: what stands behind it. More than four, and
- * the words are code.
+ * How many blanks belong to the mark of an item. `text`: what stands behind it. More than four, and the text
+ * is code.
  */
 export function blanksBefore(text: string): number {
   const blanks = /^[ \t]{1,4}(?=[^ \t\n])/.exec(text)?.[0].length ?? 0;

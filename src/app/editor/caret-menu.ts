@@ -18,7 +18,7 @@ export interface Choice {
   readonly icon?: TemplateResult;
   /** A rule is drawn between neighbours of different groups. */
   readonly group?: string;
-  /** Said behind the label, more quietly. */
+  /** Shown after the label, dimmed. */
   readonly hint?: string;
   /** Replaces the typed letters. */
   readonly insert?: string;
@@ -33,7 +33,7 @@ export interface MenuSource {
   readonly opensAfter: (line: string) => boolean;
   /** For screen readers. */
   readonly name: string;
-  /** What fits what was typed since, in small letters. */
+  /** The choices that match what was typed since, which is in lower case. */
   readonly choices: (state: EditorState, typed: string) => readonly Choice[];
 }
 

@@ -1,14 +1,13 @@
 /**
  * Where the caret goes if its owner has not placed it.
  *
- * A guest who comes by an invitation may type before they have seen or looked at the page. The
- * caret is then at the very beginning, which in Markdown is before the mark of the heading, and
- * they would write `quick# Plan`. The same happens to a person whose caret is in an empty page when
- * others begin to write there. Until they choose a place, their caret waits at the end, and what
- * they type or paste becomes a paragraph there.
+ * A joiner may type before they have seen or looked at the page. The caret is then at the very beginning,
+ * which in Markdown is before the mark of the heading, and they would write `quick# Plan`. The same happens
+ * to a person whose caret is in an empty page when others begin to write there. Until they choose a position,
+ * their caret waits at the end, and what they type or paste becomes a paragraph there.
  *
- * If a caret stands at the beginning of some words, and lines come in just before these words, the
- * caret moves on with them.
+ * If a caret stands at the beginning of some text, and lines arrive just before that text, the caret moves
+ * with it.
  */
 import { EditorState, Transaction, type Extension, type Text } from '@codemirror/state';
 import { ViewPlugin, type EditorView, type ViewUpdate } from '@codemirror/view';
@@ -52,7 +51,7 @@ class Placed {
     for (const transaction of transactions) {
       if (!isRemote(transaction))
         this.#isPlaced ||= transaction.docChanged || transaction.selection !== undefined;
-      // A place in an empty page does not count as chosen.
+      // A position in an empty page does not count as chosen.
       else if (transaction.docChanged && isBlank(startState.doc)) this.#isPlaced = false;
     }
     if (docChanged) this.#leaveTitle(view);

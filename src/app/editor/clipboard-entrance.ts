@@ -1,7 +1,7 @@
 /**
- * The clipboard of a page before its own code is there, which loads once the page is shown. Somebody
- * who pastes sooner waits for it: a browser shows what is on the clipboard only while the event
- * lasts, so all of it is kept, and pasted again.
+ * Handles the clipboard until the clipboard chunk has loaded, which happens once the page is shown. An
+ * earlier paste waits for it: a browser exposes clipboard data only during the event, so all of it is copied
+ * and the paste is replayed.
  */
 import { Facet, StateEffect, type Extension } from '@codemirror/state';
 import { ViewPlugin, type EditorView } from '@codemirror/view';
@@ -25,7 +25,7 @@ function copyOf(data: DataTransfer): DataTransfer {
 }
 
 export function clipboardEntrance(taker: PictureTaker): Extension {
-  /** Not to be kept a second time, even if nothing could be loaded. */
+  /** Replayed events, which are not deferred again even if the chunk failed to load. */
   const again = new WeakSet<Event>();
   const wait = (view: EditorView, event: Event, repeat: () => Event): boolean => {
     if (view.state.facet(isLoaded) || again.has(event) || view.state.readOnly) return false;

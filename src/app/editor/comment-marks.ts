@@ -1,7 +1,7 @@
 /**
- * Marks text that people have commented on with a dotted line, which is stronger while its thread
- * is open. The page knows where each stretch is. Between two edits the marks move along with the
- * text. After that they are requested again, since an undo may restore the text of a thread.
+ * Marks text that people have commented on with a dotted line, which is stronger while its thread is open.
+ * The page knows where each range is. Between two edits the marks move along with the text. After that they
+ * are requested again, since an undo may restore the text of a thread.
  */
 import {
   Facet,
@@ -30,12 +30,9 @@ import { cellMarks } from './preview/cell-marks.ts';
 import { positionOfThread } from '../comments/thread-position.ts';
 
 export type Commenting =
-  /**
-   * Somebody wants to open this thread. `keyed`: they used the keyboard, and will type the answer
-   * next.
-   */
+  /** Somebody wants to open this thread. `keyed`: they used the keyboard, and will type the reply next. */
   | { readonly type: 'open'; readonly thread: string; readonly keyed: boolean }
-  /** Somebody wants to comment on this stretch of the text. */
+  /** Somebody wants to comment on this range of the text. */
   | { readonly type: 'begin'; readonly from: number; readonly to: number };
 
 interface Mark {
@@ -99,7 +96,7 @@ export function reading(state: EditorState, thread: string | undefined, reveal: 
   return { effects };
 }
 
-/** The shortest thread at a place: the one that a click means. */
+/** The shortest thread at a position: the one that a click means. */
 function threadAt(state: EditorState, place: number): string | undefined {
   const around = state
     .field(marksField)

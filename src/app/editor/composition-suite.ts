@@ -1,7 +1,7 @@
 /**
- * Words that an input method composes, played as Chromium does it, while others write on the same
- * page. CodeMirror follows a composition in two ways and checks once, while loading, whether it
- * runs on Android. So there is a test file for each way.
+ * A test suite for input method composition, simulated as Chromium does it, while others write on the same
+ * page. CodeMirror follows a composition in two ways and checks once, while loading, whether it runs on
+ * Android. So there is a test file for each way.
  */
 import type { Extension } from '@codemirror/state';
 import type { EditorView } from '@codemirror/view';

@@ -1,4 +1,4 @@
-/** What the editor draws within a page. The menus load later, with strings.ts. */
+/** UI strings that the editor shows within a page. Those of the menus load later, in strings.ts. */
 import { t } from '../../ui/messages.ts';
 
 export const contentStrings = {

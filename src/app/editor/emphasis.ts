@@ -1,6 +1,6 @@
 /**
- * Bold, italic and strikethrough by a key or a button. They apply to the selected words of each line or cell, to the
- * word around the caret, or else to what is typed next. Pressed again, the same key ends them.
+ * Bold, italic and strikethrough by a key or a button. They apply to the selected text of each line or cell,
+ * to the word around the caret, or else to what is typed next. Pressed again, the same key ends them.
  */
 import { syntaxTree } from '@codemirror/language';
 import { EditorSelection, type EditorState, type TransactionSpec } from '@codemirror/state';
@@ -20,7 +20,7 @@ const kinds = {
 } as const;
 export type Emphasis = keyof typeof kinds;
 
-/** The outermost emphasis of this kind around the stretch. */
+/** The outermost emphasis of this kind around the range. */
 function around(state: EditorState, { from, to }: TextSpan, kind: Emphasis): SyntaxNode | undefined {
   let found: SyntaxNode | undefined;
   for (

@@ -1,6 +1,6 @@
 /**
- * Find and replace in the whole page: a separate chunk, loaded when somebody first searches. The
- * browser's own search finds only the lines in sight, since the editor draws no others.
+ * Find and replace in the whole page: a separate chunk, loaded when somebody first searches. The browser's
+ * own search finds only the visible lines, since the editor draws no others.
  */
 import { html, nothing, render, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
@@ -344,7 +344,7 @@ const keys = keymap.of([
   { key: 'Escape', run: closeFind, scope },
 ]);
 
-/** Opens the search, with the words that are selected. */
+/** Opens the search, with the selected text. */
 export function openFind(view: EditorView): void {
   if (view.state.field(search, false) === undefined)
     view.dispatch({ effects: StateEffect.appendConfig.of([search, look, keys]) });

@@ -10,7 +10,7 @@ import { keysFirst } from '../../ui/keys-first.ts';
 import { markFresh, type Fresh } from '../../space/codemirror/binding.ts';
 
 export const freshForMs = 10_000;
-/** After weeks away, more comes than underlines can show. Then only this many places are marked. */
+/** After weeks offline, more arrives than underlines can show. Then only this many ranges are marked. */
 const rangesMax = 500;
 
 /** Marks end together, so a minute of typing causes a few updates and not one per letter. */

@@ -1,9 +1,9 @@
 /**
  * Decorations for the visible part of a page, from its syntax tree.
  *
- * They are made when the view asks for them, not when the plugin hears of an update. If something
- * throws during an update, CodeMirror catches it and goes on with a half-drawn page. Thrown here,
- * the error reaches the code that can draw the page in a plainer way (steady-view.ts).
+ * They are made when the view asks for them, not when the plugin is notified of an update. If something
+ * throws during an update, CodeMirror catches it and goes on with a half-drawn page. Thrown here, the error
+ * reaches the code that can draw the page in a plainer way (steady-view.ts).
  */
 import { syntaxTree } from '@codemirror/language';
 import type { EditorView, DecorationSet, PluginValue, ViewUpdate } from '@codemirror/view';

@@ -14,7 +14,7 @@ import {
 } from './list-model.ts';
 import { extentOf } from './markup/complete-edit.ts';
 
-/** The old items by the number of the line to which the edit has taken what is left of their words. */
+/** The old items by the number of the line to which the edit has taken what is left of their text. */
 function survivorsOf(items: readonly ListItem[], edit: ChangeSet, doc: Text): Map<number, ListItem> {
   const survivors = new Map<number, ListItem>();
   edit.iterGaps((from, newFrom, length) => {
@@ -69,8 +69,8 @@ function startOf(first: Placed, all: readonly Placed[]): number | undefined {
 }
 
 /**
- * The changes that must follow `edit` and then `completion`, which has restored the markup. That puts an empty
- * line above a list that does not begin with 1, which is taken back if the list now does.
+ * The changes that must follow `edit` and then `completion`, which has restored the markup. That puts an
+ * empty line above a list that does not begin with 1, which is removed again if the list now does.
  */
 export function keepLists(before: Text, edit: ChangeSet, completion: ChangeSet): ChangeSet {
   const both = edit.compose(completion);

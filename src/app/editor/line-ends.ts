@@ -1,8 +1,9 @@
 /**
- * Words that are typed at the end of a line stay on it when someone else presses Enter there at the same time
- * (MERGE7 of merge/text/SPEC.md). The words and the line break are siblings in the Fugue tree, so their authors' ids
- * order them, and neither author can write an operation that always sorts right. If the break comes first, the
- * words' author puts them back before it. Nobody else does, so the move cannot race with further keys.
+ * Text that is typed at the end of a line stays on it when someone else presses Enter there at the same time
+ * (MERGE7 of merge/text/SPEC.md). The text and the line break are siblings in the Fugue tree, so their
+ * authors' ids order them, and neither author can write an operation that always sorts right. If the break
+ * comes first, the text's author moves it back before it. Nobody else does, so the move cannot race with
+ * further keys.
  */
 import type { OpId } from '../../crdt/context.ts';
 import type { RunTree } from '../../crdt/text/run-tree.ts';
@@ -29,7 +30,10 @@ interface Sibling extends TextSpan {
   readonly isLoose: boolean;
 }
 
-/** The texts that sort behind `run`, and were inserted at the same place and time as it or its author's text since `lineStart`. */
+/**
+ * The texts that sort behind `run`, and were inserted at the same position and time as it or its author's
+ * text since `lineStart`.
+ */
 function* laterSiblingsOf(tree: RunTree, run: number, lineStart: number): Generator<Sibling> {
   const { runs, blocks } = tree;
   const endOf = (last: number): number => blocks.startOf(last) + (runs.visible[last] ?? 0);
@@ -58,7 +62,7 @@ function* laterSiblingsOf(tree: RunTree, run: number, lineStart: number): Genera
   }
 }
 
-/** Puts back the words of this replica that the character `lineBreak` has cut from the end of their line. */
+/** Moves back this replica's text that the character `lineBreak` has cut from the end of its line. */
 export function rejoinLineEnd(page: PageSession, lineBreak: OpId): void {
   const text = page.crdt();
   const { tree } = text;
@@ -74,7 +78,7 @@ export function rejoinLineEnd(page: PageSession, lineBreak: OpId): void {
   for (const { from, to, fork, isLoose } of laterSiblingsOf(tree, run, place.at - lead.length)) {
     const [words = ''] = text.slice(from, isLoose ? to : to + 1).split('\n', 1);
     const endsLine = words !== '' && from + words.length <= to && !isRow(words);
-    // Behind the other person's words, only what brings its own separator.
+    // Behind the other person's text, only what brings its own separator.
     const fits = fork === place.at || /^[ ,.;:]/.test(words);
     if (!endsLine || !fits || text.relativePosition(from, 1).id?.replicaId !== page.replicaId) continue;
     page.transact(edit => edit.relocate(from, from + words.length, place.at));

@@ -1,4 +1,4 @@
-/** Makes words a link, and changes where a link leads. */
+/** Turns text into a link, and changes where a link leads. */
 import type { EditorView } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
 import { letGo } from './preview/touch.ts';
@@ -17,7 +17,7 @@ export function linkAt({ state }: Pick<EditorView, 'state'>): SyntaxNode | undef
   return node && node.from <= from && to <= node.to ? node : undefined;
 }
 
-/** The words of the link around the selection, or else the selected words of its first line or cell. */
+/** The text of the link around the selection, or else the selected text of its first line or cell. */
 export function linkWords(state: EditorState): TextSpan {
   const [open, close] = linkAt({ state })?.getChildren('LinkMark') ?? [];
   if (open && close) return { from: open.to, to: close.from };
@@ -28,8 +28,8 @@ export function linkWords(state: EditorState): TextSpan {
 }
 
 /**
- * Links the selected words of each line or cell, or gives its link this address. Without one, the words stay.
- * `words`: Markdown that replaces them.
+ * Links the selected text of each line or cell, or gives its link this address. Without an address, only the
+ * text stays. `label`: Markdown that replaces the text.
  */
 export function linkTo(
   view: Pick<EditorView, 'state' | 'dispatch'>,

@@ -16,7 +16,7 @@ export const documentHref = Facet.define<(id: DocumentId) => string>();
 
 const names = new Set(['Link', 'Image', 'Autolink', 'URL']);
 
-/** Where the link around `at` leads. A picture, or an address, among its words is that link. */
+/** Where the link around `at` leads. A picture, or an address, within its text belongs to that link. */
 export function addressAround(state: EditorState, at: number): string | undefined {
   const slice = (from: number, to: number): string => state.sliceDoc(from, to);
   const tree = syntaxTree(state);

@@ -28,7 +28,7 @@ export interface ListItem {
   readonly inner: number;
   /** Shared by all items of one list. */
   readonly list: { readonly start: number };
-  /** Its place in that list. A numbered item shows `list.start + index`. */
+  /** Its index in that list. A numbered item shows `list.start + index`. */
   readonly index: number;
 }
 
@@ -72,7 +72,7 @@ function edgeOf(doc: Text, at: number, step: 1 | -1): number {
   return number;
 }
 
-/** The items of the lists in and around a stretch that begins outside code, in the order of their lines. */
+/** The items of the lists in and around a range that begins outside code, in the order of their lines. */
 export function listItemsAround(doc: Text, { from, to }: TextSpan): ListItem[] {
   const items: ListItem[] = [];
   /** The last item and its ancestors, outermost first. */
@@ -112,7 +112,7 @@ export function listItemsAround(doc: Text, { from, to }: TextSpan): ListItem[] {
       items.push(item);
       open = [...ancestors, item];
     } else {
-      // Words directly below an item belong to it, however they are indented.
+      // Text directly below an item belongs to it, however it is indented.
       const isLazy = wasBelowText && !marks.heading && !found && !isRow(line.text) && !isRule(line.text);
       if (!isLazy) open = ancestors;
       open.at(-1)?.more.push(line);
@@ -135,7 +135,7 @@ export const listItemAt = (doc: Text, line: Line): ListItem | undefined =>
 export const numberAfter = (previous: ListItem | undefined): number =>
   previous?.marks.number === undefined ? 1 : previous.list.start + previous.index + 1;
 
-/** What the item that is `distance` places after this one begins with. */
+/** The marks of the item that comes `distance` items after this one. */
 export function nextMarks(item: ListItem, distance = 1): string {
   const { quotes, indent, sign, number, box } = item.marks;
   const next = number === undefined ? sign : String(numberAfter(item) + distance - 1) + sign.slice(-1);

@@ -48,9 +48,9 @@ const allowLeaving: Command = view => {
 };
 
 /**
- * Tab nests in a list, indents in code, and goes to the next cell of a table. It never leaves the
- * page: otherwise further typing would go to a button. Nor does it write a tab among words, where
- * Markdown has none and would turn a paragraph into code.
+ * Tab nests in a list, indents in code, and goes to the next cell of a table. It never leaves the page:
+ * otherwise further typing would go to a button. Nor does it write a tab within text, where Markdown has none
+ * and would turn a paragraph into code.
  */
 export function tab(forward: boolean): Command {
   return view => {
@@ -75,8 +75,8 @@ export function tab(forward: boolean): Command {
 }
 
 /**
- * Home goes to where the words of the line begin, behind its marks, and End to its very end. Where
- * marks are hidden, CodeMirror finds the edge of a row only by its looks, and would stop among them.
+ * Home goes to where the line's text begins, behind its marks, and End to its very end. Where marks are
+ * hidden, CodeMirror finds the edge of a row only by its looks, and would stop among them.
  */
 function lineEdge(forward: boolean, isSelecting: boolean): Command {
   return view => {

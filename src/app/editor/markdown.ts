@@ -1,12 +1,11 @@
 /**
- * Markdown as people read it while they write it: the marks stay visible but quiet, and the text is
- * formatted around them.
+ * Markdown highlighting for the editor: the marks stay visible but dimmed, and the text is formatted around
+ * them.
  *
- * This is @lezer/markdown with GitHub's extensions, as a CodeMirror language of our own. The
- * ready-made lang-markdown includes the HTML, CSS and JavaScript languages, most of a hundred
- * kilobytes for code that nobody writes here. Headings, quotes and code style the whole line. The
- * marks of a list stand to its left, so that wrapped lines align. Both are decorations of only the
- * visible part of the tree.
+ * This is @lezer/markdown with GitHub's extensions, as a CodeMirror language of our own. The ready-made
+ * lang-markdown includes the HTML, CSS and JavaScript languages, most of a hundred kilobytes for code that
+ * nobody writes here. Headings, quotes and code style the whole line. The marks of a list stand to its left,
+ * so that wrapped lines align. Both are decorations of only the visible part of the tree.
  */
 import {
   defineLanguageFacet,
@@ -136,7 +135,7 @@ function runsLeft(text: Text): boolean {
   for (const part of text.iter()) if (rightToLeft.test(part)) return true;
   return false;
 }
-/** The line runs as its own first letter does. */
+/** The line's direction follows its own first letter. */
 const ownDirection = Decoration.line({ attributes: { dir: 'auto' } });
 
 /** Whether the page has such a letter. Only then does CodeMirror ask for the direction of lines. */

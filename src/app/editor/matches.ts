@@ -64,10 +64,10 @@ function changesOf(state: EditorState, { pieces }: Match, text: string): ChangeS
   });
 }
 
-/** Markup is kept whole in stretches of about this length, since that work is limited for each edit. */
+/** Markup is kept whole in ranges of about this length, since that work is limited for each edit. */
 const rangeUnits = 20_000;
 
-/** One edit, so that one undo takes it back. */
+/** One edit, so that one undo reverts it. */
 export function replacing(start: EditorState, matches: readonly Match[], text: string): TransactionSpec {
   const userEvent = 'input.replace';
   const lastFirst = matches.filter(isReplaceable).sort((a, b) => b.from - a.from);

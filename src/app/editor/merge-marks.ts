@@ -1,7 +1,7 @@
 /**
- * Shows a merge after a time apart. For ten seconds, colours show who wrote what. Places where both
- * sides wrote keep a quiet line under them until somebody has looked at them. This is not in the
- * editor's own chunk, since most people who write never need it.
+ * Highlights a merge after a disconnection. For ten seconds, colours show who wrote what. Ranges where both
+ * sides wrote stay underlined until somebody has reviewed them. This is not in the editor's own chunk, since
+ * most writers never need it.
  */
 import { StateEffect, StateField, type Extension, type Range } from '@codemirror/state';
 import { Decoration, EditorView, type DecorationSet } from '@codemirror/view';
@@ -74,7 +74,7 @@ const look = EditorView.baseTheme({
 
 const extended = new WeakSet<EditorView>();
 
-/** Calls `open` with the key of a place that was clicked. */
+/** Calls `open` with the key of the merge site that was clicked. */
 export function showMerge(
   view: EditorView,
   tinted: readonly Tint[],
@@ -108,7 +108,7 @@ export function showMerge(
     }, tintedForMs);
 }
 
-/** Places that nobody has looked at yet. */
+/** Merge sites that nobody has reviewed yet. */
 export function markBoth(view: EditorView, both: readonly Both[]): void {
   if (extended.has(view)) view.dispatch({ effects: mark.of(both.map(one => shownRange(view.state, one))) });
 }

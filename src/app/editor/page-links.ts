@@ -22,11 +22,11 @@ export interface LinkedDocument {
 /** The documents that a page can link to. */
 const documents = Facet.define<() => readonly LinkedDocument[]>();
 
-/** More than anybody reads: a further letter finds the rest. */
+/** Typing another letter narrows the list. */
 const choicesMax = 8;
 
 function choices(state: EditorState, typed: string): Choice[] {
-  // Who closes the brackets means them.
+  // Someone who types the closing bracket means literal brackets.
   if (typed.includes(']')) return [];
   return state
     .facet(documents)

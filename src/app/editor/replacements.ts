@@ -1,13 +1,12 @@
 /**
- * The only place that makes decorations which replace text: a hidden mark, a box, a picture, a
- * table.
+ * The only module that creates decorations which replace text: a hidden mark, a box, a picture, a table.
  *
- * CodeMirror must know the page's height before it asks what is visible, so a plugin's decoration
- * must not cover a line break. One that does throws while the page is drawn, for everybody who
- * opens the page. And nearly everything in Markdown may be broken over lines: the address of a
- * link, its title, a picture's words. So decorations that go past the end of a line are split
- * there. The first line with something to cover shows the replacement, the others only hide their
- * part, and each line stays a line. Only a field of the state may cover whole lines.
+ * CodeMirror must know the page's height before it asks what is visible, so a plugin's decoration must not
+ * cover a line break. One that does throws while the page is drawn, for everybody who opens the page. And
+ * nearly everything in Markdown may be broken over lines: the address of a link, its title, a picture's alt
+ * text. So decorations that go past the end of a line are split there. The first line with something to cover
+ * shows the replacement, the others only hide their part, and each line stays a line. Only a field of the
+ * state may cover whole lines.
  */
 import type { Range, Text } from '@codemirror/state';
 import { Decoration, type WidgetType } from '@codemirror/view';
@@ -16,7 +15,7 @@ const hidden = Decoration.replace({});
 
 export const isHidden = (decoration: Decoration): boolean => decoration === hidden;
 
-/** For plugins: shows `widget`, or nothing, instead of the text between any two places. */
+/** For plugins: shows `widget`, or nothing, instead of the text between any two positions. */
 export function replaceText(doc: Text, from: number, to: number, widget?: WidgetType): Range<Decoration>[] {
   const [start, end] = [Math.max(0, from), Math.min(to, doc.length)];
   const placed: Range<Decoration>[] = [];

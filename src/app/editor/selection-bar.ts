@@ -25,7 +25,7 @@ class Bar {
   constructor(view: EditorView) {
     this.#view = view;
     Object.assign(this.#dom, { className: 'cm-bar', role: 'toolbar', hidden: true });
-    // Runs before the editor hears of the click, which would remove the selection.
+    // Runs before the editor receives the click, which would remove the selection.
     this.#dom.addEventListener('mousedown', event => {
       if (!(event.target instanceof HTMLInputElement)) event.preventDefault();
     });

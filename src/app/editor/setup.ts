@@ -1,7 +1,6 @@
 /**
- * The editor without a page: what people type into. It has Markdown and the look; undo comes with
- * the page (undo.ts). The benchmark puts other bindings on exactly this list, so that it compares
- * only the bindings.
+ * The editor's base extensions, not yet bound to a page: Markdown and the theme; undo comes with the page
+ * (undo.ts). The benchmark puts other bindings on exactly this list, so that it compares only the bindings.
  */
 import { defaultKeymap } from '@codemirror/commands';
 import { EditorState, Transaction, type Extension, type TransactionSpec } from '@codemirror/state';
@@ -17,8 +16,8 @@ const loneSurrogate = /[\ud800-\udbff](?![\udc00-\udfff])|(?<![\ud800-\udbff])[\
 const replacementCharacter = '\ufffd';
 
 /**
- * Half a character may also come from a keyboard. It is replaced in the same transaction, unit for
- * unit, so no place moves, and undo takes both back together.
+ * A lone surrogate can also come from a keyboard. It is replaced in the same transaction, unit for unit, so
+ * no position moves, and undo reverts both together.
  */
 const wholeCharacters = EditorState.transactionFilter.of(transaction => {
   if (!transaction.docChanged || transaction.annotation(Transaction.remote) === true) return transaction;
@@ -52,8 +51,8 @@ export const spaceAbove = 48;
 /** `look`: how the text is shown, and the keys for that. */
 export function editorExtensions(look: Extension = markdown, label = contentStrings.page): Extension {
   return [
-    // A `\r` that someone else's device wrote is a character like any other, so places stay equal
-    // on both sides.
+    // A `\r` that someone else's device wrote is a character like any other, so positions stay equal on both
+    // sides.
     EditorState.lineSeparator.of('\n'),
     EditorView.clipboardInputFilter.of(cleanText),
     wholeCharacters,

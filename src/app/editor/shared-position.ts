@@ -1,6 +1,7 @@
 /**
- * Keys at a place where someone else has written since the caret was put there. The person meant the place as it
- * was, so Enter leaves the other's words on their line, and a first letter neither overwrites nor joins them.
+ * Handles keys at a position where someone else has written since the caret was put there. The user meant the
+ * position as it was, so Enter leaves the other's text on its line, and a first letter neither overwrites nor
+ * joins that text.
  */
 import { EditorState, Prec, StateField, Transaction, type Extension } from '@codemirror/state';
 import { keymap, type Command } from '@codemirror/view';

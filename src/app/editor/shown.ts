@@ -1,4 +1,6 @@
-/** The shown text of an editor's page. */
+/**
+ * The text that an editor displays for its page: without hidden Markdown syntax, and with competing values.
+ */
 import { ensureSyntaxTree } from '@codemirror/language';
 import { Facet, type EditorState, type Transaction } from '@codemirror/state';
 import { Tree } from '@lezer/common';

@@ -1,4 +1,4 @@
-/** What can be inserted, by name. `/` at the beginning of a line offers it, and so do "+" and Alt+F10. */
+/** The insert menu. `/` at the beginning of a line opens it, and so do "+" and Alt+F10. */
 import type { EditorState, Extension } from '@codemirror/state';
 import { keymap, type EditorView } from '@codemirror/view';
 import { beginsWord } from '../../base/text-match.ts';
@@ -31,7 +31,7 @@ const styles = (Object.keys(lineMarks) as LineStyle[]).map(style =>
 );
 const link = choiceOf('link', 'objects', askForLink);
 
-/** Writes a block with the caret between its two parts. Dashes directly below words would make a heading. */
+/** Writes a block with the caret between its two parts. Dashes directly below text would make a heading. */
 const block =
   (before: string, after = '') =>
   (view: EditorView): void => {

@@ -1,12 +1,11 @@
 /**
- * A view of a page that ends and reports it when it cannot draw the page, instead of throwing.
+ * An editor view that shuts down and reports the error when it cannot render the page, instead of throwing.
  *
- * CodeMirror catches errors from its plugins. It does not catch those from a field of the state,
- * from a decoration in a wrong place, or from a replacement for text. Such an error leaves
- * `dispatch`, when the page already has the edit, or comes in the next frame. What remains is a
- * view of neither the old text nor the new one. So the view ends there. Its state continues with
- * only the text, so anything else that is dispatched in the same turn still finds the places that
- * it knows.
+ * CodeMirror catches errors from its plugins. It does not catch those from a field of the state, from a
+ * decoration at an invalid position, or from a replacement for text. Such an error leaves `dispatch`, when
+ * the page already has the edit, or comes in the next frame. What remains is a view of neither the old text
+ * nor the new one. So the view ends there. Its state continues with only the text, so anything else that is
+ * dispatched in the same turn still finds the positions that it knows.
  */
 import { EditorState, type EditorSelection, type Text, type Transaction } from '@codemirror/state';
 import { EditorView, type EditorViewConfig } from '@codemirror/view';
@@ -14,7 +13,7 @@ import { EditorView, type EditorViewConfig } from '@codemirror/view';
 declare module '@codemirror/view' {
   /** What CodeMirror's types leave out. */
   interface EditorView {
-    /** Called once per frame while there is something to draw, and also to ask for a place. */
+    /** Called once per frame while there is something to draw, and also to measure a position. */
     measure(flush?: boolean): void;
     /** 0: no update is running. */
     readonly updateState: number;

@@ -1,4 +1,7 @@
-/** The labels of the editor's menus and buttons. Code refers to an action by its id, never by its label. */
+/**
+ * UI strings: the labels of the editor's menus and buttons. Code refers to an action by its id, never by its
+ * label.
+ */
 import { t } from '../../ui/messages.ts';
 
 export const labels = {

@@ -1,6 +1,7 @@
 /**
- * The keys of Google Docs for links, lists, headings and strikethrough. A keymap cannot express them: digits go by
- * their place, since Shift makes them other signs on each layout, and Ctrl+Alt counts only where it types nothing.
+ * The keys of Google Docs for links, lists, headings and strikethrough. A keymap cannot express them: digits
+ * are matched by physical key, since Shift makes them other signs on each layout, and Ctrl+Alt counts only
+ * where it types nothing.
  */
 import { Prec, type Extension } from '@codemirror/state';
 import { EditorView, keymap } from '@codemirror/view';

@@ -42,7 +42,7 @@ class Box extends WidgetType {
   }
 }
 
-/** `at`: the place of `[`. */
+/** `at`: the position of `[`. */
 function toggleAt(view: EditorView, at: number): void {
   const now = view.state.sliceDoc(at, at + 3);
   if (!isBox(now)) return;

@@ -1,7 +1,4 @@
-/**
- * The look of the page: a serif at 17/28, lines of some seventy characters, and nothing around
- * them.
- */
+/** The editor's theme: a serif at 17/28, lines of some seventy characters, and nothing around them. */
 import { EditorView } from '@codemirror/view';
 import { hueRules } from '../../ui/hues.ts';
 import { listDepthMax } from '../../workspace/text/syntax/parser.ts';
@@ -52,7 +49,7 @@ export const theme = EditorView.theme({
   '.md-h2': { fontSize: '21px', letterSpacing: '-0.005em', padding: '16px 0 4px' },
   '.md-h3': { fontSize: '18px', padding: '10px 0 2px' },
   '.cm-line:first-child': { paddingTop: '0' },
-  // Who wrote the page: ws-page.ts sets these words. Without them there is no such line.
+  // Who wrote the page: ws-page.ts sets this text. Without it there is no such line.
   '.cm-line.md-h1:first-child::after': {
     content: 'var(--written-by, none)',
     display: 'block',
@@ -123,7 +120,7 @@ export const theme = EditorView.theme({
   '.md-code': { color: 'var(--ink-2)' },
 
   '@container (min-width: 680px)': {
-    // On a wide page the marks of a heading hang in the margin, and its words align with the text.
+    // On a wide page the marks of a heading hang in the margin, and its text aligns with the body.
     '.md-hash': {
       display: 'inline-block',
       width: '4em',

@@ -1,7 +1,7 @@
 /**
- * A backup of a space that this browser does not have. A tab holds one space, and going to another
- * one loads the page again. So the file waits in the browser's cache, and the tab remembers for
- * which space.
+ * Carries a backup file across a page load, to a space that this browser does not have. A tab holds one
+ * space, and opening another reloads the page. So the file waits in the browser's cache, and the tab records
+ * for which space.
  */
 import { decodeLinkFragment, spaceKeysOf } from '../../base/space-keys.ts';
 import { fromHex, toHex } from '../../base/bytes.ts';
@@ -15,12 +15,12 @@ import { decodeBackupWithAccess } from '../../space/backup/backup-with-access.ts
 
 const cacheName = 'peerloom-carried';
 const address = '/carried.peerloom';
-/** As much of a file as says with which key it was sealed. */
+/** Enough of a file to identify the key that it was encrypted with. */
 const headerBytes = 1024 * 1024;
 /** The storage key of the link waits with the file. */
 const keyHeader = 'x-storage-key';
 
-/** `text` has the link of the space somewhere. Goes there if the file may open there. */
+/** `text` contains the space's link. Navigates to that space if the file may be readable there. */
 export async function carryFile(
   { keys, replica, imageStore }: SpaceFiles,
   file: Blob,
@@ -44,7 +44,7 @@ export async function carryFile(
   return 'on-its-way';
 }
 
-/** Takes in the file that was carried to this space, once. */
+/** Imports the file that was carried to this space, once. */
 export async function takeCarried(files: () => SpaceFiles): Promise<TakenFile> {
   if (sessionStorage.getItem(carriedKey) !== files().keys.spaceId) return { ok: true, added: 0 };
   sessionStorage.removeItem(carriedKey);

@@ -1,4 +1,4 @@
-/** Where the tab's own storage says for which space a backup waits. */
+/** The key under which the tab's own storage records for which space a backup is waiting. */
 export const carriedKey = 'peerloom carried';
 
 export function isFileCarried(): boolean {

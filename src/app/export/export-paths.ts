@@ -1,4 +1,7 @@
-/** Where each document lies in an exported archive: in its folders, under names that every disk takes. */
+/**
+ * The path of each document in an exported archive: in its folders, under names that every file system
+ * accepts.
+ */
 import type { ListedDocument } from '../documents/documents-controller.ts';
 import { rowsOf } from '../../workspace/model/folders.ts';
 import type { Named } from '../documents/manifest.ts';

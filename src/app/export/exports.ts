@@ -1,6 +1,6 @@
 /**
- * Documents and whole spaces as files: Markdown and HTML to read, JSON for other programs, and what
- * has rows for spreadsheets.
+ * Exports documents and whole spaces as files: Markdown and HTML to read, JSON for other programs, and
+ * spreadsheets for documents with rows.
  */
 import { zipSync, type Zippable } from 'fflate';
 import type { DocumentId } from '../../base/ids.ts';

@@ -1,6 +1,6 @@
 /**
- * Has a sheet ready whenever the page is printed: by our own keys, or by the browser's menu, which
- * is the only way on a phone. What that takes is loaded while the page rests.
+ * Prepares the print layout whenever the page is printed: by our own shortcut, or by the browser's menu,
+ * which is the only way on a phone. Its code is loaded while the page is idle.
  */
 import type { ReactiveController, ReactiveControllerHost } from 'lit';
 import { whenIdle } from '../../space/tab/when-idle.ts';

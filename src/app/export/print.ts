@@ -1,9 +1,8 @@
 /**
- * What is printed. An editor holds only the lines in sight, so the document is laid out again beside
- * the app, and print.css leaves the app out.
+ * Lays out a document for printing. An editor renders only the visible lines, so the document is rendered
+ * again beside the app, and print.css hides the app.
  *
- * The browser's own menu prints as soon as the page has heard of it. So all of this happens at once,
- * without waiting for anything.
+ * The browser's own menu prints as soon as the page has been notified, so all of this is synchronous.
  */
 import type { Content, PagesBy } from '../documents/kind.ts';
 import { ImageStore } from '../images/image-store.ts';

@@ -1,6 +1,6 @@
 /**
- * Writes a space, or some of its changes, to a sealed file, and reads it back:
- * docs/protocols/backup.md. A separate chunk, loaded only when somebody asks for it.
+ * Writes a space, or some of its changes, to an encrypted file, and reads it back: docs/protocols/backup.md.
+ * A separate chunk, loaded only when somebody asks for it.
  */
 import type { SpaceKeys } from '../../base/space-keys.ts';
 import { encryptLog } from '../../space/backup/copy-log.ts';
@@ -29,7 +29,7 @@ export interface SpaceFiles {
   readonly driver: Watched;
   readonly keys: SpaceKeys;
   readonly run: (effects: readonly Effect[]) => void;
-  /** The space's locks, once their code is loaded. */
+  /** The space's access lists, once their code is loaded. */
   readonly locks: () => Promise<Locks>;
   /** Those of the members' recovery codes, in base64url. */
   readonly pointers?: () => Iterable<string> | undefined;
@@ -38,7 +38,9 @@ export interface SpaceFiles {
   readonly imageStore: Pick<SpaceList, 'spaces'>;
 }
 
-/** What `device` lacks. If that includes the current key, the file also has the locks that lead to it. */
+/**
+ * What `device` lacks. If that includes the current key, the file also has the access lists that lead to it.
+ */
 export async function toFileFor(
   files: SpaceFiles,
   device: DeviceId,
@@ -61,7 +63,8 @@ export async function toFileFor(
 /** The whole space, with what a device needs to go on from it. */
 export async function toBackup(files: SpaceFiles, progress?: OnProgress): Promise<EncryptedCopy> {
   const { replica } = files;
-  // Under a lock, the link that is saved with the file lets a device write only if the file has its record.
+  // In a restricted space, the link that is saved with the file lets a device write only if the file has its
+  // record.
   if (replica.gate !== undefined) (await files.locks()).link('edit');
   const pointers = [...(files.pointers?.() ?? [])].map(fromBase64Url).filter(one => one !== undefined);
   const isSettled = await until(
@@ -69,7 +72,7 @@ export async function toBackup(files: SpaceFiles, progress?: OnProgress): Promis
     () => replica.status().keeping.type !== 'keeping',
     AbortSignal.timeout(patienceMs),
   );
-  // A disk that refuses is on the screen already, and what it holds is worth saving all the more.
+  // A storage failure is already shown, and makes the backup all the more useful.
   if (!isSettled) throw new Error('the latest changes are still being saved, so the backup would lack them');
   const { file, missing } = await encryptLog(files, new Map(), progress);
   if (pointers.length === 0) return { file, missing };
@@ -77,8 +80,8 @@ export async function toBackup(files: SpaceFiles, progress?: OnProgress): Promis
 }
 
 /**
- * `files`: asked again after a lock in the file has moved this device. `linkKey`: the storage key of a
- * link that came with the file, and that the device may not have yet.
+ * `files`: called again after an access list in the file has given this device a new key. `linkKey`: the
+ * storage key of a link that came with the file, and that the device may not have yet.
  */
 export async function takeFile(
   files: () => SpaceFiles,
@@ -102,22 +105,22 @@ export async function takeFile(
   });
   // The file came with its link, and the mailbox may have been quicker.
   const isRestore = taken.added > 0 || linkKey !== undefined;
-  // A vault's lock file, which is news only to a device without a lock.
+  // A vault's access file, which is news only to a device without an access list.
   if (opened?.clock.size === 0 && replica.gate === undefined) await follow(files, opened);
   else if (opened?.since.size === 0 && isRestore && accessFiles.length === 0) restored();
   if (opened !== undefined || linkKey === undefined) return taken;
-  // Only its locks for now: under the old key, the rest could reach a device that they remove.
+  // Only its access lists for now: under the old key, the rest could reach a device that they remove.
   const newer = await openBackup(nobleCrypto, linkKey, bytes);
   if (!newer.ok || !(await follow(files, newer.backup))) return taken;
   return takeFile(files, file, linkKey);
 }
 
-/** Hands the locks in a file to the device. Resolves with whether it has another key by them. */
+/** Passes a file's access lists to the device. Resolves with whether they gave it another key. */
 async function follow(files: () => SpaceFiles, backup: Backup): Promise<boolean> {
   const { keys, run } = files();
   const access = await files().locks();
   for (const bytes of accessRecordsIn(nobleCrypto, backup)) run([{ type: 'lock-came', bytes }]);
-  // The locks act on what they have heard in a later task.
+  // Received access records are processed in a later task.
   await new Promise(resolve => setTimeout(resolve, 10));
   // An offer waits for the person's answer.
   await until(files().driver, () => !access.state.isMoving && access.state.offer === undefined);

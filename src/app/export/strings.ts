@@ -1,4 +1,4 @@
-/** What is said when people export. */
+/** UI strings for exporting. */
 import { listOf } from '../../ui/format.ts';
 import { t } from '../../ui/messages.ts';
 

@@ -16,7 +16,7 @@ const zipBytesMax = 4e9;
 const partBytes = 8 * 1024 * 1024;
 
 export interface WithAttachments extends ExportedFile {
-  /** Names of the files that are not in it: no device in reach has them, or they do not fit. */
+  /** Names of the files that are not in it: no reachable device has them, or they do not fit. */
   readonly missing: readonly string[];
 }
 
@@ -35,7 +35,7 @@ export async function attachedTo(
   return all.filter(({ address }) => text.includes(address));
 }
 
-/** Undefined once no device in reach has the file. */
+/** Undefined once no reachable device has the file. */
 async function blobOf(file: SpaceFile, signal: AbortSignal): Promise<Blob | undefined> {
   const gone = new AbortController();
   const look = (): void => {

@@ -1,4 +1,6 @@
-/** The part of Share that makes and ends a document's guest link, and removes guests' answers. */
+/**
+ * The part of the Share dialog that creates and revokes a document's guest link, and removes guests' answers.
+ */
 import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import type { DeviceId } from '../../base/ids.ts';
@@ -89,7 +91,7 @@ export class GuestLinkPanel {
   }
 
   readonly #isOwn = ({ documentId }: GuestLink): boolean => documentId === this.#document.documentId;
-  /** Two members may each have made one while apart. */
+  /** Two members may each have made one concurrently. */
   get #links(): GuestLink[] {
     return this.#service.links.filter(this.#isOwn);
   }

@@ -1,4 +1,4 @@
-/** The chunk of guest links. */
+/** The entry of the chunk with the members' side of guest links. */
 import { serveGuests } from '../../guests/members/serve.ts';
 import { ask } from '../../ui/ask.ts';
 import { guardClosing } from '../../ui/close-guards.ts';

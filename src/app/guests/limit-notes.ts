@@ -1,4 +1,4 @@
-/** What an organiser reads about the limits that a link's document has reached (GUEST13). */
+/** Notes for an organiser about the limits that a link's document has reached (GUEST13). */
 import type { GuestLink } from '../../services/guest-links/links.ts';
 import { hasRoom } from '../../services/guest-links/records.ts';
 import type { GuestService } from '../../guests/members/service.ts';

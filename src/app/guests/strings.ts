@@ -1,4 +1,4 @@
-/** What organisers read about guest links. */
+/** UI strings about guest links, for organisers. */
 import { guestLimits } from '../../services/guest-links/limits.ts';
 import type { LinkRefusal, LinkStatus } from '../../guests/members/service.ts';
 import { listOf, numberOf } from '../../ui/format.ts';

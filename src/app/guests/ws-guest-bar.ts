@@ -1,4 +1,6 @@
-/** Below a document that has a guest link, so that nobody writes in it without knowing. */
+/**
+ * The bar below a document that has a guest link, so that nobody edits it without knowing that guests see it.
+ */
 import { LitElement, css, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import type { GuestService } from '../../guests/members/service.ts';

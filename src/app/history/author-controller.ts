@@ -1,6 +1,6 @@
 /**
- * Notices when the pointer rests on the page, and asks the history who wrote the text under it.
- * People know their own words.
+ * Notices when the pointer rests on the page, and asks the history who wrote the text under it. People
+ * recognise their own text.
  */
 import {
   html,

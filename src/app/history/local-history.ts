@@ -1,4 +1,4 @@
-/** The history of a page for the screens: the replica's timeline, with names. */
+/** A page's history for the UI: the replica's timeline, with authors' names. */
 import type { ReplicaId, DocumentId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { KnownText } from '../../crdt/text/deleted-text.ts';
@@ -31,7 +31,7 @@ export class LocalHistory implements PageHistory {
   #read:
     | { readonly timeline: TextTimeline; readonly segments: number; readonly moments: PastMoment[] }
     | undefined;
-  /** Reads take turns. */
+  /** Reads run one at a time. */
   #reading: Promise<unknown> = Promise.resolve();
 
   /** `edit` returns whether it could edit. */

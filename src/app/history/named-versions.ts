@@ -1,7 +1,7 @@
 /**
- * Moments of a page that someone has named. A named moment says how much had been written by then,
- * as one counter per log. So it means the same text on every device, in whatever order the changes
- * arrived there. It is kept in the page's own document of named values.
+ * Named versions of a page. Each is a version vector, with one counter per log, so it means the same text on
+ * every device, in whatever order the changes arrived there. It is stored in the page's own document of named
+ * values.
  */
 import { isId, type ReplicaId } from '../../base/ids.ts';
 import { counterMax } from '../../base/limits.ts';

@@ -1,4 +1,4 @@
-/** Which moment of the page's past is shown over it. It closes together with its slider. */
+/** Tracks which past version of the page is shown over it. It closes together with the history slider. */
 import type { LitElement } from 'lit';
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Past } from './named-versions.ts';

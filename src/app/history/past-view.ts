@@ -1,6 +1,6 @@
 /**
- * An old text, drawn as the page is. What was added stands on a soft ground; what was taken away is
- * struck through, where it was.
+ * Renders an old text in the page's style. Insertions are highlighted, and deletions are struck through where
+ * they were.
  */
 import { EditorState, type Extension, type Range } from '@codemirror/state';
 import { Decoration, EditorView, WidgetType } from '@codemirror/view';

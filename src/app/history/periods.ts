@@ -1,5 +1,5 @@
 /**
- * Gathers moments into stretches, the way people remember them: what one person wrote in one go.
+ * Groups a history's moments into periods, the way people remember them: what one person wrote in one go.
  * Pure.
  */
 import type { PastMoment } from '../session/document-session.ts';
@@ -29,7 +29,7 @@ export function periodsOf(moments: readonly PastMoment[]): readonly Period[] {
   return periods;
 }
 
-/** A piece of an old text: it was there already, or this stretch added it, or took it away. */
+/** A piece of an old text: unchanged, or inserted or deleted in this period. */
 export interface PastPiece {
   readonly type: 'kept' | 'added' | 'removed';
   readonly text: string;
@@ -61,7 +61,7 @@ export function piecesOf(
   return pieces;
 }
 
-/** How many characters were added and taken away. */
+/** How many characters were inserted and deleted. */
 export function countsOf(
   changes: readonly { readonly from: number; readonly to: number; readonly insert: string }[],
 ): {

@@ -1,4 +1,4 @@
-/** What History says. */
+/** UI strings for the History panel. */
 import { nameOf } from '../../ui/names.ts';
 import type { PastMoment } from '../session/document-session.ts';
 import { type Tag, t, rich } from '../../ui/messages.ts';

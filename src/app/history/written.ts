@@ -11,7 +11,7 @@ import type { SyncStatus } from '../../replica/status.ts';
 import type { Written } from '../session/document-session.ts';
 import type { AuthorOf } from './local-history.ts';
 
-/** A new stretch begins after a pause this long, or when someone else writes. */
+/** A new period begins after a pause this long, or when someone else writes. */
 export const pauseMs = 60_000;
 
 interface Moment {

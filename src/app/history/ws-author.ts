@@ -18,7 +18,7 @@ export class WsAuthor extends LitElement {
   static override styles = [base, hues, styles];
 
   @property({ attribute: false }) moment: PastMoment | undefined;
-  /** The pointer's place in the window. */
+  /** The pointer's position in the window. */
   @property({ type: Number }) x = 0;
   @property({ type: Number }) y = 0;
 

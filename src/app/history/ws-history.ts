@@ -1,6 +1,6 @@
 /**
- * The page's history: a slider over its moments, and a list of its stretches. ws-past.ts draws the
- * chosen moment over the page.
+ * The page's history: a slider over its moments, and a list of its periods. ws-past.ts draws the chosen
+ * moment over the page.
  */
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
@@ -212,7 +212,7 @@ export class WsHistory extends LitElement {
     </div>`;
   }
 
-  /** The counts of a finished stretch never change. */
+  /** The counts of a finished period never change. */
   #countsOf({ from, to }: Period): ReturnType<typeof countsOf> {
     const key = `${String(from)} ${String(to)}`;
     let counts = this.#counts.get(key);

@@ -1,6 +1,6 @@
 /**
- * Shows the page as it was, over the page as it is, with what the last stretch changed. The text
- * can be read but not edited. Restoring it is a new edit like any other.
+ * Shows the page as it was, over the page as it is, with what the last period changed. The text can be read
+ * but not edited. Restoring it is a new edit like any other.
  */
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';

@@ -1,23 +1,20 @@
 /**
- * A picture's own bytes, without anything written beside them. A camera notes where and when, a
- * phone appends a film, and a program that crops may leave what it cut away behind the end. None of
- * that may travel with a page. So the file is taken apart, and only the pieces that decide what the
- * picture looks like are kept.
+ * Strips a picture's metadata. A camera records where and when, a phone appends a video, and an editor that
+ * crops may leave the cut pixels after the end of the file. None of that may be shared with a page. So the
+ * file is parsed, and only the chunks that affect how the picture looks are kept.
  */
 import { concatBytes } from '../../base/bytes.ts';
 import { imageInfo } from './image-info.ts';
 
 export interface BareImage {
   readonly bytes: Uint8Array<ArrayBuffer>;
-  /** It moves: drawn on a canvas it would stand still. */
+  /** It is animated: drawing it on a canvas would lose that. */
   readonly isMoving: boolean;
-  /**
-   * A camera's notes were cut out. They may have said which side is up, so draw the picture again.
-   */
+  /** Camera metadata was removed. It may have held the orientation, so draw the picture again. */
   readonly hadNotes: boolean;
 }
 
-/** Undefined: the file is broken, or in none of the forms that pages show. */
+/** Undefined: the file is broken, or in none of the formats that pages show. */
 export function bareImage(bytes: Uint8Array): BareImage | undefined {
   switch (imageInfo(bytes)?.type) {
     case 'image/png':
@@ -36,7 +33,7 @@ const viewOf = (bytes: Uint8Array): DataView =>
 const nameAt = (bytes: Uint8Array, at: number, length = 4): string =>
   String.fromCharCode(...bytes.subarray(at, at + length));
 
-/** PNG (third edition), 5.3 and 11: the picture, its movement, and what its colours mean. */
+/** PNG (third edition), 5.3 and 11: the picture, its animation, and what its colours mean. */
 const pngChunks = new Set(
   'IHDR PLTE IDAT IEND tRNS cHRM gAMA iCCP sBIT sRGB cICP bKGD pHYs acTL fcTL fdAT'.split(' '),
 );
@@ -58,7 +55,7 @@ function png(bytes: Uint8Array): BareImage | undefined {
   return undefined;
 }
 
-/** RFC 9649, 2.7; the flags of `VP8X` say whether there are notes. */
+/** RFC 9649, 2.7; the flags of `VP8X` say whether there is metadata. */
 const webpChunks = new Set(['VP8X', 'VP8 ', 'VP8L', 'ALPH', 'ANIM', 'ANMF', 'ICCP']);
 const webpNotes = 0x08 | 0x04;
 
@@ -85,12 +82,11 @@ function webp(bytes: Uint8Array): BareImage | undefined {
 }
 
 /**
- * Among the pieces that programs add (ITU-T T.81, B.2.4.6), those that change how the picture
- * looks: its form and its colours.
+ * Of the application segments (ITU-T T.81, B.2.4.6), those that affect how the picture looks: its format and
+ * its colours.
  */
 function isOfPicture(bytes: Uint8Array, at: number, end: number, marker: number): boolean {
-  // JFIF in its shortest form: a longer one contains a small picture, which sometimes shows what
-  // was cut away.
+  // JFIF in its shortest form: a longer one contains a thumbnail, which sometimes shows what was cut away.
   if (marker === 0xe0) return end - at === 18;
   if (marker === 0xe2) return nameAt(bytes, at + 4, 11) === 'ICC_PROFILE';
   return marker === 0xee || !((marker >= 0xe0 && marker <= 0xef) || marker === 0xfe);

@@ -1,6 +1,9 @@
-/** A picture that is written into its own address. */
+/** Decodes a picture from a `data:` URL. */
 
-/** Undefined: the address holds no picture. Nothing is requested, which the policy would refuse. */
+/**
+ * Undefined if the URL holds no picture. It does not use `fetch`, which the Content Security Policy would
+ * block.
+ */
 export function pictureInUrl(address: string): Blob | undefined {
   const comma = address.indexOf(',');
   const [, type, base64] =

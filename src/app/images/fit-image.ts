@@ -1,13 +1,12 @@
 /**
- * Brings a picture from outside into the form that a page holds: no larger than necessary, and
- * without a camera's notes, such as the place where it was taken. It runs in a Worker: a large
- * picture takes seconds, and people go on typing meanwhile.
+ * Converts an imported picture to what a page can hold: no larger than necessary, and without camera metadata
+ * such as the location. It runs in a Worker: a large picture takes seconds, and typing continues meanwhile.
  *
- * Three simple ways fail. Where a browser writes no WebP (Safari), drawing the picture again and
- * asking for JPEG would turn everything transparent black. So would trusting `convertToBlob`, which
- * writes PNG when it does not know a form. And making the longer side fit would leave only a strip
- * of a long screenshot. So whatever is transparent stays PNG, and a long picture keeps its shorter
- * side readable. Small files and moving pictures keep their own bytes (`bare-image.ts`).
+ * Three simple approaches fail. Where a browser cannot encode WebP (Safari), re-encoding as JPEG would turn
+ * everything transparent black. So would trusting `convertToBlob`, which writes PNG when it does not know a
+ * format. And fitting the longer side would leave only a sliver of a long screenshot. So transparent pictures
+ * stay PNG, and a long picture keeps its shorter side readable. Small files and animations keep their
+ * original bytes (`bare-image.ts`).
  */
 import { imageBytesMax, imageEdge, imageEdgeMax } from '../../base/limits.ts';
 import { bareImage } from './bare-image.ts';
@@ -15,20 +14,19 @@ import { imageInfo } from './image-info.ts';
 import type { Shrunk } from './shrink.ts';
 
 /**
- * The shorter side keeps this length if the longer side allows it: then the words of a screenshot
- * can be read.
+ * The shorter side keeps this length if the longer side allows it: then the text in a screenshot can be read.
  */
 const readableEdge = 800;
 /** A long picture that would become narrower than this is cut into strips … */
 const narrowEdge = 640;
 /**
- * … each this many times as high as wide. That still counts as long (`isLong`), and its words fit
- * in the bytes that there are …
+ * … each this many times as high as wide. That still counts as long (`isLong`), and its text fits in the byte
+ * limit …
  */
 const stripRatio = 2.6;
 /** … and never more strips than a whole day of chat needs. */
 const stripsMax = 12;
-/** Up to this size a picture keeps its own bytes, and so every dot. */
+/** Up to this size a picture keeps its original bytes, and so every pixel. */
 const keptBytesMax = 64 * 1024;
 /** From "looks the same" down to "just recognisable". */
 const qualities = [0.85, 0.7, 0.5];
@@ -36,8 +34,8 @@ const qualities = [0.85, 0.7, 0.5];
 const triesMax = 8;
 
 /**
- * `drawing`: the picture as the page has read it. Without one, undefined means that a Worker cannot
- * read this file, and a page might.
+ * `drawing`: the picture as decoded on the main thread. Without one, undefined means that a Worker cannot
+ * decode this file, but the main thread might.
  */
 export async function fitImage(file: Blob, drawing?: ImageBitmap): Promise<Shrunk | undefined> {
   let read = drawing;
@@ -46,8 +44,7 @@ export async function fitImage(file: Blob, drawing?: ImageBitmap): Promise<Shrun
     read ??= await readBitmap(file);
     return read && (await fitted(source, read));
   } catch (error) {
-    // A folder that was dropped, a file that has gone, or a drawing whose dots the browser gives to
-    // nobody.
+    // A dropped folder, a file that has gone, or an SVG that taints the canvas.
     if (error instanceof DOMException) return { ok: false, reason: 'unreadable' };
     throw error;
   } finally {
@@ -57,7 +54,7 @@ export async function fitImage(file: Blob, drawing?: ImageBitmap): Promise<Shrun
 
 async function readBitmap(file: Blob): Promise<ImageBitmap | undefined> {
   try {
-    // A browser that would leave a photograph on its side does not know this option, and throws.
+    // A browser that would ignore a photograph's orientation does not know this option, and throws.
     return await createImageBitmap(file, { imageOrientation: 'from-image' });
   } catch {
     return undefined;
@@ -116,7 +113,7 @@ function stripsOf({ width, height }: ImageBitmap, scale: number): readonly Strip
   }));
 }
 
-/** Some browsers change the dots that a page reads back, so that it cannot tell machines apart. */
+/** Some browsers perturb the pixels that a page reads back, to prevent fingerprinting. */
 function mayRead(): boolean {
   const context = new OffscreenCanvas(8, 8).getContext('2d');
   if (context === null) return false;

@@ -1,11 +1,11 @@
-/** Makes pictures fit, one after the other, off the page's thread. */
+/** The Worker that shrinks pictures (fit-image.ts), one at a time. */
 import { fitImage } from './fit-image.ts';
 import type { Shrunk } from './shrink.ts';
 
 export interface FitRequest {
   readonly id: number;
   readonly file: Blob;
-  /** The picture, if the page has read it. */
+  /** The picture, if the main thread has decoded it. */
   readonly drawing?: ImageBitmap;
 }
 export type FitAnswer =

@@ -1,7 +1,7 @@
 /**
- * Turns a moving GIF into a moving PNG, one of the forms that pages show. A canvas would keep only
- * its first frame. Both formats build pictures from frames in the same way, so each frame is packed
- * again with exactly the same dots (PNG, third edition, 11.3.6).
+ * Converts an animated GIF to an animated PNG, one of the formats that pages show. A canvas would keep only
+ * its first frame. Both formats compose frames in the same way, so each frame is re-encoded with exactly the
+ * same pixels (PNG, third edition, 11.3.6).
  */
 import { concatBytes } from '../../base/bytes.ts';
 import { crc32 } from '../../base/crc32.ts';
@@ -63,7 +63,7 @@ function whole({ width, height }: Gif, frame: GifFrame): GifFrame {
 
 interface Colours {
   readonly palette: Uint8Array;
-  /** For each number in a frame, its number in `palette`. */
+  /** For each colour index in a frame, its index in `palette`. */
   readonly numberOf: (frame: GifFrame) => Uint8Array;
 }
 

@@ -1,22 +1,22 @@
 /**
- * Keeps a GIF moving that is too large for its own dots: smaller, with fewer frames if need be, as a
- * moving WebP (RFC 9649, 2.7.1). Browsers write only single pictures in that form, so the frames are
- * put together here.
+ * Converts an animated GIF that is too large to keep losslessly to an animated WebP (RFC 9649, 2.7.1):
+ * smaller, and with fewer frames if need be. Browsers encode only still WebP images, so the frames are
+ * assembled here.
  */
 import { concatBytes } from '../../base/bytes.ts';
 import { imageBytesMax } from '../../base/limits.ts';
 import type { Gif, GifFrame } from './gif.ts';
 
-/** Wider than this, a film of some seconds would lose more by its quality than it gains. */
+/** Wider than this, an animation of a few seconds would lose more by its quality than it gains. */
 const edgeMax = 640;
 /** Narrower than this, nobody sees what happens. */
 const edgeMin = 160;
 const quality = 0.6;
-/** A jerky film still shows what happens; with fewer frames it is a row of pictures. */
+/** A jerky animation still shows what happens; with fewer frames it is a row of pictures. */
 const frameMsMax = 400;
 const headerBytes = 64;
 
-/** Undefined: this browser writes no WebP, or nothing of the film could be seen. */
+/** Undefined: this browser writes no WebP, or nothing of the animation could be seen. */
 export async function gifToWebp(gif: Gif): Promise<Uint8Array<ArrayBuffer> | undefined> {
   const frameMs = gif.frames.reduce((sum, frame) => sum + durationOf(frame), 0) / gif.frames.length;
   const size = Math.max(gif.width, gif.height);
@@ -38,7 +38,7 @@ interface Film {
   readonly bytes?: Uint8Array<ArrayBuffer>;
 }
 
-/** Every `step`th frame, `edge` dots long. */
+/** Every `step`th frame, `edge` pixels long. */
 async function filmed(gif: Gif, edge: number, step: number): Promise<Film | undefined> {
   const scale = Math.min(1, edge / Math.max(gif.width, gif.height));
   const small = new OffscreenCanvas(

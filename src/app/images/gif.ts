@@ -1,7 +1,6 @@
 /**
- * Reads the frames of a moving GIF (GIF89a): each is a rectangle of colour numbers, and says what
- * becomes of it before the next one. From a damaged file it reads the whole frames before the
- * damage.
+ * Decodes the frames of an animated GIF (GIF89a): each is a rectangle of colour indexes, with a disposal
+ * method. From a damaged file it reads the whole frames before the damage.
  */
 export interface GifFrame {
   readonly x: number;
@@ -10,14 +9,13 @@ export interface GifFrame {
   readonly height: number;
   /** Three bytes per colour. */
   readonly palette: Uint8Array;
-  /** The number in `palette` that lets the picture below show through. */
+  /** The transparent index in `palette`. */
   readonly transparent: number | undefined;
   readonly pixels: Uint8Array | Uint16Array;
   /** Hundredths of a second. */
   readonly delay: number;
   /**
-   * What is shown in this place before the next frame: this frame, nothing, or what was there
-   * before it.
+   * What is shown in this rectangle before the next frame: this frame, nothing, or what was there before it.
    */
   readonly disposal: 'keep' | 'clear' | 'back';
 }
@@ -28,11 +26,11 @@ export interface Gif {
   /** How often it plays; 0: for ever. */
   readonly plays: number;
   readonly frames: readonly GifFrame[];
-  /** False: the film is too long to be unpacked, and more frames follow. */
+  /** False if the animation is too long to decode, and more frames follow. */
   readonly isWhole: boolean;
 }
 
-/** All frames together, unpacked, with a byte for each dot: half a minute of a small film. */
+/** All frames together, decoded, at a byte per pixel: half a minute of a small animation. */
 const pixelsMax = 128 * 1024 * 1024;
 const disposals: readonly GifFrame['disposal'][] = ['keep', 'keep', 'clear', 'back'];
 

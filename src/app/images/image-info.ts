@@ -1,7 +1,7 @@
 /**
- * What a picture says about itself in its first bytes: which of our three forms it has, and how
- * large it is unpacked. A browser unpacks whatever it is given, and 256 KiB of one colour may be a
- * billion pixels. So no picture is shown before its size is known.
+ * Reads a picture's header: which of our three formats it has, and its dimensions. A browser decodes whatever
+ * it is given, and 256 KiB of one colour may be a billion pixels. So no picture is shown before its size is
+ * known.
  */
 export interface ImageInfo {
   readonly type: 'image/png' | 'image/jpeg' | 'image/webp';
@@ -16,7 +16,7 @@ export interface ImageInfo {
 export const isLong = ({ width, height }: Pick<ImageInfo, 'width' | 'height'>): boolean =>
   height > 2.5 * width;
 
-/** Undefined: the picture has none of the three forms, or is cut short. */
+/** Undefined: the picture has none of the three formats, or is cut short. */
 export function imageInfo(bytes: Uint8Array): ImageInfo | undefined {
   return png(bytes) ?? webp(bytes) ?? jpeg(bytes);
 }

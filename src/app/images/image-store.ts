@@ -47,8 +47,8 @@ export class ImageStore {
   }
 
   /**
-   * Keeps a picture and returns the name that a page uses for it. `bytes`: in one of our forms, and
-   * at most `imageBytesMax`.
+   * Stores a picture and returns the name that a page uses for it. `bytes`: in one of our formats, and at
+   * most `imageBytesMax`.
    */
   put(bytes: Uint8Array): string {
     const id = imageIdFor(bytes);

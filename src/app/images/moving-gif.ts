@@ -1,10 +1,10 @@
-/** A GIF that moves, in a form that pages show: dot for dot if it is small enough. */
+/** Converts an animated GIF to a format that pages show, losslessly if it is small enough. */
 import { imageEdgeMax } from '../../base/limits.ts';
 import { readGif } from './gif.ts';
 import { gifToPng } from './gif-to-png.ts';
 import { gifToWebp } from './gif-to-webp.ts';
 
-/** Undefined: it does not move. `bytes` are undefined if it cannot go on moving on a page. */
+/** Undefined if it is not animated. `bytes` is undefined if it cannot stay animated on a page. */
 export async function movingGif(
   source: Uint8Array,
 ): Promise<{ readonly bytes: Uint8Array<ArrayBuffer> | undefined } | undefined> {

@@ -1,7 +1,6 @@
 /**
- * A picture as this browser unpacks it, ready to be drawn. An `img` does it, because
- * `createImageBitmap` takes no drawing (SVG), and in older browsers it leaves a photograph on its
- * side. In an `img` a drawing runs no script and loads nothing.
+ * Decodes a picture with an `img` element, ready to be drawn. `createImageBitmap` does not accept SVG, and in
+ * older browsers it ignores a photograph's orientation. In an `img`, an SVG runs no script and loads nothing.
  */
 export interface ReadImage {
   readonly image: HTMLImageElement;
@@ -29,7 +28,7 @@ export async function readImage(file: Blob): Promise<ReadImage | undefined> {
   return undefined;
 }
 
-/** Many drawings have a shape but no size. Browsers then choose one themselves, or use none. */
+/** Many SVGs have an aspect ratio but no size. Browsers then choose one themselves, or use none. */
 async function sizedSvg(file: Blob): Promise<Blob> {
   const text = await file.text();
   const [tag = ''] = /<svg\b[^>]*>/i.exec(text) ?? [];

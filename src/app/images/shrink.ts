@@ -1,6 +1,6 @@
 /**
- * A picture from outside in the form that a page holds. A Worker does the work (fit-image.ts). Only
- * a drawing (SVG), and photographs that a Worker of this browser cannot read, are read here first.
+ * Converts an imported picture to what a page can hold. A Worker does the work (fit-image.ts). Only SVGs, and
+ * photographs that this browser's Workers cannot decode, are decoded here first.
  */
 import { scriptUrl } from '../../ui/trusted.ts';
 import type { FitAnswer, FitRequest } from './fit-image.worker.ts';
@@ -15,7 +15,7 @@ export type Shrunk =
        * end.
        */
       readonly parts: readonly Uint8Array<ArrayBuffer>[];
-      /** It moved, and was too large to keep moving. */
+      /** It was animated, and too large to stay so. */
       readonly isStilled: boolean;
     }
   /** `blocked`: this browser keeps pages from reading what they draw. */
@@ -33,7 +33,7 @@ async function readHere(file: Blob): Promise<Shrunk> {
     const drawing = await createImageBitmap(read.image);
     return (await ask({ file, drawing }, [drawing])) ?? { ok: false, reason: 'unreadable' };
   } catch (error) {
-    // The browser gives the dots of some drawings to nobody.
+    // Some SVGs taint the canvas, so their pixels cannot be read.
     if (error instanceof DOMException) return { ok: false, reason: 'unreadable' };
     throw error;
   } finally {

@@ -1,4 +1,4 @@
-/** Takes a picture's file into the space, in the form that pages hold, and says what went wrong. */
+/** Shrinks a picture file, stores it in the space, and reports any problem. */
 import { assertNever } from '../../base/assert.ts';
 import type { ImageStore } from './image-store.ts';
 import { shrink, type Shrunk } from './shrink.ts';
@@ -45,7 +45,7 @@ function problemOf(name: string, type: string, shrunk: Shrunk): string | undefin
   }
 }
 
-/** Words that a screen reader says for it: the name of the file, if it is a real name. */
+/** Its alt text: the file's name, if that is meaningful. */
 export function wordsOf(name: string): string {
   const stem = name
     .replace(/\.[a-z0-9]{1,5}$/i, '')

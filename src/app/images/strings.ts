@@ -1,4 +1,4 @@
-/** What went wrong with a picture, and its description in a page. */
+/** UI strings: what went wrong with a picture, and its description in a page. */
 import { t } from '../../ui/messages.ts';
 
 export const strings = {

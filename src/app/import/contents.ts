@@ -1,4 +1,6 @@
-/** Everything that was brought as one list of files, with archives and notebooks unpacked. */
+/**
+ * Flattens everything that is being imported into one list of files, with archives and notebooks unpacked.
+ */
 import { cleanPath, folderOf, foldersOfPath, isHidden, titleOfFile } from '../documents/file-names.ts';
 import type { AskEncoding, IncomingFolder, LeftOut, Reason } from '../documents/incoming.ts';
 import { manifestName, readManifest } from '../documents/manifest.ts';

@@ -1,7 +1,7 @@
 /**
- * One delivery: from the files that somebody brings to the documents that come of them. A Worker
- * reads the files. The page only stores pictures and writes documents, one piece at a time, and asks
- * for the next document when the last one is written, so that no more than one is ever under way.
+ * One import run (a "delivery"), from the user's files to the resulting documents. A Worker reads the files.
+ * The main thread only stores pictures and writes documents, one piece at a time, and asks for the next
+ * document when the last one is written, so at most one is in flight.
  */
 import type { DocumentId } from '../../base/ids.ts';
 import type { FromFile } from '../clipboard/formatted.ts';
@@ -69,7 +69,7 @@ export interface Outcome {
   readonly attached?: readonly LeftOut[];
   /** The folders that were created, each after its parent. */
   readonly folders: readonly OpId[];
-  /** What became of backups. */
+  /** The results for backup files. */
   readonly restored: readonly TakenFile[];
   /** `stopped`: by the person. `failed`: the files could not be read to the end. */
   readonly end: 'whole' | 'stopped' | 'failed';
@@ -155,7 +155,7 @@ export class Delivery {
       await pause();
       page = await markdownOfFile(html);
     } catch (error) {
-      // The other files come in all the same, and the summary names this one.
+      // The other files are still imported, and the summary names this one.
       console.error(error);
     }
     this.#worker.postMessage({ type: 'markdown', page } satisfies ToWorker);
@@ -406,7 +406,7 @@ export class Delivery {
   }
 }
 
-/** Deletes what came in, and its folders that are then empty. The documents can be restored. */
+/** Deletes what was imported, and its folders that are then empty. The documents can be restored. */
 export function takeBack(session: SpaceSession, { became, folders }: Outcome): void {
   const remover = { name: session.profile().name, wallMs: Date.now() };
   session.catalogue.transact(catalogue => {

@@ -1,8 +1,8 @@
 /**
- * The ways in for files: dropped anywhere in the window, pasted, or chosen. Without this, a browser
+ * Catches the files to import: dropped anywhere in the window, pasted, or chosen. Without this, a browser
  * leaves the page for a file that is dropped beside the text.
  *
- * Pictures that land in a page's text are the editor's: it puts them where they were dropped. So are
+ * Pictures that land in a page's text are handled by the editor: it puts them where they were dropped. So are
  * Office files and files that cannot be imported, which are attached there. A card attaches every file.
  */
 import type { ReactiveController, ReactiveControllerHost } from 'lit';
@@ -85,13 +85,13 @@ export class EntranceController implements ReactiveController {
     if (dropped.length === 0) return;
     if (this.#addDates(event, dropped) || this.#attach(event, dropped)) return;
     if (dropped.every(isPicture)) {
-      // Programs put a picture of the copied words beside them.
+      // Programs put a picture of the copied text beside it.
       if (!(event instanceof DragEvent) || isIn(event, '.cm-content')) return;
       const text = isIn(event, 'ws-page') ? document.querySelector('ws-page .cm-content') : null;
       if (text !== null) {
         event.preventDefault();
         event.stopPropagation();
-        // Beside the text is on the page.
+        // A drop beside the text counts as a drop on the page.
         text.dispatchEvent(new DragEvent('drop', event));
         return;
       }
@@ -117,7 +117,7 @@ export class EntranceController implements ReactiveController {
     const files = dropped.filter(one => one instanceof File);
     if (files.length < dropped.length || this.#host.session?.isReader !== false) return false;
     const isDrop = event instanceof DragEvent;
-    // Programs put a picture of the copied words beside them.
+    // Programs put a picture of the copied text beside it.
     if (!isDrop && files.every(isPicture) && event.clipboardData?.types.includes('text/plain') === true)
       return false;
     const isForPage =

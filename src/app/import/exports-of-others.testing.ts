@@ -1,6 +1,6 @@
 /**
- * Files as other programs write them, each modelled on an export of that program: their marks, their
- * order and their encodings, with words of our own. The first lines say what is typical.
+ * Files as other programs write them, each modelled on an export of that program: their marks, their order
+ * and their encodings, with text of our own. The first lines say what is typical.
  */
 import { strToU8, zipSync } from 'fflate';
 import { encodedIn } from './encoded.testing.ts';

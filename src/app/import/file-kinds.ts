@@ -1,4 +1,4 @@
-/** What a file's name says that it is. `signatures.ts` looks at its content. */
+/** Classifies a file by its name. `signatures.ts` classifies it by its content. */
 import { extensionOf } from '../documents/file-names.ts';
 
 const kinds = {

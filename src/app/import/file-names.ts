@@ -1,10 +1,9 @@
 /**
- * Which file of many a link means.
+ * Resolves a link to one of the imported files.
  *
- * A page says `../pictures/map.png`, `Map%20of%20the%20lake.md` or only `[[Lake]]`, and the files may
- * have been chosen one by one, without their folders. So a link means the file at exactly that
- * place; or else the one whose path ends like this; or else the page with that title or alias. Of
- * several, the nearest counts.
+ * A page says `../pictures/map.png`, `Map%20of%20the%20lake.md` or only `[[Lake]]`, and the files may have
+ * been chosen one by one, without their folders. So a link means the file at exactly that path; or else the
+ * one whose path ends like this; or else the page with that title or alias. Of several, the nearest counts.
  */
 import {
   cleanPath,
@@ -35,7 +34,7 @@ const nearest = (paths: readonly string[], from: string): string | undefined =>
   paths.find(path => folderOf(path) === folderOf(from)) ?? paths.toSorted((a, b) => a.length - b.length)[0];
 
 export class FileNames {
-  /** Paths by their last part, in small letters. */
+  /** Paths by their last part, in lower case. */
   readonly #byName = new Map<string, string[]>();
   readonly #byAlias = new Map<string, string[]>();
   readonly #exact: ReadonlySet<string>;

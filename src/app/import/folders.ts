@@ -1,4 +1,4 @@
-/** The files in what was dropped, chosen or pasted, folders included. */
+/** Lists the files in what was dropped, chosen or pasted, folders included. */
 import { isHidden } from '../documents/file-names.ts';
 import type { Brought } from '../documents/incoming.ts';
 

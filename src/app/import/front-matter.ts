@@ -1,6 +1,6 @@
 /**
- * The title in the front matter that Obsidian, Jekyll, Hugo and Joplin write above a page. The front
- * matter stays in the text, so that it leaves as it came; no page shows it.
+ * Reads the title from the front matter that Obsidian, Jekyll, Hugo and Joplin write above a page. The front
+ * matter stays in the text, so that an export reproduces it; no page shows it.
  */
 import { parse } from 'yaml';
 import { frontMatterEnd } from '../../workspace/model/front-matter.ts';

@@ -1,4 +1,4 @@
-/** Files come seldom. What reads them is loaded with the first. */
+/** Listens for files to import. Imports are rare, so the import code is loaded with the first. */
 import type { LitElement } from 'lit';
 import { load } from '../chunks.ts';
 import { tell } from '../../ui/tell.ts';

@@ -1,6 +1,6 @@
 /**
- * Reads what somebody brings. It works in a Worker, so that people go on typing, and so that it can
- * be stopped whatever a file makes it do.
+ * The Worker that reads imported files, so that typing continues meanwhile, and so that the import can be
+ * stopped whatever a file makes it do.
  */
 import { assertNever } from '../../base/assert.ts';
 import type { FromFile } from '../clipboard/formatted.ts';
@@ -62,7 +62,7 @@ async function hear(message: ToWorker): Promise<void> {
 
 addEventListener('message', ({ data }: MessageEvent<ToWorker>) => {
   hear(data).catch((error: unknown) => {
-    // The page hears of it as an error of the Worker, and says so.
+    // The main thread receives it as an error of the Worker, and reports it.
     setTimeout(() => {
       throw error;
     });

@@ -1,4 +1,7 @@
-/** What an import writes into a document. Like a template, it is content in its author's language. */
+/**
+ * Strings that an import writes into a document. Like a template, they are content in their author's
+ * language.
+ */
 import { t } from '../../ui/messages.ts';
 
 export const labels = {

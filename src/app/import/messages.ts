@@ -1,4 +1,4 @@
-/** What the page and the Worker that reads the files say to each other. */
+/** The messages between the main thread and the import Worker. */
 import type { FromFile } from '../clipboard/formatted.ts';
 import type { Brought, IncomingDocument, IncomingFolder, LeftOut, Reason } from '../documents/incoming.ts';
 import type { Reading } from '../documents/incoming.ts';

@@ -1,4 +1,4 @@
-/** What a page from a file is called. */
+/** Chooses the title of an imported page. */
 import { fileNameOf } from '../documents/markdown-files.ts';
 import { titleOf } from '../../workspace/model/titles.ts';
 import { titleOfFile } from '../documents/file-names.ts';
@@ -15,9 +15,9 @@ const isHeading = (line: string, next: string): boolean =>
 const lookedAtUnits = 4000;
 
 /**
- * By what it says of itself, by its heading, or by its file, in this order. Empty: the page goes by
- * its first line anyway, and gets another name when that line changes. `said`: in its front matter,
- * which ends at `start`.
+ * From its front matter, its heading or its file's name, in this order. Empty if the page's first line
+ * already names it, so that its name follows that line. `declared`: the title in its front matter, which ends
+ * at `start`.
  */
 export function pageTitle(text: string, start: number, said: string, path: string): string {
   const shown = titleOf(text.slice(0, lookedAtUnits).split('\n'));

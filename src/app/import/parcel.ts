@@ -1,6 +1,6 @@
 /**
- * What somebody brings at once: files, folders, archives with archives in them. All of it is read
- * before the first page is written, because a page may link to one that comes after it.
+ * Everything in one import (a "parcel"): files, folders and nested archives. All of it is read before the
+ * first page is written, because a page may link to one that comes after it.
  */
 import { newDocumentId, type DocumentId } from '../../base/ids.ts';
 import { escapeWords } from '../../space/pages/escape.ts';

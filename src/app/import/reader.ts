@@ -50,7 +50,7 @@ export class Reader {
   readonly exportedPictures = new Map<string, string>();
   readonly #contents: Contents;
   readonly #options: ReaderOptions;
-  /** What the person said of one file holds for those that came with it. */
+  /** The encoding that the user chose for one file also applies to those imported with it. */
   #encoding: string | undefined;
 
   constructor(contents: Contents, options: ReaderOptions) {
@@ -104,7 +104,7 @@ export class Reader {
 
   async #webPage(header: Header, html: string, frontMatter = ''): Promise<Read> {
     const { markdown, linked, missing } = await readWebPage(html, this.#options.readHtml);
-    // A page that a script would have written has no words. A note may be only its title.
+    // A page that a script would have written has no text. A note may be only its title.
     if (markdown === '' && header.title === '')
       throw new Refusal(/\.docx$/i.test(header.path) ? 'empty' : 'web-page');
     const flaws: Flaw[] = [];

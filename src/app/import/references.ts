@@ -1,11 +1,11 @@
 /**
- * What a page from elsewhere refers to: pictures and other pages. Other programs name them by files,
- * Peerloom by ids, so each reference gets the address that it has here. Everything else stays as it
- * was written, letter for letter.
+ * Rewrites an imported page's references to pictures and other pages. Other programs name them by files,
+ * Peerloom by ids, so each reference gets the address that it has here. Everything else stays as it was
+ * written, letter for letter.
  *
- * Replacing by patterns would also change code that shows how a link is written. So a parser of
- * Markdown says where the references are. Google Docs and HackMD write whole pictures into the text;
- * these are put aside first, since no parser is quick with lines of a megabyte.
+ * Replacing by patterns would also change code that shows how a link is written. So a parser of Markdown says
+ * where the references are. Google Docs and HackMD write whole pictures into the text; these are put aside
+ * first, since no parser is quick with lines of a megabyte.
  */
 import type { SyntaxNode } from '@lezer/common';
 import { parser, type MarkdownConfig } from '@lezer/markdown';
@@ -28,7 +28,7 @@ export type Target =
   | { readonly file: string }
   | { readonly documentId: DocumentId };
 export interface Targets {
-  /** By an address, as in `[words](address)`. */
+  /** By an address, as in `[text](address)`. */
   linked(address: string, words: string): Target | undefined;
   /** By a name, as in `[[name]]`. Undefined: such brackets are plain text. */
   readonly named: ((name: string) => Target | undefined) | undefined;
@@ -52,7 +52,7 @@ const wikiLinks: MarkdownConfig = {
       before: 'Link',
       parse(context, next, at) {
         if (next !== 33 && next !== 91) return -1;
-        // In `[[1]](address)` the inner brackets are words.
+        // In `[[1]](address)` the inner brackets are text.
         const [all] =
           /^!?\[\[[^[\]\n]+\]\](?!\()/.exec(context.slice(at, Math.min(context.end, at + 1000))) ?? [];
         return all === undefined ? -1 : context.addElement(context.elt('WikiLink', at, at + all.length));
@@ -247,7 +247,7 @@ class References {
     if (url !== null) this.#edits.push({ from: url.from, to: url.to, insert: `peerloom:${documentId}` });
   }
 
-  /** `[[Page#Part|words]]`; with `!` before it a picture, or a page that is shown within this one. */
+  /** `[[Page#Part|label]]`; with `!` before it a picture, or a page that is shown within this one. */
   #wikiLink(node: SyntaxNode): void {
     const text = this.#at(node);
     const [name = '', words] = text.replace(/^!?\[\[|\]\]$/g, '').split(/\\?\|/);
@@ -268,7 +268,7 @@ class References {
       return;
     }
     if ('picture' in target) {
-      // Behind the line may be its width.
+      // After the `|` there may be a width instead of a label.
       const shown = said === '' || /^\d+(?:x\d+)?$/.test(said) ? file.replace(/^.*\/|\.\w+$/g, '') : said;
       this.#show(node, target.picture, escapeWords(shown));
       return;

@@ -1,4 +1,4 @@
-/** What a file is by its first bytes. Names lie: downloads lose their extension, or get a wrong one. */
+/** Identifies a file by its first bytes. Names lie: downloads lose their extension, or get a wrong one. */
 import { extensionOf } from '../documents/file-names.ts';
 import type { Reason } from '../documents/incoming.ts';
 import { kindOfFile, type FileKind } from './file-kinds.ts';

@@ -1,4 +1,4 @@
-/** What is said while files come in, and afterwards. */
+/** UI strings for an import's progress and summary. */
 import { assertNever } from '../../base/assert.ts';
 import { isListKind } from '../../base/document-kinds.ts';
 import type { Outcome } from './delivery.ts';

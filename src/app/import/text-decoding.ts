@@ -1,11 +1,10 @@
 /**
- * The text of a file that does not say how it was written.
+ * Decodes a text file that does not declare its encoding.
  *
- * UTF-8 can hardly be mistaken for anything else, and neither can UTF-16. All other encodings give
- * some text for any bytes: read as Western European, a Polish or a Russian letter becomes another
- * letter, and nobody notices before the file is gone. So Windows-1252 is only assumed if the result
- * looks like one of its languages. Otherwise the person sees a line of the text in each encoding
- * that is possible, and chooses.
+ * UTF-8 can hardly be mistaken for anything else, and neither can UTF-16. All other encodings give some text
+ * for any bytes: read as Western European, a Polish or a Russian letter becomes another letter, and nobody
+ * notices before the file is gone. So Windows-1252 is only assumed if the result looks like one of its
+ * languages. Otherwise the person sees a line of the text in each encoding that is possible, and chooses.
  */
 import { cleanText } from '../documents/markdown-files.ts';
 import type { Reading } from '../documents/incoming.ts';
@@ -40,7 +39,7 @@ const encodings = [
 
 const readingsMax = 5;
 const sampleUnits = 80;
-/** So much of a file shows how it was written. */
+/** This much of a file is enough to detect its encoding. */
 const lookedAtBytes = 64 * 1024;
 
 /** The letters beyond ASCII of languages that are written in Windows-1252. */
@@ -94,7 +93,7 @@ function utf16(bytes: Uint8Array, encoding: 'utf-16le' | 'utf-16be'): Decoded {
   return isBinary(text.slice(0, lookedAtBytes)) ? { type: 'binary' } : plain(text, text.includes('\ufffd'));
 }
 
-/** Without a mark at the beginning: every other byte of European text is zero. */
+/** Without a byte order mark: every other byte of European text is zero. */
 function utf16Order(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | undefined {
   let [even, odd] = [0, 0];
   bytes.forEach((byte, at) => {

@@ -1,7 +1,7 @@
 /**
- * An `.html` file, as Google Docs, Word and Notion export it. It is read as pasted HTML is, and only
- * the page can do that: a Worker has no parser. So the Worker takes out what is large, the pictures,
- * and asks the page for the Markdown of the rest.
+ * Imports an `.html` file, as Google Docs, Word and Notion export it. It is read as pasted HTML is, and only
+ * the main thread can do that: a Worker has no parser. So the Worker takes out what is large, the pictures,
+ * and asks the main thread for the Markdown of the rest.
  */
 import { pictureAddress } from '../clipboard/clip.ts';
 import type { FromFile } from '../clipboard/formatted.ts';

@@ -1,6 +1,6 @@
 /**
- * Says what happens to the files that somebody brings: how far they are, what became of each, and
- * what was left out and why. It stands beside the page, where people go on writing.
+ * The import panel: progress, the result for each file, and what was left out and why. It is shown beside the
+ * page, so that editing can continue.
  */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
@@ -63,7 +63,7 @@ export class WsIntake extends LitElement {
   @state() private over = false;
   #leaving: number | undefined;
   #delivery: Delivery | undefined;
-  /** Deliveries come in one after the other. */
+  /** Imports run one at a time. */
   #last: Promise<void> = Promise.resolve();
   /** A person who writes meanwhile is not taken to another page. */
   #hasTyped = false;
@@ -106,7 +106,7 @@ export class WsIntake extends LitElement {
     if (this.shown.type === 'preview' && !this.shown.hasMore) this.#delivery?.stop();
   };
 
-  /** Takes files in, after those that are still coming in. */
+  /** Imports files, after any import that is still running. */
   take(brought: BroughtFiles): Promise<void> {
     if (this.session?.isReader === true) {
       tell(this, 'remark-made', strings.onlyReads);
@@ -115,14 +115,14 @@ export class WsIntake extends LitElement {
     const open = this.#openList(brought);
     const files = filesIn(brought.dropped);
     const taken = this.#last.then(async () => this.#take(await files, open));
-    // What goes wrong with these does not keep the next ones out.
+    // A failure of this import does not block the next.
     this.#last = taken.catch(() => {
       this.shown = { type: 'nothing' };
     });
     return taken;
   }
 
-  /** What is shown takes lists. */
+  /** The shown document, if it accepts lists. */
   #openList({ isOnDocument }: BroughtFiles): OpenList | undefined {
     const { current } = this.view ?? {};
     if (!isOnDocument || current === undefined || !isListKind(current.kind)) return undefined;
@@ -163,7 +163,7 @@ export class WsIntake extends LitElement {
     this.#finish(session, outcome);
   }
 
-  /** One document that came in well opens at once, and nothing more is to be said. */
+  /** A single document that was imported without warnings opens at once, with no summary. */
   #finish(session: SpaceSession, outcome: Outcome): void {
     const { became, leftOut, restored, end } = outcome;
     const [only] = became;
@@ -256,7 +256,7 @@ export class WsIntake extends LitElement {
           ? ''
           : reasons[reason];
     const made = became.filter(({ added }) => added === undefined);
-    // What needs a look comes first.
+    // Those with warnings come first.
     const sorted = [...made, ...became.filter(one => one.added !== undefined && one.flaws.length > 0)].sort(
       (a, b) => b.flaws.length - a.flaws.length,
     );

@@ -7,7 +7,8 @@ import { guardClosing } from '../../ui/close-guards.ts';
 
 export function askWhileSending(mailbox: MailboxService, runtime: SpaceRuntime): void {
   const signal = runtime.stopped;
-  // Each opening checks the earlier mailboxes again. That is no reason to ask about a lock that they once had.
+  // Each opening checks the earlier mailboxes again. That is no reason to ask about an access list that they
+  // once had.
   const sentKey = `peerloom/lock-sent/${runtime.spaceId}`;
   const isRemovalUnsent = (): boolean => {
     const { lock, isMoving } = runtime.locks.state;

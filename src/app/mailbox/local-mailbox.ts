@@ -17,12 +17,12 @@ import { Jobs, RecurringJob } from '../../space/runtime/jobs.ts';
 
 export { tabMailbox } from '../../space/tab/tab-mailbox.ts';
 
-/** The device's other spaces are looked after this long after opening, and then so often. */
+/** The device's other spaces are synced this long after opening, and then at this interval. */
 const othersMs = { first: 3000, every: 120_000 };
 /** They wait for the open space's own mailbox, but no longer than this. */
 const ownFirstMs = 20_000;
 
-/** In the root of the catalogue: the first Share was answered with no. */
+/** In the root of the catalogue: the mailbox was declined when the space was first shared. */
 const declinedKey = 'mailboxDeclined';
 
 export class LocalMailbox extends MailboxService implements MailboxSession {
@@ -39,7 +39,7 @@ export class LocalMailbox extends MailboxService implements MailboxSession {
     changed: () => void,
     isCutOff: () => boolean,
   ) {
-    // The page's policy allows no request to a server that only a link names.
+    // The Content Security Policy allows no request to a server that only a link names.
     super(runtime, { servers: pageServers(), files: () => session.files?.(), isCutOff });
     this.#runtime = runtime;
     this.#names = names;
@@ -54,7 +54,7 @@ export class LocalMailbox extends MailboxService implements MailboxSession {
     };
     this.subscribe(noteStatus);
     noteStatus();
-    // People shows the admins, also before the first lock.
+    // The People panel shows the admins, even before the first access list.
     const loadAdmins = (): void => {
       if (['grants', 'accessStatements'].some(key => session.catalogue.document.root.has(key)))
         runtime.jobs.poll('loading the admins', () => runtime.locks.load());

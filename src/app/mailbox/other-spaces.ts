@@ -1,6 +1,7 @@
 /**
- * While a tab is open, it serves the device's other spaces too (GUEST19). Listing a space's mailbox and its
- * guests' inboxes is cheap. Only if one has changed, or the space was open since, is its replica opened, without links.
+ * While a tab is open, it also syncs the device's other spaces with their mailboxes, in background "visits"
+ * (GUEST19). Listing a space's mailbox and its guests' inboxes is cheap. Only if one has changed, or the
+ * space was open since, is its replica opened, without links.
  */
 import { fromHex, toHex, utf8 } from '../../base/bytes.ts';
 import { inboxTokensOf, serveUnattended } from '../../guests/members/unattended.ts';
@@ -32,7 +33,7 @@ import { listAnswerable } from '../documents/answerable.ts';
 
 /** A visit that is still changing keys after this long gives up, and the next tries again. */
 const rekeyWithinMs = 10_000;
-/** Each lock leads to another mailbox. */
+/** Each key rotation leads to another mailbox. */
 const rotationsFollowedMax = 3;
 
 /** What a visit has dealt with. */
@@ -44,7 +45,7 @@ interface Seen {
   readonly hasWindow?: boolean;
 }
 
-/** By server. They remember the lists, so a look costs what has changed. */
+/** By server. They remember the lists, so a poll transfers only what has changed. */
 const clients = new Map<string, HostClient>();
 
 const noNetwork = (): Network => ({
@@ -93,7 +94,7 @@ async function visitIfDue(profiles: ProfileStore, record: SpaceRecord): Promise<
   try {
     if (tabClaim === undefined) return;
     const stored = await readSpace(spaceId, 'resume');
-    // A copy that the browser has lost is for its person to see.
+    // If the browser has lost its copy, the user should see that on opening the space.
     if (isEmpty(stored)) return;
     const runtime = await openUnseen(
       { profiles, record: (await profiles.space(spaceId)) ?? record, tabClaim, stored },

@@ -1,4 +1,4 @@
-/** What the app says of a space's mailbox, which it calls the server's copy. Pure. */
+/** UI strings about a space's mailbox, which the UI calls the server's copy. Pure. */
 import type { SyncStatus } from '../../replica/status.ts';
 import type { FileLeftOut, MailboxFailure, MailboxStatus } from '../../space/mailbox/mailbox.ts';
 import { promisesOf } from '../../space/mailbox/promises.ts';
@@ -39,7 +39,7 @@ export const paused = {
   ),
 } as const;
 
-/** For the pill, and as a sentence. */
+/** For the status pill, and as a sentence. */
 const failures: Readonly<Record<MailboxFailure, readonly [short: string, sentence: string]>> = {
   'mailbox-full': [
     t('mailbox.failures.mailboxFull.noRoomOn', 'no room on the server'),
@@ -211,7 +211,10 @@ export function mailboxStrings(status: ShownStatus, isReader: boolean): MailboxS
       };
 }
 
-/** The pill's words, with what the mailbox adds. It is no device, so the count of devices stays. */
+/**
+ * The status pill's strings, with what the mailbox adds. It is not a device, so the count of devices is
+ * unchanged.
+ */
 export function withMailbox(
   said: PillStrings,
   { pill, copies }: SyncStatus,

@@ -1,6 +1,7 @@
 /**
- * For each space with a mailbox, how things stood after its last visit in the background; empty while
- * one is due. In `localStorage`, where all tabs see it. A mark is a hash, followed by the tokens of the guests' inboxes.
+ * For each space with a mailbox, its state after the last background sync (other-spaces.ts); empty while one
+ * is due. In `localStorage`, where all tabs see it. A mark is a hash, followed by the tokens of the guests'
+ * inboxes.
  */
 import type { SpaceId } from '../../base/ids.ts';
 

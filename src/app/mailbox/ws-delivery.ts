@@ -1,4 +1,7 @@
-/** Under the link in Share: when others can open it, who has a copy, and the mailbox's switch. */
+/**
+ * Shown under the link in the Share dialog: when others can open it, who has a copy, and the mailbox's
+ * switch.
+ */
 import { LitElement, css, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { live } from 'lit/directives/live.js';
@@ -43,7 +46,7 @@ const styles = css`
 const namesOf = (devices: readonly DeviceView[]): string =>
   wholeListOf(devices.map(({ profile }) => nameOf(profile.name)));
 
-/** Only of devices that have said so: this tab does not know what the others hold. */
+/** Counts only devices that have reported a copy: this tab does not know what the others hold. */
 function copiesText({ devices }: SessionView): string {
   const isLinked = ({ best }: DeviceView): boolean => best?.state === 'connected';
   const whole = devices.others.filter(one => one.lacks === 0 || (isLinked(one) && one.best?.behind === 0));
@@ -63,7 +66,7 @@ export class WsDelivery extends LitElement {
   @property({ attribute: false }) view: SessionView | undefined;
   /** The link that is shown, and how often Share was opened: after either changes, somebody is waiting. */
   @property({ attribute: false }) occasion = '';
-  /** Nobody has chosen yet, so taking the link switches the copy on. */
+  /** Nobody has chosen yet, so copying or sending the link switches the mailbox on. */
   #isProposed = false;
   /** Not through `view`, which lags: "you can close this device" must end with the next change. */
   readonly #following = new Following<MailboxSession>(this, mailbox =>

@@ -1,4 +1,7 @@
-/** The buttons at a place of a merge. Before and after a press, they say whose text stays and whose goes. */
+/**
+ * UI strings for the buttons at a merge site (merges.ts). Before and after a press, they say whose text stays
+ * and whose goes.
+ */
 import { t } from '../../ui/messages.ts';
 
 export type Thing = 'sentence' | 'words' | 'change' | 'deletion';

@@ -1,4 +1,7 @@
-/** The conflicts in Review: each version whole, with its author and a button that picks it. */
+/**
+ * Renders the conflicts in the Review panel: each version in full, with its author and a button that picks
+ * it.
+ */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { DocumentId } from '../../base/ids.ts';
 import { tableOrders } from '../../space/tables/order.ts';

@@ -1,4 +1,4 @@
-/** Competing versions, on a page and in Review. */
+/** UI strings for competing versions, on a page and in the Review panel. */
 import { t } from '../../ui/messages.ts';
 
 export const conflictStrings = {

@@ -45,7 +45,8 @@ function addConflict(
     versions.map(({ author = null, text }) => [author, text]),
     typed.map(version => version.map(({ id, text }) => [keyOf(id), text])),
   ];
-  // Devices that know the same edits write the same key. A key outlives an erasure, so it says nothing of the words.
+  // Devices that know the same edits write the same key. A key outlives an erasure, so it must not reveal the
+  // text.
   let key = [
     documentId,
     conflictType,
@@ -102,7 +103,7 @@ export function closeSettledConflicts(session: Session): void {
   );
 }
 
-/** Without `text`, the place stays as it is. */
+/** Without `text`, the page stays as it is. */
 export function resolveConflict(session: Session, key: string, text?: string): void {
   const conflict = openConflicts(session).find(({ keys }) => keys.includes(key));
   if (conflict === undefined) return;
@@ -113,7 +114,7 @@ export function resolveConflict(session: Session, key: string, text?: string): v
     transaction.closeGroup();
     // Even the stored version is written anew, so that two different picks at once compete again.
     if (from < to) transaction.replace(from, to, text);
-    // At the tombstone itself: if its cell is deleted, the words are displaced and not added to a neighbour.
+    // At the tombstone itself: if its cell is deleted, the text is displaced and not added to a neighbour.
     else transaction.insertBefore(from, text, transaction.text.extras?.restores.current(anchor) ?? anchor);
     transaction.closeGroup();
   });

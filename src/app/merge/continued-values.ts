@@ -50,7 +50,10 @@ interface Separator {
 
 export class ContinuedValues {
   readonly #session: SpaceSession;
-  /** Of concurrent copies one counts (tables/duplicates.ts). A replica whose copy does not takes its space back. */
+  /**
+   * Of concurrent copies one counts (tables/duplicates.ts). A replica whose copy does not deletes its space
+   * again.
+   */
   readonly #separators = new Set<Separator>();
 
   constructor(session: SpaceSession) {

@@ -1,4 +1,4 @@
-/** Pieces of a page as Review shows them: formatted, and never as Markdown. */
+/** Renders pieces of a page for the Review panel: formatted, and never as Markdown. */
 import { orderedLine } from '../../space/tables/order.ts';
 import { shownText } from '../../workspace/text/shown-text.ts';
 import { language } from '../editor/markdown.ts';

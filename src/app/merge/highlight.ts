@@ -8,7 +8,7 @@ export const highlighted = (markdown: string): string =>
 /** Wraps what was `highlighted` in elements of this name. */
 export function highlight(root: HTMLElement, tag: 'ins' | 'mark'): HTMLElement {
   if (!ends.test(root.textContent)) return root;
-  // A bare address takes in the character that follows it.
+  // A bare address would absorb the character that follows it.
   for (const link of root.querySelectorAll('a')) link.href = link.href.replace(/%EE%80%8[01]/g, '');
   const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
   const nodes: Text[] = [];

@@ -1,4 +1,6 @@
-/** Review's entries for what a removed device wrote after its removal. Loaded only if there is any. */
+/**
+ * The Review panel's entries for what a removed device wrote after its removal. Loaded only if there is any.
+ */
 import type { DeviceId } from '../../base/ids.ts';
 import { lateEditsOf, type LateEdit } from '../../space/access/late-edits.ts';
 import { LogReader } from '../../space/reading/log-reader.ts';

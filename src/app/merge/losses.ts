@@ -216,7 +216,7 @@ const stampedWrites = (ops: EditEntry['ops']) =>
       : [];
   });
 
-/** Tags, people and counts are stored under a node's key; ballots and wishes have it as a value. */
+/** Tags, people and counts are stored under a node's key; ballots and booking requests have it as a value. */
 function readKeys({ container, ops }: EditEntry, keys: Set<string>): void {
   for (const key of pathOf(container)) keys.add(key);
   for (const op of ops)

@@ -47,7 +47,7 @@ export function lostValueOf(
     field: key as RegisterKey,
     lost,
     now,
-    /** The group never lowers a number of places. */
+    /** The Raft group never lowers a number of places. */
     canRestore: key !== 'places' || Number(value) > Number(present),
     restore: (editing: Editing): void =>
       key === 'when' && node

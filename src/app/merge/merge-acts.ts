@@ -1,6 +1,6 @@
 /**
- * What people can do about a place of a merge, in words. Before and after a press, the words say
- * whose text stays and whose goes.
+ * The actions that a merge site (merges.ts) offers, with their labels. Before and after a press, the labels
+ * say whose text stays and whose goes.
  */
 import { nameOf } from '../../ui/names.ts';
 import { strings, type Thing } from './act-strings.ts';
@@ -8,16 +8,16 @@ import { stands, type MergeSite, type MergeSide, type PageNow, type SideEdit } f
 import type { Profile } from '../../replica/peers/profile.ts';
 
 export interface MergeAct {
-  /** What is true, if that is more than the text shows. */
+  /** A status line, if there is more to know than the text shows. */
   readonly said?: string;
   readonly label: string;
-  /** `turn`: takes back what the side did here, or brings it back. */
+  /** `turn`: reverts what the side did here, or restores it. */
   readonly press:
     | { readonly type: 'keep' | 'ask-again' }
     | { readonly type: 'turn'; readonly side: MergeSide };
 }
 
-/** `other`: as `otherName` returns it. `isKept`: someone here has said that it is to stay. */
+/** `other`: as `otherName` returns it. `isKept`: someone here has chosen to keep it. */
 export function actsOf(
   { sides }: MergeSite,
   page: PageNow,

@@ -1,6 +1,6 @@
 /**
- * Notices when this tab was apart from everybody and is back, and counts what was merged. It is
- * back when nobody who is here has anything that we lack, and nothing has arrived for a moment.
+ * Detects when this tab has reconnected after being cut off from all peers, and counts what was merged. It
+ * has caught up when no connected peer has anything that it lacks, and nothing has arrived for a moment.
  */
 import type { Divergence } from '../../replica/log/divergence.ts';
 import { divergenceSince } from '../../replica/log/divergence.ts';
@@ -12,7 +12,7 @@ const backForMs = 1500;
 const quietForMs = 1000;
 /** Someone who writes on without a pause cannot put the merge off for ever. */
 const settledAfterMs = 30_000;
-/** A shorter silence is a hiccup, and does not count as a stretch apart. */
+/** A shorter silence does not count as a disconnection. */
 const apartMinMs = 4000;
 
 export interface WatchedMerge {
@@ -31,7 +31,7 @@ export class MergeWatch {
   /** Since `#parted`, a peer has had exactly what this tab had. */
   #wasLevel = false;
 
-  /** How much of the log has been looked at, and this tab's last edit in it. */
+  /** How much of the log has been scanned, and the log index of this tab's last edit in it. */
   #own = { read: 0, place: -1 };
   #grown = { count: 0, atMs: 0 };
 
@@ -49,7 +49,8 @@ export class MergeWatch {
     const { delivered } = this.#replica;
     if (this.#back === undefined) this.#findOwnEdit();
     if (pill.type === 'offline' || pill.type === 'alone') {
-      // A short meeting ends the stretch before it too, if it brought all and there was nothing to merge.
+      // A short reconnection also ends the disconnection before it, if it delivered everything and there was
+      // nothing to merge.
       if (this.#wasLevel && this.#divergence() === undefined) this.#parted = undefined;
       this.#wasLevel = false;
       this.#parted ??= { fork: delivered.length, wallMs };
@@ -69,7 +70,7 @@ export class MergeWatch {
       peers.every(({ state, ahead }) => state !== 'connected' || ahead === 0);
     if (backMs < backForMs || (!isSettled && backMs < settledAfterMs)) return false;
     const joinedMs = this.#back.wallMs;
-    // Most meetings merge nothing, and must not read a long history from the disk.
+    // Most reconnections merge nothing, and must not read a long history from the disk.
     const mayMerge = joinedMs - partedMs >= apartMinMs && this.#own.place >= fork;
     const isHeld = (delivered.heldFrom ?? 0) <= fork;
     if (mayMerge && !isHeld && this.#replica.readFurther()) return false;
@@ -90,7 +91,7 @@ export class MergeWatch {
     this.#own.read = delivered.length;
   }
 
-  /** Undefined unless both sides have written since they parted. */
+  /** Undefined unless both sides have written since they were partitioned. */
   #divergence(): Divergence | undefined {
     const { delivered, replicaId } = this.#replica;
     const lanes = divergenceSince(delivered, this.#parted?.fork ?? 0, batch => batch.replicaId === replicaId);

@@ -1,11 +1,11 @@
 /**
- * What two sides wrote on a text apart, as places that a person can look at, and what became of
- * them. Edits that touch are one place.
+ * Divides what two sides wrote in a text while partitioned into **merge sites**, which a person can review,
+ * and tracks what became of them. Edits that touch form one site.
  *
- * Everything is merged already. To keep one side's words alone, a person takes back what the other
- * side did there. It would be shorter to write the place again, but that would also remove whatever
- * anybody has written into it since. So a place knows its characters by their ids. What it shows,
- * and what people can do to it, are read from the text as it is now. Pure.
+ * Everything is already merged. To keep only one side's text, a person reverts what the other side did there.
+ * Rewriting the site would be simpler, but would also remove whatever anybody has written into it since. So a
+ * site refers to its characters by id. What it shows, and which actions it offers, are read from the current
+ * text. Pure.
  */
 import type { ReplicaId } from '../../base/ids.ts';
 import type { KnownText } from '../../crdt/text/deleted-text.ts';
@@ -17,7 +17,7 @@ import type { PageSession, TextAnchor } from '../session/document-session.ts';
 /** `together`: both sides did the same, which can only be a deletion. */
 export type MergeSide = 'mine' | 'theirs' | 'together';
 
-/** What a side did to a place. */
+/** What a side did at a site. */
 export interface SideEdit {
   readonly inserted: readonly KnownText[];
   readonly deleted: readonly KnownText[];
@@ -44,9 +44,9 @@ export interface MergePiece {
 /** The text as it is now. */
 export type PageNow = Pick<PageSession, 'shownPositions' | 'positionOf' | 'text'>;
 
-/** Two edits with no more than this between them are one place. */
+/** Two edits with no more than this between them are one site. */
 const apartMin = 1;
-/** How much text is shown around a place. */
+/** How much text is shown around a site. */
 const aroundMax = 40;
 
 /** Who added or removed the characters; undefined: nobody. */
@@ -98,8 +98,8 @@ function siteOf(ranges: readonly ApartRange[]): MergeSite {
 }
 
 /**
- * Whether taking back one side would only break the page: the place is one cell of a whole column, or
- * both sides changed nothing but marks, or made the same replacement. text/merge-texts.ts merges those.
+ * Whether reverting one side would only break the page: the site is one cell of a whole column, or both sides
+ * changed nothing but marks, or made the same replacement. text/merge-texts.ts merges those.
  */
 export function isStructural({ sides, ranges }: MergeSite): boolean {
   const textOf = (texts: readonly KnownText[]): string => texts.map(({ text }) => text).join('');
@@ -120,7 +120,7 @@ const idsOf = (texts: readonly KnownText[]): IdRange[] =>
 const lengthOf = (texts: readonly { readonly from: number; readonly to: number }[]): number =>
   texts.reduce((sum, { from, to }) => sum + to - from, 0);
 
-/** An edit to take back: what the side did, or the taking back of it. */
+/** An edit to revert: what the side did, or the revert of that. */
 export const doing = ({ inserted, deleted }: SideEdit): TextEdit => ({
   inserted: idsOf(inserted),
   deleted: [...deleted],
@@ -146,8 +146,8 @@ export function isWhole({ inserted }: SideEdit, page: PageNow): boolean {
 }
 
 /**
- * What a place says now, with a little of the text around it; `withDeleted`: also what the sides
- * deleted there.
+ * A site's current text, with a little of the text around it; `withDeleted`: also what the sides deleted
+ * there.
  */
 export function piecesOf(place: MergeSite, page: PageNow, withDeleted: boolean): readonly MergePiece[] {
   const now = page.positionOf(place.anchor);
@@ -171,7 +171,7 @@ export function piecesOf(place: MergeSite, page: PageNow, withDeleted: boolean):
   return trimmed(pieces);
 }
 
-/** Without the empty lines around a place, which say nothing. */
+/** Without the empty lines around a site. */
 function trimmed(pieces: readonly MergePiece[]): readonly MergePiece[] {
   const whole = pieces.map(({ text }) => text).join('');
   if (whole.trim() === '') return pieces;

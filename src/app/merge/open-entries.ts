@@ -1,4 +1,4 @@
-/** Which entries of Review still call for a decision. */
+/** Selects the entries of the Review panel that still need a decision. */
 import { assertNever } from '../../base/assert.ts';
 import { cleanTitle } from '../../base/values.ts';
 import { Note } from '../../workspace/model/notes.ts';
@@ -72,7 +72,7 @@ function isOpen(session: Session, entry: ReviewEntry): boolean {
   }
 }
 
-/** What this person is asked to look at. */
+/** The entries that this person is asked to review. */
 export function entriesFor(session: SpaceSession): readonly ReviewEntry[] {
   if (session.isReader) return [];
   const own = session.devicesOfPerson(session.deviceId);

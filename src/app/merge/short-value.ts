@@ -1,4 +1,7 @@
-/** What may compete: a number, a date or a single word. All else is prose (MERGE2 of text/SPEC.md). */
+/**
+ * Recognises the values whose concurrent versions compete instead of being merged: a number, a date or a
+ * single word. All else is prose (MERGE2 of text/SPEC.md).
+ */
 
 /** Letters of scripts that have no spaces between words. */
 export const unspacedLetter =

@@ -1,4 +1,4 @@
-/** What Review says after a time apart. */
+/** UI strings for the Review panel, which shows what was merged after a disconnection. */
 import { t } from '../../ui/messages.ts';
 
 export const strings = {

@@ -1,6 +1,6 @@
 /**
- * The picture of a stretch apart: two lanes from where the sides parted to where they met, with a
- * bead for each change.
+ * A diagram of a disconnection: two lanes from where the sides diverged to where they merged, with a dot
+ * (`bead`) for each change.
  */
 import { html, svg, type TemplateResult } from 'lit';
 import { hueClass } from '../../base/hue-class.ts';
@@ -13,7 +13,7 @@ import { strings } from './strings.ts';
 /** In units of the picture, which is 400 wide. */
 const beadWidth = 5;
 
-/** How long the stretch was. */
+/** How long the disconnection lasted. */
 export function apartText(ms: number): string {
   const minutes = Math.round(ms / 60_000);
   if (minutes < 1) return strings.apart.seconds(Math.max(1, Math.round(ms / 1000)));
@@ -69,9 +69,7 @@ interface Circle {
   readonly y: number;
 }
 
-/**
- * Beads that would overlap become one: otherwise they would hide the thread where someone typed.
- */
+/** Beads that would overlap become one: otherwise they would hide the lane's line where someone typed. */
 function apart(circles: readonly Circle[]): readonly Circle[] {
   const last = new Map<number, number>();
   return circles.filter(({ x, y }) => {

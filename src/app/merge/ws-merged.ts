@@ -1,10 +1,9 @@
 /**
- * After a stretch apart: one calm line, and behind it what was merged. It shows two lanes, from
- * where the sides parted to where they met, and the places that either side wrote, as they are now.
- * Both sides' words stay unless someone presses a button, which says whose words go. Afterwards
- * the place says that they went, and offers a way back. All this is read from the text, because
- * another device, or an undo in the editor, may do the same. What a merge hid elsewhere is listed
- * first (ws-review-list.ts), also without a stretch apart.
+ * After a disconnection: a one-line notice, which opens the Review panel with what was merged. The panel
+ * shows a diagram of the two sides, and each merge site (merges.ts) as it is now. Both sides' text stays
+ * unless someone presses a button, which says whose text goes. The site then reports that, and offers to
+ * restore it. All this is read from the text, because another device, or an undo in the editor, may do the
+ * same. What a merge hid elsewhere is listed first (ws-review-list.ts), even without a disconnection.
  */
 import type { EditorView } from '@codemirror/view';
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
@@ -79,24 +78,24 @@ export class WsMerged extends LitElement {
   @property({ attribute: false }) documents: Pick<DocumentsView, 'documents' | 'removed'> | undefined;
   /** Another message is shown where the line would be. */
   @property({ type: Boolean }) waits = false;
-  /** The merge whose good news has been shown long enough. */
+  /** The merge whose success notice has been shown long enough. */
   @state() private expired: Merge | undefined;
   @state() private open = false;
   @state() private dismissed: Merge | undefined;
   @state() private pages: readonly Page[] = [];
-  /** Places that are to stay as they are. */
+  /** The sites that the user chose to leave as they are. */
   @state() private kept: ReadonlySet<string> = new Set();
-  /** By place and side: the edit that brings back exactly what a press here took away. */
+  /** By site and side: the edit that restores exactly what a press here removed. */
   readonly #back = new Map<string, TextEdit>();
   #entries: readonly ReviewEntry[] = [];
   #conflicts: readonly Conflict[] = [];
   /** The texts whose edits can change what Review lists. */
   #contested = new Set<DocumentId | undefined>();
-  /** The keys of places that are or were listed as conflicts, and so are not listed a second time. */
+  /** The keys of sites that are or were listed as conflicts, and so are not listed a second time. */
   readonly #inConflict = new Set<string>();
   /** The entries that were open when the line was dismissed. A reload shows them again. */
   #dismissedEntries = new Set<string>();
-  /** Its line has done its work. Marks in the text stay until they are decided. */
+  /** Its notice is no longer needed. Marks in the text stay until they are decided. */
   #reviewed: Merge | undefined;
   #timer: number | undefined;
   #end: (() => void) | undefined;
@@ -151,7 +150,7 @@ export class WsMerged extends LitElement {
     return [...this.#conflicts, ...this.#entries];
   }
 
-  /** A place shows the text as it is now, no matter who changes it. */
+  /** A site shows the text as it is now, no matter who changes it. */
   #listen(): void {
     this.#end?.();
     // An editor reports its first line when it opens, and then needs its marks.
@@ -206,7 +205,7 @@ export class WsMerged extends LitElement {
   get #shownPlaces(): readonly Place[] {
     return this.pages.find(({ documentId }) => documentId === this.shown)?.places ?? [];
   }
-  /** What both sides wrote and nobody has looked at yet. */
+  /** The sites where both sides wrote, and that nobody has reviewed yet. */
   #both(): readonly Both[] {
     const { session, shown } = this;
     if (session === undefined || shown === undefined || this.dismissed === this.merge) return [];
@@ -274,7 +273,7 @@ export class WsMerged extends LitElement {
       this.renderRoot.querySelector<HTMLElement>(`[data-key="${place.key}"]`)?.focus(),
     );
   }
-  /** Takes back what a side did to a place. If that was taken back already, brings it back. */
+  /** Reverts what a side did at a site. If that was already reverted, restores it. */
   #turn(place: Place, side: MergeSide): void {
     const page = this.session?.pageOf(place.documentId);
     const edit = place.sides.get(side);
@@ -285,13 +284,13 @@ export class WsMerged extends LitElement {
       if (back !== undefined) this.#back.set(key, back);
       return;
     }
-    // Undo in the editor takes back what people did, and skips what was taken back here.
+    // Undo in the editor reverts what people did, and skips what was reverted here.
     const back = this.#back.get(key);
     if (back === undefined || takeBack(page, back, false) === undefined) takeBack(page, undoing(edit), true);
     this.#back.delete(key);
   }
 
-  /** One line at a time is said at the foot of a page (ws-space.styles.ts). */
+  /** Only one notice at a time is shown at the foot of a page (ws-space.styles.ts). */
   protected override updated(): void {
     const says = !this.open && this.#line() !== '';
     this.toggleAttribute('says', says);
@@ -315,7 +314,7 @@ export class WsMerged extends LitElement {
     tell(this, 'merge-shown', false);
   }
 
-  /** What the line at the foot says; empty if there is no news. */
+  /** The notice's text; empty if there is no news. */
   #line(): string {
     const { merge, session } = this;
     if (this.waits) return '';
@@ -427,7 +426,7 @@ export class WsMerged extends LitElement {
     );
   }
 
-  /** True at any time, even after someone has removed another's words. */
+  /** True at any time, even after someone has removed another's text. */
   #lossWords({ others }: Merge): string {
     const isAllThere = this.pages
       .filter(({ places }) => places.length > 0)

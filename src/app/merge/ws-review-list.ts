@@ -1,4 +1,6 @@
-/** The entries of Review that call for a decision: what a merge hid. Notices are in What's new. */
+/**
+ * Lists the entries of the Review panel that need a decision: what a merge hid. Notices are in What's new.
+ */
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { repeat } from 'lit/directives/repeat.js';

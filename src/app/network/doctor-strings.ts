@@ -1,5 +1,5 @@
 /**
- * What the connection doctor says: for each step of a connection, whether it works; if not, the
+ * UI strings for the connection diagnostics: for each step of a connection, whether it works; if not, the
  * reason and what to do. Pure; `ws-doctor.ts` makes the checks themselves.
  */
 import type { ReplicaId } from '../../base/ids.ts';
@@ -22,7 +22,7 @@ export interface Step {
   readonly action?: string;
 }
 
-/** What was asked and answered; undefined while the question is open. */
+/** The probes' results; each is undefined while it is running. */
 export interface Asked {
   readonly stun:
     | { readonly asked: boolean; readonly host: boolean; readonly srflx: boolean; readonly tookMs: number }

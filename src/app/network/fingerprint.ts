@@ -1,6 +1,6 @@
 /**
- * A fingerprint for eyes and ears: a woven cloth and four words. The first eight bytes say which
- * thread runs over at each crossing; the next four name one word each. That makes 96 bits, as much
+ * Renders a fingerprint for people to compare: as a woven pattern and as four words. The first eight bytes
+ * say which thread runs over at each crossing; the next four name one word each. That makes 96 bits, as much
  * as people can compare by eye or on the telephone. To be sure, they compare all 64 digits.
  *
  * Pure.

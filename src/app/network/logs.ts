@@ -2,7 +2,7 @@
 import type { ReplicaId } from '../../base/ids.ts';
 import type { NetworkReading } from '../session/network-session.ts';
 
-/** More columns would not fit beside their words. */
+/** More columns would not fit beside their labels. */
 export const logsMax = 8;
 
 export interface Logs {

@@ -1,8 +1,7 @@
 /**
- * Where the peers of the mesh map stand: on an ellipse, this tab first, then the others in the
- * order of their ids. So the same peers always make the same picture. In a mesh everybody is linked
- * with everybody; a force layout would pull it into the same circle, and let it drift while people
- * look.
+ * Lays out the peers of the mesh map on an ellipse, this tab first, then the others in the order of their
+ * ids. So the same peers always make the same picture. In a mesh everybody is linked with everybody; a force
+ * layout would pull it into the same circle, and let it drift while people look.
  *
  * Pure.
  */
@@ -51,7 +50,7 @@ const fewMax = 6;
 
 export const mapOf = (count: number): MeshMap => (count > fewMax ? many : few);
 
-/** `count` places, the first on the left: names are wide, and so are pictures. */
+/** `count` positions, the first on the left: names are wide, and so are pictures. */
 export function positionsOf(count: number): readonly PlacedPeer[] {
   const { width, height, radius, margin, isRing } = mapOf(count);
   const centre = { x: width / 2, y: (margin.top + height - margin.bottom) / 2 };

@@ -1,6 +1,6 @@
 /**
- * Samples the network twice a second while its view is shown, and keeps the last minute: what
- * passed on each link, and how improbable each silence was.
+ * Samples the network twice a second while its view is shown, and keeps the last minute: each link's traffic,
+ * and each peer's phi (the failure detector's suspicion level).
  */
 import type { ReactiveController, ReactiveControllerHost } from 'lit';
 import type { ReplicaId } from '../../base/ids.ts';
@@ -54,7 +54,7 @@ export class NetworkController implements ReactiveController {
     window.clearInterval(this.#timer);
   }
 
-  /** Also called after a lever was pulled, so that the view answers at once. */
+  /** Also called after a control has changed, so that the view responds at once. */
   read(): void {
     if (this.#source === undefined) return;
     const nowMs = performance.now();

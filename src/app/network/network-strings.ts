@@ -1,4 +1,4 @@
-/** What the network view says about a link and about a copy, and in which hue. Pure. */
+/** UI strings and colours of the network view, for a link and for a peer's copy. Pure. */
 import { assertNever } from '../../base/assert.ts';
 import type { KnownMemberStatus, RaftGroupView } from '../../replica/raft-group/view.ts';
 import type { PeerStatus } from '../../replica/status.ts';
@@ -97,7 +97,7 @@ export function copyText({ ahead, behind, state }: Pick<PeerStatus, 'ahead' | 'b
     : t('network.copy.lacksHasMore', 'Lacks {behind}, has {ahead} more', { behind, ahead });
 }
 
-/** The whole picture in one sentence, for people who do not see it. */
+/** The whole picture in one sentence, for screen readers. */
 export function meshSentence(
   peers: readonly PeerStatus[],
   online: boolean,
@@ -153,7 +153,7 @@ export function roleText({ role, votes }: Pick<KnownMemberStatus, 'role' | 'vote
   }
 }
 
-/** Stands beside the heading: how many vote, and whether that is enough now. */
+/** Shown beside the heading: how many vote, and whether that is enough now. */
 export function groupSentence(group: RaftGroupView | undefined): string {
   if (group === undefined || group.voters.length === 0) return '';
   const { voters, reachable, majority } = group;

@@ -20,7 +20,7 @@ export class ServerChecks {
     this.#changed = changed;
   }
 
-  /** Asks the first time, and whenever the tab has found or lost its servers since. */
+  /** Probes the first time, and whenever the tab has found or lost its servers since. */
   steps(status: Pick<SyncStatus, 'signaling' | 'online'>): Step[] {
     const { signaling, online } = status;
     if (!online) this.forget();
@@ -28,7 +28,7 @@ export class ServerChecks {
     return serverSteps(status, this.#servers, location.origin);
   }
 
-  /** The first fault that says more than that a server is not there. */
+  /** The first fault that is more specific than an unreachable server. */
   cause(status: Pick<SyncStatus, 'signaling' | 'online'>): Step | undefined {
     const steps = this.steps(status);
     const isTelling = ({ found }: CheckedServer) => typeof found === 'string' && found !== 'silent';

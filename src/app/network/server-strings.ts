@@ -1,4 +1,4 @@
-/** What the connection doctor says about each of the page's servers. Pure. */
+/** UI strings of the connection diagnostics about each of the page's servers. Pure. */
 import type { ServerFault } from '../../net/webrtc/server-check.ts';
 import type { SyncStatus } from '../../replica/status.ts';
 import { duration } from '../../ui/format.ts';
@@ -156,7 +156,7 @@ function faultStrings(
   }
 }
 
-/** `servers`: undefined while they are being asked. */
+/** `servers`: undefined while they are being probed. */
 export function serverSteps(
   { signaling, online }: Pick<SyncStatus, 'signaling' | 'online'>,
   servers: readonly CheckedServer[] | undefined,

@@ -1,4 +1,4 @@
-/** The labels of the network view and its panes. */
+/** UI strings: the labels of the network view and its panes. */
 import { t } from '../../ui/messages.ts';
 
 export const strings = {

@@ -1,6 +1,6 @@
 /**
- * The connection doctor: tries each step by which people reach each other. If one fails, it says
- * why, and what helps.
+ * Connection diagnostics: probes each step that peers need to reach each other. If one fails, it shows why,
+ * and what helps.
  */
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
@@ -145,7 +145,7 @@ export class WsDoctor extends LitElement {
   }
 }
 
-/** The best that one of them says. */
+/** The best result that any of them gives. */
 async function serversRelay(urls: readonly string[], asking: AbortSignal): Promise<RelayProbe> {
   const signal = AbortSignal.any([asking, AbortSignal.timeout(timeoutMs())]);
   const openSocket = (url: string, first: string): WebSocket => sendingFirst(new WebSocket(url), first);

@@ -1,8 +1,8 @@
 /**
- * The mesh as a map: this tab, its peers, and the state of each link. The table beside the picture
- * says the same in words, so a screen reader gets one sentence.
+ * The mesh as a map: this tab, its peers, and the state of each link. The table beside the picture says the
+ * same as text, so a screen reader gets one sentence.
  *
- * Batches run along the threads as they leave and arrive. A batch that leaves on a link that is cut
+ * Batches are animated along the links as they leave and arrive. A batch that leaves on a link that is cut
  * here runs as far as the cut.
  */
 import { LitElement, html, nothing, svg, type PropertyValues, type TemplateResult } from 'lit';
@@ -22,7 +22,7 @@ export interface MeshNode {
   readonly id: string;
   readonly name: string;
   readonly colour: number;
-  /** The term of the group that decides, if this tab leads it. */
+  /** The Raft group's term, if this tab is its leader. */
   readonly leads?: number | undefined;
   /** Its link with this tab; undefined for this tab. */
   readonly link?: {

@@ -1,9 +1,9 @@
 /**
- * The network view: what people watch while they switch a network on and off. Its panes are files
- * in `panes/`.
+ * The network view: shows this tab's links and replicas, and lets people cut links. Its panes are files in
+ * `panes/`.
  *
- * The state of a link is `SyncStatus`, the same value that the pill and People show. A separate
- * chunk.
+ * The state of a link is `SyncStatus`, the same value that the status pill and the People panel show. A
+ * separate chunk.
  */
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';

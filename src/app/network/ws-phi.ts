@@ -1,9 +1,9 @@
 /**
- * How improbable a peer's silence was over the last minute, beside the phi at which the peer is
- * accused. The scale is logarithmic, since both the calm between two heartbeats and the climb after
- * the last one are worth seeing.
+ * A chart of a peer's phi (the failure detector's suspicion level) over the last minute, with the threshold
+ * at which the peer is suspected. The scale is logarithmic, since both the calm between two heartbeats and
+ * the climb after the last one are worth seeing.
  *
- * The table says the same in words and figures, and a screen reader reads those.
+ * The table says the same as text and figures, and a screen reader reads those.
  */
 import { LitElement, html, svg, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';

@@ -1,4 +1,7 @@
-/** The fingerprint of a space as cloth and words: two people who see the same have the same. */
+/**
+ * Shows a space's fingerprint as a woven pattern and as words: two people who see the same have the same
+ * changes.
+ */
 import { LitElement, html, nothing, svg, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { weaveOf, weaveThreads, wordsOf } from './fingerprint.ts';

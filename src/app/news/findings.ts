@@ -1,4 +1,4 @@
-/** Finds what concerns one person: in other people's batches, in texts, and in the group's answers. */
+/** Finds the news for one person: in other people's batches, in texts, and in the Raft group's decisions. */
 import { isId, type DeviceId, type DocumentId } from '../../base/ids.ts';
 import { readBookings } from '../../services/bookings/booking-sheet.ts';
 import { isPromoted } from '../../services/bookings/waiting-list.ts';
@@ -253,7 +253,7 @@ export class Finder {
       });
   }
 
-  /** The group's answers to this device's requests. `askedMs`: when each was made. */
+  /** The Raft group's decisions on this device's requests. `askedMs`: when each was made. */
   inSheet(
     documentId: DocumentId,
     isKnown: (id: string) => boolean,
@@ -273,7 +273,7 @@ export class Finder {
         group.decisionOf(name)?.type === 'confirmed',
         isPromoted(document, name),
       ];
-      // A lost attempt leaves the person on the waiting list, and half a joint booking is no answer yet.
+      // A lost attempt leaves the person on the waiting list, and half a joint booking is no outcome yet.
       if (isConfirmed ? parts.some(part => group.decisionOf(part)?.type !== 'confirmed') : isFromList)
         return [];
       const { key = '', title = '' } = [...slots, ...deleted].find(one => one.resource === resource) ?? {};

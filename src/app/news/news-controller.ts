@@ -1,4 +1,6 @@
-/** Lets the rail and the panel show what is new. The code that finds it is loaded when the page is idle. */
+/**
+ * Lets the sidebar and the panel show what is new. The code that finds it is loaded when the page is idle.
+ */
 import { css, html, type ReactiveControllerHost, type TemplateResult } from 'lit';
 import { whenIdle } from '../../space/tab/when-idle.ts';
 import { Following } from '../../ui/following.ts';

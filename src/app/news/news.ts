@@ -1,9 +1,9 @@
 /**
- * What is new for this person: the batches of others beyond the vector clock that this device has
- * already looked through. Timestamps cannot say that, since an old edit may arrive today.
+ * What is new for this person: the batches of others beyond the vector clock that this device has already
+ * scanned. Timestamps cannot say that, since an old edit may arrive today.
  *
- * The clock and what was found are in local storage, so all tabs of a device share them and nobody
- * else learns what was read. What was written before the device first came is not news (ADR 59).
+ * The clock and what was found are in local storage, so all tabs of a device share them and nobody else
+ * learns what was read. What was written before the device joined is not news (ADR 59).
  */
 import type { DocumentId, ReplicaId } from '../../base/ids.ts';
 import { hasPersonalEdit } from '../../replica/documents/automatic-edits.ts';
@@ -32,7 +32,7 @@ interface Stored {
 
 const entriesMax = 200;
 const knownMax = 5000;
-/** While others type, the log is looked through this often. */
+/** While others type, the log is scanned this often. */
 const scanEveryMs = 1000;
 
 const all = new WeakMap<SpaceSession, News>();
@@ -283,7 +283,7 @@ export class News {
     return { batches: batches.reverse(), clock: [...clock] };
   }
 
-  /** Takes over what another tab has stored. False: nothing. */
+  /** Loads what another tab has stored. False if there is nothing. */
   #load(): boolean {
     const json = keptChoice(this.#key) ?? this.#json;
     if (json === this.#json) return false;

@@ -1,4 +1,4 @@
-/** What the list of news says. */
+/** UI strings for the "What's new" list. */
 import type { NewsEntry } from './findings.ts';
 import { t } from '../../ui/messages.ts';
 import { nameOf } from '../../ui/names.ts';

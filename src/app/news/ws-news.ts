@@ -1,4 +1,4 @@
-/** "What's new": a line in the rail while there is something, and the list that it opens. */
+/** "What's new": a row in the sidebar while there is something, and the list that it opens. */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
 import { icons } from '../../ui/all-icons.ts';
@@ -140,7 +140,7 @@ export class WsNews extends LitElement {
       .toReversed();
     const changed = this.view.documents.filter(({ documentId }) => this.#news.isChanged(documentId));
     const hasNews = entries.length + changed.length > 0;
-    // On a phone the rail is out of sight, so its button shows a dot (ws-topbar.styles.ts).
+    // On a phone the sidebar is hidden, so its button shows a dot (ws-topbar.styles.ts).
     document.documentElement.style.setProperty('--news', entries.length > 0 ? "''" : null);
     return html`<button
         type="button"

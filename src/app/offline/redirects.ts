@@ -1,4 +1,7 @@
-/** The offline copy answers before the server is asked, so the page has to find out itself that it would be sent elsewhere. */
+/**
+ * Detects server redirects. The service worker answers before the server is asked, so the page has to find
+ * out itself that it would be redirected.
+ */
 import { appRoot } from '../session/app-root.ts';
 
 /** The service worker lets the server answer this address. It has no fragment, which a redirect would carry along. */

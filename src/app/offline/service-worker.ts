@@ -82,7 +82,7 @@ worker.addEventListener('message', event => {
   event.waitUntil(filling.then(isComplete => event.ports[0]?.postMessage(isComplete)));
 });
 
-/** A tab of the notification's space goes to its place. Without one, its document is opened. */
+/** A tab of the notification's space navigates to its target. Without one, its document is opened. */
 async function showNotified({ tag, data }: Notification): Promise<void> {
   const route = typeof data === 'string' ? data : '';
   const space = route.slice(0, route.lastIndexOf('/') + 1);
@@ -99,7 +99,10 @@ worker.addEventListener('push', event => {
   event.waitUntil(worker.registration.showNotification(title, { data: new URL(navigate).hash }));
 });
 
-/** New bells go into the spaces, which only a tab can open. Without one, the person has to know. */
+/**
+ * New bells (prepared push messages) go into the spaces, which only a tab can open. Without a tab, the user
+ * has to be notified.
+ */
 async function renewPush(): Promise<void> {
   const tabs = (await worker.clients.matchAll()).filter(({ url }) =>
     pagePaths.test(url.slice(scope.length).replace(/[?#].*/, '')),

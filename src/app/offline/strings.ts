@@ -1,4 +1,4 @@
-/** What the service worker says by itself. */
+/** The UI strings that the service worker shows by itself. */
 import { t } from '../../ui/messages.ts';
 
 export const strings = {

@@ -1,7 +1,7 @@
 /**
- * Markdown as plain HTML: for paper, for a file that needs no other file, and for the clipboard. It
- * is the page to read, without what only the app needs. So what people print and hand on says what
- * they saw, and nothing in it comes from HTML.
+ * Renders Markdown as plain HTML: for paper, for a file that needs no other file, and for the clipboard. It
+ * is the reading view, without what only the app needs. So what people print and hand on says what they saw,
+ * and nothing in it comes from HTML.
  */
 import type { DocumentId } from '../../base/ids.ts';
 import { blocksOf } from './page-elements.ts';
@@ -40,7 +40,7 @@ export function htmlOf(text: string, imageStore: ImageStore, hrefOf?: HrefOf): s
   return box.innerHTML;
 }
 
-/** Other programs know neither our classes nor a box that can be ticked. */
+/** Other programs know neither our classes nor checkboxes. */
 function makePlain(fragment: DocumentFragment, hasDirections: boolean): void {
   for (const label of fragment.querySelectorAll('label')) {
     const [box, words] = [label.querySelector('input'), label.querySelector('span')];
@@ -64,7 +64,7 @@ function makePlain(fragment: DocumentFragment, hasDirections: boolean): void {
   }
 }
 
-/** An address that holds the picture itself. */
+/** A `data:` URL of the picture. */
 export function dataUrlOf({ bytes, info }: StoredImage): string {
   let binary = '';
   for (let at = 0; at < bytes.length; at += 8192)
@@ -77,7 +77,9 @@ h1,h2,h3{line-height:1.25}pre,code{font:0.86em/1.5 ui-monospace,monospace}pre{ov
 table{border-collapse:collapse}th,td{padding:.35em .9em;border-bottom:1px solid #8884;text-align:start;vertical-align:top}[align=right]{text-align:right}[align=center]{text-align:center}
 blockquote{margin-inline:0;padding-inline-start:1.2em;border-inline-start:3px solid #8886}li:has(>input){list-style:none}li>input{margin:0;margin-inline:-1.4em .5em}sup{line-height:0}`;
 
-/** A whole file. Its own policy lets nothing run and nothing load, no matter who opens it. */
+/**
+ * A whole file. Its own Content Security Policy lets nothing run and nothing load, no matter who opens it.
+ */
 export function htmlFile(title: string, text: string, imageStore: ImageStore, hrefOf?: HrefOf): string {
   const page = document.implementation.createHTMLDocument(title);
   const meta = (attributes: Readonly<Record<string, string>>): void => {
@@ -92,8 +94,8 @@ export function htmlFile(title: string, text: string, imageStore: ImageStore, hr
   });
   meta({ charset: 'utf-8' });
   page.body.append(fragmentOf(text, imageStore, hrefOf));
-  // The style is written into the text: the app's own policy refuses a style in an element, even in
-  // a document that is never shown.
+  // The style is written into the text: the app's Content Security Policy refuses a style in an element, even
+  // in a document that is never shown.
   const html = page.documentElement.outerHTML.replace('</head>', () => `<style>${style}</style></head>`);
   return `<!doctype html>\n${html}\n`;
 }

@@ -1,7 +1,7 @@
 /**
- * A page as real HTML: its headings are headings, its lists are lists. It is made from the same tree
- * as the page in the editor, so both show the same, and of each block it is known where its text
- * begins. Paper and files are made from it, too. Nothing in it comes from HTML.
+ * Renders a page as semantic HTML elements. It is made from the same tree as the page in the editor, so both
+ * show the same, and of each block it is known where its text begins. Printouts and exports are made from it,
+ * too. Nothing in it comes from HTML.
  */
 import type { SyntaxNode } from '@lezer/common';
 import { language } from '../editor/markdown.ts';
@@ -20,7 +20,7 @@ export interface Block {
   readonly element: HTMLElement;
 }
 
-/** What has words, … */
+/** Blocks that hold text, … */
 const lines: Readonly<Record<string, string>> = {
   ATXHeading1: 'h1',
   ATXHeading2: 'h2',
@@ -32,7 +32,7 @@ const lines: Readonly<Record<string, string>> = {
   SetextHeading2: 'h2',
   Paragraph: 'p',
 };
-/** … what has other blocks, … */
+/** … blocks that hold other blocks, … */
 const holders: Readonly<Record<string, string>> = {
   Blockquote: 'blockquote',
   BulletList: 'ul',
@@ -40,7 +40,7 @@ const holders: Readonly<Record<string, string>> = {
   ListItem: 'li',
   Footnote: 'div',
 };
-/** … and what is HTML in the text: it is shown as it was written, but for its comments. */
+/** … and raw HTML, which is shown as it was written, except for its comments. */
 const foreign = new Set(['HTMLBlock', 'CommentBlock', 'ProcessingInstructionBlock']);
 
 /** As many cells as a browser lays out in a moment. */
@@ -139,7 +139,7 @@ function appendWords(element: HTMLElement, node: SyntaxNode, making: Making): vo
 function withWords(name: string, node: SyntaxNode, making: Making): HTMLElement {
   const element = withDirection(name);
   appendWords(element, node, making);
-  // What parted the words from a mark before or below them.
+  // Removes the whitespace that separated the text from a mark before or below it.
   while (element.lastChild instanceof HTMLBRElement) element.lastChild.remove();
   const { firstChild: first, lastChild: last } = element;
   if (first instanceof Text) first.data = first.data.trimStart();
@@ -169,7 +169,7 @@ function withBlocks(name: string, node: SyntaxNode, making: Making): HTMLElement
 
 const gaps = new WeakMap<object, boolean>();
 
-/** Whether empty lines part its items, or the blocks in one of them. */
+/** Whether empty lines separate its items, or the blocks in one of them. */
 function hasGaps(list: SyntaxNode, text: string): boolean {
   const known = list.tree === null ? undefined : gaps.get(list.tree);
   if (known !== undefined) return known;
@@ -234,7 +234,7 @@ export function blocksOf(source: Source, before: readonly Block[] = []): Block[]
   });
 }
 
-/** What is written for programs, and for those who write, is not. */
+/** Front matter, comments and other text for programs or authors is not shown. */
 function isShown({ name, from, to }: SyntaxNode, text: string): boolean {
   if (name === 'LinkReference' || name === 'FrontMatter') return false;
   return (

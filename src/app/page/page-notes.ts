@@ -1,6 +1,6 @@
 /**
- * What stands on a page beside its text: under the title who wrote it, and at the end which pages
- * link to it. It loads with the aids for writing.
+ * The notes around a page's text: who wrote it, under the title, and which pages link to it, at the end. It
+ * loads with writing-aids.ts.
  */
 import type { DocumentId } from '../../base/ids.ts';
 import { addressOf } from '../images/image-store.ts';
@@ -21,7 +21,7 @@ export const hrefIn =
   (documentId: DocumentId): string =>
     documentHref(spaceId, documentId);
 
-/** The pages that have a link to this one. It looks through all of them. */
+/** The pages that have a link to this one. It scans all of them. */
 export function linkedFrom(
   session: Pick<SpaceSession, 'pageOf'>,
   page: PageSession,
@@ -53,7 +53,7 @@ export interface PageNotesOptions {
 export class PageNotes {
   readonly #options: PageNotesOptions;
   readonly #ends: readonly (() => void)[];
-  /** Another page has changed since we looked through them. */
+  /** Another page has changed since the last scan. */
   #areLinksStale = true;
   #timer: number | undefined;
 

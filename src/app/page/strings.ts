@@ -1,4 +1,4 @@
-/** The text around a page. */
+/** UI strings shown around a page. */
 import { t } from '../../ui/messages.ts';
 
 export const pageStrings = {

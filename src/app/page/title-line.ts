@@ -1,7 +1,7 @@
 /** The first line names its page, so it is drawn as a title even without `#`. The text does not change. */
 import { titleLineLengthMax } from '../editor/title-line.ts';
 
-/** For the reading view: wraps the first line of a page's first block, if that is a short line of words. */
+/** For the reading view: wraps the first line of a page's first block, if that is a short line of text. */
 export function markTitleLine(block: HTMLElement): void {
   if (block.localName !== 'p' || block.querySelector('.title-line') !== null) return;
   const line = new Range();

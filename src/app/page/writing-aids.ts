@@ -1,6 +1,6 @@
 /**
- * What helps people write, and is not needed to begin: a separate chunk, which loads once the page
- * is on the screen.
+ * The editor features that are not needed to start typing: a separate chunk, which loads once the page is on
+ * the screen.
  */
 import type { Extension } from '@codemirror/state';
 import type { DocumentId } from '../../base/ids.ts';
@@ -28,7 +28,7 @@ export interface WritingAidsOptions {
   readonly session?: SpaceSession;
 }
 
-/** What a card's note has too. */
+/** The features that a card's note has too. */
 export const formatting = (session: SpaceSession | undefined): Extension => [
   caretMenu,
   slashMenu,

@@ -1,11 +1,11 @@
 /**
- * The page. It hosts the editor, which is a separate chunk and is loaded when a page is first
- * shown. A reader gets the page to read in its place, and no editor.
+ * The element that shows a page. It hosts the editor, which is a separate chunk and is loaded when a page is
+ * first shown. A reader gets the reading view instead, and no editor.
  *
- * The editor is a child of this element, not part of its shadow root, and elements that show a page
- * must keep it out of theirs. In a shadow root, Chromium lays out the whole page each time the
- * selection is read. CodeMirror reads it at every keystroke before anyone hears of the key, which
- * takes 2 of a reader's 4 ms. And Safari gives no selection there at all.
+ * The editor is a child of this element, not part of its shadow root, and elements that show a page must keep
+ * it out of theirs. In a shadow root, Chromium lays out the whole page each time the selection is read.
+ * CodeMirror reads it at every keystroke before the edit is sent, which takes 2 of a reader's 4 ms. And
+ * Safari gives no selection there at all.
  */
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
@@ -36,7 +36,7 @@ export class WsPage extends LitElement {
   /** What a page can link to. */
   @property({ attribute: false }) documents: readonly ListedDocument[] = [];
   @state() private editor: 'loading' | 'ready' | 'failed' | 'none' = 'loading';
-  /** The page is shown to be read. `from`: the place in the text at its top. */
+  /** The reading view is shown. `from`: the text position at its top. */
   @state() private reading: { readonly from: number } | undefined;
   #open: PageEditor | undefined;
   #imageStore: ImageStore | undefined;
@@ -66,7 +66,7 @@ export class WsPage extends LitElement {
     (this.#open ?? this.#reader)?.readThread(thread, reveal);
   }
 
-  /** Selects a stretch of the text and scrolls to it, even while the editor is still loading. */
+  /** Selects a range of the text and scrolls to it, even while the editor is still loading. */
   reveal(from: number, to: number): void {
     if (this.#open !== undefined) this.reading = undefined;
     const shown = this.#open ?? this.#reader;
@@ -82,7 +82,7 @@ export class WsPage extends LitElement {
   get #reader(): WsReading | null {
     return this.renderRoot.querySelector('ws-reading');
   }
-  /** Shows the page to be read, or to be written on again, at the same place. */
+  /** Switches between the reading view and the editor, at the same position. */
   async read(): Promise<void> {
     if (this.reading !== undefined) {
       const place = this.#reader?.position ?? 0;
@@ -116,7 +116,7 @@ export class WsPage extends LitElement {
     if (this.#open !== undefined) openFind(this.#open.view);
   }
 
-  /** On a narrow page the button to read would cover words that were scrolled below it. */
+  /** On a narrow page the button to read would cover text that was scrolled below it. */
   readonly #scrolled = ({ target }: Event): void => {
     const scroller = this.view?.scrollDOM;
     if (scroller !== undefined && target === scroller)
@@ -187,7 +187,7 @@ export class WsPage extends LitElement {
       console.error(error);
     }
   }
-  /** People can write without all this, so a failure is no news to them. */
+  /** The editor works without these, so a failure is not reported. */
   async #aid(opening: number): Promise<void> {
     // Until Find has loaded, the word that follows its shortcut would be typed into the page.
     preload('reading', 'find');
@@ -207,7 +207,7 @@ export class WsPage extends LitElement {
       console.error(error);
     }
   }
-  /** The editor's theme shows these words under the title. */
+  /** The editor's theme shows this text under the title. */
   #showWriters(words: string): void {
     if (words === '') this.style.removeProperty('--written-by');
     else this.style.setProperty('--written-by', `"${words}"`);

@@ -1,10 +1,10 @@
 /**
- * The page to read, in place of the editor, which draws only the lines in sight: so the browser's
- * own search finds everything, a screen reader goes from heading to heading, and a finger scrolls
- * without opening a keyboard.
+ * A page's reading view. It replaces the editor, which renders only the visible lines. Here the browser's own
+ * search finds everything, a screen reader goes from heading to heading, and a finger scrolls without opening
+ * a keyboard.
  *
- * Others may go on writing. What they write appears when they pause, and only in its own paragraph,
- * so nobody hears it letter by letter.
+ * Others may go on writing. What they write appears when they pause, and only in its own paragraph, so a
+ * screen reader does not announce it letter by letter.
  */
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
@@ -31,7 +31,7 @@ import { pageStrings } from './strings.ts';
 const pauseMs = 1000;
 /** Someone who never pauses is read this late. */
 const latestMs = 5000;
-/** Of a page with more blocks, the browser lays out only those in sight. */
+/** Of a page with more blocks, the browser lays out only the visible ones. */
 const blocksAtOnce = 500;
 
 @customElement('ws-reading')
@@ -44,7 +44,7 @@ export class WsReading extends LitElement {
   @property({ attribute: false }) session: Session | undefined;
   /** What may have a link to the page. */
   @property({ attribute: false }) documents: readonly ListedDocument[] = [];
-  /** The place in the text that is at the top. */
+  /** The text position that is at the top. */
   @property({ attribute: false }) from = 0;
   @state() private blocks: readonly Block[] = [];
   #imageStore: ImageStore | undefined;
@@ -97,7 +97,7 @@ export class WsReading extends LitElement {
   keepInSight(at: number): void {
     this.#blockAt(at)?.element.scrollIntoView({ block: 'nearest' });
   }
-  /** Marks the block in which a stretch of the text begins, and scrolls to it. */
+  /** Marks the block in which a range of the text begins, and scrolls to it. */
   reveal(from: number): void {
     this.#mark(from);
     this.focus();

@@ -1,4 +1,4 @@
-/** What the setting for who confirms says. */
+/** UI strings for the setting that chooses which devices confirm bookings. */
 import { t } from '../../ui/messages.ts';
 
 export const strings = {

@@ -3,7 +3,7 @@ import { Naming } from '../session/naming.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { kindName } from './kind-strings.ts';
 
-/** What screens call the person who uses a device; undefined where nobody has said. */
+/** The display name of the person who uses a device; undefined if unknown. */
 export const nameOfDevice = (session: SpaceSession, deviceId: DeviceId): string | undefined =>
   deviceNamer(session)(deviceId);
 

@@ -14,13 +14,13 @@ export function firstProfile(): Profile {
   return { name: `Member ${String(100 + (number % 900))}`, colour: 1 + (hue % hueDegrees.length) };
 }
 
-/** Where the twelve hues stand on the colour wheel (ui/tokens.css). */
+/** Where the twelve hues lie on the colour wheel (ui/tokens.css). */
 export const hueDegrees = [245, 35, 155, 335, 85, 200, 295, 10, 125, 265, 60, 180] as const;
 
 /** Hues that are closer look like one in a small circle. */
 const alikeDegrees = 30;
 
-/** How far the nearest of those that are taken is on the colour wheel. */
+/** The distance on the colour wheel to the nearest taken colour. */
 function farFrom(colour: number, taken: ReadonlySet<number>): number {
   const degrees = hueDegrees[colour - 1] ?? 0;
   return Math.min(
@@ -40,8 +40,8 @@ export function clearerColour(colour: number, taken: ReadonlySet<number>): numbe
 }
 
 /**
- * One that nobody has, and that looks like none of those. Drawn among the best: two who arrive
- * together see the same. Undefined: all are taken.
+ * A colour that nobody has, and that resembles none that is taken. It is picked at random among the best,
+ * because two who join together see the same taken colours. Undefined if all are taken.
  */
 export function freeColour(taken: ReadonlySet<number>): number | undefined {
   const free = hueDegrees.flatMap((_, at) =>

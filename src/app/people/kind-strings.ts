@@ -1,4 +1,4 @@
-/** What kinds of device are called. */
+/** UI strings: the names of kinds of device. */
 import { t } from '../../ui/messages.ts';
 
 export const kindName = (kind = 'device'): string =>

@@ -15,7 +15,7 @@ export interface MentionChoice {
 
 const choicesMax = 8;
 
-/** `typed`: what follows the `@`, in small letters. A name that is typed out needs no suggestion. */
+/** `typed`: what follows the `@`, in lower case. A name that is typed out needs no suggestion. */
 export function peopleToMention(session: SpaceSession, typed: string): MentionChoice[] {
   const directory = directoryOf(session);
   const all = directory.everyone();

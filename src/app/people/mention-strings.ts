@@ -1,4 +1,4 @@
-/** The suggestions after an `@`. */
+/** UI strings for the suggestions after an `@`. */
 import { t } from '../../ui/messages.ts';
 
 export const strings = {

@@ -1,11 +1,13 @@
-/** Writes down whom this tab hears, so that the next one knows when that was. */
+/**
+ * Records when this tab last received from each device, so that later tabs can show when it was last seen.
+ */
 import type { DeviceId, ReplicaId } from '../../base/ids.ts';
 import type { SyncStatus } from '../../replica/status.ts';
 import type { MetDevice, MetStore } from '../../storage/indexeddb/met-store.ts';
 import type { Met } from '../session/space-session.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
 
-/** A meeting is known to the half minute; more often would keep a phone's disk awake. */
+/** Times are stored to the half minute; more often would keep a phone's disk awake. */
 export const writtenEveryMs = 30_000;
 
 export class MetBook {
@@ -27,13 +29,13 @@ export class MetBook {
       if (Number.isFinite(metMs)) this.met.set(deviceId, { profile: { name, colour }, metMs });
   }
 
-  /** Call when status has changed, and now and then. New people and names are kept at once. */
+  /** Call when status has changed, and now and then. New people and names are stored at once. */
   note({ peers }: Pick<SyncStatus, 'peers'>, nowMs: number): void {
     const heard: MetDevice[] = [];
     for (const { replicaId, deviceId, sameDevice, state, silentMs } of peers) {
       const profile = this.#profileOf(replicaId);
       if (deviceId === undefined || sameDevice || state === 'gone' || profile === undefined) continue;
-      // Silence is counted on links. Without one, others vouch for it, or nobody does.
+      // Silence is measured on direct links. Without one, other peers vouch for it, or nobody does.
       const metMs = state === 'through' ? nowMs : nowMs - silentMs;
       if (!Number.isFinite(metMs)) continue;
       this.met.set(deviceId, { profile, metMs });
@@ -43,7 +45,7 @@ export class MetBook {
     if (heard.length === 0 || (who === this.#written && nowMs - this.#writtenMs < writtenEveryMs)) return;
     this.#written = who;
     this.#writtenMs = nowMs;
-    // A full disk is said elsewhere, where it costs more than a few words on a screen.
+    // A full disk is reported elsewhere, where more is at stake than a last-seen time.
     this.#store.keep(heard).catch(() => undefined);
   }
 

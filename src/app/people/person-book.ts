@@ -1,10 +1,13 @@
-/** Persons for the screens. A separate chunk, loaded with the first statement about a person. */
+/**
+ * Tells the UI which devices belong to which person. A separate chunk, loaded with the first statement about
+ * a person.
+ */
 import type { DeviceId } from '../../base/ids.ts';
 import { PersonBook as Model } from '../../workspace/model/person-book.ts';
 import type { PersonSession } from '../session/raft-group-session.ts';
 import { traceText } from './release-strings.ts';
 
-/** Of one thing; all are kept. */
+/** Per slot; all of them are stored. */
 const tracesShown = 4;
 
 export class PersonBook extends Model implements PersonSession {

@@ -1,4 +1,4 @@
-/** Where local storage has this person's record, and where version 1.0 has its recovery codes. */
+/** The local storage keys of this person's record, and of the recovery codes of version 1.0. */
 import { keptChoice } from '../../ui/kept-choice.ts';
 
 export const recordKey = 'peerloom person 1';

@@ -1,4 +1,4 @@
-/** Whose devices are whose is seldom said. What asks about it is loaded when someone wants to. */
+/** Loads the dialogs about who owns which device (ws-person.ts) on demand, since they are rarely needed. */
 import type { LitElement } from 'lit';
 import { load } from '../chunks.ts';
 

@@ -1,12 +1,12 @@
 /**
- * What people are asked before it is said whose a device is, or a booking of a lost one is given
- * up.
+ * The questions that are asked before a device is assigned to a person, or a lost device's booking is
+ * released.
  */
 import type { DeviceId } from '../../base/ids.ts';
 
 /** A booking of another device. */
 export interface Releasable {
-  /** Of the wish. */
+  /** The booking request's id. */
   readonly name: string;
   readonly place?: number;
   readonly who?: string | undefined;
@@ -19,7 +19,7 @@ export type PersonQuestion =
       /** What was booked. */
       readonly title: string;
       readonly bookings: readonly Releasable[];
-      /** Says so in the sheet, with what shows who released it. */
+      /** Records the release in the sheet, with the proof of who released it. */
       readonly withdraw: (requestId: string, release: Uint8Array | undefined) => void;
     };
 

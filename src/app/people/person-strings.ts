@@ -1,4 +1,4 @@
-/** The questions about whose devices are whose. */
+/** UI strings for the questions about who owns which device. */
 import { nameOf } from '../../ui/names.ts';
 import { bold } from '../../ui/bold.ts';
 import { rich, t } from '../../ui/messages.ts';

@@ -1,4 +1,4 @@
-/** The words of the People panel. */
+/** UI strings for the People panel. */
 import { t } from '../../ui/messages.ts';
 
 export const strings = {

@@ -63,7 +63,7 @@ export class Visitors {
     return search;
   }
 
-  /** The status as if the visitors had never come. */
+  /** The status without the visitors. */
   leaveOut(status: SyncStatus): SyncStatus {
     const visitors = this.among(status);
     if (visitors.length === 0) return status;

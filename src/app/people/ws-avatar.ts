@@ -1,6 +1,6 @@
 /**
- * A person as a colour and initials; grey when it has fallen silent, an outline when out of reach.
- * The name stands beside it, so it is not read.
+ * A person's avatar, as a colour and initials: grey when they have fallen silent, an outline when they are
+ * unreachable. The name is shown beside it, so screen readers skip it.
  */
 import { LitElement, html, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';

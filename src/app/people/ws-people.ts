@@ -1,4 +1,7 @@
-/** The people of a space, oneself first: who is there, and who lacks what. One line each. */
+/**
+ * The People panel: the members of a space, the user first, with who is online and who lacks which changes.
+ * One row each.
+ */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { live } from 'lit/directives/live.js';
@@ -34,9 +37,9 @@ export class WsPeople extends LitElement {
   @property({ attribute: false }) view: SessionView | undefined;
   @property({ attribute: false }) session: SpaceSession | undefined;
   @property({ type: Boolean }) joining = false;
-  /** Someone who comes by an invitation, and until a moment after all is here. */
+  /** True for a joiner, until a moment after everything has arrived. */
   @property({ type: Boolean }) guest = false;
-  /** Whose caret one's own view goes after. */
+  /** The replica whose caret this view follows. */
   @property({ attribute: false }) following: ReplicaId | undefined;
   @state() private choosing = false;
 

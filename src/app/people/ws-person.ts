@@ -1,6 +1,6 @@
 /**
- * The questions about whose devices are whose. What someone wants to say here is a dialog; what
- * another device asks is a line at the edge, since it may come while one writes.
+ * The questions about who owns which device. One that the user starts is a dialog; one that another device
+ * asks is a notice at the edge, since it may arrive while the user is typing.
  */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
@@ -27,7 +27,7 @@ export class WsPerson extends LitElement {
 
   @property({ attribute: false }) session: SpaceSession | undefined;
   @state() private question: PersonQuestion | undefined;
-  /** We have asked that device, which is to answer. */
+  /** We have asked that device, and are waiting for its answer. */
   @state() private waits = false;
   @query('dialog') private dialog!: HTMLDialogElement | null;
   readonly #following = new Following<SpaceSession>(this, ({ group }) =>
@@ -49,11 +49,11 @@ export class WsPerson extends LitElement {
     showModal(this.dialog);
   }
 
-  /** Who booked it themselves need not be asked. */
+  /** No confirmation is needed for the user's own booking. */
   #isOurs({ bookings: [booking] }: About<'release'>): boolean {
     return this.session?.group.persons?.ours.some(device => booking?.name.startsWith(device)) === true;
   }
-  /** Of several the one that was chosen. */
+  /** Releases the chosen one of several bookings. */
   async #release(
     { bookings, withdraw }: About<'release'>,
     chosen?: FormDataEntryValue | null,
@@ -79,7 +79,7 @@ export class WsPerson extends LitElement {
       return;
     }
     this.waits = isAsking;
-    // Taking it out waits for the group, which may have been on that very device.
+    // Removing it from its person waits for the Raft group, whose vote may have been on that very device.
     if (!isAsking) void this.#askToRemove(question);
     const persons = await session?.group.loadPersons();
     await (isAsking ? persons?.ask(question.device) : persons?.takeOut(question.device));
@@ -154,7 +154,7 @@ export class WsPerson extends LitElement {
   }
 }
 
-/** Of several places one is chosen. */
+/** With several bookings, the user chooses one. */
 function bookingsOf({ bookings }: About<'release'>): TemplateResult | typeof nothing {
   if (bookings.length < 2) return nothing;
   return html`<fieldset>

@@ -1,4 +1,7 @@
-/** Keeps this browser's push subscription, and its bells in each of its spaces. */
+/**
+ * Maintains this browser's push subscription, and its **bells** in each of its spaces. A bell is a push
+ * message that this browser prepares for itself; another member "rings" it by handing it to the server.
+ */
 import { catalogueIdOf, firstPageIdOf } from '../../base/ids.ts';
 import { isLive, rotationMarkOf, readGuestLinks } from '../../services/guest-links/links.ts';
 import { pushKeysOf, type PushKeys } from '../../services/push/client.ts';
@@ -42,7 +45,7 @@ export class OwnBells {
   readonly #session: SpaceSession;
   readonly #runtime: SpaceRuntime;
   readonly #server: string;
-  /** Everything that the last finished renewal went by. */
+  /** All inputs of the last finished renewal. */
   #renewedFor = '';
   #subscriptionChanges = 0;
 

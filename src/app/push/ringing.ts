@@ -1,4 +1,7 @@
-/** Rings for this tab's mentions and requests, once the mailbox has them for whoever comes. */
+/**
+ * Sends push notifications ("rings" other members' bells; see own-bells.ts) for this tab's mentions and
+ * booking requests, once those have reached the mailbox.
+ */
 import type { DeviceId } from '../../base/ids.ts';
 import { pathOf } from '../../crdt/document/messages.ts';
 import { ring } from '../../services/push/client.ts';
@@ -19,9 +22,9 @@ export class Ringing {
   readonly #runtime: SpaceRuntime;
   readonly #server: string;
   readonly #sinceMs: number;
-  /** Of the operations looked through. A text also has earlier mentions, which must not ring again. */
+  /** Of the scanned operations. A text also has earlier mentions, which must not ring again. */
   #firstCounter = Infinity;
-  /** The length of our log, as far as it has been looked through. */
+  /** The length of our log, as far as it has been scanned. */
   #scanned: number;
   /** A device, and the id of a mention of it. */
   readonly #found = new Set<string>();

@@ -19,9 +19,9 @@ import type { TabInTheWay } from '../../space/services/primary-tab.ts';
 export type Arrival =
   | { readonly type: 'insecure' }
   | { readonly type: 'bad-link'; readonly reason: Extract<LinkFragment, { ok: false }>['reason'] }
-  /** An address of this app that leads nowhere. */
+  /** An address of this app that matches no route. */
   | { readonly type: 'nowhere' }
-  /** Another program's browser, which keeps nothing of ours yet. */
+  /** Another app's in-app browser, which stores nothing of ours yet. */
   | {
       readonly type: 'in-program';
       readonly program: string;
@@ -39,7 +39,7 @@ export type Arrival =
       readonly space: Promise<Gathered>;
       /** Resolves when another tab keeps the space's store from being opened. */
       readonly blocked: Promise<TabInTheWay>;
-      /** Resolves when a guest's first requests to the server have been made. */
+      /** Resolves when a joiner's first requests to the server have been made. */
       readonly underWay: Promise<void>;
     };
 
@@ -53,7 +53,7 @@ export function arrive(): Arrival {
   // in the chat.
   if (arrival.type === 'in-program') return arrival;
   const isBare = isRoot && search + hash === '';
-  // Only once the page is on its way to the others: this takes the browser some milliseconds.
+  // Only once the page has begun to connect: this takes the browser some milliseconds.
   if (invitation !== undefined && !isBare) hideInvitation(invitation);
   else if ((!isRoot || search === '?from-server') && arrival.type === 'opening')
     history.replaceState(null, '', appRoot + hash);

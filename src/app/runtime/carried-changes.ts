@@ -97,7 +97,7 @@ export async function storeCarried(gathered: Gathered, deviceKey: Uint8Array): P
   const { spaceId } = gathered.spaceKeys;
   for (const key of carriedKeys(spaceId)) {
     const number = Number(key.slice(carriedPrefixOf(spaceId).length));
-    // A tab that holds another slot sees to that slot's log itself.
+    // A tab that holds another tab index handles that index's log itself.
     const other =
       number === gathered.tabClaim.number ? undefined : await tryClaimTabIndex(webLocks, spaceId, number);
     if (number !== gathered.tabClaim.number && other === undefined) continue;

@@ -1,9 +1,9 @@
-/** The first page's part of carried-changes.ts: it notices when that is needed. */
+/** The part of carried-changes.ts that is in the initial bundle: it detects when that module is needed. */
 import type { SpaceId } from '../../base/ids.ts';
 import { load } from '../chunks.ts';
 import type { LocalSession } from './local-session.ts';
 
-/** In local storage, followed by the slot. */
+/** In local storage, followed by the tab index. */
 export const carriedPrefixOf = (spaceId: SpaceId): string => `peerloom/carried/${spaceId}/`;
 
 export function carriedKeys(spaceId: SpaceId): string[] {

@@ -1,8 +1,8 @@
 /**
- * A guest's first text takes four requests to the mailbox in a row, and the code that makes them is
- * among the last to load. So the page's first script fetches the list and the newest small parts,
- * unopened, and those requests are then answered from memory. To the exchange this is only a reply
- * that took long: it checks the parts as it checks any.
+ * Prefetches from the mailbox. A joiner's first text takes four requests to the mailbox in a row, and the
+ * code that makes them is among the last to load. So the page's first script fetches the list and the newest
+ * small parts, still encrypted, and those requests are then answered from memory. To the exchange this is
+ * only a reply that took long: it validates the parts as usual.
  */
 import { equalBytes } from '../../base/bytes.ts';
 import { digestOf } from '../../services/mailbox/list-delta.ts';
@@ -10,7 +10,7 @@ import { nobleCrypto } from '../../base/crypto.ts';
 import type { Fetch, Request } from '../../services/mailbox/messages.ts';
 import type { Reply } from '../../services/mailbox/ports.ts';
 
-/** The parts share the line with the app's code, and some will not be needed. */
+/** The parts share the bandwidth with the app's code, and some will not be needed. */
 const bytesMax = 64 * 1024;
 /** Larger parts mostly hold old history, and take longer than the round trip that they might save. */
 const partBytesMax = 16 * 1024;

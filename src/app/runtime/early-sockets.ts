@@ -1,13 +1,13 @@
 /**
- * To open a socket and hear who is there takes longer than to load the code that speaks on it. So a
- * page in a hurry opens the socket first. Each socket is handed out once, with everything that it
- * has heard.
+ * Opens signaling sockets early. Opening a socket and learning who is in the room takes longer than loading
+ * the code that uses it, so a page in a hurry opens the socket first. Each socket is handed out once, with
+ * everything that it has received.
  */
 import { sendingFirst } from '../../net/webrtc/send-first.ts';
 
 /**
- * More than a room says before a page's code is there. If somebody floods the socket, it is closed,
- * and a new one is opened later.
+ * More messages than a room sends before a page's code has loaded. If somebody floods the socket, it is
+ * closed, and a new one is opened later.
  */
 const heardMax = 256;
 
@@ -19,7 +19,7 @@ interface Early {
 export class EarlySockets {
   readonly #early = new Map<string, Early>();
   #tellOpened!: () => void;
-  /** Resolves when `first` has been said on one of them. */
+  /** Resolves when `first` has been sent on one of them. */
   readonly opened = new Promise<void>(resolve => (this.#tellOpened = resolve));
 
   open(urls: readonly string[]): void {
@@ -45,8 +45,8 @@ export class EarlySockets {
   }
 
   /**
-   * A socket on which `first` is said already, or will be. A new one, if none was opened before or
-   * the opened one is lost.
+   * A socket on which `first` has been or will be sent. A new one, if none was opened before or the opened
+   * one was lost.
    */
   take(url: string, first: string): WebSocket {
     const early = this.#early.get(url);

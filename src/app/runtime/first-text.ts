@@ -1,7 +1,7 @@
 /**
- * A newcomer takes its first text from the mailbox or from a peer, whichever is faster. Until then the line and the
- * thread are the text's: this decides when the page is drawn, and when the rest of the app may load
- * (docs/adr/0019-after-the-first-frame.md).
+ * A joiner gets its first text from the mailbox or from a peer, whichever is faster. Until then that text has
+ * priority on the network and the main thread: this decides when the page is drawn, and when the rest of the
+ * app may load (docs/adr/0019-after-the-first-frame.md).
  */
 import { endsWithin, within } from '../../space/until.ts';
 import { webSystem } from '../../space/web/system.ts';
@@ -24,7 +24,7 @@ export interface FirstText {
   readonly settled: Promise<unknown>;
 }
 
-/** `reached`: as `Meeting.reached`. */
+/** `reached`: as `TabNetwork.reached`. */
 export function awaitFirstText(session: LocalSession, reached: Promise<boolean>): FirstText {
   const links = () => [...session.replica.links];
   const isInSync = (): boolean =>

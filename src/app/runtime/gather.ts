@@ -1,7 +1,7 @@
 /**
- * Everything that opening a space has to wait for: the device's keys, a slot, the disk, and for a
- * guest the way to others. It is little code with long waits. So the page asks for it first, and
- * the screens and engines load meanwhile (docs/adr/0019-after-the-first-frame.md).
+ * Starts everything that opening a space has to wait for: the device's keys, a tab index, the disk, and for a
+ * joiner the connection to peers. It is little code with long waits. So the page starts it first, and the
+ * screens and engines load meanwhile (docs/adr/0019-after-the-first-frame.md).
  */
 import type { SpaceKeys, SpaceLink } from '../../base/space-keys.ts';
 import type { SpaceId } from '../../base/ids.ts';
@@ -48,7 +48,7 @@ export class OpenFailure extends Error {
   }
 }
 
-/** What the device has of its own, and what it knows about the space. */
+/** The device's own state, and what it knows about the space. */
 interface OwnSide {
   readonly keys: DeviceKeys;
   readonly device: PublicKeys;
@@ -64,10 +64,10 @@ export interface Gathered extends OwnSide {
   /** Loaded if the device has a keyring of the space. */
   readonly locks: AccessChunk | undefined;
   readonly spaceKeys: SpaceKeys;
-  /** The person came by an invitation. */
+  /** The user is joining by an invitation. */
   readonly isJoiner: boolean;
   readonly tabNetwork: TabNetwork;
-  /** For a guest who is new to the space. */
+  /** For a joiner who is new to the space. */
   readonly earlyMailbox: EarlyMailbox | undefined;
   readonly tabClaim: TabClaim;
   readonly store: IndexedDbStore;
@@ -82,13 +82,13 @@ export interface GatherOptions {
   readonly route: Route | undefined;
   /** Opening has to wait for another tab. */
   readonly blocked: (by: TabInTheWay) => void;
-  /** A guest's first requests to the server have been made. */
+  /** A joiner's first requests to the server have been made. */
   readonly underWay: () => void;
 }
 
 /**
- * If the browser cannot hold a device, rejects with `MissingInBrowser` before anything of the space
- * is kept.
+ * If the browser cannot hold a device, rejects with `MissingInBrowser` before anything of the space is
+ * stored.
  */
 export async function gather(options: GatherOptions): Promise<Gathered> {
   try {
@@ -108,7 +108,7 @@ async function gatherAll({ invited, named, route, blocked, underWay }: GatherOpt
   if (goesAhead) {
     load.links().catch(() => undefined);
     sockets.open(pageServers(named));
-    // The browser asks for a module at the end of the turn.
+    // The browser requests a module at the end of the task.
     await Promise.resolve();
   }
   const knownIds = keptAside().map(({ spaceId }) => spaceId);
@@ -136,13 +136,13 @@ async function gatherAll({ invited, named, route, blocked, underWay }: GatherOpt
     goesAhead && !knownIds.includes(spaceKeys.spaceId) ? pollMailbox(spaceKeys) : undefined;
   underWay();
   const disk = early ?? openDisk({ spaceId: spaceKeys.spaceId, ...first });
-  // The disk is at work by now.
+  // The disk is already busy with the read.
   const tabNetwork = new TabNetwork(spaceKeys, sockets, goesAhead, pageServers(named));
   try {
     const [[own, kept, meetings]] = await Promise.all([disk, goesAhead ? tabNetwork.goAhead() : undefined]);
     return { locks, spaceKeys, isJoiner, tabNetwork, earlyMailbox, meetings, ...own, ...kept };
   } catch (error) {
-    // Nobody is to wait for somebody who never comes.
+    // Leave the room, so that peers do not wait for a tab that never connects.
     tabNetwork.close();
     throw error;
   }
@@ -162,7 +162,7 @@ function pollMailbox({ storage }: SpaceKeys): EarlyMailbox | undefined {
   return server === undefined ? undefined : new EarlyMailbox(server, token, requestOf);
 }
 
-/** The keys under which a space opens; without `known`, a new one. `secret`: for the device to keep. */
+/** The keys under which a space opens; without `known`, a new one. `secret`: for the device to store. */
 async function keysFor(
   known: SpaceLink | SpaceRecord | undefined,
   opening: Promise<ProfileStore>,
@@ -178,7 +178,8 @@ async function keysFor(
     const secret =
       known?.secret ?? (await newSecret(await (await opening).signingKey(made ?? makeDeviceKeys())));
     const spaceKeys = await spaceKeysSoon(secret);
-    // A guest does not wait for the disk to learn that it has no keyring. The copy aside knows.
+    // A joiner does not wait for the disk to learn that it has no keyring. The profile's backup in local
+    // storage knows.
     const isLocked = keptAside().some(({ spaceId, keyring }) => spaceId === spaceKeys.spaceId && keyring);
     const kept =
       isLocked && (await (await opening).spaces()).find(({ spaceId }) => spaceId === spaceKeys.spaceId);
@@ -204,7 +205,7 @@ async function recordOf(route: Route | undefined, profiles: ProfileStore): Promi
   return named;
 }
 
-/** What this device has of its own. From now on the device knows `space`. */
+/** Loads the device's own state, and records `space` as known. */
 async function ownSide(
   opening: Promise<ProfileStore>,
   space: SpaceRecord,
@@ -255,7 +256,7 @@ async function openStore(
   return { tabClaim, store, stored: await store.resume() };
 }
 
-/** It is good to know who was met before, but a space opens without that too. */
+/** The last-seen times are useful, but a space also opens without them. */
 async function openMeetings(spaceId: SpaceId): Promise<PeopleContext['meetings']> {
   try {
     const store = await MetStore.open(spaceId);

@@ -1,6 +1,6 @@
 /**
- * The mesh of the app's tab. Beyond what every space has, it can connect before the space is open,
- * records its traffic for the network view, and offers that view's levers and readings.
+ * The mesh of the app's tab. Beyond what every space has, it can connect before the space is open, records
+ * its traffic for the network view, and offers that view's fault controls and statistics.
  */
 import type { Condition } from '../../net/condition.ts';
 import type { Traffic } from '../../net/framed-links.ts';

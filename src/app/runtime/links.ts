@@ -11,10 +11,10 @@ import { followServers, type OpenedSpace } from './space-servers.ts';
 import { PastedLinks } from '../../net/webrtc/pasted-links.ts';
 
 export type LinksConfig = Omit<MeshConfig, 'platform' | 'signals' | 'self' | 'identity' | 'note'> & {
-  /** No link comes up, and notes wait, until the space is open. */
+  /** No link comes up, and signals wait, until the space is open. */
   readonly room: Promise<Room>;
   readonly self: string;
-  /** The key that seals signals. */
+  /** The key that encrypts signals. */
   readonly signaling: Uint8Array;
   readonly sockets: EarlySockets;
   readonly space: Promise<OpenedSpace>;
@@ -37,7 +37,7 @@ export async function makeMesh({ signaling, sockets, space, room, ...config }: L
   // If the space is open already, this comes before the first socket.
   void space.then(opened => {
     followServers(mesh, config.topic, opened);
-    // Early sockets that the mesh has not taken by then would stand in their rooms and answer nobody.
+    // Early sockets that the mesh has not taken by then would stay in their rooms and answer nobody.
     setTimeout(() => sockets.close());
   });
   return mesh;

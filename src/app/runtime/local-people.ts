@@ -17,7 +17,7 @@ const catchingUpMs = 3000;
 const recolourWithinMs = 10_000;
 
 export interface PeopleContext {
-  /** The devices that were met on earlier visits. */
+  /** The devices that were seen on earlier visits. */
   readonly meetings: {
     readonly store: Pick<MetStore, 'keep' | 'close'>;
     readonly known: readonly MetDevice[];
@@ -81,7 +81,7 @@ export class LocalPeople {
     return { name: name ?? stranger.name, colour };
   }
 
-  /** What a peer last said about itself, also after it has left. */
+  /** What a peer last announced about itself, also after it has left. */
   #profileOf(replicaId: ReplicaId): Profile | undefined {
     const presence = this.#runtime.replica.presenceOf(replicaId);
     if (presence !== undefined)

@@ -44,7 +44,7 @@ import type { LocalMailbox } from '../mailbox/local-mailbox.ts';
 /** What the app knows about the space beside its runtime. */
 export interface SessionContext extends PeopleContext {
   readonly mesh: LazyMesh;
-  /** Where the person left the space. */
+  /** Where the user left off in the space. */
   readonly place: Partial<Pick<LastPosition, 'lastDocument' | 'recent'>> | undefined;
   readonly storePosition: (place: LastPosition) => void;
   readonly spaceList: SpaceList;
@@ -208,7 +208,7 @@ export class LocalSession implements SpaceSession {
       });
   }
 
-  /** A lock replaces it. */
+  /** A key rotation replaces it. */
   get replica(): Replica {
     return this.runtime.replica;
   }
@@ -216,7 +216,7 @@ export class LocalSession implements SpaceSession {
   get driver(): Watched {
     return this.runtime.driver;
   }
-  /** A lock replaces them. */
+  /** A key rotation replaces them. */
   get keys(): SpaceKeys {
     return this.runtime.keys;
   }
@@ -232,7 +232,10 @@ export class LocalSession implements SpaceSession {
     this.#unstoredPosition = place;
     this.#storePosition();
   }
-  /** Not before the disk has something of the space: a place beside an empty disk means that it was lost. */
+  /**
+   * Not before the disk has something of the space: a stored position beside an empty disk means that the
+   * copy was lost.
+   */
   #storePosition(): void {
     if (this.#unstoredPosition === undefined || this.replica.durableClock.size === 0) return;
     this.#context.storePosition(this.#unstoredPosition);
@@ -333,7 +336,7 @@ export class LocalSession implements SpaceSession {
 
   setNetwork(on: boolean): void {
     this.runtime.setOnline(on);
-    // From here on people write apart, even before the screens are updated.
+    // From here on this tab is partitioned, even before the screens are updated.
     this.#noteMerge();
   }
   setLink(replicaId: ReplicaId, on: boolean): void {

@@ -1,4 +1,4 @@
-/** What was merged after a stretch apart, for the screens. */
+/** Computes what was merged after a disconnection, for the UI. */
 import type { DocumentId } from '../../base/ids.ts';
 import type { Divergence } from '../../replica/log/divergence.ts';
 import type { Merge, MergedPage } from '../session/merge-session.ts';

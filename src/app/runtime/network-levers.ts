@@ -1,7 +1,6 @@
 /**
- * The levers of this tab's links, and the reading of what passes on them. A lever is set for a
- * peer. A peer that comes back in a new session has a new link, and its lever stands where it
- * stood.
+ * The network view's fault controls ("levers") for this tab's links, and the links' traffic statistics. A
+ * control is set per peer. A peer that returns in a new session has a new link, and keeps its setting.
  */
 import type { ReplicaId } from '../../base/ids.ts';
 import type { TraceRing } from '../../base/trace.ts';
@@ -35,7 +34,7 @@ export class NetworkLevers implements NetworkSession {
   readonly #mesh: Levers;
   readonly #trace: Pick<TraceRing, 'subscribe' | 'events'>;
   readonly #cut = new Set<ReplicaId>();
-  /** While a room is parted: nothing passes but with these. */
+  /** While a lecture's room is partitioned: the only peers whose links pass traffic. */
   #company: ReadonlySet<ReplicaId> | undefined;
   /** Each peer's last link. A link that is down can be switched too, and that dials it. */
   readonly #linkIds = new Map<ReplicaId, LinkId>();
@@ -91,9 +90,9 @@ export class NetworkLevers implements NetworkSession {
   }
 
   /**
-   * Runs before anybody sends a word on the link: a hello on a link that is cut here would show it
-   * as a link at the other end. The levers know the link from the handshake on. The replica knows
-   * it only once it has heard the peer, and on a cut link it never does.
+   * Runs before anything is sent on the link: a hello on a link that is cut here would make it look up at the
+   * other end. The controls know the link from the handshake on. The replica knows it only once it has
+   * received from the peer, which never happens on a cut link.
    */
   #linkUp(linkId: LinkId, peer: ReplicaId): void {
     this.#linkIds.set(peer, linkId);

@@ -1,8 +1,8 @@
 /**
- * Finds out whether there is a newer version of the app. A browser asks for one when a page is
- * opened, so a tab that stays open for weeks would never hear of it. This code asks now and then
- * while somebody looks at the tab, and when they come back to it, since a tab that was frozen or
- * slept has missed its timers. A tab that nobody looks at asks nothing, and has no timer.
+ * Finds out whether there is a newer version of the app. A browser asks for one when a page is opened, so a
+ * tab that stays open for weeks would never learn of it. This code asks now and then while the tab is
+ * visible, and when it becomes visible again, since a tab that was frozen or slept has missed its timers. A
+ * hidden tab asks nothing, and has no timer.
  */
 
 /** While the tab is visible. */
@@ -24,7 +24,7 @@ export function askForNewerVersions(
     // A clock that was set back must not stop the tab from asking.
     if (document.hidden || !navigator.onLine || Math.abs(Date.now() - askedMs) < afterMs) return;
     askedMs = Date.now();
-    // Without an answer nothing has changed, and there is nothing to say.
+    // Without an answer nothing has changed, and there is nothing to report.
     registration.update().catch(() => undefined);
   };
   const seen = (): void => {

@@ -1,6 +1,6 @@
 /**
- * The service worker: with it the app itself loads without a server. A new version waits until the
- * person agrees.
+ * Registers the service worker, with which the app itself loads without a server. A new version waits until
+ * the person agrees.
  */
 import { packBatchesMax } from '../../base/limits.ts';
 import { fillCacheWhenIdle } from '../offline/fill-cache.ts';
@@ -20,8 +20,8 @@ const stuckMs = 2_000;
 /** The reload's own requests can hold the new worker up again. After this many, the person is asked anew. */
 const stuckReloadsMax = 4;
 /**
- * On the first visit the worker copies what a page needs. That must wait while the page is being opened
- * and somebody's first words are on their way.
+ * On the first visit the worker copies what a page needs. That must wait while the page is being opened and
+ * its first text is arriving.
  */
 const firstTimeAfterMs = 3_000;
 /** In the tab's session storage: how often the page was reloaded since the person agreed. */
@@ -34,7 +34,7 @@ export async function registerServiceWorker(
 ): Promise<void> {
   if (!('serviceWorker' in navigator) || import.meta.env.DEV) return;
   const { serviceWorker } = navigator;
-  // The first installation would slow a guest whose history is still arriving.
+  // The first installation would slow a joiner whose history is still arriving.
   for (let before = -Infinity; serviceWorker.controller === null && logLength() - before >= packBatchesMax;) {
     before = logLength();
     await new Promise(resolve => setTimeout(resolve, firstTimeAfterMs));

@@ -23,24 +23,21 @@ import { spaceListOf } from './space-list.ts';
 
 /** After a reload people should see what they saw before. It arrives with the first links, or not soon. */
 const seenWithinMs = 1500;
-/** Verifying takes a whole processor, which a guest's page needs first to draw itself. */
+/** Verifying takes a whole processor, which a joiner's page needs first to draw itself. */
 const verifiedAfterMs = 400;
 /** It also reads whole packs on the page's thread, so it begins in a pause of the typing, if one comes. */
 const verifiedInPauseMs = 1000;
 const verifiedWithinMs = 10_000;
 
 /**
- * Meanwhile a guest's connection is being made, and the browser reports each of its steps between
- * two turns of the page. A hidden page gets one turn a second at most, and does without.
+ * Yields to the event loop. A joiner is connecting meanwhile, and the browser reports each step of that
+ * between two tasks. A hidden page runs at most one timer a second, so it does not yield.
  */
 async function turn(isJoiner: boolean): Promise<void> {
   if (isJoiner && !document.hidden) await new Promise(resolve => setTimeout(resolve));
 }
 
-/**
- * Nobody is to wait for somebody who never comes: if a space cannot be opened, this tab leaves the
- * others.
- */
+/** If a space cannot be opened, this tab leaves the room, so that peers do not wait for it. */
 export async function openSpace(gathered: Gathered): Promise<LocalSession> {
   try {
     return await open(gathered);
@@ -54,7 +51,8 @@ async function open(gathered: Gathered): Promise<LocalSession> {
   const { record, locks, spaceKeys, isJoiner, tabNetwork, device, profiles } = gathered;
   const { spaceId, place, named = [], founds: isFounder = false } = record;
   const firstShown = place?.lastDocument ?? firstPageIdOf(nobleCrypto, spaceId);
-  // Another tab has followed a lock since this one chose its keys, or the copy aside had no keyring.
+  // Another tab has followed a key rotation since this one chose its keys, or the profile's backup had no
+  // keyring.
   if (record.keyring?.key !== undefined && locks?.keysOf(record).topic !== spaceKeys.topic) {
     history.replaceState(null, '', documentHref(spaceId, firstShown));
     location.reload();
@@ -79,7 +77,7 @@ async function open(gathered: Gathered): Promise<LocalSession> {
     storeProfile: profile => void profiles.setProfile(profile).catch(console.warn),
     isEmpty: isEmpty(stored),
     wasCleared: wasCleared(storage),
-    // The device that makes a space founds its group, and has rows of the group from then on.
+    // The device that creates a space founds its Raft group, and has that group's rows from then on.
     isInvited: !isFounder && !wasCleared(storage) && stored.agreement.length + stored.damaged.length === 0,
   });
   runtime.use({

@@ -1,10 +1,9 @@
 /**
- * Remembers what this tab has shown, for the same tab after a reload: the page must not go back.
- * The tab's own disk may lack the last words of others, which were on the screen before they were
- * kept. Somebody who has them sends them again, and until then the page says that something is
- * missing.
+ * Monotonic reads across a reload: remembers what this tab has shown, because the page must not go back. The
+ * tab's disk may lack others' latest edits, which were on the screen before they were stored. A peer that has
+ * them sends them again, and until then the page says that something is missing.
  *
- * It is kept in the tab's own storage, which outlives a reload and ends with the tab.
+ * It is stored in the tab's session storage, which outlives a reload and ends with the tab.
  */
 import { fromBase64Url, toBase64Url } from '../../base/bytes.ts';
 import type { SpaceId } from '../../base/ids.ts';
@@ -45,7 +44,7 @@ export class Seen {
     this.persist();
   }
 
-  /** Of our own words, only those that are kept count: nobody could bring back the others. */
+  /** Of our own edits, only stored ones count: no peer could bring back the others. */
   persist(): void {
     const { clock, durableClock, replicaId } = this.#replica;
     const reads = new Map(clock);

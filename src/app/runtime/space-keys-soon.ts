@@ -1,6 +1,6 @@
 /**
- * The keys that follow from a space's secret, computed by WebCrypto: in a page that has just begun
- * to run, our own hashes take five times as long.
+ * Derives a space's keys from its secret with WebCrypto: in a page that has just begun to run, our own hashes
+ * take five times as long.
  */
 import { utf8 } from '../../base/bytes.ts';
 import { keyPurposes, keySalt, spaceKeysFrom, type SpaceKeys } from '../../base/space-keys.ts';

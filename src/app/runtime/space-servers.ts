@@ -1,9 +1,10 @@
 /**
- * At which servers this tab meets the others of its space (docs/adr/0033-servers-of-a-space.md).
+ * Chooses the signaling servers at which this tab finds its space's peers
+ * (docs/adr/0033-servers-of-a-space.md).
  *
- * Members may rank servers only if all rank the same list. So the list is a value of the space, in
- * its catalogue, and comes like any other change. A tab without it joins every server that it knows:
- * that is a guest, or a member of a space that has no list.
+ * Members may rank servers only if all rank the same list. So the list is a value of the space, in its
+ * catalogue, and syncs like any other change. A tab without it joins every server that it knows: that is a
+ * joiner, or a member of a space that has no list.
  */
 import type { Mesh } from '../../net/webrtc/mesh.ts';
 import { serversAmong } from '../../net/webrtc/server-addresses.ts';

@@ -1,9 +1,9 @@
-/** Throttles what screens hear of a session's state, and keeps that off the path of a keystroke. */
+/** Throttles the notifications of a session's state to the UI, and keeps them off the path of a keystroke. */
 import { keysFirst } from '../../ui/keys-first.ts';
 
 /** Changes are gathered for this long: too short to be seen. */
 const delayMs = 60;
-/** Nobody reads words that change faster. */
+/** Nobody reads text that changes faster. */
 const intervalMs = { visible: 500, hidden: 2000 };
 
 export class StatusUpdates {

@@ -1,6 +1,6 @@
 /**
- * What can be undone, for the same tab after a reload. It is kept in the tab's own storage, which
- * outlives a reload and ends with the tab.
+ * Persists the undo stacks for the same tab after a reload, in the tab's session storage, which outlives a
+ * reload and ends with the tab.
  */
 import { isId, type DocumentId, type SpaceId } from '../../base/ids.ts';
 import { isFlagEdit, type MarkEdit, type TextEdit } from '../../crdt/undo/text-edit.ts';
@@ -8,7 +8,7 @@ import type { Replica } from '../../replica/replica.ts';
 
 /** People undo the last minutes, not the last weeks. */
 const editsMax = 200;
-/** Deleted words are kept along. A tab's storage holds some five million letters. */
+/** Deleted text is stored too. A tab's storage holds some five million characters. */
 const lettersMax = 500_000;
 
 type Kept = Map<string, readonly TextEdit[]>;
@@ -16,7 +16,7 @@ type Kept = Map<string, readonly TextEdit[]>;
 export class StoredUndo {
   readonly #key: string;
   readonly #driver: { readonly replica: Replica };
-  /** What was kept before, by document, for the texts that nobody has written on since. */
+  /** The stacks stored earlier, by document, for the texts that have not been edited since. */
   #before: Kept | undefined;
 
   constructor(spaceId: SpaceId, driver: { readonly replica: Replica }) {

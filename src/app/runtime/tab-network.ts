@@ -1,8 +1,8 @@
 /**
- * How this tab meets the others of a space: its links, and the Worker that keeps, sends and beats.
- * None of it needs the disk. So a guest is on the way to others while their keys and stores are
- * still being opened. Their identity is needed only when a channel is open, and no link is up
- * before both ends have proven themselves.
+ * This tab's connection to a space's peers: its links, and the commit Worker, which stores batches, sends
+ * them and sends heartbeats. None of it needs the disk, so a joiner is already connecting while its keys and
+ * stores are being opened. Its identity is needed only once a channel is open, and no link is up before both
+ * ends have authenticated.
  */
 import { toHex } from '../../base/bytes.ts';
 import type { SpaceKeys } from '../../base/space-keys.ts';
@@ -33,7 +33,7 @@ async function loadRelay(): Promise<Relay> {
 }
 
 export class TabNetwork {
-  /** Our session's id: our name among those who meet. */
+  /** Our session's id: our name in the signaling room. */
   readonly session: LinkId;
   readonly commitWorker: CommitWorkerClient;
   readonly mesh: LazyMesh;
@@ -41,19 +41,19 @@ export class TabNetwork {
   readonly #loadMesh: (keys: SpaceKeys, room: Promise<Room>) => Promise<Mesh>;
   /** Completes the first room, which the mesh may have joined already. */
   #enterFirst: ((room: Room) => void) | undefined;
-  /** From then on the space says at which servers its members meet; call it once. */
+  /** From then on the space's own list decides which servers are used. Call it once. */
   readonly opened: (space: OpenedSpace) => void;
   #isAhead = false;
   #begin: (() => void) | undefined;
   #PeerNetwork: typeof PeerNetwork | undefined;
   #onNetworkReady: Room['onNetworkReady'] | undefined;
 
-  /** `signalingUrls`: where to go until the space is open. */
+  /** `signalingUrls`: the servers to use until the space is open. */
   constructor(keys: SpaceKeys, sockets: EarlySockets, isHurried: boolean, signalingUrls: readonly string[]) {
     this.#sockets = sockets;
     const drawn = crypto.getRandomValues(new Uint8Array(16));
-    // The session with the greater id dials (NET40). A page in a hurry has enough to do; those who
-    // are there already have not.
+    // The session with the greater id dials (NET40). A joiner is busy loading, so it leaves the dialling to
+    // the idle peers.
     if (isHurried) drawn[0] = 0;
     this.session = toHex(drawn);
     sockets.sendFirst(joinOf(keys.topic, this.session));
@@ -66,7 +66,7 @@ export class TabNetwork {
     this.#loadMesh = async ({ topic, signaling }, room) => {
       if (!this.#isAhead) await begun;
       const loading = Promise.all([load.links(), this.#isAhead || this.#loadPeerNetwork()]);
-      // Otherwise the room would hold somebody who answers nobody.
+      // Otherwise the room would hold a peer that never answers.
       loading.catch(() => {
         sockets.close();
       });
@@ -92,8 +92,8 @@ export class TabNetwork {
   }
 
   /**
-   * Starts the Worker, and the links unless they went ahead. Both would take the machine from the
-   * page while it opens.
+   * Starts the Worker, and the links unless they went ahead. Both would compete with the page for the
+   * processor while it opens.
    */
   connectNow(): void {
     this.commitWorker.begin();
@@ -112,12 +112,12 @@ export class TabNetwork {
     this.#enterFirst = undefined;
   }
 
-  /** Goes to others now, before the space is open. Resolves when the space may be opened. */
+  /** Starts connecting now, before the space is open. Resolves when the space may be opened. */
   async goAhead(): Promise<void> {
     this.#isAhead = true;
     this.mesh.goAhead();
-    // The browser takes 20 ms to prepare a page's first connection. There is time for that until
-    // the tab hears who is there.
+    // The browser takes 20 ms to prepare a page's first connection. There is time for that until the tab
+    // learns who is in the room.
     this.#sockets.opened
       .then(() => {
         new RTCPeerConnection().close();
@@ -154,7 +154,7 @@ export class TabNetwork {
         else if (event.type === 'link-up') done(true);
         else if (event.type !== 'signaling' || event.state === 'connecting') return;
         else if (event.state !== 'connected') done();
-        // The same message says who is there.
+        // The same message lists who is in the room.
         else queueMicrotask(() => isAlone && done());
       });
     });

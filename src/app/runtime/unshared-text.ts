@@ -1,6 +1,6 @@
 /**
- * What a device wrote before it became a reader, and nobody else has. Those batches no longer count,
- * so the documents do not show them, but the disk keeps them. A second replica without a gate
+ * Recovers what a device wrote before it became a reader, and nobody else has. Those batches no longer count,
+ * so the documents do not show them, but the disk keeps them. A second replica without an access check (gate)
  * replays the disk, and is only read.
  */
 import { catalogueIdOf, type DocumentId } from '../../base/ids.ts';
@@ -63,7 +63,7 @@ function passagesOf(text: Text, ranges: readonly IdRange[]): string[] {
   return joined.map(({ from, to }) => text.slice(from, to).trim()).filter(passage => passage !== '');
 }
 
-/** The words in a document of any kind: its strings, without ids. */
+/** The text in a document of any kind: its strings, without ids. */
 function wordsIn(map: DocumentMap): string[] {
   const valueOf = (key: string, kind: string): unknown => {
     if (kind === 'map') return wordsIn(map.map(key));

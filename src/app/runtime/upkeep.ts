@@ -1,6 +1,6 @@
 /**
- * Background work in a space with several authors, whatever is on the screen: it puts what a merge
- * hid into Review, and keeps the copies of who owns which device. A separate chunk.
+ * Background work in a space with several authors, whatever is on the screen: it searches the log for what a
+ * merge hid, adds that to the Review panel, and keeps the copies of who owns which device. A separate chunk.
  */
 import type { BatchId, DocumentId, ReplicaId } from '../../base/ids.ts';
 import { personKeys } from '../../replica/raft-group/person-keys.ts';

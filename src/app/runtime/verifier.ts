@@ -1,4 +1,4 @@
-/** Starts `verifier.worker.ts`. A chunk that only a guest of a long history loads. */
+/** Starts `verifier.worker.ts`. A chunk that only a joiner of a space with a long history loads. */
 import type { VerifierSetup } from '../../replica/history/verifier.ts';
 import type { ToVerifier, VerifierPort } from '../../space/history/joiner/verifier-port.ts';
 import { scriptUrl } from '../../ui/trusted.ts';

@@ -1,4 +1,7 @@
-/** "Bring my spaces here": takes a recovery code, or the link from *Add a device*. */
+/**
+ * The task "Bring my spaces here": restores a person's spaces on this device from a recovery code, or from
+ * the link of *Add a device*.
+ */
 import { html, nothing, type TemplateResult } from 'lit';
 import { cleanName } from '../../replica/peers/profile.ts';
 import { pointersIn } from '../../space/backup/backup-with-access.ts';
@@ -126,7 +129,7 @@ async function arrived(
   if (named !== undefined) session.setProfile({ ...session.profile(), name: named.name });
   space.names?.setName(session.profile().name);
   const deciders = decidersOf(space.runtime);
-  // A copy is restored after the lock that leaves it out, even if the signer's clock is ahead.
+  // A copy is restored after the access list that omits it, even if the signer's clock is ahead.
   const restoredMs = Math.max(Date.now(), space.runtime.locks.state.leftOut?.wallMs ?? 0);
   // If the lost device confirmed the bookings, this one takes over.
   if (type === 'copy' || earlier.some(({ device }) => deciders.includes(deviceOf(device))))
@@ -142,7 +145,7 @@ async function restore({ tools }: TaskContext, { runtime }: OpenSpace, backup: U
     patienceMs: 5000,
     run: effects => replica === driver.replica && driver.run(effects),
   });
-  // After a later lock or an erasure, the rest has to come from a member or the mailbox.
+  // After a later key rotation or an erasure, the rest has to come from a member or the mailbox.
   const isOutdated = replica !== driver.replica || (replica.gate?.generation ?? 0) > 0;
   if (!taken.ok && !(taken.reason === 'incomplete' && isOutdated)) throw new TaskFailure('damaged-backup');
 }

@@ -1,4 +1,4 @@
-/** What is said about erasing history. */
+/** UI strings about erasing history. */
 import { bold } from '../../ui/bold.ts';
 import { rich, t } from '../../ui/messages.ts';
 

@@ -1,4 +1,7 @@
-/** "I lost a device…": one question, a check of what the device has signed, and one list for all spaces (LOCK40). */
+/**
+ * The task "I lost a device…": one question, a check of what the device has signed, and one list for all
+ * spaces (LOCK40).
+ */
 import { html, type TemplateResult } from 'lit';
 import { toHex } from '../../base/bytes.ts';
 import { kindIn } from '../../space/access/device-kind.ts';
@@ -30,7 +33,9 @@ import { failureText } from './task-failure.ts';
 import { strings } from './lost-strings.ts';
 import { listedTitle } from '../documents/listed-title.ts';
 
-/** A thief can use the lost device's links in a second browser. Devices that came this recently are shown. */
+/**
+ * A thief can use the lost device's links in a second browser. Devices that joined this recently are shown.
+ */
 const recentMs = 14 * 24 * 3_600_000;
 
 interface Surveyed extends OpenSpace {

@@ -1,4 +1,4 @@
-/** What is said while a lost device is removed. */
+/** UI strings for removing a lost device. */
 import { t } from '../../ui/messages.ts';
 import { dayOf, listOf, whenOf } from '../../ui/format.ts';
 import { quoted } from '../../ui/quote-strings.ts';

@@ -117,7 +117,7 @@ export class OpenSpaces {
     const files = useFiles(runtime);
     const mailbox = (names.mailbox = new MailboxService(runtime, { files: () => files }));
     askWhileSending(mailbox, runtime);
-    // A lock may be waiting there.
+    // A new access list may be waiting there.
     await mailbox.catchUp();
     await until(runtime.driver, () => !runtime.locks.state.isMoving, this.#signal);
     return { runtime, mailbox, names };

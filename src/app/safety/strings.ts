@@ -1,4 +1,4 @@
-/** What is said about losing a device, adding one, and recovery codes. */
+/** UI strings about losing a device, adding one, and recovery codes. */
 import type { Reach } from '../../space/recovery/pointer-hosts.ts';
 import { dateOf, listOf } from '../../ui/format.ts';
 import { quoted } from '../../ui/quote-strings.ts';

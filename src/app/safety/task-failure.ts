@@ -1,4 +1,4 @@
-/** A failure of a task that has a sentence of its own. */
+/** A task's error that has its own message for the user. */
 import type { TemplateResult } from 'lit';
 import { errorText } from '../status/error-strings.ts';
 import { strings } from './strings.ts';

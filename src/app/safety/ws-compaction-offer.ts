@@ -1,4 +1,4 @@
-/** The line that offers to compact a space, until it is answered. */
+/** The notice that offers to compact a space, until it is answered. */
 import { LitElement, html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { icons } from '../../ui/all-icons.ts';

@@ -1,4 +1,4 @@
-/** A line under the bar about the person's devices or browser, until it is answered. */
+/** A notice under the top bar about the person's devices or browser, until it is answered. */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { base } from '../../ui/base.styles.ts';

@@ -1,4 +1,7 @@
-/** "What if I lose this device?": where the space is now, the one best next step, and the tasks' dialog. */
+/**
+ * "What if I lose this device?": where the space's copies are now, the one best next step, and the tasks'
+ * dialog.
+ */
 import { LitElement, css, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { repeat } from 'lit/directives/repeat.js';
@@ -184,7 +187,7 @@ export class WsSafety extends LitElement {
     if (session === undefined) return nothing;
     const { facts, actions } = strings;
     const lost = this.person?.record.lost.map(deviceOf) ?? [];
-    // The pill's status, so that the two agree.
+    // The status pill's status, so that the two agree.
     const status = this.view?.calm ?? session.status();
     const devices = status.devices.filter(({ deviceId }) => !lost.includes(deviceId));
     const { runtime } = session;

@@ -1,6 +1,6 @@
 /**
- * The index of a space, and what is found in it. MiniSearch finds the parts. For the few parts that
- * are shown, this file looks for the words around the best place.
+ * The full-text index of a space, and its queries. MiniSearch finds the matching parts. For the few that are
+ * shown, this file builds a snippet around the best hit.
  */
 import MiniSearch, { type Query, type SearchResult } from 'minisearch';
 import type { DocumentId } from '../../base/ids.ts';
@@ -61,7 +61,7 @@ export class Finder {
   readonly #ids = new Map<DocumentId, readonly number[]>();
   #next = 0;
 
-  /** Replaces what the document said before. */
+  /** Replaces the document's earlier entry. */
   put({ documentId, parts }: SearchedDocument): void {
     this.drop(documentId);
     const ids = parts.flatMap(indexedParts).map(part => {

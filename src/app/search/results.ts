@@ -16,7 +16,7 @@ export function results(
     ${byDocument(found).map((place, at, all) => {
       const document = documents.get(place.documentId);
       if (document === undefined) return nothing;
-      // The title stands above the first of its places.
+      // A document's title is shown above its first hit.
       const isFirst = all[at - 1]?.documentId !== place.documentId;
       return html`<li>
         <a href=${document.href} @click=${(event: MouseEvent) => choose(event, place, document)}>
@@ -30,7 +30,7 @@ export function results(
   </ul>`;
 }
 
-/** The places of a document together, after its best one. */
+/** Groups each document's hits after its best one. */
 function byDocument(found: readonly Found[]): readonly Found[] {
   const places = new Map<DocumentId, number>();
   for (const { documentId } of found) if (!places.has(documentId)) places.set(documentId, places.size);

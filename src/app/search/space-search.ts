@@ -1,7 +1,7 @@
 /**
- * The search of an open space. It tells the Worker what the documents say, as far as that has
- * changed since the last time, and asks it. It is created when somebody first searches, and costs
- * nothing until then. While nobody searches, it only notes which documents changed.
+ * The search of an open space. It sends the search Worker the documents that have changed since the last
+ * query, and then queries it. It is created when somebody first searches, and costs nothing until then. While
+ * nobody searches, it only notes which documents changed.
  */
 import type { DocumentId } from '../../base/ids.ts';
 import type { DocumentKind } from '../../base/document-kinds.ts';

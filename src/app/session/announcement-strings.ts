@@ -1,17 +1,14 @@
-/** What is said aloud, for people who do not watch the screen. Pure. */
+/** Announcements for screen readers. Pure. */
 import { isOtherDevice, type SyncStatus } from '../../replica/status.ts';
 import type { Person } from './space-session.ts';
 import { nameOf } from '../../ui/names.ts';
 import { listOf } from '../../ui/format.ts';
 import { t } from '../../ui/messages.ts';
 
-/** Changes that are important enough to be said aloud; undefined for everything else. */
+/** The state whose changes are important enough to announce; undefined for everything else. */
 export interface Presence {
   readonly online: boolean;
-  /**
-   * The names of the people who can be talked to, by replica. Other tabs of this device are nobody
-   * new.
-   */
+  /** The names of the reachable people, by replica. Other tabs of this device do not count. */
   readonly here: ReadonlyMap<string, string>;
 }
 

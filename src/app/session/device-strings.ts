@@ -1,4 +1,4 @@
-/** Describes devices and peers: their state and their clocks. Pure. */
+/** UI strings that describe devices and peers: their state and their clocks. Pure. */
 import { assertNever } from '../../base/assert.ts';
 import type { ClockNote } from '../../replica/peers/clock-offsets.ts';
 import type { PeerStatus } from '../../replica/status.ts';
@@ -6,7 +6,7 @@ import { duration, whenOf } from '../../ui/format.ts';
 import type { DeviceView } from './devices.ts';
 import { t } from '../../ui/messages.ts';
 
-/** What the owner of a clock is told that is not as others' are. */
+/** The warning about a clock that differs from the others'. */
 export function clockText({ aheadMs, isOurs }: ClockNote): string {
   const off = duration(Math.abs(aheadMs));
   if (isOurs)
@@ -26,7 +26,7 @@ export function clockText({ aheadMs, isOurs }: ClockNote): string {
       );
 }
 
-/** Said of a device that has signed two batches with one number. What both copies wrote is kept. */
+/** Shown for a device that has signed two batches with one number. What both copies wrote is kept. */
 export const copiedStrings = t('devices.copied', 'its browser profile was copied, nothing is lost');
 
 const behind = (count: number): string =>
@@ -38,7 +38,7 @@ const behind = (count: number): string =>
         { count },
       );
 
-/** What a peer's line in People says. `away`: its page is hidden. */
+/** A peer's status line in the People panel. `away`: its page is hidden. */
 export function peerLine(peer: PeerStatus, away = false): string {
   return [...stateParts(peer, away), ...(peer.forked ? [copiedStrings] : [])].join(' · ');
 }
@@ -64,7 +64,7 @@ function stateParts(peer: PeerStatus, away: boolean): readonly string[] {
   }
 }
 
-/** What a device's line in People says. `nowMs`: since 1970. */
+/** A device's status line in the People panel. `nowMs`: since 1970. */
 export function deviceLine({ best, tabs, away, lacks, metMs, needsLink }: DeviceView, nowMs: number): string {
   if (needsLink && best === undefined) return t('devices.deviceLine.needsNewLink', 'Needs a new link');
   if (best === undefined) {

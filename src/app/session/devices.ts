@@ -1,7 +1,6 @@
 /**
- * The people of a space as devices: tabs of one browser are one disk, and one line. What a device's
- * line says is what the best of its tabs says; of a device that is not there it is said when it was
- * met. Pure.
+ * Groups a space's peers by device: the tabs of one browser share one disk, and get one row. A device's row
+ * shows the state of its best-connected tab or, if it is offline, when it was last seen. Pure.
  */
 import type { DeviceId, ReplicaId } from '../../base/ids.ts';
 import type { PeerState, PeerStatus, SyncStatus } from '../../replica/status.ts';
@@ -12,12 +11,12 @@ import type { Profile } from '../../replica/peers/profile.ts';
 export interface DeviceView {
   readonly key: string;
   readonly profile: Profile;
-  /** Tabs of it that were met since this one opened. */
+  /** Its tabs that have been seen since this tab opened. */
   readonly tabs: readonly PeerStatus[];
-  /** Of those the one that is heard best. */
+  /** The best-connected of those. */
   readonly best: PeerStatus | undefined;
   readonly away: boolean;
-  /** One of its tabs that were met has said that its disk is kept from eviction. */
+  /** One of those tabs has reported that its disk is protected from eviction. */
   readonly isProtected: boolean;
   /** As of `DeviceStatus`. */
   readonly lacks: number | undefined;
@@ -27,7 +26,7 @@ export interface DeviceView {
   readonly isOurs: boolean;
   /** Of the same person as the one before it, or ours: lists show a person once. */
   readonly isAnother: boolean;
-  /** This device may say that it is not that person's any more. */
+  /** This device may remove it from its person. */
   readonly canTakeOut: boolean;
 }
 
@@ -35,8 +34,8 @@ export interface DevicesView {
   /** Other tabs of this device. */
   readonly ownTabs: readonly PeerStatus[];
   /**
-   * Ours first, then those that are here, then the rest by when they were met last; and those of
-   * one person together.
+   * Ours first, then those that are online, then the rest by when they were last seen. One person's devices
+   * stay together.
    */
   readonly others: readonly DeviceView[];
 }
@@ -106,9 +105,9 @@ function byPerson(devices: readonly DeviceView[], { ours, of }: PersonSession): 
 }
 
 /**
- * The name of a device that is not here: the one in the log, or the one at the last meeting, whichever is
- * newer. Presence carries a new name before the log does, and the log carries one without a meeting.
- * The two times come from different clocks. If they mislead, the next meeting corrects the name.
+ * The name of an offline device: the one in the log, or the one from its last connection, whichever is newer.
+ * Presence carries a new name before the log does, and the log carries one without a connection. The two
+ * times come from different clocks. If they mislead, the next connection corrects the name.
  */
 export function latestName(
   session: Pick<SpaceSession, 'met' | 'named'>,
@@ -120,12 +119,12 @@ export function latestName(
   return logged !== undefined && logged.wallMs > met.metMs ? logged.name : met.profile.name;
 }
 
-/** None of its tabs is heard. */
+/** None of its tabs is reachable. */
 export function isGone({ best }: DeviceView): boolean {
   return best === undefined || best.state === 'gone';
 }
 
-/** It is there, or was a moment ago: it has not been heard for longer than chance explains. */
+/** It was online a moment ago, but has been silent for long enough to be suspected. */
 export function isDoubted({ best }: DeviceView): boolean {
   return best?.state === 'silent';
 }
@@ -140,7 +139,7 @@ export function isAlwaysOn(session: Pick<SpaceSession, 'met' | 'named'>, deviceI
 }
 
 /**
- * Whether a device that stays will not come by itself: an always-on copy cannot answer an offer, so
+ * Whether a device that keeps access will not follow by itself: an always-on copy cannot answer an offer, so
  * somebody has to start it with a new link.
  */
 export function needsLink(

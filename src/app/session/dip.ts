@@ -1,4 +1,4 @@
-/** The pill does not flicker: it waits before it shows less than it did. Pure. */
+/** Keeps the status pill from flickering: a worse status (a "dip") is shown only if it lasts. Pure. */
 import type { SyncStatus } from '../../replica/status.ts';
 
 /**
@@ -7,10 +7,9 @@ import type { SyncStatus } from '../../replica/status.ts';
 export const dipMs = 900;
 
 /**
- * Whether `next` is only a passing dip below what `shown` says: a keystroke is on one device only
- * for the blink that it takes to reach the others. The pill and the copies wait `dipMs` before they
- * show such a dip, so that they do not flicker. Unverified words are never a blink: the pill says
- * so for as long as they are shown.
+ * Whether `next` is only a brief dip below `shown`: a keystroke is on just one device for the moment that it
+ * takes to reach the others. The pill and the count of copies wait `dipMs` before they show such a dip.
+ * Unverified text is never a dip: the pill says so for as long as that text is shown.
  */
 export function isDip(shown: SyncStatus, next: SyncStatus): boolean {
   if (next.verification.type === 'promised') return false;

@@ -1,4 +1,4 @@
-/** What a screen sees of one document: a page with its history, or named values. */
+/** The UI's interface to one document: a page with its history, or a document of named values. */
 import type { ReplicaId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { DocumentChange } from '../../crdt/document/messages.ts';
@@ -40,23 +40,20 @@ export interface PageHistory {
   read(extent?: 'more' | 'all'): Promise<void>;
   /** Oldest first; new moments are added at the end. */
   moments(): readonly PastMoment[];
-  /** What the page said after its first `count` moments. */
+  /** The page's text after its first `count` moments. */
   textAt(count: number): string;
   /**
    * What changed between the first `from` and the first `to` moments. The changes are in text
    * order, and each applies after the ones before it.
    */
   changes(from: number, to: number): readonly TextChange[];
-  /**
-   * Who wrote the character that is now at `index`; undefined for words that are just being
-   * written.
-   */
+  /** Who wrote the character that is now at `index`; undefined for text that is not in a batch yet. */
   authorAt(index: number): Promise<PastMoment | undefined>;
-  /** How many devices have the last of the first `count` moments, as far as they have said. */
+  /** How many devices have the last of the first `count` moments, as far as they have reported. */
   copiesAt(count: number): Copies | undefined;
   /** Names that moment on every device, in whatever order its changes arrived there. */
   versionAt(count: number): Promise<PageVersion>;
-  /** What the page said then; undefined while some of its changes have not arrived. */
+  /** The page's text in that version; undefined while some of its changes have not arrived. */
   versionText(version: PageVersion): string | undefined;
   /** How its tables were drawn in a version, or after a number of moments. */
   tableOrdersAt(when: number | PageVersion): readonly TableOrder[];
@@ -65,8 +62,8 @@ export interface PageHistory {
   /** Like `restore`. */
   restoreVersion(version: PageVersion): boolean;
   /**
-   * Makes the page say again what it said after its first `count` moments, as a new edit. False
-   * while newly typed words are not kept yet.
+   * Restores the page's text after its first `count` moments, as a new edit. False while newly typed text is
+   * not stored yet.
    */
   restore(count: number): boolean;
 }
@@ -88,11 +85,11 @@ export interface PageSession extends BoundText {
   readonly history: PageHistory;
   written(): Written;
   /**
-   * When this tab opened the space, nothing of it was here, and others wrote this whole page:
-   * nobody here has a place in it yet.
+   * When this tab opened the space, nothing of it was here, and others wrote this whole page: the user has no
+   * caret position in it yet.
    */
   readonly isNewHere?: boolean;
-  /** What arrives now was written before this newcomer came, so it is not marked as just written. */
+  /** What arrives now was written before this device joined, so it is not marked as just written. */
   readonly isFirstCopy?: boolean;
   /** The author of what is written here. */
   readonly replicaId?: ReplicaId;

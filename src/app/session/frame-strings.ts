@@ -1,4 +1,4 @@
-/** What the frame says on the first screen. These words load before all others: see strings.ts. */
+/** The UI strings of the first screen. They load before all others: see ../shell/strings.ts. */
 import { t } from '../../ui/messages.ts';
 
 export const frameStrings = {

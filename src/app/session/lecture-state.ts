@@ -1,12 +1,11 @@
 /**
- * What a member says of itself while a lecture is held in the space: that it holds one, or where it
- * sits and whom its person lets part the room. It is a part of its presence. So it is as certainly
- * its own as its name is, everybody hears it, and it is gone with its tab. Versions that do not know
- * it leave it out.
+ * A member's state during a lecture (network/lecture/lecture.ts): that it is the lecturer, or in which row it
+ * sits and which lecturer may partition it. The state is part of its presence. So it is as authentic as its
+ * name, everybody receives it, and it ends with its tab. Versions that do not know it ignore it.
  */
 import { isId, type ReplicaId } from '../../base/ids.ts';
 
-/** Those who sit in row `fromRow` or behind it hear only each other, for so long. */
+/** A partition: for its duration, devices in row `fromRow` or behind it receive only from each other. */
 export interface Parting {
   /** Counts up, so that the same one is not begun twice. */
   readonly number: number;
@@ -16,11 +15,11 @@ export interface Parting {
 
 export type LectureState =
   | { readonly type: 'lectures'; readonly parting?: Parting }
-  /** `lecturer`: who may part it from others. */
+  /** `lecturer`: who may partition it from others. */
   | { readonly type: 'sits'; readonly row: number; readonly lecturer: ReplicaId };
 
 export const rowsMax = 60;
-/** Nobody is apart for longer, whatever a lecturer says: a cut must end by itself. */
+/** No partition lasts longer, whatever a lecturer announces: it must end by itself. */
 export const partedSMax = 600;
 
 export const readLectureStates = (
@@ -28,7 +27,7 @@ export const readLectureStates = (
 ): ReadonlyMap<ReplicaId, LectureState | undefined> =>
   new Map([...fields].map(([peer, value]) => [peer, readLectureState(value)]));
 
-/** Undefined for whatever has another form. */
+/** Undefined for a malformed value. */
 export function readLectureState(value: unknown): LectureState | undefined {
   if (typeof value !== 'object' || value === null) return undefined;
   const { type, row, lecturer, parting } = value as Record<string, unknown>;

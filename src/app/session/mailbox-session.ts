@@ -1,10 +1,10 @@
-/** A space's mailbox, as the screens see it. */
+/** The UI's interface to a space's mailbox. */
 import type { SyncStatus } from '../../replica/status.ts';
 import type { Mailbox, MailboxStatus } from '../../space/mailbox/mailbox.ts';
 import type { Promises } from '../../space/mailbox/promises.ts';
 import type { PillStrings, Tone } from '../../ui/pill-strings.ts';
 
-/** With its words, so that the first page need not carry them. */
+/** Includes its UI strings, so that the initial bundle need not. */
 export interface MailboxView extends MailboxStatus, Promises {
   /** A link is switched off in the network view, which also pauses the mailbox. */
   readonly isCutOff: boolean;
@@ -19,7 +19,7 @@ export interface MailboxSession extends Mailbox {
   /** The host offers a mailbox, the space is about to be shared for the first time, and nobody has chosen. */
   readonly isUndecided: boolean;
   decline(): void;
-  /** For a recovery: takes what the mailbox holds although a lock has ended its key. */
+  /** For a recovery: fetches what the mailbox holds although a rotation has replaced its key. */
   salvage(): Promise<void>;
   /** For the last device of a space. False if the server still has changes of it. */
   withdraw(): Promise<boolean>;

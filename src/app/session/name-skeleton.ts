@@ -1,6 +1,7 @@
 /**
- * Names that look alike have the same skeleton, as in Unicode's TS 39. That standard's table is larger than the
- * app's first page, so this has only the Cyrillic and Greek letters and the digits that pass for Latin ones.
+ * Names that look alike have the same skeleton, as in Unicode's TS 39. That standard's table is larger than
+ * the app's initial bundle, so this has only the Cyrillic and Greek letters and the digits that pass for
+ * Latin ones.
  */
 
 const lookAlikes =

@@ -1,4 +1,4 @@
-/** Labels that are added to a person's name. */
+/** UI strings: labels that are added to a person's name. */
 import { t } from '../../ui/messages.ts';
 
 export const namingStrings = {

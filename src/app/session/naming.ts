@@ -12,7 +12,7 @@ import { skeletonOf } from './name-skeleton.ts';
 import { namingStrings as words } from './naming-strings.ts';
 import type { SpaceSession } from './space-session.ts';
 
-/** With the founder of a space without a lock. Empty in a space whose secret names no founder. */
+/** In an unrestricted space, its founder. Empty in a space whose secret names no founder. */
 export function adminsOf(session: SpaceSession): readonly DeviceId[] {
   const { admins, founder } = session.lockState() ?? session.runtime?.locks.state ?? {};
   return admins ?? (founder === undefined ? [] : [founder]);
@@ -59,7 +59,7 @@ export class Naming {
     this.#present.set(session.deviceId, session.profile().name);
   }
 
-  /** As its owner wrote it; undefined where nobody has said. */
+  /** As its owner wrote it; undefined if unknown. */
   chosenName(deviceId: DeviceId): string | undefined {
     return this.#present.get(deviceId) ?? latestName(this.#session, deviceId);
   }

@@ -1,4 +1,4 @@
-/** What a screen sees of the links: traffic, joining without a server, and lectures. */
+/** The UI's interface to the links: traffic, joining without a server, and lectures. */
 import type { ReplicaId } from '../../base/ids.ts';
 import type { Traced } from '../../base/trace.ts';
 import type { PastedDone, PastedText } from '../../net/pasted.ts';
@@ -27,7 +27,7 @@ export interface LinkReading {
   readonly relayed?: Relayed;
   /** The delay that we add in each direction. */
   readonly delayMs: number;
-  /** The others to whom this peer says it has a link, as far as we have met them. */
+  /** The others to whom this peer says it has a link, as far as we know them. */
   readonly linkedWith: readonly ReplicaId[];
 }
 
@@ -58,11 +58,11 @@ export interface LastMinute {
 }
 
 export interface NetworkSession {
-  /** The network as it is now. Nobody is told of changes: there are too many. */
+  /** The network as it is now. There is no change notification: there are too many. */
   read(): NetworkReading;
   lastMinute(): LastMinute;
   setDelay(replicaId: ReplicaId, delayMs: number): void;
-  /** The STUN and TURN servers that the meeting points have named. */
+  /** The STUN and TURN servers that the signaling servers have named. */
   iceServers(): readonly RTCIceServer[];
   /** The addresses of the signaling servers that answer. */
   servers(): readonly string[];
@@ -71,7 +71,7 @@ export interface NetworkSession {
 
 /** What a lecture needs: network/lecture/lecture.ts. */
 export interface LectureSession {
-  /** As peers have sent them: see `readHallWords`. */
+  /** As peers have sent them: see `readLectureStates`. */
   states(): ReadonlyMap<ReplicaId, unknown>;
   say(word: LectureState | undefined): void;
   keepTo(company: ReadonlySet<ReplicaId> | undefined): void;

@@ -1,6 +1,6 @@
 /**
- * Where this page meets others: at its own server, and at those that the server was started with
- * (`--also`) and wrote into the page. Static files (`--static`) have no server of their own.
+ * This page's signaling servers: its own server, and those that the server was started with (`--also`) and
+ * wrote into the page. Static files (`--static`) have no server of their own.
  */
 import { queryOf, serverBeside } from '../../net/webrtc/server-addresses.ts';
 import { appRoot } from './app-root.ts';
@@ -12,8 +12,8 @@ const own = isStatic ? [] : [serverBeside(appRoot)];
 const listed = [...own, ...(setting?.content.match(/\S+/g) ?? [])];
 
 /**
- * Whether this page can open a socket there. A served page's policy allows only the servers that
- * its operator has named. And a browser throws if a page over https asks another computer for `ws:`.
+ * Whether this page can open a socket there. A served page's Content Security Policy allows only the servers
+ * that its operator has named. And a browser throws if a page over https asks another computer for `ws:`.
  */
 export function canJoin(url: string): boolean {
   const isMixed = location.protocol === 'https:' && /^ws:\/\/(?!(?:localhost|127\.0\.0\.1)[:/])/.test(url);

@@ -1,7 +1,7 @@
 /**
- * Whether this device got a space from a backup or a vault, and has not been a member of its group
- * since. Such a device may take over confirming bookings without the usual weeks of waiting. The
- * mark is in `localStorage`, where all tabs see it, or else lasts as long as the tab.
+ * Whether this device got a space from a backup or a vault, and has not been a member of its Raft group
+ * since. Such a device may take over confirming bookings without the usual weeks of waiting. The mark is in
+ * `localStorage`, where all tabs see it, or else lasts as long as the tab.
  */
 import type { SpaceId } from '../../base/ids.ts';
 import type { RestoreMark } from '../../space/services/takeover.ts';

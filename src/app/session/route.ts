@@ -1,9 +1,9 @@
 /**
- * The current place, as the address bar shows it: `#/SPACE/DOCUMENT`, `#/home`, `#/settings` or, of
- * the settings, `#/settings/connection` and `#/settings/add/SECRET`, which adds this device to a person.
- * Like an invitation it stands behind the `#`, so that no server learns which document of which
- * space someone reads. A route names the space by the beginning of its id, which the device looks
- * up; no route contains the space's secret.
+ * The app's routes, as the address bar shows them: `#/SPACE/DOCUMENT`, `#/home`, `#/settings` or, of the
+ * settings, `#/settings/connection` and `#/settings/add/SECRET`, which adds this device to a person. Like an
+ * invitation a route is in the URL's fragment, so that no server learns which document of which space someone
+ * reads. A route names the space by the beginning of its id, which the device looks up; no route contains the
+ * space's secret.
  */
 import { isId, type DocumentId, type SpaceId } from '../../base/ids.ts';
 
@@ -34,7 +34,7 @@ export function documentHref(spaceId: SpaceId, documentId: DocumentId): string {
 
 export const homeHref = '#/home';
 export const settingsHref = '#/settings';
-/** The settings, with the check of the connection in sight. */
+/** The settings, scrolled to the connection diagnostics. */
 export const connectionHref = `${settingsHref}/connection`;
 /** The settings, with *I lost a device* open. */
 export const lostHref = `${settingsHref}/add/lost`;

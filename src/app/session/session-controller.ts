@@ -1,7 +1,6 @@
 /**
- * Lets a component follow a space. It keeps one reading of the space's status, people and profile.
- * It renews the reading whenever the session reports a change, and now and then, so that
- * "last seen" and the count of copies stay true.
+ * Gives a component a snapshot of a space's status, people and profile. It renews the snapshot whenever the
+ * session reports a change, and periodically, so that "last seen" and the count of copies stay true.
  */
 import type { ReactiveControllerHost } from 'lit';
 import type { ReplicaId } from '../../base/ids.ts';
@@ -43,8 +42,8 @@ const announcedMs = 6000;
 export interface SessionView {
   readonly status: SyncStatus;
   /**
-   * The status without what lasts only a blink. The pill and its evidence follow this one, so that
-   * they always agree.
+   * The status without brief dips (dip.ts). The status pill and its details both use this one, so they always
+   * agree.
    */
   readonly calm: SyncStatus;
   /** How many changes this tab has shown before a reload and does not have now. */
@@ -57,14 +56,14 @@ export interface SessionView {
   /** By device, as `Naming.notes`. */
   readonly nameNotes?: Readonly<Record<string, readonly string[]>>;
   readonly devices: DevicesView;
-  /** Those of `devices` that People folds away. `calm` leaves them out. */
+  /** Those of `devices` that the People panel collapses. `calm` leaves them out. */
   readonly visitors?: readonly DeviceId[];
   /** The browser has promised not to clear this device's copy. */
   readonly isProtected: boolean;
   readonly profile: Profile;
   /** The network switch of this tab, as opposed to what the browser says about its network. */
   readonly networkSwitch: boolean;
-  /** When the disk began to refuse, in milliseconds since 1970. */
+  /** When writes to the disk began to fail, in milliseconds since 1970. */
   readonly notKeptSince: number | undefined;
   readonly announcement: string;
   readonly merge: Merge | undefined;
@@ -73,7 +72,7 @@ export interface SessionView {
   readonly mailbox?: MailboxView | undefined;
 }
 
-/** Equal for views that look equal. For a peer, it uses the peer's line in People. */
+/** Equal for views that look equal. For a peer, it uses the peer's line in the People panel. */
 function shownOf(view: SessionView): string {
   const { pill, keeping, online, signaling, takenBack, forked, peers, clockNote } = view.status;
   const clock = clockNote && clockText(clockNote);
@@ -103,7 +102,7 @@ export class SessionController {
   #silence: number | undefined;
   /** Runs while the screen shows a better status than the real one. */
   #dip: number | undefined;
-  /** What `view` says, as text. */
+  /** `view`, serialised for comparison. */
   #words = '';
 
   constructor(host: ReactiveControllerHost & HTMLElement) {
@@ -226,7 +225,7 @@ export class SessionController {
     this.#host.requestUpdate();
   }
 
-  /** A keystroke is on only one disk for a blink. A dip is shown only if it lasts. */
+  /** A keystroke is on only one disk for a moment. A dip is shown only if it lasts. */
   #calmOf(status: SyncStatus): SyncStatus {
     const shown = this.view?.calm;
     if (shown === undefined || !isDip(shown, status)) {

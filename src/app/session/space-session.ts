@@ -1,7 +1,6 @@
 /**
- * What a screen sees of an open space. The components know only this interface. main.ts gives them
- * the real session (a replica over WebRTC and IndexedDB); component tests give them a small,
- * obvious one.
+ * The UI's interface to an open space. The components know only this interface. main.ts gives them the real
+ * session (a replica over WebRTC and IndexedDB); component tests give them a small, obvious one.
  */
 import type { Changed } from '../../space/documents.ts';
 import type { DeviceId, DocumentId, ReplicaId, SpaceId } from '../../base/ids.ts';
@@ -36,7 +35,7 @@ export interface Person {
   readonly lectures?: boolean;
 }
 
-/** A device that any of our tabs has met in this space. */
+/** A device that any of our tabs has connected to in this space. */
 export interface Met {
   /** As the device last reported it. */
   readonly profile: Profile;
@@ -75,7 +74,7 @@ export interface SpaceSession {
   readonly firstPage: DocumentId;
   /** The first page. */
   readonly page: PageSession;
-  /** What the space holds; documents/catalogue.ts reads it. */
+  /** What the space holds; workspace/model/catalogue.ts reads it. */
   readonly catalogue: ValuesSession;
   pageOf(documentId: DocumentId): PageSession;
   valuesOf(documentId: DocumentId): ValuesSession;
@@ -85,25 +84,25 @@ export interface SpaceSession {
   /** The document that was shown when the space was last open here. */
   readonly lastDocument: DocumentId | undefined;
   /**
-   * The space is other people's, and nothing that they have of it was ever here. The value says
-   * when the invitation was opened: now, or an earlier time. Undefined for any other space.
+   * The space is other people's, and none of its content has ever arrived here. The value says when the
+   * invitation was opened: now, or earlier. Undefined for any other space.
    */
   readonly awaitedSince: 'now' | 'earlier' | undefined;
   /** The documents that were open before, by their names of that time. */
   readonly recent: readonly RecentDocument[];
-  /** Kept for the next time, and for the list of spaces. */
+  /** Stored for the next time, and for the list of spaces. */
   storePosition(place: LastPosition): void;
   readonly network: NetworkSession;
-  /** The last stretch apart in which both sides wrote; the same object until there is another. */
+  /** The last disconnection in which both sides wrote; the same object until there is another. */
   merge(): Merge | undefined;
-  /** The pages that both sides wrote on; none if there was no such stretch. */
+  /** The pages that both sides wrote on; none if there was no such disconnection. */
   mergedPages(): Promise<readonly MergedPage[]>;
   status(): SyncStatus;
   /** How many changes this tab has shown before a reload and does not have now. */
   missing(): number;
-  /** The browser had lost this device's copy, and nobody has taken note of it yet. */
+  /** The browser had lost this device's copy, and the user has not dismissed the notice yet. */
   lostCopy(): boolean;
-  /** From now on it no longer matters what is missing or lost, or what came back. */
+  /** Dismisses the notices about missing, lost and recovered changes. */
   goOn(): void;
   /** Ourselves first, then the peers of `status().peers` in a stable order. */
   people(): readonly Person[];
@@ -113,9 +112,9 @@ export interface SpaceSession {
   caretOf(replicaId: ReplicaId): { readonly documentId: DocumentId; readonly at: number } | undefined;
   /** All devices of the person who owns this one, ascending. Readers know them too. */
   devicesOfPerson(deviceId: DeviceId): readonly DeviceId[];
-  /** The other devices that were ever met here. */
+  /** The other devices that this device has ever connected to in this space. */
   met(): ReadonlyMap<DeviceId, Met>;
-  /** What the log says of each device, also of those that were never met. */
+  /** What the log says of each device, also of those that never connected to this one. */
   named(): Pick<DeviceNames, 'names' | 'allNames' | 'rekeyedMs'>;
   /**
    * Whether the browser has promised not to evict this device's copy when disk space runs short.
@@ -137,13 +136,11 @@ export interface SpaceSession {
    * what this device may do.
    */
   shareLink(): string;
-  /** This device came by a reading link. Edits through this session change nothing. */
+  /** This device joined by a reading link. Edits through this session change nothing. */
   readonly isReader: boolean;
-  /**
-   * Undefined until a lock is heard of or `locks` is called. `subscribe` tells of changes.
-   */
+  /** Undefined until an access list is received or `locks` is called. `subscribe` reports changes. */
   lockState(): LockState | undefined;
-  /** Loads their code. */
+  /** Loads the code for access lists. */
   locks(): Promise<Locks>;
   /** What this device wrote before it became a reader, and nobody else has. */
   unsharedText(): Promise<readonly UnsharedText[]>;
@@ -159,9 +156,9 @@ export interface SpaceSession {
     | undefined;
   /** Loads their code. Absent where there is no disk and no network. */
   files?(): Promise<Files>;
-  /** Undefined until `loadMailbox` has succeeded. `subscribe` tells of changes. */
+  /** Undefined until `loadMailbox` has succeeded. `subscribe` reports changes. */
   readonly mailbox?: MailboxSession | undefined;
-  /** Loads its code, and looks into it. Never rejects. */
+  /** Loads its code, and polls it. Never rejects. */
   loadMailbox?(): Promise<void>;
   /** Whether the server's limits hold up a relayed link. */
   isSlowed?(): boolean;

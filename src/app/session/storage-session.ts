@@ -1,7 +1,7 @@
-/** What a screen sees of this device's storage and of backup files. */
+/** The UI's interface to this device's storage and to backup files. */
 import type { DeviceId } from '../../base/ids.ts';
 
-/** What this browser keeps of all spaces, and how safely. */
+/** What this browser stores of all spaces, and how safely. */
 export interface StorageReading {
   readonly usedBytes: number;
   readonly quotaBytes: number;
@@ -35,9 +35,9 @@ export type TakenFile =
     };
 
 /**
- * What became of a backup of another space: the tab goes there with it, or `text` has no link of a
- * space, or not the one that opens this file. `newer-link-open`: it is the space's first link, and
- * this device has begun an empty copy under a later one.
+ * The outcome for a backup of another space: the tab goes there with it, or `text` has no link of a space, or
+ * not the one that opens this file. `newer-link-open`: it is the space's first link, and this device has
+ * begun an empty copy under a later one.
  */
 export type CarriedFile = 'on-its-way' | 'no-link' | 'other-link' | 'newer-link-open';
 
@@ -62,14 +62,14 @@ export interface StorageSession {
   protect(): Promise<boolean>;
   /** The browser has lost this device's copy of the space since the last visit. */
   readonly wasCleared: boolean;
-  /** Everything that this device has of the space, sealed with the space's key. */
+  /** Everything that this device has of the space, encrypted with the space's key. */
   wholeSpace(progress?: OnProgress): Promise<EncryptedCopy>;
   /** The part of it that `device` is not known to have. */
   changesFor(device: DeviceId, progress?: OnProgress): Promise<EncryptedCopy>;
   /** Merges what a file holds; nothing is ever overwritten. */
   take(file: Blob): Promise<TakenFile>;
-  /** Opens the space of a backup, whose link is in `text`, and takes the file in there. */
+  /** Opens the space of a backup, whose link is in `text`, and imports the file there. */
   carry(file: Blob, text: string): Promise<CarriedFile>;
-  /** Takes in the file that was carried here; undefined: none was. */
+  /** Imports the file that was carried here; undefined: none was. */
   takeCarried(): Promise<TakenFile> | undefined;
 }

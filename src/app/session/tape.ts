@@ -1,10 +1,11 @@
 /**
- * What passed on this tab's links in the last minute, and what was done to them: the network view
- * draws it. It runs from the beginning, because people open the view after something has happened.
+ * A rolling record (the "tape") of the last minute of this tab's links, for the network view: their messages,
+ * state changes and switches. It runs from the beginning, because people open the view after something has
+ * happened.
  *
- * So it has to cost nothing that a typing person notices. An entry holds on to the bytes that were
- * sent or heard anyway, and they are read only while the view is open. To note one takes 0.2 µs and
- * 130 bytes, so with the limits below all of it stays under 4 MB (Node 20 on 2 cores).
+ * So it has to cost nothing that a typing person notices. An entry holds on to the bytes that were sent or
+ * received anyway, and they are read only while the view is open. Recording one takes 0.2 µs and 130 bytes,
+ * so with the limits below all of it stays under 4 MB (Node 20 on 2 cores).
  */
 import type { ReplicaId } from '../../base/ids.ts';
 import { isFileMessage, type LinkId, type TransportEvent } from '../../net/transport.ts';
@@ -32,9 +33,9 @@ export type Taped =
     };
 
 export const tapedMs = 60_000;
-/** Eight members who all type say some 100 messages a second to each. */
+/** Eight members who all type send some 100 messages a second to each. */
 const entriesMax = 8192;
-/** A newcomer hears a whole space, which is not to stay in memory twice. */
+/** A joiner receives a whole space, which must not stay in memory twice. */
 const bytesMax = 2 * 1024 * 1024;
 
 export class Tape {
@@ -64,7 +65,7 @@ export class Tape {
   sent(linkId: LinkId, bytes: Uint8Array): void {
     this.note({ type: 'sent', atMs: performance.now(), linkId, bytes });
   }
-  /** What the mesh tells its listeners. */
+  /** Records an event of the mesh. */
   heard(event: TransportEvent): void {
     const atMs = performance.now();
     if (event.type === 'message')

@@ -2,7 +2,7 @@ import { readUndoRecords, recordsInForce, type UndoRecord } from '../../workspac
 import { adminsOf } from './naming.ts';
 import type { SpaceSession } from './space-session.ts';
 
-/** The undos of people that can be taken back, the latest first. */
+/** The undos of people's changes that can be reverted, the latest first. */
 export function undosInForce(session: SpaceSession): UndoRecord[] {
   const replica = session.runtime?.replica;
   if (replica === undefined) return [];

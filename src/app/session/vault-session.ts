@@ -1,4 +1,4 @@
-/** What a screen sees of a space's vault. */
+/** The UI's interface to a space's vault (services/vault). */
 import type { Fetched } from '../../space/vault/fetch.ts';
 import type { KeeperStopped } from '../../space/vault/keeper.ts';
 import type { VisitFault } from '../../space/vault/visit.ts';
@@ -12,7 +12,7 @@ export type VaultFault =
   | 'no-link'
   | 'space-link';
 
-/** What the vault said at this tab's last visit. */
+/** What the vault reported at this tab's last visit. */
 export interface VaultReading {
   readonly files: number;
   readonly bytes: number;
@@ -24,15 +24,15 @@ export interface VaultReading {
 
 export interface VaultView {
   /**
-   * Who keeps it fresh. `pending`: this device, once the vault answers. `out`: a device that a lock
-   * has left out.
+   * Who keeps it fresh. `pending`: this device, once the vault answers. `out`: a device that an access list
+   * omits.
    */
   readonly keeper: 'none' | 'pending' | 'this' | 'other' | 'out';
   /** The whole keep link; empty if there is no vault. */
   readonly link: string;
-  /** There was a lock, and the vault is not known to have its new key. */
+  /** The key was rotated, and the vault is not known to have the new one. */
   readonly awaitsKey: boolean;
-  /** A lock has changed the links, and they were not saved here since. */
+  /** A key rotation has changed the links, and they were not saved here since. */
   readonly hasNewLinks: boolean;
   /** How many changes this device has not put there yet; undefined if it does not know. */
   readonly behind: number | undefined;

@@ -1,7 +1,7 @@
 /**
- * What this browser keeps, how safely, and the space as files. The page asks the browser for safe
- * storage only once someone has written something: browsers refuse a page that asks at first
- * sight, and some ask the person.
+ * The storage session: how much this browser stores, whether it may be evicted, and backup files. The page
+ * asks the browser for persistent storage only once someone has written something: browsers refuse a page
+ * that asks on its first load, and some ask the person.
  */
 import type { DeviceId } from '../../base/ids.ts';
 import type {
@@ -25,7 +25,7 @@ const carriedFile = () => import('../export/carried-file.ts');
 
 export class LocalStorage implements StorageSession {
   readonly wasCleared: boolean;
-  /** A lock replaces the replica and the keys. */
+  /** A key rotation replaces the replica and the keys. */
   readonly #files: () => SpaceFiles;
   readonly #changed: () => void;
   #asked = false;

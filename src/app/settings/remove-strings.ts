@@ -1,4 +1,4 @@
-/** The questions before a space is removed from this device. */
+/** UI strings for the questions before a space is removed from this device. */
 import { listOf } from '../../ui/format.ts';
 import { t } from '../../ui/messages.ts';
 

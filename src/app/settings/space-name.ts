@@ -1,4 +1,4 @@
-/** What a backup is called: by its space, and by the day. */
+/** Names a backup file by its space and the date. */
 import { readCatalogue } from '../../workspace/model/catalogue.ts';
 import { titleOf } from '../../workspace/model/titles.ts';
 import { untitledOf } from '../documents/by-kind.ts';

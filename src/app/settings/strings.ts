@@ -1,4 +1,4 @@
-/** What the settings say. */
+/** UI strings for Settings. */
 import type { TakenFile } from '../session/storage-session.ts';
 import { bytesOf } from '../../ui/format.ts';
 import { boldWarning } from '../../ui/bold.ts';
@@ -226,7 +226,7 @@ export const storageStrings = {
         ),
 } as const;
 
-/** What became of a file. */
+/** The result of importing a file. */
 export function takenSentence(taken: TakenFile): string {
   const added =
     taken.added === 0

@@ -1,6 +1,6 @@
 /**
- * What this browser keeps and how safely, the space as a file, and files back in. A separate chunk,
- * wherever it is shown.
+ * The storage settings: how much this browser stores and how safely, and saving and importing backup files. A
+ * separate chunk, wherever it is shown.
  */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
@@ -38,7 +38,7 @@ export class WsStorage extends LitElement {
   @state() private busy = false;
   /** How much of a file is written, from 0 to 1. */
   @state() private progress: number | undefined;
-  /** A backup was saved, and its link can be kept with it. */
+  /** A backup was saved, and its link can be saved with it. */
   @state() private needsLink = false;
   /** A backup of another space, which opens with that space's link. */
   @state() private foreign: File | undefined;
@@ -268,7 +268,7 @@ export class WsStorage extends LitElement {
     }
   }
 
-  /** Where a backup needs a link: to be kept, or to be opened. */
+  /** Where a backup needs a link: to be saved with it, or to be opened. */
   #linkOf(session: SpaceSession): TemplateResult | typeof nothing {
     const { foreign } = this;
     if (foreign !== undefined)

@@ -1,4 +1,4 @@
-/** What is said on a page that came over plain http from another machine. */
+/** UI strings for a page that was served over plain http from another machine. */
 import { rich, t } from '../../ui/messages.ts';
 
 export const strings = {

@@ -1,13 +1,12 @@
 /**
- * An invitation that this device has not taken in yet.
+ * Holds an invitation until this device has opened its space.
  *
- * Its secret leaves the address in the page's first turn. But a person may reload a moment later,
- * or try again after the disk has failed, and then an address that names no space would not help
- * them. So the invitation waits in the state of the tab's history entry. That state outlives a
- * reload, a crash and a refused storage; it belongs to this entry alone, is shown nowhere and sent
- * to nobody. (sessionStorage belongs to the whole tab: if two invitations were opened one after the
- * other, both entries would find the second.) Once there is something to read,
- * `DocumentsController` replaces the address with that of the page.
+ * Its secret leaves the address in the page's first task. But a person may reload a moment later, or try
+ * again after the disk has failed, and then an address that names no space would not help them. So the
+ * invitation waits in the state of the tab's history entry. That state outlives a reload, a crash and a
+ * refused storage; it belongs to this entry alone, is shown nowhere and sent to nobody. (sessionStorage
+ * belongs to the whole tab: if two invitations were opened one after the other, both entries would find the
+ * second.) Once there is something to read, `DocumentsController` replaces the address with that of the page.
  */
 import { queryOf, serversInQuery } from '../../net/webrtc/server-addresses.ts';
 import { appRoot, pathInApp } from '../session/app-root.ts';
@@ -19,7 +18,7 @@ interface EntryState {
   readonly document?: string | undefined;
   /** The query of its link, if that names servers. */
   readonly query?: string;
-  /** The person has seen that this is another program's browser, and goes on in it. */
+  /** The user was warned that this is an in-app browser, and continues in it. */
   readonly stays?: boolean;
 }
 

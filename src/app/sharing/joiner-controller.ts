@@ -1,7 +1,6 @@
 /**
- * Shows guests who came by an invitation how far it has got, until everything is here. It stays a
- * moment longer, so that they can read this. If nobody answers and they have written nothing, what
- * they wait for is shown in place of the page.
+ * Shows a joiner its progress until everything has arrived, and a moment longer so that it can be read. If no
+ * peer answers and the joiner has written nothing, a waiting screen replaces the page.
  */
 import type { LitElement, PropertyValues } from 'lit';
 import type { SyncStatus } from '../../replica/status.ts';
@@ -40,12 +39,12 @@ export class JoinerController {
     this.#remarks = remarks;
   }
 
-  /** What they wait for is shown in place of the page. */
+  /** The waiting screen replaces the page. */
   get isWaiting(): boolean {
     const { page, view } = this.#documents;
     return this.#waits && page !== undefined && view?.documents.length === 1;
   }
-  /** They see how far it has got. */
+  /** The joiner's progress is shown. */
   get isJoiner(): boolean {
     return this.#isJoiner && !this.isWaiting;
   }
@@ -54,7 +53,7 @@ export class JoinerController {
   look(session: SpaceSession, changed: PropertyValues<Host>): void {
     const space = this.#space;
     if (changed.has('session') && session.awaitedSince !== undefined) space.joining = true;
-    // Also for a guest who was quicker than the page: they read how they came.
+    // Also for a joiner that finished before the page was drawn, so that the user still sees the steps.
     if (changed.has('joining') && space.joining) this.#come(session);
     const status = session.status();
     if (status.pill.type === 'together' || status.devices.length > 0) space.joining = false;
@@ -65,7 +64,7 @@ export class JoinerController {
       this.#wanted = undefined;
       location.replace(wanted.href);
     }
-    // Nobody will come by a link that has ended.
+    // No peer will answer a revoked link.
     this.#waits ||= session.lockState()?.leftOut !== undefined && this.#isBlank(session);
     if (waited && !this.#waits) this.#welcome();
   }
@@ -115,8 +114,8 @@ export class JoinerController {
   }
 
   /**
-   * A space that was begun for a board or a booking sheet has an empty first page. On a phone the
-   * list is out of sight, so a guest would take the whole space for empty.
+   * A space that was begun for a board or a booking sheet has an empty first page. On a phone the list is
+   * hidden, so a joiner would take the whole space for empty.
    */
   #passEmptyPage(): void {
     const { session } = this.#space;
@@ -129,7 +128,7 @@ export class JoinerController {
       this.#documents.open(other.documentId);
   }
 
-  /** The space they waited for has taken the place of the waiting screen. */
+  /** The space they waited for has replaced the waiting screen. */
   #welcome(): void {
     this.#remarks.say(frameStrings.arrived);
     // If they are busy elsewhere, perhaps with their name, they stay there.

@@ -1,7 +1,6 @@
 /**
- * How far a guest has come, step by step: the server, someone who has the space, keys that both
- * sides have proven, something to receive, and everything here. If a step does not come: what it
- * waits for, and what helps. Pure.
+ * UI strings for a joiner's progress, step by step: reaching the server, finding a peer, authenticating,
+ * receiving, and being up to date. For a step that is stuck: what it waits for, and what helps. Pure.
  */
 import type { SyncStatus } from '../../replica/status.ts';
 import { nobodyAfterMs } from './joiner-timeouts.ts';
@@ -12,7 +11,7 @@ export interface JoiningStep {
   readonly key: 'server' | 'reached' | 'verified' | 'changes' | 'done';
   readonly state: 'waiting' | 'now' | 'done' | 'failed';
   readonly title: string;
-  /** Why the step has not come, and what helps. */
+  /** Why the step is stuck, and what helps. */
   readonly help?: string;
 }
 
@@ -104,7 +103,7 @@ export function joiningSteps(
   ];
 }
 
-/** For a guest who has met nobody, and gets the space from its mailbox. */
+/** For a joiner that has reached no peer, and gets the space from its mailbox. */
 export function mailboxSteps(have: number, isDone: boolean): readonly JoiningStep[] {
   return [
     { key: 'server', state: 'done', title: t('joining.mailbox.reachedServer', 'Reached the server') },

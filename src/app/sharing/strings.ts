@@ -1,6 +1,6 @@
 /**
- * What is said when people share a space. What a guest reads is in joining-strings.ts,
- * and what a page over plain http says in insecure-strings.ts.
+ * UI strings for sharing a space. Those for a joiner are in joining-strings.ts, and those for a page over
+ * plain http in insecure-strings.ts.
  */
 import type { PastedRefusal } from '../../net/pasted.ts';
 import { bold } from '../../ui/bold.ts';

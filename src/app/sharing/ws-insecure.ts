@@ -1,7 +1,7 @@
 /**
- * The screen for a page that came over plain http from another machine. Browsers give such a page
- * no keys, no locks and no offline storage, so it has nothing to fall back on; but there is
- * something that people can do.
+ * The screen for a page that came over plain http from another machine. Browsers give such a page no
+ * WebCrypto, no Web Locks and no offline storage, so it has nothing to fall back on; but there is something
+ * that people can do.
  */
 import { LitElement, html, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';

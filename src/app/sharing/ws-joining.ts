@@ -1,5 +1,5 @@
 /**
- * Shows a guest's way in, step by step, while it lasts and for a moment after: see `joining-strings.ts`.
+ * Shows a joiner's progress, step by step, while it lasts and for a moment after: see `joining-strings.ts`.
  */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
@@ -22,7 +22,7 @@ export class WsJoining extends LitElement {
   @property({ attribute: false }) network: NetworkSession | undefined;
   readonly #beganMs = performance.now();
   #timer: number | undefined;
-  /** The steps of a guest who is up to date: they stay done when the others leave. */
+  /** The steps of a joiner who is up to date: they stay done when the others leave. */
   #arrived: readonly JoiningStep[] | undefined;
   #checks: ServerChecks | 'asked for' | undefined;
 
@@ -59,7 +59,7 @@ export class WsJoining extends LitElement {
     ).map(step => (step.key === 'server' && step.state === 'failed' ? this.#withCause(step, view) : step));
   }
 
-  /** If the page can find out why no server takes it, the step says so. */
+  /** If the page can find out why no server accepts it, the step says so. */
   #withCause(step: JoiningStep, { status }: SessionView): JoiningStep {
     if (this.#checks === undefined && status.online) {
       this.#checks = 'asked for';

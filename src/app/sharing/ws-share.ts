@@ -1,6 +1,6 @@
 /**
- * Share: one document for guests or the whole space for members, and one button that copies the link. Opening it
- * creates nothing. A guest link, and the server's copy, come into being when the link is taken.
+ * The Share dialog: one document for guests or the whole space for members, and one button that copies the
+ * link. Opening it creates nothing. A guest link and the mailbox are created when the link is copied or sent.
  */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
@@ -38,7 +38,7 @@ export class WsShare extends LitElement {
   @property({ attribute: false }) documents: DocumentsView | undefined;
   /** The link leads to the document that is shown. */
   @state() private leads = true;
-  /** Counts the openings: each begins with the link that this device came by. */
+  /** Counts the openings: each begins with the link that this device joined by. */
   @state() private opened = 0;
   /** What the link of the whole space gives, in a word and in full. */
   @state() private access: 'edit' | 'read' = 'edit';
@@ -68,7 +68,8 @@ export class WsShare extends LitElement {
     this.copied = 'not-yet';
     this.opened++;
     this.leads = true;
-    // Someone who asks for a link that exists has come to manage it, and under two locks only a new link helps.
+    // Someone who asks for a link that exists has come to manage it, and with two concurrent access lists
+    // only a new link helps.
     const hasLink = this.session?.guestLinks?.().some(link => link.documentId === forGuests?.documentId);
     this.showsOptions = hasLink === true || this.session?.lockState()?.lock?.isSeveral === true;
     this.access = isReader ? 'read' : 'edit';
@@ -332,7 +333,7 @@ export class WsShare extends LitElement {
         <summary>${strings.otherDevices}</summary>
         <p>${strings.localOnly}</p>
       </details>`;
-    // Nobody reports a scan, so showing the code counts as taking the link.
+    // Nobody reports a scan, so showing the code counts as sharing the link.
     return html`<details @toggle=${this.#linkTaken}>
       <summary>${strings.showQr}</summary>
       <div class="camera">

@@ -1,6 +1,6 @@
 /**
- * Takes the place of the page while nothing of the space is here and nobody who has it is reached:
- * what the guest waits for, and what helps.
+ * Replaces the page while nothing of the space has arrived and no peer is reachable: what the joiner is
+ * waiting for, and what helps.
  */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';

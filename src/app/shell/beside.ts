@@ -1,6 +1,6 @@
 /**
- * What stands beside the page: the documents, the people, the invitation, the evidence behind the
- * pill, and what is said above the page if something is wrong. It loads once the page is shown.
+ * The chunk with everything around the page: the list of documents, the People panel, the Share dialog, the
+ * status pill's details, and the error notices above the page. It loads once the page is shown.
  */
 import '../status/ws-arrears.ts';
 import '../status/ws-evidence.ts';

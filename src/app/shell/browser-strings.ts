@@ -1,4 +1,4 @@
-/** The notices of browser-notices.ts. */
+/** UI strings for browser-notices.ts. */
 import { t } from '../../ui/messages.ts';
 
 export const strings = {

@@ -1,4 +1,4 @@
-/** The names of commands, the other words that find them, and what keys do. */
+/** UI strings: the names of commands, further search terms for them, and what keys do. */
 import { t } from '../../ui/messages.ts';
 
 export const strings = {

@@ -1,7 +1,7 @@
 /**
- * Every command of the app, in one table. The palette, the sheet of shortcuts, the keys and the
- * menus are made from it. The screen decides what a command does (`CommandActions`); a command that
- * has nothing to do at the moment is not offered.
+ * Every command of the app, in one table. The palette, the list of shortcuts, the keys and the menus are made
+ * from it. The screen decides what a command does (`CommandActions`); a command that has nothing to do at the
+ * moment is not offered.
  */
 import { containsWords, foldedWords } from '../../base/text-match.ts';
 import { documentKinds, kinds } from '../documents/by-kind.ts';
@@ -23,11 +23,11 @@ export interface Command {
    * nothing.
    */
   readonly former?: string;
-  /** The menu of the rail that also has the command … */
+  /** The menu in the sidebar that also has the command … */
   readonly menu?: 'new' | 'document';
   /** … and the command's name there, which is shorter because the menu says the rest. */
   readonly short?: string;
-  /** Other words that people search for it with. */
+  /** Further search terms for it. */
   readonly also?: string;
 }
 
@@ -226,7 +226,7 @@ export const commands: readonly Command[] = table;
 /** What each command does now; without an entry it does nothing. */
 export type CommandActions = Readonly<Partial<Record<CommandId, (() => void) | undefined>>>;
 
-/** Keys that belong to one place and are not commands: for the sheet. */
+/** Keys that work in only one part of the app and are not commands: for the list of shortcuts. */
 export const localKeys: readonly {
   readonly place: string;
   readonly keys: readonly { readonly keys: string; readonly does: string }[];

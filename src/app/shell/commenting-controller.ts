@@ -63,7 +63,7 @@ export class CommentingController {
     storeDraftPosition(this.#space.shown, this.draft);
     this.#space.requestUpdate();
   }
-  /** `reveal`: scrolls to its place on the page. */
+  /** `reveal`: scrolls to its position on the page. */
   #read(thread: string | undefined, reveal: boolean): void {
     this.thread = thread;
     this.#space.page?.readThread(thread, reveal);

@@ -19,7 +19,7 @@ export async function duplicate(
   (await kinds[kind].content()).copy(session, documentId, copy);
   const next = documents[documents.findIndex(one => one.documentId === documentId) + 1];
   session.catalogue.transact(catalogue => {
-    // A page without a title goes by its first line.
+    // A page without a title is named by its first line.
     addDocument(catalogue, copy, kind, kind === 'page' && original.title === '' ? '' : strings.copyOf(shown));
     placeDocument(catalogue, session.firstPage, copy, next?.documentId);
     moveInto(catalogue, copy, rowsOf(catalogue, [original]).find(row => row.document)?.parent?.id);

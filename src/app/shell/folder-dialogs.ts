@@ -1,4 +1,4 @@
-/** The questions that the rail asks about folders and the trash. Loaded with the first. */
+/** The sidebar's dialogs about folders and the trash. Loaded on first use. */
 import { html } from 'lit';
 import { type DocumentId, newDocumentId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';

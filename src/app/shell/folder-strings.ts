@@ -1,4 +1,4 @@
-/** The questions about folders and the trash. */
+/** UI strings for the dialogs about folders and the trash. */
 import { t } from '../../ui/messages.ts';
 
 export const strings = {

@@ -1,4 +1,7 @@
-/** The rows of the rail with its folders, and a folder's own row. Which are closed is this device's choice. */
+/**
+ * Computes the sidebar's rows with their folders, and renders a folder's own row. Which folders are closed is
+ * this device's choice.
+ */
 import { html, nothing, type LitElement, type TemplateResult } from 'lit';
 import type { DocumentId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';

@@ -1,6 +1,6 @@
 /**
- * Follows a person: goes to the document that their caret is in, and keeps it in sight. Who types,
- * scrolls, points or opens something else goes their own way again.
+ * Follows a person: opens the document that their caret is in, and keeps the caret visible. Following ends
+ * when the user types, scrolls, points or opens something else.
  */
 import { html, nothing, type ReactiveController, type TemplateResult } from 'lit';
 import type { DocumentId, ReplicaId } from '../../base/ids.ts';
@@ -18,7 +18,7 @@ declare global {
   }
 }
 
-/** What ends it, by the names of events. */
+/** The events that end following. */
 const ownWays = ['keydown', 'wheel', 'touchmove', 'pointerdown'] as const;
 
 export class FollowController implements ReactiveController {
@@ -28,7 +28,7 @@ export class FollowController implements ReactiveController {
   readonly #documents: DocumentsController;
   #ends: (() => void)[] = [];
   #seen = '';
-  /** Where both were. */
+  /** The last document that both were in. */
   #met: DocumentId | undefined;
 
   constructor(space: WsSpace, documents: DocumentsController) {
@@ -37,7 +37,7 @@ export class FollowController implements ReactiveController {
     space.addController(this);
     space.addEventListener('follow-pressed', ({ detail }) => {
       const { session } = space;
-      // What happens where the document is, is one's own way.
+      // Input in the document's area ends following.
       const area = space.renderRoot.querySelector('main');
       if (session === undefined || area === null || detail === this.replicaId) this.#stop();
       else this.#start(session, detail, area);
@@ -111,7 +111,7 @@ export class FollowController implements ReactiveController {
       <button type="button" @click=${() => this.#end()}>${frameStrings.stopFollowing}</button>
     </p>`;
   }
-  /** The line goes, and the button in it. */
+  /** The notice disappears, along with its button. */
   #end(): void {
     this.#stop();
     void this.#space.updateComplete.then(() => this.#space.focus());

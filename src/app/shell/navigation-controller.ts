@@ -14,7 +14,7 @@ import { tell } from '../../ui/tell.ts';
 declare global {
   interface HTMLElementEventMap {
     'template-chosen': CustomEvent<Template>;
-    /** The place of a search result. */
+    /** The location of a search result. */
     'place-chosen': CustomEvent<SearchLocation>;
   }
 }
@@ -23,7 +23,7 @@ export class NavigationController {
   readonly #space: WsSpace;
   readonly #documents: DocumentsController;
   readonly #panels: PanelsController;
-  /** The place to go to once its document is shown. */
+  /** The location to go to once its document is shown. */
   #wanted: SearchLocation | undefined;
   /** People write on what they have just made, so the focus goes there next. */
   #focusNext = false;

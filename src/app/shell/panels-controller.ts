@@ -1,7 +1,7 @@
 /**
- * What stands around the document, and which of it is open: the rail, People with its tabs, the
- * network view, the invitation. On a phone each of them covers the document. So only one is open at
- * a time there, and the focus goes in with it and comes back with it.
+ * Tracks which panels around the document are open: the sidebar (`rail`), the People panel with its tabs, the
+ * network view and the Share dialog. On a phone each of them covers the document. So only one is open at a
+ * time there, and the focus moves into it and back.
  */
 import { load } from '../chunks.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
@@ -28,12 +28,12 @@ declare global {
   }
 }
 
-/** How People was left on a wide screen. Until it was open for the first time, there is nothing. */
+/** Whether the People panel was left open on a wide screen. Unset until it first opens. */
 const peopleKey = 'peerloom-people';
 const isWide = (): boolean => matchMedia(wide).matches;
 
 export class PanelsController {
-  /** Whether the rail is open on a phone; elsewhere it is always there. */
+  /** Whether the sidebar is open on a phone; elsewhere it is always there. */
   rail = false;
   people = isWide() && keptChoice(peopleKey) === 'open';
   /** Nobody has opened or closed People, and nobody has come. */
@@ -74,7 +74,7 @@ export class PanelsController {
     else if (network !== null && path.includes(network)) void this.showNetwork(false);
   }
 
-  /** Someone is here. The first time, People opens beside the page. Call it before a drawing. */
+  /** Someone is here. The first time, People opens beside the page. Call it before a render. */
   greet(): void {
     if (!this.#isUntouched || !isWide()) return;
     this.people = true;

@@ -1,4 +1,4 @@
-/** The deleted documents at the end of the rail. */
+/** The deleted documents at the end of the sidebar. */
 import { html, nothing, type LitElement, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import { icons } from '../../ui/all-icons.ts';

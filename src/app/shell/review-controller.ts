@@ -1,4 +1,4 @@
-/** Shows Review over the document: after a stretch apart, and while it has entries. */
+/** Shows the Review panel over the document: after a disconnection, and while it has entries. */
 import { html, nothing, type TemplateResult } from 'lit';
 import { Following } from '../../ui/following.ts';
 import { lineIsFree, load } from '../chunks.ts';
@@ -32,7 +32,9 @@ export class ReviewController {
     });
   }
 
-  /** Opens Review. Defined while the rail offers that, because the line at the foot is gone. */
+  /**
+   * Opens the Review panel. Defined while the sidebar offers that, because the notice at the foot is gone.
+   */
   get fromRail(): (() => void) | undefined {
     return this.#isSetAside ? this.#open : undefined;
   }

@@ -1,4 +1,4 @@
-/** All keys, grouped by what they do, for the sheet and for the settings. */
+/** All keyboard shortcuts, grouped by what they do, for their dialog and for the settings. */
 import { css, html, nothing, type TemplateResult } from 'lit';
 import { commands, localKeys, sections } from './commands.ts';
 import { keyNames } from '../../ui/keys.ts';

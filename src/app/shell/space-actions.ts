@@ -1,4 +1,4 @@
-/** What each command does to the shown document, or to another document in the rail. */
+/** What each command does to the shown document, or to another document in the sidebar. */
 import { documentKinds } from '../documents/by-kind.ts';
 import { load } from '../chunks.ts';
 import type { WsPage } from '../page/ws-page.ts';
@@ -18,7 +18,7 @@ interface SpaceParts {
   readonly rail: () => WsRail;
   /** Null: no page is shown. */
   readonly page: () => WsPage | null;
-  /** Opens the sheet for exporting the shown document. */
+  /** Opens the dialog for exporting the shown document. */
   readonly exportShown: () => void;
 }
 
@@ -34,7 +34,7 @@ export function actionsOf(parts: SpaceParts, on: ListedDocument | undefined): Co
       : undefined;
   const page = parts.page();
   const exportIt = ({ documentId }: ListedDocument): void => {
-    // The sheet exports the shown document.
+    // The dialog exports the shown document.
     documents.open(documentId);
     parts.exportShown();
   };
@@ -54,7 +54,7 @@ export function actionsOf(parts: SpaceParts, on: ListedDocument | undefined): Co
     search: inRail(() => rail().searchFor()),
     home: () => way.to(homeHref),
     settings: () => way.to(settingsHref),
-    // What is shown to be read is searched by the browser.
+    // In the reading view, the browser's own search is used.
     find: page === null || page.isRead ? undefined : () => void page.find(),
     'copy-markdown': page === null || page.isRead ? undefined : () => page.copyMarkdown(),
     export: document && (() => exportIt(document)),

@@ -1,6 +1,6 @@
 /**
- * What the frame of a space says: the list of documents, the search, the spaces of this device, the
- * first page. What the first screen says, and the commands, load apart: frame-strings.ts, commands.ts.
+ * UI strings for the frame of a space: the list of documents, the search, this device's spaces and the first
+ * page. Those of the first screen and of the commands load separately: frame-strings.ts, commands.ts.
  */
 import { t } from '../../ui/messages.ts';
 

@@ -1,12 +1,12 @@
 import { afterOpening, whenLoaded } from '../chunks.ts';
 import { isLetter } from '../../ui/letter-key.ts';
 
-/** A page that never rests gets its keys after this long. */
+/** A page that is never idle gets its keyboard shortcuts after this long. */
 const restMs = 2000;
 
 /**
- * Loads the keys when the page rests. `palette` opens the palette for people who ask for it before
- * that, while `host` is on the screen.
+ * Loads the keyboard shortcuts when the page is idle. `palette` opens the palette for people who ask for it
+ * before that, while `host` is on the screen.
  */
 export function loadToolsSoon(host: Element, palette: () => void): void {
   const early = (event: KeyboardEvent): void => {

@@ -1,4 +1,4 @@
-/** The keys, and the dialogs that people open over a document. */
+/** The chunk with the keyboard shortcuts, and the dialogs that open over a document. */
 import '../settings/ws-settings.ts';
 import '../people/ws-name-prompt.ts';
 import '../status/ws-keep-open.ts';

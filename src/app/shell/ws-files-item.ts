@@ -1,4 +1,4 @@
-/** The rail's way to the list of files. It says how many are not safe yet. */
+/** The sidebar's item that opens the list of files. It shows how many have too few copies. */
 import { LitElement, css, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { icons } from '../../ui/all-icons.ts';

@@ -1,4 +1,4 @@
-/** The spaces of this device, recent documents, and templates. */
+/** The home screen: the spaces of this device, recent documents, and templates. */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { templates, type Template } from '../documents/templates.ts';

@@ -1,4 +1,4 @@
-/** The palette: every command, document and template by its name. */
+/** The command palette: every command, document and template by its name. */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
 import { commands, rankOf, sections, type CommandActions } from './commands.ts';
@@ -35,7 +35,7 @@ export class WsPalette extends LitElement {
   static override styles = [base, dialogStyles, styles];
 
   @property({ attribute: false }) documents: readonly ListedDocument[] = [];
-  /** Before it opens, it makes nothing of what it would list. */
+  /** Its list is not computed until it opens. */
   @state() private open = false;
   @state() private typed = '';
   @state() private chosen = 0;

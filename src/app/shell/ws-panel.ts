@@ -1,4 +1,4 @@
-/** What stands beside the page, in tabs: the people of the space, and the page's history. */
+/** The side panel beside the page, with tabs for the space's people, and the page's comments and history. */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
 import { load } from '../chunks.ts';
@@ -30,7 +30,7 @@ export class WsPanel extends LitElement {
   @property({ attribute: false }) session: SpaceSession | undefined;
   @property({ type: Boolean }) joining = false;
   @property({ type: Boolean }) guest = false;
-  /** What is shown, when that is a page, and what is said beside it. */
+  /** The shown document, if that is a page, and its comments. */
   @property({ attribute: false }) documentId: DocumentId | undefined;
   @property({ attribute: false }) page: PageSession | undefined;
   @property({ attribute: false }) values: ValuesSession | undefined;
@@ -52,7 +52,7 @@ export class WsPanel extends LitElement {
     this.closeButton.focus();
   }
 
-  /** To where one writes what one has to say. */
+  /** Focuses the field for writing a comment. */
   async focusComments(): Promise<void> {
     this.show('comments');
     await this.#load('comments');
@@ -66,7 +66,7 @@ export class WsPanel extends LitElement {
     tell(this, 'tab-changed', tab);
   }
 
-  /** As the pattern for tabs has it: arrows go and show, the tab key leaves them. */
+  /** The ARIA pattern for tabs: arrows move and activate, and Tab leaves them. */
   async #key(event: KeyboardEvent): Promise<void> {
     const step = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
     if (step === undefined) return;

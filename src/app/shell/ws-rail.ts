@@ -1,4 +1,4 @@
-/** The rail: the space's name and its documents, in the order that people gave them. */
+/** The sidebar (the "rail"): the space's name and its documents, in the order that people gave them. */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
 import { guard } from 'lit/directives/guard.js';
@@ -53,7 +53,7 @@ export class WsRail extends LitElement {
 
   @property({ attribute: false }) session: SpaceSession | undefined;
   @property({ attribute: false }) view: DocumentsView | undefined;
-  /** Opens Review, if the rail is to offer that. */
+  /** Opens the Review panel, if the sidebar is to offer that. */
   @property({ attribute: false }) review: (() => void) | undefined;
   /** What the commands do to a document, or without one. */
   @property({ attribute: false }) actions: (document?: ListedDocument) => CommandActions = () => ({});
@@ -65,9 +65,7 @@ export class WsRail extends LitElement {
   @query('ws-search') private search!: WsSearch;
   @query('.file') private fileInput!: HTMLInputElement;
   @query('.folder') private folderInput!: HTMLInputElement;
-  /**
-   * The document that has the focus, or had it last. Its row is always drawn, even out of sight.
-   */
+  /** The document that has the focus, or had it last. Its row is always drawn, even when scrolled away. */
   @state() private reached: DocumentId | undefined;
   #dragged: DocumentId | undefined;
   readonly #rows: RowsController = new RowsController(
@@ -102,7 +100,7 @@ export class WsRail extends LitElement {
     input.value = '';
   };
 
-  /** Searches all documents for `words`, or for what is typed next. */
+  /** Searches all documents for `query`, or for what is typed next. */
   searchFor(words?: string): void {
     if (words === undefined) this.search.focus();
     else this.search.searchFor(words);
@@ -123,7 +121,7 @@ export class WsRail extends LitElement {
   focusCurrent(): void {
     this.renderRoot.querySelector<HTMLElement>('[aria-current], a')?.focus();
   }
-  /** Works even if the document's row is out of sight, or is being moved. */
+  /** Works even if the document's row is scrolled away, or is being moved. */
   async #focusOn({ documentId, href }: ListedDocument): Promise<void> {
     this.reached = documentId;
     await this.updateComplete;

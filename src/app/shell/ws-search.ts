@@ -1,7 +1,7 @@
 /**
- * Searches all documents of a space, in the rail: a field, and under it the results, each with the
- * words around it. A Worker holds the index; it loads with the first search. While a search is
- * shown, its results follow what anybody writes.
+ * Searches all documents of a space, in the sidebar: a field, and under it the results, each with a snippet.
+ * A Worker holds the index; it loads with the first search. While a search is shown, its results follow what
+ * anybody writes.
  */
 import { LitElement, adoptStyles, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
@@ -19,12 +19,12 @@ import { styles } from './ws-search.styles.ts';
 import { listedFiles } from '../attachments/listed-files.ts';
 import { openFiles } from './ws-files-item.ts';
 
-/** A place in a document. */
+/** A location in a document. */
 export interface SearchLocation {
   readonly document: ListedDocument;
   /** The key of a card, an answer or a thread; empty: none. */
   readonly key: string;
-  /** The place in the text of a page. */
+  /** The position in the text of a page. */
   readonly from: number;
   readonly to: number;
   /** A card is opened, not only shown. */

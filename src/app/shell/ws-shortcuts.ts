@@ -1,4 +1,7 @@
-/** The sheet of shortcuts: the keys of every command, and the keys that belong to one place. */
+/**
+ * The dialog that lists the keyboard shortcuts: those of every command, and those that work in only one part
+ * of the app.
+ */
 import { LitElement, html, type TemplateResult } from 'lit';
 import { customElement, query } from 'lit/decorators.js';
 import { icons } from '../../ui/all-icons.ts';

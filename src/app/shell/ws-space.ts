@@ -1,7 +1,7 @@
 /**
- * The frame of a space: the bar, the rail, the shown document, and what stands beside it. The frame
- * only places them. What happens in them comes up here as an event, and the controller that is
- * responsible listens for it.
+ * The frame of a space: the top bar, the sidebar, the shown document and the side panel. The frame only lays
+ * them out. What happens in them bubbles up as an event, and the controller that is responsible listens for
+ * it.
  */
 import { LitElement, html, nothing, render, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
@@ -66,7 +66,7 @@ export class WsSpace extends LitElement {
   @query('ws-network') readonly network!: WsNetwork | null;
   @query('ws-tools') private tools!: WsTools;
   @state() private besideFailed = false;
-  /** The document's own title is out of sight. */
+  /** The document's own title has been scrolled away. */
   @state() private titled = false;
   #documentTitle: string | undefined;
   /** The document, or what is shown in its place. */
@@ -108,7 +108,7 @@ export class WsSpace extends LitElement {
   }
 
   /**
-   * What stands beside the page loads once the page is on the screen; the keys load after that.
+   * The panels (beside.ts) load once the page is on the screen; the keyboard shortcuts load after that.
    * Someone who wants the palette earlier gets it as soon as it has loaded.
    */
   protected override firstUpdated(): void {
@@ -227,7 +227,7 @@ export class WsSpace extends LitElement {
     );
   }
 
-  /** Everything that is not a page: another kind of document, or a place without a document. */
+  /** Everything that is not a page: another kind of document, or a screen without a document. */
   #renderScreen(session: SpaceSession): TemplateResult | typeof nothing {
     const { view, page } = this.#documents;
     if (view === undefined || page !== undefined) return nothing;
@@ -391,7 +391,7 @@ export class WsSpace extends LitElement {
   }
 }
 
-/** So far the title of a document reaches below the bar. */
+/** How far a document's title reaches below the top bar. */
 const titlePx = 64;
 
 function hasCompany(view: SessionView | undefined): boolean {
@@ -414,9 +414,9 @@ declare global {
     'commands-pressed': CustomEvent<null>;
     /** Whether the merge now lies over the page. */
     'merge-shown': CustomEvent<boolean>;
-    /** Whether Review has something unseen, but shows no line for it. */
+    /** Whether Review has something unseen, but shows no notice for it. */
     'review-set-aside': CustomEvent<boolean>;
-    /** Words from the palette, to search all documents for. */
+    /** A query from the palette, to search all documents for. */
     'search-chosen': CustomEvent<string>;
   }
 }

@@ -1,6 +1,6 @@
 /**
- * The keys of the app, and the dialogs that they open. commands.ts lists the commands; the
- * component that shows the space says what they do here.
+ * The app's keyboard shortcuts, and the dialogs that they open. commands.ts lists the commands; the component
+ * that shows the space says what they do here.
  */
 import { LitElement, html, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, query } from 'lit/decorators.js';
@@ -29,7 +29,7 @@ import { watchBrowser } from './browser-notices.ts';
 import { listAnswerable } from '../documents/answerable.ts';
 import { watchBells } from '../push/watch.ts';
 
-/** Whether the target is a place where people write. */
+/** Whether the target is a text input. */
 function isText(target: EventTarget | undefined): boolean {
   return (
     target instanceof HTMLElement &&
@@ -92,7 +92,7 @@ export class WsTools extends LitElement {
     if (keys === '?') return [keys, `Shift+${keys}`].map(each => [each, press]);
     const letter = /\+([A-Z])$/.exec(keys)?.[1];
     if (letter === undefined) return [[keys, press]];
-    // By the letter that the key types, or else by its place. The second binding catches what the
+    // By the letter that the key types, or else by the physical key. The second binding catches what the
     // first one misses.
     const atPlace = keys.replace(/.$/, 'Key$&');
     return [

@@ -1,4 +1,4 @@
-/** The bar above a space: where people are, who is there, and how well the space is kept. */
+/** The top bar of a space: the current location, who is online, and the sync status. */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query } from 'lit/decorators.js';
 import type { ReplicaId } from '../../base/ids.ts';
@@ -34,7 +34,7 @@ export class WsTopbar extends LitElement {
   /** No document of the space is shown: nobody is on it, and there is nothing to share. */
   @property({ type: Boolean }) elsewhere = false;
   @property({ type: Boolean }) peopleOpen = false;
-  /** Whose caret one's own view goes after. */
+  /** The replica whose caret this view follows. */
   @property({ attribute: false }) following: ReplicaId | undefined;
 
   @query('.people') private peopleButton!: HTMLButtonElement | null;
@@ -85,12 +85,11 @@ export class WsTopbar extends LitElement {
   }
 
   /**
-   * Oneself opens People, and everybody else can be followed. Avatars are too small for a thumb: on
-   * a phone all of them open People.
+   * The user's own avatar opens the People panel, and any other follows that person. Avatars are too small
+   * for a thumb, so on a phone all of them open the panel.
    */
   #people({ profile, devices }: SessionView): TemplateResult {
-    // Only people who are there: those who have gone are in People, with the time they were last
-    // met.
+    // Only people who are online. The others are in the People panel, with when they were last seen.
     const here = devices.others.filter(device => !isGone(device) && !device.isAnother);
     const all = 1 + here.length;
     const initials = initialsAmong([profile, ...here.map(one => one.profile)].map(({ name }) => name));

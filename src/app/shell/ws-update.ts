@@ -1,4 +1,4 @@
-/** A new version waits until someone accepts it: a reload interrupts people who are writing. */
+/** Offers a new version of the app. It waits until the user accepts it, since a reload interrupts typing. */
 import { LitElement, html, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { base } from '../../ui/base.styles.ts';

@@ -1,4 +1,4 @@
-/** Says how many devices have every change, and which are behind. Pure. */
+/** UI strings: how many devices have every change, and which are behind. Pure. */
 import type { FullCopies } from '../../replica/full-copies.ts';
 import { nameOf } from '../../ui/names.ts';
 import { listOf } from '../../ui/format.ts';
@@ -48,7 +48,7 @@ export function copiesText({ holding, known, coming }: FullCopies, missing: numb
 
 interface Behind {
   readonly name: string;
-  /** Undefined: its disk has not said so since this tab opened. */
+  /** Undefined if it has not reported what it stores since this tab opened. */
   readonly lacks: number | undefined;
 }
 /** More are counted. */

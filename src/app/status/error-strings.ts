@@ -1,4 +1,4 @@
-/** What is said when an action throws. */
+/** UI strings for when an action throws. */
 import { html, type TemplateResult } from 'lit';
 import { errorMessage, isImportFailure } from '../../base/errors.ts';
 import { frameStrings } from '../session/frame-strings.ts';

@@ -1,4 +1,4 @@
-/** What the pill rests on, one line for each thing. Pure. */
+/** UI strings for the details ("evidence") behind the status pill, one line per fact. Pure. */
 import { assertNever } from '../../base/assert.ts';
 import type { Verification } from '../../replica/disk/snapshot-proof.ts';
 import type { SyncStatus } from '../../replica/status.ts';

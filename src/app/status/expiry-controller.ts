@@ -1,4 +1,4 @@
-/** Ends a piece of good news once the person has had time to read it. */
+/** Hides a success notice once the user has had time to read it. */
 import type { ReactiveControllerHost } from 'lit';
 
 export const goodNewsMs = 12_000;

@@ -1,4 +1,4 @@
-/** Why a space cannot be shown, in words, and a next step if there is one. */
+/** UI strings for why a space cannot be shown, with a next step if there is one. */
 import { wholeListOf } from '../../ui/format.ts';
 import { t } from '../../ui/messages.ts';
 
@@ -209,7 +209,7 @@ export function tooManyTabs(): Failure {
   };
 }
 
-/** What people press on such a screen, and what became of a link that was to be copied. */
+/** The buttons of such a screen, and the result of copying a link. */
 export const failureStrings = {
   copy: t('failure.copy', 'Copy link'),
   copied: t('failure.copied', 'Link copied.'),

@@ -1,4 +1,4 @@
-/** What is said below the bar if something is or was wrong with what is saved here. */
+/** UI strings for the notices below the top bar about problems with this device's storage. */
 import { assertNever } from '../../base/assert.ts';
 import type { NotKeptReason } from '../../ui/pill-strings.ts';
 import type { NoticeText } from './notice-text.ts';
@@ -22,7 +22,7 @@ export function missingSentences(
   };
 }
 
-/** Everything that the browser had kept of the space is gone. */
+/** Everything that the browser had stored of the space is gone. */
 export const lostSentences = {
   title: t('status.lost.title', 'This browser lost its copy of this space.'),
   body: t('status.lost.body', 'Get it back from someone who has it, or from a backup.'),
@@ -82,7 +82,7 @@ export function notKeptSentences(reason: NotKeptReason, since: string): NoticeTe
   }
 }
 
-/** What people press below the bar. */
+/** The notices' buttons. */
 export const strings = {
   goOn: t('status.goOn', 'Continue without them'),
   close: t('status.close', 'Close'),

@@ -1,4 +1,4 @@
-/** The screens that are shown in place of a space: one column of plain words on the sheet. */
+/** Styles of the screens that are shown in place of a space: one column of plain text. */
 import { css } from 'lit';
 
 export const notice = css`

@@ -1,4 +1,4 @@
-/** What must be said below the bar if something is wrong with what is kept here, or holds it up. */
+/** Renders the notices below the top bar for when storing fails or is held up. */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { SessionView } from '../session/session-controller.ts';
 

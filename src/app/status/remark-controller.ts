@@ -1,9 +1,9 @@
-/** A remark at the foot of the document for a moment: that a file was not taken, or a picture. */
+/** Shows a brief message at the foot of the document, such as that a file or a picture was refused. */
 import type { ReactiveControllerHost } from 'lit';
 
 declare global {
   interface HTMLElementEventMap {
-    /** Words for the person who writes. */
+    /** A message for the user. */
     'remark-made': CustomEvent<string>;
   }
 }

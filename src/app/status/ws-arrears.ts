@@ -1,4 +1,7 @@
-/** The line under the top bar: what this device got back, or has shown before and waits for. */
+/**
+ * The notice under the top bar about changes that this device has recovered from peers, or has shown before
+ * and is waiting for.
+ */
 import { LitElement, html, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { icons } from '../../ui/all-icons.ts';
@@ -15,7 +18,7 @@ export class WsArrears extends LitElement {
   @property({ type: Number }) missing = 0;
   /** How many of its own changes this device had lost and got back from others. */
   @property({ type: Number }) takenBack = 0;
-  /** Everything that the browser had kept of the space was gone. */
+  /** Everything that the browser had stored of the space was gone. */
   @property({ type: Boolean }) lost = false;
   @property({ type: Boolean }) connected = false;
 

@@ -1,4 +1,7 @@
-/** What the pill's word rests on, line by line; with the network's switch, and the ways to more. */
+/**
+ * The status pill's popover: the facts behind its status, line by line, the network switch, and links to
+ * more.
+ */
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { live } from 'lit/directives/live.js';
@@ -19,7 +22,7 @@ import { errorDetails } from './error-details.ts';
 export class WsEvidence extends LitElement {
   static override styles = [base, tones, detailsStyles, styles];
 
-  /** Undefined: nobody reads the evidence. It changes with each keystroke, and would repaint. */
+  /** Undefined while the popover is closed. It changes with each keystroke, and would repaint. */
   @property({ attribute: false }) view: SessionView | undefined;
 
   protected override updated(changed: PropertyValues<this>): void {
@@ -27,7 +30,7 @@ export class WsEvidence extends LitElement {
       closeOnBack({ isOpen: () => this.isConnected && this.view !== undefined, close: () => this.#leave() });
   }
 
-  /** Someone goes from here to what says more. */
+  /** The user follows a link out of the popover. */
   #leave(): void {
     tell(this, 'evidence-left');
   }

@@ -24,7 +24,7 @@ export class WsFailed extends LitElement {
       await navigator.clipboard.writeText(link);
       this.copied = 'copied';
     } catch {
-      // The browsers inside other programs often refuse.
+      // In-app browsers often refuse.
       this.copied = 'refused';
       await this.updateComplete;
       this.input?.select();

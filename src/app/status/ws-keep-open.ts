@@ -1,4 +1,4 @@
-/** On iOS, which closes a tab without asking: a line that says what closing now would lose. */
+/** On iOS, which closes a tab without asking: a notice that says what closing now would lose. */
 import { LitElement, css, html, nothing, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { base, tones } from '../../ui/base.styles.ts';

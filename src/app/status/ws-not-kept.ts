@@ -1,4 +1,4 @@
-/** The banner for a disk that refuses: what is at stake, and what helps at once. */
+/** The banner for failing disk writes: what is at stake, and what helps at once. */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { icons } from '../../ui/all-icons.ts';

@@ -1,6 +1,6 @@
 /**
- * The one sync pill: the most important true thing as an icon, a word and a hue. What it rests on,
- * and the network's switch, open below it.
+ * The status pill: the most important fact about sync, as an icon, a word and a colour. The details and the
+ * network switch open below it.
  */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
@@ -16,7 +16,7 @@ export class WsPill extends LitElement {
 
   @property({ attribute: false }) view: SessionView | undefined;
   @property({ type: Boolean }) joining = false;
-  /** Someone reads the evidence (ws-evidence.ts, which loads with everything beside the page). */
+  /** The popover is open (ws-evidence.ts, which loads with shell/beside.ts). */
   @state() private open = false;
   @query('button') private button!: HTMLButtonElement;
   @query('[popover]') private panel!: HTMLElement;
@@ -25,10 +25,7 @@ export class WsPill extends LitElement {
     this.button.focus();
   }
 
-  /**
-   * Places the evidence under the pill, with their right edges aligned; on a phone the styles place
-   * it.
-   */
+  /** Places the popover under the pill, with their right edges aligned; on a phone the styles place it. */
   #place(event: ToggleEvent): void {
     this.open = event.newState === 'open';
     if (!this.open) return;

@@ -1,4 +1,4 @@
-/** The line under the top bar while the server's limits hold up a relayed link. */
+/** The notice under the top bar while the server's limits hold up a relayed link. */
 import { LitElement, html, type TemplateResult } from 'lit';
 import { customElement } from 'lit/decorators.js';
 import { icons } from '../../ui/all-icons.ts';

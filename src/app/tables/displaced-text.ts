@@ -1,6 +1,7 @@
 /**
- * Words that were written into a cell while someone else deleted it, as entries of Review (TABLE5). Devices receive
- * them in different portions, so each entry names its characters, and Review joins the entries of a row.
+ * Review entries for text that was written into a cell while someone else deleted it (TABLE5). Devices
+ * receive that text in different portions, so each entry names its characters, and the Review panel joins the
+ * entries of a row.
  */
 import type { DocumentId, DeviceId, ReplicaId } from '../../base/ids.ts';
 import { opKey, type OpId } from '../../crdt/context.ts';

@@ -38,7 +38,10 @@ export const mayTouchTable = (text: Text, changes: readonly TextChange[]): boole
       insert.includes(text.extras === undefined ? '\n|' : '\n'),
   );
 
-/** Deleting a list's first item also replaces the next one's number. That must stay behind late words of the deleted item. */
+/**
+ * Deleting a list's first item also replaces the next one's number. That must stay behind concurrent
+ * insertions into the deleted item.
+ */
 const renumbersBehindDeletion = (text: Text, { from, to, insert }: TextChange): boolean =>
   /^\d+$/.test(insert) &&
   text.slice(from, to).includes('\n') &&
@@ -58,7 +61,7 @@ function applyChanges(transaction: TextTransaction, changes: readonly TextChange
       labelGone(transaction, removed);
   }
   for (const { from, to, insert } of changes) {
-    // Late words of the cell before it may arrive among the tombstones there.
+    // Concurrent insertions into the cell before it may arrive among the tombstones there.
     const isNewCell = from === to && insert.startsWith('|') && text.slice(from, from + 1) === '|';
     if (isNewCell) transaction.insertBefore(from, insert);
     else if (renumbersBehindDeletion(text, { from, to, insert })) {
@@ -97,7 +100,7 @@ export function editTable(
     one => one.table === item.table && one.axis === axis,
   );
   if (changes.length === 0) move();
-  // A new row keeps its place even if undo has to spare it.
+  // A new row keeps its position even if undo has to spare it.
   else if (hasMoves) transaction.untracked(move);
 }
 
@@ -142,7 +145,7 @@ export function restoreVersion(
   );
   const { markdown, shownAt } = new LabelledTables(transaction.text);
   const writer = new LabelWriter(transaction);
-  /** Puts each item that is out of place before the one that has its place. */
+  /** Moves each misplaced item before the one that has its position. */
   const arrange = (axis: Axis, order: readonly number[], starts: readonly number[]): void => {
     const unplaced = new Set(starts);
     for (const start of order.flatMap(index => starts[index] ?? [])) {

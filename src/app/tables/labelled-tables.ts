@@ -1,4 +1,4 @@
-/** One reading of a page's labelled tables. It is valid until the text changes. */
+/** A parsed snapshot of a page's labelled tables. It is valid until the text changes. */
 import type { Text } from '../../crdt/text/text.ts';
 import { closingColumn, labelsOf, pipesOf, type Pipe } from '../../space/tables/labels.ts';
 import { lineAt, pipesIn } from '../../space/tables/syntax.ts';

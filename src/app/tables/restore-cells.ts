@@ -1,4 +1,7 @@
-/** Review's Restore for displaced words: it brings back their row and column, and puts them where they were written. */
+/**
+ * The Review panel's Restore for displaced text: brings back its row and column, and puts it where it was
+ * written.
+ */
 import { opKey, type OpId } from '../../crdt/context.ts';
 import type { KnownText } from '../../crdt/text/deleted-text.ts';
 import type { TextTransaction } from '../../crdt/undo/text-transaction.ts';
@@ -59,7 +62,7 @@ function reviveCells(transaction: TextTransaction, cell: CellLabel, deletedWith:
   recordRestores(transaction);
 }
 
-/** `wasShown`: the cell has a life of its own by now, so the words must not run into what it holds. */
+/** `wasShown`: the cell already exists again, so the text must not run into what it holds. */
 function restoreWords(transaction: TextTransaction, displaced: Displaced, wasShown: boolean): void {
   const { text } = transaction;
   const { cell, pieces } = displaced;

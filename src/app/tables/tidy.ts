@@ -1,6 +1,6 @@
 /**
  * Makes the Markdown of merged tables match their labels (TABLE4, TABLE5). It reads no log and compares no
- * words. Any number of devices may tidy at once: of equal insertions the first stays.
+ * cell text. Any number of devices may tidy at once: of equal insertions the first stays.
  */
 import { knownText, type KnownText } from '../../crdt/text/deleted-text.ts';
 import type { Text } from '../../crdt/text/text.ts';
@@ -20,14 +20,14 @@ import { deleteDuplicates, recordRestores } from './duplicates.ts';
 import { LabelledTables, isClosing } from './labelled-tables.ts';
 import { marksOf } from '../../workspace/text/line-marks.ts';
 
-/** Words that were removed because their cell no longer exists. */
+/** Text that was removed because its cell no longer exists. */
 export interface Displaced {
   readonly cell: CellLabel;
   readonly pieces: readonly KnownText[];
 }
 
 type Fix =
-  /** Any words in the range are displaced from `cell`. */
+  /** Any text in the range is displaced from `cell`. */
   | { readonly type: 'delete'; readonly from: number; readonly to: number; readonly cell?: CellLabel }
   | { readonly type: 'break'; readonly from: number }
   | { readonly type: 'pad'; readonly from: number; readonly cell: CellLabel }
@@ -74,7 +74,7 @@ const surplusCells: Check = (reading, shown) => {
     });
 };
 
-/** Concurrent insertions at one place can land in either order. The head's order counts. */
+/** Concurrent insertions at one position can land in either order. The header row's order counts. */
 const misplacedCells: Check = (reading, shown) => {
   const rank = (ids: Iterable<string>) => new Map([...ids].map((id, n) => [id, n]));
   const rows = rank(new Set(shown.map(({ row }) => row)));

@@ -1,6 +1,6 @@
 /**
- * Undo on a page whose lines have moved (src/space/pages/moves.ts). What someone wrote is taken back where it stands
- * now. Taking back a move is a move too, so that other people's edits of the line come along.
+ * Undo on a page whose lines have moved (src/space/pages/moves.ts). What someone wrote is reverted where it
+ * is now. Reverting a move is a move too, so that other people's edits of the line come along.
  */
 import { opKey, type OpId } from '../../crdt/context.ts';
 import type { KnownText } from '../../crdt/text/deleted-text.ts';
@@ -44,7 +44,7 @@ function followed(text: Text, moves: readonly Move[], edit: TextEdit): TextEdit 
   const rangesOf = (range: IdRange) =>
     joinRanges(idsOf(range).map(id => ({ target: current(id), length: 1 })));
   const inserted = edit.inserted.flatMap(rangesOf);
-  // Line breaks have no copies, so whole lines come back at their old place.
+  // Line breaks have no copies, so whole lines come back at their old position.
   if (edit.deleted.some(piece => piece.text.includes('\n'))) return { ...edit, inserted };
   const deleted = edit.deleted.flatMap(piece => {
     const [range, ...more] = rangesOf(rangeOf(piece));
@@ -66,7 +66,7 @@ function without(pieces: readonly KnownText[], keys: ReadonlySet<string>): Known
 }
 
 export interface UndoStep {
-  /** What to take back. Undefined if someone else has since deleted the moved lines, or moved them again. */
+  /** What to revert. Undefined if someone else has since deleted the moved lines, or moved them again. */
   readonly edit: TextEdit | undefined;
   /** The lines that go back, each with the characters that it has now and their former originals. */
   readonly lines: readonly MovedLine[];
@@ -95,7 +95,7 @@ export function undoStepOf(text: Text, edit: TextEdit): UndoStep {
   return { edit: { ...edit, deleted: without(edit.deleted, gone) }, lines };
 }
 
-/** Call it after the step is taken back. */
+/** Call it after the step is reverted. */
 export function recordMoveBack(transaction: TextTransaction, { lines }: UndoStep): void {
   const { text } = transaction;
   const author = transaction.ops[0]?.id.replicaId;

@@ -1,4 +1,4 @@
-/** Undo on a page with tables. It never removes a cell that holds someone else's words (TABLE7). */
+/** Undo on a page with tables. It never removes a cell that holds someone else's text (TABLE7). */
 import { opKey } from '../../crdt/context.ts';
 import { knownText, type KnownText } from '../../crdt/text/deleted-text.ts';
 import { idAt } from '../../crdt/text/id-range.ts';
@@ -15,8 +15,8 @@ import { labelGone, labelTables, maskOf, removedPipes, tableMargin } from './lab
 import { recordMoveBack, undoStepOf, type UndoStep } from './undo-moves.ts';
 
 /**
- * Restores each cell directly behind the tombstone of its own pipe. Restored as one piece, a row would
- * stand before all its tombstones, and words typed into it meanwhile would end up behind it.
+ * Restores each cell directly behind the tombstone of its own pipe. Restored as one piece, a row would stand
+ * before all its tombstones, and text typed into it meanwhile would end up behind it.
  */
 export function cellByCell(text: Text, deleted: readonly KnownText[]): KnownText[] {
   const { byId } = labelsOf(text);
@@ -34,7 +34,7 @@ export function cellByCell(text: Text, deleted: readonly KnownText[]): KnownText
   });
 }
 
-/** Whether words would be left in the rows, columns or table that `removed` takes away. */
+/** Whether text would be left in the rows, columns or table that `removed` takes away. */
 function holdsOtherWords(
   reading: LabelledTables,
   shown: readonly Pipe[],
@@ -89,7 +89,10 @@ function wouldSplice(text: Text, piece: KnownText): boolean {
   return joints.some(joint => /[\p{L}\p{N}]{2}/u.test(joint));
 }
 
-/** What to take back of `edit`. Undefined if others have since replaced its value, or filled the cells that it added. */
+/**
+ * What to revert of `edit`. Undefined if others have since replaced its value, or filled the cells that it
+ * added.
+ */
 function adjusted(transaction: TextTransaction, edit: TextEdit): TextEdit | undefined {
   const { text } = transaction;
   const places = shownPositions(text, edit.inserted);
@@ -136,7 +139,7 @@ export function revertEdit(transaction: TextTransaction, which: 'undo' | 'redo')
   recordRestores(transaction);
 }
 
-/** As `PageSession.takeBack`. */
+/** As `PageSession.revertEdit`. */
 export function takeBack(page: PageSession, edit: TextEdit, isUndoable: boolean): TextEdit | undefined {
   let inverse: TextEdit | undefined;
   page.transact(transaction => {

@@ -1,7 +1,4 @@
-/**
- * A page that several people wrote on apart, as the first of them has it once everything is
- * together again.
- */
+/** A page that several people edited while partitioned, as the first of them has it after the merge. */
 import type { ReplicaId } from '../../base/ids.ts';
 import { TextHistory, type TextVersion } from '../../crdt/text/history.ts';
 import type { TextOp } from '../../crdt/text/messages.ts';
@@ -18,8 +15,8 @@ export interface ApartEdit {
 }
 
 /**
- * `edits`: the edits of each writer, ourselves first. They follow one another, at places in the
- * text as their writer has it then.
+ * `edits`: the edits of each writer, ourselves first. They follow one another, at positions in the text as
+ * their writer has it then.
  */
 export function writtenApart(
   before: string,
@@ -37,7 +34,7 @@ export function writtenApart(
     (edits[n] ?? []).flatMap(({ at, remove, insert }) => {
       const from = at % (text.length + 1);
       const removed = text.localDelete(from, Math.min(remove, text.length - from));
-      // Half an emoji is removed as a whole, and then the text before the place may be shorter than
+      // Half an emoji is removed as a whole, and then the text before the position may be shorter than
       // `from`.
       const place = Math.min(from, text.length);
       return [...removed, ...(insert === '' ? [] : text.localInsert(place, insert))];

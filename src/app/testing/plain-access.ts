@@ -1,4 +1,4 @@
-/** The locks of a space as a test says they are. What they are asked to do, they list. */
+/** A fake of a space's access lists (`Locks`). A test sets its state, and it records its calls. */
 import type { Candidate, LockRefusal, LockState, Locks, NewLock } from '../../space/access/api.ts';
 import { device } from './plain-status.ts';
 
@@ -17,7 +17,7 @@ export class PlainAccess implements Locks {
     isInvited: false,
     isMoving: false,
   };
-  /** A lock was heard of, or their code was asked for. */
+  /** An access list was received, or its code was requested. */
   isKnown = false;
   others: readonly Candidate[] = [];
   refusal: LockRefusal | undefined;

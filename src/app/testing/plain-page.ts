@@ -1,4 +1,4 @@
-/** A page without a replica. It checks the edits, so a binding that drifts fails at once. */
+/** A fake page, without a replica. It checks the edits, so a binding that drifts fails at once. */
 import type { IdRange, TextChange } from '../../crdt/text/messages.ts';
 import { shownPositions, type ShownPosition } from '../../crdt/text/shown-positions.ts';
 import { Text } from '../../crdt/text/text.ts';

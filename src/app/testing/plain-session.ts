@@ -1,6 +1,4 @@
-/**
- * A space without a replica: tests set everything that it says. Never ships.
- */
+/** A fake `SpaceSession`, without a replica: tests set all of its state. Never ships. */
 import type { DeviceId, DocumentId, ReplicaId, SpaceId } from '../../base/ids.ts';
 import { HybridLogicalClock } from '../../clocks/hybrid-logical-clock.ts';
 import { Document } from '../../crdt/document/document.ts';
@@ -101,7 +99,7 @@ export class PlainNetwork implements NetworkSession {
   }
 }
 
-/** What others say of a lecture a test says. */
+/** A test sets the others' lecture states. */
 export class PlainLecture implements LectureSession {
   readonly others = new Map<ReplicaId, LectureState | undefined>();
   said: LectureState | undefined;
@@ -117,7 +115,7 @@ export class PlainLecture implements LectureSession {
   }
 }
 
-/** Whose devices are whose is what a test says; what it is asked to write down it lists. */
+/** A test sets who owns which device. It records its calls. */
 export class PlainPersons implements PersonSession {
   ours: readonly DeviceId[] = [device(0)];
   /** Of others. */
@@ -164,7 +162,7 @@ export class PlainPersons implements PersonSession {
   }
 }
 
-/** Three who decide, and what they decided is what a test says. */
+/** Three voters, whose decisions a test sets. */
 export class PlainRaftGroup implements RaftGroupSession {
   current: RaftGroupView | undefined = undefined;
   readonly requests = new Map<string, WishState>();
@@ -309,7 +307,7 @@ export class PlainSession implements SpaceSession {
     this.#documentReaders.add(notify);
     return () => this.#documentReaders.delete(notify);
   }
-  /** Values are edited here without anybody being told. */
+  /** Values are edited here without notifying anybody. */
   changed(documentId: DocumentId): void {
     for (const notify of this.#documentReaders) notify(documentId);
   }

@@ -1,4 +1,4 @@
-/** The status of a space for tests: peers by number, nothing wrong. */
+/** A space's status for tests: numbered peers, and no faults. */
 import type { DeviceId, ReplicaId } from '../../base/ids.ts';
 import type { PeerStatus, Pill, SyncStatus } from '../../replica/status.ts';
 

@@ -1,4 +1,4 @@
-/** Two real replicas with the app's documents and upkeep. They edit apart until `meet` is called. */
+/** Two real replicas with the app's documents and upkeep. They are partitioned until `meet` is called. */
 import type { DocumentId, SpaceId } from '../../base/ids.ts';
 import { Line, type End } from '../../replica/line.testing.ts';
 import { LocalDocuments } from '../runtime/local-documents.ts';

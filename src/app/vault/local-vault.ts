@@ -1,7 +1,7 @@
 /**
- * The vault of the space that is open in this tab. On the device that set it up, each tab looks
- * whether a file is due. A Web Lock lets one at a time go there, and the notes tell the others that
- * it has been.
+ * Keeps the vault (services/vault) of the open space up to date. On the device that set it up, each tab polls
+ * whether a file is due. A Web Lock lets one tab at a time contact the vault (a "visit"), and notes.ts tells
+ * the others that it has.
  */
 import { equalBytes } from '../../base/bytes.ts';
 import { deviceIdOf } from '../../base/ids.ts';
@@ -80,7 +80,7 @@ class LocalVault implements VaultSession {
     this.#session = session;
     this.#notes = new LocalNotes(session.spaceId, () => this.#notify());
     this.#space = {
-      // A lock replaces both.
+      // A key rotation replaces both.
       get keys() {
         return session.keys;
       },
@@ -186,7 +186,7 @@ class LocalVault implements VaultSession {
   }
 
   bringUpToDate(): Promise<VaultOutcome<object>> {
-    // A visit in the background may be waiting for a vault that is away.
+    // A visit in the background may be waiting for a vault that is offline.
     if (this.#fault !== undefined) this.#leave();
     const held = new AbortController();
     return acquire(thisTab, notesKeyOf(this.#session.spaceId), held.signal)
@@ -206,7 +206,7 @@ class LocalVault implements VaultSession {
         fetchFiles(visit, (await visit.list()).files, take),
       ),
     );
-    // A lock file ends the visit, and gives this device the key of the other files.
+    // An access file ends the visit, and gives this device the key of the other files.
     await taking?.catch(() => undefined);
     return this.#space.keys === keys ? outcome : this.fetch(text);
   }
@@ -229,7 +229,7 @@ class LocalVault implements VaultSession {
       keeper === 'pending' || isRekeying || needsAccessFile(this.#space) || isDue(receipt, own, Date.now())
     );
   }
-  /** A tab that is about to open the space again has the keys from before a lock. */
+  /** A tab that is about to open the space again has the keys from before a rotation. */
   #mayWrite(): boolean {
     return !this.#session.isReader && isKeyUsable(this.#session);
   }
@@ -242,7 +242,7 @@ class LocalVault implements VaultSession {
     await this.#checking;
     if (outcome.ok || signal.aborted) this.#failing = undefined;
     else {
-      // The longer it has failed, the less often it is tried. A refusal costs a sealed file each time.
+      // The longer it has failed, the less often it is tried. A refusal costs an encrypted file each time.
       const nowMs = performance.now();
       const sinceMs = this.#failing?.sinceMs ?? nowMs;
       const isUnreached = ['away', 'cut', 'no-server', 'offline'].includes(outcome.reason);
@@ -333,7 +333,7 @@ function keepLinkIn(text: string): { vault: Whereabouts; servers: readonly strin
 const isSpaceLinkIn = (text: string): boolean =>
   linksIn(text).some(url => decodeLinkFragment(url.hash.slice(1)).ok);
 
-/** A stolen device could fetch from the vault what is sealed with the key that it has (LOCK37). */
+/** A stolen device could fetch from the vault what is encrypted with the key that it has (LOCK37). */
 function isKeyUsable(session: Pick<SpaceSession, 'lockState'>): boolean {
   const { isMoving = false, offer } = session.lockState() ?? {};
   return !isMoving && offer?.isByAdmin !== true;

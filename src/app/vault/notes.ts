@@ -23,7 +23,7 @@ interface Stored {
 export class LocalNotes {
   readonly #key: string;
   readonly #changed: () => void;
-  /** Only while the browser refuses to keep them. */
+  /** Only while the browser refuses to store them. */
   #unkept: DeviceNotes | undefined;
 
   /** `changed`: also called when another tab changes them. */
@@ -60,7 +60,7 @@ export class LocalNotes {
   }
 }
 
-/** Throws if they have another form. */
+/** Throws if they are malformed. */
 function notesOf({ pending, drawn, receipt, saved }: Stored): DeviceNotes {
   return {
     pending: pending === undefined ? undefined : keyOf(pending),

@@ -1,4 +1,4 @@
-/** What is said about a vault. */
+/** UI strings about a vault. */
 import type { Fetched } from '../../space/vault/fetch.ts';
 import { bytesOf, duration } from '../../ui/format.ts';
 import type { VaultFault, VaultOutcome, VaultReading } from '../session/vault-session.ts';

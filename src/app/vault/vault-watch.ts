@@ -5,7 +5,7 @@ import type { SpaceSession } from '../session/space-session.ts';
 export const entryKey = 'vault';
 export const notesKeyOf = (spaceId: string): string => `peerloom vault ${spaceId}`;
 
-/** `say`: for what people should hear wherever they are. */
+/** `say`: shows a message, whichever screen is open. */
 export function watchVault(session: SpaceSession, say: (words: string) => void): void {
   const { catalogue, spaceId } = session;
   const begin = (): void => {

@@ -8,7 +8,7 @@ import './ws-vault.ts';
 
 export { vaultOf } from './local-vault.ts';
 
-/** What to say in a tab that was opened with a keep link, or with the beginning of one. */
+/** The message for a tab that was opened with a keep link, or with the beginning of one. */
 export function keepLinkOpened(own: Remedy): Failure {
   const fragment = invitationHere(location) ?? '';
   if (decodeKeepFragment(fragment) === undefined) return invalidLink(own);

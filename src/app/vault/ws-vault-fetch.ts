@@ -1,4 +1,7 @@
-/** Asks for a keep link, and fetches the space from that vault: in the settings, and for a guest who waits. */
+/**
+ * Asks for a vault's link (its "keep link"), and fetches the space from that vault: in Settings, and for a
+ * waiting joiner.
+ */
 import { LitElement, html, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
 import type { SpaceSession } from '../session/space-session.ts';
@@ -23,7 +26,7 @@ export class WsVaultFetch extends LitElement {
     const vault = await this.session?.vault?.();
     this.said = vault === undefined ? '' : fetchedSentence(await vault.fetch(this.input.value));
     this.isBusy = false;
-    // The first words that come take the waiting screen away.
+    // The first content that arrives removes the waiting screen.
     if (!this.isConnected && space !== null) tell(space, 'remark-made', this.said);
   }
 

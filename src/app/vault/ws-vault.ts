@@ -1,4 +1,4 @@
-/** The vault in the settings: how to set one up, how much it has and how fresh, and the links to keep. */
+/** The vault in the settings: how to set one up, how much it has and how fresh, and the links to save. */
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { fileNameOf } from '../documents/markdown-files.ts';
@@ -64,7 +64,7 @@ export class WsVault extends LitElement {
     void this.vault?.look();
   }
 
-  /** Does one thing at a time, and says the sentence that `work` returns, if any. */
+  /** Does one thing at a time, and shows the sentence that `work` returns, if any. */
   #button(label: string, work: () => unknown, className = ''): TemplateResult {
     const { isBusy } = this;
     const press = async (): Promise<void> => {
@@ -137,7 +137,7 @@ export class WsVault extends LitElement {
       const name = fileNameOf(strings.fileName(space.slice(0, 50), dayOf(new Date())), 'txt');
       saveFile(name, new Blob([strings.file(space, spaceLink, link)], { type: 'text/plain' }));
       vault.linksSaved();
-      // Under a lock, the link of the space counts only where its record is.
+      // In a restricted space, the space's link works only where its access record is.
       if (keeper === 'this') void vault.bringUpToDate();
       return strings.saved(name);
     });

@@ -15,15 +15,15 @@ import { hashOf } from '../../services/guest-links/keys.ts';
 import { decodeReplies } from '../../services/guest-links/question-replies.ts';
 import { readGuest, type Guest } from '../../services/guest-links/records.ts';
 
-/** Every writer derives the same name, and the group decides a name once (GUEST5). */
+/** Every writer derives the same id, and the Raft group decides an id once (GUEST5). */
 export const requestIdOf = ({ id }: Pick<Guest, 'id'>, request: GuestRequest): string =>
   `${id}.${hashOf(requestKeyOf(request), 16)}`;
 
-/** Whether the sheet has the request of this name, as a wish or on a waiting list (GUEST23). */
+/** Whether the sheet has the request with this id, as a booking request or on a waiting list (GUEST23). */
 export const isStored = (document: Document, name: string): boolean =>
   document.map('wishes').has(name) || document.map('waiting').has(singleEntryOf(name));
 
-/** The names of a guest's requests that the sheet has, with those that were withdrawn. */
+/** The ids of a guest's requests that the sheet has, with those that were withdrawn. */
 export function storedRequestsOf(document: Document, id: DeviceId): string[] {
   const waiting = document
     .map('waiting')
@@ -36,7 +36,7 @@ export const isRequestWithdrawn = (document: Document, name: string): boolean =>
   document.map('wishes').map(name).get('withdrawn') === true ||
   document.map('waiting').map(singleEntryOf(name)).get('left') === true;
 
-/** If it moves up meanwhile, the decider withdraws that wish too. */
+/** If it moves up meanwhile, the decider withdraws that request too. */
 export function withdrawRequest(document: Document, name: string): void {
   if (document.map('wishes').has(name)) markWithdrawn(document, name);
   else leaveWaitingList(document, singleEntryOf(name));
@@ -47,7 +47,7 @@ export function guestOf(document: Document, requestId: string): Guest | undefine
   return id && isGuestId(id) ? readGuest(document, id) : undefined;
 }
 
-/** By wish. */
+/** By request id. */
 function repliesIn(id: DeviceId, answer: GuestAnswer): [string, SheetReply][] {
   const replies = decodeReplies(answer);
   return answer.requests.flatMap((request): [string, SheetReply][] => {
@@ -73,7 +73,10 @@ export function repliesToCarry(
     : [];
 }
 
-/** Returns a reader of guests' and members' replies to the sheet's question, by wish. It decodes each answer once. */
+/**
+ * Returns a reader of guests' and members' replies to the sheet's question, by request id. It decodes each
+ * answer once.
+ */
 export function replyReader(document: Document): (requestId: string) => SheetReply {
   const decoded = new Map<DeviceId, ReadonlyMap<string, SheetReply>>();
   return requestId => {

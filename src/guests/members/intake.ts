@@ -1,4 +1,7 @@
-/** From the inbox into a poll or sheet: which answers count, in which order, and the ballots and wishes that follow. */
+/**
+ * Ingests guests' answers from the inbox into a poll or sheet: which answers count, in which order, and the
+ * ballots and booking requests that follow.
+ */
 import type { DocumentId } from '../../base/ids.ts';
 import type { AnswerableKind } from '../../base/document-kinds.ts';
 import type { Decisions } from '../../services/bookings/booking-sheet.ts';
@@ -27,7 +30,7 @@ export interface Answerable {
   readonly nowMs: number;
 }
 
-/** In a poll, by link: the inbox was taken in after guests could see that it is closed (GUEST6). */
+/** In a poll, by link: the inbox was ingested after guests could see that it is closed (GUEST6). */
 const lastIntakesOf = (document: Document) => document.map('guestsClosed');
 
 /** Returns whether an answer is to be stored. */
@@ -42,10 +45,11 @@ export function dueFilter(
   return ({ id, answer }) => !isOver && answer.revision > revisionOf(document, id) && hasRoom(document, id);
 }
 
-/** Call it after an intake. */
+/** Call it after ingesting the inbox. */
 export function noteClosing({ document, transact }: Answerable, { id, view }: LinkMailboxes): void {
   if (view === undefined) return;
-  // A reopened poll loses the note before guests see it open. It may be closed again before the next intake.
+  // A reopened poll loses the note before guests see it open. It may be closed again before the inbox is next
+  // ingested.
   const isLast = isClosed(view) && Array.isArray(document.root.get('closed'));
   if (isLast !== (lastIntakesOf(document).get(id) === true))
     transact(() => lastIntakesOf(document).set(id, isLast));

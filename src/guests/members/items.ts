@@ -1,4 +1,7 @@
-/** Answers and slots as guests know them. A node's key names the replica that made it, so guests get a hash. */
+/**
+ * The ids by which guests know a poll's answers and a sheet's slots. A node's key names the replica that made
+ * it, so guests get a hash.
+ */
 import type { OpId } from '../../crdt/context.ts';
 import { datedTitle, type Dated } from '../../base/time-span.ts';
 import { keyOf } from '../../base/values.ts';

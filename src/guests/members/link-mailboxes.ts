@@ -1,4 +1,4 @@
-/** The mailboxes of one link, as a member reads and writes them. Each part is fetched and opened once. */
+/** The mailboxes of one link, as a member reads and writes them. Each part is fetched and decrypted once. */
 import { toHex } from '../../base/bytes.ts';
 import { inboxTokenOf, viewTokenOf, type LinkKeys, type Tools } from '../../services/guest-links/keys.ts';
 import { guestLimits } from '../../services/guest-links/limits.ts';

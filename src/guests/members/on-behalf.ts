@@ -41,8 +41,8 @@ function enter(
 }
 
 /**
- * Returns the name of the wish. Each booking is a guest of its own: an answer replaces the one before, so two members
- * who added to one guest while apart would cancel each other's bookings.
+ * Returns the booking request's id. Each booking is a guest of its own: an answer replaces the one before, so
+ * two members who added to one guest concurrently would cancel each other's bookings.
  */
 export function bookFor(
   target: Answerable,
@@ -62,7 +62,10 @@ export function bookFor(
   return requestId;
 }
 
-/** Writers also withdraw guests' wishes by themselves. This mark, like `bookedFor`, shows in the log that a person did. */
+/**
+ * Writers also withdraw guests' requests by themselves. This mark, like `bookedFor`, shows in the log that a
+ * person did.
+ */
 export function cancelFor(document: Answerable['document'], requestId: string): void {
   const requests = document.map('wishes');
   withdrawRequest(document, requestId);

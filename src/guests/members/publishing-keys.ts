@@ -1,7 +1,7 @@
 /**
- * Hands a link's publishing key to the writers, and to no reader (GUEST3). Whoever has it seals it to each writer that
- * lacks it. Before the first lock everybody writes, so it is also sealed to the space's first secret, which readers
- * never get: a device that joins then needs nobody to be online.
+ * Hands a link's publishing key to the writers, and to no reader (GUEST3). Whoever has it encrypts it to each
+ * writer that lacks it. Before the first access list everybody writes, so it is also encrypted to the space's
+ * first secret, which readers never get: a device that joins then needs nobody to be online.
  */
 import { fromHex, toHex } from '../../base/bytes.ts';
 import { deviceIdOf } from '../../base/ids.ts';
@@ -16,7 +16,10 @@ import { isWeakEncryptionKey } from '../../base/weak-keys.ts';
 import { entryOf } from '../../services/guest-links/links.ts';
 import { ignoreExpected } from '../../space/runtime/failures.ts';
 
-/** In the catalogue, by device. Certificates are at the start of the log, which an old space should read only once. */
+/**
+ * The devices' X25519 public keys, in the catalogue; the map's name is stored. Certificates are at the start
+ * of the log, which an old space should read only once.
+ */
 const encryptionKeysMap = 'sealingKeys';
 
 export class PublishingKeys {

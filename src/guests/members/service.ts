@@ -1,7 +1,7 @@
 /**
- * The guest links of an open space, on any writer. No writer is special, and each round is the same:
+ * Serves the guest links of an open space, on any writer. No writer is special, and each round is the same:
  *
- *     fetch view and inbox ─▶ fetch the space's mailbox ─▶ take answers in ─▶ upload ─▶ publish
+ *     fetch view and inbox ─▶ fetch the space's mailbox ─▶ ingest answers ─▶ upload ─▶ publish
  */
 import { assert } from '../../base/assert.ts';
 import { toHex } from '../../base/bytes.ts';
@@ -52,11 +52,11 @@ const roundEveryMs = 15_000;
 const soonMs = 2000;
 /** After an answer or a decision, for which a guest is waiting. */
 const promptMs = 200;
-/** An unchanged view is published again, so that its age tells guests when a member last looked. */
+/** An unchanged view is published again, so that its age tells guests when a member last checked. */
 const renewAfterMs = 600_000;
 const storedWithinMs = 2000;
 
-/** `no-key`: this device takes answers in, but another writer has yet to hand it the publishing key. */
+/** `no-key`: this device ingests answers, but another writer has yet to hand it the publishing key. */
 export type LinkStatus =
   | 'publishing'
   | 'published'
@@ -99,12 +99,12 @@ export class GuestService implements Service {
   readonly #outdated = new Set<string>();
   readonly #subscribers = new Set<() => void>();
   readonly #watches: InboxWatches;
-  /** The links that take answers, as of the last round. */
+  /** The links that accept answers, as of the last round. */
   #answered: readonly GuestLink[] = [];
   #loaded: { readonly tools: Tools; readonly keys: PublishingKeys } | undefined;
   /** The rounds of the current replica. */
   #job: RecurringJob;
-  /** A round is due once this device may write and has looked into the space's mailbox. */
+  /** A round is due once this device may write and has polled the space's mailbox. */
   #isWaiting = true;
 
   constructor(runtime: SpaceRuntime, sources: GuestSources) {
@@ -122,7 +122,7 @@ export class GuestService implements Service {
       for (const { documentId } of this.links)
         if (this.#kindOf(documentId) === 'bookings') this.#outdate(documentId, promptMs);
     });
-    // Erasing deletes the keys of the inboxes, so what waits there is taken in first.
+    // Erasing deletes the keys of the inboxes, so what waits there is ingested first.
     runtime.locks.catchUp = async () => {
       await sources.mailbox.catchUp();
       if (this.links.length > 0) await endsWithin(runtime.platform, sources.mailbox.catchUpMs, this.sync());
@@ -281,7 +281,7 @@ export class GuestService implements Service {
   get #mayWrite(): boolean {
     const { state, mustReopen, locks, replica } = this.#runtime;
     if (state !== 'running' || mustReopen || replica.gate?.isBehind === true) return false;
-    // Guests are told nothing on the word of a checkpoint's signer.
+    // Nothing is published from unverified history, which only a checkpoint's signer vouches for.
     if (replica.verification.type === 'promised') return false;
     // While an admin's offer waits, a stolen device may be reading the views.
     if (locks.loaded?.isPaused === true) return false;
@@ -446,7 +446,7 @@ export class GuestService implements Service {
     await mailboxes.fetchInbox();
     if (mailboxes.answers.some(dueFilter(target, mailboxes))) {
       if (target.kind === 'bookings') await mailboxes.queue.fetch();
-      // Another writer may have taken them in, removed them, or erased them.
+      // Another writer may have ingested them, removed them, or erased them.
       await this.#sources.mailbox.catchUp();
       signal.throwIfAborted();
       if (!entryOf(this.#catalogue.document, id).has('secret')) return;
@@ -489,7 +489,10 @@ export class GuestService implements Service {
     );
   }
 
-  /** GUEST5. It goes on after the link has ended, since a writer that was away may still bring older answers. */
+  /**
+   * GUEST5. It goes on after the link has ended, since a writer that was offline may still bring older
+   * answers.
+   */
   #reconcile(documentId: DocumentId): void {
     const kind = this.#kindOf(documentId);
     if (!this.#mayWrite) return;

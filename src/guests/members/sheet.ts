@@ -1,4 +1,7 @@
-/** Guests in a booking sheet: from their answers to wishes, which the group decides like any other, and to a view. */
+/**
+ * Guests in a booking sheet: from their answers to booking requests, which the Raft group decides like any
+ * other, and from the sheet to a view.
+ */
 import { isGuestId, type DocumentId } from '../../base/ids.ts';
 import {
   addRequest,
@@ -70,7 +73,7 @@ function roomIn(
   const coming = new Set(slots.flatMap(slot => (isPast(slot, nowMs) ? [] : slot.resource)));
   const all = requests.filter(({ deviceId }) => isGuestId(deviceId));
   const open = all.filter(request => coming.has(request.resource) && isOpen(request, decisions));
-  // One that has moved up counts as its wish.
+  // An entry that has moved up counts as its request.
   const entries = readWaiters(document, documentId).filter(({ name }) => {
     const requestId = singleAttemptOf(name);
     return requestId !== undefined && !document.map('wishes').has(requestId);
@@ -95,7 +98,7 @@ export function sheetTitleRecorder(
       const view = viewAt(request.view ?? signed.answer.view);
       if (view === undefined) continue;
       const slot = slots.get(request.item);
-      // A deleted slot gets its wish only when it is restored, perhaps under another title.
+      // A deleted slot gets its request only when it is restored, perhaps under another title.
       const former = slot && (formerTitleIn(view, slot) ?? deleted.find(one => one === slot)?.title);
       const name = requestIdOf(signed, request);
       if (former !== undefined && !isStored(document, name)) recordAgreed(document, slot?.id, name, former);
@@ -104,8 +107,8 @@ export function sheetTitleRecorder(
 }
 
 /**
- * Returns a function that lists the wishes which a new answer lacks although its guest has not cancelled them (GUEST17).
- * A page builds each answer from its `receipt`, so it cannot cancel what that left out.
+ * Returns a function that lists the requests which a new answer lacks although its guest has not cancelled
+ * them (GUEST17). A page builds each answer from its `receipt`, so it cannot cancel what that left out.
  */
 export function storedRequestFinder(
   document: Document,
@@ -295,7 +298,7 @@ export function* showSheet(
     const waiting = line.find(request => request.name === name);
     const gone = deleted.get(nodeHashOf(request.item));
     const state = stateOf(name);
-    // The group has reached a limit of its own, and will never decide it.
+    // The Raft group has reached a limit of its own, and will never decide it.
     const isStuck =
       state === 'received' && slot && decisions.hasRoom?.((slot.pool ?? slot).resource) === false;
     return {

@@ -1,4 +1,7 @@
-/** Serves a space that no screen shows: takes guests' answers in, decides if this device may, and publishes (GUEST19). */
+/**
+ * Serves a space that no screen shows: ingests guests' answers, decides if this device may, and publishes
+ * (GUEST19).
+ */
 import { catalogueIdOf } from '../../base/ids.ts';
 import type { Decisions } from '../../services/bookings/booking-sheet.ts';
 import { DecisionRecord } from '../../replica/raft-group/decision-record.ts';
@@ -16,7 +19,7 @@ import { readGuests } from '../../services/guest-links/records.ts';
 import { serveGuests } from './serve.ts';
 import { linkKeysOf } from './views.ts';
 
-/** Longer than any timer of a desk. A request that is open after that is left for the next visit. */
+/** Longer than any timer of a submitter. A request that is open after that is left for the next visit. */
 const blockedAfterMs = 12_000;
 /** A decision can lead to another request, as when a waiting list moves up. */
 const followUpMs = 500;
@@ -43,7 +46,7 @@ export async function serveUnattended(runtime: SpaceRuntime, mailbox: MailboxSer
   if (replica.isReader || runtime.locks.isRemoved)
     return { hasNewAnswers: false, isDone: true, hasWindow: false };
   const hasSheets = sheetsOf(catalogueOf(runtime), documents).list().length > 0;
-  // In any other slot, the member would take the first seat from the tab that has it.
+  // At any other tab index, this member would take the device's vote from the primary tab.
   const bookings =
     hasSheets && platform.disk.tabIndex === 0
       ? new BookingService(runtime, new RaftGroupService(runtime))

@@ -1,4 +1,4 @@
-/** The top of a poll's or a sheet's page: who invites, to what, and their own words about it. */
+/** The top of a poll's or a sheet's page: who invites, to what, and their description. */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Invitation } from '../../services/guest-links/view.ts';
 import { descriptionOf } from './page.ts';

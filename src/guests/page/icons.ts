@@ -1,4 +1,4 @@
-/** The page's few pictures. Each takes the colour of its words. */
+/** The page's few icons. Each takes the colour of its text. */
 import { html, type TemplateResult } from 'lit';
 
 const icon = (path: string): TemplateResult =>

@@ -89,7 +89,7 @@ function start(root: HTMLElement): void {
       const language = startingLanguage(client.view?.language);
       if (isFirst && client.view && language !== pageLanguage().language) await loadLanguage(language);
       screen.render();
-      // The fonts would compete with the view for a slow line. They swap in when they have loaded.
+      // The fonts would compete with the view for a slow connection. They swap in when they have loaded.
       document.documentElement.classList.remove('system-fonts');
     } catch (error) {
       // Whoever makes a link can sign a view of any shape.

@@ -41,7 +41,7 @@ export class GuestScreen {
   /** What is typed or ticked in a poll, and not sent yet. */
   #draft: Draft | undefined;
   #sending: 'idle' | 'busy' | 'refused' | 'empty' = 'idle';
-  /** The slot that was last requested while the own bookings were out of sight. */
+  /** The slot that was last requested while the own bookings were scrolled away. */
   #justAsked: Slot | undefined;
   /** `href`: of the document in the app, if this browser is a member's. */
   #member: { readonly href: string | undefined; answersForOthers: boolean } | undefined;
@@ -136,7 +136,10 @@ export class GuestScreen {
     const name = person.answer.name || (await askName(strings().nameNeeded));
     if (name !== undefined) await this.#send(() => act(name));
   }
-  /** The client sends one answer after the other, so nothing that a guest has confirmed is dropped on a slow line. */
+  /**
+   * The client sends one answer after the other, so nothing that a guest has confirmed is dropped on a slow
+   * connection.
+   */
   async #send(act: () => Promise<boolean>): Promise<void> {
     const draft = this.#draft;
     this.#sending = 'busy';
@@ -252,7 +255,7 @@ export class GuestScreen {
     </form>`;
   }
 
-  /** No answer of the shown person is taken in any more. A closed sheet still takes cancellations. */
+  /** No answer of the shown person is ingested any more. A closed sheet still accepts cancellations. */
   #isShutOut({ isFull }: View, content: PollContent | SheetContent): boolean {
     const { receipt } = this.#client.person;
     const isLeftOut = isFull && (receipt === undefined || receipt.isRemoved === true);
@@ -263,7 +266,7 @@ export class GuestScreen {
     const { delivery, person, isSignUpClosed } = this.#client;
     const isShutOut = this.#isShutOut(view, content);
     const ticked = this.#draft?.replies;
-    // Until a member has seen it, it may be part of a closed poll's last intake.
+    // Until a member has seen it, it may be part of a closed poll's last ingested answers.
     const isSeen = view.read.some(mark => person.sent?.part.startsWith(mark));
     if (this.#sending === 'refused')
       return html`<p class="problem">${isSignUpClosed ? strings().signUpClosed : strings().tooMany}</p>`;

@@ -1,4 +1,4 @@
-/** A state as a sign, a word and a hue. */
+/** Renders a request's state as an icon, a word and a colour. */
 import { html, type TemplateResult } from 'lit';
 import { isOnWaitingList, type ShownRequest } from '../person.ts';
 import { icons } from './icons.ts';

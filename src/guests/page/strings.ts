@@ -1,4 +1,4 @@
-/** What the guests' page says. Its catalogue holds only `guestPage.*` and `format.*`. */
+/** UI strings for the guests' page. Its catalogue holds only `guestPage.*` and `format.*`. */
 import { numberOf } from '../../ui/format.ts';
 import { guestLimits } from '../../services/guest-links/limits.ts';
 import { pageLanguage } from '../../ui/language.ts';

@@ -1,10 +1,10 @@
 /**
- * What became of wishes, for those who are away: the device that submits another's wish writes the
- * group's answer into the sheet, and all who have the sheet pass it on. As all that is written, it
- * is signed by the device that wrote it.
+ * Carries the outcomes of booking requests to authors who are offline: the device that submits another's
+ * request writes the Raft group's answer into the sheet, which syncs to everyone. Like every edit, it is
+ * signed by the device that wrote it.
  *
- * The group's own word counts wherever it is known. An answer is one of its epoch: people who go on
- * without a lost majority may decide otherwise, and then it says nothing.
+ * The Raft group's own decision takes precedence wherever it is known. An answer belongs to its epoch: a new
+ * epoch, begun after a majority was lost, may decide otherwise, and the answer is then ignored.
  */
 import type { Document } from '../../crdt/document/document.ts';
 import type { Value } from '../../crdt/value.ts';
@@ -16,13 +16,13 @@ export type Answer =
   | { readonly type: 'confirmed'; readonly place: number }
   | Extract<WishState, { type: 'taken' }>;
 
-/** What is final about a wish; undefined: nothing is, or its author has given it up. */
+/** A request's final outcome; undefined if it has none, or its author has given it up. */
 export function answerIn(state: WishState | undefined): Answer | undefined {
   if (state?.type === 'confirmed') return { type: 'confirmed', place: state.place };
   return state?.type === 'taken' ? state : undefined;
 }
 
-/** Two that were begun apart have the same number, and not the same founder. */
+/** Two epochs that were begun concurrently have the same number, but different founders. */
 const epochOf = ({ epoch, founderKey = '', restrictedEpochId }: Epoch): string =>
   `${String(epoch)} ${restrictedEpochId ?? founderKey.slice(0, 16)}`;
 type Epoch = Pick<RaftGroupView, 'epoch' | 'founderKey' | 'restrictedEpochId'>;

@@ -1,12 +1,12 @@
 /**
- * A booking sheet: what there is to book, and who wishes what. The sheet itself is a document like
- * others and can always be written; who gets what is decided once, by the group
- * (`src/consensus/machine/bookings.ts`), and is not in here.
+ * A booking sheet's stored form: its slots, and the booking requests for them. The sheet is a document like
+ * any other and can always be written. Who gets what is decided once, by the Raft group
+ * (`src/consensus/machine/bookings.ts`), and is not stored here.
  *
- * A wish is kept here so that it outlives its tab, and an evening without the others: everybody
- * sees it, and any device that meets the deciding one submits it. Its name sees to it that it is
- * decided once. What the group has answered to a wish that another device carried to it travels
- * back in here, with the epoch for which it is true (`answers.ts`).
+ * A request is stored in the sheet so that it outlives its tab and any time offline: everybody sees it, and
+ * any device that reaches the leader submits it. Its id ensures that it is decided once. The Raft group's
+ * answer to a request that another device submitted travels back in the sheet, with the epoch for which it
+ * holds (`answers.ts`).
  */
 import { toHex } from '../../base/bytes.ts';
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
@@ -19,7 +19,9 @@ import { byTime, decodeSpan, encodeSpan, type Dated, groupDuplicates } from '../
 import { cleanTitle, keyOf } from '../../base/values.ts';
 import { pickSlotValues, readSlotValues, type OrSlotValueKey, type SlotValues } from './slot-values.ts';
 
-/** Places of one thing: a hall's seats. What is drawn as a button each must stay drawable. */
+/**
+ * The places of one slot, such as a hall's seats. Each may be drawn as a button, which bounds their number.
+ */
 export const placesMax = 400;
 
 /** `slot`: one place, as an hour of a room. `seats`: numbered. `tickets`: the next number. */
@@ -31,9 +33,9 @@ export interface SheetSlot extends SlotValues {
   readonly key: string;
   readonly title: string;
   readonly kind: SlotKind;
-  /** 1 of a slot. */
+  /** 1 for the kind `slot`. */
   readonly places: number;
-  /** What the group calls it, unless it is pooled. */
+  /** Its resource name in the Raft group, unless it is pooled. */
   readonly resource: string;
   /** Undefined: it is only text. */
   readonly when?: Dated | undefined;
@@ -41,12 +43,14 @@ export interface SheetSlot extends SlotValues {
   readonly duplicates?: readonly OpId[] | undefined;
   /** The resources of its duplicates that show too, since they are booked. */
   readonly rivals?: readonly string[];
-  /** Of a slot that the group knows as one seat of another bookable (`dated-slots.ts`). */
+  /** For a slot that the Raft group knows as one seat of a pool (`dated-slots.ts`). */
   readonly pool?: { readonly key: string; readonly resource: string; readonly place: number } | undefined;
 }
 
 export interface BookingRequest {
-  /** The device's id, a point, sixteen hex digits: what the group knows it by. */
+  /**
+   * The request's id, by which the Raft group knows it: the device's id, a full stop, and sixteen hex digits.
+   */
   readonly name: string;
   readonly deviceId: DeviceId;
   readonly resource: string;
@@ -60,19 +64,22 @@ export interface BookingRequest {
   readonly turn: number | undefined;
   /** If only held tickets are left, it waits instead of being refused (BOOK4). */
   readonly waitsForTickets: boolean;
-  /** Held for a while, until it is wanted. */
+  /** It asks for a temporary hold, until `isWanted`. */
   readonly isHeld: boolean;
-  /** What was held is to be had for good. */
+  /** Its hold is to be confirmed. */
   readonly isWanted: boolean;
-  /** Taken back; what was confirmed of it is given up. */
+  /** Withdrawn; a confirmed place is given up. */
   readonly isWithdrawn: boolean;
-  /** By another device than its own: who did signs that, and the group is to keep it. */
+  /**
+   * If another device than its author's withdrew it: that device's signed statement, for the Raft group to
+   * store.
+   */
   readonly release: Uint8Array | undefined;
-  /** Of no interest to its author any more: it was taken by another, and that has been seen. */
+  /** Dismissed: somebody else got the place, and its author has seen that. */
   readonly isPutAway: boolean;
   /** The place that its author's device has seen confirmed (BOOK7). */
   readonly seenPlace?: number | undefined;
-  /** The names of all wishes that are booked together with it, its own included; else none (`together.ts`). */
+  /** The ids of all requests of its joint booking, its own included; otherwise empty (`together.ts`). */
   readonly parts: readonly string[];
 }
 
@@ -86,7 +93,7 @@ export interface BookingSheet {
   /** The latest first. What someone has booked of them stays booked. */
   readonly deleted: readonly DeletedSlot[];
   readonly requests: readonly BookingRequest[];
-  /** Several duplicates of a date were asked for, so the group's decisions change what shows. */
+  /** Several duplicates of a date were asked for, so the Raft group's decisions change what shows. */
   readonly isContested?: boolean;
 }
 
@@ -171,7 +178,7 @@ function mergeDuplicates(
   return { slots: merged, deleted, requests: pointed, isContested };
 }
 
-/** The resources of the sheet, as the group and older versions know them. */
+/** The resources of the sheet, as the Raft group and older versions know them. */
 export function readShownSlots(document: Document, documentId: DocumentId): readonly SheetSlot[] {
   return nodes(document)
     .children()
@@ -225,7 +232,7 @@ export function readRequests(
     const seen = entry.get('seen');
     const together = entry.get('together');
     let parts: string[] = [];
-    // Only a device's own wishes, or anybody could cancel a booking by joining it.
+    // Only a device's own requests, or anybody could cancel a booking by joining it.
     if (typeof together === 'string' && deviceOf(together) === deviceId) {
       parts = joint.get(together) ?? parts;
       joint.set(together, parts);
@@ -274,7 +281,7 @@ export const turnOf = ({ turn, wallMs }: BookingRequest): number => turn ?? wall
 export const earlier = (a: BookingRequest, b: BookingRequest): number =>
   turnOf(a) - turnOf(b) || (a.name < b.name ? -1 : 1);
 
-/** The `turn` that puts a new request behind all undecided `wishes`. Undefined if its time does that. */
+/** The `turn` that puts a new request behind all undecided `requests`. Undefined if its time does that. */
 export function turnAfter(
   requests: Iterable<BookingRequest>,
   group: Pick<Decisions, 'decisionOf'>,
@@ -297,7 +304,7 @@ export function wallMsOf(value: Value | undefined): number | undefined {
   return typeof value === 'number' && value > 0 && value <= wallMsMax ? value : undefined;
 }
 
-/** Undefined: it is no name of a wish. */
+/** Undefined if it is not a request id. */
 export function deviceOf(name: string): DeviceId | undefined {
   const [device = '', rest = ''] = name.split('.');
   return isId(device) && /^[0-9a-f]{16}$/.test(rest) ? (device as DeviceId) : undefined;
@@ -337,7 +344,7 @@ export function addPlaces(document: Document, { id, places }: SheetSlot, more: n
   if (!tree.isDeleted(id)) tree.set(id, 'places', placesOf(places + more));
 }
 
-/** `random`: 8 bytes, or the name that a place in hand has. */
+/** `random`: 8 bytes, or the id of a ticket that this device holds. */
 export function addRequest(
   document: Document,
   request: {
@@ -387,7 +394,7 @@ export function joinRequests(document: Document, names: readonly string[]): void
 export function confirmRequest(document: Document, name: string): void {
   document.map('wishes').map(name).set('wanted', true);
 }
-/** `release`: what another device than its own has signed. */
+/** `release`: the signed statement, if another device than its author's withdraws it. */
 export function markWithdrawn(document: Document, name: string, release?: Uint8Array): void {
   const entry = document.map('wishes').map(name);
   if (release !== undefined) entry.set('release', release);
@@ -397,7 +404,7 @@ export function dismissRequest(document: Document, name: string): void {
   document.map('wishes').map(name).set('away', true);
 }
 
-/** Which wish has which place, confirmed or held. */
+/** Which request has which place, confirmed or held. */
 export function ownersOf(
   group: Pick<Decisions, 'owners'> | undefined,
   { resource, pool }: Pick<SheetSlot, 'resource' | 'pool'>,
@@ -408,8 +415,8 @@ export function ownersOf(
 }
 
 /**
- * Which wish has which place for good: what is held is nobody's booking. Nor is a ticket that
- * nobody has wished yet: a device has it in hand. `wishOf`: the sheet's wish of that name.
+ * Which request has which place for good. A hold is nobody's booking, and nor is a ticket that a device holds
+ * for offline sign-up and nobody has requested. `requestOf`: the sheet's request with that id.
  */
 export function confirmedOf(
   group: Decisions | undefined,
@@ -426,7 +433,7 @@ export function confirmedOf(
   );
 }
 
-/** What people are told. A part of a joint booking counts as held until all parts are confirmed. */
+/** The state to show. A part of a joint booking counts as held until all parts are confirmed. */
 export function shownState(
   group: Decisions | undefined,
   { name, parts }: Pick<BookingRequest, 'name' | 'parts'>,
@@ -437,12 +444,14 @@ export function shownState(
   return isPartial ? { type: 'reserved', place: state.place } : state;
 }
 
-/** What the group has decided, as far as this tab knows. */
+/** What the Raft group has decided, as far as this tab knows. */
 export interface Decisions {
-  /** Undefined: nothing was decided about this wish. */
+  /** Undefined if this request is undecided. */
   decisionOf(requestId: string): WishState | undefined;
-  /** Which wish has which place. */
+  /** Which request has which place. */
   owners(resource: string): ReadonlyMap<number, string>;
-  /** False if the group is known to be full, so that no further wish for this resource can be decided. */
+  /**
+   * False if the Raft group is known to be full, so that no further request for this resource can be decided.
+   */
   hasRoom?(resource: string): boolean;
 }

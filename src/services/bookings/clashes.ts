@@ -1,7 +1,10 @@
-/** Duplicates of one slot that are each booked. The group knows them as different resources, so it has confirmed all. */
+/**
+ * Duplicates of one slot that are each booked. The Raft group knows them as different resources, so it has
+ * confirmed all.
+ */
 import { confirmedOf, type SheetSlot, type Decisions, type BookingRequest } from './booking-sheet.ts';
 
-/** The names of the confirmed requests for such slots. `slots`: as `readBookings` returns them. */
+/** The ids of the confirmed requests for such slots. `slots`: as `readBookings` returns them. */
 export function clashingRequests(
   slots: readonly SheetSlot[],
   group: Decisions,

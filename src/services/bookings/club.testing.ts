@@ -1,4 +1,7 @@
-/** Real desks, sheets and group members. The sheets sync only when a test says so, so the group is always ahead. */
+/**
+ * A test fixture with real submitters, sheets and Raft group members. The sheets sync only when a test says
+ * so, so the group is always ahead.
+ */
 import type { DocumentId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import { documentOf, syncAll } from '../../crdt/document/shared.testing.ts';

@@ -9,7 +9,7 @@ import { readRequests } from './booking-sheet.ts';
 
 type Conflicts = RaftGroupView['conflicts'];
 
-/** By the name of the wish that lost: its place, and the wish that has it now. */
+/** By the id of the request that lost: its place, and the request that has it now. */
 const noted = (document: Document) => document.map('conflicts');
 
 /** Those with two owners that belong into this sheet, and are not there yet. */

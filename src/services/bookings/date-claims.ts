@@ -1,10 +1,10 @@
 /**
- * One set of places for each date of a sheet. People who are apart can add the same date, or move a
- * slot onto it, and the group knows each node as a resource of its own. Picking one of the duplicates
- * from the sheet is not enough, because a device can reach the group before it has the other node.
+ * One set of places for each date of a sheet. Two people can concurrently add the same date, or move a slot
+ * onto it, and the Raft group knows each node as a resource of its own. Picking one of the duplicates from
+ * the sheet is not enough, because a device can reach the group before it has the other node.
  *
- * So a date is **claimed** for one node by compare-and-set in the group's store, and every request for
- * the date is submitted for that node, its **holder** (ADR 73).
+ * So a date is **claimed** for one node by compare-and-set in the group's store, and every request for the
+ * date is submitted for that node, its **holder** (ADR 73).
  */
 import { textUpTo, utf8 } from '../../base/bytes.ts';
 import { decode, Writer } from '../../base/codec.ts';
@@ -30,7 +30,7 @@ import {
 /** How long an unused claim is respected while the edit that it names has not arrived. Its author may be lost. */
 const patienceMs = 60_000;
 const retryMs = 2000;
-/** Claims that no request waits for leave room in the group's queue. */
+/** Claims that no request waits for leave room in the Raft group's queue. */
 const inFlightMax = 8;
 
 interface Claim {
@@ -73,7 +73,7 @@ interface SheetDate {
   readonly key: string;
   readonly endMs: number;
   readonly slots: readonly SheetSlot[];
-  /** By name. */
+  /** By request id. */
   readonly requests: Map<string, BookingRequest>;
   /** Undefined while the claim is not settled. */
   holder?: SheetSlot | undefined;
@@ -127,7 +127,7 @@ export class DateClaims {
     }
   }
 
-  /** Takes new and changed requests. A known one must still be for the same slot. */
+  /** Ingests new and changed requests. A known one must still be for the same slot. */
   readRequests(requests: readonly BookingRequest[]): void {
     for (const request of requests.map(this.#resolvePool)) {
       const date = this.#allDates.get(request.resource);
@@ -213,7 +213,7 @@ export class DateClaims {
     );
   }
 
-  /** Tickets that a device only has in hand are no bookings. */
+  /** Tickets that a device only holds for offline sign-up are not bookings. */
   #booked(slots: readonly SheetSlot[], group: Decisions): SheetSlot[] {
     return slots.filter(slot => [...ownersOf(group, slot).values()].some(name => this.#requests.has(name)));
   }

@@ -1,11 +1,11 @@
 /**
- * Adds slots that have a time, within the group's limit on resources.
+ * Adds slots that have a time, within the Raft group's limit on resources.
  *
- * The group never forgets a resource and keeps `resourcesMax` of them, which a weekly series uses up
- * in two years. Released members would refuse a higher limit. But a resource has many places. So near
- * the limit a series is **pooled**: one bookable of numbered seats stands for up to `placesMax` slots,
- * which are its children in the tree. Older versions read only top-level nodes. They show the seats and
- * book the same resource and place, so no slot is given out twice (ADR 56).
+ * The group never forgets a resource and keeps `resourcesMax` of them, which a weekly series uses up in two
+ * years. Released members would refuse a higher limit. But a resource has many places. So near the limit a
+ * series is **pooled**: one node with numbered seats stands for up to `placesMax` slots, which are its
+ * children in the tree. Older versions read only top-level nodes. They show the seats and book the same
+ * resource and place, so no slot is given out twice (ADR 56).
  */
 import { resourcesMax } from '../../base/limits.ts';
 import type { OpId } from '../../crdt/context.ts';
@@ -27,7 +27,7 @@ export function resourcesIn(document: Document): number {
   return new Set([...tree.children().map(keyOf), ...keys]).size;
 }
 
-/** `over`: some of the slots could not be booked, since the group would have no room for them. */
+/** `over`: some of the slots could not be booked, since the Raft group would have no room for them. */
 export type Fit = 'plain' | 'pooled' | 'over';
 
 /** `used`: the sum of `resourcesIn` over the space. `places`: of each slot. */

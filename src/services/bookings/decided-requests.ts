@@ -1,6 +1,6 @@
 /**
- * What became of wishes, as a person may be told: only what this device's disk has, too, since a
- * decision that was shown outlives a crash.
+ * The outcomes of booking requests that may be shown: only those that this device has also stored, since a
+ * decision that was shown must survive a crash.
  */
 import type { WishState } from '../../replica/raft-group/client.ts';
 import type { RaftGroup } from '../../replica/raft-group/raft-group.ts';
@@ -17,7 +17,7 @@ export class DecidedRequests {
   readonly #notStored: () => void;
   readonly #decidedAt = new Map<string, Decided>();
 
-  /** `notStored`: something is decided and not on the disk yet; a moment later it is. */
+  /** `notStored`: called when something is decided but not on disk yet; a moment later it is. */
   constructor(group: () => RaftGroup | undefined, notStored: () => void) {
     this.#group = group;
     this.#notStored = notStored;
@@ -38,12 +38,12 @@ export class DecidedRequests {
     return undefined;
   }
 
-  /** How many voters are known to have what was decided of it. */
+  /** How many voters are known to have the decision on it. */
   agreed(requestId: string): number {
     const view = this.#group()?.view();
     const index = this.#decidedAt.get(requestId)?.index ?? Infinity;
     if (view === undefined) return 0;
-    // What is applied here is committed, so most have it, whether or not they have said so.
+    // An applied entry is committed, so a majority has it, whether or not they have reported that.
     return Math.max(view.majority, view.voters.filter(({ applied = 0 }) => applied >= index).length);
   }
 }

@@ -7,7 +7,7 @@ export const undecided = (requests: readonly BookingRequest[], decisions: Decisi
     .filter(request => !request.isWithdrawn && decisions.decisionOf(request.name) === undefined)
     .sort(earlier);
 
-/** How many requests before `wish` in `line` may get its place. */
+/** How many requests before `request` in `line` may get its place. */
 export const rivalsAhead = (line: readonly BookingRequest[], request: BookingRequest): number =>
   line
     .slice(0, line.indexOf(request))

@@ -1,4 +1,7 @@
-/** Offline sign-up: whether devices hold some of a sheet's tickets, and how an organiser takes them back (BOOK4). */
+/**
+ * Offline sign-up: whether devices hold some of a sheet's tickets, and how an organiser releases them
+ * (BOOK4).
+ */
 import type { Document } from '../../crdt/document/document.ts';
 
 /** True unless it was turned off, as for the sheets of earlier versions. */

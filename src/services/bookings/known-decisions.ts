@@ -1,6 +1,6 @@
 /**
- * The decisions that a device may show. They come from the decider's record where that is ahead, from
- * the device's own member, from answers in a sheet, and last from the group before a key change.
+ * The decisions that a device may show. They come from the decider's record where that is ahead, from the
+ * device's own member, from answers in a sheet, and last from the Raft group before a key rotation.
  */
 import type { WishState } from '../../replica/raft-group/client.ts';
 import type { DecisionRecord } from '../../replica/raft-group/decision-record.ts';

@@ -1,7 +1,7 @@
 /**
- * Places that are alike, such as tickets: some are booked ahead and given out by this device alone
- * (`src/replica/raft-group/places-in-hand.ts`). Sheets say what is alike, and whether what was given out
- * has come into one: a page may have been killed in between.
+ * Interchangeable places, such as tickets: some are booked ahead and then issued by this device alone
+ * (`src/replica/raft-group/places-in-hand.ts`). The sheets say which places are interchangeable, and whether
+ * an issued ticket has become a request: the tab may have been killed in between.
  */
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
@@ -9,9 +9,9 @@ import type { RaftGroupClient } from '../../replica/raft-group/client.ts';
 import { deviceOf, readShownSlots, type SheetSlot } from './booking-sheet.ts';
 import { hasOfflineSignUp, releasedTickets } from './held-tickets.ts';
 
-/** By then a wish is on the disk, */
+/** By then a request is on disk, … */
 const keptAfterMs = 5000;
-/** and what is in no sheet will not come into one: it is not used after 30 s (local-raft-group.ts). */
+/** … and a ticket that is in no sheet never will be: it is not used after 30 s (local-raft-group.ts). */
 const lostAfterMs = 60_000;
 
 /** True in a sheet with a guest link. Its tickets are handed back, or guests would be refused while some are left. */

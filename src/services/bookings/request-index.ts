@@ -26,7 +26,7 @@ export class RequestIndex {
     this.close = document.subscribe(({ changes }) => changes.forEach(change => this.#invalidate(change)));
   }
 
-  /** By name, as of the last `update`. */
+  /** By id, as of the last `update`. */
   get requests(): ReadonlyMap<string, BookingRequest> {
     return this.#requests;
   }

@@ -1,6 +1,6 @@
 /**
- * Chooses which open requests of a sheet to submit to the group now. It is pure: `SheetDesk` gathers
- * the facts and carries out the plan. The rules are BOOK1 to BOOK4 in SPEC.md.
+ * Chooses which open requests of a sheet to submit to the Raft group now. It is pure: `SheetSubmitter`
+ * gathers the facts and carries out the plan. The rules are BOOK1 to BOOK4 in SPEC.md.
  */
 import type { WishState } from '../../replica/raft-group/client.ts';
 import type { BookingRequest } from './booking-sheet.ts';
@@ -19,7 +19,7 @@ export interface OpenRequest {
 /** What a request for any place of a resource depends on. */
 export interface Supply {
   readonly free: number;
-  /** The group has the same number of places as the sheet. */
+  /** The Raft group has the same number of places as the sheet. */
   readonly isOffered: boolean;
   /** Tickets that devices hold for offline sign-up. */
   readonly held: number;
@@ -31,7 +31,7 @@ export interface Supply {
 
 const placeKeyOf = (resource: string, place: number): string => `${resource} ${String(place)}`;
 
-/** How many requests for any place may be undecided at once. With 0, `wish` waits. */
+/** How many requests for any place may be undecided at once. With 0, `request` waits. */
 function windowOf(request: BookingRequest, supply: Supply, isBeingFreed: boolean): number {
   const { free, isOffered, held, isReturning, devices } = supply;
   // A refusal is final, so nobody risks one while places are about to come back.

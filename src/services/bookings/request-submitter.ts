@@ -1,7 +1,7 @@
 /**
- * Submits the booking requests of all sheets to the group, including other devices' requests: an author
- * may be offline when the decider is reached. The group decides each name once, so any number of devices
- * can submit the same request. Each sheet has a `SheetDesk`, and SPEC.md has the rules.
+ * Submits the booking requests of all sheets to the Raft group, including other devices' requests: an author
+ * may be offline when the decider is reached. The group decides each id once, so any number of devices can
+ * submit the same request. Each sheet has a `SheetSubmitter`, and SPEC.md has the rules.
  */
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
 import type { RaftGroupClient, WishState } from '../../replica/raft-group/client.ts';
@@ -44,7 +44,7 @@ export class RequestSubmitter {
     this.look();
   }
 
-  /** Schedules one pass over all sheets. Call it when the group has changed. */
+  /** Schedules one pass over all sheets. Call it when the Raft group has changed. */
   look(delayMs = 0): void {
     if (this.#isScheduled) return;
     this.#isScheduled = true;
@@ -72,7 +72,7 @@ export class RequestSubmitter {
       if (client !== undefined && view?.state === 'member')
         submitter.submit(client, view.leader?.isReachable === true);
       const { recorded } = this.#asker;
-      // A leader records its decisions in its own log, which no lock cuts off while it stays.
+      // A leader records its decisions in its own log, which no key rotation cuts off while it stays.
       const isExposed = recorded !== undefined && view?.role !== 'leader';
       const seen = isExposed
         ? submitter.seen.takeDue(name => recorded(name) ?? client?.decisionOf(name))
@@ -102,7 +102,10 @@ export class RequestSubmitter {
     return submitter;
   }
 
-  /** The group's answer as another device has written it into a sheet. `GroupClient.wish` has the group's own. */
+  /**
+   * The Raft group's answer as another device has written it into a sheet. `RaftGroupClient` has the group's
+   * own.
+   */
   answer(name: string): Answer | undefined {
     for (const { values } of this.#submitters.values()) {
       // A view is costly to derive, and most requests have no answer here.

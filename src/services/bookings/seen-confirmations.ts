@@ -1,7 +1,7 @@
 /**
- * Keeps the evidence that a request's author was shown *Confirmed* (BOOK7). The decider's record is not enough: a lock
- * that removes the decider cuts off its last entries, and a member's own state is not applied again without a leader.
- * So the author's device notes the place in the request.
+ * Keeps the evidence that a request's author was shown *Confirmed* (BOOK7). The decider's record is not
+ * enough: a key rotation that removes the decider cuts off its last entries, and a member's own state is not
+ * applied again without a leader. So the author's device notes the place in the request.
  */
 import type { DeviceId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
@@ -38,7 +38,7 @@ export class SeenConfirmations {
     }
   }
 
-  /** Takes the confirmations that are to be noted. */
+  /** Drains the confirmations that are to be noted. */
   takeDue(stateOf: Decisions['decisionOf']): Confirmation[] {
     const due: Confirmation[] = [];
     for (const requestId of this.#unnoted) {
@@ -51,7 +51,7 @@ export class SeenConfirmations {
     return due;
   }
 
-  /** The noted places that the group has given to somebody else. */
+  /** The noted places that the Raft group has given to somebody else. */
   conflicts(group: Decisions): RaftGroupView['conflicts'] {
     const found = [];
     for (const { name: requestId, resource, seenPlace: place = 0 } of this.#noted.values()) {

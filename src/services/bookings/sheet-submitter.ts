@@ -1,4 +1,7 @@
-/** Submits the open requests of one sheet. It owns the timers and the calls to the group; request-planner.ts chooses. */
+/**
+ * Submits the open requests of one sheet. It owns the timers and the calls to the Raft group;
+ * request-planner.ts chooses.
+ */
 import { isGuestId, type DocumentId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { RaftGroupClient, WishState } from '../../replica/raft-group/client.ts';
@@ -109,7 +112,7 @@ export class SheetSubmitter {
     if (edits.length > 0) this.values.transact(document => edits.forEach(edit => edit(document)));
   }
 
-  /** Whether only a change of the sheet or of the group can get this open request any further. */
+  /** Whether only a change of the sheet or of the Raft group can get this open request any further. */
   isBlocked(client: RaftGroupClient, stored: BookingRequest): boolean {
     if (!this.#needsWork(client, stored)) return true;
     if (client.decisionOf(stored.name) !== undefined) return false;
@@ -247,7 +250,7 @@ export class SheetSubmitter {
   }
 }
 
-/** The signed statement of who released it for its author, if the group lacks that. */
+/** The signed statement of who released it for its author, if the Raft group lacks that. */
 function unrecordedRelease(
   client: RaftGroupClient,
   { name, release }: BookingRequest,

@@ -1,4 +1,4 @@
-/** A sheet's question, and whether it takes new requests (BOOK6). Versions before 1.3 ignore both. */
+/** A sheet's question, and whether it accepts new requests (BOOK6). Versions before 1.3 ignore both. */
 import { plainLine } from '../../base/plain-line.ts';
 import type { SheetReply } from '../../base/sheet-reply.ts';
 import type { Document } from '../../crdt/document/document.ts';

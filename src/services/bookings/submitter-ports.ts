@@ -1,4 +1,4 @@
-/** What `WishDesk` needs from the runtime, the Lab or a test. */
+/** What `RequestSubmitter` needs from the runtime, the Lab or a test. */
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { WishState } from '../../replica/raft-group/client.ts';
@@ -30,18 +30,18 @@ export interface Asker {
   readonly deviceId: DeviceId;
   readonly group: { view(): RaftGroupView | undefined };
   readonly holdMs: number;
-  /** Whether another device is online, and so hears from the group directly. */
+  /** Whether another device is online, and so learns the Raft group's decisions directly. */
   isHere(device: DeviceId): boolean;
   /** The place that an earlier epoch confirmed for a request, by the decider's record. */
   placeBefore?(requestId: string): number | undefined;
   /**
-   * A request's outcome by the decider's record, if that is ahead of this device's member. Without a record, as in the
-   * Lab, no lock can cut a decision off, and BOOK7 does not apply.
+   * A request's outcome by the decider's record, if that is ahead of this device's member. Without a record,
+   * as in the Lab, no key rotation can cut a decision off, and BOOK7 does not apply.
    */
   readonly recorded?: (requestId: string) => WishState | undefined;
   /** The conflicts that the decider's record shows. */
   conflicts?(): RaftGroupView['conflicts'];
-  /** The devices that a lock has removed, once all that they wrote before it has arrived. */
+  /** The devices that a key rotation has removed, once all that they wrote before it has arrived. */
   removed?(): readonly DeviceId[];
   /** Milliseconds since 1970. This device promotes nobody from the waiting list of a slot that is over. */
   wallMs?(): number;

@@ -1,13 +1,13 @@
 /**
- * Booking several places together, all or none: try-confirm-cancel (Pardon and Pautasso 2014) on
- * holds. The sheet is the coordinator's log, so any tab can go on after a crash.
+ * Booking several places together, all or none: try-confirm-cancel (Pardon and Pautasso 2014) on holds. The
+ * sheet is the coordinator's log, so any tab can go on after a crash.
  *
- * 1. *Try.* The author's device holds the parts one after the other, in an order that is the same
- *    for everybody. Two rivals then meet at their first common place, and one of them gets all.
- * 2. *Confirm.* When all are held, one transaction marks all as wanted. From then on any device
- *    can confirm them.
- * 3. *Cancel.* If a part is taken, runs out or is withdrawn, the others are withdrawn, even those
- *    that are confirmed already.
+ * 1. *Try.* The author's device holds the parts one after the other, in an order that is the same for
+ *    everybody. Two rivals then collide at their first common place, and one of them gets all.
+ * 2. *Confirm.* When all are held, one transaction marks all as wanted. From then on any device can confirm
+ *    them.
+ * 3. *Cancel.* If a part is taken, runs out or is withdrawn, the others are withdrawn, even those that are
+ *    confirmed already.
  */
 import type { WishState } from '../../replica/raft-group/client.ts';
 import type { BookingRequest } from './booking-sheet.ts';
@@ -17,7 +17,7 @@ export const partsMax = 20;
 
 type StateOf = (requestId: string) => WishState | undefined;
 
-/** The joint bookings among `wishes`, each with its parts in the order in which they are held. */
+/** The joint bookings among `requests`, each with its parts in the order in which they are held. */
 export function jointBookings(requests: readonly BookingRequest[]): (readonly BookingRequest[])[] {
   const byFirst = new Map<string, BookingRequest[]>();
   for (const request of requests) {
@@ -36,7 +36,7 @@ export type JointStep =
   | { readonly type: 'want' | 'withdraw'; readonly parts: readonly BookingRequest[] }
   | { readonly type: 'confirming' | 'ended' };
 
-/** `isBookable`: the place still exists, and the group has room for it. */
+/** `isBookable`: the place still exists, and the Raft group has room for it. */
 export function nextStep(
   parts: readonly BookingRequest[],
   stateOf: StateOf,

@@ -1,13 +1,14 @@
 /**
- * Waiting lists. The group knows nothing of them: an entry is a value in the sheet, outside `wishes`,
- * which every version submits at once. When a place is free, any tab turns the first entry into a wish.
+ * Waiting lists. The Raft group knows nothing of them: an entry is a value in the sheet, outside the map of
+ * booking requests (stored as `wishes`), which every version submits at once. When a place is free, any tab
+ * turns the first entry into a request.
  *
- * The name of that wish is derived from the entry, and the group decides a name once. So two tabs
- * that promote one entry make one booking. If someone else was quicker, the wish is *taken* for
- * good; the entry keeps its place, and its next **attempt** has the next name.
+ * That request's id is derived from the entry, and the group decides an id once. So two tabs that promote one
+ * entry make one booking. If someone else was quicker, the request is *taken* for good; the entry keeps its
+ * position, and its next **attempt** has the next id.
  *
- * A guest's entry has a single attempt, under the name that their request has anyway (BOOK8). Released versions
- * withdraw any other wish of that guest, and add that one if it is missing.
+ * A guest's entry has a single attempt, under the id that their request has anyway (BOOK8). Released versions
+ * withdraw any other request of that guest, and add that one if it is missing.
  */
 import { toHex } from '../../base/bytes.ts';
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
@@ -28,7 +29,7 @@ import {
 } from './booking-sheet.ts';
 
 export interface Waiter {
-  /** The name of its first attempt, or `singleEntryOf` its only one. */
+  /** The id of its first attempt, or `singleEntryOf` its only one. */
   readonly name: string;
   readonly deviceId: DeviceId;
   readonly resource: string;
@@ -38,12 +39,12 @@ export interface Waiter {
   readonly hasLeft: boolean;
 }
 
-/** The last two digits of a name count the attempts. */
+/** The last two digits of an id count the attempts. */
 const attemptsMax = 256;
 const attemptName = (name: string, attempt: number): string =>
   name.slice(0, -2) + attempt.toString(16).padStart(2, '0');
 
-/** Released versions skip such an entry, since its name does not end in `00`. */
+/** Released versions skip such an entry, since its id does not end in `00`. */
 const singleSuffix = '.single';
 export const singleEntryOf = (requestId: string): string => requestId + singleSuffix;
 /** Undefined for an entry with several attempts. */
@@ -58,7 +59,7 @@ function* attemptsOf({ name }: Waiter): Iterable<string> {
 
 const entries = (document: Document) => document.map('waiting');
 
-/** `random`: 7 bytes, or the name of the wish that is its single attempt. Returns the entry's name. */
+/** `random`: 7 bytes, or the id of the request that is its single attempt. Returns the entry's id. */
 export function joinWaitingList(
   document: Document,
   { key }: SheetSlot,
@@ -111,7 +112,7 @@ export function isWaiting(document: Document, waiter: Waiter, group: Decisions):
   return group.decisionOf(attempt) === undefined && !document.map('wishes').has(attempt);
 }
 
-/** Whether this wish came from a waiting list. */
+/** Whether this request came from a waiting list. */
 export const isPromoted = (document: Document, requestId: string): boolean =>
   entries(document).has(attemptName(requestId, 0)) || entries(document).has(singleEntryOf(requestId));
 

@@ -10,11 +10,14 @@ export interface GuestRequest {
   readonly item: string;
   /** 0: any. */
   readonly place: number;
-  /** The revision that first had it. The group decides a request once, so asking again needs another. */
+  /** The revision that first had it. The Raft group decides a request once, so asking again needs another. */
   readonly since: number;
   /** The `sequence` of the view in which it was made (GUEST16). Versions before 1.3 neither write nor read it. */
   readonly view?: number | undefined;
-  /** It is for the waiting list (GUEST23). Versions up to 1.3 drop this, and put the request to the group at once. */
+  /**
+   * It is for the waiting list (GUEST23). Versions up to 1.3 drop this, and put the request to the Raft group
+   * at once.
+   */
   readonly waits?: true | undefined;
 }
 

@@ -1,6 +1,7 @@
 /**
- * An answer in the inbox (GUEST2, GUEST4). Its key is agreed between the inbox and the guest, so the guest's other
- * devices can read it too. The signature is inside, because a fetch returns none.
+ * Encrypts and signs a guest's answer for the inbox (GUEST2, GUEST4). Its key is agreed between the inbox and
+ * the guest, so the guest's other devices can read it too. The signature is inside, because a fetch returns
+ * none.
  */
 import { concatBytes, toHex, utf8 } from '../../base/bytes.ts';
 import { guestIdPrefix, type DeviceId } from '../../base/ids.ts';
@@ -23,7 +24,7 @@ export const guestIdOf = (signingKey: Uint8Array): DeviceId =>
 export const encryptionSecretOf = (seed: Uint8Array, { publisher }: LinkKeys): Uint8Array =>
   derive('sealing', seed, publisher);
 
-/** Two keys, the seal's version, salt and tag, and the signature. */
+/** Two keys, the ciphertext's version, salt and tag, and the signature. */
 const envelopeBytes = 3 * keyBytes + 1 + 16 + signatureBytes;
 /** Writers do not download a larger one. */
 export const fitsInbox = (answer: GuestAnswer): boolean =>

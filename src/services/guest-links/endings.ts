@@ -1,6 +1,7 @@
 /**
- * Takes the views of ended links off the host (GUEST11). It needs no key and no document but the catalogue, so it is
- * part of every mailbox exchange: also of a program's, and of a space that is open only to be locked or erased.
+ * Takes the views of ended links off the host (GUEST11). It needs no key and no document but the catalogue,
+ * so it is part of every mailbox exchange: also of a program's, and of a space that is open only for a key
+ * rotation or an erasure.
  */
 import type { Document } from '../../crdt/document/document.ts';
 import { decodeRequest } from '../mailbox/messages.ts';
@@ -42,7 +43,7 @@ export class GuestEndings {
   }
 }
 
-/** Also into an empty mailbox, where a writer that has not heard of the end would publish again. */
+/** Also into an empty mailbox, where a writer that has not learned of the end would publish again. */
 export async function sendEnding(host: Host, { ending }: GuestLink): Promise<void> {
   const request = decodeRequest(ending);
   if (!request.ok || request.value.type !== 'put') return;

@@ -10,12 +10,12 @@ export const signatureBytes = 64;
 export interface Tools {
   readonly curves: Curves;
   readonly randomBytes: (length: number) => Uint8Array;
-  /** AES-GCM with a fixed nonce, so each key seals one plaintext. */
+  /** AES-GCM with a fixed nonce, so each key encrypts one plaintext. */
   cipher(operation: 'encrypt' | 'decrypt', key: Uint8Array, bytes: Uint8Array): Promise<Uint8Array>;
 }
 
 export interface LinkKeys {
-  /** Finds and opens the view. */
+  /** Finds and decrypts the view. */
   readonly secret: Uint8Array;
   /** The public key that signs views, and owns their part. */
   readonly publisher: Uint8Array;
@@ -52,7 +52,7 @@ export async function encrypt(tools: Tools, key: Uint8Array, plain: Uint8Array):
   return concatBytes(head, await tools.cipher('encrypt', derive('seal', key, head), plain));
 }
 
-/** Rejects unless it opens. */
+/** Rejects if it cannot be decrypted. */
 export async function decrypt(tools: Tools, key: Uint8Array, encrypted: Uint8Array): Promise<Uint8Array> {
   if (encrypted[0] !== formatVersion) throw new Error('another version');
   return tools.cipher(

@@ -1,4 +1,7 @@
-/** The limits of guest links (GUEST13). A view must fit one lock part of a mailbox, with a receipt for each guest. */
+/**
+ * The limits of guest links (GUEST13). A view must fit one access part of a mailbox, with a receipt for each
+ * guest.
+ */
 export const guestLimits = {
   /** Every open device asks about each of them several times a minute. */
   links: 20,
@@ -20,7 +23,9 @@ export const guestLimits = {
   requestsPerAnswer: 40,
   /** For coming slots, by all guests of a sheet. Each must fit the view with its slot. */
   requestsOpen: 1000,
-  /** By all guests of a sheet, with cancelled ones. The group never forgets a request, and keeps 65,536. */
+  /**
+   * By all guests of a sheet, with cancelled ones. The Raft group never forgets a request, and keeps 65,536.
+   */
   requests: 10_000,
   nameLength: 60,
   /** The line that says who invites. */

@@ -19,7 +19,7 @@ export interface GuestLink {
   /** Links of versions up to 1.3 have neither of these. */
   readonly invitation?: Invitation | undefined;
   readonly language?: string | undefined;
-  /** `lockMarkOf` when it was made. */
+  /** `rotationMarkOf` when it was made. The name is stored. */
   readonly lockMark: string;
   /** The signed mailbox request that ends it. */
   readonly ending: Uint8Array;
@@ -86,12 +86,12 @@ export function addGuestLink(
   if (language !== undefined) entry.set('language', language);
 }
 
-/** The locks in force that have ended invitations. */
+/** The access lists in force whose rotation has ended invitations. */
 const endingRotations = (gate: Gate | undefined): string[] =>
   gate?.access.accessLists.flatMap(({ keptLink, batch }) => (keptLink ? [] : batch.id)) ?? [];
 export const rotationMarkOf = (gate: Gate | undefined): string => endingRotations(gate).join();
 
-/** GUEST11. It follows from the locks, so a lock by an older version ends links too. */
+/** GUEST11. It is derived from the access lists, so a key rotation by an older version ends links too. */
 export const isLive = (link: GuestLink, catalogue: Document, gate: Gate | undefined): boolean =>
   link.secret !== undefined &&
   link.endedMs === undefined &&

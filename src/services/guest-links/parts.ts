@@ -1,4 +1,7 @@
-/** Views and answers are lock parts of a mailbox: an owner has one, can always replace it, and nobody can block that. */
+/**
+ * Reads and writes views and answers as access parts of a mailbox: each owner has one such part, can always
+ * replace it, and nobody can block that.
+ */
 import { toHex } from '../../base/bytes.ts';
 import { partIdOf, signedPut, type Part, type Put, type Request } from '../mailbox/messages.ts';
 import type { MailboxFailure, Reply } from '../mailbox/ports.ts';
@@ -41,11 +44,11 @@ export async function store(host: Host, put: Put): Promise<void> {
 const downloadsMax = 4;
 
 /**
- * Lists a mailbox, oldest first, with the bytes of the wanted parts. Anybody with the link can add parts, so nothing
- * else is downloaded. It postpones the mailbox's expiry.
+ * Lists a mailbox, oldest first, with the bytes of the wanted parts. Anybody with the link can add parts, so
+ * nothing else is downloaded. It postpones the mailbox's expiry.
  *
- * A reply can list a part without its bytes: it is full, or the part is newer than the last listing. Then we ask
- * again, because an answer that misses an intake loses its place in line (GUEST15).
+ * A reply can list a part without its bytes: it is full, or the part is newer than the last listing. Then we
+ * ask again, because an answer that misses a round loses its position in the queue (GUEST15).
  */
 export async function fetchParts(
   host: Host,

@@ -1,6 +1,7 @@
 /**
- * The line of a sheet's requests (GUEST15). A changed answer moves to the end of the inbox, and only members can read it. So
- * each request also leaves a nameless entry in a third mailbox, where it stays in the host's order for all guests to see.
+ * The queue of a sheet's requests (GUEST15). A changed answer moves to the end of the inbox, and only members
+ * can read it. So each request also leaves a nameless entry in a third mailbox, where it stays in the host's
+ * order for all guests to see.
  */
 import { toHex, utf8 } from '../../base/bytes.ts';
 import { isRequest, requestKeyOf, type GuestRequest } from './answer.ts';
@@ -53,7 +54,7 @@ export class RequestQueue {
     this.#parts = listed;
   }
 
-  /** Makes a guest's entries those of `requests`. The ones that are there already keep their places. */
+  /** Makes a guest's entries those of `requests`. The ones that are there already keep their positions. */
   async update(
     { id, seed }: { readonly id: string; readonly seed: Uint8Array },
     requests: readonly GuestRequest[],
@@ -83,7 +84,8 @@ export class RequestQueue {
       try {
         await store(this.#host, put);
       } catch (error) {
-        // Anybody with the link can fill or lock this mailbox. The answer then counts by its place in the inbox.
+        // Anybody with the link can fill or lock this mailbox. The answer then counts by its position in the
+        // inbox.
         if (error instanceof HostFailure && error.reason !== 'unreachable' && error.reason !== 'rate') return;
         throw error;
       }

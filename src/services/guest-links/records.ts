@@ -1,6 +1,7 @@
 /**
- * Guests' answers in a document, at `guests/ID/REVISION-HASH`. The highest key counts (GUEST5). A single register
- * would not do: of two writers that take in different revisions while apart, the later clock would win.
+ * Guests' answers in a document, at `guests/ID/REVISION-HASH`. The highest key counts (GUEST5). A single
+ * register would not do: of two writers that concurrently ingest different revisions, the later clock would
+ * win.
  */
 import { isGuestId, type DeviceId } from '../../base/ids.ts';
 import type { SheetReply } from '../../base/sheet-reply.ts';
@@ -13,11 +14,14 @@ import type { SignedAnswer } from './encrypted-answer.ts';
 export interface Guest extends GuestAnswer {
   readonly id: DeviceId;
   readonly receivedMs: number;
-  /** For each request, a time that gives its place in line. Answers that 1.1 took in have none. */
+  /** For each request, a time that gives its position in line. Answers that 1.1 ingested have none. */
   readonly askedMs?: readonly number[];
-  /** Wishes that stand although the answer lacks them (GUEST17). Undefined if a version before 1.3 took it in. */
+  /**
+   * Booking requests that stand although the answer lacks them (GUEST17). Undefined if a version before 1.3
+   * ingested it.
+   */
   readonly kept?: readonly Value[] | undefined;
-  /** By wish: replies to the sheet's question that the answer lacks (GUEST20). */
+  /** By request id: replies to the sheet's question that the answer lacks (GUEST20). */
   readonly carriedReplies?: readonly (readonly [string, SheetReply])[];
   /** The device of the member who acted for them (GUEST21). */
   readonly enteredBy?: string | undefined;
@@ -98,7 +102,7 @@ export function sharedNames(guests: readonly Guest[], members: readonly string[]
   return [...shared.values()];
 }
 
-/** Whether the document can take an answer of this guest or, without `id`, of a new one. */
+/** Whether the document can accept an answer of this guest or, without `id`, of a new one. */
 export function hasRoom(document: Document, id?: DeviceId): boolean {
   const all = guestsOf(document).keys();
   if (all.length < guestLimits.guests) return true;
@@ -143,7 +147,10 @@ export function deleteSuperseded(document: Document, id: DeviceId): void {
   for (const key of versions.keys().slice(0, -1)) versions.delete(key);
 }
 
-/** Makes the copies of a guest's name follow their answer: in a poll, and in their own `wishes` and waiting list `entries`. */
+/**
+ * Makes the copies of a guest's name follow their answer: in a poll, and in their own `requests` and waiting
+ * list `entries`.
+ */
 export function copyName(
   document: Document,
   guest: Guest,

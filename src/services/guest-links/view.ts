@@ -1,4 +1,4 @@
-/** Everything that a guest link shows (GUEST1), and its sealed form (GUEST3). */
+/** The **view**: everything that a guest link shows (GUEST1), and its encrypted form (GUEST3). */
 import { deflateSync, inflateSync } from 'fflate';
 import { concatBytes, utf8 } from '../../base/bytes.ts';
 import { mailboxAccessBytesMax } from '../../base/limits.ts';
@@ -45,8 +45,8 @@ export interface Reach {
 }
 
 /**
- * `refused`: it was never put to the group (GUEST6). `cancelled`: by a member. `conflict`: two deciders have
- * given its place to two people.
+ * `refused`: it was never put to the Raft group (GUEST6). `cancelled`: by a member. `conflict`: two deciders
+ * have given its place to two people.
  */
 export type RequestState = 'received' | 'confirmed' | 'taken' | 'refused' | 'cancelled' | 'conflict';
 
@@ -112,7 +112,7 @@ export interface SheetContent {
   /** The link shows names, but they do not fit. */
   readonly lacksNames?: true | undefined;
   readonly reach?: Reach | undefined;
-  /** The limit on all guests' requests that is reached. No new one is taken in. */
+  /** The limit on all guests' requests that is reached. No new one is accepted. */
   readonly exhausted?: 'requests' | 'requestsOpen' | undefined;
 }
 
@@ -146,7 +146,7 @@ export interface View {
   /** Of the link's maker. A page starts in it if the browser asks for none of ours. */
   readonly language?: string | undefined;
   readonly showsNames: boolean;
-  /** No further guest is taken in. */
+  /** No further guest is accepted. */
   readonly isFull: boolean;
   readonly content: Content;
   /** By `receiptKeyOf`. */
@@ -157,7 +157,7 @@ export interface View {
   readonly bells?: readonly string[];
 }
 
-/** No answer can change. A closed sheet still takes cancellations. */
+/** No answer can change. A closed sheet still accepts cancellations. */
 export const isClosed = ({ content }: View): boolean => content.kind === 'poll' && content.isClosed;
 
 export const labelIn = (view: View | undefined, slot: string): string | undefined =>
@@ -170,7 +170,7 @@ export const receiptKeyOf = (guestId: string): string => guestId.slice(-14);
 export const marksOf = (parts: readonly Part[]): string[] =>
   parts.slice(-300).map(({ id }) => id.slice(0, 5));
 
-/** The rest of a part is for the signature and the seal. */
+/** The rest of a part is for the signature and the encryption's overhead. */
 const packedBytesMax = mailboxAccessBytesMax - 256;
 const pack = (view: View): Uint8Array => deflateSync(utf8(JSON.stringify(view)));
 export const fits = (view: View): boolean => pack(view).length <= packedBytesMax;

@@ -11,8 +11,8 @@ import { isEdit, type UndoPlan } from './plan-undo.ts';
 import { addUndoRecord, type CounterRange } from './undo-records.ts';
 
 /**
- * Reverts an edit of a page or a note. It may return edits that put other people's words back. Those are made after
- * the record, so that taking the undo back leaves them.
+ * Reverts an edit of a page or a note. It may return edits that put other people's text back. Those are made
+ * after the record, so that reverting the undo leaves them.
  */
 export type RevertText = (textId: DocumentId, edit: TextEdit) => (() => void) | undefined;
 

@@ -94,7 +94,7 @@ function changesIn(
         const path = pathOf(entry.container);
         const subject = layout.subjectOf(documentId, path);
         const meaning = meaningOf(path, devices);
-        // A device also ends guest links by itself, after a lock.
+        // A device also ends guest links by itself, after a key rotation.
         if (subject === undefined || meaning === undefined || meaning === 'guest-link') return [];
         if (entry.type !== 'edit' || entry.container.kind === mapCode) return [];
         if (entry.ops.every(op => 'key' in op && derivedNodeKeys.has(op.key))) return [];

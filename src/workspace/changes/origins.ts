@@ -1,7 +1,8 @@
 /**
- * Decides which edits of the log a replay leaves out: the requested ones, those that earlier undos have undone, and the
- * edits of all undos. So the result depends on who is undone, and not on the order (WHO14). Taking an undo back leaves out
- * that undo's edits, and everything else that is in force counts as someone's work (WHO13).
+ * Decides which edits of the log a replay leaves out: the requested ones, those that earlier undos have
+ * undone, and the edits of all undos. So the result depends on who is undone, and not on the order (WHO14).
+ * Reverting an undo leaves out that undo's edits, and everything else that is in force counts as someone's
+ * work (WHO13).
  */
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
@@ -28,7 +29,7 @@ export type Role =
   | 'undone-earlier'
   /** An undo that is in force wrote it. */
   | 'compensating'
-  /** An undo wrote it that has been taken back. */
+  /** An undo wrote it that has been reverted. */
   | 'taken-back';
 
 export interface Origin {
@@ -38,7 +39,7 @@ export interface Origin {
   /** Rises in the order of delivery. */
   readonly time: number;
   readonly keepsComments?: boolean;
-  /** For a `compensating` edit: it takes an undo back. */
+  /** For a `compensating` edit: it reverts an undo. */
   readonly isTakeBack?: boolean;
 }
 

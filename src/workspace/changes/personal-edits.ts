@@ -72,7 +72,8 @@ const entryFields = new Set(['kind', 'title', 'folder', 'removed', 'purged']);
 
 /**
  * What it means if one of a person's `devices` writes at this path. Undefined for all that devices write by
- * themselves, such as guests' answers and the group's decisions. So these need no marker, in any version.
+ * themselves, such as guests' answers and the Raft group's decisions. So these need no marker, in any
+ * version.
  */
 export function meaningOf(
   path: readonly string[],
@@ -99,7 +100,7 @@ export function meaningOf(
         return field === 'release' && !isGuestId(key.slice(0, 32)) ? 'cancelled-booking' : undefined;
       if (field === 'withdrawn') return 'cancelled-booking';
       return field === 'who' ? 'booking' : undefined;
-    // In a sheet, a map of this name holds the group's answers.
+    // In a sheet, a map of this name holds the Raft group's answers.
     case pollTree:
       return path.length === 1 ? 'content' : undefined;
     // In the list of files.

@@ -264,7 +264,7 @@ class Planner {
     const { history } = replay;
     if (top === 'documents' && key === 'removed')
       return this.#ofRemoval(subject as DocumentId, replay.value === true, history.undoneSince);
-    // A thread keeps its place for others' replies, and a new document its name and settings.
+    // A thread keeps its position for others' replies, and a new document its name and settings.
     if (top === 'comments' && key !== 'resolved' && replay.value === undefined) return [];
     const creator = top === 'replies' ? undefined : this.#creators.get(subject);
     const value = history.wanted(replay.value, creator);
@@ -328,7 +328,7 @@ export async function planUndo(runtime: SpaceRuntime, request: UndoRequest): Pro
     const origins = new Origins(replica, request, records);
     const replay = new LogReplay(reader, layout, origins);
     await replay.run();
-    // A fork or a lock replaces the documents, and another admin may have undone someone meanwhile.
+    // A fork or a key rotation replaces the documents, and another admin may have undone someone meanwhile.
     const isCurrent =
       runtime.replica.document(layout.catalogueId) === catalogue &&
       isSettled() &&

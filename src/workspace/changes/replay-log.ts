@@ -62,7 +62,7 @@ export class LogReplay {
   readonly #trees = new Map<DocumentId, TreeReplay>();
   /** By poll or sheet: those of its `termKeys` that have undone edits. */
   readonly #terms = new Map<Subject, Set<RegisterReplay>>();
-  /** By sheet, then by the name of a request that stands: the key of its slot. */
+  /** By sheet, then by the id of a request that stands: the key of its slot. */
   readonly #requests = new Map<DocumentId, Map<string, string>>();
   /** By `streamOf`, the counter after what has been replayed. Several carriers may hold the same operations. */
   readonly #ends = new Map<string, number>();
@@ -201,7 +201,7 @@ export class LogReplay {
   #agreedBy({ documentId, path }: Located, ops: EditEntry['ops'], origin: Origin, signed: Origin): string[] {
     const [top, name = '', field = ''] = path;
     if (top === 'wishes' || top === 'waiting') {
-      // A guest's request is written by whichever device takes it in.
+      // A guest's request is written by whichever device ingests it.
       const isOwn = isUndone(signed) && name.startsWith(signed.author);
       const slot = field === 'for' && !isOwn ? this.#requestsIn(documentId).get(name) : undefined;
       return slot === undefined ? [] : [slot];
@@ -230,7 +230,10 @@ export class LogReplay {
 const stringsIn = (ops: EditEntry['ops']): string[] =>
   ops.flatMap(op => ('value' in op && typeof op.value === 'string' ? op.value : []));
 
-/** Whether an edit that stays is somebody's work. A guest's answer is, whichever device took it in. Deleting is not. */
+/**
+ * Whether an edit that stays is somebody's work. A guest's answer is, whichever device ingested it. Deleting
+ * is not.
+ */
 function isUse(
   [top, , field]: readonly string[],
   ops: EditEntry['ops'],

@@ -45,7 +45,7 @@ interface Insertion {
 }
 
 export interface TextUndoing {
-  /** For `takeBack`. */
+  /** For `revertEdit`. */
   readonly edit: TextEdit;
   /** The text that goes, and the text that comes back. */
   readonly removed: string;
@@ -212,7 +212,7 @@ export class TextReplay {
       isShown: isShownNow,
     };
     if (character.text === '') return { ...present, state: 'provisional' };
-    // Taking the undo back has left this spot as it was, and so does every later plan.
+    // Reverting the undo has left this spot as it was, and so does every later plan.
     const isSettled = character.role === 'taken-back';
     const isWanted = isSettled ? isShown : character.isWanted && !character.isUndone;
     if (isWanted) return { ...character, addedBy: nobody, state: isShown ? 'stays' : 'missing' };

@@ -73,7 +73,7 @@ export class TreePlan {
   #isInTrash(id: OpId): boolean {
     return this.#live.spotOf(id)?.parent === 'trash';
   }
-  /** Only undone edits took it out of the trash, so it has no place to go back to. */
+  /** Only undone edits took it out of the trash, so it has no position to go back to. */
   #isRevived(id: OpId): boolean {
     return this.#isMoved(id) && this.#replay.tree.isDeleted(id);
   }

@@ -1,6 +1,6 @@
 /**
- * Each undo leaves a record in the catalogue: what was asked for, and which edits carried it out. Later undos need it
- * to tell those edits from the admin's own work, and so does taking it back (WHO13, WHO14).
+ * Each undo leaves a record in the catalogue: what was asked for, and which edits carried it out. Later undos
+ * need it to tell those edits from the admin's own work, and so does reverting it (WHO13, WHO14).
  * docs/protocols/app-documents.md has the stored form.
  */
 import { isId, type DeviceId, type ReplicaId } from '../../base/ids.ts';
@@ -111,7 +111,7 @@ export function readUndoRecords(
   return records.reverse();
 }
 
-/** Undoing a person also takes back the undos that they made. */
+/** Undoing a person also reverts the undos that they made. */
 export const cancels = (request: UndoRequest, record: UndoRecord): boolean =>
   request.type === 'take-back'
     ? request.undoId === record.id

@@ -114,7 +114,10 @@ function remove(addition: Addition | undefined, by: Origin): void {
   if (!isUndone(by)) for (const earlier of addition.standsFor) earlier.state = 'removed';
 }
 
-/** Later operations may hang on the slot of an undone move. So that move is replayed, but moves a placeholder. */
+/**
+ * Later operations may refer to the position created by an undone move. So that move is replayed, but moves a
+ * placeholder.
+ */
 export class ListReplay {
   readonly #list = new List(scratchContext());
   readonly #placeholder = (this.#list.localInsert(0, [null])[0] as ListOp).id;

@@ -1,6 +1,6 @@
 /**
- * Where an address ends that stands in the text without any mark: by GitHub's rules before a point
- * that ends the sentence, and before a bracket that was open already.
+ * Finds where a bare URL ends in text. By GitHub's rules that is before a full stop that ends the sentence,
+ * and before a bracket that was opened earlier.
  */
 import { safeHref } from './safe-href.ts';
 
@@ -22,7 +22,7 @@ export function addressAt(text: string, at: number): string {
   for (let n = 0; n < end; n++) {
     const letter = found[n];
     if (letter === '[') square--;
-    // `[https://example.org]`, and the words of a link.
+    // `[https://example.org]`, and the text of a link.
     else if (letter === ']' && ++square > 0) end = n;
     else if (letter === '(') round--;
     else if (letter === ')') round++;

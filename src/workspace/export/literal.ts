@@ -1,6 +1,6 @@
 /**
- * Text that people wrote as text, on its way into Markdown: a card called `# 1 | **x** <b>` is that
- * to every reader of the file. Only marks that a reader could see get a backslash.
+ * Escapes plain text for Markdown, so that a card called `# 1 | **x** <b>` reads exactly so in the exported
+ * file. Only marks that a parser could act on get a backslash.
  */
 import { escapeMarks } from '../text/line-marks.ts';
 import { addressAt } from './bare-address.ts';
@@ -38,7 +38,7 @@ function withoutMarks(text: string, isAddress = false): string {
   return isAddress ? plain.replace(/[:@]|(?<=www)\./gi, '\\$&') : plain;
 }
 
-/** Several lines, each of which stays a line. Empty ones part paragraphs. */
+/** Several lines, each of which stays a line. Empty ones separate paragraphs. */
 export function literalLines(text: string): string[] {
   const lines = text.replace(/\r\n?/g, '\n').split('\n');
   return lines.map((line, n) => {

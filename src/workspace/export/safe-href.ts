@@ -1,4 +1,4 @@
-/** Where a link may lead. */
+/** Restricts links to safe URLs. */
 const schemes = new Set(['http:', 'https:', 'mailto:']);
 
 const mail = /^[\w.+-]+@[\w-]+(?:\.[\w-]+)+$/;

@@ -55,7 +55,7 @@ export function takingsOf(group: Decisions, { requests }: BookingSheet, slot: Sh
   return owners.flatMap(([place, name]): Taking[] => {
     const request = byName.get(name);
     const isConfirmed = confirmed.has(place);
-    // A ticket that a device has in hand is nobody's yet.
+    // A ticket that a device holds for offline sign-up is nobody's yet.
     if (!isConfirmed && (request === undefined || shownState(group, request)?.type !== 'reserved')) return [];
     return [
       {

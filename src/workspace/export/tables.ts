@@ -1,4 +1,4 @@
-/** What people put into a board, a poll or a booking sheet, as rows for a spreadsheet. */
+/** The type of a board, a poll or a booking sheet as rows for a spreadsheet. */
 import { literal } from './literal.ts';
 
 export type Cell = string | number | Date | undefined;

@@ -1,4 +1,4 @@
-/** What every kind of document can do: be read, watched, renamed and deleted. */
+/** The base class of document handles. Every kind of document can be read, watched, renamed and deleted. */
 import type { DocumentId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';

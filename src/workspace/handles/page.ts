@@ -13,7 +13,10 @@ export class PageHandle extends DocumentHandle<PageSnapshot> {
   /** Edit it directly, or bind an editor to it with `peerloom/codemirror`. */
   readonly text: SpaceText = this.context.space.textOf(this.documentId);
 
-  /** As the app shows it. Unlike `text`, it has moved rows and columns in their places, and every competing version. */
+  /**
+   * As the app shows it. Unlike `text`, it has moved rows and columns in their new positions, and every
+   * competing version.
+   */
   toMarkdown(): string {
     return exportedMarkdown(this.context, this.documentId);
   }

@@ -58,7 +58,7 @@ export interface BookingSnapshot {
   readonly name: string;
   /** It belongs to the owner of this device. */
   readonly mine: boolean;
-  /** `taken`: somebody else got the place. `cancelling`: the group has yet to free it. */
+  /** `taken`: somebody else got the place. `cancelling`: the Raft group has yet to free it. */
   readonly status: 'requested' | 'held' | 'confirmed' | 'cancelling' | 'taken' | 'cancelled' | 'expired';
   /** From 1. Set while it has a place. */
   readonly place?: number;
@@ -89,7 +89,7 @@ export interface BookOptions {
   /** Ends the wait, and withdraws the request. */
   readonly signal?: AbortSignal;
 }
-/** The group's decision on a booking request. */
+/** The Raft group's decision on a booking request. */
 export type BookingOutcome =
   | { readonly status: 'confirmed'; readonly id: string; readonly place: number }
   /** `cancelled`: the request was withdrawn, or the slot deleted, before a decision. */
@@ -135,7 +135,9 @@ export class SheetHandle extends DocumentHandle<SheetSnapshot> {
     this.transact(setLimit(limit));
   }
 
-  /** Requests a place, and waits for the group's decision. If the space closes first, the request stays. */
+  /**
+   * Requests a place, and waits for the Raft group's decision. If the space closes first, the request stays.
+   */
   async book(slot: string, options: BookOptions = {}): Promise<BookingOutcome> {
     checkKeys('options', options, ['place', 'signal']);
     const { signal, ...wanted } = options;
@@ -172,7 +174,7 @@ export class SheetHandle extends DocumentHandle<SheetSnapshot> {
       checkWhole('place', options.place, 1, places);
     }
     this.run(() => this.#checkSlot(sheetSlot));
-    // A member may hold some tickets in escrow, which the group would report as taken.
+    // A member may hold some tickets in escrow, which the Raft group would report as taken.
     const client = kind === 'tickets' ? this.context.space.group?.client : undefined;
     const ticket =
       client && (await new Promise<string | undefined>(resolve => client.claim(resource, resolve)));
@@ -289,7 +291,7 @@ export class SheetHandle extends DocumentHandle<SheetSnapshot> {
   }
   #updateIndex(): RequestIndex {
     const { document, documentId } = this;
-    // A fork or a lock replaces the document.
+    // A fork or a key rotation replaces the document.
     if (this.#index?.document !== document) this.#index = new RequestIndex(document, documentId);
     if (this.#index.update().type === 'reset') {
       const { slots } = readSlots(document, documentId, []);

@@ -12,7 +12,7 @@ import { addToReview, targetKey, type NoticeCode, type Target } from './review.t
 
 /** One booking or one vote. */
 export interface Party {
-  /** Unique among those of one node: the name of a wish, or the device of a ballot. */
+  /** Unique among those of one node: a booking request's id, or the device of a ballot. */
   readonly id: string;
   readonly deviceId: DeviceId;
   readonly name: string;

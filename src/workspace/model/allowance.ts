@@ -1,7 +1,7 @@
 /**
- * Who has and who waits for what, and the limit per person. The group enforces only that a place has
- * one owner. The limit and the order of a waiting list are kept by the app, so an older version, or
- * two devices that book while apart, can get past them. The sheet then names who is over the limit.
+ * Who has and who waits for what, and the limit per person. The Raft group enforces only that a place has one
+ * owner. The limit and the order of a waiting list are enforced by the app, so an older version, or two
+ * devices that book concurrently, can get past them. The sheet then names who is over the limit.
  */
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
 import type { BookingSheet, Decisions } from '../../services/bookings/booking-sheet.ts';
@@ -34,7 +34,7 @@ export interface Allowance {
   readonly waiting: ReadonlyMap<string, readonly (Waiter & { readonly isMine: boolean })[]>;
 }
 
-/** Requests and places on waiting lists count, and slots that are over do not. */
+/** Requests and waiting list entries count, and slots that are over do not. */
 export function allowanceOf(
   document: Document,
   documentId: DocumentId,

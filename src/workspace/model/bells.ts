@@ -1,4 +1,6 @@
-/** The devices' bells (src/services/push), in the catalogue at `bells/DEVICE/REASON`. */
+/**
+ * The devices' bells (prepared push messages; src/services/push), in the catalogue at `bells/DEVICE/REASON`.
+ */
 import type { DeviceId } from '../../base/ids.ts';
 import { bellLengthMax } from '../../base/limits.ts';
 import type { Document } from '../../crdt/document/document.ts';

@@ -1,12 +1,12 @@
 /**
- * A board: columns and the cards in them, one tree whose nodes move (`src/crdt/tree`). A column is
- * a child of the root, a card a child of a column. If each column were a list, a card that two
- * people move at once would be taken out once and put in twice. In a tree a card is one node, and
- * the later of two moves counts (`concurrent-moves.ts` there). Names are registers (the later word
- * wins), and tags and people are OR-Sets (adding wins).
+ * A board: columns and the cards in them, one tree whose nodes move (`src/crdt/tree`). A column is a child of
+ * the root, a card a child of a column. If each column were a list, a card that two people move at once would
+ * be taken out once and put in twice. In a tree a card is one node, and the later of two moves counts
+ * (`concurrent-moves.ts` there). Names are registers (the last writer wins), and tags and people are OR-Sets
+ * (adding wins).
  *
- * Deleting moves a node to the trash, so the cards of a deleted column go with it, unless someone
- * moved them out at the same time. A card's note is a text of its own (`notes.ts`).
+ * Deleting moves a node to the trash, so the cards of a deleted column go with it, unless someone moved them
+ * out at the same time. A card's note is a text of its own (`notes.ts`).
  */
 import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';

@@ -1,4 +1,4 @@
-/** The comments of a card: a list under the card's key, so comments written apart are all kept. */
+/** The comments of a card: a list under the card's key, so concurrent comments are all kept. */
 import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { Value } from '../../crdt/value.ts';

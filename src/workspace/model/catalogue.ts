@@ -1,15 +1,15 @@
 /**
- * What a space holds: its documents, their names and their order, and what the space is called.
+ * The **catalogue** lists what a space holds: its documents, their names and their order, and what the space
+ * is called.
  *
  * A simple list of documents would have the first page twice, since two people who open a new space
- * apart would each add it. So a map names documents by their ids. Everybody knows the first page's
- * id, and that page exists unless someone removed it. Any other id is random, so two people who
- * make a page at once have made two. The order is a list with moves, which has each document's id
- * once. If an id is there twice all the same, the first one counts, and documents in no list come
- * first.
+ * concurrently would each add it. So a map names documents by their ids. Everybody knows the first page's id,
+ * and that page exists unless someone removed it. Any other id is random, so two people who make a page at
+ * once have made two. The order is a list with moves, which has each document's id once. If an id is there
+ * twice all the same, the first one counts, and documents in no list come first.
  *
- * Removing a document only sets a mark, which can be removed again: nobody loses words because
- * someone else tidied up.
+ * Removing a document only sets a mark, which can be removed again: nobody loses text because someone else
+ * tidied up.
  */
 import { adminNote, compactionNote, isId, lockNote, type DocumentId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';

@@ -62,7 +62,7 @@ const setReply =
     return setReply(deviceId, answer, before);
   };
 
-/** Replaces what any of the person's devices has replied. Undefined takes the reply back. */
+/** Replaces what any of the person's devices has replied. Undefined withdraws the reply. */
 export const reply =
   (voter: PersonRef, answer: string, given: Reply | undefined, directory: Directory): Edit =>
   document => {
@@ -106,8 +106,8 @@ const signatureOf = ({ replies: given }: Respondent): string =>
   String(utf8([...given].sort().join()).reduce((hash, byte) => (Math.imul(hash, 31) + byte) | 0, 0));
 
 /**
- * Closing is a note in the document, not a lock: a device that is apart, or an older version, can
- * still vote. Such a vote counts, and the poll says that it came late.
+ * Closing is a note in the document, not a lock: a device that is offline, or an older version, can still
+ * vote. Such a vote counts, and the poll says that it came late.
  */
 export const setClosed =
   (by: PersonRef, isClosed: boolean, directory: Directory): Edit =>

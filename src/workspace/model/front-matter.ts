@@ -1,9 +1,9 @@
 /**
- * What other programs write above a page for themselves, between two lines of dashes: its title, its
- * date, its tags. It belongs to the file and is no part of what people read.
+ * Finds front matter: the metadata that other programs write above a page, between two lines of dashes: its
+ * title, its date, its tags. It belongs to the file and is no part of what people read.
  *
- * Two rules with words between them look nearly the same. So each line has to be one that YAML or
- * TOML would have there, and one of them has to name something.
+ * Two rules with text between them look nearly the same. So each line has to be one that YAML or TOML would
+ * have there, and one of them has to name something.
  */
 interface Form {
   readonly end: RegExp;

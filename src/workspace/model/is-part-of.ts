@@ -1,8 +1,8 @@
 import { changesBetween } from '../../replica/documents/changes-between.ts';
 
 /**
- * Whether typing on in one place turns `part` into `whole`. "Green" is not part of "Grey seen",
- * although one insertion does it: the word is gone.
+ * Whether typing on at one position turns `part` into `whole`. "Green" is not part of "Grey seen", although
+ * one insertion does it: the word is gone.
  */
 export const isPartOf = (part: string, whole: string): boolean =>
   changesBetween(part, whole).every(

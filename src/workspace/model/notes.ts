@@ -1,13 +1,13 @@
 /**
  * The note of a tree node, such as a card: a collaborative text like a page's, under a derived id.
  *
- * Released versions store a note as the node's last-writer-wins value `note`, and so do imports.
- * That value is still read and written:
+ * Released versions store a note as the node's last-writer-wins value `note`, and so do imports. That value
+ * is still read and written:
  *
- * - A stored value that is not yet **known** is merged into the text by the first writer who opens
- *   the note. Until then `read` shows what the merge will give. A merge never deletes.
- * - Two devices may merge the same value while apart. Each records the characters it inserted as a
- *   **copy**. Of equal copies the first counts; the others are hidden at once and deleted later.
+ * - A stored value that is not yet **known** is merged into the text by the first writer who opens the note.
+ *   Until then `read` shows what the merge will give. A merge never deletes.
+ * - Two devices may merge the same value concurrently. Each records the characters it inserted as a **copy**.
+ *   Of equal copies the first counts; the others are hidden at once and deleted later.
  * - After editing, the text is stored as the value again, so that older tabs show it.
  *
  * docs/protocols/app-documents.md has the stored form.

@@ -1,7 +1,7 @@
 /**
  * Reads and writes the statements about which devices belong to one person
- * (`src/replica/raft-group/persons.ts`). They go into the catalogue, so no third device has to be online,
- * and into the group's store for released versions.
+ * (`src/replica/raft-group/persons.ts`). They go into the catalogue, so no third device has to be online, and
+ * into the Raft group's store for released versions.
  */
 import { fromHex, toHex } from '../../base/bytes.ts';
 import { deviceIdOf, type DeviceId, type SpaceId } from '../../base/ids.ts';
@@ -55,7 +55,7 @@ export class PersonBook {
   readonly #releases = new Map<string, { readonly revision: number; release?: Release | undefined }>();
   /** Questions that were answered here, while the answer is being signed. */
   readonly #answered = new Set<string>();
-  /** Commands that the group did not take, or may have lost. The next `look` repeats them. */
+  /** Commands that the Raft group did not accept, or may have lost. The next `look` repeats them. */
   readonly #unsent: Command[] = [];
 
   constructor(client: Client, catalogue: Values, signer: Signer, changed: () => void) {
@@ -73,8 +73,8 @@ export class PersonBook {
   }
 
   /**
-   * The store may say something else. `founderKey`: in hex, of who has begun the group. `writers`:
-   * under a lock, the devices whose statements count.
+   * The store may say something else. `founderKey`: in hex, the key of the Raft group's founder. `writers`:
+   * in a restricted space, the devices whose statements count.
    */
   async look(
     founderKey: string | undefined,
@@ -174,7 +174,7 @@ export class PersonBook {
     this.#send({ type: 'cancel', wish: requestId });
     return value;
   }
-  /** Who has cancelled a wish in its author's place. */
+  /** Who has cancelled a booking request on its author's behalf. */
   releaseOf(requestId: string): Release | undefined {
     if (this.#client.decisionOf(requestId)?.type !== 'cancelled') return undefined;
     const { value, revision = 0 } = this.#client.peek(releaseKeyOf(requestId)) ?? {};

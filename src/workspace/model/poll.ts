@@ -1,12 +1,12 @@
 /**
- * A poll has a question, its answers, and one vote per person. Beside these there are tallies,
- * which anybody can count up and down.
+ * A poll has a question, its answers, and one vote per person. Beside these there are tallies, which anybody
+ * can count up and down.
  *
- * One counter per answer would count a person who votes twice as two people, and a changed mind as
- * two votes. So a ballot is a set of answers under the voter's device (OR-Set), and a person's
- * vote is the union of their devices' ballots. Voting again changes all of those. In a tally every touch counts, so
- * tallies are counters (PN-Counter). Answers are nodes of a tree, because they have an order, and
- * because their names may change.
+ * One counter per answer would count a person who votes twice as two people, and a changed mind as two votes.
+ * So a ballot is a set of answers under the voter's device (OR-Set), and a person's vote is the union of
+ * their devices' ballots. Voting again changes all of those. In a tally every tap counts, so tallies are
+ * counters (PN-Counter). Answers are nodes of a tree, because they have an order, and because their names may
+ * change.
  */
 import { isId, type DeviceId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
@@ -68,7 +68,7 @@ const chosenBy = (document: Document, deviceId: string): string[] =>
     .values()
     .filter(value => typeof value === 'string');
 
-/** The same date, added by two people while apart, is one answer: the first of its group. */
+/** The same date, added by two people concurrently, is one answer: the first of its group. */
 function answerGroups(document: Document) {
   const tree = nodes(document);
   return groupDuplicates(
@@ -144,7 +144,7 @@ export function addAnswer(document: Document, title: string, when?: TimeSpan): O
   );
 }
 
-/** Each change of the rules, and the one that takes it back. */
+/** Each change of the rules, and the one that reverts it. */
 export const ruleChanges = { several: 'single', single: 'several', tally: 'votes', votes: 'tally' } as const;
 export type RuleChange = keyof typeof ruleChanges;
 

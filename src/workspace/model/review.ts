@@ -1,6 +1,6 @@
 /**
- * What a merge could not keep visible, and what people must be told. The entries are stored in the
- * catalogue, so every device shows them until someone decides, also after a reload.
+ * The entries of the Review panel: what a merge could not keep visible, and notices for people. The entries
+ * are stored in the catalogue, so every device shows them until someone decides, also after a reload.
  * docs/protocols/app-documents.md has the stored form.
  */
 import { isId, type DeviceId, type DocumentId } from '../../base/ids.ts';
@@ -33,11 +33,11 @@ const entryTypes = [
   'late-edit',
   /** `author` wrote `text` in a table's cell that someone else deleted. The key names the cell and the characters. */
   'cell',
-  /** Several people wrote at one place of a text, and all of it stays. The key names a character there. */
+  /** Several people wrote at one position of a text, and all of it stays. The key names a character there. */
   'rivals',
 ] as const;
 
-/** The kind of a notice, and then its values. Each reader words it in their own language. */
+/** The kind of a notice, and then its values. Each reader renders it in their own language. */
 export type NoticeCode = readonly string[];
 
 export interface ReviewEntry {

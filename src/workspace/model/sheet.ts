@@ -46,7 +46,7 @@ export function readSheet(
   };
 }
 
-/** Those whose wish is confirmed, held or still undecided. */
+/** Those whose request is confirmed, held or still undecided. */
 export const partiesOf = (requests: readonly BookingRequest[], group: Decisions): Party[] =>
   requests.flatMap(({ name, deviceId, who, isWithdrawn, isPutAway }) => {
     const state = group.decisionOf(name)?.type;
@@ -57,7 +57,7 @@ export const partiesOf = (requests: readonly BookingRequest[], group: Decisions)
 export const isPast = ({ when }: SheetSlot, nowMs = Date.now()): boolean =>
   when !== undefined && when.endMs <= nowMs;
 
-/** It may yet be had, or is. */
+/** Whether it has its place, or may yet get it. */
 export function isOpen(
   { name, isWithdrawn, isPutAway }: BookingRequest,
   group: Decisions | undefined,
@@ -66,7 +66,7 @@ export function isOpen(
   return !isWithdrawn && !isPutAway && (type === undefined || type === 'reserved' || type === 'confirmed');
 }
 
-/** Deleted sheets count too: the group forgets nothing. */
+/** Deleted sheets count too: the Raft group forgets nothing. */
 export function resourcesUsed(
   { documents, removed }: Catalogue,
   session: { valuesOf(documentId: DocumentId): Values },

@@ -1,11 +1,11 @@
-/** What a document is called if it has no name of its own. */
+/** Derives a title for a document that has none of its own. */
 import { shownText } from '../text/shown-text.ts';
 import { frontMatterEnd } from './front-matter.ts';
 
 /** Each keystroke asks for its page's title, and few change that line. */
 let lastParsed: { readonly start: string; readonly words: string | undefined } | undefined;
 
-/** The words of a line without its Markdown marks; undefined: it has none. */
+/** The text of a line without its Markdown marks; undefined: it has none. */
 function wordsOf(line: string): string | undefined {
   // A line may be as long as a book.
   const start = line.slice(0, 400);

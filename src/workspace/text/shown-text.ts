@@ -35,7 +35,7 @@ interface Options extends PageView {
   readonly within?: TextRange;
   /** Whether bullets, numbers and boxes are included. */
   readonly hasMarkers?: boolean;
-  /** For a name: links, or pictures too, are reduced to their words, even if they lead nowhere. */
+  /** For a name: links, or pictures too, are reduced to their text, even if they lead nowhere. */
   readonly labels?: 'links' | 'all';
   /** It was cut from a page, so rows may lack their table's head. */
   readonly isExcerpt?: boolean;

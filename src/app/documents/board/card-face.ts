@@ -1,4 +1,4 @@
-/** What a closed card says of itself, and the list of archived cards. */
+/** Renders the summary on a closed card, and the list of archived cards. */
 import { html, nothing, type TemplateResult } from 'lit';
 import { viewerZone, wallTime } from '../../../base/time-span.ts';
 import { type Board, type Card, boardTree } from '../../../workspace/model/board.ts';

@@ -1,6 +1,6 @@
 /**
- * Moves a card by keyboard: arrows move it, Space drops it, Escape puts it back where it came from.
- * Each step is announced for people who do not see it.
+ * Moves a card by keyboard: arrows move it, Space drops it, Escape puts it back where it came from. Each step
+ * is announced to screen readers.
  */
 import type { OpId } from '../../../crdt/context.ts';
 import { keyOf } from '../../../base/values.ts';
@@ -10,7 +10,7 @@ import { strings as all } from './strings.ts';
 interface Surface {
   readonly board: () => Board;
   readonly move: (card: OpId, column: OpId, index: number) => void;
-  /** Draws immediately, not a moment later. */
+  /** Renders synchronously. */
   readonly draw: () => void;
   readonly focus: (key: string) => void;
   /** The held card or the announcement has changed. */

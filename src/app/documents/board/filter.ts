@@ -76,7 +76,10 @@ export class CardFilter {
   }
 }
 
-/** Turns a place among the shown cards of a column into one among all. Neither counts `card` itself. */
+/**
+ * Converts an index among a column's shown cards into an index among all its cards. Neither counts `card`
+ * itself.
+ */
 export function indexAmongAll(all: Board, shown: Board, card: OpId, column: OpId, index: number): number {
   const keysIn = ({ columns }: Board): string[] =>
     (columns.find(({ key }) => key === keyOf(column))?.cards ?? [])

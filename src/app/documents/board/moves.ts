@@ -1,12 +1,12 @@
 /**
- * Moves a card to another board. Boards are separate documents, so a move is a copy and a deletion,
- * and on their own those double a card: two people move it at once, or one drags it to another
- * column and so takes it out of the trash again.
+ * Moves a card to another board. Boards are separate documents, so a move is a copy and a deletion, and on
+ * their own those can duplicate a card: two people move it at once, or one drags it to another column and so
+ * takes it out of the trash again.
  *
- * Each move is therefore recorded in the catalogue, and every device applies the same repair (ADR 58).
- * Of the copies of one card the one with the smallest id stays. That choice needs no agreement:
- * whichever records a device knows, it never deletes the smallest of all. A card that was edited
- * before the repair deleted it goes to Review.
+ * Each move is therefore recorded in the catalogue, and every device applies the same repair (ADR 58). Of the
+ * copies of one card the one with the smallest id stays. That choice needs no agreement: whichever records a
+ * device knows, it never deletes the smallest of all. A card that was edited before the repair deleted it
+ * goes to Review.
  */
 import type { DocumentId } from '../../../base/ids.ts';
 import { selfOf } from '../../people/directory.ts';
@@ -42,7 +42,7 @@ export function followMoves(session: SpaceSession, card: CardRef): CardRef | und
   return undefined;
 }
 
-/** Deletes the doubles that concurrent moves have left. A card that a person has restored stays. */
+/** Deletes the duplicates that concurrent moves have left. A card that a person has restored stays. */
 export function repairMoves(session: SpaceSession): void {
   const moves = readMoves(session.catalogue.document).sort((a, b) => (nameOf(a.to) < nameOf(b.to) ? -1 : 1));
   const remove = (card: CardRef, board: DocumentId, kept: string): void => {

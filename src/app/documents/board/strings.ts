@@ -1,4 +1,4 @@
-/** What a board and its cards say. */
+/** UI strings for a board and its cards. */
 import { t } from '../../../ui/messages.ts';
 import { nameOf } from '../../../ui/names.ts';
 

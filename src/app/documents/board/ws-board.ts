@@ -282,10 +282,7 @@ export class WsBoard extends DocumentScreen {
     </li>`;
   }
 
-  /**
-   * Skips a column that has not changed and has no card in hand: a board may have thousands of
-   * cards.
-   */
+  /** Skips a column that has not changed and has no held card: a board may have thousands of cards. */
   #guardedColumn(column: Column, at: number): unknown {
     const { cards, key } = column;
     const drop = this.drop?.column === key ? this.drop.index : undefined;

@@ -1,4 +1,4 @@
-/** One card, opened. */
+/** The dialog that shows and edits one card. */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
 import { guard } from 'lit/directives/guard.js';
@@ -50,7 +50,6 @@ export class WsCard extends LitElement {
   @property({ attribute: false }) directory = new Directory();
   @property({ attribute: false }) isReader = false;
   @state() private key: string | undefined;
-  /** A guest without a name has taken this card. */
   @query('dialog') private dialog!: HTMLDialogElement;
   @query('.title') private titleField!: HTMLElement | null;
 
@@ -188,7 +187,7 @@ export class WsCard extends LitElement {
           .value=${card.due ?? ''}
           @change=${(event: Event) => {
             const { value, validity } = event.currentTarget as HTMLInputElement;
-            // Half a date is not a wish to clear it.
+            // An incomplete date does not mean that the user wants to clear it.
             if (validity.valid) editing.apply(setCardValue(id, 'due', value || null));
           }}
         />

@@ -1,4 +1,4 @@
-/** The line in which one writes what else can be booked, and how. */
+/** The form that adds slots to a booking sheet. */
 import { html, nothing, type LitElement, type TemplateResult } from 'lit';
 import { storeDraft } from '../../../ui/drafts.ts';
 import { areDates } from '../dates/grammar/names-date.ts';
@@ -35,7 +35,7 @@ export function addForm(
   const draftId = `${editing.documentId}/new`;
   const add = (title: string, places: number) =>
     editing.add(document => addSlotNode(document, { title, kind, places }));
-  /** The sentence stays a draft until it has become something. */
+  /** The typed text stays a draft until slots have been made from it. */
   const addSentence = async (sentence: string, places: number): Promise<void> => {
     const outcome = await askSlots(host, editing, places, { lines: [sentence] });
     if (outcome === 'text') add(sentence, places);

@@ -1,4 +1,4 @@
-/** Puts dates into a sheet as slots, and says beforehand if the space is running out of resources. */
+/** Puts dates into a sheet as slots, and warns beforehand if the space is running out of resources. */
 import { resourcesMax } from '../../../base/limits.ts';
 import { placesMax, readBookings } from '../../../services/bookings/booking-sheet.ts';
 import { fitOf, slotEdits } from '../../../services/bookings/dated-slots.ts';
@@ -16,7 +16,10 @@ const usedIn = (session: SpaceSession): number =>
 
 const noRoomFor = (used: number): string => strings.room.over(resourcesMax, Math.max(0, resourcesMax - used));
 
-/** Why the space cannot take one more slot, which would compete with the earlier ones for the group's room. */
+/**
+ * Why the space cannot accept another slot, which would compete with earlier ones for the Raft group's
+ * capacity.
+ */
 export function slotRefusal(session: SpaceSession): string | undefined {
   const used = usedIn(session);
   return fitOf(used, 1, 1) === 'over' ? noRoomFor(used) : undefined;

@@ -1,6 +1,6 @@
 /**
- * The lines of a sheet in the order of time: text first, then a heading for each of the viewer's
- * days, with the past folded away. Or one week as a grid, with the chosen slot's line below it.
+ * Renders a sheet's slots in time order: undated ones first, then a heading for each of the viewer's days,
+ * with the past collapsed. Alternatively one week as a grid, with the chosen slot's row below it.
  */
 import { html, nothing, type LitElement, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
@@ -25,7 +25,7 @@ function shownOf(when: TimeSpan): ShownSpan {
   return shown;
 }
 
-/** The title of a line. The day is in the heading above it. */
+/** A slot's title. The day is in the heading above it. */
 export function titleOf({ title, when }: SheetSlot): TemplateResult {
   if (when === undefined) return html`<span class="title">${title || strings.untitled}</span>`;
   const { hours, elsewhere } = shownOf(when);
@@ -75,7 +75,7 @@ export class Agenda {
     this.#host = host;
   }
 
-  /** Makes sure that the next update draws this line. */
+  /** Ensures that the next update renders this slot. */
   include(slot: SheetSlot): void {
     this.#week = undefined;
     this.#isMineOnly = false;

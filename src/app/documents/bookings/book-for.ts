@@ -1,4 +1,7 @@
-/** *Book for someone…*, for a person who has phoned, also on a waiting list, and cancelling any guest's request. */
+/**
+ * The dialog *Book for someone…*: books or joins a waiting list for a person who has phoned. Also cancels any
+ * guest's request.
+ */
 import { html, nothing } from 'lit';
 import { isGuestId } from '../../../base/ids.ts';
 import { deviceOf, type BookingRequest } from '../../../services/bookings/booking-sheet.ts';

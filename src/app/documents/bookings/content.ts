@@ -118,7 +118,7 @@ export function asJson(session: SpaceSession, documentId: DocumentId): Readonly<
           ...(wallMs === undefined ? {} : { asked: new Date(wallMs).toISOString() }),
         }));
     const requests = bookingRequests.map(request => ({ place: seatOf(slot, request), name: request.who }));
-    // A reader does not learn what is held: those are among the requests.
+    // A reader cannot see holds: they appear among the requests.
     const open = session.isReader ? { requests } : { held: those('held') };
     const { requested, waiting } = factsOf(slot);
     return {
@@ -217,7 +217,7 @@ function onPage(slot: SheetSlot, pagesBy: PagesBy | undefined): { heading: strin
   return { heading: day, row: [hours, when.label].filter(Boolean).join(', ') };
 }
 
-/** This person's bookings, requests and places in line. Those without a date come last. */
+/** This person's bookings, requests and waiting list entries. Those without a date come last. */
 export function upcoming(session: SpaceSession, documentId: DocumentId): Upcoming[] {
   const [{ slots, requests }, { group }] = [sheetOf(session, documentId), session];
   const own = session.devicesOfPerson(session.deviceId);

@@ -1,6 +1,6 @@
 /**
- * Booked items that were deleted. They stay on the sheet, so that those who had booked them learn
- * of it and anybody can restore them. What was booked of them counts again then.
+ * Deleted slots that had bookings. They stay on the sheet, so that those who booked them find out and anybody
+ * can restore them. Their bookings then count again.
  */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { RaftGroupSession } from '../../session/raft-group-session.ts';
@@ -14,7 +14,7 @@ import { fullTitle } from '../dates/local-dates.ts';
 /** More of them are not shown; the latest are. */
 const shownMax = 5;
 
-/** `confirmed`: the names of its confirmed wishes. */
+/** `confirmed`: the names of its confirmed requests. */
 function bookedSentence(confirmed: readonly string[], requests: SheetRequests): string {
   const others = confirmed.filter(name => !requests.isMine(name));
   const names = [...new Set(others.map(name => requests.whoOf(name) ?? ''))].map(nameOf);
@@ -24,7 +24,7 @@ function bookedSentence(confirmed: readonly string[], requests: SheetRequests): 
     : strings.deleting.booked(shown);
 }
 
-/** What is deleted and booked, until those who booked it have put that away. */
+/** The deleted slots with bookings, until those who booked them have dismissed that. */
 export function deletedOf(
   { deleted }: BookingSheet,
   requests: SheetRequests,

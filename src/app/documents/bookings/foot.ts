@@ -1,4 +1,4 @@
-/** A sheet's menu, and its foot: folded away, how bookings are confirmed. */
+/** A sheet's menu, and its footer, which explains (collapsed) how bookings are confirmed. */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { DeviceId } from '../../../base/ids.ts';
 import { placesMax, type BookingSheet } from '../../../services/bookings/booking-sheet.ts';
@@ -31,7 +31,10 @@ import { strings } from './strings.ts';
 import { throughMailbox } from './through-mailbox.ts';
 import { strings as takeOverWords } from './take-over-strings.ts';
 
-/** Only a device that has never met the group needs it. The code that knows is loaded for the next update. */
+/**
+ * Only a device that has never reached the Raft group needs it. The code that knows it is loaded for the next
+ * update.
+ */
 export function founderName(session: SpaceSession): string | undefined {
   if (session.group.view()?.state !== 'none') return undefined;
   const state = session.lockState();
@@ -140,7 +143,7 @@ export function footOf(
     view === undefined || view.reachable >= view.majority
       ? undefined
       : quietSinceMs(
-          // Who never met them knows how long a wish has been waiting.
+          // A device that never connected to them goes by how long a request has been waiting.
           awaySinceMs(view, deviceId => session.met().get(deviceId)?.metMs) ?? requests.waitingSinceMs(group),
           group.quietDays(),
         );

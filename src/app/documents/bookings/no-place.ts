@@ -19,7 +19,7 @@ export interface Miss {
   readonly slot: SheetSlot | undefined;
 }
 
-/** Guests' requests that never reached the group: their slot had changed, or a limit was reached. */
+/** Guests' requests that never reached the Raft group: their slot had changed, or a limit was reached. */
 export function refusedGuests(document: Document, { slots, deleted }: BookingSheet): Miss[] {
   return readGuests(document).flatMap(guest =>
     guest.requests

@@ -1,4 +1,4 @@
-/** An organiser's dialogs: booking for someone, and offline sign-up. */
+/** UI strings for an organiser's dialogs: booking for someone, and offline sign-up. */
 import { t } from '../../../ui/messages.ts';
 
 export const strings = {

@@ -1,4 +1,4 @@
-/** Below a line: who has its tickets or seats, and its waiting list. */
+/** Rendered below a slot: who has its tickets or seats, and its waiting list. */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { SheetSlot } from '../../../services/bookings/booking-sheet.ts';
 import { joinWaitingList, leaveWaitingList } from '../../../services/bookings/waiting-list.ts';
@@ -13,7 +13,7 @@ import { warningOf } from './sign-up.ts';
 import { strings } from './strings.ts';
 import { fullTitle } from '../dates/local-dates.ts';
 
-/** What a line needs of the sheet's `Allowance`. */
+/** What a slot needs of the sheet's `Allowance`. */
 export interface WaitingState {
   readonly waiters: NonNullable<ReturnType<Allowance['waiting']['get']>>;
   /** Sign-up is open, it is not over, and this person is below the limit. */
@@ -74,11 +74,11 @@ function mayJoin(slotState: SlotState, waiting: WaitingState): boolean {
   const hasIt = slot.kind === 'slot' && (asked.length > 0 || owners.some(({ isMine }) => isMine));
   return isFull(slotState, waiting) && !hasIt && mayAsk && !waiters.some(({ isMine }) => isMine);
 }
-/** A slot that is only text keeps its plain line until somebody waits for it. */
+/** A slot that is only text keeps its plain row until somebody waits for it. */
 const isPlain = ({ kind, when }: SheetSlot, { waiters }: WaitingState): boolean =>
   kind === 'slot' && when === undefined && waiters.length === 0;
 
-/** For a line's menu, where the line has no button. */
+/** For a slot's menu, where its row has no button. */
 export function joinItems(
   editing: Editing,
   slotState: SlotState,

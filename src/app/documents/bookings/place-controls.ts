@@ -1,4 +1,4 @@
-/** The controls that book a line's places: one slot, numbered seats, or tickets. */
+/** The controls that book a slot's places: a single place, numbered seats, or tickets. */
 import { html, nothing, type TemplateResult } from 'lit';
 import { isPast } from '../../../workspace/model/sheet.ts';
 import type { SlotState } from './slot-state.ts';
@@ -26,7 +26,7 @@ export function slotControl(
       >${isMine ? (isHeld ? strings.heldForYou : strings.yours) : isHeld ? strings.holds(who) : nameOf(who)}</span
     >`;
   }
-  // The line below says what became of it.
+  // The text below shows the request's outcome.
   if (asked.length > 0 || isAwaited || isPast(slot)) return nothing;
   return html`<button
     type="button"

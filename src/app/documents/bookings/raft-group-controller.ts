@@ -1,6 +1,6 @@
 /**
- * Lets a component follow the group that decides: told of each change, and once a second, since who
- * is reachable changes by silence.
+ * Updates a component on each change of the Raft group that decides bookings, and once a second, because a
+ * member becomes unreachable without any event.
  */
 import type { ReactiveControllerHost } from 'lit';
 import type { RaftGroupView } from '../../../replica/raft-group/view.ts';

@@ -1,4 +1,4 @@
-/** A booking sheet for a reader, who is not in the group and goes by the decider's record. */
+/** A booking sheet for a reader, who is not in the Raft group and relies on the decider's record. */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { SheetSlot, BookingSheet, Decisions } from '../../../services/bookings/booking-sheet.ts';
 import { titleOf, type Agenda } from './agenda.ts';
@@ -26,7 +26,7 @@ export function readersSheet(
   </div>`;
 }
 
-/** What a cell of the week says. */
+/** The text of a cell in the week view. */
 export function briefOf(
   { kind, places }: SheetSlot,
   owners: readonly { readonly who: string | undefined; readonly isMine?: boolean }[],

@@ -1,4 +1,4 @@
-/** Who has which place and who still waits, as a reader's sheet and the search say it. */
+/** Who has which place and who is still waiting, as shown by a reader's sheet and by the search. */
 import {
   confirmedOf,
   earlier,
@@ -14,7 +14,7 @@ export interface Requests {
   readonly slot: SheetSlot;
   /** Confirmed, by place. */
   readonly owners: readonly { readonly place: number; readonly who: string }[];
-  /** Those that stand and have no final outcome, the earliest first. */
+  /** The open requests without a final outcome, earliest first. */
   readonly requests: readonly BookingRequest[];
 }
 

@@ -23,7 +23,7 @@ export class Selection {
     this.#host = host;
   }
 
-  /** The chosen places of one bookable; undefined while nobody is choosing. */
+  /** The chosen places of one slot; undefined while nobody is choosing. */
   placesOf({ key }: SheetSlot): readonly number[] | undefined {
     return this.#chosen?.filter(one => one.key === key).map(({ place }) => place);
   }

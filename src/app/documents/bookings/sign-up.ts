@@ -1,4 +1,4 @@
-/** A sheet's question and its closing, on the members' screen. */
+/** A sheet's sign-up question and closing time, on the members' screen. */
 import { html, nothing, type TemplateResult } from 'lit';
 import { noReply, type SheetReply } from '../../../base/sheet-reply.ts';
 import { isOverlapping } from '../../../base/time-span.ts';
@@ -24,7 +24,8 @@ import { strings } from './strings.ts';
 export function replyField({ values: { document } }: Editing): TemplateResult | typeof nothing {
   const question = questionOf(document);
   if (question === '') return nothing;
-  // The hidden field records what this form has said, whatever the sheet says by the time it is sent.
+  // The hidden field records the notice that this form showed, even if the sheet changes before it is
+  // submitted.
   const notice = html`<input type="hidden" name="told" />
     <p id="told" class="whole">${strings.question.told}</p>`;
   const isShared = sharesReplies(document);
@@ -42,7 +43,7 @@ export const replyIn = (form: FormData): SheetReply => ({
   isShared: form.has('told'),
 });
 
-/** What speaks against another place in `chosen`, for a person who has asked for `own` already. */
+/** Warnings about booking `chosen`, for a person who has already requested `own`. */
 export function warningsFor(chosen: readonly SheetSlot[], own: readonly SheetSlot[]): string[] {
   const warnings = chosen.flatMap(slot =>
     own.flatMap(other => {

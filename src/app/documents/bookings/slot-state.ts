@@ -1,4 +1,4 @@
-/** One thing that can be booked: whose its places are, and what became of our wishes. */
+/** The view model of one slot: who has its places, and the outcomes of this person's booking requests. */
 import type { DeviceId } from '../../../base/ids.ts';
 import { forecastOf, undecided } from '../../../services/bookings/forecast.ts';
 import type { RaftGroupView } from '../../../replica/raft-group/view.ts';
@@ -20,9 +20,9 @@ import { isOpen } from '../../../workspace/model/sheet.ts';
 import { overlapsAmong } from '../../../base/time-span.ts';
 import { strings } from './strings.ts';
 
-/** Whose a place is. */
+/** Who has a place. */
 export interface Owner {
-  /** Of the wish that has it. */
+  /** The id of the request that has it. */
   readonly name: string;
   readonly place: number;
   /** Undefined: the sheet does not say. */
@@ -30,7 +30,7 @@ export interface Owner {
   readonly colour: number;
   readonly isMine: boolean;
   readonly isHeld: boolean;
-  /** This device may give it up, though it is another person's. */
+  /** This device may release it, although it is another person's. */
   readonly isReleasable: boolean;
 }
 export interface OwnRequest extends RequestStrings {
@@ -42,34 +42,34 @@ export interface OwnRequest extends RequestStrings {
 }
 export interface SlotState {
   readonly slot: SheetSlot;
-  /** The space keeps bookings of it, or can. */
+  /** The Raft group tracks bookings of it, or has room to. */
   readonly hasRoom: boolean;
   readonly owners: readonly Owner[];
-  /** Tickets that other devices have in hand. */
+  /** Tickets that other devices hold for offline sign-up. */
   readonly kept: number;
-  /** The names of the tickets that any device has in hand. */
+  /** The request ids of the tickets that any device holds. */
   readonly held: readonly string[];
   /** Places that this device has asked for. */
   readonly asked: readonly number[];
   readonly requests: readonly OwnRequest[];
-  /** Who has released what, then what others wish and nobody has decided, the earliest first. */
+  /** Who has released what, then others' undecided requests, earliest first. */
   readonly others: readonly string[];
 }
 
-/** What is decided at once need not be shown as a wish before. */
+/** A request that is decided this quickly need not be shown as pending first. */
 const atOnceMs = 3000;
-/** Of two hundred who want a ticket. */
+/** Two hundred people may want a ticket; only this many are named. */
 const othersShown = 4;
 
 const timeOf = (wallMs: number): string => formatDate(wallMs, { timeStyle: 'medium' });
 
-/** The wishes of a sheet, found by their names and by what they are for. */
+/** A sheet's booking requests, indexed by id and by slot. */
 export class SheetRequests {
   /** This device, then others of the same person's. */
   readonly #ours: readonly DeviceId[];
   /** The earliest first. */
   readonly #named = new Map<string, BookingRequest>();
-  /** By what they are for, the earliest first. */
+  /** By slot, earliest first. */
   readonly #of = new Map<string, BookingRequest[]>();
   readonly #slots: ReadonlyMap<string, SheetSlot>;
   /** By resource. */
@@ -99,16 +99,16 @@ export class SheetRequests {
   #isOurs(device: DeviceId | undefined): boolean {
     return device !== undefined && this.#ours.includes(device);
   }
-  /** Its author has seen what became of it. */
+  /** Its author has dismissed its outcome. */
   isPutAway(name: string): boolean {
     return this.#named.get(name)?.isPutAway === true;
   }
-  /** Who has wished this, as they called themselves. */
+  /** Who made this request, by the name they gave. */
   whoOf(name: string): string | undefined {
     return this.#named.get(name)?.who;
   }
 
-  /** Which of them have which place for good. */
+  /** The slot's confirmed requests and their places. */
   confirmedOf(slot: SheetSlot, group: RaftGroupSession | undefined): ReadonlyMap<number, string> {
     return confirmedOf(group, slot, name => this.#named.get(name));
   }
@@ -123,12 +123,15 @@ export class SheetRequests {
       );
   }
 
-  /** The slots of the same name whose time overlaps. The group decides each by itself, so all can be confirmed. */
+  /**
+   * The slots of the same name whose time overlaps. The Raft group decides each separately, so all can be
+   * confirmed.
+   */
   overlapping({ resource }: SheetSlot): readonly SheetSlot[] {
     return this.#overlapping.get(resource) ?? [];
   }
 
-  /** Since when someone waits for an answer. */
+  /** When the oldest unanswered request was made. */
   waitingSinceMs(group: RaftGroupSession | undefined): number | undefined {
     for (const request of this.#named.values())
       if (
@@ -151,14 +154,14 @@ export class SheetRequests {
     const owners = [...ownersOf(group, slot)].flatMap(([place, name]): Owner[] => {
       const request = this.#named.get(name);
       if (request === undefined && slot.kind === 'tickets') {
-        // The record also lists tickets in the hands of devices that may be lost.
+        // The record also lists tickets held by devices that may be lost.
         if (view?.state === 'member') held.push(name);
         return [];
       }
       const decided = shownState(group, request ?? { name, parts: [] });
       const isMine = this.#isOurs(request?.deviceId);
-      // Ours when this disk has it, and no longer than a hold lasts, though nobody is there to end
-      // it.
+      // It is ours once this device has stored it, and only until the hold expires, even if nobody is online
+      // to end it.
       if (isMine && (decided === undefined || isOver(name, group, view))) return [];
       const isHeld = decided?.type === 'reserved';
       const isReleasable = group?.canRelease(request?.deviceId) === true;
@@ -235,7 +238,7 @@ export class SheetRequests {
     return more > 1 ? [...lines.slice(0, othersShown), strings.moreAsked(more)] : lines;
   }
 
-  /** Nothing of what is over. */
+  /** Omits requests that are over. */
   #wordsOf(
     request: BookingRequest,
     group: RaftGroupSession | undefined,
@@ -271,7 +274,7 @@ export class SheetRequests {
   }
 }
 
-/** Its time is over by the clock that everybody sees, and the one who ends it is away. */
+/** The hold has expired by the wall clock, but the device that would end it is offline. */
 function isOver(name: string, group: RaftGroupSession | undefined, view: RaftGroupView | undefined): boolean {
   return (
     view?.decides !== true &&

@@ -1,4 +1,7 @@
-/** Labels and headings of a booking sheet. What became of a wish is in booking-strings.ts. */
+/**
+ * UI strings: labels and headings of a booking sheet. Those for a request's outcome are in
+ * ui/booking-strings.ts.
+ */
 import { type Tag, t, rich } from '../../../ui/messages.ts';
 import { numberOf, wholeListOf } from '../../../ui/format.ts';
 import { nameOf } from '../../../ui/names.ts';

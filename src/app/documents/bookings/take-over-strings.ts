@@ -1,4 +1,4 @@
-/** What a sheet says when the devices that confirm bookings may be lost. */
+/** UI strings for when the devices that confirm bookings may be lost. */
 import { t } from '../../../ui/messages.ts';
 import { nameOf } from '../../../ui/names.ts';
 

@@ -1,6 +1,6 @@
 /**
- * When most of the devices that decide are lost for good: the question whether this one decides
- * from now on, and what taking over has undone.
+ * Recovery when most of the Raft group's voters are lost for good: asks whether this device should decide
+ * bookings from now on, and lists what a takeover has undone.
  */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { RaftGroupView } from '../../../replica/raft-group/view.ts';
@@ -16,22 +16,22 @@ import { nameStrings } from '../../../ui/name-strings.ts';
 import { fullTitle } from '../dates/local-dates.ts';
 
 const dayMs = 24 * 60 * 60 * 1000;
-/** That one device is away is how every evening ends. Only after so long may it be given up. */
+/** Devices go offline every evening. Only after this long may one be presumed lost. */
 export const givenUpAfterMs = 21 * dayMs;
 
-/** Since when too few of those who decide have been met; undefined: nobody knows. */
+/** Since when this device has not reached a majority of the voters; undefined if unknown. */
 export function awaySinceMs(
   { voters, reachable, majority }: Pick<RaftGroupView, 'voters' | 'reachable' | 'majority'>,
   metMs: (deviceId: DeviceId) => number | undefined,
 ): number | undefined {
   const missing = voters.filter(({ isReachable }) => !isReachable);
   const met = missing.map(({ deviceId }) => deviceId && metMs(deviceId));
-  // Those who were here last are the first to expect.
+  // The voters seen most recently are the likeliest to return.
   return met.sort((a = 0, b = 0) => b - a)[majority - reachable - 1];
 }
 
 /**
- * Since when nobody has met them: `ownMs` as this device knows, `days` as the group has written.
+ * Since when no device has reached them: `ownMs` as this device knows, `days` as the members have recorded.
  */
 export function quietSinceMs(ownMs: number | undefined, days: number | undefined): number | undefined {
   const writtenMs = days === undefined ? undefined : Date.now() - days * dayMs;
@@ -44,7 +44,7 @@ interface Offer {
   readonly about: string;
   readonly button: string;
   readonly sure: string;
-  /** The deciders may be at work, so the latest of their decisions must be here first. */
+  /** The voters may still be active, so their latest decisions must arrive first. */
   readonly needsMailbox: boolean;
 }
 
@@ -82,7 +82,7 @@ export function takeOverRestored(session: Session): TemplateResult | typeof noth
   return offerOf(session, { about, button: strings.takeOver.ask, sure, needsMailbox: false });
 }
 
-/** For any writer, once the deciders have been away for weeks. */
+/** For any writer, once the voters have been offline for weeks. */
 export function takeOverFrom(
   session: Session,
   view: RaftGroupView | undefined,
@@ -90,7 +90,7 @@ export function takeOverFrom(
 ): TemplateResult | typeof nothing {
   const { group } = session;
   if (view === undefined || awayMs === undefined || group.isRestored) return nothing;
-  // A decision that came through the mailbox or another member is as good as having met them.
+  // A decision that came through the mailbox or another member is as good as a connection to them.
   const sinceMs = Math.max(awayMs, group.decidedMs ?? 0);
   const nowMs = Date.now();
   const said = strings.takeOver;
@@ -106,7 +106,7 @@ export function takeOverFrom(
     : html`<p class="take-over">${said.soon(dayOf(sinceMs + givenUpAfterMs, nowMs))}</p>`;
 }
 
-/** `whoOf`: who has wished what has this name. */
+/** `whoOf`: who made the request with this id. */
 export function conflictsOf(
   conflicts: RaftGroupView['conflicts'],
   slots: readonly SheetSlot[],

@@ -1,7 +1,7 @@
 /**
- * A booking sheet: what there is, whose it is, and what became of each wish of this device. It says
- * *confirmed* when the group has said so and never before. If the devices that confirm
- * are out of reach, it says so above the lines.
+ * The screen of a booking sheet: its slots, who has them, and the outcome of each of this device's booking
+ * requests. It shows *confirmed* only once the Raft group has decided so. If the devices that confirm are
+ * unreachable, a notice above the slots says so.
  */
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
@@ -108,7 +108,7 @@ export class WsBookings extends DocumentScreen {
   #sheet: BookingSheet = { slots: [], deleted: [], requests: [] };
   /** The document has changed since `#sheet` was read. */
   #stale = true;
-  /** What `#sheet` and `#wishes` were read with. */
+  /** What `#sheet` and `#requests` were read with. */
   #directory: Directory | undefined;
   #ours: readonly DeviceId[] | undefined;
   #requests = new SheetRequests(this.#sheet);
@@ -142,7 +142,7 @@ export class WsBookings extends DocumentScreen {
     const { group } = this;
     const { directory } = this.viewer;
     this.#deciding.follow(group);
-    // The group causes an update once a second; no wish is read again for that.
+    // The Raft group causes an update once a second; the requests are not re-read for that.
     this.#stale ||= this.#sheet.isContested === true;
     if (!this.#stale && group.ours === this.#ours && directory === this.#directory) return;
     this.#stale = false;
@@ -227,7 +227,7 @@ export class WsBookings extends DocumentScreen {
     };
   }
 
-  /** A ticket that this device has in hand is given out at once, also by a device alone. */
+  /** A ticket that this device holds is issued at once, even offline. */
   #take(slot: SheetSlot): void {
     askBeforeBooking(this.editing, this.#warningsFor([slot]), reply =>
       this.group.take(slot.resource, name =>
@@ -236,7 +236,7 @@ export class WsBookings extends DocumentScreen {
     );
   }
 
-  /** What another device has booked: who gives it up signs that. */
+  /** Releases another device's bookings. The releasing device signs that. */
   #release(slot: SheetSlot, bookings: readonly Releasable[]): void {
     const withdraw = (requestId: string, release?: Uint8Array): void =>
       this.#edit(document => markWithdrawn(document, requestId, release));
@@ -250,7 +250,7 @@ export class WsBookings extends DocumentScreen {
     const { kind, places } = slot;
     const releasable = owners.filter(({ name, isReleasable }) => isReleasable && !isGuestRequest(name));
     const entries = () => [
-      // Of numbered places any that is free; which, is said when it is held.
+      // For numbered seats, any free one. Which one is shown once it is held.
       {
         label: kind === 'slot' ? strings.hold : strings.holdOne,
         disabled: !hasRoom || owners.length >= places,
@@ -362,7 +362,7 @@ export class WsBookings extends DocumentScreen {
     </li>`;
   }
 
-  /** Without a bookable: of the sheet's own title. */
+  /** Without a slot: for the sheet's own title. */
   #traces(slot?: SheetSlot): readonly string[] {
     const requests = slot === undefined ? this.#sheet.requests : this.#requests.for(slot);
     const { document } = this.editing.values;
@@ -466,7 +466,7 @@ export class WsBookings extends DocumentScreen {
             mayAsk: !isClosed && left > 0 && !isPast(slot),
           };
           const isRenamed = this.isRenaming(slot.key);
-          // Of two thousand lines a click changes one.
+          // A click changes one of up to two thousand rows.
           return guard(
             [JSON.stringify([slotState, waitingState, traces, this.#selection.placesOf(slot)]), isRenamed],
             () => this.#renderSlot(slotState, waitingState, isRenamed, traces),

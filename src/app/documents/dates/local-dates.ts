@@ -1,4 +1,6 @@
-/** Dates in the page's locale. Stored titles stay English, so that every device writes the same one. */
+/**
+ * Formats dates in the page's locale. Stored titles stay English, so that every device writes the same one.
+ */
 import {
   cityOf,
   datedTitle,

@@ -1,4 +1,7 @@
-/** The dates of a series that an edit applies to. A `count` is at least 2; whole days have an empty `time`. */
+/**
+ * UI strings for the dates of a series that an edit applies to. A `count` is at least 2; whole days have an
+ * empty `time`.
+ */
 import { t } from '../../../ui/messages.ts';
 
 export const strings = {

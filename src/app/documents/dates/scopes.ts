@@ -1,4 +1,7 @@
-/** A series is not stored. It is the later items of the same name, so it also holds for imported and older dates. */
+/**
+ * Which dates an edit can apply to. A series is not stored: it is the later items of the same name, so this
+ * also works for imported and older dates.
+ */
 import type { OpId } from '../../../crdt/context.ts';
 import { wallTime, type Dated } from '../../../base/time-span.ts';
 import { strings } from './scope-strings.ts';

@@ -1,4 +1,4 @@
-/** What the dialog for dates says. */
+/** UI strings for the dates dialog. */
 import { examples } from '../examples.ts';
 import { t } from '../../../ui/messages.ts';
 import { numberOf } from '../../../ui/format.ts';

@@ -149,7 +149,7 @@ class WsDates extends LitElement {
     </label>`;
   }
 
-  /** What would be added, and what there is to say about it. */
+  /** The dates that would be added, with remarks. */
   #result(): Reading | string {
     const reading = this.#reading;
     if (this.ambiguous !== undefined && this.order === undefined) return strings.errors.chooseOrder;

@@ -1,4 +1,4 @@
-/** A page is already Markdown. */
+/** The content operations of a page. Its text is already Markdown. */
 import type { DocumentId } from '../../../base/ids.ts';
 import { exportedMarkdown } from '../../../space/pages/shown-markdown.ts';
 import { pageViewOf } from '../../../workspace/text/shown-text.ts';
@@ -7,9 +7,9 @@ import type { SpaceSession } from '../../session/space-session.ts';
 import { copyMark } from './strings.ts';
 
 export function begin(): void {
-  // With a caret, and nothing else.
+  // A new page starts empty.
 }
-/** A page goes by its first line, which says that this is a copy. */
+/** A page is named by its first line, so that line is marked as a copy. */
 export function copy(session: SpaceSession, from: DocumentId, to: DocumentId): void {
   const text = exportedMarkdown(session, from);
   const line = /\S[^\n]*/.exec(text);

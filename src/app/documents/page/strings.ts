@@ -1,4 +1,4 @@
-/** Content, stored in its author's language. */
+/** Strings that become a page's content, stored in its author's language. */
 import { t } from '../../../ui/messages.ts';
 
 export const copyMark = t('documents.copyMark', '(copy)');

@@ -1,4 +1,4 @@
-/** *Answer for someone…*, for a person who has phoned. */
+/** The dialog *Answer for someone…*: answers a poll for a person who has phoned. */
 import { html } from 'lit';
 import type { GuestAnswer, GuestReply } from '../../../services/guest-links/answer.ts';
 import { itemOf } from '../../../guests/members/items.ts';

@@ -1,4 +1,4 @@
-/** Around a poll's answers: who has not answered, that it is closed, and what to do with a date. */
+/** A poll's outcome: who has not answered, whether it is closed, and the actions for a date. */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { MenuItem } from '../../../ui/ws-menu.ts';
 import type { Directory } from '../../../workspace/model/people.ts';
@@ -56,7 +56,7 @@ export function closedPanel(
   </section>`;
 }
 
-/** Said once somebody has answered. Always-on copies and removed devices are nobody. */
+/** Shown once somebody has answered. Always-on copies and removed devices do not count as people. */
 export function missingLine(
   session: SpaceSession,
   people: readonly Respondent[],

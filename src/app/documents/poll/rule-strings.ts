@@ -1,4 +1,4 @@
-/** For each change of a poll's rules: its menu item, what it does to the votes, and its trace. */
+/** UI strings for each change of a poll's rules: its menu item, what it does to the votes, and its trace. */
 import { t } from '../../../ui/messages.ts';
 import { nameOf } from '../../../ui/names.ts';
 

@@ -1,4 +1,4 @@
-/** What a poll says. */
+/** UI strings for a poll. */
 import { listOf, wholeListOf } from '../../../ui/format.ts';
 import { t } from '../../../ui/messages.ts';
 import { nameOf } from '../../../ui/names.ts';

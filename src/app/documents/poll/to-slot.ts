@@ -20,7 +20,7 @@ export async function makeSlot(poll: Editing, when: Dated): Promise<void> {
   const { session } = poll;
   const { documents, removed } = readCatalogue(session.catalogue.document, session.firstPage);
   const sheets = documents.filter(({ kind }) => kind === 'bookings');
-  // Derived, so that two people who do this while apart make one sheet.
+  // Derived, so that two people who do this concurrently make one sheet.
   const newId = toHex(nobleCrypto.sha256(utf8(`sheet of ${poll.documentId}`)).subarray(0, 16)) as DocumentId;
   const isListed = (list: typeof documents): boolean => list.some(({ documentId }) => documentId === newId);
   const form = await askFor(

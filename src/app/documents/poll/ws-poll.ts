@@ -1,6 +1,6 @@
 /**
- * A poll: its answers, each with its ballots. In a tally, where every touch counts, each answer has
- * a counter instead. Once it has dates each has three replies (`date-list.ts`).
+ * The screen of a poll: its answers, each with its ballots. In a tally, where every tap counts, each answer
+ * has a counter instead. Once it has dates each has three replies (`date-list.ts`).
  */
 import { html, nothing, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
@@ -67,7 +67,7 @@ import { wholeListOf } from '../../../ui/format.ts';
 import { fullTitle, recordedTitle } from '../dates/local-dates.ts';
 
 const ruleChangesShown = 3;
-/** More faces would push the count away, so the rest are shown as a number. */
+/** More avatars would push the count away, so the rest are shown as a number. */
 const facesMax = 6;
 const datesAdvised = 50;
 
@@ -157,7 +157,7 @@ export class WsPoll extends DocumentScreen {
 
   async #changeRules(change: RuleChange, { by, answers }: Poll): Promise<void> {
     const question = { ...strings.changeRules, text: ruleStrings[change].effect };
-    // Nobody knows who counted.
+    // A tally does not record who counted.
     const hasCounts = by === 'tally' && answers.some(answer => answer.count !== 0);
     const asked = hasCounts ? question : this.editing.question(undefined, question);
     if (await ask(asked)) this.editing.record(this.#changing(change)());

@@ -1,4 +1,4 @@
-/** Reads a table as the slots of a sheet, or the answers of a poll. Whatever does not come in is named. */
+/** Reads a table as the slots of a sheet, or the answers of a poll. Whatever is not imported is reported. */
 import { datedTitle, identityOf, viewerZone } from '../../../base/time-span.ts';
 import { cleanTitle } from '../../../base/values.ts';
 import { DateError } from '../dates/series.ts';
@@ -46,7 +46,7 @@ function itemOf(cells: SlotCells, times: TableTimes): ListItem | string {
   const places = placesIn(cells.places);
   if (places === undefined && cells.places !== '') return strings.errors.places(cells.places);
   const hours = [cells.start, cells.end].filter(Boolean).join('–');
-  // Places tell a job for any time from a footnote.
+  // A number of places distinguishes an undated job from a footnote.
   if (!times.hasDays || (cells.date + hours === '' && places !== undefined)) {
     const title = [cells.title, hours].filter(Boolean).join(', ');
     return title === '' ? strings.errors.noTitle : { ...plainItem(title), places, slot: cells.slot };
@@ -113,7 +113,7 @@ export function slotReader(kind: 'bookings' | 'poll', zone = viewerZone()): Tabl
   const { places: _, ...pollRoles } = strings.roles;
   const { skip, ...named } = strings.roles;
   const sheetRoles = { ...named, ...mapSlotValues('key', ({ label }) => fieldStrings.label(label)), skip };
-  /** A layout is of one table, and the preview asks at each drawing. */
+  /** A layout is of one table, and the preview asks on each render. */
   const reviews = new WeakMap<Layout, ReturnType<typeof readSlots>>();
   const review = (rows: Rows, layout: Layout) => {
     const result = reviews.get(layout) ?? readSlots({ rows, strayQuotes: [] }, layout, zone);

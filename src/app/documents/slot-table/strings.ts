@@ -1,4 +1,4 @@
-/** What is said about a table of slots or answers. */
+/** UI strings about an imported table of slots or answers. */
 import { examples } from '../examples.ts';
 import { t } from '../../../ui/messages.ts';
 import { wholeListOf } from '../../../ui/format.ts';

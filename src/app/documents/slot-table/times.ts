@@ -53,7 +53,7 @@ const isOf24HourClock = (time: WrittenTime | undefined): boolean =>
 
 /** The times of one table. One cell can settle for all which number is the day, and whether the clock has 24 hours. */
 export class TableTimes {
-  /** Without any day, times are only words. */
+  /** Without any day, times are only text. */
   readonly hasDays: boolean;
   /** A date that could be two days, unless another settles it. */
   readonly openDate: string | undefined;

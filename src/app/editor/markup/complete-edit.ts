@@ -14,14 +14,14 @@ export interface EditOptions {
   readonly origin: 'typed' | 'pasted' | 'command';
   /** What was typed just before, in the old text. Markup that ends there may still become something else. */
   readonly tentative?: TextSpan | undefined;
-  /** Stretches of the new text, and the styles that they get. */
+  /** Ranges of the new text, and the styles that they get. */
   readonly restyled?: readonly (TextSpan & { readonly styles: Styles })[];
 }
 
 export interface Completion {
   /** They apply to the text after the edit. */
   readonly changes: ChangeSet;
-  /** Maps a caret through them. It stays on the side of the words. */
+  /** Maps a caret through them. It stays on the side of the text. */
   readonly mapCaret: (at: number) => number;
 }
 
@@ -32,7 +32,7 @@ export function nodeAround(state: EditorState, at: number, names: RegExp): Synta
   return undefined;
 }
 
-/** Whether the stretch lies in a block in which Markdown has no meaning, and touches no fence. */
+/** Whether the range lies in a block in which Markdown has no meaning, and touches no fence. */
 export function isVerbatim(state: EditorState, { from, to }: TextSpan): boolean {
   const block = nodeAround(state, from, /^(?:FencedCode|CodeBlock|HTMLBlock|CommentBlock|FrontMatter)$/);
   if (block?.name !== 'FencedCode') return block !== undefined && to <= block.to;
@@ -40,7 +40,7 @@ export function isVerbatim(state: EditorState, { from, to }: TextSpan): boolean 
   return from > state.doc.lineAt(block.from).to && to < (closing?.from ?? block.to + 1);
 }
 
-/** The lines to read for an edit of this stretch. They begin and end outside code. */
+/** The lines to read for an edit of this range. They begin and end outside code. */
 export function regionAround(state: EditorState, range: TextSpan): TextSpan {
   const { from, to } = withContext(state.doc, range);
   return {
@@ -121,7 +121,7 @@ export function completeEdit(
     const foreign = role.units.findIndex(
       unit => !isNew(unit) && !(role.type === 'prefix' && roles.get(unit)?.type === 'prefix'),
     );
-    // Words such as "17. April" behind a new prefix read as more of it.
+    // Text such as "17. April" after a new prefix parses as more of it.
     const own =
       foreign < 0 ? role.units : role.units.slice(0, prefixOf(textOf(role.units.slice(0, foreign))).length);
     if (own.some(isNew) && (origin === 'command' || role.type === 'escape'))

@@ -32,7 +32,7 @@ export function delimitersIn(all: readonly Unit[], roles: Roles): Delimiter[] {
 
 /**
  * Delimiters of one kind match as brackets do, wherever Markdown would pair them. So crossed and nested
- * styles add up. Half a pair styles its former words if the span `survives`.
+ * styles add up. Half a pair styles its former text if the span `survives`.
  */
 export function stylesOf(
   all: readonly Unit[],

@@ -1,4 +1,7 @@
-/** Completes each of this person's edits in its own transaction, so that others and undo never see half of it. */
+/**
+ * Completes the markup of each local edit within the same transaction, so that peers and undo never see half
+ * of it.
+ */
 import {
   Annotation,
   ChangeSet,
@@ -241,7 +244,10 @@ function prepareComposition(view: EditorView): void {
     view.dispatch({ selection: { anchor } });
 }
 
-/** An undo, or someone else's edit, can leave the caret before or in a line's prefix. Words belong behind it. */
+/**
+ * An undo, or someone else's edit, can leave the caret before or in a line's prefix. Typed text belongs after
+ * it.
+ */
 const typeBehindPrefix = EditorView.inputHandler.of((view, from, to, text) => {
   const line = view.state.doc.lineAt(from);
   const { head, empty } = view.state.selection.main;
@@ -266,8 +272,8 @@ const typeBehindPrefix = EditorView.inputHandler.of((view, from, to, text) => {
 });
 
 /**
- * Replacing a selection, a browser clones the elements around it and gives them inline styles, which the page's
- * policy forbids. CodeMirror would read the clones as new text, without their hidden markup.
+ * Replacing a selection, a browser clones the elements around it and gives them inline styles, which the
+ * Content Security Policy forbids. CodeMirror would read the clones as new text, without their hidden markup.
  */
 const typeOverSelection = EditorView.domEventHandlers({
   beforeinput({ inputType, data, isComposing }, view) {

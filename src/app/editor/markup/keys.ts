@@ -1,4 +1,7 @@
-/** Keys act on the words, not on the markup beside the caret. These bindings move the caret past it, and leave the key to the usual ones. */
+/**
+ * Keys act on the text, not on the markup beside the caret. These bindings move the caret past it, and leave
+ * the key to the usual ones.
+ */
 import { Prec, type Extension } from '@codemirror/state';
 import { keymap, type Command, type EditorView } from '@codemirror/view';
 import { isInlineParsed } from '../../../workspace/text/syntax/parser.ts';
@@ -50,7 +53,7 @@ const beforeEnter: Command = view => {
   return false;
 };
 
-/** Takes the key if it would move or copy a line across the edge of code or of a table. */
+/** Swallows the key if it would move or copy a line across the edge of code or of a table. */
 const stopAtBlock =
   (step: 1 | 0 | -1): Command =>
   ({ state: { doc, selection } }) => {

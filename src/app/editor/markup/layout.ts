@@ -15,7 +15,7 @@ export const isRow = (line: string): boolean => /^\s*\||(?<!\\)\|\s*$/.test(line
 /** `[label]:`, but not a footnote. */
 export const definitionPattern = /^ {0,3}(\[[^[\]^][^[\]]*\]):/;
 
-/** Where the words of an outermost bullet begin. */
+/** Where the text of an outermost bullet begins. */
 const bulletColumn = 2;
 
 export interface Line {
@@ -103,7 +103,7 @@ export function passagesOf(lines: readonly Line[]): Unit[][] {
 
 const contextLinesMax = 12;
 
-/** The lines of a stretch, and those around it whose markup can depend on them. */
+/** The lines of a range, and those around it whose markup can depend on them. */
 export function withContext(doc: Text, { from, to }: TextSpan): TextSpan {
   const edge = (at: number, step: 1 | -1) => {
     let line = doc.lineAt(at);

@@ -88,7 +88,7 @@ export function restorePrefixes(
     if (!line.some(isPrefix)) return line;
     const words = line.filter(unit => !isPrefix(unit));
     const first = words.find(unit => !isBlank(unit) && !roles.has(unit));
-    // A line that is joined to words loses its prefix. One that is joined to a bare prefix keeps its own.
+    // A line that is joined to text loses its prefix. One that is joined to a bare prefix keeps its own.
     const candidates = line.filter(
       unit => isPrefix(unit) && (formerLines.get(unit) ?? 0) <= (formerLines.get(first) ?? Infinity),
     );
@@ -119,7 +119,10 @@ export function escapeLineStarts(all: readonly Unit[], roles: Roles): Unit[] {
   });
 }
 
-/** Outdents items that have lost their parent, and parts a rule or a numbered item from a paragraph that would swallow it. */
+/**
+ * Outdents items that have lost their parent, and separates a rule or a numbered item from a paragraph that
+ * would swallow it.
+ */
 export function removeObstacles(all: readonly Unit[], roles: Roles): readonly Unit[] {
   const restored = layoutOf(all).flatMap(({ units, prefix, obstacle }) => {
     const role = roles.get(units[0]);

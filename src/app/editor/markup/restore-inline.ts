@@ -1,4 +1,7 @@
-/** Writes the delimiters of one paragraph or cell so that its content has the given styles, as far as Markdown can say them. */
+/**
+ * Writes the delimiters of one paragraph or cell so that its content has the given styles, as far as Markdown
+ * can express them.
+ */
 import { delimitersIn } from './delimiters.ts';
 import { readInline } from './read.ts';
 import {
@@ -48,7 +51,10 @@ interface Draft {
   readonly spans: Span[];
 }
 
-/** Puts new delimiters around the words. The longest style goes outside, unless the order of `kinds` is to decide. */
+/**
+ * Puts new delimiters around the text. The longest style goes outside, unless the order of `kinds` is to
+ * decide.
+ */
 function draftOf(words: readonly Unit[], styles: StyleMap, isByLength: boolean): Draft {
   const draft: Draft = { units: [], spans: [] };
   const keyAt = (kind: Kind, at: number): string =>
@@ -56,7 +62,7 @@ function draftOf(words: readonly Unit[], styles: StyleMap, isByLength: boolean):
   const isBlankAt = (at: number): boolean => words[at]?.text.trim() === '';
   const endOf = (kind: Kind, from: number, to: number, left: readonly Kind[]): number => {
     const key = keyAt(kind, from);
-    // Emphasis must touch its words, and code can hold no other style.
+    // Emphasis must touch its text, and code can hold no other style.
     const isEmphasis = kind !== 'Link' && kind !== 'InlineCode';
     const outer = isByLength && kind !== 'InlineCode' ? [] : left.slice(0, left.indexOf(kind));
     if (key === '' || (isEmphasis && isBlankAt(from))) return from;
@@ -97,7 +103,10 @@ function draftOf(words: readonly Unit[], styles: StyleMap, isByLength: boolean):
   return draft;
 }
 
-/** Takes the style from punctuation at a span's edges, beside which Markdown may not read it; or else from all of it. */
+/**
+ * Removes the style from punctuation at a span's edges, beside which Markdown may not read it; or else from
+ * all of it.
+ */
 function giveUp({ kind, words }: Span, styles: StyleMap): void {
   const isLetter = (unit: Unit): boolean =>
     /[\p{L}\p{M}\p{N}]/u.test(unit.text) && !styles.get(unit)?.InlineCode;

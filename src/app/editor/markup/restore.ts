@@ -12,7 +12,7 @@ export interface Damaged {
   readonly deleted: ReadonlySet<Unit>;
   /** Gets the roles of inserted markup too. */
   readonly roles: Roles;
-  /** Whether words keep their style when half of its pair is gone. */
+  /** Whether text keeps its style when one of its two delimiters is gone. */
   readonly survives: (span: Span) => boolean;
   /** Styles to give to characters, or to take from them. */
   readonly restyled?: ReadonlyMap<Unit, Styles>;

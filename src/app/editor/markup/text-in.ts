@@ -1,4 +1,4 @@
-/** What a style can be given to. */
+/** Finds the ranges of a selection to which an inline style can apply. */
 import type { EditorState } from '@codemirror/state';
 import type { TextSpan } from '../../../space/codemirror/composition.ts';
 import { cellsIn, isDelimiterRow } from '../table-cells.ts';
@@ -9,7 +9,7 @@ import { prefixOf } from '../../../workspace/text/line-marks.ts';
 
 const blocks = /^(?:Table|FencedCode|CodeBlock|FrontMatter|HorizontalRule|LinkReference)$/;
 
-/** The part of each line or cell in this stretch, without the spaces and the markup at its ends. */
+/** The part of each line or cell in this range, without the spaces and the markup at its ends. */
 export function wordsIn(state: EditorState, { from, to }: TextSpan): TextSpan[] {
   const pieces: TextSpan[] = [];
   for (let at = from; at <= to; at = state.doc.lineAt(at).to + 1) {

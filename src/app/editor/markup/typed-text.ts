@@ -1,4 +1,7 @@
-/** Ordinary writing that Markdown would take for markup: `2*3*4`, `Spieler*innen`, `17. April`, `[Ana]: agreed`. */
+/**
+ * Escapes ordinary writing that Markdown would parse as markup: `2*3*4`, `Spieler*innen`, `17. April`,
+ * `[Ana]: agreed`.
+ */
 import { Text, type ChangeSet, type ChangeSpec, type Line } from '@codemirror/state';
 import type { TextSpan } from '../../../space/codemirror/composition.ts';
 import { isReferredTo, starsInWords } from '../../../workspace/text/stored-text.ts';
@@ -35,7 +38,10 @@ export function nextNumber(doc: Text, { from, to }: Line, lead: string): number 
   return numberAfter(listItemAt(withItem, withItem.lineAt(from))?.previous);
 }
 
-/** Where backslashes must go for the `typed` stretch of a line to show as typed. `old`: that line before the key. */
+/**
+ * Where backslashes must go for the `typed` range of a line to show as typed. `old`: that line before the
+ * key.
+ */
 export function escapesFor(doc: Text, typed: TextSpan, old: string): number[] {
   const line = doc.lineAt(typed.to);
   const escapes = literalStars(line, typed);
@@ -87,8 +93,8 @@ const escapedPair =
   /(?<![\p{L}\p{N}\\*_~])((?:\\[*_~]){1,2})([^\s\\*_~](?:[^\\*_~]*[^\s\\*_~])?)((?:\\?[*_~]){1,2})$/u;
 
 /**
- * A style's shortcut that ends at `to`, directly before styled words. Its opening signs would have paired with theirs,
- * and so were escaped. Returns the deletion of its signs, and its words after that.
+ * A style's shortcut that ends at `to`, directly before styled text. Its opening signs would have paired with
+ * that text's, and so were escaped. Returns the deletion of its signs, and its own text after that.
  */
 export function escapedShortcut(
   doc: Text,
@@ -141,7 +147,7 @@ export function literalSigns(lead: string, text: string): number[] {
   return [...backslashes, ...tags].filter(at => !endsVerbatim(line.slice(0, at)));
 }
 
-/** Four blanks before a line's words would make them code. These changes write no-break spaces instead. */
+/** Four blanks before a line's text would make it code. These changes write no-break spaces instead. */
 export function literalIndent(doc: Text, line: Line): ChangeSpec {
   const prefix = prefixOf(line.text);
   const blanks = line.text.slice(prefix.length).search(/[^ ]|$/);

@@ -6,9 +6,11 @@ import type { SyntaxNode } from '@lezer/common';
 import type { TextSpan } from '../../../space/codemirror/composition.ts';
 import type { Styles } from './roles.ts';
 
-/** The stretch before the caret whose meaning the next letter decides: stars, spaces, or a word being composed. */
+/**
+ * The range before the caret whose meaning the next letter decides: stars, spaces, or a word being composed.
+ */
 export interface Typing extends TextSpan {
-  /** For that stretch and the next letter. Markdown has no empty pair that could hold them. */
+  /** For that range and the next letter. Markdown has no empty pair that could hold them. */
   readonly styles: Styles;
 }
 
@@ -36,7 +38,7 @@ export const typing = StateField.define<Typing | undefined>({
   },
 });
 
-/** Leaving the editor finishes a shortcut. CodeMirror's own handlers do not hear of a cell's field. */
+/** Leaving the editor finishes a shortcut. CodeMirror's own handlers get no events from a cell's field. */
 export const endTypingOnLeave = ViewPlugin.define(view => {
   const left = (): void =>
     queueMicrotask(() => {

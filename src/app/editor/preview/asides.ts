@@ -1,6 +1,6 @@
 /**
- * What stands on a page and is not for its readers: front matter, and comments. A small sign says
- * that it is there, and a click on the sign shows it.
+ * Collapses the parts of a page that are not for its readers: front matter and HTML comments. A small icon
+ * marks each, and a click on it shows the source.
  */
 import { WidgetType, type EditorView } from '@codemirror/view';
 import { contentStrings } from '../content-strings.ts';
@@ -38,7 +38,7 @@ const signs = {
   comment: new Aside(contentStrings.comment),
 };
 
-/** Undefined: there are words in it that are to be read. */
+/** Undefined if it contains text that readers should see. */
 export function asideOf(name: string, text: string): WidgetType | undefined {
   if (name === 'FrontMatter') return signs.properties;
   return /^\s*<!--(?:(?!-->)[^])*-->\s*$/.test(text) ? signs.comment : undefined;

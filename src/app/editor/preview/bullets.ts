@@ -1,9 +1,9 @@
 /**
- * The marks of lists, as people read them: a dot, or a number that counts. A task has only its box.
+ * Renders list markers: a bullet, or a running number. A task shows only its checkbox.
  *
- * Markdown counts a numbered list from its first number on, whatever the others say. We show that
- * count and leave the text alone. If the numbers themselves were kept in order, two people who add
- * an item at once would both write a new `3` there, and get `33`.
+ * Markdown counts a numbered list from its first number on, whatever the others say. We show that count and
+ * leave the text alone. If the numbers themselves were kept in order, two people who add an item at once
+ * would both write a new `3` there, and get `33`.
  */
 import { EditorSelection, EditorState, type Extension } from '@codemirror/state';
 import { WidgetType } from '@codemirror/view';
@@ -40,7 +40,7 @@ export class Bullet extends WidgetType {
 const dot = new Bullet('•');
 const nothing = new Bullet('');
 
-/** Which number an item has. One for each drawing, since it remembers where it has counted to. */
+/** Computes items' numbers. Use one per render, since it caches how far it has counted. */
 export class ListCount {
   /** By where a list begins: the last item that was asked for, and its number. */
   readonly #counted = new Map<number, { readonly from: number; readonly number: number }>();

@@ -15,7 +15,7 @@ export const imageArrived = StateEffect.define();
 class Picture extends WidgetType {
   readonly #id: DocumentId;
   readonly #words: string;
-  /** While the picture is missing, its words are shown instead. */
+  /** While the picture is missing, its alt text is shown instead. */
   readonly #shown: { url: string | undefined };
   constructor(id: DocumentId, words: string) {
     super();

@@ -1,7 +1,7 @@
 /**
- * A stretch of Markdown as elements: in the cells of a table, on a page that is read, on paper and
- * in files. It is built from nodes and text, never from HTML. A link gets an address only if
- * safe-href.ts allows it.
+ * Renders inline Markdown as DOM elements: in the cells of a table, on a page that is read, on paper and in
+ * files. It is built from nodes and text, never from HTML. A link gets an address only if safe-href.ts allows
+ * it.
  */
 import type { SyntaxNode } from '@lezer/common';
 import type { DocumentId } from '../../../base/ids.ts';
@@ -60,7 +60,7 @@ export function appendLines(parent: HTMLElement, text: string): void {
   });
 }
 
-/** Appends the content of `node`, or a stretch of it, to `parent`. */
+/** Appends the content of `node`, or a range of it, to `parent`. */
 export function appendInline(
   parent: HTMLElement,
   node: SyntaxNode,
@@ -179,7 +179,7 @@ function appendLink(parent: HTMLElement, node: SyntaxNode, source: Source, depth
   }
 }
 
-/** The words of a picture, without any marks. */
+/** A picture's alt text, without any marks. */
 function plainWords(node: SyntaxNode, source: Source, words: TextSpan | undefined): string {
   if (words === undefined) return '';
   const box = document.createElement('span');
@@ -188,7 +188,7 @@ function plainWords(node: SyntaxNode, source: Source, words: TextSpan | undefine
   return box.textContent.replace(/\s+/g, ' ').trim();
 }
 
-/** Where the words of a link are: between its first two marks. */
+/** The range of a link's text: between its first two marks. */
 function wordsOf(node: SyntaxNode): TextSpan | undefined {
   const [open, close] = node.getChildren('LinkMark');
   if (node.name === 'URL' || node.name === 'Autolink' || open === undefined || close === undefined)

@@ -77,17 +77,17 @@ const ofLines = new Set([quoted, gap, fence, under]);
 
 interface Context {
   readonly state: EditorState;
-  /** Hides a stretch. If there is a `sign`, it is shown instead. */
+  /** Hides a range. If there is a `sign`, it is shown instead. */
   readonly hide: (from: number, to: number, sign?: WidgetType) => void;
   readonly mark: (from: number, to: number, decoration: Decoration) => void;
-  /** Whether the person is writing in this stretch, or at its edge. */
+  /** Whether the person is writing in this range, or at its edge. */
   readonly isTouched: (from: number, to: number) => boolean;
   readonly count: ListCount;
   /** The visible part: a quote may be as long as the page. */
   readonly sight: TextSpan;
 }
 
-/** `asked`: gets each stretch whose look depends on where the caret is. */
+/** `asked`: collects each range whose appearance depends on where the caret is. */
 function decorate(view: EditorView, asked: TextSpan[]): DecorationSet {
   const placed: Range<Decoration>[] = [];
   const { doc } = view.state;
@@ -231,7 +231,7 @@ function enter(node: SyntaxNodeRef, context: Context): boolean {
   }
 }
 
-/** The start of the line, if only blanks are before this place. */
+/** The start of the line, if only blanks are before this position. */
 function indentFrom(state: EditorState, at: number): number {
   const { from, text } = state.doc.lineAt(at);
   return text.slice(0, at - from).trim() === '' ? from : at;
@@ -272,7 +272,7 @@ function fences(node: SyntaxNode, { state, hide, mark, isTouched }: Context): vo
   }
 }
 
-/** The opening marks with their space, the closing ones, and a line of them under the words. */
+/** The opening marks with their space, the closing ones, and a line of them under the text. */
 function headerMark(node: SyntaxNode, { state, hide, mark, isTouched }: Context): void {
   const line = state.doc.lineAt(node.from);
   if (!(node.parent?.name ?? '').startsWith('ATXHeading')) {
@@ -311,7 +311,7 @@ function footnote({ name, from, to }: SyntaxNodeRef, { state, hide, mark, isTouc
   hide(from + end, to);
 }
 
-/** True if it links to a file. Its address never shows: it says nothing to anybody. */
+/** True if it links to a file. Its address never shows: it means nothing to a reader. */
 function file(node: SyntaxNode, { state, hide }: Context): boolean {
   const id = fileIdIn(addressIn(state, node));
   const [first, second] = node.getChildren('LinkMark');
@@ -321,10 +321,10 @@ function file(node: SyntaxNode, { state, hide }: Context): boolean {
   return true;
 }
 
-/** The words of a link. An address that is not allowed stays visible, and is no link. */
+/** Shows only a link's text. An address that is not allowed stays visible, and is no link. */
 function link(node: SyntaxNode, { state, hide, mark }: Context): void {
   const address = addressIn(state, node);
-  // The address of a document says nothing to anybody.
+  // A document's address means nothing to a reader.
   const href = imageIdOf(address) === undefined ? safeHref(address) : '';
   if (href === undefined) return;
   const marks = node.getChildren('LinkMark');

@@ -37,7 +37,7 @@ export const preview: Extension = [
   previewTheme,
 ];
 
-/** Takes what is pasted or dropped, and shows pictures. */
+/** Handles what is pasted or dropped, and shows pictures. */
 export function intake(taker: PictureTaker): Extension {
   return [shownPictures(taker.imageStore), clipboardEntrance(taker)];
 }

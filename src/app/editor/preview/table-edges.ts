@@ -53,7 +53,7 @@ const intactRows = EditorState.changeFilter.of(
 );
 
 /**
- * Markdown reads words directly below a table as a row, and a list item or a quote directly above it would
+ * Markdown reads text directly below a table as a row, and a list item or a quote directly above it would
  * swallow it. So a blank line stays between them. A typed pipe does begin a row.
  */
 const blankLines = EditorState.transactionFilter.of(transaction => {

@@ -1,10 +1,9 @@
 /**
- * Draws tables as tables, and what is no part of the page's words as a small sign. A caret in a drawn
- * table opens its cell (`cell-editor.ts`). A table shows its Markdown only while someone types that
- * Markdown.
+ * Draws tables as tables, and front matter and HTML comments as a small icon. A caret in a drawn table opens
+ * its cell (`cell-editor.ts`). A table shows its Markdown only while someone types that Markdown.
  *
- * CodeMirror must know a change of the page's height before it draws. So these decorations are a
- * field of the state, and do not depend on what is visible.
+ * CodeMirror must know a change of the page's height before it draws. So these decorations are a field of the
+ * state, and do not depend on what is visible.
  */
 import { syntaxTree } from '@codemirror/language';
 import {

@@ -1,4 +1,4 @@
-/** The look of the page while marks are hidden. */
+/** The editor's theme while Markdown marks are hidden. */
 import { EditorView } from '@codemirror/view';
 import { side } from '../theme.ts';
 

@@ -1,9 +1,9 @@
 /**
- * What the person is writing at: where their caret or selection is, once they have clicked or
- * typed. A page that opens has a caret that nobody put there, and shows no marks for it.
+ * Tracks the ranges that the user "touches", where hidden marks may show: their caret or selection, once they
+ * have clicked or typed. A page that opens has a caret that nobody put there, and shows no marks for it.
  *
- * While a mouse button is down, this stays as it was. A mark that appeared under the pointer would
- * push the words aside, and the person would select some of them.
+ * While a mouse button is down, this stays as it was. A mark that appeared under the pointer would push the
+ * text aside, and the user would select some of it.
  */
 import { StateEffect, StateField, Transaction, type Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';

@@ -1,6 +1,6 @@
 /**
- * Markdown that comes into a text, with what it needs around it to stay what it is. A table in the
- * middle of a line would be no table, and a list behind the mark of an item a list in a list.
+ * Fits pasted Markdown into its surroundings, adding what it needs to keep its meaning. A table in the middle
+ * of a line would not be a table, and a list after an item's marker would become a nested list.
  */
 import type { EditorState, Text } from '@codemirror/state';
 import { escapeMarks, marksOf } from '../../../workspace/text/line-marks.ts';
@@ -21,7 +21,7 @@ function kindOf(line: string): Kind {
   return kind ?? (sign ? 'list' : heading ? 'heading' : 'words');
 }
 
-/** How many line breaks part it from words. */
+/** How many line breaks must separate it from text. */
 const gapOf = (kind: Kind): number => (kind === 'words' ? 0 : kind === 'picture' ? 1 : 2);
 
 /** Whether the text would run into its neighbours if it went in as it is. */
@@ -55,11 +55,11 @@ function fittedInList(doc: Text, at: number, markdown: string): Fitted | undefin
   return { changes: { from: at, to: at, insert: `\n${items}` }, end: at + 1 + items.length };
 }
 
-/** Several plain lines that are pasted among the words of an item, as that item's text and further items. */
+/** Several plain lines that are pasted into the text of an item, as that item's text and further items. */
 export function asItems(doc: Text, at: number, markdown: string): string | undefined {
   const line = doc.lineAt(at);
   const lines = markdown.split('\n').filter(text => text.trim() !== '');
-  // Below a line of words only the number 1 begins a list, so "17. April" is words too.
+  // Below a line of text only the number 1 begins a list, so "17. April" is plain text too.
   const isWords = (text: string, n: number): boolean =>
     kindOf(text) === 'words' || (n > 0 && (marksOf(text).number ?? 1) !== 1);
   const isPlain = lines.length > 1 && lines.every(isWords);
@@ -87,14 +87,14 @@ export function fitted(
   const { quotes, indent, sign, gap, box, heading, words } = marksOf(line.text.slice(0, from - line.from));
   const lead = quotes + indent;
   const mark = sign + gap + box + heading;
-  // The mark that the person has begun with is the one that comes.
+  // The user has already typed the marker that the pasted text begins with.
   const isBegun = words === '' && mark !== '' && kindOf(mark) === first;
   const start = isBegun ? from - mark.length : from;
   const isItem = sign !== '';
   const inset = lead + (isItem && first !== 'list' ? ' '.repeat(sign.length + gap.length) : '');
 
   let before = 0;
-  // A task or a heading holds only words.
+  // A task or a heading holds only inline text.
   if (words !== '' || (!isBegun && gapOf(first) > 1 && box + heading !== ''))
     before = first === 'list' && isItem ? 1 : gapOf(first);
   else if (first === 'table' && line.number > 1 && doc.line(line.number - 1).text.trim() !== '') before = 1;
@@ -114,7 +114,7 @@ export function fitted(
     .map((text, n) => (n === 0 ? text : text === '' ? inset.trimEnd() : inset + text))
     .join('\n');
   const insert = '\n'.repeat(before) + (before > 0 ? inset : '') + body;
-  // People go on with these; behind the others they begin something else.
+  // Typing continues these blocks; after the others it begins a new one.
   const isOpen = last === 'list' || last === 'heading' || last === 'words' || last === 'quote';
   return {
     changes: { from: start, to, insert: insert + '\n'.repeat(added) },
@@ -126,8 +126,8 @@ const barsIn = (line: string): number => line.match(/(?<!\\)\|/g)?.length ?? 0;
 const isDelimiter = (line: string): boolean => /^[\s|:-]*-[\s|:-]*$/.test(line);
 
 /**
- * The same for a place in a table: rows become rows below this one, and everything else is one line,
- * as a cell is.
+ * The same for a position in a table: rows become rows below this one, and everything else is one line, as a
+ * cell is.
  */
 export function fittedInTable(
   { doc }: EditorState,

@@ -1,4 +1,6 @@
-/** Alt+↑ and Alt+↓. CodeMirror's commands know no lists, and always write the neighbour anew. */
+/**
+ * Moves lines by Alt+↑ and Alt+↓. CodeMirror's commands know no lists, and always write the neighbour anew.
+ */
 import { Prec, type EditorState } from '@codemirror/state';
 import { keymap, type Command } from '@codemirror/view';
 import type { TextSpan } from '../../../space/codemirror/composition.ts';
@@ -9,7 +11,10 @@ import { fenceOf, isRow } from '../markup/layout.ts';
 import { markdownIn } from './copy.ts';
 import { moveSource, moveTarget } from './record-moves.ts';
 
-/** What changes places. An item moves with all that it contains, past a whole sibling, and stays in its parent. */
+/**
+ * The two ranges to swap. An item moves with all that it contains, past a whole sibling, and stays in its
+ * parent.
+ */
 function swapOf(state: EditorState, step: 1 | -1): { own: TextSpan; neighbour: TextSpan } | undefined {
   const { doc } = state;
   const { main } = state.selection;

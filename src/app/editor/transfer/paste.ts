@@ -46,7 +46,7 @@ export function markdownOfPaste(state: EditorState, data: DataTransfer): string 
     : typedMarkdown(state, text);
 }
 
-/** A table needs an empty line between itself and the words of the line that it splits. */
+/** A table needs an empty line between itself and the text of the line that it splits. */
 function withTablesApart(state: EditorState, markdown: string): string {
   if (isInCode(state)) return markdown;
   const { from, to } = state.selection.main;

@@ -1,4 +1,4 @@
-/** Tells the page which lines a command has moved, and pairs each of their characters with its copy. */
+/** Records in the page which lines a command has moved, and pairs each of their characters with its copy. */
 import { Annotation, type Transaction } from '@codemirror/state';
 import type { OpId } from '../../../crdt/context.ts';
 import type { TextChange } from '../../../crdt/text/messages.ts';
@@ -12,7 +12,7 @@ import type { Extent, MovedLine } from '../../../space/pages/moves.ts';
 import { marksOf } from '../../../workspace/text/line-marks.ts';
 import { isRow } from '../markup/layout.ts';
 
-/** The transaction deletes this stretch in order to move it. */
+/** The transaction deletes this range in order to move it. */
 export const moveSource = Annotation.define<TextSpan>();
 /** Its longest insertion is the copy of the last `moveSource`, which may be in the same transaction. */
 export const moveTarget = Annotation.define<true>();
@@ -23,7 +23,7 @@ interface KnownLine {
   readonly ids: readonly OpId[];
 }
 
-/** The lines of a stretch that have more than markup. */
+/** The lines of a range that have more than markup. */
 function linesIn(text: Text, { from, to }: TextSpan): KnownLine[] {
   if (to - from > movedUnitsMax) return [];
   return [...text.slice(from, to).matchAll(/[^\n]+/g)]
@@ -35,7 +35,10 @@ function linesIn(text: Text, { from, to }: TextSpan): KnownLine[] {
     }));
 }
 
-/** A copy has the same words. Its number and indentation may differ, and it may gain or lose delimiters and escapes. */
+/**
+ * A copy has the same text. Its number and indentation may differ, and it may gain or lose delimiters and
+ * escapes.
+ */
 function paired(old: KnownLine, copy: KnownLine): MovedLine {
   const wordsAt = ({ text }: KnownLine): number => text.length - marksOf(text).words.length;
   const sources: (OpId | undefined)[] = [];

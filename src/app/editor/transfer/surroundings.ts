@@ -1,9 +1,9 @@
-/** What is around a place in the text. */
+/** Queries about the syntax nodes around a position in the text. */
 import { syntaxTree } from '@codemirror/language';
 import type { EditorState } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
 
-/** Whether a stretch, usually the selection, is in one node with such a name. */
+/** Whether a range, usually the selection, is in one node with such a name. */
 export function isWithin(
   state: EditorState,
   names: readonly string[],

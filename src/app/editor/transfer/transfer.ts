@@ -102,7 +102,10 @@ function drop(event: DragEvent, view: EditorView): boolean {
   return true;
 }
 
-/** These listen above the text, so they run after CodeMirror and also hear of a cell's field. */
+/**
+ * These listen on an ancestor of the text, so they run after CodeMirror and also get the events of a cell's
+ * field.
+ */
 const listeners = ViewPlugin.define(view => {
   const ended = new AbortController();
   const { signal } = ended;

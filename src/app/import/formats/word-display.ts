@@ -1,5 +1,5 @@
 /**
- * Makes a Word document say what Word displays, before mammoth reads it. mammoth shows hidden text,
+ * Rewrites a Word document to contain what Word displays, before mammoth reads it. mammoth shows hidden text,
  * starts every piece of a list at 1, and drops the numbers of headings (ECMA-376, 17.9).
  */
 import { XmlElement, XmlText } from '@rgrove/parse-xml';

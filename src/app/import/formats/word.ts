@@ -1,4 +1,4 @@
-/** Word's `.docx` as HTML, by mammoth. From there it goes the way of a web page. */
+/** Converts Word's `.docx` to HTML with mammoth. From there it is imported like a web page. */
 import mammoth from 'mammoth';
 import type { Flaw, SkippedPart } from '../../documents/incoming.ts';
 import { openOfficeFile } from './office.ts';

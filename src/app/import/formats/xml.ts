@@ -1,4 +1,4 @@
-/** Looks into parsed XML by local names: programs differ in the prefixes that they write. */
+/** Queries parsed XML by local names: programs differ in the prefixes that they write. */
 import { XmlElement, parseXml } from '@rgrove/parse-xml';
 
 export type Element = XmlElement | undefined;

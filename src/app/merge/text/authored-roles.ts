@@ -1,7 +1,7 @@
 /**
- * Which characters of a weave their authors meant as markup. Each edit is replayed on the text that its
- * author saw, and counts for the roles that it changed. So a star that only a merge has paired stays
- * content, and a delimiter whose partner a merge or an undo has taken stays a delimiter.
+ * Determines which characters of a weave (weave.ts) their authors meant as markup. Each edit is replayed on
+ * the text that its author saw, and counts for the roles that it changed. So a star that only a merge has
+ * paired stays content, and a delimiter whose partner a merge or an undo has taken stays a delimiter.
  */
 import { opKey } from '../../../crdt/context.ts';
 import { idAt } from '../../../crdt/text/id-range.ts';
@@ -34,8 +34,8 @@ function placesByEdit(chars: readonly Char[]): [Edit, number[]][] {
 }
 
 /**
- * Joins each stretch that one author typed in a row, without hearing from anyone, into one turn. Replaying
- * every key of a long absence would take seconds.
+ * Joins each run that one author typed without receiving anyone's edits into one turn. Replaying every key of
+ * a long absence would take seconds.
  */
 function turnsOf(chars: readonly Char[]): Turn[] {
   const turns: Turn[] = [];
@@ -144,7 +144,8 @@ function replay(
     if (!differsIn(was)) continue;
     if (wasSound && isWritten && (role.type !== 'prefix' || isOnePrefix(units, roles))) assign(roles, role);
     else {
-      // In a damaged line, the parser's word counts only for new markup, and for text that this edit made markup.
+      // In a damaged line, the parser's verdict counts only for new markup, and for text that this edit made
+      // markup.
       const promoted = units.filter(
         unit => isNew.has(unit) || (isWritten && !roles.has(unit) && !was.has(unit)),
       );

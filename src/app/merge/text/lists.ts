@@ -1,6 +1,7 @@
 /**
- * Lists are as their authors saw them. Markdown writes a list's start and an item's depth relative to other lines, so
- * edits that are each right can add up: two who delete the first item both write a new 1, which reads 11.
+ * Repairs merged lists to what their authors saw. Markdown writes a list's start and an item's depth relative
+ * to other lines, so edits that are each right can add up: two who delete the first item both write a new 1,
+ * which reads 11.
  */
 import { Text } from '@codemirror/state';
 import { listItemsAround, type ListItem } from '../../editor/list-model.ts';
@@ -78,7 +79,7 @@ export function repairLists(chars: readonly Char[], roles: Roles, repair: Repair
   if (tips.length === 0) return;
   const views = tips.flatMap(tip => itemsIn(viewOf(chars, after(tip))));
   const base = itemsIn(viewOf(chars, edit => tips.every(tip => after(tip)(edit))));
-  // An item is indented at most once for a round, so this comes to rest whatever other repairs take away.
+  // An item is indented at most once for a round, so this converges whatever other repairs take away.
   const indented = chars.filter(
     char => char.text === ' ' && isRepaired(char) && tips.every(after(char.insertedBy)),
   );

@@ -1,6 +1,6 @@
 /**
- * Looks at what concurrent edits have made of pages and notes. Broken structure is repaired by an
- * ordinary edit, and competing replacements go to Review (docs/adr/0071-text-merges.md).
+ * Checks pages and notes after concurrent edits have merged. Broken structure is repaired by an ordinary
+ * edit, and competing replacements go to Review (docs/adr/0071-text-merges.md).
  */
 import type { DocumentId } from '../../../base/ids.ts';
 import type { Text } from '../../../crdt/text/text.ts';
@@ -35,7 +35,7 @@ import { deleteRepeatedMarks, repairLists } from './lists.ts';
 
 type Session = SpaceSession & { readonly replica: Replica };
 
-/** A device's first search covers all that memory has, whose older merges others have looked at. */
+/** A device's first search covers all that memory has, whose older merges others have checked. */
 const firstBatchesMax = 500;
 const pastBatchesMax = 1000;
 
@@ -141,7 +141,7 @@ function repairText(
   return writeRepair(session, documentId, repair, found, isTypedIn);
 }
 
-/** The places of a moved line wait for each other (MERGE5), and its other repairs wait for them. */
+/** A moved line's old and new positions wait for each other (MERGE5), and its other repairs wait for them. */
 function dueMoves(
   markdown: string,
   moves: readonly Followed[],

@@ -1,7 +1,8 @@
 /**
- * Repeats at a moved line's new place what others did at its old one (MERGE8). It knows no Markdown: a deletion takes
- * the copy of its character, and an insertion is carried behind the copy of the character that it followed. Of two
- * copies of a line the later stays. The other repairs then read the line as if it had never moved (unmoved-edits.ts).
+ * Repeats at a moved line's new position what others did at its old one (MERGE8). It knows no Markdown: a
+ * deletion takes the copy of its character, and an insertion is carried behind the copy of the character that
+ * it followed. Of two copies of a line the later stays. The other repairs then read the line as if it had
+ * never moved (unmoved-edits.ts).
  */
 import { comparePoints, nextPoint, pointOf, positionOf } from '../../../crdt/text/points.ts';
 import type { Text } from '../../../crdt/text/text.ts';
@@ -18,14 +19,14 @@ export interface Carry {
   readonly side: 'line-start' | 'before' | 'behind' | 'line-end';
 }
 
-/** A place that a line has left, and in which someone else has worked. */
+/** A position that a line has moved away from, and at which someone else has edited. */
 export interface Followed {
   /** Shown characters to delete. */
   readonly surplus: readonly Instance[];
   readonly carries: readonly Carry[];
   /** A character of each line that goes with its break if nothing is left on it. */
   readonly emptied: readonly Instance[];
-  /** The line's characters at that place, and all that was written among them. */
+  /** The line's characters at that position, and all that was written among them. */
   readonly chars: readonly Instance[];
   /** The line breaks that the move wrote for it. */
   readonly breaks: readonly Instance[];
@@ -82,8 +83,8 @@ class Follower {
   }
 
   /**
-   * The line's characters at the place, `own`, and what was written among them by people who saw them there.
-   * `left`: the edits that took the line away.
+   * The line's characters at the position, `own`, and what was written among them by people who saw them
+   * there. `left`: the edits that took the line away.
    */
   #writtenIn(extent: Extent, own: ReadonlySet<Instance>, left: readonly Edit[]): Instance[] {
     const writers = new Set([...own].map(({ insertedBy }) => insertedBy));
@@ -96,7 +97,7 @@ class Follower {
       // The mover's undo brings the line back here, and adds nothing to it.
       const isBack = families.has(char.family) && left.some(({ replicaId }) => replicaId === id.replicaId);
       if (!own.has(char) && (isBack || this.#claimed.has(char))) continue;
-      // An undo takes back an edit, and so belongs where that was made.
+      // An undo reverts an edit, and so belongs where that was made.
       const edit = source && insertedBy && isUndo(insertedBy) ? undoneBy(source, insertedBy) : insertedBy;
       const last = chars.findLast(({ isShown }) => isShown);
       const isTypedOn = last?.at === char.at - 1 && last.id.replicaId === id.replicaId && !own.has(last);
@@ -115,7 +116,7 @@ class Follower {
   ): Carry[] {
     const places = new Map(chars.map((char, n) => [char, n]));
     const anchors = chars.filter(char => own.has(char) && !places.has(currentOf(char)));
-    // Words in a line that has been deleted since stay where they were written.
+    // Text in a line that has been deleted since stays where it was written.
     if (!anchors.some(char => currentOf(char).isShown)) return [];
     const runs = runsOf(
       chars.filter(char => own.has(char) || stranded.has(char)),
@@ -138,7 +139,7 @@ class Follower {
     });
   }
 
-  /** The place that the line came from. Undefined if the move met no other edit there. */
+  /** The position that the line came from. Undefined if the move met no other edit there. */
   source(
     { from, to, chars: pairs }: MovedLine,
     { edit }: LoggedMove,
@@ -176,7 +177,7 @@ class Follower {
     return { surplus: [...surplus], carries, emptied, chars, breaks };
   }
 
-  /** The place of a copy that has lost to a later move. */
+  /** The position of a copy that has lost to a later move. */
   loser({ to, chars: pairs }: MovedLine): Followed | undefined {
     const copies = pairs.map(({ copy }) => this.#lineage.of(copy));
     const own = new Set(

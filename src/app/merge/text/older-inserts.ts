@@ -1,4 +1,4 @@
-/** Fetches deleted letters from the disk for the search after a merge, which cannot wait and asks again. */
+/** Reads deleted characters from disk for the check after a merge, which is synchronous and retries later. */
 import { type OpId, opKey } from '../../../crdt/context.ts';
 import type { TextOp } from '../../../crdt/text/messages.ts';
 import { textOpsIn, carriedOpsIn } from '../../../replica/documents/text-ops.ts';

@@ -1,4 +1,4 @@
-/** Keeps a line that one person wrote alone apart from what others wrote at the same place meanwhile. */
+/** Keeps a line that one person wrote alone apart from what others wrote at the same position meanwhile. */
 import { isBlank, runsOf, type Roles } from '../../editor/markup/roles.ts';
 import { after, areConcurrent, isIn, shownOf, split, textOf, viewOf, type Char, type Edit } from './weave.ts';
 import { prefixOf } from '../../../workspace/text/line-marks.ts';
@@ -9,7 +9,7 @@ interface Written {
   readonly edit: Edit;
 }
 
-/** Whether it was written on a line that had no words in what both authors knew, and is no row. */
+/** Whether it was written on a line that had no text in what both authors knew, and is no row. */
 function isOnOwnLine(chars: readonly Char[], { at, edit }: Written, other: Edit, roles: Roles): boolean {
   const isCommon = (one: Edit): boolean => after(edit)(one) && after(other)(one);
   for (const step of [-1, 1])
@@ -28,7 +28,8 @@ function belongApart(chars: readonly Char[], a: Written, b: Written, roles: Role
     areConcurrent(a.edit, b.edit) &&
     (isOnOwnLine(chars, a, b.edit, roles) || isOnOwnLine(chars, b, a.edit, roles)) &&
     !chars.slice(a.at, b.at).some(char =>
-      // Someone has seen the two lines and joined them, or the second author wrote behind words that are still there.
+      // Someone has seen the two lines and joined them, or the second author wrote behind text that is still
+      // there.
       char.text === '\n'
         ? char.deletedBy.some(knowsBoth)
         : char.isShown && !isBlank(char) && !roles.has(char) && isIn(after(b.edit), char),
@@ -44,8 +45,9 @@ function prefixBefore(chars: readonly Char[], start: Char, edit: Edit, roles: Ro
 }
 
 /**
- * Two lines are one only if someone joined them. Otherwise words that were written in a line while someone deleted it
- * would run into its neighbour, as would the lines around one whose two breaks different people deleted.
+ * Two lines are one only if someone joined them. Otherwise text that was written in a line while someone
+ * deleted it would run into its neighbour, as would the lines around one whose two breaks different people
+ * deleted.
  */
 function startsOfGluedLines(chars: readonly Char[], roles: Roles): Map<Char, string> {
   const starts = new Map<Char, string>();
@@ -61,7 +63,8 @@ function startsOfGluedLines(chars: readonly Char[], roles: Roles): Map<Char, str
       if (last === undefined || deletion === undefined) continue;
       const sides = [line.slice(0, left + 1).reverse(), line.slice(line.indexOf(last) + 1)];
       const between = line.slice(left, right + 1);
-      // Words that were added at the very end of the line meanwhile must not run into the next line's first.
+      // Text that was added at the very end of the line meanwhile must not run into the next line's first
+      // word.
       const isAppended = !between.slice(1, -1).some(char => (char.isShown ? isBlank(char) : isWord(char)));
       const hasJoined = (edit: Edit): boolean =>
         viewOf(breaks, after(edit)).length === 0 &&
@@ -108,7 +111,10 @@ export function lineStartsIn(chars: readonly Char[], roles: Roles): Map<Char, st
   const words = chars.flatMap((char, at) =>
     char.isShown && (char.text === '\n' || !(isBlank(char) || roles.has(char))) ? { ...char, at } : [],
   );
-  /** The earliest character of each author's stretch of this line so far. People type on after they have seen each other. */
+  /**
+   * The earliest character of each author's run in this line so far. People type on after they have seen each
+   * other.
+   */
   let earlier: Written[] = [];
   let end = 0;
   for (const run of runsOf(

@@ -1,4 +1,7 @@
-/** Finds the lines that a merge or an undo may have damaged, and reads their weaves from the text and the log. */
+/**
+ * Finds the lines that a merge or an undo may have damaged, and reads their weaves (weave.ts) from the text
+ * and the log.
+ */
 import { Text as Lines } from '@codemirror/state';
 import type { DocumentId } from '../../../base/ids.ts';
 import { runsOf } from '../../../crdt/text/deleted-text.ts';
@@ -26,7 +29,7 @@ const deletedUnitsMax = 20_000;
 
 const deletionsIn = (ops: readonly TextOp[]) => ops.filter(op => op.type === 'delete');
 
-/** What a large deletion took counts as deleted before all edits that are looked at. */
+/** What a large deletion took counts as deleted before all edits that are examined. */
 const withoutLargeDeletion = (ops: readonly TextOp[]): readonly TextOp[] =>
   deletionsIn(ops).reduce((sum, { length }) => sum + length, 0) > deletedUnitsMax
     ? ops.filter(({ type }) => type !== 'delete')
@@ -139,7 +142,10 @@ const reachesOthersWord = (text: Text, { ops, replicaId }: Edit): boolean =>
 export interface Weave {
   /** With every edit of the history. */
   readonly chars: readonly Char[];
-  /** The same lines with only the edits since the authors parted. A character has the same `id` object in both. */
+  /**
+   * The same lines with only the edits since the authors diverged. A character has the same `id` object in
+   * both.
+   */
   readonly recent: readonly Char[];
 }
 
@@ -234,7 +240,7 @@ export function weavesOf(
   const since = rounds.find(round => round.some(({ order }) => order === first))?.[0]?.order ?? first;
   const deletions = deletionsIn([...history(), ...edits].flatMap(({ ops }) => ops));
   const deleted = new Set(deletions.flatMap(range => runsOf(text.tree, range)).map(({ run }) => run));
-  // A restored passage is read as a whole, which takes in the tombstones that it stands for.
+  // A restored passage is read as a whole, which includes the tombstones that it stands for.
   let bare = regionsOf(text, whole, [...suspects, ...history().filter(isUndo)])
     .flatMap(wide => {
       const inside = regions.filter(({ from, to }) => wide.from <= from && to <= wide.to);

@@ -33,7 +33,7 @@ const pairsAcrossLines = (shown: readonly Char[], roles: Roles): [number, number
     return textOf(shown.slice(n, n + end - char.at)).includes('\n') ? [[char.at, end]] : [];
   });
 
-/** Words have one link. The author of an address that has lost to another gets a notice. */
+/** Text can have only one link. The author of an address that has lost to another gets a notice. */
 function noteLostLinks(
   shown: readonly Char[],
   roles: Roles,
@@ -94,9 +94,9 @@ export function repairMarkup(
     for (const [open, close] of splitPairs)
       if (open <= change.from && change.from <= close) repair.linkedLines.push([open, change.from, close]);
     const replaced = shown.slice(change.from - from, change.to - from).filter(({ at }) => !leaving.has(at));
-    // A version that leaves the text keeps its place, on the line before a new break.
+    // A version that leaves the text keeps its position, on the line before a new break.
     const at = change.insert.startsWith('\n') && leaving.has(change.to - 1) ? change.to : change.from;
-    // By deletions if possible. Devices that each replaced doubled markup by a new copy would never come to rest.
+    // By deletions if possible. Devices that each replaced doubled markup by a new copy would never converge.
     repair.rewrite(replaced, change.insert, at);
   }
 }

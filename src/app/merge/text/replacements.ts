@@ -73,7 +73,7 @@ export const isRestored = ({ insertedBy }: Char): boolean => insertedBy !== unde
 
 const typoLifeMsMax = 3000;
 
-/** Its author alone took it back at once, or moved it. Nobody built on it, unless it is a digit of a number. */
+/** Its author alone deleted it at once, or moved it. Nobody built on it, unless it is a digit of a number. */
 export const isTypo = ({ insertedBy, deletedBy, isShown, text }: Char): boolean =>
   !isShown &&
   deletedBy.every(

@@ -33,7 +33,7 @@ export interface Char {
   /** Its position in the present text, or where it would be. */
   readonly at: number;
   readonly isShown: boolean;
-  /** Undefined if it is older than all edits that are looked at. */
+  /** Undefined if it is older than all edits that are examined. */
   insertedBy?: Edit;
   readonly deletedBy: Edit[];
 }
@@ -125,7 +125,7 @@ export class Repair {
   /** Positions. */
   readonly deleted = new Set<number>();
   readonly inserted = new Map<number, string>();
-  /** What an author wrote that has no place any more. */
+  /** What an author wrote that no longer fits anywhere in the text. */
   readonly displaced: { readonly char: Char; readonly text: string }[] = [];
   /** The first character of each longer rival. */
   readonly rivals: Char[] = [];

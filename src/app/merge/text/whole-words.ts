@@ -1,4 +1,6 @@
-/** Puts a space between whole words that two people wrote at one place at once: "Ana Bo", and not "AnaBo". */
+/**
+ * Puts a space between whole words that two people wrote at one position at once: "Ana Bo", and not "AnaBo".
+ */
 import { runsOf, type Roles } from '../../editor/markup/roles.ts';
 import { unspacedLetter } from '../short-value.ts';
 import { isRestored } from './replacements.ts';

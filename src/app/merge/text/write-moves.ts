@@ -17,7 +17,7 @@ export const positionsOf = ({ surplus, carries }: Followed): number[] => [
   ...carries.map(({ anchor, side }) => anchor.at + Number(side === 'behind' && anchor.isShown)),
 ];
 
-/** The stretches of those that are still shown, the last one first. */
+/** The ranges of those that are still shown, the last one first. */
 function rangesOf({ text }: TextTransaction, chars: readonly Char[]): { from: number; to: number }[] {
   const places = chars
     .flatMap(({ id }) => positionOfCharacter(text, id) ?? [])
@@ -70,7 +70,7 @@ function deleteEmptyLines(edit: TextTransaction, chars: readonly Char[]): void {
 export function writeMoves(page: PageSession, followed: readonly Followed[]): void {
   page.transact(edit =>
     edit.untracked(() => {
-      // From the end, so that what goes to one place keeps its order.
+      // From the end, so that what goes to one position keeps its order.
       for (const one of followed.flatMap(({ carries }) => carries).reverse()) carry(edit, one);
       for (const { from, to } of rangesOf(
         edit,

@@ -1,17 +1,17 @@
 /**
- * What a tab saw of its last minute, as an experiment of the Lab: who was linked when, what was cut,
- * and who wrote when. Words stay in the space, and others stand in their place.
+ * Converts this tab's last minute into a Lab experiment: who was linked when, what was cut, and who wrote
+ * when. The space's text is not exported; placeholder words replace it.
  *
- * A tab knows its own links only. Between the others the Lab has every link whole, and what comes of
- * it there is a play of its own. Pure.
+ * A tab knows only its own links. The Lab assumes that all links between the others are up, so its run may
+ * differ from what happened. Pure.
  */
 import type { Experiment, Step } from '../../../recording/experiment.ts';
 import { devicesMax, nameMax, stepsMax } from '../../../recording/read-experiment.ts';
 import type { Recording } from '../../../recording/recording.ts';
 
-/** Until then the devices of an experiment meet, and one of them leads. */
+/** Time for an experiment's devices to connect and elect a leader. */
 const metMs = 4000;
-/** After the last event one wants to see what comes of it. */
+/** Time after the last event, to show its consequences. */
 const afterMs = 4000;
 const replacements = 'the tide turns at six and nobody is late for the boat that waits at the pier'.split(
   ' ',
@@ -47,10 +47,10 @@ export function experimentOf(recording: Recording, names: readonly string[]): Ex
     .filter(({ kind, about = 0 }) => (kind === 'writes' || kind === 'merges') && cast.includes(about))
     .map(({ about = 0, atMs }, n): Step => {
       const insert = ` ${replacements[n % replacements.length] ?? ''}`;
-      // Behind everything, however long the page is by then.
+      // At the end of the page, however long it is by then.
       return { type: 'write', atMs: at(atMs), device: cast.indexOf(about), at: 2 ** 31, remove: 0, insert };
     });
-  // Of very many words each second one, or each third, tells the same.
+  // With very many writes, every second or third is enough.
   const nth = Math.ceil(written.length / (stepsMax - cuts.length));
   const steps = [...cuts, ...written.filter((_, n) => n % nth === 0)];
   const chosen = voters.map(voter => cast.indexOf(voter)).filter(voter => voter !== -1);

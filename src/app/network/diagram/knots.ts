@@ -1,4 +1,7 @@
-/** What the cores of this tab said, as events on the Loom's threads. Pure. */
+/**
+ * Converts the events that this tab's protocols reported into points ("knots") on the timelines of the
+ * space-time diagram. Pure.
+ */
 import type { ReplicaId } from '../../../base/ids.ts';
 import type { Traced } from '../../../base/trace.ts';
 import type { DeviceIndex } from '../../../recording/experiment.ts';
@@ -6,7 +9,7 @@ import type { Knot, KnotKind } from '../../../recording/recording.ts';
 import { strings as sentences } from './strings.ts';
 import { nameOf } from '../../../ui/names.ts';
 
-/** A stretch of typing is one event, and not one for each letter. */
+/** A run of typing is one event, and not one for each letter. */
 const spanMs = 400;
 
 export function knotsIn(

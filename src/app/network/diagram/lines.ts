@@ -1,4 +1,7 @@
-/** How each link of this tab stood in the last minute, from what is on the tape. Pure. */
+/**
+ * Reconstructs the state of each of this tab's links over the last minute, from the recorded events
+ * (session/tape.ts). Pure.
+ */
 import type { ReplicaId } from '../../../base/ids.ts';
 import type { LinkId } from '../../../net/transport.ts';
 import type { Taped } from '../../session/tape.ts';
@@ -11,7 +14,7 @@ export interface LineChange {
   readonly state: LineState;
 }
 
-/** The switches as they stand now. */
+/** The current state of the network view's switches. */
 export interface Switches {
   readonly online: boolean;
   readonly linkOn: boolean;
@@ -30,7 +33,7 @@ export function lineTo(
 ): readonly LineChange[] {
   const own = taped.filter(({ linkId }) => linkId === undefined || ends.get(linkId) === peer);
   const switches = own.filter(isSwitched);
-  // Before a switch was turned it stood the other way.
+  // Before a switch was toggled, it had the opposite state.
   const first = (isAll: boolean, on: boolean): boolean => {
     const turned = switches.find(({ linkId }) => (linkId === undefined) === isAll);
     return turned === undefined ? on : !turned.on;
@@ -54,7 +57,7 @@ export function lineTo(
   return changes;
 }
 
-/** Something passed on them before they came up on the tape: so they were up. */
+/** Links that carried traffic before any recorded link-up event were up from the start. */
 function openAtFirst(own: readonly Taped[]): Set<LinkId> {
   const [open, seen] = [new Set<LinkId>(), new Set<LinkId>()];
   for (const { type, linkId } of own) {

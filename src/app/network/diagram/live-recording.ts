@@ -1,10 +1,10 @@
 /**
- * The last minute of this tab as a recording of the Lab, so that one Loom draws both. All of it was
- * sent, heard or said here.
+ * Converts this tab's last minute into a Lab recording, so that one space-time diagram can draw both. It
+ * contains only what was sent, received or reported here.
  *
- * A tab knows its own moments only. What happened at the other end of a link is placed half a round
- * trip away. Nobody says whether a message has arrived there: it counts as arrived when something
- * is heard from there later, and as lost after three seconds of silence.
+ * A tab knows only its own times. An event at the other end of a link is placed half a round trip away.
+ * Nothing confirms that a message has arrived there: it counts as arrived when something is received from
+ * there later, and as lost after three seconds of silence.
  */
 import type { ReplicaId } from '../../../base/ids.ts';
 import type { DeviceIndex } from '../../../recording/experiment.ts';
@@ -42,7 +42,7 @@ export class LiveRecorder {
   readonly #source: Source;
   /** Each message is read once, and not twice a second. */
   readonly #said = new WeakMap<Uint8Array, Said>();
-  /** Who leads, since the first look. */
+  /** The Raft leaders seen since the first read. */
   readonly #led: { readonly by: ReplicaId; readonly term: number; readonly atMs: number }[] = [];
 
   constructor(source: Source) {
@@ -83,7 +83,7 @@ export class LiveRecorder {
       endsMs: nowMs,
       messages,
       knots: knots.filter(({ atMs }) => atMs >= beginsMs).toSorted((a, b) => a.atMs - b.atMs),
-      // What a user was told is on the screen beside it.
+      // The outcomes that a user saw are already on the screen beside it.
       ...{ bookings: [], writings: [], verdicts: [] },
       faults: all.flatMap(line => cutsOf(line, nowMs)),
       links: all.flatMap(({ device, changes }) =>
@@ -114,7 +114,7 @@ export class LiveRecorder {
   #messages({ passed, ends }: LastMinute, lines: ReadonlyMap<ReplicaId, Line>, nowMs: number) {
     const messages: Message[] = [];
     const candidacies = new Map<string, Knot>();
-    /** From the last message to the first: what was heard next. */
+    /** From the last message to the first: when the next one was received. */
     const heardMs = new Map<Line, number>();
     for (const entry of passed.toReversed()) {
       if (entry.type !== 'sent' && entry.type !== 'heard') continue;
@@ -134,7 +134,7 @@ export class LiveRecorder {
       if (isOwn) messages.push({ ...about, from: 0, to: device, sentMs: atMs, arrivedMs });
       else messages.push({ ...about, from: device, to: 0, sentMs: atMs - oneWayMs, arrivedMs: atMs });
       if (candidateTerm !== undefined)
-        // It asks several, and the first whom it asks comes last here.
+        // A candidate asks several peers, and its first request is visited last here.
         candidacies.set(`${String(isOwn ? 0 : device)} ${String(candidateTerm)}`, {
           device: isOwn ? 0 : device,
           atMs: isOwn ? atMs : atMs - oneWayMs,
@@ -157,7 +157,7 @@ export class LiveRecorder {
     const term = by && statuses?.get(by)?.term;
     if (by === undefined || term === undefined) return;
     const last = this.#led.at(-1);
-    // Who led before the first look did not begin then.
+    // A leader from before the first read did not begin then.
     if (last === undefined) this.#led.push({ by, term, atMs: -Infinity });
     else if (last.by !== by || last.term !== term) this.#led.push({ by, term, atMs: nowMs });
   }
@@ -178,7 +178,7 @@ export class LiveRecorder {
   }
 }
 
-/** Two people of one name, or two tabs of one person, are two threads. */
+/** Two people of one name, or two tabs of one person, are two timelines. */
 function unlike(names: readonly string[]): readonly string[] {
   return names.map((name, at) => {
     const before = names.slice(0, at).filter(other => other === name).length;
@@ -202,7 +202,7 @@ function cutsOf({ device, name, changes }: Line, nowMs: number): readonly Fault[
   );
 }
 
-/** Of what the Lab knows of a device, a tab knows of another only whether it is there. */
+/** Of the Lab's device state, a tab knows only whether another device is present. */
 function seen(device: DeviceIndex, atMs: number, isUp: boolean): Knowledge {
   return {
     ...{ device, atMs, isUp, role: 'none', leader: undefined, term: 0, votedFor: undefined },

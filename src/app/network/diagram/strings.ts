@@ -1,4 +1,4 @@
-/** What the network view's Loom says. */
+/** UI strings for the network view's space-time diagram. */
 import { t } from '../../../ui/messages.ts';
 
 export const strings = {

@@ -1,6 +1,6 @@
 /**
- * The last minute of this tab on the Lab's Loom, as it goes by. Who drags the moment or chooses an
- * event holds it still, until they go back to now. A chunk that loads when the network view opens.
+ * A live space-time diagram of this tab's last minute, drawn as in the Lab. Dragging the time or selecting an
+ * event pauses it until the user returns to the present. A chunk that loads when the network view opens.
  */
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
@@ -22,7 +22,7 @@ import { strings } from './strings.ts';
 
 /** To read and draw a full minute takes 30 ms on a busy machine (8,000 messages, 7 peers). */
 const everyMs = 1000;
-/** Talk about members is half of what is sent, and seldom the story. */
+/** Membership messages are half of the traffic, and rarely of interest. */
 const kinds: ReadonlySet<MessageKind> = new Set(['vote', 'log', 'text', 'heartbeat']);
 
 @customElement('ws-loom')

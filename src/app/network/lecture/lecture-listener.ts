@@ -1,4 +1,4 @@
-/** Lectures are held in few spaces. What they need is loaded when somebody holds one. */
+/** Loads the lecture code once somebody starts a lecture, which few spaces ever do. */
 import type { LitElement } from 'lit';
 import { html, type TemplateResult } from 'lit';
 import { load, preload } from '../../chunks.ts';

@@ -1,41 +1,42 @@
 /**
- * A lecture hall as a cluster. Everybody has the space open, and some let the lecturer part the room
- * by rows. Then each device behind the cut closes its own valve to all who sit before it.
+ * Lecture mode: demonstrates a network partition with the audience's devices. Everybody has the space open,
+ * and some consent to the lecturer partitioning the room by rows. Each consenting device behind the cut then
+ * blocks its own links to all who sit in front of it.
  *
- *     lecturer   says in its presence: from row 4 on, for 60 s
- *     row 5      lets it: hears only rows 4 and behind, until the 60 s are over
- *     row 2      does nothing: who sits before the cut is cut off by those behind it
- *     no row     did not let it, and takes part like row 2
+ *     lecturer   announces in its presence: from row 4 on, for 60 s
+ *     row 5      consented: receives only from rows 4 and behind, until the 60 s are over
+ *     row 2      does nothing: devices in front of the cut are cut off by those behind it
+ *     no row     did not consent, and takes part like row 2
  *
- * So every link across the cut has an end that was let, and nobody's valve moves without their word.
+ * So every link across the cut has one end that consented, and no device blocks a link without consent.
  *
- * Nothing passes the cut, and that holds for the lecturer's word, too: it could not end what it has
- * begun. So a parting has its length from the start, and ends by itself even if the lecturer is gone.
+ * Nothing crosses the cut, including the lecturer's presence, so the lecturer could not end a partition. A
+ * partition therefore has a fixed length, and ends by itself even if the lecturer is gone.
  *
- * Pure: what others say and the time come in through the port. Call `look` when either has changed.
+ * Pure: others' presence and the time come in through the port. Call `look` when either has changed.
  */
 import type { ReplicaId } from '../../../base/ids.ts';
 import type { LectureState, Parting } from '../../session/lecture-state.ts';
 
 export interface LecturePort {
   nowMs(): number;
-  /** Everybody else who is there and has said who they are, with their word about a lecture. */
+  /** The lecture state in the presence of every other replica that is connected and has a profile. */
   states(): ReadonlyMap<ReplicaId, LectureState | undefined>;
   say(word: LectureState | undefined): void;
-  /** From now on links to others than these pass nothing; undefined: every link passes. */
+  /** From now on, blocks the links to all other replicas; undefined unblocks every link. */
   keepTo(company: ReadonlySet<ReplicaId> | undefined): void;
 }
 
-/** A lecture, and the room after it, are over by then. */
+/** Consent expires after this long. */
 const seatedMsMax = 3 * 3_600_000;
-/** A lecturer that is not there for so long has left. */
+/** A lecturer who is absent for this long has left. */
 const awayMsMax = 5 * 60_000;
 
 interface Seat {
   readonly lecturer: ReplicaId;
   readonly row: number;
   readonly sinceMs: number;
-  /** The last parting that is over for us, or was there before us. */
+  /** The last partition that is over for us, or that began before we joined. */
   lastNumber: number;
   heardMs: number;
   apart:
@@ -46,7 +47,7 @@ interface Seat {
 export class Lecture {
   readonly #port: LecturePort;
   #seat: Seat | undefined;
-  /** Whose question has its answer. Another lecture of theirs is another question. */
+  /** The lecturers whose request for consent we have answered. A new lecture asks again. */
   readonly #answered = new Set<ReplicaId>();
   #lecture: { parted: { readonly parting: Parting; readonly untilMs: number } | undefined } | undefined;
   #number = 0;
@@ -58,7 +59,7 @@ export class Lecture {
 
   // ── Who sits ───────────────────────────────────────────────────────────────────────────────────
 
-  /** Who holds a lecture here and has no answer from us yet. */
+  /** The lecturer whose request for consent we have not answered yet. */
   get asks(): ReplicaId | undefined {
     if (this.#seat !== undefined || this.#lecture !== undefined) return undefined;
     const lecturers = [...this.#port.states()].filter(([, word]) => word?.type === 'lectures');
@@ -70,7 +71,7 @@ export class Lecture {
 
   sit(lecturer: ReplicaId, row: number): void {
     const word = this.#port.states().get(lecturer);
-    // What was begun before we were asked is not for us.
+    // A partition that began before we consented does not apply to us.
     const lastNumber = word?.type === 'lectures' ? (word.parting?.number ?? 0) : 0;
     const nowMs = this.#port.nowMs();
     this.#answered.add(lecturer);
@@ -80,7 +81,7 @@ export class Lecture {
   refuse(lecturer: ReplicaId): void {
     this.#answered.add(lecturer);
   }
-  /** At any moment: a device that was apart hears everybody again at once. */
+  /** Withdraws consent, at any time. A partitioned device unblocks its links at once. */
   standUp(): void {
     if (this.#seat === undefined) return;
     this.#seat = undefined;
@@ -153,7 +154,8 @@ export class Lecture {
       const isBehind =
         word?.type === 'sits' && word.lecturer === seat.lecturer && word.row >= parting.fromRow;
       if (isBehind) company.add(replicaId);
-      // Who has only fallen silent stays: it could not be heard again.
+      // A replica that has only fallen silent stays allowed: otherwise nothing could be received from it
+      // again.
       else company.delete(replicaId);
     }
     this.#keepTo(new Set(company));

@@ -1,6 +1,6 @@
 /**
- * The room as the wall shows it: who sits where, and on which side of a cut. Those behind it are not
- * heard, so their places are remembered until they are. Pure.
+ * The lecture room as the projector view shows it: who sits in which row, and on which side of a partition.
+ * Devices behind the cut are unreachable, so their rows are remembered until they return. Pure.
  */
 import type { ReplicaId } from '../../../base/ids.ts';
 import type { LectureState, Parting } from '../../session/lecture-state.ts';
@@ -19,13 +19,13 @@ export interface Attendee {
 export interface Heard {
   readonly people: readonly Person[];
   readonly states: ReadonlyMap<ReplicaId, LectureState | undefined>;
-  /** Who has a way to this tab now. */
+  /** The replicas that can reach this tab now. */
   readonly reached: ReadonlySet<ReplicaId>;
   readonly lecturer: ReplicaId;
   readonly parting: Parting | undefined;
 }
 
-/** `before`: what it was at the last look. */
+/** `before`: the previous result. */
 export function placesIn(heard: Heard, before: readonly Attendee[]): readonly Attendee[] {
   const { people, states: words, reached, lecturer, parting } = heard;
   const isBehind = (row: number | undefined): boolean =>
@@ -37,7 +37,7 @@ export function placesIn(heard: Heard, before: readonly Attendee[]): readonly At
     if (self || !reached.has(replicaId)) continue;
     const word = words.get(replicaId);
     const row = word?.type === 'sits' && word.lecturer === lecturer ? word.row : undefined;
-    // It may not have heard yet that it is apart.
+    // It may not have learned of the partition yet.
     places.set(replicaId, { replicaId, profile, row, state: isBehind(row) ? 'apart' : 'heard' });
   }
   return [...places.values()];
@@ -54,7 +54,7 @@ export function rowsOf(
 
 type Clock = ReadonlyMap<ReplicaId, number>;
 
-/** What both sides have written since `then`, as far as it has come here. */
+/** What both sides have written since `then`, as far as it has arrived here. */
 export function writtenSince(
   then: Clock,
   now: Clock,

@@ -1,4 +1,4 @@
-/** What a lecture says, to those in the room and on the wall. */
+/** UI strings for lecture mode: for the audience, and for the projector view. */
 import { bold } from '../../../ui/bold.ts';
 import { rich, t } from '../../../ui/messages.ts';
 

@@ -1,7 +1,7 @@
 /**
- * A lecture in this space, as this tab takes part in it. Who sits in it is asked once whether the
- * lecturer may part the room, and from then on a line says so, with the way to take it back. Who
- * holds it has the wall. A chunk that loads when somebody lectures.
+ * This tab's part in a lecture (lecture.ts). A listener is asked once whether the lecturer may partition the
+ * room; from then on a notice says so, with a button to withdraw consent. The lecturer gets the projector
+ * view (ws-wall.ts). A chunk that loads when somebody starts a lecture.
  */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query } from 'lit/decorators.js';
@@ -37,7 +37,7 @@ export class WsHall extends LitElement {
     }));
     const look = (): void => {
       lecture.look();
-      // It is drawn anew when it would say something else.
+      // It re-renders only when its text would change.
       const shown = this.#words(lecture);
       if (shown !== this.#shown) this.requestUpdate();
       this.#shown = shown;
@@ -66,7 +66,7 @@ export class WsHall extends LitElement {
     return nameOf(this.session?.people().find(person => person.replicaId === replicaId)?.profile.name ?? '');
   }
 
-  /** Begins a lecture, unless one is held here already, and shows the wall. */
+  /** Begins a lecture, unless one is held here already, and shows the projector view. */
   async hold(): Promise<void> {
     await this.updateComplete;
     this.#lecture?.begin();

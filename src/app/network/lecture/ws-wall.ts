@@ -1,6 +1,6 @@
 /**
- * The room on the wall: who sits where, where it is parted, and how long that lasts. The lecturer
- * has it on the projector, so it is read from the last row.
+ * The lecturer's projector view: who sits where, where the room is partitioned, and for how long. It must be
+ * legible from the last row.
  */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
@@ -34,7 +34,7 @@ export class WsWall extends LitElement {
   @property({ attribute: false }) session!: SpaceSession;
   @property({ attribute: false }) lecture!: Lecture;
   @state() private places: readonly Attendee[] = [];
-  /** The last parting: who was behind the cut, and what everybody had written before it. */
+  /** The last partition: who was behind the cut, and what everybody had written before it. */
   @state() private last:
     | { readonly apart: ReadonlySet<ReplicaId>; readonly clock: ReadonlyMap<ReplicaId, number> }
     | undefined;
@@ -162,7 +162,7 @@ export class WsWall extends LitElement {
     </form>`;
   }
 
-  /** While it is parted the wall knows one side only. */
+  /** During a partition this view knows only one side. */
   #told(): string {
     const { last, lecture, places } = this;
     if (last === undefined) return '';

@@ -1,4 +1,4 @@
-/** The role of each tab in the group that decides, as the tab last reported it. */
+/** The pane that shows each tab's role in the Raft group, as the tab last reported it. */
 import { css, html, type TemplateResult } from 'lit';
 import { nameOf } from '../../../ui/names.ts';
 import { pendingLine, whoConfirmsButton } from '../../people/who-confirms.ts';

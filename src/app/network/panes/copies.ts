@@ -1,6 +1,6 @@
 /**
- * Whether the copies are the same. A woven cloth looks the same on every screen if they are, and a
- * table shows how much of each log every copy has.
+ * The pane that shows whether the replicas have converged. A fingerprint, drawn as a woven pattern, is the
+ * same on every screen if they have, and a table shows how much of each log every replica has.
  */
 import { css, html, nothing, type TemplateResult } from 'lit';
 import type { ReplicaId } from '../../../base/ids.ts';

@@ -1,4 +1,4 @@
-/** The last minute on the Lab's Loom: what this tab sent and heard. */
+/** The pane with the space-time diagram of what this tab sent and received in the last minute. */
 import { css, html } from 'lit';
 import { preload } from '../../chunks.ts';
 import type { Pane } from './pane.ts';
@@ -10,7 +10,7 @@ export const diagram: Pane = {
   title: strings.loom,
   note: () => strings.lastMinuteAs,
   draw: ({ session }) => {
-    // The picture fills its place as soon as its code is here.
+    // The diagram appears as soon as its code has loaded.
     if (customElements.get('ws-loom') === undefined) preload('diagram');
     return html`<ws-loom .session=${session}></ws-loom>`;
   },

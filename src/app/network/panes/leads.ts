@@ -1,9 +1,9 @@
-/** Who leads the group that decides, as far as this tab knows. */
+/** Finds the leader of the Raft group, as far as this tab knows. */
 import type { ReplicaId } from '../../../base/ids.ts';
 import type { KnownMemberStatus } from '../../../replica/raft-group/view.ts';
 import type { PeerStatus } from '../../../replica/status.ts';
 
-/** One at most: a tab that left said so before, and if two claim to lead, the later term counts. */
+/** At most one: a tab that has left may have claimed to lead, and if two claim it, the later term wins. */
 export function leaderOf(
   statuses: ReadonlyMap<ReplicaId, Pick<KnownMemberStatus, 'role' | 'term'>> | undefined,
   peers: readonly Pick<PeerStatus, 'replicaId' | 'state'>[],

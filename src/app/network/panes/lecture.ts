@@ -1,4 +1,6 @@
-/** The way to hold a lecture in this space, in which the room is the cluster. */
+/**
+ * The pane that starts a lecture (../lecture/lecture.ts), in which the audience's devices are the cluster.
+ */
 import { css, html } from 'lit';
 import { tell } from '../../../ui/tell.ts';
 import type { Pane } from './pane.ts';

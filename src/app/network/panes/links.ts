@@ -1,6 +1,4 @@
-/**
- * Each link of this tab: its state, what passed on it, how long it has been silent, and its levers.
- */
+/** The pane that lists this tab's links: each one's state, traffic and silence, and its fault controls. */
 import { css, html, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { repeat } from 'lit/directives/repeat.js';
@@ -18,7 +16,7 @@ import { strings } from '../view-strings.ts';
 
 const delaysMs = [0, 50, 200, 1000, 3000];
 
-/** How improbable a silence is, in a word. The figure is for people who point at it. */
+/** Phi (how improbable the silence is) as one word. The number is shown on hover. */
 function silence(phi: number | undefined, threshold: number): readonly [word: string, figure: string] {
   if (phi === undefined) return ['–', ''];
   const figure = phi >= 99.5 ? strings.phiAbove(threshold) : strings.phi(numberOf(phi, 1), threshold);

@@ -1,4 +1,4 @@
-/** The mesh as a map, with what runs on its links. */
+/** The pane that shows the mesh as a map, with the traffic on its links. */
 import { css, html } from 'lit';
 import { live } from 'lit/directives/live.js';
 import type { ReplicaId } from '../../../base/ids.ts';

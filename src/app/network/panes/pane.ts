@@ -1,4 +1,4 @@
-/** What every pane of the network view has, and the data that it is drawn from. */
+/** The interface of a pane of the network view, and the data that it renders. */
 import type { CSSResult, TemplateResult } from 'lit';
 import type { ReplicaId } from '../../../base/ids.ts';
 import type { PeerStatus } from '../../../replica/status.ts';
@@ -13,13 +13,13 @@ export interface Watched {
   readonly session: SpaceSession;
   readonly view: SessionView;
   readonly sample: NetworkSample;
-  /** Reads the network again at once, after a lever was pulled. */
+  /** Reads the network again at once, after a control has changed. */
   readonly read: () => void;
 }
 
 export interface Pane {
   readonly column: 0 | 1 | 2;
-  /** Its place in the column: the smallest is at the top. */
+  /** Its position in the column: the smallest is at the top. */
   readonly order: number;
   readonly title: string;
   /** Beside the title. */
@@ -36,7 +36,7 @@ export const personOf = ({ people }: SessionView, replicaId: ReplicaId): Person 
 export const profileOf = (view: SessionView, replicaId: ReplicaId): Profile =>
   personOf(view, replicaId)?.profile ?? stranger;
 
-/** In the order in which People has them. */
+/** In the same order as in the People panel. */
 export function peersOf({ status, devices }: SessionView): readonly PeerStatus[] {
   const places = new Map(
     [...devices.ownTabs, ...devices.others.flatMap(({ tabs }) => tabs)].map((peer, at) => [

@@ -1,4 +1,7 @@
-/** What this browser remembers of the bells that it has written, by space. */
+/**
+ * What this browser remembers, by space, about the bells (prepared push messages; see app/push/own-bells.ts)
+ * that it has written.
+ */
 import { keepChoice, keptChoice } from '../../../ui/kept-choice.ts';
 
 export const bellNotesKey = 'peerloom-bells';
@@ -7,7 +10,7 @@ export interface BellNote {
   readonly endpoint: string;
   /** Changes when somebody who could ring loses that right. */
   readonly audience: string;
-  /** Of the sealed texts. Up to 1.2 it was not noted, and always English. */
+  /** Of the encrypted texts. Up to 1.2 it was not noted, and always English. */
   readonly language?: string;
   readonly isWritten: boolean;
   readonly atMs: number;

@@ -8,7 +8,7 @@ export type PushRefusal = (typeof refusals)[number];
 
 declare global {
   interface WindowEventMap {
-    /** A switch that is in sight cancels it, since it shows the reason itself. */
+    /** A visible switch cancels it, since it shows the reason itself. */
     'push-refused': CustomEvent<PushRefusal>;
   }
 }

@@ -1,4 +1,4 @@
-/** Why notifications with the tab closed are off, and how a test went. */
+/** UI strings: why notifications with the tab closed are off, and how a test went. */
 import { t } from '../../../ui/messages.ts';
 
 export const strings = {

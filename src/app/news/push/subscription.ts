@@ -1,4 +1,7 @@
-/** This browser's push subscription, and the bells that are made from it. */
+/**
+ * This browser's push subscription, and the bells made from it: prepared push messages that other members can
+ * have the server send.
+ */
 import { fromBase64Url, toBase64Url } from '../../../base/bytes.ts';
 import { bellDays, encryptBell, type Bell } from '../../../services/push/bell.ts';
 import { postBell, pushKeysOf, type PushKeys, type ServiceOutcome } from '../../../services/push/client.ts';

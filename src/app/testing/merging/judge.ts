@@ -1,7 +1,8 @@
 /**
- * Judges a merged page by what is drawn, and by what each person saw their own actions do. It knows no engine.
- * Damage is syntax that shows, a word that is lost, doubled, torn or out of order, and a line that is broken, has run
- * into another, or has a kind or depth that nobody gave it. Which of two wishes wins is no damage, nor is a lost style.
+ * Judges a merged page by what is drawn, and by what each person saw their own actions do. It knows no
+ * engine. Damage is syntax that shows, a word that is lost, doubled, torn or out of order, and a line that is
+ * broken, has run into another, or has a kind or depth that nobody gave it. Which of two intentions wins is
+ * no damage, nor is a lost style.
  */
 import { tokensOf, wordsOf, type Page, type PageLine } from './page.ts';
 

@@ -41,7 +41,7 @@ export interface Editor {
   run(command: Command): Done;
 }
 
-/** The editors are apart until `merge`. */
+/** The editors are partitioned until `merge`. */
 export interface Engine {
   readonly editors: readonly Editor[];
   wait(forMs: number): Done;

@@ -1,4 +1,7 @@
-/** What people do to a committee's minutes while they are apart. The actions and their weights are invented. */
+/**
+ * What people do to a committee's minutes while they are partitioned. The actions and their weights are
+ * invented.
+ */
 import { SeededRandom } from '../../../base/random.ts';
 import { marksOf } from '../../../workspace/text/line-marks.ts';
 import { oneOf } from '../random-user/scenario.ts';

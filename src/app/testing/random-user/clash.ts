@@ -1,4 +1,7 @@
-/** Two people work at one place while apart. Single random steps meet too rarely for that. */
+/**
+ * Scenarios in which two people edit the same position while partitioned. Single random steps collide too
+ * rarely for that.
+ */
 import type { Look } from './driver.ts';
 import { lettersIn, pick } from './letters.ts';
 import type { Person, Stage } from './person.ts';

@@ -9,7 +9,7 @@ export interface CellAddress {
   readonly column: number;
 }
 
-/** One device's editor and Review at one moment. */
+/** A snapshot of one device's editor and Review panel. */
 export interface Look {
   /** The editor's Markdown. `from` and `to` are its selection. */
   readonly source: string;
@@ -20,7 +20,7 @@ export interface Look {
   readonly lines: readonly DrawnLine[];
   /** The cell whose field is open. */
   readonly cell: CellAddress | undefined;
-  /** The words of the selected cells, if several are selected. */
+  /** The text of the selected cells, if several are selected. */
   readonly selectedCells: string;
   /** The versions of each unsettled value. */
   readonly conflicts: readonly (readonly string[])[];
@@ -89,7 +89,7 @@ export interface Device {
   actionIds(control: Control): Promise<readonly string[]>;
   /** A dialog that asks for a file is cancelled. */
   click(control: Control, index: number): Promise<void>;
-  /** Submits the link form. `words` go into its text field if that is empty. */
+  /** Submits the link form. `label` goes into its text field if that is empty. */
   submitLink(address: string, words: string): Promise<void>;
   setOnline(isOnline: boolean): Promise<void>;
   /** Opens the page anew. */
@@ -103,7 +103,7 @@ export interface Driver {
   /** Of all present links, one way. */
   setDelay(delayMs: number): Promise<void>;
   wait(forMs: number): Promise<void>;
-  /** Connects all devices, and waits until all is delivered. Throws if repairs do not come to rest. */
+  /** Connects all devices, and waits until all is delivered. Throws if repairs do not converge. */
   settle(): Promise<void>;
   /** Erases the history. All must be delivered. */
   erase(): Promise<void>;

@@ -109,7 +109,7 @@ class InPageDevice implements Device {
     // Only one editor can have the focus, and laying out the others at each delivery is slow.
     for (const host of document.querySelectorAll<HTMLElement>('.device'))
       host.style.contentVisibility = host === this.#host ? 'visible' : 'hidden';
-    // No frame passes, so this makes CodeMirror find what is in sight.
+    // No frame passes, so this makes CodeMirror find what is visible.
     if (this.#view.viewport.to - this.#view.viewport.from < this.#view.state.doc.length) {
       this.#view.requestMeasure();
       this.#view.lineBlockAtHeight(0);

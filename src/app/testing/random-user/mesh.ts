@@ -47,7 +47,7 @@ export class Mesh implements Medium {
     const steps = Conversion.of(context, heldBatches(old.replica.delivered));
     let step = steps.next();
     while (step.done !== true) step = steps.next();
-    // These replicas follow no lock, without which they store a carrier but do not apply it.
+    // These replicas have no access list, without which they store a carrier but do not apply it.
     for (const carried of step.value.carried.flat().filter(({ documentId }) => documentId === page))
       for (const end of next.ends) {
         const documents = end.replica.inspect(({ delivery }) => delivery.documents);

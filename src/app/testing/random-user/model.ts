@@ -244,13 +244,13 @@ export class Model {
     }
   }
 
-  /** Whether a letter is still the one that was typed, at its place. */
+  /** Whether a letter is still the one that was typed, at its position. */
   #isOriginal(letter: string): boolean {
     const state = this.#letters.get(letter);
     return state?.copies === 0 && !state.isRestored && state.deleters.size === 0;
   }
 
-  /** Between the two looks, only other people have acted. */
+  /** Between the two snapshots, only other people have acted. */
   waited(before: Look, after: Look): void {
     const { cell } = before;
     if (cell === undefined) return;
@@ -315,7 +315,7 @@ export class Model {
         this.faults.push(`undeleted: ${letter}`);
     }
     const all = [text, plain(quoted), ...page.lines.map(line => `${line.number} ${line.text}`)].join('\n');
-    // Digits that are typed against a number correct it, and compete without the words behind them (MERGE2).
+    // Digits that are typed against a number correct it, and compete without the text after them (MERGE2).
     const correctsNumber = ({ text }: Phrase): boolean =>
       numbersIn(text).some(own => numbersIn(versions).some(whole => whole !== own && whole.includes(own)));
     for (const phrase of this.#phrases)

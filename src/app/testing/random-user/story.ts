@@ -37,7 +37,7 @@ const actions = {
 };
 export type Action = keyof typeof actions;
 
-/** Where the caret goes first. `same` is the place that the last person chose. */
+/** Where the caret goes first. `same` is the position that the last person chose. */
 const places = { stay: 7, caret: 4, range: 2, cell: 4, same: 3 };
 export type Place = keyof typeof places;
 

@@ -1,8 +1,11 @@
-/** Written-out stories: keys at places, on devices that are apart until they meet. */
+/** Hand-written stories: keys at given positions, on devices that are partitioned until they reconnect. */
 import { assert } from '../../../base/assert.ts';
 import type { Device, Driver } from './driver.ts';
 
-/** `place`: some of the text, with `‸` at the caret or at both ends of the selection; if empty, the caret stays. `keys`: text, with named keys in braces. */
+/**
+ * `where`: some of the text, with `‸` at the caret or at both ends of the selection; if empty, the caret
+ * stays. `keys`: text, with named keys in braces.
+ */
 export type Turn = readonly [device: number, place: string, keys: string] | 'meet';
 
 export async function act(device: Device, place: string, keys: string): Promise<void> {
@@ -20,7 +23,7 @@ export async function act(device: Device, place: string, keys: string): Promise<
     else await (name ? device.press(name) : device.type(part));
 }
 
-/** Turns are concurrent until the devices meet. Returns the text, which all must have in the end. */
+/** Turns are concurrent until the devices reconnect. Returns the text, which all must have in the end. */
 export async function takeTurns(driver: Driver, turns: readonly Turn[]): Promise<string> {
   for (const turn of [...turns, 'meet'] as const) {
     if (turn === 'meet') {

@@ -1,6 +1,6 @@
 /**
- * Addresses that stand in the text without any mark. @lezer/markdown has them too, but ends an
- * address at a `?` behind the host, and knows no host with other letters than English ones.
+ * Parses bare URLs in the text. @lezer/markdown has them too, but ends an address at a `?` behind the host,
+ * and knows no host with other letters than English ones.
  */
 import type { MarkdownConfig } from '@lezer/markdown';
 import { addressAt } from '../../export/bare-address.ts';

@@ -1,7 +1,6 @@
 /**
- * Letters that a text names instead of writing them: `&amp;`, `&#8211;`. HTML has two thousand such
- * names, which weigh as much as the parser. These are the ones that programs write; the others stay
- * as they are.
+ * Decodes HTML entities: `&amp;`, `&#8211;`. HTML has two thousand such names, which weigh as much as the
+ * parser. These are the ones that programs write; the others stay as they are.
  */
 const names =
   'amp lt gt quot apos nbsp ndash mdash hellip lsquo rsquo ldquo rdquo copy euro times rarr'.split(' ');

@@ -1,12 +1,12 @@
 /**
- * Front matter (documents/front-matter.ts) as a block of the page, so that it is neither a rule nor a
+ * Front matter (../../model/front-matter.ts) as a block of the page, so that it is neither a rule nor a
  * heading there.
  */
 import { TreeFragment, type Input, type PartialParse } from '@lezer/common';
 import type { MarkdownConfig, MarkdownParser } from '@lezer/markdown';
 import { frontMatterEnd } from '../../model/front-matter.ts';
 
-/** Longer than any that a program writes. Only so much is looked through with each key. */
+/** Longer than any that a program writes. Only so much is scanned with each key. */
 const unitsMax = 64 * 1024;
 
 const endIn = (input: Input): number =>

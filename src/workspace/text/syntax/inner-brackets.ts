@@ -5,7 +5,7 @@
 import type { MarkdownConfig } from '@lezer/markdown';
 
 const word = String.raw`[^[\]\\\`*_~<!&^]`;
-/** Plain words in brackets, and after them the end of a link's text. */
+/** Plain text in brackets, and after them the end of a link's text. */
 const inner = new RegExp(String.raw`^\[(?:${word}|\[${word}*\])*\](?![([])(?=(?:[^[\]]|\[[^[\]]*\])*\][([])`);
 const lookaheadUnits = 500;
 

@@ -57,7 +57,7 @@ export function definitionsOf(tree: Tree, slice: Slice): Definitions {
   return found;
 }
 
-/** The address in the brackets of `node`. Another one may stand among its words. */
+/** The address in the brackets of `node`. Another one may stand in its text. */
 export function writtenTarget(node: SyntaxNode): SyntaxNode | undefined {
   if (node.name === 'URL') return node;
   const words = node.name === 'Autolink' ? node.from : (node.getChildren('LinkMark')[1]?.to ?? node.to);

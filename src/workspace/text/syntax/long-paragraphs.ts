@@ -36,7 +36,7 @@ function lastOpenerIn({ parser }: BlockContext, text: string): number {
   return [...(rest + text.slice(rest.length)).matchAll(opener)].at(-1)?.index ?? -1;
 }
 
-/** The length at which a piece that could not end is looked at again. Doubling keeps the work linear. */
+/** The length at which a piece that could not end is tried again. Doubling keeps the work linear. */
 const nextTries = new WeakMap<LeafBlock, number>();
 
 function endsPiece(context: BlockContext, line: Line, leaf: LeafBlock): boolean {

@@ -31,8 +31,9 @@ const inlineUnitsMax = 96_000;
 const inlineSignsMax = 16_000;
 
 /**
- * Text with more signs, or a longer line, is treated as plain words. Inline marks are parsed all at once, which in the
- * worst case takes time in the square of their number. `share`: of those bounds, for text that is about to grow.
+ * Text with more signs, or a longer line, is treated as plain text. Inline marks are parsed all at once,
+ * which in the worst case takes time in the square of their number. `share`: of those bounds, for text that
+ * is about to grow.
  */
 export const isInlineParsed = (text: string, share = 1): boolean =>
   text.length <= share * inlineSignsMax ||
@@ -47,7 +48,7 @@ const bounded: MarkdownConfig = {
       parse: (context, line) => {
         if (context.depth < nestingMax || line.pos >= line.text.length) return false;
         const { lineStart } = context;
-        // Words without any marks, which are there for readers all the same.
+        // Text without any marks, which is there for readers all the same.
         context.addElement(context.elt('Paragraph', lineStart + line.pos, lineStart + line.text.length));
         context.nextLine();
         return true;

@@ -63,7 +63,7 @@ function countsTime(line: Line, from: number): boolean {
   return end > at && line.find('unit', end) !== undefined;
 }
 
-/** Whether a word at the edge of a stretch changes the date or time beside it: "after 6pm", "6pm or later". */
+/** Whether a word at the edge of a range changes the date or time beside it: "after 6pm", "6pm or later". */
 function qualifies(line: Line, at: number, [from, to]: Range): boolean {
   const qualifier = line.find('qualifiers', at);
   const joinsNumber = at > from && line.digits(at - 1) !== undefined ? line.find('and', at) : undefined;

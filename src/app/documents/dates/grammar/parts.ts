@@ -1,4 +1,4 @@
-/** What a line says, as it is written. No calendar has been consulted yet. */
+/** The syntactic parts of a typed date line, as written. They are not yet resolved against a calendar. */
 import type { DayPart, Frequency, Language } from './vocabulary.ts';
 
 export interface WrittenDay {

@@ -1,10 +1,10 @@
 /**
- * Finds what a line says about time (../SPEC.md).
+ * Finds the dates and times in a line of text (../SPEC.md).
  *
- * A number can have several meanings: the 9 of "3 April 9-12" is a day in "April 9-12". Taking the first match, as
- * a chain of patterns does, misreads such lines. So the rules offer every reading of every stretch, and the scan
- * picks the set of readings that explains the most words and has each role once. It does so for each language, and
- * the language that explains the most wins.
+ * A number can have several meanings: the 9 of "3 April 9-12" is a day in "April 9-12". Taking the first
+ * match, as a chain of patterns does, misreads such lines. So the rules offer every reading of every range of
+ * tokens, and the scan picks the set of readings that explains the most words and has each role once. It does
+ * so for each language, and the language that explains the most wins.
  */
 import { daysAt, distanceAt, lastDayAt } from './days.ts';
 import { leftoversOf, type Leftovers } from './leftovers.ts';

@@ -19,7 +19,10 @@ export function messageIn(locale: string, id: string, ...values: string[]): stri
   return message.replace(/\{\w+\}/g, () => values.shift()!);
 }
 
-/** Until the test ends, dates are written as in that locale. Unbuilt code has no catalogues, so the words within them are put in here. */
+/**
+ * Until the test ends, dates are written as in that locale. Unbuilt code has no catalogues, so the strings
+ * within dates are put in here.
+ */
 export function useLocale(locale: string): void {
   const translated =
     (id: string) =>

@@ -11,7 +11,7 @@ const glideMs = 160;
 export class CardMotion implements ReactiveController {
   readonly #host: ReactiveControllerHost & { readonly renderRoot: HTMLElement | DocumentFragment };
   readonly #quiet = matchMedia('(prefers-reduced-motion: reduce)');
-  #places = new Map<string, DOMRect>();
+  #rects = new Map<string, DOMRect>();
 
   constructor(host: ReactiveControllerHost & { readonly renderRoot: HTMLElement | DocumentFragment }) {
     this.#host = host;
@@ -20,7 +20,7 @@ export class CardMotion implements ReactiveController {
 
   hostUpdate(): void {
     // The root is created in the first update.
-    this.#places =
+    this.#rects =
       (this.#host as { renderRoot?: ParentNode }).renderRoot === undefined
         ? new Map<string, DOMRect>()
         : this.#measure();
@@ -28,7 +28,7 @@ export class CardMotion implements ReactiveController {
 
   /** Call it after an update: plays the motion from the positions that were measured before it. */
   played(): void {
-    const before = this.#places;
+    const before = this.#rects;
     if (before.size === 0) return;
     for (const card of this.#cards()) {
       const was = before.get(card.dataset.key ?? '');

@@ -28,7 +28,7 @@ interface AccessStatus {
   readonly leftOut: object | undefined;
   readonly leftBehind: { readonly name: string; readonly acceptedBy: string | undefined } | undefined;
 }
-interface Standing {
+interface SpaceState {
   readonly isReader?: boolean;
   readonly lock?: AccessStatus | undefined;
 }
@@ -46,7 +46,7 @@ export function onDevices({ holding, known }: Copies): string {
 export function pillStrings(
   status: SyncStatus,
   joining = false,
-  { isReader, lock }: Standing = {},
+  { isReader, lock }: SpaceState = {},
 ): PillStrings {
   const { pill } = status;
   const idle =

@@ -10,8 +10,8 @@ export type Theme = (typeof themes)[number];
 const key = 'peerloom-look';
 
 export function chosenTheme(): Theme {
-  const kept = keptChoice(key);
-  return themes.find(theme => theme === kept) ?? 'system';
+  const stored = keptChoice(key);
+  return themes.find(theme => theme === stored) ?? 'system';
 }
 
 function apply(theme: Theme): void {

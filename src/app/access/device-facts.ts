@@ -45,11 +45,14 @@ export function factsOf(session: SpaceSession, one: Listed, nowMs: number): read
     ...(one.isAlwaysOn ? [strings.alwaysOn] : []),
   ];
   const wrote =
-    lastEdit && strings.wrote(lastEdit.text, placeOf(session, lastEdit), whenOf(lastEdit.wallMs, nowMs));
+    lastEdit && strings.wrote(lastEdit.text, locationOf(session, lastEdit), whenOf(lastEdit.wallMs, nowMs));
   return [came.join(' · '), wrote ?? strings.wroteNothing];
 }
 
-function placeOf(session: SpaceSession, { documentId }: NonNullable<Candidate['lastEdit']>): EditedLocation {
+function locationOf(
+  session: SpaceSession,
+  { documentId }: NonNullable<Candidate['lastEdit']>,
+): EditedLocation {
   if (documentId === catalogueIdOf(nobleCrypto, session.spaceId)) return { place: 'list', title: '' };
   const { documents, removed } = readCatalogue(session.catalogue.document, session.firstPage);
   const entry = [...documents, ...removed].find(one => one.documentId === documentId);

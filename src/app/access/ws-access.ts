@@ -22,7 +22,7 @@ import { isAdmin } from './admins.ts';
 import { errorText } from '../status/error-strings.ts';
 import { strings as newLock } from './rotation-strings.ts';
 
-const words = all.access;
+const strings = all.access;
 
 type LinkKind = 'edit' | 'read';
 
@@ -68,7 +68,7 @@ export class WsAccess extends LitElement {
     this.requestUpdate();
   }
   protected override updated(): void {
-    const meaning = this.kind === 'edit' ? sharing.meaning : words.reading;
+    const meaning = this.kind === 'edit' ? sharing.meaning : strings.reading;
     tell(this, 'link-chosen', { link: this.#link, kind: this.kind, meaning });
   }
 
@@ -92,20 +92,20 @@ export class WsAccess extends LitElement {
     const says = (text: string): TemplateResult => html`<p>${text}</p>`;
     if (access === undefined) return hasFailed && this.#link === '' ? says(all.failed) : nothing;
     const { leftOut, lock, founder, role } = access.state;
-    const mayLock = isAdmin(session, access.state);
-    if (leftOut !== undefined) return says(words.leftOut(nameOf(leftOut.name)));
+    const mayRotate = isAdmin(session, access.state);
+    if (leftOut !== undefined) return says(strings.leftOut(nameOf(leftOut.name)));
     if (this.#link !== '') return nothing;
-    if (lock?.isSeveral === true) return says(words.several);
-    if (session.awaitedSince !== undefined || role !== 'writer') return says(words.notYet);
-    if (this.#isUnchosen) return says(words.choose);
-    if (!mayLock && founder !== undefined) return says(words.ask(knownName(session, founder)));
+    if (lock?.isSeveral === true) return says(strings.several);
+    if (session.awaitedSince !== undefined || role !== 'writer') return says(strings.notYet);
+    if (this.#isUnchosen) return says(strings.choose);
+    if (!mayRotate && founder !== undefined) return says(strings.ask(knownName(session, founder)));
     const allow = (): void => {
-      if (mayLock) void this.#allowReading(session, access);
+      if (mayRotate) void this.#allowReading(session, access);
       else tell(this, 'lock-asked', { type: 'reading' });
     };
-    return html`${says(words.needsLock)}
+    return html`${says(strings.needsLock)}
       <button type="button" class="button" aria-disabled=${this.isLocking} @click=${allow}>
-        ${this.isLocking ? newLock.busy : mayLock ? words.allow : words.allowAsOffer}
+        ${this.isLocking ? newLock.busy : mayRotate ? strings.allow : strings.allowAsOffer}
       </button>
       <p class="failure">${this.failure}</p>`;
   }
@@ -120,13 +120,13 @@ export class WsAccess extends LitElement {
           name="kind"
           .checked=${live(this.isChosen && kind === this.kind && !this.#isUnchosen)}
           @change=${() => void this.#choose(session, kind)}
-        />${words[kind]}
+        />${strings[kind]}
       </label>`;
     return html`${
         session.isReader
-          ? html`<p class="own">${words.readersOwn}</p>`
+          ? html`<p class="own">${strings.readersOwn}</p>`
           : html`<fieldset>
-              <legend class="sr-only">${words.legend}</legend>
+              <legend class="sr-only">${strings.legend}</legend>
               ${choice('edit')} ${choice('read')}
             </fieldset>`
       }

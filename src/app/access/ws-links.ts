@@ -14,7 +14,7 @@ import { styles } from './ws-links.styles.ts';
 import { nameOf } from '../../ui/names.ts';
 import { notices, strings as noticeWords } from './notice-strings.ts';
 
-const words = all.links;
+const strings = all.links;
 /** An unrestricted space has one link, and no record of who used it. */
 const onlyLink: EditingLink = { deviceId: undefined, wallMs: 0, entered: [] };
 
@@ -32,12 +32,12 @@ export class WsLinks extends LitElement {
 
   #link(session: SpaceSession, { deviceId, wallMs, entered }: EditingLink): TemplateResult {
     const [maker] = deviceId === undefined ? [] : namesOf(session, [deviceId]);
-    const unused = maker === undefined ? words.canEdit : words.unused;
+    const unused = maker === undefined ? strings.canEdit : strings.unused;
     return html`<li>
       <p>
-        ${maker === undefined ? words.first : deviceId === session.deviceId ? words.madeByYou(wallMs) : words.madeBy(maker, wallMs)}
+        ${maker === undefined ? strings.first : deviceId === session.deviceId ? strings.madeByYou(wallMs) : strings.madeBy(maker, wallMs)}
       </p>
-      <p class="line">${entered.length === 0 ? unused : words.usedBy(namesOf(session, entered))}</p>
+      <p class="line">${entered.length === 0 ? unused : strings.usedBy(namesOf(session, entered))}</p>
     </li>`;
   }
 
@@ -48,11 +48,11 @@ export class WsLinks extends LitElement {
     if (state.leftOut !== undefined || session.awaitedSince !== undefined) return nothing;
     const { lock, links } = state;
     return html`<details ?open=${lock?.isSeveral}>
-      <summary>${words.title}</summary>
+      <summary>${strings.title}</summary>
       <ul>
         ${(lock === undefined ? [onlyLink] : links).map(link => this.#link(session, link))}
       </ul>
-      ${lock === undefined ? nothing : html`<p class="line">${words.reading}</p>`}
+      ${lock === undefined ? nothing : html`<p class="line">${strings.reading}</p>`}
       ${
         state.declined?.canAccept === true
           ? html`<p class="renew">
@@ -64,9 +64,9 @@ export class WsLinks extends LitElement {
           : nothing
       }
       <p class="renew">
-        ${words.wrongHands}
+        ${strings.wrongHands}
         <button type="button" class="button" @click=${() => tell(this, 'lock-asked', { type: 'renew' })}>
-          ${words.renew}
+          ${strings.renew}
         </button>
       </p>
     </details>`;

@@ -9,7 +9,7 @@ import { namesOf } from './names.ts';
 import { strings as all } from './strings.ts';
 import { styles } from './ws-lock-progress.styles.ts';
 
-const words = all.progress;
+const strings = all.progress;
 
 @customElement('ws-lock-progress')
 export class WsLockProgress extends LitElement {
@@ -36,14 +36,18 @@ export class WsLockProgress extends LitElement {
           </div>`;
     if (missing.length === 0 || (isNew && lock.offeredMs !== lock.wallMs)) return erasure;
     const stranded = missing.filter(deviceId => needsLink(session, deviceId));
-    const meaning = keepsLink ? words.harmless : lock.offeredMs === lock.wallMs ? words.asked : words.meaning;
+    const meaning = keepsLink
+      ? strings.harmless
+      : lock.offeredMs === lock.wallMs
+        ? strings.asked
+        : strings.meaning;
     return html`${erasure}
       <div>
         <p>
-          <b>${words.count(devices.length - missing.length, devices.length)}</b>
-          ${words.missing(namesOf(session, missing))}
+          <b>${strings.count(devices.length - missing.length, devices.length)}</b>
+          ${strings.missing(namesOf(session, missing))}
         </p>
-        ${stranded.length === 0 ? nothing : html`<p>${words.needsLink(namesOf(session, stranded))}</p>`}
+        ${stranded.length === 0 ? nothing : html`<p>${strings.needsLink(namesOf(session, stranded))}</p>`}
         ${stranded.length === missing.length ? nothing : html`<p class="meaning">${meaning}</p>`}
       </div>`;
   }

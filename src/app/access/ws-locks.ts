@@ -167,16 +167,16 @@ export class WsLocks extends LitElement {
       lock.devices.map(({ deviceId }) => deviceId),
     );
     const text = lock.keepsLink ? notices.readingOn(who) : notices.changed(who, links, out);
-    const said = line(
+    const notice = line(
       isErasure ? notices.erased(who, links) : text,
       this.#button(all.close, () => this.#markRead()),
       isOffer ? strings.leftMayConfirm : '',
       hasLeftovers && !lock.keepsLink ? strings.leftovers : '',
     );
-    if (lock.keepsLink && !isErasure) return { ...said, urgency: 'news', expires: who === undefined };
+    if (lock.keepsLink && !isErasure) return { ...notice, urgency: 'news', expires: who === undefined };
     const isDelivered =
       isAccessListHandedOver && (who !== undefined || lock.devices.every(({ hasLock }) => hasLock));
-    return isDelivered ? { ...said, urgency: 'news' } : said;
+    return isDelivered ? { ...notice, urgency: 'news' } : notice;
   }
 
   /** A button that hides a notice for good. Undefined once it was pressed. */
@@ -313,13 +313,13 @@ export class WsLocks extends LitElement {
   }
 
   /** The button disappears when pressed, so the focus returns to the page. */
-  #button(label: string, run: () => void, look = ''): TemplateResult {
+  #button(label: string, run: () => void, className = ''): TemplateResult {
     const pressed = (): void => {
       run();
       const root = this.getRootNode();
       if (root instanceof ShadowRoot && root.host instanceof HTMLElement) root.host.focus();
     };
-    return html`<button type="button" class="button ${look}" @click=${pressed}>${label}</button>`;
+    return html`<button type="button" class="button ${className}" @click=${pressed}>${label}</button>`;
   }
 
   override render(): TemplateResult {

@@ -217,7 +217,7 @@ export class WsNewLock extends LitElement {
       : [];
   }
 
-  async #lock(asked: Asked): Promise<void> {
+  async #rotate(asked: Asked): Promise<void> {
     const { session, locks: access, question } = asked;
     this.step = 'locking';
     this.failure = '';
@@ -267,7 +267,7 @@ export class WsNewLock extends LitElement {
 
   #notFounder(asked: Asked): TemplateResult {
     const { session, locks: access } = asked;
-    const said = all.notFounder;
+    const labels = all.notFounder;
     const { founder } = access.state;
     const name = knownName(session, founder);
     const isOld = founder === undefined;
@@ -276,9 +276,9 @@ export class WsNewLock extends LitElement {
       void this.#choose(asked);
       this.dialog.focus();
     };
-    return html`<h2 id="title">${isOld ? said.oldTitle : said.title(admins ?? name)}</h2>
-      <p id="about">${isOld ? said.old : said.about(admins ?? name)}</p>
-      ${isOld ? nothing : html`<p class="quiet">${said.lost}</p>`}
+    return html`<h2 id="title">${isOld ? labels.oldTitle : labels.title(admins ?? name)}</h2>
+      <p id="about">${isOld ? labels.old : labels.about(admins ?? name)}</p>
+      ${isOld ? nothing : html`<p class="quiet">${labels.lost}</p>`}
       <div class="choices">
         <button type="button" class="button ${isOld ? '' : 'quiet'}" @click=${takeOver}>
           ${all.takeOver.open}
@@ -295,8 +295,8 @@ export class WsNewLock extends LitElement {
     const removesAdmin = this.#those(false).some(one => access.state.admins?.includes(one));
     const isFollowed = access.state.isFounder || (isAdmin(session, access.state) && !removesAdmin);
     const lost = lostFounder(asked);
-    const [title, about, yes] = wordsOf(question);
-    const isLocking = this.step === 'locking';
+    const [title, about, yes] = headingsOf(question);
+    const isRotating = this.step === 'locking';
     const removed = question.type === 'remove' ? question : undefined;
     // A dialog that says "Remove Eli" must not keep Eli.
     const keepsRemoved = removed !== undefined && staying.includes(removed.device);
@@ -318,7 +318,7 @@ export class WsNewLock extends LitElement {
       ${this.#own.length > 0 ? html`<p>${strings.otherSpaces}</p>` : nothing}
       ${isFollowed ? nothing : html`<p>${isAdmin(session, access.state) ? strings.adminOffer : `${strings.offer} ${hasCopy ? strings.offerCopy : ''}`}</p>`}
       ${endsGuestLinks && html`<p>${endsGuestLinks}</p>`}
-      <fieldset ?disabled=${isLocking}>
+      <fieldset ?disabled=${isRotating}>
         <legend>${strings.stays}</legend>
         <div class="devices">
           ${repeat(
@@ -334,31 +334,31 @@ export class WsNewLock extends LitElement {
         ${open.length < 2 ? nothing : html`<button type="button" class="button quiet" @click=${keepOpen}>${strings.keepOpen(open.length)}</button>`}
       </fieldset>
       ${question.type === 'reading' ? nothing : html`<p class="quiet">${strings.secondBrowser(removed?.name)}</p>`}
-      ${removed && isFollowed ? this.#undoChoice(isLocking) : nothing}
-      ${question.type === 'reading' ? nothing : this.#terms(session, isLocking)}
+      ${removed && isFollowed ? this.#undoChoice(isRotating) : nothing}
+      ${question.type === 'reading' ? nothing : this.#terms(session, isRotating)}
       ${warning === '' ? nothing : html`<p class="failure" role="alert">${warning}</p>`}
       <p class="failure" role="alert">${this.failure}</p>
       <div class="choices">
-        <p class="count" role="status">${isLocking ? strings.busy : count}</p>
-        <button type="button" class="button" ?disabled=${isLocking} @click=${() => this.dialog.close()}>
+        <p class="count" role="status">${isRotating ? strings.busy : count}</p>
+        <button type="button" class="button" ?disabled=${isRotating} @click=${() => this.dialog.close()}>
           ${all.cancel}
         </button>
         <button
           type="button"
           class="button primary"
-          ?disabled=${isLocking || rows === undefined || keepsRemoved || open.length > 0}
-          @click=${() => void this.#lock(asked)}
+          ?disabled=${isRotating || rows === undefined || keepsRemoved || open.length > 0}
+          @click=${() => void this.#rotate(asked)}
         >
           <span>${isFollowed ? yes : strings.offerYes}</span>
         </button>
       </div>`;
   }
 
-  #undoChoice(isLocking: boolean): TemplateResult {
+  #undoChoice(isRotating: boolean): TemplateResult {
     return html`<label class="device">
       <input
         type="checkbox"
-        ?disabled=${isLocking}
+        ?disabled=${isRotating}
         .checked=${live(this.undoes)}
         @change=${() => (this.undoes = !this.undoes)}
       />
@@ -367,8 +367,8 @@ export class WsNewLock extends LitElement {
   }
 
   /** The recovery codes that the rotation would revoke, and what becomes of the old mailbox. */
-  #terms(session: SpaceSession, isLocking: boolean): TemplateResult {
-    const said = strings.codes;
+  #terms(session: SpaceSession, isRotating: boolean): TemplateResult {
+    const labels = strings.codes;
     const codes = this.#codes.map(
       ({ fingerprint, deviceId, reason, isKept }) =>
         html`<label class="device">
@@ -377,23 +377,23 @@ export class WsNewLock extends LitElement {
             .checked=${live(isKept)}
             @change=${() => (this.keptCodes = new Map(this.keptCodes).set(fingerprint, !isKept))}
           />
-          <span class="name">${said.keep(knownName(session, deviceId))}</span>
-          <span class="line reason">${said.fingerprint(fingerprint)}</span>
-          <span class="line">${said.reasons[reason]}</span>
+          <span class="name">${labels.keep(knownName(session, deviceId))}</span>
+          <span class="line reason">${labels.fingerprint(fingerprint)}</span>
+          <span class="line">${labels.reasons[reason]}</span>
         </label>`,
     );
     const atOnce = html`<label class="device">
       <input
         type="checkbox"
-        ?disabled=${isLocking}
+        ?disabled=${isRotating}
         .checked=${live(this.withdrawsAtOnce)}
         @change=${() => (this.withdrawsAtOnce = !this.withdrawsAtOnce)}
       />
       <span class="name">${strings.atOnce[0]}</span> <span class="line">${strings.atOnce[1]}</span>
     </label>`;
-    const list = html`<fieldset ?disabled=${isLocking}>
-      <legend>${said.legend}</legend>
-      <p class="quiet">${said.about}</p>
+    const list = html`<fieldset ?disabled=${isRotating}>
+      <legend>${labels.legend}</legend>
+      <p class="quiet">${labels.about}</p>
       <div class="devices">${codes}</div>
     </fieldset>`;
     return html`${codes.length > 0 ? list : nothing}
@@ -459,7 +459,7 @@ function lostFounder({ session, locks: { state } }: Asked): DeviceId | undefined
   return isAdmin(session, state) ? undefined : state.founder;
 }
 
-function wordsOf(question: RotationQuestion): readonly [title: string, about: string, yes: string] {
+function headingsOf(question: RotationQuestion): readonly [title: string, about: string, yes: string] {
   const { remove, renew, reading } = strings;
   switch (question.type) {
     case 'remove':

@@ -10,19 +10,19 @@ export async function filesIfAny(session: SpaceSession): Promise<Files | undefin
 
 /** Calls `found` once the space has a file. From then on this tab stores and serves copies. */
 export function watchFiles(session: SpaceSession, found?: (files: Files) => void): () => void {
-  const look = (): void =>
+  const check = (): void =>
     void filesIfAny(session).then(files => {
       if (files === undefined || isOver) return;
       stop();
       found?.(files);
     }, console.error);
   let isOver = false;
-  const unsubscribe = session.valuesOf(fileListIdOf(session.spaceId)).subscribe(look);
+  const unsubscribe = session.valuesOf(fileListIdOf(session.spaceId)).subscribe(check);
   const stop = (): void => {
     isOver = true;
     unsubscribe();
   };
-  look();
+  check();
   return stop;
 }
 

@@ -97,7 +97,7 @@ export class WsFile extends LitElement {
     if (this.waiting === waiting) this.waiting = undefined;
   }
   /** Shows what `work` returns, or why it failed. */
-  async #say(file: SpaceFile, meanwhile: string, work: () => Promise<string>): Promise<void> {
+  async #report(file: SpaceFile, meanwhile: string, work: () => Promise<string>): Promise<void> {
     this.remark = meanwhile;
     this.remark = await work().catch((error: unknown) => failureSentence(file.name, error));
   }
@@ -108,14 +108,14 @@ export class WsFile extends LitElement {
       navigator.clipboard.writeText(fileLinkOf(file.name, file.id)).then(() => strings.copied);
     const items: MenuItem[] = [
       file.status.local === 'here'
-        ? { label: strings.free, run: () => void this.#say(file, strings.asking, free) }
+        ? { label: strings.free, run: () => void this.#report(file, strings.asking, free) }
         : { label: strings.keep, run: () => void this.#withContent(file, () => undefined) },
     ];
     if (this.#files.session?.isReader === true) return items;
     return [
       ...items,
       ...(this.#files.session ? organiseItems(this.#files.session, file.id) : []),
-      { label: strings.copyLink, run: () => void this.#say(file, '', copy) },
+      { label: strings.copyLink, run: () => void this.#report(file, '', copy) },
       { label: strings.delete, removes: true, run: () => file.delete() },
     ];
   }
@@ -139,7 +139,7 @@ export class WsFile extends LitElement {
     const kind = mediaOf(file)?.kind;
     const cancel = (): void => {
       this.waiting?.abort();
-      void this.#say(file, '', () => file.cancel().then(() => ''));
+      void this.#report(file, '', () => file.cancel().then(() => ''));
     };
     const download = (): void => void this.#withContent(file, blob => saveFile(file.name, typed(blob)));
     const isMoving = (local === 'fetching' || local === 'waiting') && !isRepairing;

@@ -272,14 +272,14 @@ class WsChanges extends LitElement {
   }
 
   /** It is disabled or gone once it is pressed, so the dialog takes the focus. */
-  #button(label: string, look: string, task: () => Promise<void>): TemplateResult {
+  #button(label: string, className: string, task: () => Promise<void>): TemplateResult {
     const pressed = (): void => {
       this.dialog.focus();
       this.#run(task);
     };
     return html`<button
       type="button"
-      class="button ${look}"
+      class="button ${className}"
       ?disabled=${this.work !== 'idle'}
       @click=${pressed}
     >

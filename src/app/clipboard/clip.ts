@@ -43,7 +43,7 @@ const formatting =
 export const isFormatted = ({ html }: Pick<Clip, 'html'>): boolean => formatting.test(html);
 
 /** Whether it has any visible text. */
-const hasWords = (html: string): boolean =>
+const hasText = (html: string): boolean =>
   html
     .replace(/<!--.*?-->|<(style|title)\b.*?<\/\1>|<[^>]*>/gis, '')
     .replace(/&nbsp;/g, ' ')
@@ -74,7 +74,7 @@ function decoded(address: string): string {
 /** Whether it is only pictures. A spreadsheet often puts a picture of the cells beside their text. */
 export function isPictures({ pictures, text, html }: Clip): boolean {
   if (pictures.length === 0) return false;
-  if (html !== '' && !hasWords(html)) return true;
+  if (html !== '' && !hasText(html)) return true;
   return saysOnlyNames(text, pictures) && (html === '' || text.trim() !== '');
 }
 

@@ -43,10 +43,10 @@ const open = /^(?:unchecked|checkbox-off|to-do-children-unchecked|.*listitemunch
 const taskList = /^(?:check-?list|to-?do-?list|(?:inline-|contains-)?task-?list)$/i;
 
 function stateOf(node: Element): boolean | undefined {
-  const said = String(node.properties.dataChecked ?? node.properties.dataList);
+  const declared = String(node.properties.dataChecked ?? node.properties.dataList);
   const classes = classesOf(node);
-  if (/^(?:true|checked)$/.test(said) || classes.some(name => done.test(name))) return true;
-  return /^(?:false|unchecked)$/.test(said) || classes.some(name => open.test(name)) ? false : undefined;
+  if (/^(?:true|checked)$/.test(declared) || classes.some(name => done.test(name))) return true;
+  return /^(?:false|unchecked)$/.test(declared) || classes.some(name => open.test(name)) ? false : undefined;
 }
 
 /** Gives the items of a list the checkboxes that Notion, Confluence, Quill and others draw from a class. */

@@ -109,11 +109,11 @@ const cellsOf = (row: Element): Element[] => row.children.filter(child => isElem
 
 function placedTable(table: Element): Child[] {
   const rows = rowsOf(table);
-  const isForPlaces =
+  const isForLayout =
     table.properties.role === 'presentation' ||
     rows.every(row => cellsOf(row).length < 2) ||
     rows.some(row => cellsOf(row).some(hasTable));
-  if (isForPlaces) return rows.flatMap(cellsOf).map(cell => element('div', cell.children));
+  if (isForLayout) return rows.flatMap(cellsOf).map(cell => element('div', cell.children));
   const [first] = rows;
   // A Markdown table needs a header row.
   if (first !== undefined) for (const cell of cellsOf(first)) cell.tagName = 'th';

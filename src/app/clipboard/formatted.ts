@@ -26,8 +26,8 @@ export async function formatted(clip: Clip, taker: PictureTaker): Promise<string
   };
   const { markdown, isPlain, linked, missing } = await markdownFromHtml(clip.html, take);
   const remarks = [linked > 0 && strings.linked(linked), missing > 0 && strings.missing(missing)];
-  const said = remarks.filter(remark => remark !== false).join(' ');
-  if (said !== '') taker.say(said);
+  const message = remarks.filter(remark => remark !== false).join(' ');
+  if (message !== '') taker.say(message);
   const hasText = clip.text.trim() !== '';
   return hasText && (isPlain || markdown === '') ? literalText(cleanText(clip.text)) : markdown;
 }

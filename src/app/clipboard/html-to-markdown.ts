@@ -50,7 +50,7 @@ const wrapped = (type: 'strong' | 'emphasis' | 'delete', children: Found): Found
  * cancels.
  */
 const styled: Handle = (state, node) => {
-  if (isTypewritten(node) && wordsIn(node).trim() !== '') return defaultHandlers.code(state, node);
+  if (isTypewritten(node) && textIn(node).trim() !== '') return defaultHandlers.code(state, node);
   let children = state.all(node);
   if ((styleOf(node, 'text-decoration') + styleOf(node, 'text-decoration-line')).includes('line-through'))
     children = wrapped('delete', children);
@@ -58,9 +58,9 @@ const styled: Handle = (state, node) => {
   if (/^(?:bold|[6-9]00)/.test(styleOf(node, 'font-weight'))) children = wrapped('strong', children);
   return children;
 };
-const wordsIn = (node: Parameters<Handle>[1]): string =>
+const textIn = (node: Parameters<Handle>[1]): string =>
   node.children
-    .map(child => (child.type === 'text' ? child.value : 'children' in child ? wordsIn(child) : ''))
+    .map(child => (child.type === 'text' ? child.value : 'children' in child ? textIn(child) : ''))
     .join('');
 
 const unless =
@@ -150,18 +150,18 @@ async function placed(
   take: TakePicture,
   count: { linked: number; missing: number },
 ): Promise<Node[]> {
-  const words = alt?.trim() ?? '';
-  const taken = await take({ source: url, words });
+  const altText = alt?.trim() ?? '';
+  const taken = await take({ source: url, words: altText });
   if (taken !== undefined)
     return taken.flatMap((address, n): Node[] => [
       ...(n === 0 ? [] : [{ type: 'break' } as const]),
-      { type: 'image', url: address, alt: words || pasteWords.unnamedPicture },
+      { type: 'image', url: address, alt: altText || pasteWords.unnamedPicture },
     ]);
   const href = safeHref(url);
   if (href !== undefined) {
     count.linked++;
-    return [{ type: 'image', url: href, alt: words || pasteWords.unnamedPicture }];
+    return [{ type: 'image', url: href, alt: altText || pasteWords.unnamedPicture }];
   }
   count.missing++;
-  return words === '' ? [] : [{ type: 'text', value: words }];
+  return altText === '' ? [] : [{ type: 'text', value: altText }];
 }

@@ -28,29 +28,29 @@ export function treeOf(html: string): Element {
   const children =
     'children' in tree ? tree.children.flatMap(child => (child.type === 'doctype' ? [] : [child])) : [];
   const body = element('body', children);
-  const looks = looksOfClasses(sheets.join('\n'));
-  if (looks.size > 0) dress(body, looks);
+  const styles = stylesOfClasses(sheets.join('\n'));
+  if (styles.size > 0) applyClassStyles(body, styles);
   return body;
 }
 
 /** Files of Google Docs and of Apple's programs say in a style sheet which words are bold. */
-function looksOfClasses(sheet: string): ReadonlyMap<string, string> {
-  const looks = new Map<string, string>();
+function stylesOfClasses(sheet: string): ReadonlyMap<string, string> {
+  const styles = new Map<string, string>();
   for (const rule of sheet.split('}')) {
-    const [selector = '', look] = rule.split('{').slice(-2);
+    const [selector = '', style] = rule.split('{').slice(-2);
     const [, name] = /(?:^|[>;/])\s*(?:span)?\.([\w-]+)$/.exec(selector.trimEnd().slice(-80)) ?? [];
-    if (name !== undefined && look !== undefined && look.length < 1000) looks.set(name, look);
+    if (name !== undefined && style !== undefined && style.length < 1000) styles.set(name, style);
   }
-  return looks;
+  return styles;
 }
 
 /** Appends the styles of its classes to each `span`'s own. */
-function dress(node: Element, looks: ReadonlyMap<string, string>): void {
+function applyClassStyles(node: Element, styles: ReadonlyMap<string, string>): void {
   if (node.tagName === 'span')
-    node.properties.dataLook = [node.properties.dataLook, ...classesOf(node).map(name => looks.get(name))]
-      .filter(look => typeof look === 'string')
+    node.properties.dataLook = [node.properties.dataLook, ...classesOf(node).map(name => styles.get(name))]
+      .filter(style => typeof style === 'string')
       .join(';');
-  for (const child of node.children) if (isElement(child)) dress(child, looks);
+  for (const child of node.children) if (isElement(child)) applyClassStyles(child, styles);
 }
 
 export const classesOf = ({ properties: { className } }: Element): readonly string[] =>

@@ -51,8 +51,8 @@ const isCells = (text: string): boolean =>
 async function insertFormatted(view: EditorView, clip: Clip): Promise<void> {
   const taker = view.state.facet(pictureTaker);
   if (taker === undefined) return;
-  const place = openPasteTarget(view);
-  place.say(strings.reading);
+  const target = openPasteTarget(view);
+  target.say(strings.reading);
   let markdown: string | undefined;
   try {
     markdown = await (await load()).formatted(clip, taker);
@@ -60,7 +60,7 @@ async function insertFormatted(view: EditorView, clip: Clip): Promise<void> {
     // The plain text is available in any case.
     console.error(error);
   }
-  place.fill(markdown === undefined ? typedMarkdown(view.state, cleanText(clip.text)) : cleanText(markdown));
+  target.fill(markdown === undefined ? typedMarkdown(view.state, cleanText(clip.text)) : cleanText(markdown));
 }
 
 /**

@@ -27,12 +27,12 @@ export async function withPictures(text: string, taker: PictureTaker): Promise<s
   return inline
     .replace(
       /!\[([^\]\n]*)\](?:\(<?(data:image\/[^\s)>]+)>?[^)\n]*\)|\[([^\]\n]*)\])/g,
-      (all, words: string, source: string | undefined, label: string | undefined) => {
+      (all, altText: string, source: string | undefined, label: string | undefined) => {
         const addresses =
           source === undefined
-            ? labelled.get((label === undefined || label === '' ? words : label).toLowerCase())
+            ? labelled.get((label === undefined || label === '' ? altText : label).toLowerCase())
             : taken.get(source);
-        return addresses === undefined ? all : linesOf(wordsOf(words), addresses);
+        return addresses === undefined ? all : linesOf(wordsOf(altText), addresses);
       },
     )
     .trimEnd();

@@ -16,13 +16,13 @@ export const pictureTaker = Facet.define<PictureTaker, PictureTaker | undefined>
 export async function insertPictures(view: EditorView, files: readonly File[]): Promise<void> {
   const taker = view.state.facet(pictureTaker);
   if (taker === undefined || files.length === 0) return;
-  const place = openPasteTarget(view);
+  const target = openPasteTarget(view);
   // One that cannot be made small enough becomes a file.
   const attach = view.state.facet(attachFiles);
   const lines: string[] = [];
   try {
     for (const [n, file] of files.entries()) {
-      place.say(strings.picture(n + 1, files.length));
+      target.say(strings.picture(n + 1, files.length));
       const addresses = await storePicture(file, file.name, taker, attach && (() => attach(view, [file])));
       if (addresses !== undefined) lines.push(linesOf(wordsOf(file.name), addresses));
     }
@@ -30,7 +30,7 @@ export async function insertPictures(view: EditorView, files: readonly File[]): 
     console.error(error);
     taker.say(strings.failed);
   } finally {
-    place.fill(lines.length === 0 ? undefined : lines.join('\n'));
+    target.fill(lines.length === 0 ? undefined : lines.join('\n'));
   }
 }
 

@@ -24,12 +24,12 @@ function lengthOf(data: DataTransfer | null): number {
 const millions = (units: number): string => numberOf(units / 1e6, units < 1e7 ? 1 : 0);
 
 /** `say`: shows a message to the user. */
-export function roomOnPage(say: (message: string) => void): Extension {
+export function roomOnPage(report: (message: string) => void): Extension {
   const refuses = (data: DataTransfer | null, { state }: EditorView): boolean => {
     const length = lengthOf(data);
     const all = state.doc.length + length;
     if (length <= typedMax || all <= pageLengthMax) return false;
-    say(strings.tooLong(millions(all), millions(pageLengthMax)));
+    report(strings.tooLong(millions(all), millions(pageLengthMax)));
     return true;
   };
   return Prec.highest(

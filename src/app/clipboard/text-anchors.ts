@@ -17,7 +17,7 @@ interface Range {
 }
 
 const opened = StateEffect.define<Range>();
-const said = StateEffect.define<Pick<Range, 'id' | 'words'>>();
+const setPlaceholder = StateEffect.define<Pick<Range, 'id' | 'words'>>();
 const closed = StateEffect.define<number>();
 const filled = Annotation.define<number>();
 
@@ -38,7 +38,7 @@ const waiting = StateField.define<readonly Range[]>({
     for (const effect of effects) {
       if (effect.is(opened)) now = [...now, effect.value];
       else if (effect.is(closed)) now = now.filter(({ id }) => id !== effect.value);
-      else if (effect.is(said))
+      else if (effect.is(setPlaceholder))
         now = now.map(one => (one.id === effect.value.id ? { ...one, words: effect.value.words } : one));
     }
     return now;
@@ -46,37 +46,39 @@ const waiting = StateField.define<readonly Range[]>({
   provide: field => EditorView.decorations.from(field, drawn),
 });
 
-class Words extends WidgetType {
-  readonly #words: string;
-  constructor(words: string) {
+class Placeholder extends WidgetType {
+  readonly #label: string;
+  constructor(label: string) {
     super();
-    this.#words = words;
+    this.#label = label;
   }
-  override eq(other: Words): boolean {
-    return other.#words === this.#words;
+  override eq(other: Placeholder): boolean {
+    return other.#label === this.#label;
   }
   override toDOM(): HTMLElement {
     const shown = document.createElement('span');
     shown.className = 'md-coming';
     shown.role = 'status';
-    shown.textContent = this.#words;
+    shown.textContent = this.#label;
     return shown;
   }
   override updateDOM(shown: HTMLElement): boolean {
-    shown.textContent = this.#words;
+    shown.textContent = this.#label;
     return true;
   }
 }
 
 function drawn(ranges: readonly Range[]): DecorationSet {
-  const shown = ranges.filter(({ words }) => words !== '');
+  const shown = ranges.filter(({ words: label }) => label !== '');
   return Decoration.set(
-    shown.map(({ to, words }) => Decoration.widget({ widget: new Words(words), side: 1 }).range(to)),
+    shown.map(({ to, words: label }) =>
+      Decoration.widget({ widget: new Placeholder(label), side: 1 }).range(to),
+    ),
     true,
   );
 }
 
-const look = EditorView.theme({
+const theme = EditorView.theme({
   '.md-coming': {
     margin: '0 4px',
     padding: '1px 8px',
@@ -87,13 +89,13 @@ const look = EditorView.theme({
   },
 });
 
-export const pasteTargets: Extension = [waiting, look];
+export const pasteTargets: Extension = [waiting, theme];
 
 /** No placeholder is shown for a paste that is quicker than this. */
 const patienceMs = 300;
 
 export interface PasteTarget {
-  say(words: string): void;
+  say(label: string): void;
   /** Inserts the Markdown; with undefined, the old text stays. The target is closed afterwards. */
   fill(markdown: string | undefined): void;
 }
@@ -110,27 +112,27 @@ export function openPasteTarget(view: EditorView): PasteTarget {
     effects: opened.of({ id, from, to, words: '' }),
     ...(from === to ? {} : { selection: { anchor: to } }),
   });
-  const show = (words: string): void => view.dispatch({ effects: said.of({ id, words }) });
+  const show = (label: string): void => view.dispatch({ effects: setPlaceholder.of({ id, words: label }) });
   return {
-    say: words => {
+    say: label => {
       window.clearTimeout(timer);
       const leftMs = isSince + patienceMs - performance.now();
-      if (leftMs <= 0) show(words);
-      else timer = window.setTimeout(show, leftMs, words);
+      if (leftMs <= 0) show(label);
+      else timer = window.setTimeout(show, leftMs, label);
     },
     fill: markdown => {
       window.clearTimeout(timer);
       const { state } = view;
-      const place = state.field(waiting, false)?.find(one => one.id === id);
-      if (place === undefined) return;
+      const target = state.field(waiting, false)?.find(one => one.id === id);
+      if (target === undefined) return;
       if (markdown === undefined) {
         view.dispatch({ effects: closed.of(id) });
         return;
       }
-      const fit = isWithin(state, ['Table'], place) ? fittedInTable : fitted;
-      const { changes, end } = fit(state, place, markdown);
+      const fit = isWithin(state, ['Table'], target) ? fittedInTable : fitted;
+      const { changes, end } = fit(state, target, markdown);
       const { head, empty } = state.selection.main;
-      const isHere = empty && head >= place.from && head <= place.to;
+      const isHere = empty && head >= target.from && head <= target.to;
       view.dispatch({
         changes,
         effects: closed.of(id),

@@ -14,24 +14,26 @@ const quoteStoredMax = 1000;
 /** Without a thread: of a new comment. */
 export const commentDraftId = (page: DocumentId | undefined, thread = 'new'): string =>
   `${page ?? ''}/comment/${thread}`;
-const placeId = (page: DocumentId | undefined): string => `${page ?? ''}/commented`;
+const positionId = (page: DocumentId | undefined): string => `${page ?? ''}/commented`;
 
 export const hasCommentDrafts = (page: DocumentId | undefined): boolean =>
   hasDrafts(commentDraftId(page, ''));
 
 export function storeDraftPosition(page: DocumentId | undefined, { anchor, quote }: Draft): void {
-  storeDraft(placeId(page), JSON.stringify({ anchor, quote: quote.slice(0, quoteStoredMax) }));
+  storeDraft(positionId(page), JSON.stringify({ anchor, quote: quote.slice(0, quoteStoredMax) }));
 }
 
 /** Undefined unless some text of a new comment is stored. */
 export function storedDraft(page: DocumentId | undefined): Draft | undefined {
-  const place = draftOf(placeId(page));
-  return place === '' || draftOf(commentDraftId(page)) === '' ? undefined : (JSON.parse(place) as Draft);
+  const position = draftOf(positionId(page));
+  return position === '' || draftOf(commentDraftId(page)) === ''
+    ? undefined
+    : (JSON.parse(position) as Draft);
 }
 
 /** After an erasure. The unsent comment stays. */
 export function forgetDeletedQuote(page: DocumentId, text: () => string): void {
   const draft = storedDraft(page);
-  if (draft === undefined) storeDraft(placeId(page), '');
+  if (draft === undefined) storeDraft(positionId(page), '');
   else if (!text().includes(draft.quote)) storeDraftPosition(page, { ...draft, quote: '' });
 }

@@ -81,8 +81,8 @@ export function readThreads(
 function commentFrom(id: OpId, value: Value): Comment[] {
   if (!Array.isArray(value)) return [];
   const [name, colour, wallMs, text] = value as readonly Value[];
-  const words = textValue(text, commentLengthMax).trim();
-  if (words === '') return [];
+  const body = textValue(text, commentLengthMax).trim();
+  if (body === '') return [];
   const hue = typeof colour === 'number' && colour >= 1 && colour <= 12 ? Math.floor(colour) : 1;
   return [
     {
@@ -91,7 +91,7 @@ function commentFrom(id: OpId, value: Value): Comment[] {
       author: id.replicaId,
       profile: { name: cleanTitle(name), colour: hue },
       wallMs: typeof wallMs === 'number' && Number.isFinite(wallMs) ? wallMs : 0,
-      text: words,
+      text: body,
     },
   ];
 }
@@ -139,7 +139,7 @@ export interface Words extends Profile {
   readonly text: string;
 }
 
-function wordsOf({ name, colour, wallMs, text }: Words): Value {
+function encodeComment({ name, colour, wallMs, text }: Words): Value {
   return [cleanTitle(name), colour, wallMs, text.trim().slice(0, commentLengthMax)];
 }
 
@@ -148,21 +148,21 @@ export function beginThread(
   document: Document,
   id: string,
   { anchor, quote, context }: Pick<CommentThread, 'anchor' | 'quote' | 'context'>,
-  words: Words,
+  comment: Words,
 ): void {
   const map = threads(document).map(id);
   map.set('anchor', anchorValue(anchor));
   map.set('quote', quoteOf(quote));
   if (context !== undefined)
     map.set('context', [context.before, context.after, ...context.twins.map(anchorValue)]);
-  map.list('words').push(wordsOf(words));
+  map.list('words').push(encodeComment(comment));
 }
 
 /** A reply reopens a resolved thread. */
-export function reply(document: Document, id: string, words: Words): void {
+export function reply(document: Document, id: string, comment: Words): void {
   if (!threads(document).has(id)) return;
   const map = threads(document).map(id);
-  map.list('words').push(wordsOf(words));
+  map.list('words').push(encodeComment(comment));
   if (map.get('resolved') === true) map.set('resolved', false);
 }
 

@@ -53,7 +53,7 @@ const readEveryMs = 1000;
 /** A quote only has to be recognised, not read in full. */
 const quoteShown = 90;
 
-const placesOf = (threads: readonly Placed[]): string =>
+const positionsOf = (threads: readonly Placed[]): string =>
   threads.map(({ id, at }) => `${id} ${String(at)}`).join('\n');
 
 @customElement('ws-comments')
@@ -72,7 +72,7 @@ export class WsComments extends LitElement {
   readonly #people = new DirectoryController(this);
   #timer: number | undefined;
   /** The threads' positions at the last render. */
-  #places = '';
+  #positions = '';
   /** The open thread, if it was already resolved when it was opened. */
   #amongResolved: string | undefined;
 
@@ -82,7 +82,7 @@ export class WsComments extends LitElement {
     this.addController({
       hostConnected: () => {
         this.#timer = window.setInterval(() => {
-          if (!document.hidden && placesOf(this.#threads()) !== this.#places) this.requestUpdate();
+          if (!document.hidden && positionsOf(this.#threads()) !== this.#positions) this.requestUpdate();
         }, readEveryMs);
       },
       hostDisconnected: () => window.clearInterval(this.#timer),
@@ -137,7 +137,7 @@ export class WsComments extends LitElement {
   #read(thread: string | undefined): void {
     if (thread !== this.thread) tell(this, 'thread-chosen', thread ?? null);
   }
-  #words(text: string): Words {
+  #newComment(text: string): Words {
     const { name, colour }: Profile = this.session?.profile() ?? { name: '', colour: 1 };
     return { name, colour, wallMs: Date.now(), text };
   }
@@ -149,7 +149,7 @@ export class WsComments extends LitElement {
       byte.toString(16).padStart(2, '0'),
     ).join('');
     const context = this.page && contextOf(this.page, draft);
-    this.#transact(document => beginThread(document, id, { ...draft, context }, this.#words(text)));
+    this.#transact(document => beginThread(document, id, { ...draft, context }, this.#newComment(text)));
     tell(this, 'draft-ended');
     this.#read(id);
   }
@@ -264,7 +264,7 @@ export class WsComments extends LitElement {
         (isRead || this.#hasDraft(id)) && !this.#isReader
           ? this.#box(
               id,
-              said => this.#transact(document => reply(document, id, this.#words(said))),
+              text => this.#transact(document => reply(document, id, this.#newComment(text))),
               () => this.#read(undefined),
             )
           : html`<button
@@ -289,7 +289,7 @@ export class WsComments extends LitElement {
   override render(): TemplateResult {
     if (this.session !== undefined) this.#people.follow(this.session);
     const threads = this.#threads();
-    this.#places = placesOf(threads);
+    this.#positions = positionsOf(threads);
     // A thread stays where it is while a reply is being written, even if someone resolves it.
     const open = threads.filter(
       ({ id, resolved }) => !resolved || (this.#hasDraft(id) && id !== this.#amongResolved),

@@ -113,7 +113,9 @@ export class DocumentsController {
   constructor(host: ReactiveControllerHost & HTMLElement) {
     this.#host = host;
     host.addEventListener('document-chosen', ({ detail }) => this.open(detail.documentId));
-    host.addEventListener('document-moved', ({ detail }) => this.#place(detail.documentId, detail.before));
+    host.addEventListener('document-moved', ({ detail }) =>
+      this.#moveBefore(detail.documentId, detail.before),
+    );
     host.addEventListener('document-restored', ({ detail }) => this.restore(detail));
     host.addEventListener('first-line-changed', () => afterFrame(() => this.read()));
     const hashChanged = (): void => this.#follow();
@@ -393,7 +395,7 @@ export class DocumentsController {
   }
 
   /** Moves a document in front of `before`, or to the end. */
-  #place(documentId: DocumentId, before: DocumentId | undefined): void {
+  #moveBefore(documentId: DocumentId, before: DocumentId | undefined): void {
     const session = this.#session;
     session?.catalogue.transact(document => placeDocument(document, session.firstPage, documentId, before));
   }
@@ -408,7 +410,7 @@ export class DocumentsController {
     if (!this.canMove(documentId, step)) return;
     const documents = this.view?.documents ?? [];
     const to = documents.findIndex(one => one.documentId === documentId) + step;
-    this.#place(documentId, documents[step < 0 ? to : to + 1]?.documentId);
+    this.#moveBefore(documentId, documents[step < 0 ? to : to + 1]?.documentId);
   }
 }
 

@@ -155,10 +155,10 @@ function slotIn({ title, kind, places, ...rest }: Values): IncomingSlot {
 type Names = readonly (readonly [title: string, names: readonly string[]])[];
 
 function withPage(one: ExportedDocument, what: 'votes' | 'bookings', names: Names): ExportedDocument[] {
-  const said = names.filter(([, who]) => who.length > 0);
-  if (said.length === 0) return [one];
+  const given = names.filter(([, who]) => who.length > 0);
+  if (given.length === 0) return [one];
   const title = `${one.title}: ${what}`;
-  const lines = said.map(([thing, who]) => `- ${literal(thing)}: ${who.map(literal).join(', ')}`);
+  const lines = given.map(([thing, who]) => `- ${literal(thing)}: ${who.map(literal).join(', ')}`);
   return [
     { ...one, flaws: [{ type: 'as-text', what }] },
     { id: '', title, folder: one.folder, content: `# ${literal(title)}\n\n${lines.join('\n')}\n`, flaws: [] },

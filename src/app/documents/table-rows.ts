@@ -53,8 +53,8 @@ function evenness(text: string, separator: string): number {
 
 /** `text` has `\n` as line ends. Without `separator`, a line `sep=;` or the text itself says which. */
 export function parseRows(text: string, separator?: string): ParsedRows {
-  const [line, said] = /^"?sep=(.)"?\n/i.exec(text) ?? [];
-  if (line !== undefined && said !== undefined) return parse(text.slice(line.length), said, 0);
+  const [line, declared] = /^"?sep=(.)"?\n/i.exec(text) ?? [];
+  if (line !== undefined && declared !== undefined) return parse(text.slice(line.length), declared, 0);
   if (separator !== undefined) return parse(text, separator, 0);
   const sample = text.slice(0, 256 * 1024);
   const scores = separators.map(one => evenness(sample, one));

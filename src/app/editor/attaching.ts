@@ -22,10 +22,10 @@ export function attaching(page: PageSession, attached?: () => void): Extension {
   const attach: Attach = (view, files, at = view.state.selection.main.to) => {
     // Behind the line, so that no sentence or other link is cut in two.
     const { to } = view.state.doc.lineAt(Math.min(at, view.state.doc.length));
-    const place = { from: view.dom, page, after: to === 0 ? undefined : page.anchorOf(to - 1, to) };
+    const target = { from: view.dom, page, after: to === 0 ? undefined : page.anchorOf(to - 1, to) };
     load
       .attachments()
-      .then(chunk => chunk.attach(place, files))
+      .then(chunk => chunk.attach(target, files))
       .then(end => {
         attached?.();
         // A caret that has not moved goes on below the files.

@@ -83,22 +83,24 @@ export const enter: Command = view => {
   const { state } = view;
   if (caret === undefined) return false;
   const { at, line } = caret;
-  const words = wordsFrom(state, line);
-  if (at < words) return false;
-  const isMarked = words > line.from;
+  const textStart = wordsFrom(state, line);
+  if (at < textStart) return false;
+  const isMarked = textStart > line.from;
   const { quotes, indent, sign, box, boxAt } = marksOf(line.text);
   const isItem = isMarked && sign !== '';
   const item = isItem || indent !== '' ? listItemAt(state.doc, line) : undefined;
   const { empty } = state.selection.main;
   // An empty item in which someone else is about to write is theirs.
   const leaves =
-    empty && isEmptyLine({ text: state.sliceDoc(words, line.to) }) && !hasRemoteCaret(state, words, line.to);
+    empty &&
+    isEmptyLine({ text: state.sliceDoc(textStart, line.to) }) &&
+    !hasRemoteCaret(state, textStart, line.to);
   if (leaves && isItem)
     return moveOut(view, line) || unmark(view, line, line.from + quotes.length, line.to, quotes === '');
   if (leaves && quotes !== '') return unmark(view, line, line.from, line.to, true);
   const gap = item && isLoose(state, at) ? `\n${quotes.trimEnd()}\n` : '\n';
   const isHeading = isMarked && !item && quotes === '';
-  if (empty && at === words && at < line.to && (isHeading || box !== '')) {
+  if (empty && at === textStart && at < line.to && (isHeading || box !== '')) {
     // A heading or a task moves down whole. The checkbox stays with its text, so that a tick from someone
     // else does too.
     const above = isHeading ? '' : `${line.text.slice(0, boxAt)}[ ] `;

@@ -11,16 +11,16 @@ export function wordsFrom(state: EditorState, { from, text }: Line): number {
   if (prefix === '') return from;
   // Further blanks are hidden with any mark but a quote's.
   const length = prefix.length + (/> ?$/.test(prefix) ? 0 : text.slice(prefix.length).search(/[^ \t]|$/));
-  let words = from;
+  let textStart = from;
   syntaxTree(state).iterate({
     from,
     to: from + length,
     enter: ({ name }) => {
-      if (names.has(name)) words = from + length;
-      return words === from && !name.endsWith('Code');
+      if (names.has(name)) textStart = from + length;
+      return textStart === from && !name.endsWith('Code');
     },
   });
-  return words;
+  return textStart;
 }
 
 /**

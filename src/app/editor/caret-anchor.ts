@@ -60,8 +60,8 @@ export class CaretAnchor {
       .filter(({ replicaId, counter }) => replicaId === page.replicaId && counter >= lastTyped);
     const candidates = [lineEndBefore(page.crdt(), change) ?? [], ownVersions, anchor ?? []].flat();
     const tombstone = candidates.find(id => {
-      const place = positionOfCharacter(page.crdt(), id);
-      return place?.isShown === false && place.at === change.from;
+      const position = positionOfCharacter(page.crdt(), id);
+      return position?.isShown === false && position.at === change.from;
     });
     if (tombstone === undefined) return false;
     const isApart = transaction.isUserEvent('input.paste');

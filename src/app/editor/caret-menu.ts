@@ -236,7 +236,7 @@ const dismiss: Command = view => {
   return true;
 };
 
-const look = EditorView.theme({
+const theme = EditorView.theme({
   '.cm-menu': {
     position: 'absolute',
     zIndex: '300',
@@ -298,7 +298,7 @@ const look = EditorView.theme({
 export const caretMenu: Extension = [
   menu,
   list,
-  look,
+  theme,
   Prec.highest(
     keymap.of(
       [

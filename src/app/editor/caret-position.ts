@@ -101,7 +101,7 @@ const placedOn = (page: PageSession) =>
     },
   });
 
-const withItsWords = EditorState.transactionFilter.of(transaction => {
+const followItsText = EditorState.transactionFilter.of(transaction => {
   const { doc, selection } = transaction.startState;
   const { head, empty } = selection.main;
   if (!isRemote(transaction) || !transaction.docChanged || transaction.selection !== undefined || !empty)
@@ -119,4 +119,4 @@ const withItsWords = EditorState.transactionFilter.of(transaction => {
   return [transaction, { selection: { anchor: transaction.changes.mapPos(head, 1) }, sequential: true }];
 });
 
-export const caretPosition = (page: PageSession): Extension => [placedOn(page), withItsWords];
+export const caretPosition = (page: PageSession): Extension => [placedOn(page), followItsText];

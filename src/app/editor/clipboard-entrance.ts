@@ -63,11 +63,11 @@ export function clipboardEntrance(taker: PictureTaker): Extension {
         drop(event, view) {
           const { dataTransfer: data, clientX, clientY } = event;
           if (data === null || data.files.length === 0) return false;
-          const place = { clientX, clientY };
+          const position = { clientX, clientY };
           return wait(
             view,
             event,
-            () => new DragEvent('drop', { ...how, ...place, dataTransfer: copyOf(data) }),
+            () => new DragEvent('drop', { ...how, ...position, dataTransfer: copyOf(data) }),
           );
         },
       },

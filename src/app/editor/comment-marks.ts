@@ -97,10 +97,10 @@ export function reading(state: EditorState, thread: string | undefined, reveal: 
 }
 
 /** The shortest thread at a position: the one that a click means. */
-function threadAt(state: EditorState, place: number): string | undefined {
+function threadAt(state: EditorState, position: number): string | undefined {
   const around = state
     .field(marksField)
-    .marks.filter(({ from, to }) => from <= place && place <= to && from < to);
+    .marks.filter(({ from, to }) => from <= position && position <= to && from < to);
   around.sort((a, b) => a.to - a.from - (b.to - b.from));
   return around[0]?.thread;
 }
@@ -130,9 +130,9 @@ export function commentMarks(
   const placed = (state: EditorState, threads: readonly CommentThread[]): Mark[] =>
     threads.flatMap(thread => {
       const known = positionOfThread(page, thread);
-      const place = known && shownRange(state, known);
-      const isShown = place !== undefined && place.from < place.to && place.to <= state.doc.length;
-      return isShown ? [{ thread: thread.id, ...place }] : [];
+      const range = known && shownRange(state, known);
+      const isShown = range !== undefined && range.from < range.to && range.to <= state.doc.length;
+      return isShown ? [{ thread: thread.id, ...range }] : [];
     });
 
   const follower = ViewPlugin.fromClass(
@@ -202,8 +202,8 @@ export function commentMarks(
       keydown: (event, view) => isFormer(event, 'M') && comment(view),
       click: (event, view) => {
         const mark = event.target instanceof Element ? event.target.closest('.cm-comment') : null;
-        const place = mark === null ? null : view.posAtCoords({ x: event.clientX, y: event.clientY });
-        const thread = place === null ? undefined : threadAt(view.state, place);
+        const position = mark === null ? null : view.posAtCoords({ x: event.clientX, y: event.clientY });
+        const thread = position === null ? undefined : threadAt(view.state, position);
         if (thread !== undefined && view.state.selection.main.empty)
           ask({ type: 'open', thread, keyed: false });
         return false;

@@ -285,7 +285,7 @@ class FindPanel implements Panel {
   }
 }
 
-const look = EditorView.theme({
+const theme = EditorView.theme({
   '.cm-panels': { background: 'var(--paper)', color: 'var(--ink)', zIndex: '3' },
   '.cm-panels-top': { borderBottom: '1px solid var(--line)' },
   '.cm-find': { padding: '6px 16px', font: '400 14px/20px var(--ui)' },
@@ -347,7 +347,7 @@ const keys = keymap.of([
 /** Opens the search, with the selected text. */
 export function openFind(view: EditorView): void {
   if (view.state.field(search, false) === undefined)
-    view.dispatch({ effects: StateEffect.appendConfig.of([search, look, keys]) });
+    view.dispatch({ effects: StateEffect.appendConfig.of([search, theme, keys]) });
   const { main } = view.state.selection;
   const { text = '' } = main.empty ? {} : shownIn(view.state, main);
   view.dispatch({ effects: setSearch.of({ isOpen: true, ...(/^[^\n\t]{1,100}$/.test(text) && { text }) }) });

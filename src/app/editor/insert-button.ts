@@ -42,7 +42,7 @@ const plugin = ViewPlugin.define(view => {
   return { update, destroy: () => button.remove() };
 });
 
-const look = EditorView.theme({
+const theme = EditorView.theme({
   '.cm-insert': {
     position: 'absolute',
     left: `max(0px, ${side} - 32px)`,
@@ -63,4 +63,4 @@ const look = EditorView.theme({
   },
 });
 
-export const insertButton: Extension = [plugin, look];
+export const insertButton: Extension = [plugin, theme];

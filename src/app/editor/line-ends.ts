@@ -66,22 +66,22 @@ function* laterSiblingsOf(tree: RunTree, run: number, lineStart: number): Genera
 export function rejoinLineEnd(page: PageSession, lineBreak: OpId): void {
   const text = page.crdt();
   const { tree } = text;
-  const place = positionOfCharacter(text, lineBreak);
-  if (place?.isShown !== true || lineBreak.replicaId === page.replicaId) return;
+  const position = positionOfCharacter(text, lineBreak);
+  if (position?.isShown !== true || lineBreak.replicaId === page.replicaId) return;
   const lead =
     text
-      .slice(Math.max(0, place.at - lineUnitsMax), place.at)
+      .slice(Math.max(0, position.at - lineUnitsMax), position.at)
       .split('\n')
       .at(-1) ?? '';
   if (isRow(lead)) return;
   const run = tree.agents.find(lineBreak.replicaId, lineBreak.counter);
-  for (const { from, to, fork, isLoose } of laterSiblingsOf(tree, run, place.at - lead.length)) {
-    const [words = ''] = text.slice(from, isLoose ? to : to + 1).split('\n', 1);
-    const endsLine = words !== '' && from + words.length <= to && !isRow(words);
+  for (const { from, to, fork, isLoose } of laterSiblingsOf(tree, run, position.at - lead.length)) {
+    const [typed = ''] = text.slice(from, isLoose ? to : to + 1).split('\n', 1);
+    const endsLine = typed !== '' && from + typed.length <= to && !isRow(typed);
     // Behind the other person's text, only what brings its own separator.
-    const fits = fork === place.at || /^[ ,.;:]/.test(words);
+    const fits = fork === position.at || /^[ ,.;:]/.test(typed);
     if (!endsLine || !fits || text.relativePosition(from, 1).id?.replicaId !== page.replicaId) continue;
-    page.transact(edit => edit.relocate(from, from + words.length, place.at));
+    page.transact(edit => edit.relocate(from, from + typed.length, position.at));
     return;
   }
 }

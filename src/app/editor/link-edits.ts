@@ -35,7 +35,7 @@ export function linkTo(
   view: Pick<EditorView, 'state' | 'dispatch'>,
   href: string,
   userEvent = 'input',
-  words?: string,
+  label?: string,
 ): void {
   const { state } = view;
   const { from, to } = linkWords(state);
@@ -45,7 +45,7 @@ export function linkTo(
   const mark = href === '' ? '' : `](${address})`;
   const edit = state.changes([
     link ? { from: link.from, to: from } : [],
-    words === undefined ? [] : { from, to, insert: words },
+    label === undefined ? [] : { from, to, insert: label },
     link ? { from: to, to: link.to } : [],
   ]);
   const pieces = [link ?? { from, to }, ...wordsIn(state, state.selection.main).slice(1)];

@@ -21,10 +21,10 @@ export function linkForm(view: EditorView, close: () => void): TemplateResult {
   const link = linkAt(view);
   const address = (link && addressAround(state, link.from)) ?? '';
   const { from, to } = linkWords(state);
-  const words = shownExcerpt(state.doc.toString(), { from, to });
-  const write = (href: string, newWords?: string): void => {
+  const label = shownExcerpt(state.doc.toString(), { from, to });
+  const write = (href: string, newLabel?: string): void => {
     close();
-    linkTo(view, href, 'input', newWords);
+    linkTo(view, href, 'input', newLabel);
   };
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
@@ -35,7 +35,7 @@ export function linkForm(view: EditorView, close: () => void): TemplateResult {
     if (href === undefined) {
       form.querySelector('input')?.setAttribute('aria-invalid', 'true');
       form.querySelector('[role=alert]')?.replaceChildren(linkFormStrings.invalid);
-    } else write(href, text !== '' && text === words.trim() ? undefined : escapeWords(text || typed));
+    } else write(href, text !== '' && text === label.trim() ? undefined : escapeWords(text || typed));
   };
   const key = (event: KeyboardEvent): void => {
     if (event.key !== 'Escape') return;
@@ -61,7 +61,7 @@ export function linkForm(view: EditorView, close: () => void): TemplateResult {
         dir="auto"
         aria-label=${linkFormStrings.textLabel}
         autocomplete="off"
-        .defaultValue=${words}
+        .defaultValue=${label}
     /></label>
     <div role="alert"></div>
     <p>

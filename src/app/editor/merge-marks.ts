@@ -67,7 +67,7 @@ const marks = StateField.define<DecorationSet>({
   provide: field => EditorView.decorations.from(field),
 });
 
-const look = EditorView.baseTheme({
+const theme = EditorView.baseTheme({
   '.cm-tint': { background: 'color-mix(in oklch, var(--c) 18%, transparent)' },
   '.cm-both': { borderBottom: '2px dashed var(--thread)', cursor: 'pointer' },
 });
@@ -91,7 +91,7 @@ export function showMerge(
         return false;
       },
     });
-    const extension: Extension = [tints, marks, look, clicks];
+    const extension: Extension = [tints, marks, theme, clicks];
     view.dispatch({ effects: StateEffect.appendConfig.of(extension) });
   }
   const { state } = view;

@@ -89,7 +89,7 @@ export function showLinks(view: EditorView, pages: readonly LinkingPage[]): void
   view.dispatch({ effects: setLinks.of(pages) });
 }
 
-const look = EditorView.theme({
+const theme = EditorView.theme({
   '.cm-linked-from': {
     padding: `32px ${side} 0`,
     color: 'var(--ink-3)',
@@ -106,5 +106,5 @@ export const pageLinks = (list: () => readonly LinkedDocument[]): Extension => [
   documents.of(list),
   menuSource.of({ opening: '[[', opensAfter: () => true, name: contentStrings.linkToDocument, choices }),
   linkedFrom,
-  look,
+  theme,
 ];

@@ -147,11 +147,11 @@ class Bar {
           left: Math.max(gap, Math.min(left - page.left, page.width - width - gap)),
         };
       },
-      write: place => {
-        this.#dom.hidden = place === undefined;
-        if (place === undefined) return;
-        this.#dom.style.top = `${String(Math.round(place.top))}px`;
-        this.#dom.style.left = `${String(Math.round(place.left))}px`;
+      write: position => {
+        this.#dom.hidden = position === undefined;
+        if (position === undefined) return;
+        this.#dom.style.top = `${String(Math.round(position.top))}px`;
+        this.#dom.style.left = `${String(Math.round(position.left))}px`;
       },
     });
   }
@@ -165,7 +165,7 @@ class Bar {
 /** Between the bar and the selection, and to the edges of the page. */
 const gap = 8;
 
-const look = EditorView.theme({
+const theme = EditorView.theme({
   '.cm-bar': {
     position: 'absolute',
     zIndex: '200',
@@ -241,6 +241,6 @@ export const selectionBar = [
       },
     },
   }),
-  look,
+  theme,
   EditorView.scrollMargins.of(() => (touchScreen.matches ? { bottom: 64 } : null)),
 ];

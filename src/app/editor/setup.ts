@@ -49,7 +49,7 @@ const typesCharacter = /(?:^| |Mod-|Shift-)Alt-\S(?: |$)/;
 export const spaceAbove = 48;
 
 /** `look`: how the text is shown, and the keys for that. */
-export function editorExtensions(look: Extension = markdown, label = contentStrings.page): Extension {
+export function editorExtensions(presentation: Extension = markdown, label = contentStrings.page): Extension {
   return [
     // A `\r` that someone else's device wrote is a character like any other, so positions stay equal on both
     // sides.
@@ -58,7 +58,7 @@ export function editorExtensions(look: Extension = markdown, label = contentStri
     wholeCharacters,
     orderedSelection,
     links,
-    look,
+    presentation,
     keymap.of(defaultKeymap.filter(({ key = '', mac = '' }) => !typesCharacter.test(`${key} ${mac}`))),
     // This listener does nothing, but it must exist. The browser reports changed text whenever a
     // listener has finished, and otherwise only after everything that it does for the key itself.

@@ -26,7 +26,7 @@ function deletesSelection({ changes, startState }: Transaction): boolean {
   return isDeleted;
 }
 
-const place = StateField.define<SharedPosition>({
+const positionField = StateField.define<SharedPosition>({
   create: ({ selection }) => ({ arrivedTo: selection.main.to }),
   update(before, transaction) {
     const { changes, docChanged, newSelection, startState } = transaction;
@@ -57,7 +57,7 @@ const separateFirstLetter = EditorState.transactionFilter.of(transaction => {
   if (!transaction.isUserEvent('input.type') || transaction.isUserEvent('input.type.compose'))
     return transaction;
   const { startState: state, newDoc, newSelection } = transaction;
-  const { arrivedTo, deletedFrom = Infinity } = state.field(place);
+  const { arrivedTo, deletedFrom = Infinity } = state.field(positionField);
   const { head, empty } = state.selection.main;
   const end = newSelection.main.head;
   if (!empty || end <= head || !isWordUnit(newDoc.sliceString(head, head + 1))) return transaction;
@@ -74,18 +74,18 @@ const separateFirstLetter = EditorState.transactionFilter.of(transaction => {
 });
 
 /** Moves a caret that was at the end of its line there again, and leaves the key to the usual bindings. */
-const pastArrivedWords: Command = view => {
+const pastArrivedText: Command = view => {
   const { state } = view;
   const { head, empty } = state.selection.main;
   const { to } = state.doc.lineAt(head);
-  if (empty && head < to && to <= state.field(place).arrivedTo)
+  if (empty && head < to && to <= state.field(positionField).arrivedTo)
     view.dispatch({ selection: { anchor: to }, effects: keepTyping(state, to) });
   return false;
 };
 
 export const sharedPosition: Extension = [
-  place,
+  positionField,
   collapseDeletedSelection,
   separateFirstLetter,
-  Prec.high(keymap.of([{ key: 'Enter', run: pastArrivedWords, shift: pastArrivedWords }])),
+  Prec.high(keymap.of([{ key: 'Enter', run: pastArrivedText, shift: pastArrivedText }])),
 ];

@@ -27,7 +27,7 @@ export interface Stand {
 }
 
 export class SteadyView extends EditorView {
-  readonly #tell: (error: unknown, stand: Stand) => void;
+  readonly #onFailure: (error: unknown, stand: Stand) => void;
 
   /**
    * Throws if `state` cannot be drawn at all, and leaves nothing behind. CodeMirror's own
@@ -37,10 +37,10 @@ export class SteadyView extends EditorView {
    */
   constructor(
     { state, ...config }: EditorViewConfig & { readonly state: EditorState },
-    tell: (error: unknown, stand: Stand) => void,
+    onFailure: (error: unknown, stand: Stand) => void,
   ) {
     super(config);
-    this.#tell = tell;
+    this.#onFailure = onFailure;
     try {
       this.setState(state);
     } catch (error) {
@@ -78,6 +78,6 @@ export class SteadyView extends EditorView {
     const stand = { hasFocus: this.hasFocus, scrollTop: this.scrollDOM.scrollTop };
     this.destroy();
     this.setState(EditorState.create({ doc, selection, extensions: EditorState.lineSeparator.of('\n') }));
-    this.#tell(error, stand);
+    this.#onFailure(error, stand);
   }
 }

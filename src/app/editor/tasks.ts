@@ -13,9 +13,9 @@ class Box extends WidgetType {
   /** The task's Markdown. */
   readonly words: string;
 
-  constructor(checked: boolean, words: string) {
+  constructor(checked: boolean, markdown: string) {
     super();
-    this.words = words;
+    this.words = markdown;
     this.checked = checked;
   }
   override eq(other: Box): boolean {

@@ -26,15 +26,15 @@ export function pathsOf(session: SpaceSession, listed: readonly ListedDocument[]
       ['files', 1],
     ]),
   };
-  const places = new Map<string | undefined, typeof top>();
+  const directories = new Map<string | undefined, typeof top>();
   const folders: Named[] = [];
   const documents = new Map<string, Named>();
   for (const { folder, document, parent } of rowsOf(session.catalogue.document, listed)) {
-    const { prefix, taken } = places.get(parent?.key) ?? top;
+    const { prefix, taken } = directories.get(parent?.key) ?? top;
     if (folder !== undefined) {
       const path = prefix + freeName(folder.title, '', taken);
       folders.push({ path, title: folder.title });
-      places.set(folder.key, { prefix: `${path}/`, taken: new Map() });
+      directories.set(folder.key, { prefix: `${path}/`, taken: new Map() });
     } else if (document.kind !== 'unknown')
       documents.set(document.documentId, {
         path: prefix + freeName(storedTitleOf(document), end, taken),

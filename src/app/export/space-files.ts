@@ -53,9 +53,11 @@ export async function toFileFor(
     gate && (await files.locks()).state.lock?.devices.find(({ deviceId }) => deviceId === device);
   if (gate === undefined || listed?.hasLock !== false) return { file, missing };
   const batches = gate.records.flatMap(({ type, batch }) => (type === 'lock' ? [batch.bytes] : []));
-  const locks: Backup = { spaceId: keys.spaceId, since: new Map(), clock: new Map(), batches };
+  const accessBackup: Backup = { spaceId: keys.spaceId, since: new Map(), clock: new Map(), batches };
   const earlier = new Map(gate.olderKeys().map(key => [toHex(key), key])).values();
-  const accessFiles = await Promise.all([...earlier].map(key => encryptBackup(nobleCrypto, key, locks)));
+  const accessFiles = await Promise.all(
+    [...earlier].map(key => encryptBackup(nobleCrypto, key, accessBackup)),
+  );
   const head = encodeBackupWithAccess({ accessFiles, backup: new Uint8Array() });
   return { file: new Blob([head, file], { type: file.type }), missing };
 }
@@ -90,9 +92,9 @@ export async function takeFile(
 ): Promise<TakenFile> {
   await until(files().driver, () => files().replica.verification.type !== 'reading');
   const { accessFiles, backup: bytes } = decodeBackupWithAccess(new Uint8Array(await file.arrayBuffer()));
-  for (const lockFile of accessFiles) {
-    const locks = await openBackup(nobleCrypto, files().keys.storage, lockFile);
-    if (locks.ok) await follow(files, locks.backup);
+  for (const accessFile of accessFiles) {
+    const accessBackup = await openBackup(nobleCrypto, files().keys.storage, accessFile);
+    if (accessBackup.ok) await follow(files, accessBackup.backup);
   }
   const { driver, replica, keys, run, restored } = files();
   let opened: Backup | undefined;

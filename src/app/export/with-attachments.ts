@@ -38,13 +38,13 @@ export async function attachedTo(
 /** Undefined once no reachable device has the file. */
 async function blobOf(file: SpaceFile, signal: AbortSignal): Promise<Blob | undefined> {
   const gone = new AbortController();
-  const look = (): void => {
+  const check = (): void => {
     const { local, holders } = file.status;
     if (local !== 'here' && local !== 'fetching' && !holders.some(({ isReachable }) => isReachable))
       gone.abort();
   };
-  look();
-  const looking = setInterval(look, 1000);
+  check();
+  const looking = setInterval(check, 1000);
   const blob = await file.blob({ signal: AbortSignal.any([signal, gone.signal]) }).catch(() => undefined);
   clearInterval(looking);
   signal.throwIfAborted();

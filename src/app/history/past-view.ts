@@ -51,7 +51,7 @@ function changesOf(pieces: readonly PastPiece[]): Extension {
   return EditorView.decorations.of(Decoration.set(placed, true));
 }
 
-const look = EditorView.theme({
+const pastTheme = EditorView.theme({
   '& ins': { background: 'color-mix(in oklch, var(--c) 16%, transparent)', textDecoration: 'none' },
   '& del': { color: 'var(--ink-3)', textDecorationThickness: '1px' },
 });
@@ -86,7 +86,7 @@ export function pastView(
         preview,
         ordersField.init(() => orders),
         theme,
-        look,
+        pastTheme,
         changesOf(pieces),
       ],
     }),

@@ -137,8 +137,8 @@ function unpacked(data: Uint8Array, rootBits: number, length: number): Uint8Arra
       const known = code < next ? code : old;
       const stop = to + (count[known] as number);
       let at = known;
-      for (let place = stop - 1; place >= to; place--) {
-        if (place < length) pixels[place] = last[at] as number;
+      for (let index = stop - 1; index >= to; index--) {
+        if (index < length) pixels[index] = last[at] as number;
         at = before[at] as number;
       }
       const first = pixels[to] as number;

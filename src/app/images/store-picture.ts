@@ -7,7 +7,7 @@ import { strings } from './strings.ts';
 export interface PictureTaker {
   readonly imageStore: ImageStore;
   /** Tells the person why a picture was not accepted. */
-  readonly say: (words: string) => void;
+  readonly say: (message: string) => void;
 }
 
 /** The addresses of its parts, from the top; undefined: it was not accepted. */

@@ -117,7 +117,7 @@ export class Delivery {
   readonly #imageStore: ImageStore;
   /** The addresses that pictures got; none: nobody could read it. */
   readonly #stored = new Map<string, readonly string[]>();
-  readonly #became: ImportedDocument[] = [];
+  readonly #imported: ImportedDocument[] = [];
   readonly #unlisted: ImportedDocument[] = [];
   /** By path: the address of each attached file, or why it is not attached. */
   readonly #attached = new Map<string, { readonly address: string } | { readonly reason: Reason }>();
@@ -133,14 +133,14 @@ export class Delivery {
   constructor(options: DeliveryOptions) {
     this.#options = options;
     this.#imageStore = new ImageStore(options.session);
-    this.#worker.addEventListener('message', ({ data }: MessageEvent<FromWorker>) => this.#hear(data));
+    this.#worker.addEventListener('message', ({ data }: MessageEvent<FromWorker>) => this.#receive(data));
     this.#worker.addEventListener('error', event => {
       event.preventDefault();
       this.#end(new Error(event.message));
     });
   }
 
-  #hear(message: FromWorker): void {
+  #receive(message: FromWorker): void {
     if (message.type === 'read')
       this.#options.onStage({ type: 'reading', done: message.done, all: message.all });
     else if (message.type === 'unsure')
@@ -226,7 +226,7 @@ export class Delivery {
     this.#list();
     this.#worker.terminate();
     this.#imageStore.close();
-    const missing = Math.max(0, all - this.#became.length);
+    const missing = Math.max(0, all - this.#imported.length);
     const end = this.#ended === undefined ? 'whole' : this.#ended instanceof Stopped ? 'stopped' : 'failed';
     const isAttached = ({ path }: LeftOut): boolean => 'address' in (this.#attached.get(path) ?? {});
     const attached = leftOut.filter(isAttached);
@@ -234,7 +234,7 @@ export class Delivery {
       .filter(one => !isAttached(one))
       .map(one => ({ ...one, ...this.#attached.get(one.path) }));
     return {
-      became: this.#became,
+      became: this.#imported,
       leftOut,
       ...(attached.length > 0 && { attached }),
       folders: [...this.#folders.values()],
@@ -323,12 +323,15 @@ export class Delivery {
         const target = { session, documentId: into.documentId };
         cuts.push(...(await addListTo(target, into.kind, items, progress)));
       } finally {
-        this.#became.push({ ...into, title: '', path, flaws: flawsWith(cuts), added: done });
+        this.#imported.push({ ...into, title: '', path, flaws: flawsWith(cuts), added: done });
       }
       return;
     }
     const kind = await writeContent(session, documentId, content, progress);
-    this.#came({ documentId, kind, title, path, folder, flaws: flawsWith(cuts), added: undefined }, title);
+    this.#recordImported(
+      { documentId, kind, title, path, folder, flaws: flawsWith(cuts), added: undefined },
+      title,
+    );
   }
 
   async #write(incoming: IncomingDocument): Promise<void> {
@@ -357,12 +360,15 @@ export class Delivery {
     const all: readonly Flaw[] =
       unreadable === 0 ? flaws : [...flaws, { type: 'pictures-unreadable', count: unreadable }];
     const shown = name || titleOf(text.slice(0, 4000).split('\n'));
-    this.#came({ documentId, kind: 'page', title: name, path, folder, flaws: all, added: undefined }, shown);
+    this.#recordImported(
+      { documentId, kind: 'page', title: name, path, folder, flaws: all, added: undefined },
+      shown,
+    );
   }
   /** `shown`: what the list calls it. */
-  #came(became: ImportedDocument, shown: string): void {
-    this.#unlisted.push(became);
-    this.#became.push({ ...became, title: shown });
+  #recordImported(imported: ImportedDocument, shown: string): void {
+    this.#unlisted.push(imported);
+    this.#imported.push({ ...imported, title: shown });
   }
 
   /** Returns the file's address, unless it cannot be attached. */

@@ -63,13 +63,13 @@ export class EntranceController implements ReactiveController {
   }
   hostConnected(): void {
     addEventListener('dragover', this.#over);
-    addEventListener('drop', this.#take, { capture: true });
-    addEventListener('paste', this.#take, { capture: true });
+    addEventListener('drop', this.#receive, { capture: true });
+    addEventListener('paste', this.#receive, { capture: true });
   }
   hostDisconnected(): void {
     removeEventListener('dragover', this.#over);
-    removeEventListener('drop', this.#take, { capture: true });
-    removeEventListener('paste', this.#take, { capture: true });
+    removeEventListener('drop', this.#receive, { capture: true });
+    removeEventListener('paste', this.#receive, { capture: true });
   }
 
   readonly #over = (event: DragEvent): void => {
@@ -79,7 +79,7 @@ export class EntranceController implements ReactiveController {
     preload('importFiles');
   };
 
-  readonly #take = (event: DragEvent | ClipboardEvent): void => {
+  readonly #receive = (event: DragEvent | ClipboardEvent): void => {
     const data = event instanceof DragEvent ? event.dataTransfer : event.clipboardData;
     const dropped = data === null ? [] : droppedIn(data);
     if (dropped.length === 0) return;

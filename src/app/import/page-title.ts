@@ -12,16 +12,17 @@ const isHeading = (line: string, next: string): boolean =>
   /^ {0,3}#\s+\S/.test(line) || (/\S/.test(line) && /^ {0,3}=+\s*$/.test(next));
 
 /** A title is in the first lines, or nowhere. */
-const lookedAtUnits = 4000;
+const searchedUnits = 4000;
 
 /**
  * From its front matter, its heading or its file's name, in this order. Empty if the page's first line
  * already names it, so that its name follows that line. `declared`: the title in its front matter, which ends
  * at `start`.
  */
-export function pageTitle(text: string, start: number, said: string, path: string): string {
-  const shown = titleOf(text.slice(0, lookedAtUnits).split('\n'));
-  const title = said || titleInText(text.slice(start, start + lookedAtUnits).split('\n'), titleOfFile(path));
+export function pageTitle(text: string, start: number, declared: string, path: string): string {
+  const shown = titleOf(text.slice(0, searchedUnits).split('\n'));
+  const title =
+    declared || titleInText(text.slice(start, start + searchedUnits).split('\n'), titleOfFile(path));
   return title === shown ? '' : title;
 }
 

@@ -128,8 +128,8 @@ export class Parcel {
     const folder = first.split('/').at(-2);
     const title = paths.length === 1 || folder === undefined ? titleOfFile(first) : folder;
     const pieces = paths.sort(order.compare).flatMap(path => {
-      const words = escapeWords(titleOfFile(path));
-      return [{ source: path, words, instead: words }, '\n\n'];
+      const label = escapeWords(titleOfFile(path));
+      return [{ source: path, words: label, instead: label }, '\n\n'];
     });
     const content = { kind: 'page', pieces, start: 0 } as const;
     return { documentId: this.#newId(), title, path: first, folder: [], content, flaws: [] };
@@ -140,13 +140,13 @@ export class Parcel {
     const named = { documentId, title, path, folder, flaws };
     const targets = this.#targets(read);
     if (typeof content !== 'string') return { ...named, content: withLinks(content, targets) };
-    const { end: start, title: said } = frontMatterOf(content);
+    const { end: start, title: declared } = frontMatterOf(content);
     const { pieces, lost } = refer(content, start, targets);
     for (const piece of pieces)
       if (typeof piece !== 'string' && piece.isFile !== true) this.#shown.add(piece.source);
     return {
       ...named,
-      title: title || said,
+      title: title || declared,
       content: { kind: 'page', pieces, start },
       flaws:
         lost > 0 && read.exportedId === undefined ? [...flaws, { type: 'lost-links', count: lost }] : flaws,
@@ -156,7 +156,7 @@ export class Parcel {
   #targets({ path, exportedId }: Read): Targets {
     if (exportedId !== undefined)
       return {
-        linked: (address, words) => this.#exportedTarget(address, words, path),
+        linked: (address, label) => this.#exportedTarget(address, label, path),
         named: () => undefined,
       };
     // In a page of ours, `[[this]]` was text.
@@ -173,12 +173,12 @@ export class Parcel {
     return this.#contents.others.has(path) ? { file: path } : { picture: path };
   }
   /** Older exports do not say which id a document had; a link to it has its name. */
-  #exportedTarget(address: string, words: string, from: string): Target | undefined {
+  #exportedTarget(address: string, label: string, from: string): Target | undefined {
     const [, id = ''] = /^<?peerloom:([0-9a-f]{32})>?$/.exec(address) ?? [];
     const picture = this.#reader.exportedPictures.get(id);
     if (picture !== undefined) return { picture };
     if (id === '') return isBeside(address) ? this.#target(this.#names.linked(address, from)) : undefined;
-    const name = words.replace(/\\(.)/g, '$1');
+    const name = label.replace(/\\(.)/g, '$1');
     const found =
       this.#read.find(({ exportedId }) => exportedId === id) ??
       this.#read.find(({ exportedId, title }) => exportedId === '' && title !== '' && title === name);

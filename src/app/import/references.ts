@@ -29,7 +29,7 @@ export type Target =
   | { readonly documentId: DocumentId };
 export interface Targets {
   /** By an address, as in `[text](address)`. */
-  linked(address: string, words: string): Target | undefined;
+  linked(address: string, label: string): Target | undefined;
   /** By a name, as in `[[name]]`. Undefined: such brackets are plain text. */
   readonly named: ((name: string) => Target | undefined) | undefined;
 }
@@ -88,10 +88,10 @@ export function refer(text: string, start: number, targets: Targets): Referred {
     data.length === 0 ? part : part.replace(aside, (all, n: string) => data[Number(n)] ?? all);
   const { edits, lost } = new References(
     short,
-    (address, words) => {
+    (address, label) => {
       const [, n] = /^<?peerloom-aside:(\d+);>?$/.exec(address) ?? [];
       const picture = n === undefined ? undefined : data[Number(n)];
-      return picture === undefined ? targets.linked(address, words) : { picture };
+      return picture === undefined ? targets.linked(address, label) : { picture };
     },
     targets,
   ).read();
@@ -188,39 +188,39 @@ class References {
     });
   }
 
-  #definitionOf(node: SyntaxNode, words: string): Target | undefined {
+  #definitionOf(node: SyntaxNode, linkText: string): Target | undefined {
     const label = this.#at(node.getChild('LinkLabel'));
-    return this.#defined.get(labelOf(label.length > 2 ? label : `[${words}]`));
+    return this.#defined.get(labelOf(label.length > 2 ? label : `[${linkText}]`));
   }
 
   /** True: the picture came along. */
   #picture(node: SyntaxNode): boolean {
     const [open, close] = node.getChildren('LinkMark');
     if (open === undefined || close === undefined) return false;
-    const words = this.#text.slice(open.to, close.from);
+    const label = this.#text.slice(open.to, close.from);
     const url = node.getChild('URL');
     const address = this.#at(url);
-    const target = url === null ? this.#definitionOf(node, words) : this.#linked(address, words);
+    const target = url === null ? this.#definitionOf(node, label) : this.#linked(address, label);
     if (target === undefined) {
       if (url !== null && isBeside(address)) this.#lost++;
       return false;
     }
     if ('documentId' in target) this.#replaceAddress(node, target.documentId);
-    else if ('file' in target) this.#attach(node, target.file, words);
-    else this.#show(node, target.picture, words);
+    else if ('file' in target) this.#attach(node, target.file, label);
+    else this.#show(node, target.picture, label);
     return true;
   }
 
-  #show({ from, to }: Pick<SyntaxNode, 'from' | 'to'>, source: string, words: string): void {
-    const instead = source.startsWith('data:') ? words : this.#text.slice(from, to);
-    this.#edits.push({ from, to, insert: { source, words, instead } });
+  #show({ from, to }: Pick<SyntaxNode, 'from' | 'to'>, source: string, label: string): void {
+    const instead = source.startsWith('data:') ? label : this.#text.slice(from, to);
+    this.#edits.push({ from, to, insert: { source, words: label, instead } });
   }
 
-  #attach({ from, to }: SyntaxNode, source: string, words: string): void {
+  #attach({ from, to }: SyntaxNode, source: string, label: string): void {
     this.#edits.push({
       from,
       to,
-      insert: { source, words, instead: this.#text.slice(from, to), isFile: true },
+      insert: { source, words: label, instead: this.#text.slice(from, to), isFile: true },
     });
   }
 
@@ -228,8 +228,8 @@ class References {
     const address = this.#at(node.getChild('URL'));
     const [open, close] = node.getChildren('LinkMark');
     if (open === undefined || close === undefined) return;
-    const words = this.#text.slice(open.to, close.from);
-    const target = address === '' ? this.#definitionOf(node, words) : this.#linked(address, words);
+    const label = this.#text.slice(open.to, close.from);
+    const target = address === '' ? this.#definitionOf(node, label) : this.#linked(address, label);
     if (target === undefined) this.#lost += isBeside(address) ? 1 : 0;
     else if ('documentId' in target) this.#replaceAddress(node, target.documentId);
     else if (node.getChild('Image') !== null) {
@@ -238,9 +238,9 @@ class References {
         { from: open.from, to: open.to, insert: '' },
         { from: close.from, to: node.to, insert: '' },
       );
-    } else if ('file' in target) this.#attach(node, target.file, words);
-    else if (target.picture.startsWith('data:')) this.#show(node, target.picture, words);
-    else this.#attach(node, target.picture, words);
+    } else if ('file' in target) this.#attach(node, target.file, label);
+    else if (target.picture.startsWith('data:')) this.#show(node, target.picture, label);
+    else this.#attach(node, target.picture, label);
   }
   #replaceAddress(node: SyntaxNode, documentId: DocumentId): void {
     const url = node.getChild('URL');
@@ -250,7 +250,7 @@ class References {
   /** `[[Page#Part|label]]`; with `!` before it a picture, or a page that is shown within this one. */
   #wikiLink(node: SyntaxNode): void {
     const text = this.#at(node);
-    const [name = '', words] = text.replace(/^!?\[\[|\]\]$/g, '').split(/\\?\|/);
+    const [name = '', label] = text.replace(/^!?\[\[|\]\]$/g, '').split(/\\?\|/);
     const { named } = this.#targets;
     if (named === undefined) return;
     // The `#` of "C# notes" begins no heading.
@@ -262,18 +262,19 @@ class References {
       this.#lost++;
       return;
     }
-    const said = words?.trim() ?? '';
+    const trimmed = label?.trim() ?? '';
     if ('file' in target) {
-      this.#attach(node, target.file, escapeWords(said || file.trim()));
+      this.#attach(node, target.file, escapeWords(trimmed || file.trim()));
       return;
     }
     if ('picture' in target) {
       // After the `|` there may be a width instead of a label.
-      const shown = said === '' || /^\d+(?:x\d+)?$/.test(said) ? file.replace(/^.*\/|\.\w+$/g, '') : said;
+      const shown =
+        trimmed === '' || /^\d+(?:x\d+)?$/.test(trimmed) ? file.replace(/^.*\/|\.\w+$/g, '') : trimmed;
       this.#show(node, target.picture, escapeWords(shown));
       return;
     }
-    const shown = said || (part === undefined ? file : `${file} > ${part}`);
+    const shown = trimmed || (part === undefined ? file : `${file} > ${part}`);
     this.#edits.push({
       from: node.from,
       to: node.to,
@@ -286,9 +287,9 @@ class References {
    * `<aside>`.
    */
   #html(node: SyntaxNode): void {
-    for (const { 1: words = '', 2: address = '', index } of this.#at(node).matchAll(linkInHtml)) {
-      const target = this.#linked(address, words);
-      const from = node.from + index + words.length + 3;
+    for (const { 1: label = '', 2: address = '', index } of this.#at(node).matchAll(linkInHtml)) {
+      const target = this.#linked(address, label);
+      const from = node.from + index + label.length + 3;
       if (target !== undefined && 'documentId' in target)
         this.#edits.push({ from, to: from + address.length, insert: `peerloom:${target.documentId}` });
     }

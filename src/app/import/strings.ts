@@ -53,13 +53,13 @@ export function outcomeSentence({ became, leftOut, attached = [], restored, end,
   const added = became.filter(one => one.added !== undefined);
   const made = became.length - added.length;
   const [only] = became;
-  const said = added.flatMap(({ added: count = 0, kind }) =>
+  const sentences = added.flatMap(({ added: count = 0, kind }) =>
     isListKind(kind) ? itemsAdded(kind, count) : [],
   );
   if (made === 1 && only !== undefined && added.length === 0)
-    said.push(t('intake.outcome.one', '“{title}” is here.', { title: only.title }));
+    sentences.push(t('intake.outcome.one', '“{title}” is here.', { title: only.title }));
   else if (made > 0)
-    said.push(
+    sentences.push(
       t(
         'intake.outcome.documents',
         '{made, plural, one {{made} document added.} other {{made} documents added.}}',
@@ -67,27 +67,27 @@ export function outcomeSentence({ became, leftOut, attached = [], restored, end,
       ),
     );
   if (attached.length > 0)
-    said.push(
+    sentences.push(
       t(
         'intake.outcome.attached',
         '{count, plural, one {{count} file attached.} other {{count} files attached.}}',
         { count: attached.length },
       ),
     );
-  if (end === 'stopped') said.push(t('intake.outcome.stopped', 'Stopped.'), missingSentence(missing));
+  if (end === 'stopped') sentences.push(t('intake.outcome.stopped', 'Stopped.'), missingSentence(missing));
   if (end === 'failed')
-    said.push(
+    sentences.push(
       t('intake.outcome.failed', 'The files could not be read to the end.'),
       missingSentence(missing),
       t('intake.outcome.smallerParts', 'Add them in smaller parts.'),
     );
-  if (said.length === 0 && restored.length === 0)
-    said.push(
+  if (sentences.length === 0 && restored.length === 0)
+    sentences.push(
       leftOut.length === 0
         ? t('intake.outcome.noFile', 'There was no file in it.')
         : t('intake.outcome.nothing', 'Nothing was added.'),
     );
-  return said.join(' ').trim();
+  return sentences.join(' ').trim();
 }
 const missingSentence = (missing: number): string =>
   t(

@@ -40,7 +40,7 @@ const encodings = [
 const readingsMax = 5;
 const sampleUnits = 80;
 /** This much of a file is enough to detect its encoding. */
-const lookedAtBytes = 64 * 1024;
+const sampleBytes = 64 * 1024;
 
 /** The letters beyond ASCII of languages that are written in Windows-1252. */
 const alphabets = [
@@ -70,7 +70,7 @@ export function decodeText(bytes: Uint8Array, encoding?: string, named?: string)
   const [a, b, c] = bytes;
   if (a === 0xff && b === 0xfe) return utf16(bytes, 'utf-16le');
   if (a === 0xfe && b === 0xff) return utf16(bytes, 'utf-16be');
-  const start = bytes.subarray(0, lookedAtBytes);
+  const start = bytes.subarray(0, sampleBytes);
   if (start.includes(0)) {
     const order = utf16Order(start);
     return order === undefined ? { type: 'binary' } : utf16(bytes, order);
@@ -90,7 +90,7 @@ export function decodeText(bytes: Uint8Array, encoding?: string, named?: string)
 
 function utf16(bytes: Uint8Array, encoding: 'utf-16le' | 'utf-16be'): Decoded {
   const text = new TextDecoder(encoding).decode(bytes);
-  return isBinary(text.slice(0, lookedAtBytes)) ? { type: 'binary' } : plain(text, text.includes('\ufffd'));
+  return isBinary(text.slice(0, sampleBytes)) ? { type: 'binary' } : plain(text, text.includes('\ufffd'));
 }
 
 /** Without a byte order mark: every other byte of European text is zero. */
@@ -139,7 +139,7 @@ const oddPairs =
   /\p{L}[^\p{L}\p{M}\p{N}\0-\x7f’‘·\u00ad–—…]\p{L}|\p{Ll}(?=[^\0-\x7f])\p{Lu}|\p{L}[‚„¸¨¬¿¡]|[\p{Script=Latin}](?=[^\0-\x7f])[\p{Script=Cyrillic}\p{Script=Greek}\p{Script=Hebrew}\p{Script=Arabic}]/gu;
 
 function isWestern(text: string): boolean {
-  const start = text.slice(0, lookedAtBytes);
+  const start = text.slice(0, sampleBytes);
   const letters = start.toLowerCase().match(/[^\0-\x7f\P{L}]/gu) ?? [];
   const all = start.match(/\p{L}/gu)?.length ?? 0;
   if (letters.length > 8 && letters.length > 0.35 * all) return false;
@@ -157,7 +157,7 @@ export function readingsOf(bytes: Uint8Array, first: readonly string[] = []): re
     const sample = tellingLine(text);
     if (samples.has(sample)) return [];
     samples.add(sample);
-    return [{ encoding, sample, oddity: oddityOf(text.slice(0, lookedAtBytes)) }];
+    return [{ encoding, sample, oddity: oddityOf(text.slice(0, sampleBytes)) }];
   });
   return likely
     .sort((a, b) => a.oddity - b.oddity)
@@ -178,7 +178,7 @@ function oddityOf(text: string): number {
 function tellingLine(text: string): string {
   let best = '';
   let most = 0;
-  for (const line of text.slice(0, lookedAtBytes).split(/[\r\n]+/)) {
+  for (const line of text.slice(0, sampleBytes).split(/[\r\n]+/)) {
     const first = line.search(/[^\0-\x7f]/);
     if (first === -1) continue;
     const part = line.slice(Math.max(0, first - sampleUnits / 2)).slice(0, sampleUnits);

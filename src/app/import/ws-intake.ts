@@ -114,7 +114,7 @@ export class WsIntake extends LitElement {
     }
     const open = this.#openList(brought);
     const files = filesIn(brought.dropped);
-    const taken = this.#last.then(async () => this.#take(await files, open));
+    const taken = this.#last.then(async () => this.#import(await files, open));
     // A failure of this import does not block the next.
     this.#last = taken.catch(() => {
       this.shown = { type: 'nothing' };
@@ -129,7 +129,7 @@ export class WsIntake extends LitElement {
     return { documentId: current.documentId, kind: current.kind };
   }
 
-  async #take(files: readonly Brought[], open: OpenList | undefined): Promise<void> {
+  async #import(files: readonly Brought[], open: OpenList | undefined): Promise<void> {
     const { session } = this;
     if (session === undefined) return;
     this.#hasTyped = false;
@@ -191,13 +191,13 @@ export class WsIntake extends LitElement {
 
   // ── What is shown ──────────────────────────────────────────────────────────────────────────────
 
-  #working(said: string, done?: number, all?: number): TemplateResult {
-    return html`<p class="said" role="status">${all === undefined ? said : strings.looking}</p>
+  #working(label: string, done?: number, all?: number): TemplateResult {
+    return html`<p class="said" role="status">${all === undefined ? label : strings.looking}</p>
       ${
         all === undefined || done === undefined
-          ? html`<progress aria-label=${said}></progress>`
-          : html`<progress aria-label=${said} max=${all} value=${done}></progress>
-              <p>${said}</p>`
+          ? html`<progress aria-label=${label}></progress>`
+          : html`<progress aria-label=${label} max=${all} value=${done}></progress>
+              <p>${label}</p>`
       }
       <p class="quiet">${strings.meanwhile}</p>
       <div class="actions">

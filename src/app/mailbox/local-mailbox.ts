@@ -101,8 +101,8 @@ export class LocalMailbox extends MailboxService implements MailboxSession {
       ...status,
       ...promisesOf(status),
       evidence: { tone, sentence: isPaused ? paused.sentence : `${strong} ${rest}` },
-      pill: (said, sync) =>
-        isPaused && sync.keeping.type !== 'not-kept' ? paused.pill : withMailbox(said, sync, status),
+      pill: (base, sync) =>
+        isPaused && sync.keeping.type !== 'not-kept' ? paused.pill : withMailbox(base, sync, status),
     };
   }
 }

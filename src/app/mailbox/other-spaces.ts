@@ -112,12 +112,12 @@ const partIdsIn = async (tokens: readonly Uint8Array[]): Promise<string[]> =>
 
 async function partIdsOf(token: Uint8Array): Promise<string[]> {
   // Only a space that somebody opens keeps its mailbox from expiring.
-  const look = { type: 'fetch', token, isVisit: false, wantsBytes: false, known: [] } as const;
+  const listing = { type: 'fetch', token, isVisit: false, wantsBytes: false, known: [] } as const;
   for (const server of pageServers()) {
     const client = clients.get(server) ?? new HostClient(nobleCrypto);
     clients.set(server, client);
     const reply = await run(
-      client.request(look, sent => requestOf(server, sent, new AbortController().signal)),
+      client.request(listing, sent => requestOf(server, sent, new AbortController().signal)),
     );
     if (reply.type === 'parts' && reply.parts.length > 0) return reply.parts.map(({ id }) => id);
   }
@@ -165,8 +165,8 @@ async function serve(runtime: SpaceRuntime, mailbox: MailboxService): Promise<Se
 }
 
 function hasOthersEdits(replica: Replica, from: number): boolean {
-  for (let place = from; place < replica.delivered.length; place++) {
-    const batch = replica.delivered.at(place);
+  for (let logIndex = from; logIndex < replica.delivered.length; logIndex++) {
+    const batch = replica.delivered.at(logIndex);
     if (batch?.body.type === 'operations' && replica.deviceOf(batch.replicaId) !== replica.deviceId)
       return true;
   }

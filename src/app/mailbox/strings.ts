@@ -216,13 +216,13 @@ export function mailboxStrings(status: ShownStatus, isReader: boolean): MailboxS
  * unchanged.
  */
 export function withMailbox(
-  said: PillStrings,
+  base: PillStrings,
   { pill, copies }: SyncStatus,
   status: ShownStatus,
 ): PillStrings {
   const { isOn, isCurrent, isIncomplete, failure } = status;
-  const isAtRest = ['kept', 'single'].includes(said.icon) || said.isAlone === true;
-  if (!isOn || !isAtRest) return said;
+  const isAtRest = ['kept', 'single'].includes(base.icon) || base.isAlone === true;
+  if (!isOn || !isAtRest) return base;
   const isOnlyHere = pill.type === 'only-here';
   const { holding, known } = copies;
   if (isCurrent && isIncomplete)
@@ -259,7 +259,7 @@ export function withMailbox(
       ),
     };
   return pill.type === 'together'
-    ? said
+    ? base
     : {
         icon: 'single',
         tone: 'calm',

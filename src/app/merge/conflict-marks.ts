@@ -28,7 +28,7 @@ function buttonOf(mark: Mark, skipped: 0 | 1): HTMLElement {
   return button;
 }
 
-const lookOf = (mark: Mark): string => [mark.key, ...versionTexts(mark)].join('\n');
+const renderKeyOf = (mark: Mark): string => [mark.key, ...versionTexts(mark)].join('\n');
 
 class Versions extends WidgetType {
   readonly #mark: Mark;
@@ -39,7 +39,7 @@ class Versions extends WidgetType {
     this.#skipped = skipped;
   }
   override eq(other: Versions): boolean {
-    return other.#skipped === this.#skipped && lookOf(other.#mark) === lookOf(this.#mark);
+    return other.#skipped === this.#skipped && renderKeyOf(other.#mark) === renderKeyOf(this.#mark);
   }
   override toDOM(): HTMLElement {
     return buttonOf(this.#mark, this.#skipped);
@@ -66,7 +66,7 @@ function decorationsOf(state: EditorState, mark: Mark): Range<Decoration>[] {
 }
 
 const inCell = (state: EditorState, mark: Mark): CellMark => ({
-  key: lookOf(mark),
+  key: renderKeyOf(mark),
   from: mark.from,
   to: mark.to,
   draw(element) {
@@ -102,7 +102,7 @@ const marks = StateField.define<readonly Mark[]>({
   ],
 });
 
-const look = EditorView.theme({
+const theme = EditorView.theme({
   '.cm-both.cm-conflict': {
     padding: '0 3px',
     border: '0',
@@ -131,6 +131,6 @@ export function markConflicts(
         isDrawable({ slice: (from, to) => view.state.sliceDoc(from, to) }, one),
     );
   if (JSON.stringify(next) === JSON.stringify(known ?? [])) return;
-  if (known === undefined) view.dispatch({ effects: StateEffect.appendConfig.of([marks, look]) });
+  if (known === undefined) view.dispatch({ effects: StateEffect.appendConfig.of([marks, theme]) });
   view.dispatch({ effects: setMarks.of(next) });
 }

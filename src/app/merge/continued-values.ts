@@ -86,8 +86,9 @@ export class ContinuedValues {
       )
         continue;
       this.#separators.delete(separator);
-      const place = positionOfCharacter(text, space);
-      if (place?.isShown) page.transact(edit => edit.untracked(() => edit.replace(place.at, place.at + 1)));
+      const position = positionOfCharacter(text, space);
+      if (position?.isShown)
+        page.transact(edit => edit.untracked(() => edit.replace(position.at, position.at + 1)));
     }
   }
 

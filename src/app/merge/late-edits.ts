@@ -23,9 +23,9 @@ async function read(session: SpaceSession, device: DeviceId): Promise<LateEdit[]
 }
 const prefixOf = (device: DeviceId, { documentId }: LateEdit): string => `late/${device}/${documentId}/`;
 
-function lineOf(words: readonly string[]): string {
+function lineOf(texts: readonly string[]): string {
   const letters = Array.from(
-    [...new Set(words)]
+    [...new Set(texts)]
       .map(markdown => shownExcerpt(markdown))
       .join(' · ')
       .replace(/\s+/g, ' ')

@@ -26,7 +26,7 @@ export class MergeWatch {
   /** The last merge in which both sides wrote. */
   merge: WatchedMerge | undefined;
   readonly #replica: Pick<Replica, 'replicaId' | 'delivered' | 'readFurther'>;
-  #parted: { readonly fork: number; readonly wallMs: number } | undefined;
+  #partition: { readonly fork: number; readonly wallMs: number } | undefined;
   #back: { readonly sinceMs: number; readonly wallMs: number } | undefined;
   /** Since `#parted`, a peer has had exactly what this tab had. */
   #wasLevel = false;
@@ -51,14 +51,14 @@ export class MergeWatch {
     if (pill.type === 'offline' || pill.type === 'alone') {
       // A short reconnection also ends the disconnection before it, if it delivered everything and there was
       // nothing to merge.
-      if (this.#wasLevel && this.#divergence() === undefined) this.#parted = undefined;
+      if (this.#wasLevel && this.#divergence() === undefined) this.#partition = undefined;
       this.#wasLevel = false;
-      this.#parted ??= { fork: delivered.length, wallMs };
+      this.#partition ??= { fork: delivered.length, wallMs };
       this.#back = undefined;
       return false;
     }
-    if (pill.type !== 'together' || this.#parted === undefined) return false;
-    const { fork, wallMs: partedMs } = this.#parted;
+    if (pill.type !== 'together' || this.#partition === undefined) return false;
+    const { fork, wallMs: partedMs } = this.#partition;
     this.#wasLevel ||= peers.some(
       ({ state, ahead, behind }) => state === 'connected' && ahead + behind === 0,
     );
@@ -75,7 +75,7 @@ export class MergeWatch {
     const isHeld = (delivered.heldFrom ?? 0) <= fork;
     if (mayMerge && !isHeld && this.#replica.readFurther()) return false;
     const lanes = mayMerge && isHeld ? this.#divergence() : undefined;
-    this.#parted = this.#back = undefined;
+    this.#partition = this.#back = undefined;
     this.#wasLevel = false;
     if (lanes === undefined) return false;
     this.merge = { lanes, partedMs, joinedMs };
@@ -84,9 +84,13 @@ export class MergeWatch {
 
   #findOwnEdit(): void {
     const { delivered, replicaId } = this.#replica;
-    for (let place = Math.max(this.#own.read, delivered.heldFrom ?? 0); place < delivered.length; place++) {
-      const batch = delivered.at(place);
-      if (batch?.replicaId === replicaId && batch.body.type === 'operations') this.#own.place = place;
+    for (
+      let logIndex = Math.max(this.#own.read, delivered.heldFrom ?? 0);
+      logIndex < delivered.length;
+      logIndex++
+    ) {
+      const batch = delivered.at(logIndex);
+      if (batch?.replicaId === replicaId && batch.body.type === 'operations') this.#own.place = logIndex;
     }
     this.#own.read = delivered.length;
   }
@@ -94,7 +98,11 @@ export class MergeWatch {
   /** Undefined unless both sides have written since they were partitioned. */
   #divergence(): Divergence | undefined {
     const { delivered, replicaId } = this.#replica;
-    const lanes = divergenceSince(delivered, this.#parted?.fork ?? 0, batch => batch.replicaId === replicaId);
+    const lanes = divergenceSince(
+      delivered,
+      this.#partition?.fork ?? 0,
+      batch => batch.replicaId === replicaId,
+    );
     return lanes.mine.length === 0 || lanes.theirs.length === 0 ? undefined : lanes;
   }
 }

@@ -56,7 +56,7 @@ function sideOf({ before, mine, theirs }: ApartRange): MergeSide | undefined {
 }
 
 export function sitesOf(text: readonly ApartRange[]): readonly MergeSite[] {
-  const places: ApartRange[][] = [];
+  const sites: ApartRange[][] = [];
   /** The untouched text since the last edit. */
   let between: ApartRange[] = [];
   let length = Infinity;
@@ -66,13 +66,13 @@ export function sitesOf(text: readonly ApartRange[]): readonly MergeSite[] {
       length += range.text.length;
       continue;
     }
-    const place = places.at(-1);
-    if (place === undefined || length > apartMin) places.push([range]);
-    else place.push(...between, range);
+    const site = sites.at(-1);
+    if (site === undefined || length > apartMin) sites.push([range]);
+    else site.push(...between, range);
     between = [];
     length = 0;
   }
-  return places.map(siteOf);
+  return sites.map(siteOf);
 }
 
 function siteOf(ranges: readonly ApartRange[]): MergeSite {
@@ -149,11 +149,11 @@ export function isWhole({ inserted }: SideEdit, page: PageNow): boolean {
  * A site's current text, with a little of the text around it; `withDeleted`: also what the sides deleted
  * there.
  */
-export function piecesOf(place: MergeSite, page: PageNow, withDeleted: boolean): readonly MergePiece[] {
-  const now = page.positionOf(place.anchor);
+export function piecesOf(site: MergeSite, page: PageNow, withDeleted: boolean): readonly MergePiece[] {
+  const now = page.positionOf(site.anchor);
   if (now === undefined) return [];
   const text = page.text();
-  const marks = place.ranges
+  const marks = site.ranges
     .flatMap(range => marksOf(range, page, withDeleted))
     .sort((a, b) => a.from - b.from);
   const pieces: MergePiece[] = [{ type: 'kept', text: lead(text.slice(0, now.from)) }];

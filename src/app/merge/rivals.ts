@@ -35,9 +35,9 @@ export function quoteRivals(
     const character = parseOpId(entry.key.split(' ')[2]);
     if (documentId === undefined || character === undefined) continue;
     const page = session.pageOf(documentId);
-    const place = positionOfCharacter(page.crdt(), character);
-    if (place?.isShown !== true) continue;
-    const line = lineAt(page.text(), place.at);
+    const position = positionOfCharacter(page.crdt(), character);
+    if (position?.isShown !== true) continue;
+    const line = lineAt(page.text(), position.at);
     const key = `${documentId} ${String(line.from)}`;
     const text = shownExcerpt(line.text.trim()).replaceAll('\t', ' · ');
     lines.set(key, { ...entry, text, parts: [...(lines.get(key)?.parts ?? []), entry] });

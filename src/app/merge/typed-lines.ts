@@ -53,11 +53,11 @@ export class TypedLines {
     for (const batch of this.#batchesSince(this.#growth[0]?.from)) {
       for (const op of textOpsIn(batch, replica).get(documentId) ?? []) {
         if (op.type !== 'insert' && op.type !== 'delete') continue;
-        const place = positionOfCharacter(
+        const position = positionOfCharacter(
           text,
           op.type === 'delete' ? op.target : idAt(op.id, op.text.length - 1),
         );
-        if (place) starts.add(lineAt(markdown, place.at).from);
+        if (position) starts.add(lineAt(markdown, position.at).from);
       }
     }
     return at => starts.has(lineAt(markdown, at).from);

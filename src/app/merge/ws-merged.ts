@@ -54,7 +54,7 @@ import { ExpiryController } from '../status/expiry-controller.ts';
 /** The editor of a page that was just opened appears a moment after the page. */
 const editorAfterMs = 300;
 
-interface Place extends MergeSite {
+interface ShownSite extends MergeSite {
   readonly key: string;
   readonly documentId: DocumentId;
   /** The name of the others who wrote here, if it is one name. */
@@ -62,7 +62,7 @@ interface Place extends MergeSite {
 }
 interface Page {
   readonly documentId: DocumentId;
-  readonly places: readonly Place[];
+  readonly places: readonly ShownSite[];
 }
 
 @customElement('ws-merged')
@@ -132,8 +132,8 @@ export class WsMerged extends LitElement {
     const known = this.#inConflict.size;
     for (const { documentId, from, to } of this.#conflicts)
       for (const { key, anchor } of this.pages.find(page => page.documentId === documentId)?.places ?? []) {
-        const place = session.pageOf(documentId).positionOf(anchor);
-        if (place !== undefined && place.from <= to && from <= place.to) this.#inConflict.add(key);
+        const position = session.pageOf(documentId).positionOf(anchor);
+        if (position !== undefined && position.from <= to && from <= position.to) this.#inConflict.add(key);
       }
     const view = this.editor();
     if (view === undefined) return;
@@ -177,9 +177,9 @@ export class WsMerged extends LitElement {
   async #read(): Promise<void> {
     const { session } = this;
     if (session === undefined) return;
-    const nameOfOthers = (place: MergeSite): string | undefined =>
+    const nameOfOthers = (site: MergeSite): string | undefined =>
       otherName(
-        place.writers.map(writer => session.writerOf(writer).profile),
+        site.writers.map(writer => session.writerOf(writer).profile),
         session.profile(),
       );
     const merge = session.merge();
@@ -188,12 +188,12 @@ export class WsMerged extends LitElement {
     this.pages = pages.map(({ documentId, text }) => ({
       documentId,
       places: sitesOf(text)
-        .filter(place => !isStructural(place))
-        .map((place, n) => ({
-          ...place,
+        .filter(site => !isStructural(site))
+        .map((site, n) => ({
+          ...site,
           key: `${documentId} ${String(n)}`,
           documentId,
-          other: nameOfOthers(place),
+          other: nameOfOthers(site),
         })),
     }));
     this.kept = new Set();
@@ -202,7 +202,7 @@ export class WsMerged extends LitElement {
     this.#mark(true);
   }
 
-  get #shownPlaces(): readonly Place[] {
+  get #shownSites(): readonly ShownSite[] {
     return this.pages.find(({ documentId }) => documentId === this.shown)?.places ?? [];
   }
   /** The sites where both sides wrote, and that nobody has reviewed yet. */
@@ -210,12 +210,12 @@ export class WsMerged extends LitElement {
     const { session, shown } = this;
     if (session === undefined || shown === undefined || this.dismissed === this.merge) return [];
     const page = session.pageOf(shown);
-    return this.#shownPlaces
+    return this.#shownSites
       .filter(({ sides, key }) => sides.size > 1 && !this.kept.has(key) && !this.#inConflict.has(key))
       .filter(({ sides }) => [...sides.values()].every(edit => stands(edit, page)))
       .flatMap(({ key, anchor }) => {
-        const place = page.positionOf(anchor);
-        return place === undefined ? [] : [{ key, ...place }];
+        const position = page.positionOf(anchor);
+        return position === undefined ? [] : [{ key, ...position }];
       });
   }
   #tints(): readonly Tint[] {
@@ -224,7 +224,7 @@ export class WsMerged extends LitElement {
     const page = session.pageOf(shown);
     const theirs = merge?.beads.find(({ self }) => !self)?.profile.colour ?? 2;
     const colours = { mine: session.profile().colour, theirs, together: theirs };
-    return this.#shownPlaces.flatMap(({ sides }) =>
+    return this.#shownSites.flatMap(({ sides }) =>
       [...sides].flatMap(([side, edit]) =>
         page.shownPositions(doing(edit).inserted).map(at => ({ ...at, colour: colours[side] })),
       ),
@@ -233,7 +233,7 @@ export class WsMerged extends LitElement {
   #mark(fresh: boolean): void {
     const view = this.editor();
     if (view === undefined) return;
-    if (fresh || this.#shownPlaces.length > 0)
+    if (fresh || this.#shownSites.length > 0)
       showMerge(view, fresh ? this.#tints() : [], this.#both(), key => void this.#show(true, key));
   }
 
@@ -249,36 +249,36 @@ export class WsMerged extends LitElement {
       closeOnBack({ isOpen: () => this.isConnected && this.open, close: () => void this.#show(false) });
     await this.updateComplete;
     if (!open) return;
-    const place =
+    const element =
       key === undefined
         ? null
         : this.renderRoot.querySelector<HTMLElement>(`[data-key="${CSS.escape(key)}"]`);
-    place?.scrollIntoView({ block: 'center' });
-    (place ?? this.renderRoot.querySelector<HTMLElement>('h2'))?.focus();
+    element?.scrollIntoView({ block: 'center' });
+    (element ?? this.renderRoot.querySelector<HTMLElement>('h2'))?.focus();
   }
 
-  #press(place: Place, press: MergeAct['press']): void {
-    if (press.type === 'turn') this.#turn(place, press.side);
+  #press(site: ShownSite, press: MergeAct['press']): void {
+    if (press.type === 'turn') this.#turn(site, press.side);
     else {
       const kept = new Set(this.kept);
-      if (press.type === 'keep') kept.add(place.key);
-      else kept.delete(place.key);
+      if (press.type === 'keep') kept.add(site.key);
+      else kept.delete(site.key);
       this.kept = kept;
     }
     this.requestUpdate();
     const view = this.editor();
-    if (view !== undefined && place.documentId === this.shown) markBoth(view, this.#both());
+    if (view !== undefined && site.documentId === this.shown) markBoth(view, this.#both());
     // The pressed button is gone, and the focus would go with it.
     void this.updateComplete.then(() =>
-      this.renderRoot.querySelector<HTMLElement>(`[data-key="${place.key}"]`)?.focus(),
+      this.renderRoot.querySelector<HTMLElement>(`[data-key="${site.key}"]`)?.focus(),
     );
   }
   /** Reverts what a side did at a site. If that was already reverted, restores it. */
-  #turn(place: Place, side: MergeSide): void {
-    const page = this.session?.pageOf(place.documentId);
-    const edit = place.sides.get(side);
+  #turn(site: ShownSite, side: MergeSide): void {
+    const page = this.session?.pageOf(site.documentId);
+    const edit = site.sides.get(side);
     if (page === undefined || edit === undefined) return;
-    const key = `${place.key} ${side}`;
+    const key = `${site.key} ${side}`;
     if (stands(edit, page)) {
       const back = takeBack(page, doing(edit), true);
       if (back !== undefined) this.#back.set(key, back);
@@ -318,8 +318,8 @@ export class WsMerged extends LitElement {
   #line(): string {
     const { merge, session } = this;
     if (this.waits) return '';
-    const isTold = !this.#isMergeUnseen || merge === this.expired;
-    const back = merge === undefined || isTold ? '' : this.#backWords(merge);
+    const isAnnounced = !this.#isMergeUnseen || merge === this.expired;
+    const back = merge === undefined || isAnnounced ? '' : this.#reconnectedText(merge);
     if (session === undefined || !this.#hasUnseenEntries) return back;
     return `${back} ${strings.open(this.#undecided.length)}`.trim();
   }
@@ -346,7 +346,7 @@ export class WsMerged extends LitElement {
   }
 
   /** Who wrote meanwhile, each once. */
-  #backWords({ beads }: Merge): string {
+  #reconnectedText({ beads }: Merge): string {
     const names = beads.filter(({ self }) => !self).map(({ profile }) => nameOf(profile.name));
     return names.length === 0 ? strings.back : strings.backWith(listOf([...new Set(names)]));
   }
@@ -387,7 +387,7 @@ export class WsMerged extends LitElement {
     const { length } = this.#undecided;
     if (merge === undefined) return length === 0 ? strings.nothingOpen : strings.open(length);
     const sum = `${apartText(merge.joinedMs - merge.partedMs)} ${strings.sum(merge.mine, merge.theirs)}`;
-    return `${sum} ${length === 0 ? this.#lossWords(merge) : strings.open(length)}`;
+    return `${sum} ${length === 0 ? this.#lossText(merge) : strings.open(length)}`;
   }
 
   #list(hasHeading: boolean): TemplateResult | typeof nothing {
@@ -427,7 +427,7 @@ export class WsMerged extends LitElement {
   }
 
   /** True at any time, even after someone has removed another's text. */
-  #lossWords({ others }: Merge): string {
+  #lossText({ others }: Merge): string {
     const isAllThere = this.pages
       .filter(({ places }) => places.length > 0)
       .every(({ documentId, places }) => {
@@ -452,35 +452,35 @@ export class WsMerged extends LitElement {
     const title = this.#titleOf(documentId);
     return html`<h3>${title === '' ? strings.deletedPage : title}</h3>
       <ul>
-        ${places.map(place => this.#place(place, title === ''))}
+        ${places.map(site => this.#site(site, title === ''))}
       </ul>`;
   }
 
-  #place(place: Place, isDeleted: boolean): TemplateResult | typeof nothing {
-    const page = this.session?.pageOf(place.documentId);
+  #site(site: ShownSite, isDeleted: boolean): TemplateResult | typeof nothing {
+    const page = this.session?.pageOf(site.documentId);
     if (page === undefined) return nothing;
-    const isKept = this.kept.has(place.key);
-    const isOpen = !isKept && [...place.sides.values()].every(edit => stands(edit, page));
-    const pieces = shownPieces(piecesOf(place, page, isOpen));
+    const isKept = this.kept.has(site.key);
+    const isOpen = !isKept && [...site.sides.values()].every(edit => stands(edit, page));
+    const pieces = shownPieces(piecesOf(site, page, isOpen));
     const text = pieces.every(({ text }) => text.trim() === '')
       ? html`<em>${strings.nothingHere}</em>`
-      : pieces.map(piece => this.#piece(piece, place));
-    return html`<li data-key=${place.key} tabindex="-1">
+      : pieces.map(piece => this.#piece(piece, site));
+    return html`<li data-key=${site.key} tabindex="-1">
       <p class="words">${text}</p>
       <div class="acts">
-        ${isDeleted ? nothing : actsOf(place, page, place.other, isKept).map(act => this.#act(place, act))}
+        ${isDeleted ? nothing : actsOf(site, page, site.other, isKept).map(act => this.#act(site, act))}
       </div>
     </li>`;
   }
 
-  #act(place: Place, { said, label, press }: MergeAct): TemplateResult {
-    const button = html`<button type="button" class="link" @click=${() => this.#press(place, press)}>
+  #act(site: ShownSite, { said, label, press }: MergeAct): TemplateResult {
+    const button = html`<button type="button" class="link" @click=${() => this.#press(site, press)}>
       ${label}
     </button>`;
     return said === undefined ? button : html`<p class="said">${said} ${button}</p>`;
   }
 
-  #piece({ type, text }: MergePiece, { other }: Place): TemplateResult | string {
+  #piece({ type, text }: MergePiece, { other }: ShownSite): TemplateResult | string {
     const { merge, session } = this;
     switch (type) {
       case 'kept':

@@ -25,11 +25,11 @@ import { inlineOf } from './formatted.ts';
 import { lostValueOf } from './lost-value.ts';
 import { withLocalDates } from '../../ui/wall-dates.ts';
 
-const words = all.entries;
+const strings = all.entries;
 
 const closeLabels: Partial<Record<ReviewEntry['type'], string>> = {
-  deletion: words.leaveDeleted,
-  rivals: words.keep,
+  deletion: strings.leaveDeleted,
+  rivals: strings.keep,
 };
 
 const isMoved = (session: SpaceSession, { documentId, node }: ReviewEntry['target']): boolean =>
@@ -48,24 +48,24 @@ export function sentenceOf(session: SpaceSession, entry: ReviewEntry): string {
   switch (type) {
     case 'title':
     case 'shortened-title':
-      return words.overwritten(isOwn, name, title);
+      return strings.overwritten(isOwn, name, title);
     case 'note':
-      return words.note(isOwn, name, title);
+      return strings.note(isOwn, name, title);
     case 'value': {
       const { field = '', now = '' } = lostValueOf(session, entry) ?? {};
-      return words.value(isOwn, name, field, title, withLocalDates(now));
+      return strings.value(isOwn, name, field, title, withLocalDates(now));
     }
     case 'deletion':
-      if (isMoved(session, target)) return words.moved(title);
-      return title === '' ? words.deletedUntitled(isOwn, name) : words.deleted(isOwn, name, title);
+      if (isMoved(session, target)) return strings.moved(title);
+      return title === '' ? strings.deletedUntitled(isOwn, name) : strings.deleted(isOwn, name, title);
     case 'notice':
       throw new Error("Notices are shown in What's new, not in Review.");
     case 'late-edit':
-      return words.late(name);
+      return strings.late(name);
     case 'cell':
-      return words.cell(isOwn, name);
+      return strings.cell(isOwn, name);
     case 'rivals':
-      return words.rivals;
+      return strings.rivals;
     default:
       return assertNever(type);
   }
@@ -134,13 +134,13 @@ export class WsReviewList extends LitElement {
     };
     return html`<li>
       <div>
-        <p class="place">${documentId === undefined ? words.lateElsewhere : this.titleOf(documentId)}</p>
+        <p class="place">${documentId === undefined ? strings.lateElsewhere : this.titleOf(documentId)}</p>
         <p class="words">${removed && html`<del>${removed}</del>`} ${added && html`<ins>${added}</ins>`}</p>
         <p class="sum">${sentenceOf(this.session, entry)}</p>
       </div>
       <div class="acts">
-        <button type="button" class="link" @click=${() => void undo()}>${words.undo}</button>
-        <button type="button" class="link" @click=${() => this.#close(entry)}>${words.keep}</button>
+        <button type="button" class="link" @click=${() => void undo()}>${strings.undo}</button>
+        <button type="button" class="link" @click=${() => this.#close(entry)}>${strings.keep}</button>
       </div>
     </li>`;
   }
@@ -164,14 +164,14 @@ export class WsReviewList extends LitElement {
     const { type, target } = entry;
     const { lost: text = entry.text, canRestore = type !== 'rivals' } =
       lostValueOf(this.session, entry) ?? {};
-    const unlisted = target.node?.tree === foldersTree ? words.folder : undefined;
-    const place =
-      target.documentId === undefined ? words.space : (unlisted ?? this.titleOf(target.documentId));
+    const unlisted = target.node?.tree === foldersTree ? strings.folder : undefined;
+    const location =
+      target.documentId === undefined ? strings.space : (unlisted ?? this.titleOf(target.documentId));
     const subject =
-      type === 'deletion' ? storedTitle(this.session, target).read() || place : text.slice(0, 80);
+      type === 'deletion' ? storedTitle(this.session, target).read() || location : text.slice(0, 80);
     return html`<li>
       <div>
-        <p class="place">${place}</p>
+        <p class="place">${location}</p>
         ${type === 'deletion' ? nothing : html`<p class="words"><ins>${type === 'cell' ? inlineOf(text) : withLocalDates(text)}</ins></p>`}
         ${this.contents.get(entry.key)?.map(line => html`<p class="words">${line}</p>`)}
         <p class="sum">${sentenceOf(this.session, entry)}</p>
@@ -182,13 +182,13 @@ export class WsReviewList extends LitElement {
           class="link"
           data-action="restore"
           ?hidden=${!canRestore}
-          aria-label=${words.restoreOne(subject)}
+          aria-label=${strings.restoreOne(subject)}
           @click=${() => void this.#restore(entry)}
         >
-          ${words.restore}
+          ${strings.restore}
         </button>
         <button type="button" class="link" @click=${() => this.#close(entry)}>
-          ${closeLabels[type] ?? words.discard}
+          ${closeLabels[type] ?? strings.discard}
         </button>
       </div>
     </li>`;

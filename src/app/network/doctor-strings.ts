@@ -206,7 +206,7 @@ export function peerStep(
 ): Step {
   const name = nameOf(nameOfPeer(peer.replicaId));
   const key = peer.replicaId;
-  const has = hasWords(name, peer.behind);
+  const has = progressText(name, peer.behind);
   if (!peer.linkOn)
     return {
       key,
@@ -309,7 +309,7 @@ export function peerStep(
   };
 }
 
-const hasWords = (name: string, behind: number): string =>
+const progressText = (name: string, behind: number): string =>
   behind === 0
     ? t('doctor.has.hasEverything', '{name} has everything.', { name })
     : t(
@@ -334,7 +334,7 @@ export function absentStep(
     key,
     state: 'unneeded',
     title: t('doctor.absent.title', '{name} is offline', { name }),
-    detail: lacks === undefined ? last : `${last} ${hasWords(name, lacks)}`,
+    detail: lacks === undefined ? last : `${last} ${progressText(name, lacks)}`,
     action: t('doctor.absent.action', 'Nothing is wrong with the connection. Ask {name} to open the space.', {
       name,
     }),

@@ -78,18 +78,18 @@ export class WsDoctor extends LitElement {
     const iceServers = session.network.iceServers();
     const turns = iceServers.filter(({ urls }) => [urls].flat().some(isTurnUrl));
     const { signal } = asking;
-    const tell = (answer: Partial<Asked>): void => {
+    const report = (answer: Partial<Asked>): void => {
       if (!signal.aborted) this.asked = { ...this.asked, ...answer };
     };
-    if (turns.length === 0) tell({ turn: { asked: false, relay: false, errors: [] } });
+    if (turns.length === 0) report({ turn: { asked: false, relay: false, errors: [] } });
     await Promise.all([
-      serversRelay(session.network.servers(), signal).then(relay => tell({ relay })),
+      serversRelay(session.network.servers(), signal).then(relay => report({ relay })),
       probeIce({ iceServers, timeoutMs: timeoutMs(), signal }).then(({ host, srflx, tookMs }) =>
-        tell({ stun: { asked: iceServers.length > 0, host, srflx, tookMs } }),
+        report({ stun: { asked: iceServers.length > 0, host, srflx, tookMs } }),
       ),
       turns.length > 0 &&
         probeIce({ iceServers: turns, only: 'relay', timeoutMs: timeoutMs(), signal }).then(
-          ({ relay, errors }) => tell({ turn: { asked: true, relay, errors } }),
+          ({ relay, errors }) => report({ turn: { asked: true, relay, errors } }),
         ),
     ]);
   }

@@ -55,7 +55,7 @@ export class WsMesh extends LitElement {
   @property({ attribute: false }) network: NetworkSession | undefined;
   @property({ attribute: false }) colourOf: (author: ReplicaId) => number = () => 1;
   @query('.runs') private runs!: SVGGElement;
-  #places = new Map<string, PlacedPeer>();
+  #positions = new Map<string, PlacedPeer>();
   readonly #batches = new Following<NetworkSession>(this, network =>
     network.subscribeBatches(({ type, peer, author }) => this.#run(peer, type, this.colourOf(author))),
   );
@@ -63,9 +63,11 @@ export class WsMesh extends LitElement {
   protected override willUpdate(changed: PropertyValues<this>): void {
     if (this.network !== undefined) this.#batches.follow(this.network);
     if (!changed.has('nodes')) return;
-    const places = positionsOf(this.nodes.length);
-    this.#places = new Map(
-      this.nodes.flatMap(({ id }, index) => places.slice(index, index + 1).map(place => [id, place])),
+    const positions = positionsOf(this.nodes.length);
+    this.#positions = new Map(
+      this.nodes.flatMap(({ id }, index) =>
+        positions.slice(index, index + 1).map(position => [id, position]),
+      ),
     );
   }
 
@@ -73,8 +75,8 @@ export class WsMesh extends LitElement {
   #run(peer: string, direction: 'out' | 'in', colour: number): void {
     const self = this.nodes[0];
     const node = this.nodes.find(({ id }) => id === peer);
-    const from = self && this.#places.get(self.id);
-    const to = this.#places.get(peer);
+    const from = self && this.#positions.get(self.id);
+    const to = this.#positions.get(peer);
     if (node?.link === undefined || from === undefined || to === undefined) return;
     if (this.runs.childElementCount >= runsMax || matchMedia('(prefers-reduced-motion: reduce)').matches)
       return;
@@ -102,7 +104,7 @@ export class WsMesh extends LitElement {
       // The last report of a silent peer is out of date.
       if (link?.state !== 'connected') continue;
       for (const other of link.linkedWith) {
-        const [a, b] = [this.#places.get(id), this.#places.get(other)];
+        const [a, b] = [this.#positions.get(id), this.#positions.get(other)];
         if (a === undefined || b === undefined) continue;
         lines.set(
           [id, other].sort().join(),
@@ -115,8 +117,8 @@ export class WsMesh extends LitElement {
 
   #link({ id, link }: MeshNode): TemplateResult | typeof nothing {
     const self = this.nodes[0];
-    const a = self && this.#places.get(self.id);
-    const b = this.#places.get(id);
+    const a = self && this.#positions.get(self.id);
+    const b = this.#positions.get(id);
     if (link === undefined || a === undefined || b === undefined) return nothing;
     const { state, label, bytesPerS } = link;
     const middle = between(a, b, 0.5);
@@ -137,17 +139,17 @@ export class WsMesh extends LitElement {
   }
 
   #node({ id, name, colour, leads, link }: MeshNode, initials: string): TemplateResult | typeof nothing {
-    const place = this.#places.get(id);
-    if (place === undefined) return nothing;
+    const position = this.#positions.get(id);
+    if (position === undefined) return nothing;
     const { radius, lettersMax, isRing } = mapOf(this.nodes.length);
     const here = link === undefined || link.state === 'connected' || link.state === 'silent';
-    return svg`<g class="node ${hueClass(colour)} ${here ? '' : 'away'}" transform="translate(${place.x} ${place.y})">
+    return svg`<g class="node ${hueClass(colour)} ${here ? '' : 'away'}" transform="translate(${position.x} ${position.y})">
       <title>${name}</title>
       ${link === undefined ? svg`<circle class="ring" r=${radius + 4}/>` : nothing}
       <circle class="disc" r=${radius}/>
       <text class="initials" y="4.5">${initials}</text>
-      <text class="name ${place.name.anchor}" x=${place.name.x} y=${place.name.y}>${link === undefined ? strings.you : shortened(name, lettersMax)}</text>
-      ${leads === undefined || isRing ? nothing : svg`<text class="name" y=${place.name.y + 13}>${link === undefined ? strings.youLead(leads) : strings.leads(leads)}</text>`}
+      <text class="name ${position.name.anchor}" x=${position.name.x} y=${position.name.y}>${link === undefined ? strings.you : shortened(name, lettersMax)}</text>
+      ${leads === undefined || isRing ? nothing : svg`<text class="name" y=${position.name.y + 13}>${link === undefined ? strings.youLead(leads) : strings.leads(leads)}</text>`}
     </g>`;
   }
 

@@ -136,7 +136,7 @@ export class Finder {
         readThreads(this.#session.valuesOf(documentId).document).find(({ id }) => id === key) ?? {};
       const comment = comments.find(one => one.key === keyOf(op.id));
       const isInvolved = comments.some(({ author }) => this.isOwn(this.#session.replica?.deviceOf(author)));
-      return comment ? [{ ...found, id: comment.key, ...this.#said(comment.text, isInvolved) }] : [];
+      return comment ? [{ ...found, id: comment.key, ...this.#commentEntry(comment.text, isInvolved) }] : [];
     });
   }
 
@@ -203,7 +203,7 @@ export class Finder {
     );
   }
 
-  #said(text: string, isInvolved: boolean): Pick<NewsEntry, 'type' | 'text'> {
+  #commentEntry(text: string, isInvolved: boolean): Pick<NewsEntry, 'type' | 'text'> {
     return {
       type: this.#mentions(text).length > 0 ? 'mention' : isInvolved ? 'reply' : 'comment',
       text: excerpt(text),
@@ -226,7 +226,9 @@ export class Finder {
     if (card === undefined || by.deviceId !== found.by || !card.comments.some(one => one.wallMs === wallMs))
       return [];
     const isInvolved = card.isMine || card.comments.some(one => this.isOwn(one.by.deviceId));
-    return [{ ...found, id: `${String(by.deviceId)} ${String(wallMs)}`, ...this.#said(text, isInvolved) }];
+    return [
+      { ...found, id: `${String(by.deviceId)} ${String(wallMs)}`, ...this.#commentEntry(text, isInvolved) },
+    ];
   }
 
   /** A page or a card's note. A mention is known by the id of its `@`, so edits around it do not repeat it. */

@@ -267,8 +267,8 @@ export class News {
       missing += length - (seen.get(id) ?? replica.baseOf(id));
       clock.set(id, length);
     }
-    for (let place = replica.delivered.length - 1; place >= 0 && batches.length < missing; place--) {
-      const batch = replica.delivered.at(place);
+    for (let logIndex = replica.delivered.length - 1; logIndex >= 0 && batches.length < missing; logIndex--) {
+      const batch = replica.delivered.at(logIndex);
       // A newcomer need not read the whole history to learn that it is old.
       if (batch === undefined && (batches.at(-1)?.stamp.wallMs ?? Infinity) < this.#state.sinceMs) break;
       if (batch === undefined) {

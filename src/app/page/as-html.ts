@@ -22,10 +22,10 @@ export function fragmentOf(text: string, imageStore: ImageStore, hrefOf?: HrefOf
     fragment.append(plain);
     return fragment;
   }
-  const picture = (id: DocumentId, words: string): HTMLElement | undefined => {
+  const picture = (id: DocumentId, label: string): HTMLElement | undefined => {
     const image = imageStore.get(id);
     if (image === undefined) return undefined;
-    return Object.assign(document.createElement('img'), { src: dataUrlOf(image), alt: words });
+    return Object.assign(document.createElement('img'), { src: dataUrlOf(image), alt: label });
   };
   const source = { text, picture, ...(hrefOf && { hrefOf }) };
   fragment.append(...blocksOf(source).map(({ element }) => element));
@@ -43,13 +43,13 @@ export function htmlOf(text: string, imageStore: ImageStore, hrefOf?: HrefOf): s
 /** Other programs know neither our classes nor checkboxes. */
 function makePlain(fragment: DocumentFragment, hasDirections: boolean): void {
   for (const label of fragment.querySelectorAll('label')) {
-    const [box, words] = [label.querySelector('input'), label.querySelector('span')];
+    const [box, text] = [label.querySelector('input'), label.querySelector('span')];
     if (box !== null) {
       box.toggleAttribute('checked', box.checked);
       box.disabled = true;
       delete box.dataset.at;
     }
-    label.replaceWith(...(box === null ? [] : [box, ' ']), ...(words?.childNodes ?? []));
+    label.replaceWith(...(box === null ? [] : [box, ' ']), ...(text?.childNodes ?? []));
   }
   for (const box of fragment.querySelectorAll('.table')) box.replaceWith(...box.childNodes);
   for (const cell of fragment.querySelectorAll<HTMLElement>('th, td')) {

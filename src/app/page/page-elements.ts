@@ -55,17 +55,17 @@ interface Making extends Source {
 function make(node: SyntaxNode, making: Making): HTMLElement | undefined {
   const { text } = making;
   const [line, holder] = [lines[node.name], holders[node.name]];
-  if (line !== undefined) return withWords(line, node, making);
+  if (line !== undefined) return withText(line, node, making);
   if (holder !== undefined) return withBlocks(holder, node, making);
   if (foreign.has(node.name)) {
-    const words = text
+    const content = text
       .slice(node.from, node.to)
       .replace(/<!--[^]*?-->/g, '')
       .replace(/<br\s*\/?>/gi, '\n')
       .trim();
-    if (words === '') return undefined;
+    if (content === '') return undefined;
     const element = withDirection('p');
-    appendLines(element, words);
+    appendLines(element, content);
     return element;
   }
   switch (node.name) {
@@ -128,7 +128,7 @@ function blocksIn(parent: SyntaxNode, text: string): { node: SyntaxNode; to: num
   return blocks;
 }
 
-function appendWords(element: HTMLElement, node: SyntaxNode, making: Making): void {
+function appendText(element: HTMLElement, node: SyntaxNode, making: Making): void {
   appendInline(element, node, making);
   for (let piece = nextPiece(node, making.text); piece; piece = nextPiece(piece, making.text)) {
     appendLines(element, '\n');
@@ -136,9 +136,9 @@ function appendWords(element: HTMLElement, node: SyntaxNode, making: Making): vo
   }
 }
 
-function withWords(name: string, node: SyntaxNode, making: Making): HTMLElement {
+function withText(name: string, node: SyntaxNode, making: Making): HTMLElement {
   const element = withDirection(name);
-  appendWords(element, node, making);
+  appendText(element, node, making);
   // Removes the whitespace that separated the text from a mark before or below it.
   while (element.lastChild instanceof HTMLBRElement) element.lastChild.remove();
   const { firstChild: first, lastChild: last } = element;
@@ -154,7 +154,7 @@ function withBlocks(name: string, node: SyntaxNode, making: Making): HTMLElement
   const list = node.name === 'ListItem' ? node.parent : null;
   const isTight = list !== null && !hasGaps(list, text);
   for (const { node: child } of blocksIn(node, text))
-    if (isTight && child.name === 'Paragraph') appendWords(element, child, making);
+    if (isTight && child.name === 'Paragraph') appendText(element, child, making);
     else {
       const inner = make(child, making);
       if (inner !== undefined) element.append(inner);
@@ -196,7 +196,7 @@ function task(node: SyntaxNode, making: Making): HTMLElement {
   box.type = 'checkbox';
   box.checked = /x/i.test(making.text.slice(mark.from, mark.from + 3));
   box.dataset.at = String(mark.from - making.begin);
-  label.append(box, withWords('span', node, making));
+  label.append(box, withText('span', node, making));
   return label;
 }
 

@@ -39,13 +39,13 @@ export function linkedFrom(
 }
 
 /** Both change slowly, and nobody waits for them. */
-const lookEveryMs = 3000;
+const refreshEveryMs = 3000;
 
 export interface PageNotesOptions {
   readonly session: Session;
   readonly page: PageSession;
   readonly documents: () => readonly ListedDocument[];
-  readonly showWriters: (words: string) => void;
+  readonly showWriters: (text: string) => void;
   readonly showLinks: (from: readonly ListedDocument[]) => void;
 }
 
@@ -65,26 +65,26 @@ export class PageNotes {
         ({ documentId, kind }) => documentId === id && kind === 'page' && session.pageOf(id) !== page,
       );
     this.#ends = [
-      session.subscribe(() => this.#lookSoon()),
+      session.subscribe(() => this.#refreshSoon()),
       session.subscribeDocuments(id => {
         this.#areLinksStale ||= isOther(id);
-        this.#lookSoon();
+        this.#refreshSoon();
       }),
     ];
-    this.#look();
+    this.#refresh();
   }
   close(): void {
     window.clearTimeout(this.#timer);
     for (const end of this.#ends) end();
   }
 
-  #lookSoon(): void {
+  #refreshSoon(): void {
     this.#timer ??= window.setTimeout(() => {
       this.#timer = undefined;
-      keysFirst(() => this.#look());
-    }, lookEveryMs);
+      keysFirst(() => this.#refresh());
+    }, refreshEveryMs);
   }
-  #look(): void {
+  #refresh(): void {
     const { session, page, documents, showWriters, showLinks } = this.#options;
     showWriters(writtenBy(page));
     if (this.#areLinksStale) showLinks(linkedFrom(session, page, documents()));

@@ -41,7 +41,7 @@ export class WsPage extends LitElement {
   #open: PageEditor | undefined;
   #imageStore: ImageStore | undefined;
   #wantsFocus = false;
-  #wantsPlace: readonly [from: number, to: number] | undefined;
+  #wantedRange: readonly [from: number, to: number] | undefined;
   /** Counts openings, so a chunk that arrives too late opens nothing. */
   #opening = 0;
   #notes: PageNotes | undefined;
@@ -70,7 +70,7 @@ export class WsPage extends LitElement {
   reveal(from: number, to: number): void {
     if (this.#open !== undefined) this.reading = undefined;
     const shown = this.#open ?? this.#reader;
-    if (shown === null) this.#wantsPlace = [from, to];
+    if (shown === null) this.#wantedRange = [from, to];
     else shown.reveal(from, to);
   }
 
@@ -85,11 +85,11 @@ export class WsPage extends LitElement {
   /** Switches between the reading view and the editor, at the same position. */
   async read(): Promise<void> {
     if (this.reading !== undefined) {
-      const place = this.#reader?.position ?? 0;
-      const hasMoved = place !== this.reading.from;
+      const position = this.#reader?.position ?? 0;
+      const hasMoved = position !== this.reading.from;
       this.reading = undefined;
       await this.updateComplete;
-      if (hasMoved) this.#open?.goOnAt(place);
+      if (hasMoved) this.#open?.goOnAt(position);
       else this.#open?.focus();
       return;
     }
@@ -148,8 +148,8 @@ export class WsPage extends LitElement {
       if (this.session?.isReader === true) {
         await load.reading();
         if (opening !== this.#opening) return;
-        this.reading = { from: this.#wantsPlace?.[0] ?? 0 };
-        this.#wantsPlace = undefined;
+        this.reading = { from: this.#wantedRange?.[0] ?? 0 };
+        this.#wantedRange = undefined;
         this.editor = 'none';
         return;
       }
@@ -158,7 +158,7 @@ export class WsPage extends LitElement {
       const { session } = this;
       this.#imageStore = session && new ImageStore(session);
       this.#showWriters(writtenBy(page));
-      const say = (words: string): void => tell(this, 'remark-made', words);
+      const say = (message: string): void => tell(this, 'remark-made', message);
       this.#open = openEditor({
         parent: this,
         page,
@@ -179,8 +179,8 @@ export class WsPage extends LitElement {
       if (this.#wantsFocus || document.activeElement === null || document.activeElement === document.body)
         this.#open.focus();
       this.#wantsFocus = false;
-      if (this.#wantsPlace !== undefined) this.#open.reveal(...this.#wantsPlace);
-      this.#wantsPlace = undefined;
+      if (this.#wantedRange !== undefined) this.#open.reveal(...this.#wantedRange);
+      this.#wantedRange = undefined;
       afterOpening(() => void this.#aid(opening));
     } catch (error) {
       if (opening === this.#opening) this.editor = 'failed';
@@ -201,16 +201,16 @@ export class WsPage extends LitElement {
           session,
           page,
           documents: () => this.documents,
-          showWriters: words => this.#showWriters(words),
+          showWriters: text => this.#showWriters(text),
         });
     } catch (error) {
       console.error(error);
     }
   }
   /** The editor's theme shows this text under the title. */
-  #showWriters(words: string): void {
-    if (words === '') this.style.removeProperty('--written-by');
-    else this.style.setProperty('--written-by', `"${words}"`);
+  #showWriters(text: string): void {
+    if (text === '') this.style.removeProperty('--written-by');
+    else this.style.setProperty('--written-by', `"${text}"`);
     this.view?.requestMeasure();
   }
 

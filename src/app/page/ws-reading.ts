@@ -153,14 +153,14 @@ export class WsReading extends LitElement {
       for (const box of element.querySelectorAll('input')) box.disabled = true;
   }
 
-  readonly #picture = (id: Parameters<ImageStore['url']>[0], words: string): Node => {
+  readonly #picture = (id: Parameters<ImageStore['url']>[0], label: string): Node => {
     const url = this.#imageStore?.url(id);
     const shown = document.createElement(url === undefined ? 'span' : 'img');
-    if (shown instanceof HTMLImageElement) Object.assign(shown, { src: url, alt: words });
+    if (shown instanceof HTMLImageElement) Object.assign(shown, { src: url, alt: label });
     else
       Object.assign(shown, {
         className: 'missing',
-        textContent: words ? contentStrings.missingNamed(words) : contentStrings.missingPicture,
+        textContent: label ? contentStrings.missingNamed(label) : contentStrings.missingPicture,
       });
     return shown;
   };

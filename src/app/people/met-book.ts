@@ -31,7 +31,7 @@ export class MetBook {
 
   /** Call when status has changed, and now and then. New people and names are stored at once. */
   note({ peers }: Pick<SyncStatus, 'peers'>, nowMs: number): void {
-    const heard: MetDevice[] = [];
+    const seen: MetDevice[] = [];
     for (const { replicaId, deviceId, sameDevice, state, silentMs } of peers) {
       const profile = this.#profileOf(replicaId);
       if (deviceId === undefined || sameDevice || state === 'gone' || profile === undefined) continue;
@@ -39,14 +39,14 @@ export class MetBook {
       const metMs = state === 'through' ? nowMs : nowMs - silentMs;
       if (!Number.isFinite(metMs)) continue;
       this.met.set(deviceId, { profile, metMs });
-      heard.push({ deviceId, ...profile, metMs });
+      seen.push({ deviceId, ...profile, metMs });
     }
-    const who = heard.map(({ deviceId, name, colour }) => `${deviceId} ${name} ${String(colour)}`).join('\n');
-    if (heard.length === 0 || (who === this.#written && nowMs - this.#writtenMs < writtenEveryMs)) return;
+    const who = seen.map(({ deviceId, name, colour }) => `${deviceId} ${name} ${String(colour)}`).join('\n');
+    if (seen.length === 0 || (who === this.#written && nowMs - this.#writtenMs < writtenEveryMs)) return;
     this.#written = who;
     this.#writtenMs = nowMs;
     // A full disk is reported elsewhere, where more is at stake than a last-seen time.
-    this.#store.keep(heard).catch(() => undefined);
+    this.#store.keep(seen).catch(() => undefined);
   }
 
   close(): void {

@@ -83,7 +83,7 @@ export class WsMentions extends LitElement {
     if (choice === undefined || event.isComposing) return;
     if (key === 'ArrowDown' || key === 'ArrowUp')
       this.chosen = (this.chosen + (key === 'ArrowUp' ? length - 1 : 1)) % length;
-    else if ((key === 'Enter' || key === 'Tab') && !event.ctrlKey && !event.metaKey) this.#take(choice);
+    else if ((key === 'Enter' || key === 'Tab') && !event.ctrlKey && !event.metaKey) this.#accept(choice);
     else {
       this.choices = [];
       if (key !== 'Escape') return;
@@ -92,7 +92,7 @@ export class WsMentions extends LitElement {
     event.stopPropagation();
   }
 
-  #take({ insert }: MentionChoice): void {
+  #accept({ insert }: MentionChoice): void {
     const field = this.#field;
     field?.setRangeText(insert, this.#from, field.selectionEnd, 'end');
     field?.dispatchEvent(new Event('input'));
@@ -120,7 +120,7 @@ export class WsMentions extends LitElement {
         aria-label=${frameStrings.peopleHere}
         @mousedown=${(event: Event) => event.preventDefault()}
       >
-        ${this.choices.map((choice, at) => html`<li role="option" aria-selected=${at === this.chosen} @mouseup=${() => this.#take(choice)}>${choice.label} <span>${choice.hint}</span></li>`)}
+        ${this.choices.map((choice, at) => html`<li role="option" aria-selected=${at === this.chosen} @mouseup=${() => this.#accept(choice)}>${choice.label} <span>${choice.hint}</span></li>`)}
       </ul>
       <p role="alert">${this.choices[this.chosen]?.label}</p>`;
   }

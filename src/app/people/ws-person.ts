@@ -97,7 +97,7 @@ export class WsPerson extends LitElement {
   }
 
   #dialog(question: PersonQuestion): TemplateResult {
-    const [title, body, no, yes] = this.#words(question);
+    const [title, body, no, yes] = this.#texts(question);
     return html`<dialog aria-labelledby="title" @close=${() => (this.question = undefined)}>
       <h2 id="title">${title}</h2>
       <form @submit=${(event: SubmitEvent) => void this.#answer(event)}>
@@ -110,7 +110,7 @@ export class WsPerson extends LitElement {
     </dialog>`;
   }
 
-  #words(
+  #texts(
     question: PersonQuestion,
   ): readonly [title: string, body: TemplateResult, no: string, yes: string | undefined] {
     switch (question.type) {

@@ -55,8 +55,12 @@ export class Ringing {
     const { clock, delivered, replicaId } = this.#runtime.replica;
     const length = clock.get(replicaId) ?? 0;
     const batches = [];
-    for (let place = delivered.length - 1; place >= 0 && batches.length < length - this.#scanned; place--) {
-      const batch = delivered.at(place);
+    for (
+      let logIndex = delivered.length - 1;
+      logIndex >= 0 && batches.length < length - this.#scanned;
+      logIndex--
+    ) {
+      const batch = delivered.at(logIndex);
       if (batch === undefined) break;
       if (batch.replicaId !== replicaId) continue;
       if (batch.stamp.wallMs < this.#sinceMs) break;

@@ -9,7 +9,7 @@ import { sendingFirst } from '../../net/webrtc/send-first.ts';
  * More messages than a room sends before a page's code has loaded. If somebody floods the socket, it is
  * closed, and a new one is opened later.
  */
-const heardMax = 256;
+const receivedMax = 256;
 
 interface Early {
   readonly socket: WebSocket;
@@ -18,15 +18,15 @@ interface Early {
 
 export class EarlySockets {
   readonly #early = new Map<string, Early>();
-  #tellOpened!: () => void;
+  #resolveOpened!: () => void;
   /** Resolves when `first` has been sent on one of them. */
-  readonly opened = new Promise<void>(resolve => (this.#tellOpened = resolve));
+  readonly opened = new Promise<void>(resolve => (this.#resolveOpened = resolve));
 
   open(urls: readonly string[]): void {
     for (const url of urls) {
       const early: Early = { socket: new WebSocket(url), heard: [] };
       early.socket.onmessage = message => {
-        if (early.heard.push(message) > heardMax) early.socket.close();
+        if (early.heard.push(message) > receivedMax) early.socket.close();
       };
       this.#early.set(url, early);
     }
@@ -35,12 +35,12 @@ export class EarlySockets {
   /** Call it in the same turn as `open` or soon after, and before any socket is taken. */
   sendFirst(first: string): void {
     for (const { socket } of this.#early.values()) {
-      const say = (): void => {
+      const send = (): void => {
         socket.send(first);
-        this.#tellOpened();
+        this.#resolveOpened();
       };
-      if (socket.readyState === WebSocket.OPEN) say();
-      else socket.onopen = say;
+      if (socket.readyState === WebSocket.OPEN) send();
+      else socket.onopen = send;
     }
   }
 

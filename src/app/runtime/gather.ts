@@ -180,9 +180,9 @@ async function keysFor(
     const spaceKeys = await spaceKeysSoon(secret);
     // A joiner does not wait for the disk to learn that it has no keyring. The profile's backup in local
     // storage knows.
-    const isLocked = keptAside().some(({ spaceId, keyring }) => spaceId === spaceKeys.spaceId && keyring);
+    const isRestricted = keptAside().some(({ spaceId, keyring }) => spaceId === spaceKeys.spaceId && keyring);
     const kept =
-      isLocked && (await (await opening).spaces()).find(({ spaceId }) => spaceId === spaceKeys.spaceId);
+      isRestricted && (await (await opening).spaces()).find(({ spaceId }) => spaceId === spaceKeys.spaceId);
     if (!kept) return { spaceKeys, locks: undefined, secret };
     held = kept;
   }

@@ -46,7 +46,7 @@ export interface SessionContext extends PeopleContext {
   readonly mesh: LazyMesh;
   /** Where the user left off in the space. */
   readonly place: Partial<Pick<LastPosition, 'lastDocument' | 'recent'>> | undefined;
-  readonly storePosition: (place: LastPosition) => void;
+  readonly storePosition: (position: LastPosition) => void;
   readonly spaceList: SpaceList;
   readonly wasCleared: boolean;
   /** The space is other people's: this device neither made it nor has lost its copy. */
@@ -104,7 +104,7 @@ export class LocalSession implements SpaceSession {
   /** `runtime` has not started yet. */
   constructor(runtime: SpaceRuntime, context: SessionContext) {
     const { driver, documents, locks, spaceId } = runtime;
-    const { mesh, place, spaceList } = context;
+    const { mesh, place: position, spaceList } = context;
     const changed = this.#updates.request;
     this.runtime = runtime;
     this.#context = context;
@@ -113,8 +113,8 @@ export class LocalSession implements SpaceSession {
     this.mesh = mesh;
     this.spaceList = spaceList;
     this.firstPage = firstPageIdOf(nobleCrypto, spaceId);
-    this.lastDocument = place?.lastDocument;
-    this.recent = place?.recent ?? [];
+    this.lastDocument = position?.lastDocument;
+    this.recent = position?.recent ?? [];
     this.#seen = new Seen(spaceId, this.replica);
     this.#mergeWatch = new MergeWatch(this.replica);
     this.#people = new LocalPeople(runtime, context);
@@ -228,8 +228,8 @@ export class LocalSession implements SpaceSession {
     return this.#context.isEmpty ? 'now' : 'earlier';
   }
 
-  storePosition(place: LastPosition): void {
-    this.#unstoredPosition = place;
+  storePosition(position: LastPosition): void {
+    this.#unstoredPosition = position;
     this.#storePosition();
   }
   /**

@@ -23,7 +23,7 @@ export class Seen {
   readonly #replica: Replica;
   /** What was seen before and is not all here yet. */
   #before: SessionToken;
-  #kept = '';
+  #stored = '';
 
   constructor(spaceId: SpaceId, replica: Replica) {
     // What was shown under an earlier key may no longer count, and then never comes back.
@@ -52,8 +52,8 @@ export class Seen {
     const shown = afterWrite(afterRead(this.#before, reads), replicaId, durableClock.get(replicaId) ?? 0);
     if (this.missing === 0) this.#before = newSession;
     const text = toBase64Url(encodeSessionToken(shown));
-    if (text === this.#kept) return;
-    this.#kept = text;
+    if (text === this.#stored) return;
+    this.#stored = text;
     try {
       sessionStorage.setItem(this.#key, text);
     } catch {

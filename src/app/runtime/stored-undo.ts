@@ -11,13 +11,13 @@ const editsMax = 200;
 /** Deleted text is stored too. A tab's storage holds some five million characters. */
 const lettersMax = 500_000;
 
-type Kept = Map<string, readonly TextEdit[]>;
+type StoredStacks = Map<string, readonly TextEdit[]>;
 
 export class StoredUndo {
   readonly #key: string;
   readonly #driver: { readonly replica: Replica };
   /** The stacks stored earlier, by document, for the texts that have not been edited since. */
-  #before: Kept | undefined;
+  #before: StoredStacks | undefined;
 
   constructor(spaceId: SpaceId, driver: { readonly replica: Replica }) {
     this.#key = `peerloom/undo/${spaceId}/${driver.replica.replicaId}`;
@@ -34,12 +34,12 @@ export class StoredUndo {
 
   /** The tab is about to close or to reload. */
   persist(documentIds: Iterable<DocumentId>): void {
-    const kept: Kept = new Map(this.#before ?? read(this.#key));
+    const stacks: StoredStacks = new Map(this.#before ?? read(this.#key));
     for (const documentId of documentIds) {
       const edits = this.#driver.replica.undoable(documentId).slice(-editsMax);
-      if (edits.length > 0) kept.set(documentId, edits);
+      if (edits.length > 0) stacks.set(documentId, edits);
     }
-    const text = JSON.stringify(Object.fromEntries(kept));
+    const text = JSON.stringify(Object.fromEntries(stacks));
     try {
       if (text.length > lettersMax) sessionStorage.removeItem(this.#key);
       else sessionStorage.setItem(this.#key, text);
@@ -49,11 +49,11 @@ export class StoredUndo {
   }
 }
 
-function read(key: string): Kept {
+function read(key: string): StoredStacks {
   try {
-    const kept: unknown = JSON.parse(sessionStorage.getItem(key) ?? '{}');
-    if (isRecord(kept) && Object.values(kept).every(isEdits))
-      return new Map(Object.entries(kept as Readonly<Record<string, readonly TextEdit[]>>));
+    const stacks: unknown = JSON.parse(sessionStorage.getItem(key) ?? '{}');
+    if (isRecord(stacks) && Object.values(stacks).every(isEdits))
+      return new Map(Object.entries(stacks as Readonly<Record<string, readonly TextEdit[]>>));
   } catch {
     // As if there were nothing.
   }
@@ -63,7 +63,7 @@ function read(key: string): Kept {
 // Another version of the app may have written it.
 const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null;
-const isPlace = (value: unknown): boolean =>
+const isPosition = (value: unknown): boolean =>
   isRecord(value) &&
   typeof value.replicaId === 'string' &&
   isId(value.replicaId) &&
@@ -76,13 +76,13 @@ const isEdits = (value: unknown): boolean =>
       [edit.inserted, edit.deleted, edit.marked].every(Array.isArray) &&
       (edit.marked as readonly MarkEdit[]).every(isFlagEdit) &&
       (edit.inserted as readonly unknown[]).every(
-        one => isRecord(one) && isPlace(one.target) && Number.isSafeInteger(one.length),
+        one => isRecord(one) && isPosition(one.target) && Number.isSafeInteger(one.length),
       ) &&
       (edit.deleted as readonly unknown[]).every(
         one =>
           isRecord(one) &&
-          isPlace(one.id) &&
+          isPosition(one.id) &&
           typeof one.text === 'string' &&
-          (one.behind === undefined || isPlace(one.behind)),
+          (one.behind === undefined || isPosition(one.behind)),
       ),
   );

@@ -25,14 +25,14 @@ export async function unsharedText(session: LocalSession): Promise<readonly Unsh
   const own = await session.runtime.replayWithoutAccessLists();
   const list = catalogueIdOf(nobleCrypto, keys.spaceId);
   const { documents, removed } = readCatalogue(own.document(list), firstPage);
-  const sharedTitles = new Set(wordsIn(catalogue.document.root));
+  const sharedTitles = new Set(textsIn(catalogue.document.root));
   return [...documents, ...removed].flatMap(({ documentId, kind, title }) => {
     const ranges = inserted.get(documentId);
     const isRenamed = inserted.has(list) && title !== '' && !sharedTitles.has(title);
     if (ranges === undefined && !isRenamed) return [];
     const text = own.text(documentId);
-    const shared = new Set(wordsIn(replica.document(documentId).root));
-    const values = new Set(wordsIn(own.document(documentId).root).filter(one => !shared.has(one)));
+    const shared = new Set(textsIn(replica.document(documentId).root));
+    const values = new Set(textsIn(own.document(documentId).root).filter(one => !shared.has(one)));
     const passages = [...(isRenamed ? [title] : []), ...passagesOf(text, ranges ?? []), ...values];
     const page = text.toString();
     const shown = title || (kind === 'page' ? titleOf(page.split('\n')) : untitledOf(kind));
@@ -64,9 +64,9 @@ function passagesOf(text: Text, ranges: readonly IdRange[]): string[] {
 }
 
 /** The text in a document of any kind: its strings, without ids. */
-function wordsIn(map: DocumentMap): string[] {
+function textsIn(map: DocumentMap): string[] {
   const valueOf = (key: string, kind: string): unknown => {
-    if (kind === 'map') return wordsIn(map.map(key));
+    if (kind === 'map') return textsIn(map.map(key));
     if (kind === 'register') return map.get(key);
     if (kind === 'text') return map.text(key).toString();
     if (kind === 'list') return map.list(key).toArray();

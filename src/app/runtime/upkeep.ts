@@ -87,7 +87,7 @@ export class Upkeep {
   }
 
   tick(nowMs: number): void {
-    this.#keepPersons();
+    this.#storePersons();
     const { replica, isReader } = this.#session;
     const { length } = replica.delivered;
     const isDeferred = this.#deferredAt !== undefined;
@@ -169,7 +169,7 @@ export class Upkeep {
     }
   }
 
-  #keepPersons(): void {
+  #storePersons(): void {
     const { replica, group } = this.#session;
     const inputs = `${String(replica.delivered.length)} ${String(replica.group?.machine?.index)}`;
     if (inputs === this.#personsInputs) return;

@@ -45,7 +45,7 @@ interface Surveyed extends OpenSpace {
   readonly own: readonly PublicKey[];
 }
 
-const locksOf = (spaces: readonly Surveyed[]): SpaceAccess[] => spaces.map(({ locks: access }) => access);
+const accessOf = (spaces: readonly Surveyed[]): SpaceAccess[] => spaces.map(({ locks: access }) => access);
 
 const tick = (name: string, label: string, isChecked: boolean, value = ''): TemplateResult =>
   html`<label class="tick whole"
@@ -62,7 +62,7 @@ export const reportLostDevice: Task = async context => {
   const { person, session, show, report, signal } = context;
   show(strings.title, strings.looking);
   const spaces = await survey(context);
-  const keys = devicesOf(person, locksOf(spaces));
+  const keys = devicesOf(person, accessOf(spaces));
   if (keys.length === 0) {
     show(strings.title, strings.none);
     return;
@@ -84,15 +84,15 @@ export const reportLostDevice: Task = async context => {
   const hadUntilNow = lost
     .filter(key => !person.record.lost.includes(key))
     .flatMap(key => person.record.spacesOf(key));
-  await recordLoss(person, locksOf(spaces), loss);
+  await recordLoss(person, accessOf(spaces), loss);
   void sendRecord(person, signal);
   show(
     strings.title,
     html`<p>${strings.progress}</p>
       <p>${strings.replace}</p>`,
   );
-  const shelved = (await session.spaceList.spaces()).map(({ spaceId }) => spaceId);
-  for (const spaceId of had.filter(id => !shelved.includes(id)))
+  const listed = (await session.spaceList.spaces()).map(({ spaceId }) => spaceId);
+  for (const spaceId of had.filter(id => !listed.includes(id)))
     report(spaceId, { name: strings.elsewhere, state: strings.states.elsewhere });
   await Promise.all(
     spaces.map(space => takeOut(context, space, loss, hadUntilNow.includes(space.runtime.spaceId))),
@@ -160,7 +160,7 @@ async function check(
   own: readonly PublicKey[],
 ): Promise<Omit<Loss, 'lost' | 'name'> | undefined> {
   const { record } = context.person;
-  const { devices: doubtful, fingerprints } = doubtsAbout(context.person, locksOf(spaces), lost);
+  const { devices: doubtful, fingerprints } = doubtsAbout(context.person, accessOf(spaces), lost);
   const guests = new Map(
     spaces.flatMap(space => recentGuests(context, space, lost)).filter(([key]) => !own.includes(key)),
   );
@@ -219,20 +219,22 @@ async function takeOut(
   hadLink: boolean,
 ): Promise<void> {
   const { spaceId, driver } = runtime;
-  const say = (state: string): void => report(spaceId, { name, state });
-  say(strings.states.in);
+  const setState = (state: string): void => report(spaceId, { name, state });
+  setState(strings.states.in);
   const refusal = await applyRecord(runtime)
     .then(() => removeLost(runtime, loss, hadLink))
     .catch(() => 'not-kept' as const);
   if (refusal !== undefined) {
-    say(`${strings.notYet} ${refusal === 'new-device' ? strings.newDevice : lockWords.refused[refusal]}`);
+    setState(
+      `${strings.notYet} ${refusal === 'new-device' ? strings.newDevice : lockWords.refused[refusal]}`,
+    );
     return;
   }
   void mailbox?.sync();
   const update = (): void => {
     const { current } = person.record;
     const hasEnded = current !== undefined && runtime.locks.loaded?.codes.isEnded(current.key) === true;
-    say(
+    setState(
       `${strings.states[lossStateOf(runtime, mailbox?.status, loss.lost)]} ${hasEnded ? strings.codeEnded : ''}`,
     );
   };

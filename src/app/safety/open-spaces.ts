@@ -106,10 +106,10 @@ export class OpenSpaces {
   async #open(spaceId: SpaceId): Promise<OpenSpace> {
     const profiles = await this.#profiles;
     const record = await profiles.space(spaceId);
-    const slot = record && (await claimTabIndex(webLocks, spaceId));
-    if (record === undefined || slot === undefined) throw new TaskFailure('unavailable');
+    const tabClaim = record && (await claimTabIndex(webLocks, spaceId));
+    if (record === undefined || tabClaim === undefined) throw new TaskFailure('unavailable');
     const runtime = await openUnseen(
-      { profiles, record, tabClaim: slot, stored: await readSpace(spaceId, 'resume') },
+      { profiles, record, tabClaim, stored: await readSpace(spaceId, 'resume') },
       outbox => webNetwork({ webRtc: browserPlatform, signalingUrls: pageServers(), outbox }),
     );
     const names = new NamesService(runtime);

@@ -4,14 +4,14 @@ import '../export/print.css';
 import { saveFile } from '../../ui/save-file.ts';
 import { strings as all } from './strings.ts';
 
-const words = all.code;
+const strings = all.code;
 
 /** Until `signal` aborts, the browser's own Print also prints the code. */
 export function printoutOf(code: string, fingerprint: string, signal: AbortSignal): TemplateResult {
-  const lines = words.sheet(fingerprint, Date.now());
+  const lines = strings.sheet(fingerprint, Date.now());
   const sheet = Object.assign(document.createElement('article'), { className: 'print-sheet' });
   render(
-    html`<h1>${words.sheetTitle}</h1>
+    html`<h1>${strings.sheetTitle}</h1>
       <h2 translate="no">${code}</h2>
       ${lines.map(line => html`<p>${line}</p>`)}`,
     sheet,
@@ -26,21 +26,21 @@ export function printoutOf(code: string, fingerprint: string, signal: AbortSigna
     window.print();
   };
   const copy = async ({ currentTarget }: Event): Promise<void> => {
-    const said = await navigator.clipboard.writeText(code).then(
-      () => words.copied,
-      () => words.notCopied,
+    const message = await navigator.clipboard.writeText(code).then(
+      () => strings.copied,
+      () => strings.notCopied,
     );
-    (currentTarget as Element).parentElement?.nextElementSibling?.replaceChildren(said);
+    (currentTarget as Element).parentElement?.nextElementSibling?.replaceChildren(message);
   };
   const save = (): void =>
-    saveFile(words.fileName, new Blob([`${[code, '', ...lines].join('\n')}\n`], { type: 'text/plain' }));
-  return html`<p>${words.about}</p>
-    <output translate="no" aria-label=${words.title}>${code}</output>
-    <p>${words.fingerprint(fingerprint)}</p>
+    saveFile(strings.fileName, new Blob([`${[code, '', ...lines].join('\n')}\n`], { type: 'text/plain' }));
+  return html`<p>${strings.about}</p>
+    <output translate="no" aria-label=${strings.title}>${code}</output>
+    <p>${strings.fingerprint(fingerprint)}</p>
     <div class="actions">
-      <button type="button" class="button primary" @click=${print}>${words.print}</button>
-      <button type="button" class="button" @click=${copy}>${words.copy}</button>
-      <button type="button" class="button" @click=${save}>${words.save}</button>
+      <button type="button" class="button primary" @click=${print}>${strings.print}</button>
+      <button type="button" class="button" @click=${copy}>${strings.copy}</button>
+      <button type="button" class="button" @click=${save}>${strings.save}</button>
     </div>
     <p></p>`;
 }

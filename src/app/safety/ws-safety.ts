@@ -166,12 +166,12 @@ export class WsSafety extends LitElement {
       // The person has said no before the dialog opened.
       if (this.shown === undefined && !signal.aborted) this.#task.abort();
     } catch (error) {
-      const said = error instanceof PairingFailure ? strings.pairing[error.reason] : failureText(error);
+      const message = error instanceof PairingFailure ? strings.pairing[error.reason] : failureText(error);
       // A code that is on the screen must stay there.
       show(
         this.shown?.title ?? strings.offer.title,
         html`${task === makeCode ? this.shown?.body : nothing}
-          <p role="alert">${said}</p>`,
+          <p role="alert">${message}</p>`,
       );
     }
   }
@@ -283,11 +283,11 @@ export class WsSafety extends LitElement {
       this.#task.abort();
       this.shown = undefined;
     };
-    const lineOf = ({ name, state: said, href }: SpaceLine): TemplateResult =>
+    const lineOf = ({ name, state: message, href }: SpaceLine): TemplateResult =>
       html`<dt>
           ${href === undefined ? listedTitle(name, strings.unnamed) : html`<a href=${href}>${listedTitle(name, strings.unnamed)}</a>`}
         </dt>
-        <dd>${said}</dd>`;
+        <dd>${message}</dd>`;
     return html`<dialog aria-labelledby="title" @close=${closed}>
       <h2 id="title">${title}</h2>
       <div aria-live="polite">

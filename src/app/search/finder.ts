@@ -139,11 +139,11 @@ function foundIn(
   const end = Math.max(best.end, wordEnd(text, start + snippetUnits));
   const lead = start > 0 ? '… ' : '';
   const upTo = (at: number): string => lead + text.slice(start, at).replace(/\s+/g, ' ').trimStart();
-  const place = { from: from + best.at, to: from + best.end };
+  const range = { from: from + best.at, to: from + best.end };
   return {
     documentId,
     key,
-    ...(page?.toStored(place.from, place.to) ?? place),
+    ...(page?.toStored(range.from, range.to) ?? range),
     snippet: upTo(end) + (end < text.length ? ' …' : ''),
     marks: hits
       .filter(hit => hit.at >= start && hit.end <= end)

@@ -9,21 +9,21 @@ import type { Found } from './finder.ts';
 export function results(
   found: readonly Found[],
   listed: readonly ListedDocument[],
-  choose: (event: MouseEvent, place: Found, document: ListedDocument) => void,
+  choose: (event: MouseEvent, hit: Found, document: ListedDocument) => void,
 ): TemplateResult {
   const documents = new Map(listed.map(one => [one.documentId, one]));
   return html`<ul>
-    ${byDocument(found).map((place, at, all) => {
-      const document = documents.get(place.documentId);
+    ${byDocument(found).map((hit, at, all) => {
+      const document = documents.get(hit.documentId);
       if (document === undefined) return nothing;
       // A document's title is shown above its first hit.
-      const isFirst = all[at - 1]?.documentId !== place.documentId;
+      const isFirst = all[at - 1]?.documentId !== hit.documentId;
       return html`<li>
-        <a href=${document.href} @click=${(event: MouseEvent) => choose(event, place, document)}>
+        <a href=${document.href} @click=${(event: MouseEvent) => choose(event, hit, document)}>
           <span class=${isFirst ? 'title' : 'sr-only'}
             >${isFirst ? icons[iconOf(document.kind)] : nothing}<span>${document.shown}</span></span
           >
-          <span class="snippet">${marked(place)}</span>
+          <span class="snippet">${marked(hit)}</span>
         </a>
       </li>`;
     })}
@@ -32,9 +32,9 @@ export function results(
 
 /** Groups each document's hits after its best one. */
 function byDocument(found: readonly Found[]): readonly Found[] {
-  const places = new Map<DocumentId, number>();
-  for (const { documentId } of found) if (!places.has(documentId)) places.set(documentId, places.size);
-  return found.toSorted((a, b) => (places.get(a.documentId) ?? 0) - (places.get(b.documentId) ?? 0));
+  const ranks = new Map<DocumentId, number>();
+  for (const { documentId } of found) if (!ranks.has(documentId)) ranks.set(documentId, ranks.size);
+  return found.toSorted((a, b) => (ranks.get(a.documentId) ?? 0) - (ranks.get(b.documentId) ?? 0));
 }
 
 function marked({ snippet, marks }: Found): readonly (string | TemplateResult)[] {

@@ -25,7 +25,7 @@ export class SpaceSearch {
   readonly #contents: ReadonlyMap<DocumentKind, Content>;
   readonly #worker: Worker;
   /** By document: the kind and name that the Worker knows. */
-  readonly #told = new Map<DocumentId, string>();
+  readonly #sent = new Map<DocumentId, string>();
   readonly #changed = new Set<DocumentId>();
   readonly #asked = new Map<number, { resolve(findings: Findings): void; reject(error: Error): void }>();
   readonly #ends: readonly (() => void)[];
@@ -59,7 +59,7 @@ export class SpaceSearch {
       }),
       // Who has booked is not in a sheet's own document.
       session.group.subscribe(() => {
-        for (const [documentId, name] of this.#told)
+        for (const [documentId, name] of this.#sent)
           if (name.startsWith('bookings ')) this.#changed.add(documentId);
       }),
     ];
@@ -67,7 +67,7 @@ export class SpaceSearch {
 
   /** Searches all of `documents`, as they are now. If it rejects, this search is closed. */
   find(query: string, documents: readonly CatalogueEntry[], limit: number): Promise<Findings> {
-    this.#tell(documents);
+    this.#sendChanged(documents);
     const ask = this.#asks++;
     return new Promise((resolve, reject) => {
       this.#asked.set(ask, { resolve, reject });
@@ -84,18 +84,18 @@ export class SpaceSearch {
     this.#worker.postMessage(message);
   }
 
-  #tell(documents: readonly CatalogueEntry[]): void {
-    const gone = new Set(this.#told.keys());
+  #sendChanged(documents: readonly CatalogueEntry[]): void {
+    const gone = new Set(this.#sent.keys());
     for (const entry of documents) {
       const { documentId, kind, title } = entry;
       gone.delete(documentId);
       const name = `${kind} ${title}`;
-      if (this.#told.get(documentId) === name && !this.#changed.has(documentId)) continue;
-      this.#told.set(documentId, name);
+      if (this.#sent.get(documentId) === name && !this.#changed.has(documentId)) continue;
+      this.#sent.set(documentId, name);
       this.#post({ type: 'put', document: { documentId, parts: this.#partsOf(entry) } });
     }
     for (const documentId of gone) {
-      this.#told.delete(documentId);
+      this.#sent.delete(documentId);
       this.#post({ type: 'drop', documentId });
     }
     this.#changed.clear();

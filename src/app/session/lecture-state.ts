@@ -36,11 +36,11 @@ export function readLectureState(value: unknown): LectureState | undefined {
       ? { type, row, lecturer: lecturer as ReplicaId }
       : undefined;
   if (type !== 'lectures') return undefined;
-  const read = readParting(parting);
+  const read = readPartition(parting);
   return read === undefined ? { type } : { type, parting: read };
 }
 
-function readParting(value: unknown): Parting | undefined {
+function readPartition(value: unknown): Parting | undefined {
   if (typeof value !== 'object' || value === null) return undefined;
   const { number, fromRow, forS } = value as Record<string, unknown>;
   const isRead = isWhole(number, 2 ** 31) && isWhole(fromRow, rowsMax) && isWhole(forS, partedSMax);

@@ -9,7 +9,7 @@ export interface MailboxView extends MailboxStatus, Promises {
   /** A link is switched off in the network view, which also pauses the mailbox. */
   readonly isCutOff: boolean;
   readonly evidence: { readonly tone: Tone; readonly sentence: string };
-  pill(said: PillStrings, status: SyncStatus): PillStrings;
+  pill(base: PillStrings, status: SyncStatus): PillStrings;
 }
 
 export interface MailboxSession extends Mailbox {

@@ -73,6 +73,6 @@ export interface NetworkSession {
 export interface LectureSession {
   /** As peers have sent them: see `readLectureStates`. */
   states(): ReadonlyMap<ReplicaId, unknown>;
-  say(word: LectureState | undefined): void;
+  say(state: LectureState | undefined): void;
   keepTo(company: ReadonlySet<ReplicaId> | undefined): void;
 }

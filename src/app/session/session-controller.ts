@@ -103,7 +103,7 @@ export class SessionController {
   /** Runs while the screen shows a better status than the real one. */
   #dip: number | undefined;
   /** `view`, serialised for comparison. */
-  #words = '';
+  #viewKey = '';
 
   constructor(host: ReactiveControllerHost & HTMLElement) {
     this.#host = host;
@@ -179,9 +179,9 @@ export class SessionController {
     });
     const presence = presenceOf(status, labelled);
     const was = this.#presence;
-    const said = was === undefined ? undefined : announcement(was, presence, session.isReader);
+    const message = was === undefined ? undefined : announcement(was, presence, session.isReader);
     this.#presence = presence;
-    if (said !== undefined) this.#hushAfterwards();
+    if (message !== undefined) this.#hushAfterwards();
     const before = this.view;
     // An announcement that someone is here goes when they do.
     const left = was !== undefined && [...was.here.keys()].some(replicaId => !presence.here.has(replicaId));
@@ -214,13 +214,13 @@ export class SessionController {
       isReader: session.isReader,
       lock: session.lockState(),
       mailbox: session.mailbox?.view,
-      announcement: said ?? (left ? '' : (before?.announcement ?? '')),
+      announcement: message ?? (left ? '' : (before?.announcement ?? '')),
     };
     // While others type, the status is renewed many times a second and says the same. The screens
     // are not drawn again for that.
-    const words = shownOf(view);
-    if (words === this.#words && before !== undefined) return;
-    this.#words = words;
+    const viewKey = shownOf(view);
+    if (viewKey === this.#viewKey && before !== undefined) return;
+    this.#viewKey = viewKey;
     this.view = view;
     this.#host.requestUpdate();
   }

@@ -91,7 +91,7 @@ export interface SpaceSession {
   /** The documents that were open before, by their names of that time. */
   readonly recent: readonly RecentDocument[];
   /** Stored for the next time, and for the list of spaces. */
-  storePosition(place: LastPosition): void;
+  storePosition(position: LastPosition): void;
   readonly network: NetworkSession;
   /** The last disconnection in which both sides wrote; the same object until there is another. */
   merge(): Merge | undefined;

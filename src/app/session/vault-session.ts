@@ -49,7 +49,7 @@ export interface VaultSession {
   /** Undefined until the space's entry is checked. */
   view(): VaultView | undefined;
   subscribe(notify: () => void): () => void;
-  sayWith(say: (words: string) => void): void;
+  sayWith(report: (message: string) => void): void;
   /** Makes a keep link. A vault that is in use stays so until the new one answers. */
   setUp(): void;
   /** Gives up the vault that is being set up, or else the one in use. Its files stay where they are. */

@@ -8,7 +8,7 @@ import { availableLanguages, fetchCatalogue, languageKey, pickLanguage } from '.
 import { tell } from '../../ui/tell.ts';
 import { strings as all } from './strings.ts';
 
-const words = all.language;
+const strings = all.language;
 
 const styles = css`
   :host {
@@ -44,7 +44,7 @@ export class WsLanguage extends LitElement {
   @property({ attribute: false }) fetchCatalogue = fetchCatalogue;
   /** Empty to follow the browser. */
   @state() private choice = storedChoice();
-  @state() private status: keyof typeof words.states | undefined;
+  @state() private status: keyof typeof strings.states | undefined;
 
   async #choose(choice: string): Promise<void> {
     this.choice = choice;
@@ -76,15 +76,15 @@ export class WsLanguage extends LitElement {
 
   override render(): TemplateResult {
     return html`<select
-        aria-label=${words.label}
+        aria-label=${strings.label}
         aria-describedby="about"
         @change=${(event: Event) => this.#choose((event.currentTarget as HTMLSelectElement).value)}
       >
-        <option value="" .selected=${live(!this.languages.includes(this.choice))}>${words.browser}</option>
+        <option value="" .selected=${live(!this.languages.includes(this.choice))}>${strings.browser}</option>
         ${this.languages.map(language => this.#option(language))}
       </select>
-      <p aria-live="polite">${this.status && words.states[this.status]}</p>
-      <p id="about">${words.about}</p>`;
+      <p aria-live="polite">${this.status && strings.states[this.status]}</p>
+      <p id="about">${strings.about}</p>`;
   }
 }
 

@@ -94,7 +94,7 @@ export class WsStorage extends LitElement {
     saveFile(this.#fileName(session, words.linkName, 'txt'), new Blob([text], { type: 'text/plain' }));
   }
 
-  #take(input: HTMLInputElement): void {
+  #import(input: HTMLInputElement): void {
     const files = [...(input.files ?? [])];
     input.value = '';
     // The file with the link may have been chosen along.
@@ -237,7 +237,7 @@ export class WsStorage extends LitElement {
               accept=".peerloom,.whole,.part,.txt,application/octet-stream"
               ?disabled=${this.busy}
               @change=${(event: Event) => {
-                this.#take(event.currentTarget as HTMLInputElement);
+                this.#import(event.currentTarget as HTMLInputElement);
               }}
             />
           </label>

@@ -15,7 +15,7 @@ import { refusalStrings, strings as all } from './strings.ts';
 import { styles } from './ws-paste.styles.ts';
 import '../../ui/ws-qr.ts';
 
-const words = all.paste;
+const strings = all.paste;
 
 type Step = 'idle' | 'working' | { readonly text: string } | { readonly failed: string };
 
@@ -37,13 +37,13 @@ export class WsPaste extends LitElement {
   async #makeOffer(): Promise<void> {
     this.offer = 'working';
     const text = await this.texts?.offer().catch(() => undefined);
-    this.offer = text === undefined ? { failed: words.failed } : { text };
+    this.offer = text === undefined ? { failed: strings.failed } : { text };
   }
 
   async #connect(form: HTMLFormElement): Promise<void> {
     const done = await this.texts?.accept(field(form, 'answer'));
     if (done === undefined) return;
-    this.said = done.ok ? words.connecting : refusalStrings[done.reason];
+    this.said = done.ok ? strings.connecting : refusalStrings[done.reason];
     if (done.ok) this.offer = 'idle';
   }
 
@@ -53,16 +53,16 @@ export class WsPaste extends LitElement {
     if (made?.ok === true) this.answer = { text: made.text };
     else
       this.answer = {
-        failed: made === undefined ? words.failed : refusalStrings[made.reason],
+        failed: made === undefined ? strings.failed : refusalStrings[made.reason],
       };
   }
 
   async #copy(text: string): Promise<void> {
     try {
       await navigator.clipboard.writeText(text);
-      this.said = words.copied;
+      this.said = strings.copied;
     } catch {
-      this.said = words.copyRefused;
+      this.said = strings.copyRefused;
     }
   }
 
@@ -70,22 +70,22 @@ export class WsPaste extends LitElement {
     return html`<details>
       ${
         this.spaceId === ''
-          ? html`<summary>${words.title}</summary>`
+          ? html`<summary>${strings.title}</summary>`
           : html`<summary>${all.trouble}</summary>
               <p>
                 ${all.compare} <strong translate="no">${wordsOf(fromHex(this.spaceId)).join(' ')}</strong>
               </p>
-              <h3 class="server">${words.title}</h3>`
+              <h3 class="server">${strings.title}</h3>`
       }
-      <p>${words.about}</p>
+      <p>${strings.about}</p>
       <section aria-labelledby="give">
-        <h3 id="give">${words.invite}</h3>
+        <h3 id="give">${strings.invite}</h3>
         ${
           typeof this.offer === 'object' && 'text' in this.offer
-            ? html`${this.#made(words.toSend, this.offer.text)}${this.#form(
+            ? html`${this.#made(strings.toSend, this.offer.text)}${this.#form(
                 'answer',
-                words.replied,
-                words.connect,
+                strings.replied,
+                strings.connect,
                 form => this.#connect(form),
               )}`
             : html`<button
@@ -94,16 +94,16 @@ export class WsPaste extends LitElement {
                   ?disabled=${this.offer === 'working'}
                   @click=${() => void this.#makeOffer()}
                 >
-                  ${words.create}</button
+                  ${strings.create}</button
                 >${this.#failure(this.offer)}`
         }
       </section>
       <section aria-labelledby="take">
-        <h3 id="take">${words.join}</h3>
+        <h3 id="take">${strings.join}</h3>
         ${
           typeof this.answer === 'object' && 'text' in this.answer
-            ? this.#made(words.toReply, this.answer.text)
-            : html`${this.#form('offer', words.sent, words.reply, form =>
+            ? this.#made(strings.toReply, this.answer.text)
+            : html`${this.#form('offer', strings.sent, strings.reply, form =>
                 this.#makeAnswer(form),
               )}${this.#failure(this.answer)}`
         }
@@ -118,7 +118,7 @@ export class WsPaste extends LitElement {
       <button type="button" class="button" @click=${() => void this.#copy(text)}>
         ${icons.copy}${all.copy}
       </button>
-      <ws-qr .text=${text} label=${words.asQr(label)}></ws-qr>
+      <ws-qr .text=${text} label=${strings.asQr(label)}></ws-qr>
     </div>`;
   }
 

@@ -20,12 +20,12 @@ export interface ScreenContext {
   readonly restore: (() => void) | undefined;
 }
 
-export function emptyScreen(place: ScreenContext): TemplateResult {
-  const { session, view } = place;
-  if (view.atSettings) return settings(place);
+export function emptyScreen(context: ScreenContext): TemplateResult {
+  const { session, view } = context;
+  if (view.atSettings) return settings(context);
   if (view.atHome)
     return html`<ws-home .spaceList=${session.spaceList} .isReader=${session.isReader}></ws-home>`;
-  if (!isReadable(view)) return absentDocument(session, view, place.restore);
+  if (!isReadable(view)) return absentDocument(session, view, context.restore);
   return html`<div class="unknown">
     <h2>${strings.newerKind.title}</h2>
     <p>${strings.newerKind.about}</p>

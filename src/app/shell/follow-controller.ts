@@ -19,7 +19,7 @@ declare global {
 }
 
 /** The events that end following. */
-const ownWays = ['keydown', 'wheel', 'touchmove', 'pointerdown'] as const;
+const endingEvents = ['keydown', 'wheel', 'touchmove', 'pointerdown'] as const;
 
 export class FollowController implements ReactiveController {
   /** Who is followed. */
@@ -64,11 +64,11 @@ export class FollowController implements ReactiveController {
       // The button that ends it says so itself.
       if (!(event.target instanceof Element && event.target.closest('[data-following]'))) this.#stop();
     };
-    for (const type of ownWays)
+    for (const type of endingEvents)
       area.addEventListener(type, own, { capture: true, passive: true, signal: unlisten.signal });
-    const look = (): void => this.#look(session, replicaId);
-    this.#ends = [() => unlisten.abort(), session.subscribe(look), session.page.subscribeCursors(look)];
-    look();
+    const check = (): void => this.#check(session, replicaId);
+    this.#ends = [() => unlisten.abort(), session.subscribe(check), session.page.subscribeCursors(check)];
+    check();
     this.#space.requestUpdate();
   }
 
@@ -82,7 +82,7 @@ export class FollowController implements ReactiveController {
     this.#space.requestUpdate();
   }
 
-  #look(session: SpaceSession, replicaId: ReplicaId): void {
+  #check(session: SpaceSession, replicaId: ReplicaId): void {
     const caret = session.caretOf(replicaId);
     if (caret === undefined) return;
     const holder = this.#documents.view?.documents.find(one => isNoteOf(caret.documentId, one.documentId));

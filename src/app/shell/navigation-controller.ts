@@ -38,7 +38,7 @@ export class NavigationController {
       this.#expect();
       documents.createFrom(detail);
     });
-    space.addEventListener('place-chosen', ({ detail }) => void this.#toPlace(detail));
+    space.addEventListener('place-chosen', ({ detail }) => void this.#goTo(detail));
   }
 
   to(href: string): void {
@@ -46,10 +46,10 @@ export class NavigationController {
     void this.#panels.showRail(false);
   }
 
-  async #toPlace(place: SearchLocation): Promise<void> {
+  async #goTo(target: SearchLocation): Promise<void> {
     await this.#panels.showRail(false);
-    this.#wanted = place;
-    location.hash = place.document.href;
+    this.#wanted = target;
+    location.hash = target.document.href;
     this.#space.requestUpdate();
   }
 

@@ -78,9 +78,9 @@ export class PanelsController {
   greet(): void {
     if (!this.#isUntouched || !isWide()) return;
     this.people = true;
-    this.#keepPeople();
+    this.#storePeopleOpen();
   }
-  #keepPeople(): void {
+  #storePeopleOpen(): void {
     this.#isUntouched = false;
     if (isWide()) keepChoice(peopleKey, this.people ? 'open' : 'shut');
   }
@@ -98,7 +98,7 @@ export class PanelsController {
   async showPeople(open: boolean): Promise<void> {
     if (open && this.isPhone) this.#closeOthers();
     this.people = open;
-    this.#keepPeople();
+    this.#storePeopleOpen();
     if (!open) tell(this.#space, 'people-hidden');
     this.#space.requestUpdate();
     await load.beside();

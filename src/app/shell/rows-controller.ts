@@ -22,7 +22,7 @@ export class RowsController implements ReactiveController {
   readonly #list: () => HTMLElement | null;
   readonly #scroller: () => HTMLElement | null;
   #followed: HTMLElement | null = null;
-  readonly #observer = new ResizeObserver(() => this.#look());
+  readonly #observer = new ResizeObserver(() => this.#refresh());
   #end = new AbortController();
   #height = 0;
   #from = 0;
@@ -60,12 +60,12 @@ export class RowsController implements ReactiveController {
     this.#follow(this.#list());
     let last = 0;
     for (const row of this.#followed?.children ?? []) {
-      const place = Number(row.getAttribute('aria-posinset'));
-      const leftOut = place - last - 1;
+      const position = Number(row.getAttribute('aria-posinset'));
+      const leftOut = position - last - 1;
       if (leftOut > 0 && this.#height === 0) this.#measure();
       const margin = leftOut > 0 ? `${String(leftOut * this.#height)}px` : '';
       if (row instanceof HTMLElement && row.style.marginTop !== margin) row.style.marginTop = margin;
-      last = place;
+      last = position;
     }
   }
   hostDisconnected(): void {
@@ -80,13 +80,13 @@ export class RowsController implements ReactiveController {
     const scroller = this.#scroller();
     if (list === null || scroller === null) return;
     this.#end = new AbortController();
-    scroller.addEventListener('scroll', () => this.#look(), { passive: true, signal: this.#end.signal });
+    scroller.addEventListener('scroll', () => this.#refresh(), { passive: true, signal: this.#end.signal });
     this.#observer.observe(scroller);
     // The list may be hidden now.
     this.#observer.observe(list);
   }
 
-  #look(): void {
+  #refresh(): void {
     this.#measure();
     const [list, scroller] = [this.#followed, this.#scroller()];
     if (list === null || scroller === null || this.#height === 0) return;

@@ -101,9 +101,9 @@ export class WsRail extends LitElement {
   };
 
   /** Searches all documents for `query`, or for what is typed next. */
-  searchFor(words?: string): void {
-    if (words === undefined) this.search.focus();
-    else this.search.searchFor(words);
+  searchFor(query?: string): void {
+    if (query === undefined) this.search.focus();
+    else this.search.searchFor(query);
   }
   duplicate(document: ListedDocument): void {
     if (this.session)
@@ -352,23 +352,23 @@ export class WsRail extends LitElement {
     return count > 0 || news?.isChanged(documentId) === true ? count : undefined;
   }
 
-  #item(place: RailRow, document: ListedDocument, row: number, current: boolean): TemplateResult {
+  #item(railRow: RailRow, document: ListedDocument, row: number, current: boolean): TemplateResult {
     const count = this.#shown.length;
     const { documentId, kind, shown, href } = document;
     if (this.renaming === documentId)
       return html`<li aria-posinset=${row + 1} aria-setsize=${count}>${this.#renameField(document)}</li>`;
     const unseen = this.#newIn(document);
-    const before = this.dropAt === place ? 'drop' : '';
+    const before = this.dropAt === railRow ? 'drop' : '';
     return html`<li
       class=${before}
-      aria-level=${place.depth + 1}
+      aria-level=${railRow.depth + 1}
       aria-posinset=${row + 1}
       aria-setsize=${count}
       @focusin=${() => (this.reached = documentId)}
     >
       <a
         class="item"
-        .style=${indentOf(place)}
+        .style=${indentOf(railRow)}
         href=${href}
         title=${shown}
         draggable=${this.#isReader ? 'false' : 'true'}

@@ -61,10 +61,10 @@ export class WsSearch extends LitElement {
     this.input.focus();
     this.input.select();
   }
-  searchFor(words: string): void {
-    this.input.value = words;
+  searchFor(query: string): void {
+    this.input.value = query;
     this.focus();
-    this.#typed(words);
+    this.#typed(query);
   }
 
   constructor() {
@@ -80,8 +80,8 @@ export class WsSearch extends LitElement {
     this.#search = undefined;
   }
 
-  #typed(words: string): void {
-    this.typed = words.trim();
+  #typed(query: string): void {
+    this.typed = query.trim();
     this.#limit = pageSize;
     tell(this, 'search-typed', this.typed !== '');
     this.#finding = this.#find();
@@ -177,7 +177,7 @@ export class WsSearch extends LitElement {
         class=${(this.findings?.total === 0 && this.#files.length === 0) || this.failed ? 'said' : 'sr-only'}
         role="status"
       >
-        ${this.#said()}
+        ${this.#statusText()}
       </p>
       ${this.#found()}
       ${
@@ -238,7 +238,7 @@ export class WsSearch extends LitElement {
     </button>`;
   }
 
-  #said(): string {
+  #statusText(): string {
     if (this.failed) return strings.search.failed;
     if (this.findings === undefined) return '';
     const total = this.findings.total + this.#files.length;

@@ -70,7 +70,7 @@ export class WsSpace extends LitElement {
   @state() private titled = false;
   #documentTitle: string | undefined;
   /** The document, or what is shown in its place. */
-  #place: string | undefined;
+  #screenKey: string | undefined;
   readonly #status = new SessionController(this);
   readonly #documents = new DocumentsController(this);
   readonly #panels = new PanelsController(this);
@@ -153,10 +153,10 @@ export class WsSpace extends LitElement {
     }
     const { current, atHome = false, atSettings = false } = this.#documents.view ?? {};
     const documentId = current?.documentId;
-    const place = atHome ? 'home' : atSettings ? 'settings' : documentId;
+    const screenKey = atHome ? 'home' : atSettings ? 'settings' : documentId;
     // Each begins at its top.
-    if (place !== this.#place) this.titled = false;
-    this.#place = place;
+    if (screenKey !== this.#screenKey) this.titled = false;
+    this.#screenKey = screenKey;
     const kind = current?.kind ?? 'unknown';
     const isCramped = kind !== 'unknown' && kinds[kind].isWide === true && innerWidth < 1200;
     if (documentId !== this.shown) {
@@ -400,9 +400,9 @@ function hasCompany(view: SessionView | undefined): boolean {
   );
 }
 
-const failed = (words: string, again: () => void): TemplateResult =>
+const failed = (message: string, again: () => void): TemplateResult =>
   html`<p class="failed" role="alert">
-    ${words}
+    ${message}
     <button type="button" class="button" @click=${again}>${frameStrings.tryAgain}</button>
   </p>`;
 

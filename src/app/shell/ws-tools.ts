@@ -76,7 +76,7 @@ export class WsTools extends LitElement {
       watchBells(this.session, this.session.runtime);
       listAnswerable(this.session.runtime);
     }
-    if (this.session !== undefined) watchVault(this.session, words => tell(this, 'remark-made', words));
+    if (this.session !== undefined) watchVault(this.session, message => tell(this, 'remark-made', message));
     this.session?.storage.takeCarried()?.then(
       taken => tell(this, 'remark-made', takenSentence(taken)),
       (error: unknown) => console.error(error),
@@ -94,10 +94,10 @@ export class WsTools extends LitElement {
     if (letter === undefined) return [[keys, press]];
     // By the letter that the key types, or else by the physical key. The second binding catches what the
     // first one misses.
-    const atPlace = keys.replace(/.$/, 'Key$&');
+    const byPhysicalKey = keys.replace(/.$/, 'Key$&');
     return [
       [keys, press],
-      [atPlace, event => isLetter(event, letter) && press(event)],
+      [byPhysicalKey, event => isLetter(event, letter) && press(event)],
     ];
   }
 

@@ -57,7 +57,7 @@ const behindShown = 4;
 export function behindText(behind: readonly Behind[]): string {
   const known = behind.filter(({ lacks }) => lacks !== undefined);
   const silent = behind.filter(({ lacks }) => lacks === undefined);
-  const said = known
+  const sentences = known
     .slice(0, behindShown)
     .map(({ name, lacks = 0 }) =>
       t(
@@ -66,14 +66,14 @@ export function behindText(behind: readonly Behind[]): string {
         { name: nameOf(name), lacks },
       ),
     );
-  const more = known.length - said.length;
+  const more = known.length - sentences.length;
   if (more > 0)
-    said.push(
+    sentences.push(
       t('copies.behind.moreBehind', '{more} more {more, plural, one {is} other {are}} behind.', { more }),
     );
   if (silent.length > 0) {
     const who = listOf(silent.map(({ name }) => nameOf(name)));
-    said.push(
+    sentences.push(
       t(
         'copies.behind.hasntBeenOnline',
         '{who} {count, plural, one {hasn’t} other {haven’t}} been online since you opened this tab.',
@@ -81,7 +81,7 @@ export function behindText(behind: readonly Behind[]): string {
       ),
     );
   }
-  return said.join(' ');
+  return sentences.join(' ');
 }
 
 /** Of the others' full copies, how many no browser may clear. */

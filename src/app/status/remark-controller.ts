@@ -8,7 +8,7 @@ declare global {
   }
 }
 
-const saidMs = 8000;
+const shownMs = 8000;
 
 export class RemarkController {
   said: string | undefined;
@@ -20,13 +20,13 @@ export class RemarkController {
     host.addEventListener('remark-made', ({ detail }) => this.say(detail));
   }
 
-  say(words: string): void {
-    this.#show(words);
+  say(message: string): void {
+    this.#show(message);
     window.clearTimeout(this.#timer);
-    this.#timer = window.setTimeout(() => this.#show(undefined), saidMs);
+    this.#timer = window.setTimeout(() => this.#show(undefined), shownMs);
   }
-  #show(words: string | undefined): void {
-    this.said = words;
+  #show(message: string | undefined): void {
+    this.said = message;
     this.#host.requestUpdate();
   }
 }

@@ -38,8 +38,8 @@ export class WsPill extends LitElement {
   override render(): TemplateResult | typeof nothing {
     const { view } = this;
     if (view === undefined) return nothing;
-    const said = pillStrings(view.calm, this.joining, view);
-    const { icon, tone, word, detail } = view.mailbox?.pill(said, view.calm) ?? said;
+    const labels = pillStrings(view.calm, this.joining, view);
+    const { icon, tone, word, detail } = view.mailbox?.pill(labels, view.calm) ?? labels;
     return html`<button type="button" class="pill ${tone}" popovertarget="why">
         ${icons[icon]}
         <span class="words"

@@ -35,17 +35,17 @@ export function deleteDuplicates(transaction: TextTransaction): void {
   const duplicates = text.extras?.restores.duplicates ?? [];
   if (shownPositions(text, duplicates).length === 0) return;
   const consents = consentsIn(text);
-  const places = shownPositions(
+  const positions = shownPositions(
     text,
     duplicates.filter(({ target }) => consents(target)),
   );
-  const mask = maskOf(text.length, places);
+  const mask = maskOf(text.length, positions);
   labelGone(
     transaction,
     pipesOf(text).filter(({ at, isShown }) => isShown && mask[at] === 1),
   );
   let end = Infinity;
-  for (const { from, to } of places.toSorted((a, b) => b.to - a.to)) {
+  for (const { from, to } of positions.toSorted((a, b) => b.to - a.to)) {
     if (from < end) transaction.replace(from, Math.min(to, end));
     end = Math.min(end, from);
   }

@@ -63,7 +63,7 @@ function reviveCells(transaction: TextTransaction, cell: CellLabel, deletedWith:
 }
 
 /** `wasShown`: the cell already exists again, so the text must not run into what it holds. */
-function restoreWords(transaction: TextTransaction, displaced: Displaced, wasShown: boolean): void {
+function restoreText(transaction: TextTransaction, displaced: Displaced, wasShown: boolean): void {
   const { text } = transaction;
   const { cell, pieces } = displaced;
   const reading = new LabelledTables(text);
@@ -123,7 +123,7 @@ export async function restoreDisplaced(
       for (const cell of cells) reviveCells(transaction, cell, deletedWith);
       left.push(...tidyText(transaction));
       for (const one of displacedIn(text, parts))
-        restoreWords(
+        restoreText(
           transaction,
           one,
           shown.some(pipe => cellKey(pipe) === cellKey(one.cell)),

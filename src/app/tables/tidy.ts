@@ -37,7 +37,7 @@ type Fix =
 type Check = (reading: LabelledTables, shown: readonly Pipe[], text: Text) => Fix[];
 
 /** Text behind the tombstone of a pipe was written into a cell that someone else deleted. */
-function lateWords(reading: LabelledTables, pipes: readonly Pipe[]): Fix[] {
+function lateText(reading: LabelledTables, pipes: readonly Pipe[]): Fix[] {
   let host: Pipe | undefined;
   return pipes.flatMap((pipe, n): Fix[] => {
     if (pipe.isShown) host = pipe;
@@ -79,9 +79,9 @@ const misplacedCells: Check = (reading, shown) => {
   const rank = (ids: Iterable<string>) => new Map([...ids].map((id, n) => [id, n]));
   const rows = rank(new Set(shown.map(({ row }) => row)));
   const columns = rank(columnsOf(shown));
-  const placeOf = ({ row, column }: Pipe): number =>
+  const indexOf = ({ row, column }: Pipe): number =>
     (rows.get(row) ?? 0) * columns.size + (columns.get(column) ?? 0);
-  const sorted = shown.toSorted((a, b) => placeOf(a) - placeOf(b));
+  const sorted = shown.toSorted((a, b) => indexOf(a) - indexOf(b));
   const n = sorted.findIndex((pipe, at) => pipe !== shown[at]);
   const wanted = sorted[n];
   const previous = shown[n - 1];
@@ -155,7 +155,7 @@ const touchingText: Check = ({ markdown, shownAt }, shown) => {
 const checks = [surplusCells, misplacedCells, brokenLines, missingCells, touchingText];
 
 export function fixesFor(reading: LabelledTables, table: string, text: Text): Fix[] {
-  let fixes = lateWords(reading, reading.tables.get(table) ?? []);
+  let fixes = lateText(reading, reading.tables.get(table) ?? []);
   if (!reading.isTrusted(table)) return fixes;
   const shown = reading.shown(table);
   for (const check of checks) if (fixes.length === 0) fixes = check(reading, shown, text);
@@ -175,20 +175,20 @@ function applyFixes(
       transaction.insertBefore(fix.from, fix.cell.row === delimiterRow ? '| --- ' : '|  ');
       writer.cell(transaction.idAt(fix.from), fix.cell);
     } else {
-      let wordsFrom = fix.from;
+      let textFrom = fix.from;
       for (let at = fix.from; at < fix.to; at++) {
         const pipe = reading.shownAt.get(at);
         if (pipe === undefined) continue;
         writer.gone(pipe.id);
-        wordsFrom = at + 1;
+        textFrom = at + 1;
       }
       if (fix.type === 'relocate') {
         transaction.relocate(fix.from, fix.to, fix.target);
         recordRestores(transaction);
         continue;
       }
-      if (fix.cell && fix.cell.row !== delimiterRow && /\S/.test(reading.markdown.slice(wordsFrom, fix.to)))
-        displaced.unshift({ cell: fix.cell, pieces: knownText(transaction.text.tree, wordsFrom, fix.to) });
+      if (fix.cell && fix.cell.row !== delimiterRow && /\S/.test(reading.markdown.slice(textFrom, fix.to)))
+        displaced.unshift({ cell: fix.cell, pieces: knownText(transaction.text.tree, textFrom, fix.to) });
       transaction.replace(fix.from, fix.to);
     }
   }

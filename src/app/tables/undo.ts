@@ -35,7 +35,7 @@ export function cellByCell(text: Text, deleted: readonly KnownText[]): KnownText
 }
 
 /** Whether text would be left in the rows, columns or table that `removed` takes away. */
-function holdsOtherWords(
+function holdsOtherText(
   reading: LabelledTables,
   shown: readonly Pipe[],
   removed: readonly Pipe[],
@@ -95,21 +95,25 @@ function wouldSplice(text: Text, piece: KnownText): boolean {
  */
 function adjusted(transaction: TextTransaction, edit: TextEdit): TextEdit | undefined {
   const { text } = transaction;
-  const places = shownPositions(text, edit.inserted);
-  if (places.length === 0 && edit.inserted.length > 0 && edit.deleted.some(piece => wouldSplice(text, piece)))
+  const positions = shownPositions(text, edit.inserted);
+  if (
+    positions.length === 0 &&
+    edit.inserted.length > 0 &&
+    edit.deleted.some(piece => wouldSplice(text, piece))
+  )
     return undefined;
-  const structural = places.filter(({ from, to }) => /[|\n]/.test(text.slice(from, to)));
+  const structural = positions.filter(({ from, to }) => /[|\n]/.test(text.slice(from, to)));
   if (structural.length > 0) labelTables(transaction, structural);
   const { pipes } = labelsOf(text);
   if (pipes.length === 0) return edit;
 
   const reading = new LabelledTables(text);
-  const mask = maskOf(text.length, places);
+  const mask = maskOf(text.length, positions);
   let { inserted, deleted } = edit;
   for (const table of reading.tables.keys()) {
     const shown = reading.shown(table);
     const removed = removedPipes(reading, table, mask);
-    if (!holdsOtherWords(reading, shown, removed, mask)) labelGone(transaction, removed);
+    if (!holdsOtherText(reading, shown, removed, mask)) labelGone(transaction, removed);
     else {
       spareStructure(reading, shown, mask);
       inserted = rangesIn(text, mask);

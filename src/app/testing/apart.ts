@@ -36,8 +36,8 @@ export function writtenApart(
       const removed = text.localDelete(from, Math.min(remove, text.length - from));
       // Half an emoji is removed as a whole, and then the text before the position may be shorter than
       // `from`.
-      const place = Math.min(from, text.length);
-      return [...removed, ...(insert === '' ? [] : text.localInsert(place, insert))];
+      const position = Math.min(from, text.length);
+      return [...removed, ...(insert === '' ? [] : text.localInsert(position, insert))];
     }),
   );
   const alone = texts.map(text => text.toString());

@@ -2,9 +2,9 @@
 import axe from 'axe-core';
 import { atRest } from './at-rest.ts';
 
-async function faultsOf(place: Element, options: axe.RunOptions): Promise<string[]> {
+async function faultsOf(root: Element, options: axe.RunOptions): Promise<string[]> {
   await atRest();
-  const { violations } = await axe.run(place, {
+  const { violations } = await axe.run(root, {
     ...options,
     resultTypes: ['violations'],
     // The page under test is a fragment, so it does not need everything that a whole document has.
@@ -13,11 +13,11 @@ async function faultsOf(place: Element, options: axe.RunOptions): Promise<string
   return violations.map(({ id, nodes }) => `${id}: ${nodes.map(node => node.target.join(' ')).join('; ')}`);
 }
 
-export const accessibilityFaults = (place: Element = document.body): Promise<string[]> => faultsOf(place, {});
+export const accessibilityFaults = (root: Element = document.body): Promise<string[]> => faultsOf(root, {});
 
 /**
  * For a test that shows the same layout in both themes. They differ only in colour, so the dark one
  * gets only the rules about colour.
  */
-export const faultsInTheme = (scheme: string, place: Element = document.body): Promise<string[]> =>
-  faultsOf(place, scheme === 'dark' ? { runOnly: ['color-contrast', 'link-in-text-block'] } : {});
+export const faultsInTheme = (scheme: string, root: Element = document.body): Promise<string[]> =>
+  faultsOf(root, scheme === 'dark' ? { runOnly: ['color-contrast', 'link-in-text-block'] } : {});

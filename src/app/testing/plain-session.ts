@@ -42,22 +42,22 @@ export class PlainValues implements ValuesSession {
     });
   }
   transact(edits: (document: Document) => void): void {
-    if (this.document.atomically(() => edits(this.document)) !== undefined) this.#tell([], undefined);
+    if (this.document.atomically(() => edits(this.document)) !== undefined) this.#notify([], undefined);
   }
   /** Somebody else made the changes that lead to `other`. */
   receive(other: Document, author: Profile): void {
     for (const batch of other.batchesSince(this.document.version) ?? []) {
       const applied = this.document.apply(batch);
       if (!applied.ok) throw new Error(applied.reason);
-      this.#tell(applied.changes, author);
+      this.#notify(applied.changes, author);
     }
   }
   subscribe(notify: Parameters<ValuesSession['subscribe']>[0]): () => void {
     this.#readers.add(notify);
     return () => this.#readers.delete(notify);
   }
-  #tell(...told: Parameters<Parameters<ValuesSession['subscribe']>[0]>): void {
-    for (const notify of this.#readers) notify(...told);
+  #notify(...args: Parameters<Parameters<ValuesSession['subscribe']>[0]>): void {
+    for (const notify of this.#readers) notify(...args);
   }
 }
 
@@ -107,8 +107,8 @@ export class PlainLecture implements LectureSession {
   states(): ReadonlyMap<ReplicaId, LectureState | undefined> {
     return this.others;
   }
-  say(word: LectureState | undefined): void {
-    this.said = word;
+  say(state: LectureState | undefined): void {
+    this.said = state;
   }
   keepTo(company: ReadonlySet<ReplicaId> | undefined): void {
     this.company = company;
@@ -128,8 +128,8 @@ export class PlainPersons implements PersonSession {
   constructor(changed: () => void) {
     this.#changed = changed;
   }
-  #say(words: string): Promise<void> {
-    this.said.push(words);
+  #record(call: string): Promise<void> {
+    this.said.push(call);
     this.#changed();
     return Promise.resolve();
   }
@@ -137,21 +137,21 @@ export class PlainPersons implements PersonSession {
     [this.ours, ...this.theirs].find(person => person.includes(one)) ?? [one];
   answer(isSame: boolean): Promise<void> {
     this.asker = undefined;
-    return this.#say(isSame ? 'yes' : 'no');
+    return this.#record(isSame ? 'yes' : 'no');
   }
   ask(asked: DeviceId): Promise<void> {
-    return this.#say(`ask ${String(parseInt(asked, 16))}`);
+    return this.#record(`ask ${String(parseInt(asked, 16))}`);
   }
   canTakeOut(one: DeviceId): boolean {
     return one !== device(0) && this.ours.includes(one);
   }
   takeOut(lost: DeviceId): Promise<void> {
     this.ours = this.ours.filter(one => one !== lost);
-    return this.#say(`lost ${String(parseInt(lost, 16))}`);
+    return this.#record(`lost ${String(parseInt(lost, 16))}`);
   }
   async release(requestId: string, who: string): Promise<Uint8Array> {
     this.releases.set(requestId, who);
-    await this.#say(`release ${requestId}`);
+    await this.#record(`release ${requestId}`);
     return Uint8Array.of(1);
   }
   tracesOf(requests: readonly { readonly name: string; readonly who: string }[]): readonly string[] {
@@ -178,9 +178,9 @@ export class PlainRaftGroup implements RaftGroupSession {
   }
   show(view: RaftGroupView): void {
     this.current = view;
-    this.#tell();
+    this.#notify();
   }
-  #tell(): void {
+  #notify(): void {
     for (const notify of this.#readers) notify();
   }
   subscribe(notify: () => void): () => void {
@@ -198,7 +198,7 @@ export class PlainRaftGroup implements RaftGroupSession {
   }
   persons: PlainPersons | undefined;
   loadPersons(): Promise<PlainPersons> {
-    this.persons ??= new PlainPersons(() => this.#tell());
+    this.persons ??= new PlainPersons(() => this.#notify());
     return Promise.resolve(this.persons);
   }
   readonly #own = [device(0)];
@@ -286,13 +286,13 @@ export class PlainSession implements SpaceSession {
 
   constructor(page: string | PlainPage = '') {
     this.page = typeof page === 'string' ? new PlainPage(page) : page;
-    this.#keep(this.firstPage, this.page);
+    this.#store(this.firstPage, this.page);
     this.plainAccess.subscribe(() => this.#notify());
   }
   pageOf(documentId: DocumentId): PlainPage {
-    return this.#pages.get(documentId) ?? this.#keep(documentId, new PlainPage());
+    return this.#pages.get(documentId) ?? this.#store(documentId, new PlainPage());
   }
-  #keep(documentId: DocumentId, page: PlainPage): PlainPage {
+  #store(documentId: DocumentId, page: PlainPage): PlainPage {
     page.onChange = () => this.changed(documentId);
     this.#pages.set(documentId, page);
     return page;
@@ -311,8 +311,8 @@ export class PlainSession implements SpaceSession {
   changed(documentId: DocumentId): void {
     for (const notify of this.#documentReaders) notify(documentId);
   }
-  storePosition(place: LastPosition): void {
-    this.places.push(place);
+  storePosition(position: LastPosition): void {
+    this.places.push(position);
   }
   show(next: SyncStatus, names: readonly string[] = []): void {
     this.#status = next;

@@ -45,7 +45,7 @@ import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { acquire, inOneTab } from '../../space/runtime/frozen-tabs.ts';
 import { thisTab } from '../../space/tab/this-tab.ts';
 
-const lookEveryMs = 2000;
+const pollEveryMs = 2000;
 
 type Session = SpaceSession &
   Pick<StoredSpace, 'replica' | 'keys' | 'driver'> & { readonly runtime: SpaceRuntime };
@@ -63,7 +63,7 @@ class LocalVault implements VaultSession {
   readonly #space: StoredSpace;
   readonly #notes: LocalNotes;
   readonly #subscribers = new Set<() => void>();
-  #say: (words: string) => void = () => undefined;
+  #report: (message: string) => void = () => undefined;
   #entry: Entry | undefined;
   #isChecked = false;
   #checking = Promise.resolve();
@@ -108,7 +108,7 @@ class LocalVault implements VaultSession {
       this.#notify();
     });
     this.#check();
-    const looking = setInterval(() => void this.#keepFresh(), lookEveryMs);
+    const looking = setInterval(() => void this.#keepFresh(), pollEveryMs);
     addEventListener('pagehide', () => {
       clearInterval(looking);
       this.#leave();
@@ -147,8 +147,8 @@ class LocalVault implements VaultSession {
     this.#subscribers.add(notify);
     return () => this.#subscribers.delete(notify);
   }
-  sayWith(say: (words: string) => void): void {
-    this.#say = say;
+  sayWith(report: (message: string) => void): void {
+    this.#report = report;
   }
 
   setUp(): void {
@@ -290,7 +290,7 @@ class LocalVault implements VaultSession {
       [this.#entry, this.#isChecked] = [entry, true];
       if (entry?.host !== before?.host) this.#reading = this.#fault = undefined;
       else if (String(entry?.key) !== String(before?.key) && this.#keeper(undefined) === 'this')
-        this.#say(strings.changedRemark);
+        this.#report(strings.changedRemark);
       this.#notify();
     });
   }

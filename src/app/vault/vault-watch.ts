@@ -6,20 +6,20 @@ export const entryKey = 'vault';
 export const notesKeyOf = (spaceId: string): string => `peerloom vault ${spaceId}`;
 
 /** `say`: shows a message, whichever screen is open. */
-export function watchVault(session: SpaceSession, say: (words: string) => void): void {
+export function watchVault(session: SpaceSession, report: (message: string) => void): void {
   const { catalogue, spaceId } = session;
   const begin = (): void => {
     unsubscribe();
-    session.vault?.().then(vault => vault.sayWith(say), console.error);
+    session.vault?.().then(vault => vault.sayWith(report), console.error);
   };
-  const look = (): void => {
+  const check = (): void => {
     if (catalogue.document.root.has(entryKey)) begin();
   };
-  const unsubscribe = catalogue.subscribe(look);
+  const unsubscribe = catalogue.subscribe(check);
   try {
-    if (localStorage.getItem(notesKeyOf(spaceId)) === null) look();
+    if (localStorage.getItem(notesKeyOf(spaceId)) === null) check();
     else begin();
   } catch {
-    look();
+    check();
   }
 }

@@ -70,9 +70,9 @@ export class WsVault extends LitElement {
     const press = async (): Promise<void> => {
       if (this.isBusy) return;
       this.isBusy = true;
-      const said = await work();
+      const message = await work();
       this.isBusy = false;
-      this.said = typeof said === 'string' ? said : '';
+      this.said = typeof message === 'string' ? message : '';
     };
     return html`<button type="button" class="button ${className}" aria-disabled=${isBusy} @click=${press}>
       ${label}

@@ -360,12 +360,12 @@ export class GuestService implements Service {
       if (this.#isLive(link)) this.#deleteSecrets(link);
       return 'publishing';
     }
-    await this.#takeIn(link, mailboxes, signal);
+    await this.#ingest(link, mailboxes, signal);
     const before = mailboxes.view;
     const status = await this.#publish(link, mailboxes, signal);
     if (offerOf(before) === offerOf(mailboxes.view)) return status;
     // Guests could answer the earlier view until just now (GUEST6, GUEST16).
-    await this.#takeIn(link, mailboxes, signal, before);
+    await this.#ingest(link, mailboxes, signal, before);
     return this.#publish(link, mailboxes, signal);
   }
 
@@ -435,7 +435,7 @@ export class GuestService implements Service {
     });
   }
 
-  async #takeIn(
+  async #ingest(
     { id, documentId }: GuestLink,
     mailboxes: LinkMailboxes,
     signal: AbortSignal,
@@ -463,7 +463,7 @@ export class GuestService implements Service {
     if (link.endedMs === undefined) this.#editEntry(link, [['ended', this.#wallMs]]);
     // This device may have published just as an erasure deleted the secret.
     if (link.secret !== undefined || this.#mailboxes.has(link.id)) await sendEnding(this.#host, link);
-    if (link.secret !== undefined) await this.#takeIn(link, await this.#mailboxesOf(link), signal);
+    if (link.secret !== undefined) await this.#ingest(link, await this.#mailboxesOf(link), signal);
     this.#deleteSecrets(link);
     this.#mailboxes.delete(link.id);
   }

@@ -124,7 +124,7 @@ export class GuestScreen {
     const { person, request } = booking;
     if (!(await showBooking(view, booking, slot => calendarButton(client, view, slot, person)))) return;
     if (await askBeforeCancelling(nameOf(client, person), titleOfBooking(booking)))
-      await this.#takeBack(person, name => client.cancel(name, request, person));
+      await this.#withdraw(person, name => client.cancel(name, request, person));
   }
   async #rename(person: GuestPerson): Promise<void> {
     const name = await askName(strings().rename, person.answer.name);
@@ -132,7 +132,7 @@ export class GuestScreen {
       await this.#send(() => this.#client.rename(name, person));
   }
   /** Under that person's own name, whatever is in the field. A browser forgets names when a link ends. */
-  async #takeBack(person: GuestPerson, act: (name: string) => Promise<boolean>): Promise<void> {
+  async #withdraw(person: GuestPerson, act: (name: string) => Promise<boolean>): Promise<void> {
     const name = person.answer.name || (await askName(strings().nameNeeded));
     if (name !== undefined) await this.#send(() => act(name));
   }
@@ -241,7 +241,7 @@ export class GuestScreen {
         this.render();
       }
     };
-    const withdraw = (): Promise<void> => this.#takeBack(client.person, own => client.reply(own, {}));
+    const withdraw = (): Promise<void> => this.#withdraw(client.person, own => client.reply(own, {}));
     const mayWithdraw = !this.#isShutOut(view, content) && Object.keys(client.answer.replies).length > 0;
     return html`<form class="offer" novalidate @submit=${submit}>
       ${obstacle && html`<p><b>${obstacle}</b></p>`}

@@ -31,12 +31,13 @@ function tile(offer: Offer, showsLabel: boolean, open: Open): TemplateResult {
   const state = request && stateOf(request);
   const people = peopleIn(slot);
   const status = state ? briefLabelOf(state) : placesOf(offer);
-  const look = state ? `mine ${state}` : slot.free === 0 ? 'full' : left === 0 ? 'contested' : 'free';
+  const className = state ? `mine ${state}` : slot.free === 0 ? 'full' : left === 0 ? 'contested' : 'free';
   const content = html`<b>${slot.when ? timeOf(slot) : html`<bdi>${titleOf(slot)}</bdi>`}</b>
     ${showsLabel && slot.label !== '' ? html`<bdi class="label">${slot.label}</bdi>` : nothing}
     ${state ? stateMark(state, status) : html`<span class="places">${status}${action === 'wait' ? html` · <u>${strings().wait}</u>` : nothing}</span>`}
     ${people.length === 0 ? nothing : html`<span class="people ${slot.replies ? 'replies' : ''}">${people.map(line => html`<bdi>${line}</bdi> `)}</span>`}`;
-  if (action === undefined && request === undefined) return html`<div class="slot ${look}">${content}</div>`;
+  if (action === undefined && request === undefined)
+    return html`<div class="slot ${className}">${content}</div>`;
   const verb = {
     book: request ? strings().bookMore : strings().book,
     wait: strings().wait,
@@ -57,7 +58,7 @@ function tile(offer: Offer, showsLabel: boolean, open: Open): TemplateResult {
     .join(', ');
   return html`<button
     type="button"
-    class="slot ${look}"
+    class="slot ${className}"
     aria-label="${verb}: ${name}"
     @click=${() => open(offer)}
   >

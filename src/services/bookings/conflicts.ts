@@ -34,7 +34,7 @@ export function conflictsIn(
 ): Conflicts {
   if (noted(document).keys().length === 0) return known;
   const requests = readRequests(document, documentId);
-  const told = requests.flatMap(({ name: requestId, resource, isWithdrawn }) => {
+  const recorded = requests.flatMap(({ name: requestId, resource, isWithdrawn }) => {
     const value = noted(document).get(requestId);
     const [place, winner] = Array.isArray(value) ? (value as readonly unknown[]) : [];
     if (typeof place !== 'number' || isWithdrawn || known.some(one => one.wish === requestId)) return [];
@@ -45,5 +45,5 @@ export function conflictsIn(
       (owner === winner || requests.some(one => one.name === winner && !one.isWithdrawn));
     return isOpen ? [{ wish: requestId, resource, place, owner }] : [];
   });
-  return [...known, ...told];
+  return [...known, ...recorded];
 }

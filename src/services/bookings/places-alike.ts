@@ -10,7 +10,7 @@ import { deviceOf, readShownSlots, type SheetSlot } from './booking-sheet.ts';
 import { hasOfflineSignUp, releasedTickets } from './held-tickets.ts';
 
 /** By then a request is on disk, … */
-const keptAfterMs = 5000;
+const storedAfterMs = 5000;
 /** … and a ticket that is in no sheet never will be: it is not used after 30 s (local-raft-group.ts). */
 const lostAfterMs = 60_000;
 
@@ -70,9 +70,9 @@ export class PlacesAlike {
     for (const name of client.unsettled()) {
       const seenMs = this.#seenMs.get(name) ?? nowMs;
       this.#seenMs.set(name, seenMs);
-      const isWished = [...this.#sheets.values()].some(({ document }) => document.map('wishes').has(name));
-      if (nowMs - seenMs < (isWished ? keptAfterMs : lostAfterMs)) continue;
-      client.settle(name, isWished);
+      const isRequested = [...this.#sheets.values()].some(({ document }) => document.map('wishes').has(name));
+      if (nowMs - seenMs < (isRequested ? storedAfterMs : lostAfterMs)) continue;
+      client.settle(name, isRequested);
       this.#seenMs.delete(name);
     }
   }

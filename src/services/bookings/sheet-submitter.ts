@@ -53,16 +53,16 @@ export class SheetSubmitter {
   readonly #deadlinesMs = new Map<string, number>();
 
   /** `look` asks for another call of `submit`. */
-  constructor(documentId: DocumentId, values: SheetValues, asker: Asker, timers: Timers, look: () => void) {
+  constructor(documentId: DocumentId, values: SheetValues, asker: Asker, timers: Timers, wake: () => void) {
     this.values = values;
     this.#documentId = documentId;
     this.#asker = asker;
     this.#timers = timers;
-    this.#wake = afterMs => timers.after(afterMs, look);
+    this.#wake = afterMs => timers.after(afterMs, wake);
     this.index = new RequestIndex(values.document, documentId);
     this.claims = new DateClaims(values.document, documentId, this.#wake);
     this.seen = new SeenConfirmations(asker.deviceId);
-    const unsubscribe = values.subscribe(look);
+    const unsubscribe = values.subscribe(wake);
     this.close = () => {
       unsubscribe();
       this.index.close();

@@ -104,12 +104,12 @@ export class RequestQueue {
       readonly answer: { readonly requests: readonly GuestRequest[] };
     }[],
   ): GuestRequest[] {
-    const places = new Map(this.entries.map((entry, at) => [keyOf(entry), at]));
+    const positions = new Map(this.entries.map((entry, at) => [keyOf(entry), at]));
     const ranked: { readonly request: GuestRequest; readonly at: number }[] = [];
     let latest = -1;
     for (const { id, answer } of answers)
       for (const request of answer.requests) {
-        const at = places.get(keyOf({ ...request, guest: receiptKeyOf(id) })) ?? latest;
+        const at = positions.get(keyOf({ ...request, guest: receiptKeyOf(id) })) ?? latest;
         latest = Math.max(latest, at);
         ranked.push({ request, at });
       }

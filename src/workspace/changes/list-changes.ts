@@ -46,11 +46,11 @@ export async function readBackwards(
   const { replica, log } = reader;
   let hasStopped = false;
   for (const name of [...replica.clock.keys()]) {
-    const places = log.branchNamed(name)?.logIndexes;
-    if (places === undefined || !devices.some(device => device === replica.deviceOf(name))) continue;
-    for (let end = places.length; end > 0; end -= batchesPerRead) {
+    const logIndexes = log.branchNamed(name)?.logIndexes;
+    if (logIndexes === undefined || !devices.some(device => device === replica.deviceOf(name))) continue;
+    for (let end = logIndexes.length; end > 0; end -= batchesPerRead) {
       const batches: Batch[] = [];
-      const wanted = span(Math.max(0, end - batchesPerRead), end).map(at => places.at(at) as number);
+      const wanted = span(Math.max(0, end - batchesPerRead), end).map(at => logIndexes.at(at) as number);
       for await (const some of reader.read(wanted)) batches.push(...some.map(({ batch }) => batch));
       if (batches.reverse().every(batch => batch.body.type !== 'operations' || visit(batch))) continue;
       hasStopped = true;

@@ -93,7 +93,7 @@ export class LogReplay {
       for await (const some of this.#reader.stream(from, to))
         for (const { batch } of some) {
           origins.noteBatch(batch);
-          for (const section of sectionsOf(batch, replica)) this.#takeSection(batch, section);
+          for (const section of sectionsOf(batch, replica)) this.#replaySection(batch, section);
         }
       if (replica.history?.hasLost(from, to) === true)
         throw new UnreadableLog('a part of the history is damaged');
@@ -119,7 +119,7 @@ export class LogReplay {
     return this.#origins.of(batch, id, isText ? undefined : documentId, time);
   }
 
-  #takeSection(batch: Batch, section: LoggedSection): void {
+  #replaySection(batch: Batch, section: LoggedSection): void {
     const { documentId, kind, firstCounter } = section;
     const subject = this.#layout.subjectOf(documentId);
     if (subject === undefined) return;
@@ -141,7 +141,7 @@ export class LogReplay {
       const first = { replicaId: change.carried.author, counter: change.batch.firstCounter };
       const origin = this.#originOf(batch, section, first);
       for (const entry of change.batch.entries)
-        if (entry.type === 'edit') this.#takeEntry(section, entry, { ...origin, time: ++this.#time });
+        if (entry.type === 'edit') this.#replayEntry(section, entry, { ...origin, time: ++this.#time });
     }
   }
 
@@ -154,7 +154,7 @@ export class LogReplay {
     return change.type !== 'document' || apply(this.#scratch, change);
   }
 
-  #takeEntry({ documentId, kind }: LoggedSection, { container, ops }: EditEntry, signed: Origin): void {
+  #replayEntry({ documentId, kind }: LoggedSection, { container, ops }: EditEntry, signed: Origin): void {
     const path = pathOf(container);
     const subject = this.#layout.subjectOf(documentId, path);
     if (subject === undefined) return;

@@ -232,9 +232,9 @@ export class TextReplay {
     ];
     const byIndex = new Map<number, Cell[]>();
     for (const cell of cells) {
-      const place = positionOfCharacter(this.#text, cell.id);
-      if (place === undefined || place.isShown) continue;
-      if (byIndex.get(place.at)?.push(cell) === undefined) byIndex.set(place.at, [cell]);
+      const position = positionOfCharacter(this.#text, cell.id);
+      if (position === undefined || position.isShown) continue;
+      if (byIndex.get(position.at)?.push(cell) === undefined) byIndex.set(position.at, [cell]);
     }
     const pointAt = ({ id }: Cell) => pointOf(tree, { id, assoc: 1 });
     for (const some of byIndex.values()) some.sort((a, b) => comparePoints(tree, pointAt(a), pointAt(b)));

@@ -179,11 +179,11 @@ export class TreePlan {
       for (const [at, id] of wanted.entries()) {
         if (!this.#isMoved(id)) continue;
         const previous = wanted[at - 1];
-        const placeOfPrevious = (): number => (previous ? order.indexOf(opKey(previous)) : -1);
+        const indexOfPrevious = (): number => (previous ? order.indexOf(opKey(previous)) : -1);
         const from = order.indexOf(opKey(id));
-        if (from === placeOfPrevious() + 1) continue;
+        if (from === indexOfPrevious() + 1) continue;
         if (from >= 0) order.splice(from, 1);
-        order.splice(placeOfPrevious() + 1, 0, opKey(id));
+        order.splice(indexOfPrevious() + 1, 0, opKey(id));
         const effect = live.isDeleted(id) ? 'item-restored' : 'item-moved';
         steps.push(this.#step(effect, id, () => moveBehind(live, id, parent, previous)));
       }

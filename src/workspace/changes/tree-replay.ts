@@ -46,11 +46,11 @@ export class TreeReplay {
     if (op.type === 'set' && derivedNodeKeys.has(op.key)) return;
     if (op.type === 'set' && op.key === 'title')
       this.titles.set(opKey(id), (this.titles.get(opKey(id)) ?? new Set<Value | undefined>()).add(op.value));
-    if (isUndone(origin)) this.#takeUndone(id, op, origin);
-    else this.#takeKept(opKey(id), op, origin);
+    if (isUndone(origin)) this.#replayUndone(id, op, origin);
+    else this.#replayKept(opKey(id), op, origin);
   }
 
-  #takeKept(key: string, op: TreeOp, { role, time }: Origin): void {
+  #replayKept(key: string, op: TreeOp, { role, time }: Origin): void {
     const touched = this.touched.get(key);
     if (op.type === 'set') touched?.keys.get(op.key)?.takeKept();
     if (op.type === 'set' && op.key === 'title')
@@ -64,7 +64,7 @@ export class TreeReplay {
     }
   }
 
-  #takeUndone(id: OpId, op: TreeOp, origin: Origin): void {
+  #replayUndone(id: OpId, op: TreeOp, origin: Origin): void {
     const touched: TouchedNode = this.touched.get(opKey(id)) ?? {
       id,
       creator: op.type === 'create' ? origin.author : undefined,

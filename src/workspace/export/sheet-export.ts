@@ -24,14 +24,14 @@ export function bookingsAsMarkdown(
   const lines = slots.map(slot => {
     const { title, kind, places } = slot;
     const owners = [...confirmed(slot)];
-    const said = owners.map(([place, requestId]) => {
+    const texts = owners.map(([place, requestId]) => {
       const owner = who.get(requestId) ?? 'Someone';
       return kind === 'slot' ? owner : `${String(place)} ${owner}`;
     });
     const facts = factsOf ? describe(openFields, factsOf(slot)) : describe<SheetSlot>(slotValueFields, slot);
     const open = facts.map(text => `\n  - ${literal(text)}`);
     const of = kind === 'slot' ? '' : ` (${String(owners.length)} of ${String(places)})`;
-    return `- ${literal(title) || 'Untitled'}${of}${said.length === 0 ? '' : `: ${said.join(', ')}`}${open.join('')}`;
+    return `- ${literal(title) || 'Untitled'}${of}${texts.length === 0 ? '' : `: ${texts.join(', ')}`}${open.join('')}`;
   });
   return `${[`# ${literal(name)}`, '', ...lines].join('\n')}\n`;
 }

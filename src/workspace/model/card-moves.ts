@@ -44,7 +44,7 @@ export function contentOf(session: Session, { documentId, id }: CardRef) {
   const note = new Note(session, documentId, boardTree, id).read();
   const comments = readComments(document, id, new Directory());
   const { title, tags, people, due, isArchived } = card;
-  const said = [
+  const content = [
     title,
     note,
     tags.toSorted(),
@@ -61,7 +61,7 @@ export function contentOf(session: Session, { documentId, id }: CardRef) {
     ...card,
     note,
     comments,
-    hash: toHex(nobleCrypto.sha256(utf8(JSON.stringify(said))).subarray(0, 8)),
+    hash: toHex(nobleCrypto.sha256(utf8(JSON.stringify(content))).subarray(0, 8)),
   };
 }
 

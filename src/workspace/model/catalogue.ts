@@ -85,10 +85,10 @@ function idsIn(
   known.delete(lockNote);
   known.delete(adminNote);
   known.delete(compactionNote);
-  const places = new Set(document.list('order').toArray());
+  const ordered = new Set(document.list('order').toArray());
   const only = (ids: ReadonlySet<Value>, holds: (id: Value) => boolean) =>
     [...ids].filter(holds) as DocumentId[];
-  return { unplaced: only(known, id => !places.has(id)), placed: only(places, id => known.has(id)) };
+  return { unplaced: only(known, id => !ordered.has(id)), placed: only(ordered, id => known.has(id)) };
 }
 
 function readEntry(entry: DocumentMap, documentId: DocumentId, firstPage: DocumentId): ReadEntry {

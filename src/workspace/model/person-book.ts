@@ -159,13 +159,13 @@ export class PersonBook {
     const value = this.#statements().find(one => one.key === key)?.value;
     const written = value && decodePersonRecord(value);
     const theirs = written?.ok === true ? written.value.signatures : [];
-    await this.#say(
+    await this.#declare(
       { type: 'same', asker, asked, nonce },
       theirs.filter(({ deviceKey }) => deviceIdOf(nobleCrypto, deviceKey) === asker).slice(0, 1),
     );
   }
   async takeOut(device: DeviceId): Promise<void> {
-    await this.#say({ type: 'apart', device, ended: this.#persons.threadsOf(device) });
+    await this.#declare({ type: 'apart', device, ended: this.#persons.threadsOf(device) });
   }
 
   async release(requestId: string, who: string): Promise<Uint8Array> {
@@ -200,7 +200,7 @@ export class PersonBook {
   #write(operation: Operation, comparisons: readonly Comparison[] = []): void {
     this.#send({ type: 'transaction', comparisons, operations: [operation], otherwise: [] });
   }
-  async #say(statement: Statement, before: readonly Signature[] = []): Promise<void> {
+  async #declare(statement: Statement, before: readonly Signature[] = []): Promise<void> {
     const { id, value } = await this.#sign(statement, before);
     const revision = 1 + Math.max(0, ...this.#statements().map(({ createdRevision }) => createdRevision));
     this.#catalogue.transact(document => document.map('persons').set(personKeyOf(id), [value, revision]));

@@ -6,14 +6,14 @@ import { frontMatterEnd } from './front-matter.ts';
 let lastParsed: { readonly start: string; readonly words: string | undefined } | undefined;
 
 /** The text of a line without its Markdown marks; undefined: it has none. */
-function wordsOf(line: string): string | undefined {
+function plainTextOf(line: string): string | undefined {
   // A line may be as long as a book.
   const start = line.slice(0, 400);
-  if (lastParsed?.start !== start) lastParsed = { start, words: parseWords(start) };
+  if (lastParsed?.start !== start) lastParsed = { start, words: parsePlainText(start) };
   return lastParsed.words;
 }
 
-function parseWords(start: string): string | undefined {
+function parsePlainText(start: string): string | undefined {
   const markdown = start
     .trim()
     // Other programs' links and tags, in an imported page.
@@ -21,8 +21,8 @@ function parseWords(start: string): string | undefined {
     .replace(/(?<!\\)<\/?(?:a|b|i|em|img|span|strong)\b[^>]*>/g, '')
     // The cut may have taken the end of an address.
     .replace(/\]\([^)]*$/, ']()');
-  const wordsWith = (labels: 'links' | 'all'): string => shownText(markdown, { labels }).text.trim();
-  const plain = wordsWith('links') || (markdown.lastIndexOf('![') === 0 ? wordsWith('all') : '');
+  const textWith = (labels: 'links' | 'all'): string => shownText(markdown, { labels }).text.trim();
+  const plain = textWith('links') || (markdown.lastIndexOf('![') === 0 ? textWith('all') : '');
   return /[\p{L}\p{N}]/u.test(plain) ? plain : undefined;
 }
 
@@ -37,7 +37,7 @@ const fence = /^(?:---|\+\+\+|\.\.\.)\s*$/;
 export function titleOf(lines: Iterable<string>): string {
   /** The first lines, as long as they may be front matter. */
   let above: string[] | undefined = [];
-  const first = (): string | undefined => above?.map(wordsOf).find(one => one !== undefined);
+  const first = (): string | undefined => above?.map(plainTextOf).find(one => one !== undefined);
   for (const line of lines) {
     if (above !== undefined && above.length < aboveMax && (above.length > 0 || fence.test(line))) {
       above.push(line);
@@ -48,7 +48,7 @@ export function titleOf(lines: Iterable<string>): string {
       if (title !== undefined) return shortened(title);
       continue;
     }
-    const title = first() ?? wordsOf(line);
+    const title = first() ?? plainTextOf(line);
     if (title !== undefined) return shortened(title);
     above = undefined;
   }

@@ -84,11 +84,11 @@ export class ShownText {
   /** With `text` drawn at a stored position. */
   withDrawn(at: number, text: string): ShownText {
     const { length } = this.text;
-    const place = this.toShown(at);
+    const position = this.toShown(at);
     return new ShownText([
-      ...this.piecesIn(0, place),
+      ...this.piecesIn(0, position),
       { from: at, to: at, text, kind: 'drawn' },
-      ...(place < length ? this.piecesIn(place, length) : []),
+      ...(position < length ? this.piecesIn(position, length) : []),
     ]);
   }
 }

@@ -24,7 +24,7 @@ import { moveToBoard, type CardRef } from './moves.ts';
 import { strings as all } from './strings.ts';
 import '../../people/ws-mentions.ts';
 
-const words = all.opened;
+const strings = all.opened;
 
 export function commentsOf(
   editing: Editing,
@@ -42,7 +42,7 @@ export function commentsOf(
       editing.apply(addComment(card, { by: self, wallMs: Date.now(), text })),
     );
   };
-  return html`<section class="comments" aria-label=${words.comments}>
+  return html`<section class="comments" aria-label=${strings.comments}>
     <ul aria-live="polite">
       ${comments.map(
         comment =>
@@ -53,10 +53,10 @@ export function commentsOf(
               <button
                 type="button"
                 ?hidden=${isReader || !isSamePerson(comment.by, self, directory)}
-                aria-label=${words.removeComment(comment.text.slice(0, 40))}
+                aria-label=${strings.removeComment(comment.text.slice(0, 40))}
                 @click=${() => editing.apply(deleteComment(card, comment.id, comment))}
               >
-                ${words.remove}
+                ${strings.remove}
               </button>
             </p>
             <p dir="auto">${withMentions(comment.text, directory)}</p>
@@ -65,12 +65,12 @@ export function commentsOf(
     </ul>
     <form ?hidden=${isReader} @submit=${submit}>
       ${draftField(`${editing.documentId}/${keyOf(card)}/comment`, {
-        label: words.comment,
-        placeholder: words.commentLike,
+        label: strings.comment,
+        placeholder: strings.commentLike,
         lengthMax: cardCommentLengthMax,
       })}
       <ws-mentions .session=${editing.session}></ws-mentions>
-      <button class="button">${words.send}</button>
+      <button class="button">${strings.send}</button>
     </form>
   </section>`;
 }
@@ -83,9 +83,9 @@ export const otherBoards = ({ session, documentId }: Editing): readonly Catalogu
 export async function askToMove(editing: Editing, id: OpId): Promise<void> {
   const { session, documentId } = editing;
   const form = await askFor(
-    words.moveQuestion,
+    strings.moveQuestion,
     html`<label
-      >${words.board}<select name="board">
+      >${strings.board}<select name="board">
         ${otherBoards(editing).map(one => html`<option value=${one.documentId}>${one.title || kinds.board.untitled}</option>`)}
       </select></label
     >`,

@@ -24,8 +24,8 @@ interface Held {
   readonly index: number;
 }
 
-const words = all.carrying;
-const ordinal = ({ cards }: Column, index: number): string => words.place(index + 1, cards.length);
+const strings = all.carrying;
+const ordinal = ({ cards }: Column, index: number): string => strings.place(index + 1, cards.length);
 
 export class Carrying {
   said = '';
@@ -47,12 +47,12 @@ export class Carrying {
     this.#held = undefined;
     this.#surface.changed();
   }
-  #say(said: string): void {
-    this.said = said;
+  #announce(announcement: string): void {
+    this.said = announcement;
     this.#surface.changed();
   }
 
-  #placeOf(key: string): { column: Column; at: number; index: number; card: Card } | undefined {
+  #positionOf(key: string): { column: Column; at: number; index: number; card: Card } | undefined {
     for (const [at, column] of this.#surface.board().columns.entries()) {
       const index = column.cards.findIndex(card => card.key === key);
       const card = column.cards[index];
@@ -62,14 +62,16 @@ export class Carrying {
   }
 
   pickUpOrDrop(card: Card): void {
-    const place = this.#placeOf(card.key);
-    if (place === undefined) return;
+    const position = this.#positionOf(card.key);
+    if (position === undefined) return;
     if (this.#held === undefined) {
-      this.#held = { card: card.id, column: place.column.id, index: place.index };
-      this.#say(words.pickedUp(card.title));
+      this.#held = { card: card.id, column: position.column.id, index: position.index };
+      this.#announce(strings.pickedUp(card.title));
     } else {
       this.#held = undefined;
-      this.#say(words.dropped(card.title, place.column.title, ordinal(place.column, place.index)));
+      this.#announce(
+        strings.dropped(card.title, position.column.title, ordinal(position.column, position.index)),
+      );
     }
   }
 
@@ -78,32 +80,32 @@ export class Carrying {
     if (held === undefined) return;
     this.#held = undefined;
     this.#surface.move(held.card, held.column, held.index);
-    this.#say(words.putBack);
+    this.#announce(strings.putBack);
     this.#surface.draw();
     this.#surface.focus(keyOf(held.card));
   }
 
   /** Moves the held card. If there is none, the focus moves to the next card. */
   arrow(key: string, card: Card): void {
-    const place = this.#placeOf(card.key);
-    if (place === undefined) return;
+    const position = this.#positionOf(card.key);
+    if (position === undefined) return;
     const down = key === 'ArrowDown' ? 1 : key === 'ArrowUp' ? -1 : 0;
     const right = key === 'ArrowRight' ? 1 : key === 'ArrowLeft' ? -1 : 0;
-    const column = this.#surface.board().columns[place.at + right];
+    const column = this.#surface.board().columns[position.at + right];
     if (column === undefined) return;
     if (this.#held === undefined) {
-      const index = right === 0 ? place.index + down : Math.min(place.index, column.cards.length - 1);
+      const index = right === 0 ? position.index + down : Math.min(position.index, column.cards.length - 1);
       const next = column.cards[index];
       if (next !== undefined) this.#surface.focus(next.key);
       return;
     }
-    const index = right === 0 ? place.index + down : Math.min(place.index, column.cards.length);
+    const index = right === 0 ? position.index + down : Math.min(position.index, column.cards.length);
     if (index < 0 || (right === 0 && index >= column.cards.length)) return;
     this.#surface.move(card.id, column.id, index);
     // The next keystroke may already be waiting, and goes to whatever has the focus.
     this.#surface.draw();
     this.#surface.focus(card.key);
-    const now = this.#placeOf(card.key);
-    if (now !== undefined) this.#say(words.at(now.column.title, ordinal(now.column, now.index)));
+    const now = this.#positionOf(card.key);
+    if (now !== undefined) this.#announce(strings.at(now.column.title, ordinal(now.column, now.index)));
   }
 }

@@ -64,9 +64,9 @@ export class CardFilter {
         })),
       ];
     };
-    const chip = (said: string, remove: () => void) =>
-      html`<button type="button" class="button" aria-label=${strings.filter.remove(said)} @click=${remove}>
-        ${said} ×
+    const chip = (label: string, remove: () => void) =>
+      html`<button type="button" class="button" aria-label=${strings.filter.remove(label)} @click=${remove}>
+        ${label} ×
       </button>`;
     return html`<div class="filter">
       <ws-menu label=${strings.filter.label} .items=${items}><span>${strings.filter.short}</span></ws-menu>

@@ -128,8 +128,8 @@ export class WsBoard extends DocumentScreen {
 
   #noteMovers(changes: readonly DocumentChange[], author: Profile): void {
     const keys = new Set<string>();
-    for (const { kind, changes: told } of changes)
-      if (kind === 'tree') for (const { node } of told as readonly TreeChange[]) keys.add(keyOf(node));
+    for (const { kind, changes: nodeChanges } of changes)
+      if (kind === 'tree') for (const { node } of nodeChanges as readonly TreeChange[]) keys.add(keyOf(node));
     for (const key of keys) this.#movers.set(key, author);
     window.setTimeout(() => {
       for (const key of keys) if (this.#movers.get(key) === author) this.#movers.delete(key);

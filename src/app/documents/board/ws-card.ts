@@ -38,7 +38,7 @@ import '../../people/ws-avatar.ts';
 import { withoutMarks } from './card-face.ts';
 import { nameOf } from '../../../ui/names.ts';
 
-const words = all.opened;
+const strings = all.opened;
 const tagsLengthMax = 2000;
 
 @customElement('ws-card')
@@ -61,7 +61,7 @@ export class WsCard extends LitElement {
     tell(this, 'card-opened', key);
   }
 
-  get #place(): { card: Card; column: Column } | undefined {
+  get #location(): { card: Card; column: Column } | undefined {
     for (const column of this.board.columns) {
       const card = column.cards.find(({ key }) => key === this.key);
       if (card !== undefined) return { card, column };
@@ -78,14 +78,14 @@ export class WsCard extends LitElement {
   }
 
   override render(): TemplateResult {
-    const place = this.#place;
+    const location = this.#location;
     return html`<dialog
-      aria-label=${words.label}
+      aria-label=${strings.label}
       data-attaches
       @files-to-attach=${({ detail }: HTMLElementEventMap['files-to-attach']) => this.#attach(detail.files)}
       @close=${() => this.#closed()}
     >
-      ${place === undefined ? this.#gone() : this.#fields(place.card, place.column)}
+      ${location === undefined ? this.#gone() : this.#fields(location.card, location.column)}
     </dialog>`;
   }
 
@@ -103,11 +103,11 @@ export class WsCard extends LitElement {
     };
     const tree = this.editing.values.document.tree(boardTree);
     const isMoved = tree.spotOf(card) !== undefined && typeof tree.get(card, 'movedTo') === 'string';
-    return html`<p class="gone">${isMoved ? words.moved : words.gone}</p>
+    return html`<p class="gone">${isMoved ? strings.moved : strings.gone}</p>
       <div class="choices">
-        <button type="button" class="button" @click=${() => this.dialog.close()}>${words.close}</button>
+        <button type="button" class="button" @click=${() => this.dialog.close()}>${strings.close}</button>
         <button type="button" class="button primary" ?hidden=${this.isReader || isMoved} @click=${restore}>
-          ${words.restore}
+          ${strings.restore}
         </button>
       </div>`;
   }
@@ -128,18 +128,18 @@ export class WsCard extends LitElement {
     const note = new Note(editing.session, editing.documentId, boardTree, id);
     return html`<div class="head">
         ${field(editing.title(id), {
-          label: words.title,
+          label: strings.title,
           className: 'title',
           placeholder: all.untitled,
           isReadOnly: isReader,
           entered: () => this.dialog.close(),
         })}
         <button type="button" class="close" @click=${() => this.dialog.close()}>
-          ${icons.close}<span class="sr-only">${words.close}</span>
+          ${icons.close}<span class="sr-only">${strings.close}</span>
         </button>
       </div>
       <label class="row">
-        <span>${words.column}</span>
+        <span>${strings.column}</span>
         <select
           ?disabled=${isReader}
           @change=${(event: Event) => {
@@ -154,7 +154,7 @@ export class WsCard extends LitElement {
         </select>
       </label>
       <div class="row" ?hidden=${isReader && card.note === ''}>
-        <span>${words.note}</span>
+        <span>${strings.note}</span>
         ${
           isReader
             ? html`<div class="note">
@@ -163,23 +163,23 @@ export class WsCard extends LitElement {
               </div>`
             : keyed(
                 note.id,
-                html`<ws-note class="note" label=${words.note} .note=${note} .session=${editing.session}
+                html`<ws-note class="note" label=${strings.note} .note=${note} .session=${editing.session}
                   ><p>${guard([card.note], () => withoutMarks(card.note))}</p></ws-note
                 >`,
               )
         }
       </div>
       <label class="row" ?hidden=${isReader && card.tags.length === 0}>
-        <span>${words.tags}</span>
-        ${field(this.#tags(id), { placeholder: words.tagsLike, lengthMax: tagsLengthMax, isReadOnly: isReader })}
+        <span>${strings.tags}</span>
+        ${field(this.#tags(id), { placeholder: strings.tagsLike, lengthMax: tagsLengthMax, isReadOnly: isReader })}
       </label>
       <fieldset ?disabled=${isReader} ?hidden=${isReader && card.people.length === 0}>
-        <legend>${words.people}</legend>
+        <legend>${strings.people}</legend>
         <div class="faces">${this.#everyone(card).map(person => this.#face(card, person))}</div>
       </fieldset>
       <ws-adding .session=${editing.session}></ws-adding>
       <label class="row" ?hidden=${isReader && card.due === undefined}>
-        <span>${words.due}</span>
+        <span>${strings.due}</span>
         <input
           type="date"
           max="9999-12-31"
@@ -193,7 +193,7 @@ export class WsCard extends LitElement {
         />
       </label>
       <label class="row" ?hidden=${card.due === undefined && card.isDone !== true}
-        ><span>${words.done}</span>
+        ><span>${strings.done}</span>
         <input
           class="done"
           type="checkbox"
@@ -204,7 +204,7 @@ export class WsCard extends LitElement {
       ${commentsOf(editing, id, this.directory, isReader)}
       <div class="foot" ?hidden=${isReader}>
         <button type="button" class="button quiet" @click=${() => chooseFiles(files => this.#attach(files))}>
-          ${words.attach}
+          ${strings.attach}
         </button>
         <button
           type="button"
@@ -214,7 +214,7 @@ export class WsCard extends LitElement {
             editing.apply(setCardValue(id, 'archived', card.isArchived !== true));
           }}
         >
-          ${card.isArchived === true ? words.unarchive : words.archive}
+          ${card.isArchived === true ? strings.unarchive : strings.archive}
         </button>
         <button
           type="button"
@@ -225,7 +225,7 @@ export class WsCard extends LitElement {
             void askToMove(editing, id);
           }}
         >
-          ${words.move}
+          ${strings.move}
         </button>
         <button
           type="button"
@@ -235,7 +235,7 @@ export class WsCard extends LitElement {
             void editing.delete(id);
           }}
         >
-          ${words.delete}
+          ${strings.delete}
         </button>
       </div>`;
   }
@@ -258,7 +258,7 @@ export class WsCard extends LitElement {
     return html`<label class="face">
       <input
         type="checkbox"
-        aria-label=${words.assign(isMe ? undefined : name)}
+        aria-label=${strings.assign(isMe ? undefined : name)}
         .checked=${live(people.some(one => isSamePerson(one, person, directory)))}
         @change=${(event: Event) => {
           const { checked } = event.currentTarget as HTMLInputElement;
@@ -267,7 +267,7 @@ export class WsCard extends LitElement {
           editing.apply(assign(id, { ...person, name: stored?.name ?? person.name }, checked, directory));
         }}
       />
-      <ws-avatar name=${name} colour=${colour}></ws-avatar>${isMe ? words.me : nameOf(name)}
+      <ws-avatar name=${name} colour=${colour}></ws-avatar>${isMe ? strings.me : nameOf(name)}
     </label>`;
   }
 }

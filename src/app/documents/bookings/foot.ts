@@ -49,12 +49,12 @@ export function decidingOf(session: SpaceSession): DecidingStrings & { readonly 
   if (group.isRestored && view?.state === 'none')
     return { tone: 'calm', ...takeOverWords.restored, isUrgent: true };
   const nameOf = (deviceId: DeviceId) => nameOfConfirmer(session, deviceId);
-  const said =
+  const label =
     ownDeviceText(session) ??
     decidingStrings(view, nameOf, deviceId => needsLink(session, deviceId), founderName(session));
-  const isUrgent = said.tone === 'waiting';
+  const isUrgent = label.tone === 'waiting';
   const isOffline = isUrgent && view?.isPaused !== true && session.status().pill.type === 'offline';
-  return { ...said, ...(isOffline && strings.offline), isUrgent };
+  return { ...label, ...(isOffline && strings.offline), isUrgent };
 }
 
 export const decidingLine = ({ tone, sentence, detail }: DecidingStrings): TemplateResult =>

@@ -54,12 +54,12 @@ export function seatControls(
       const now = by === undefined ? (requested.has(place) ? 'asked' : 'free') : by.isMine ? 'mine' : 'gone';
       const stands = chosen?.includes(place) === true ? 'chosen' : now;
       const isEnabled = stands === 'chosen' || (stands === 'free' && hasRoom);
-      const said =
+      const label =
         stands === 'gone' ? strings.seatIs.gone(by?.who ?? strings.someone) : strings.seatIs[stands];
       return html`<button
         type="button"
         class="seat ${stands}"
-        aria-label="${strings.seat(place)}, ${said}"
+        aria-label="${strings.seat(place)}, ${label}"
         title=${stands === 'gone' && by?.who !== undefined ? nameOf(by.who) : nothing}
         aria-disabled=${isEnabled ? 'false' : 'true'}
         @click=${() => {

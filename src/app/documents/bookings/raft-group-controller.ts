@@ -7,7 +7,7 @@ import type { RaftGroupView } from '../../../replica/raft-group/view.ts';
 import type { RaftGroupSession } from '../../session/raft-group-session.ts';
 import { Following } from '../../../ui/following.ts';
 
-const lookEveryMs = 1000;
+const pollEveryMs = 1000;
 
 export class RaftGroupController {
   readonly #following: Following<RaftGroupSession>;
@@ -17,7 +17,7 @@ export class RaftGroupController {
       const unsubscribe = group.subscribe(() => host.requestUpdate());
       const timer = window.setInterval(() => {
         if (!document.hidden) host.requestUpdate();
-      }, lookEveryMs);
+      }, pollEveryMs);
       return () => {
         unsubscribe();
         window.clearInterval(timer);

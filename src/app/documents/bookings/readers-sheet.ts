@@ -20,7 +20,7 @@ export function readersSheet(
     ${title}
     <p class="promise deciding"><strong>${strong}</strong> ${rest}</p>
     ${agenda.render(sheet.slots, {
-      line: slot => line(requestsFor(slot)),
+      line: slot => slotRow(requestsFor(slot)),
       brief: slot => briefOf(slot, requestsFor(slot).owners),
     })}
   </div>`;
@@ -33,16 +33,16 @@ export function briefOf(
 ): { readonly said: string; readonly state: 'free' | 'mine' | 'gone' } {
   const left = Math.max(0, places - owners.length);
   if (owners.some(({ isMine }) => isMine)) return { said: strings.yours, state: 'mine' };
-  const said =
+  const label =
     kind !== 'slot'
       ? strings.free(left, places)
       : left > 0
         ? strings.agenda.free
         : nameOf(owners[0]?.who ?? '');
-  return { said, state: left > 0 ? 'free' : 'gone' };
+  return { said: label, state: left > 0 ? 'free' : 'gone' };
 }
 
-function line(requests: Requests): TemplateResult {
+function slotRow(requests: Requests): TemplateResult {
   const { key, kind, places } = requests.slot;
   return html`<li class="bookable" data-key=${key} tabindex="-1">
     <div class="line">

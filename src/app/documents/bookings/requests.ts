@@ -55,13 +55,13 @@ export function askedText(
   { slot, owners, requests }: Requests,
   wording: typeof exportedWording = { ...strings.reader, seat: strings.seat },
 ): string {
-  const seated = (one: Pick<BookingRequest, 'place'>, said: string): string => {
+  const seated = (one: Pick<BookingRequest, 'place'>, text: string): string => {
     const seat = seatOf(slot, one);
-    return seat === undefined ? said : `${wording.seat(seat)}: ${said}`;
+    return seat === undefined ? text : `${wording.seat(seat)}: ${text}`;
   };
-  const said = [
+  const parts = [
     ...owners.map(owner => seated(owner, wording.booked(owner.who))),
     ...requests.map(request => seated(request, wording.asked(request.who))),
   ];
-  return said.join(' · ') || wording.nobody;
+  return parts.join(' · ') || wording.nobody;
 }

@@ -197,7 +197,7 @@ export class SheetRequests {
                     place === 0)),
             ),
         )
-        .flatMap(request => this.#wordsOf(request, group, view, awaited, holders)),
+        .flatMap(request => this.#describe(request, group, view, awaited, holders)),
       others: [...(group?.tracesOf(all) ?? []), ...this.#othersOf(all, slot, group, view)],
     };
   }
@@ -239,7 +239,7 @@ export class SheetRequests {
   }
 
   /** Omits requests that are over. */
-  #wordsOf(
+  #describe(
     request: BookingRequest,
     group: RaftGroupSession | undefined,
     view: RaftGroupView | undefined,

@@ -93,17 +93,17 @@ export function takeOverFrom(
   // A decision that came through the mailbox or another member is as good as a connection to them.
   const sinceMs = Math.max(awayMs, group.decidedMs ?? 0);
   const nowMs = Date.now();
-  const said = strings.takeOver;
+  const labels = strings.takeOver;
   const isFirst = view.state === 'none';
   const offer = offerOf(session, {
-    about: isFirst ? said.first : said.later,
-    button: said.ask,
-    sure: isFirst ? said.sure : said.unseen(dayOf(sinceMs, nowMs)),
+    about: isFirst ? labels.first : labels.later,
+    button: labels.ask,
+    sure: isFirst ? labels.sure : labels.unseen(dayOf(sinceMs, nowMs)),
     needsMailbox: false,
   });
   return offer === nothing || nowMs >= sinceMs + givenUpAfterMs
     ? offer
-    : html`<p class="take-over">${said.soon(dayOf(sinceMs + givenUpAfterMs, nowMs))}</p>`;
+    : html`<p class="take-over">${labels.soon(dayOf(sinceMs + givenUpAfterMs, nowMs))}</p>`;
 }
 
 /** `whoOf`: who made the request with this id. */

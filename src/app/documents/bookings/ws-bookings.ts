@@ -228,7 +228,7 @@ export class WsBookings extends DocumentScreen {
   }
 
   /** A ticket that this device holds is issued at once, even offline. */
-  #take(slot: SheetSlot): void {
+  #bookTicket(slot: SheetSlot): void {
     askBeforeBooking(this.editing, this.#warningsFor([slot]), reply =>
       this.group.take(slot.resource, name =>
         this.editing.apply(this.#asking([{ slot, place: 0 }], false, reply, name)),
@@ -296,14 +296,14 @@ export class WsBookings extends DocumentScreen {
 
   #own(
     slot: SheetSlot,
-    { name, place, tone, words: said, more, actions, together, forecast }: OwnRequest,
+    { name, place, tone, words: text, more, actions, together, forecast }: OwnRequest,
   ): TemplateResult {
     const title = fullTitle(slot);
     const isSeat = slot.kind === 'seats' && place > 0;
     return html`<p class="wish ${tone}">
         <span class="dot" aria-hidden="true"></span
         ><span class="words" title=${more ?? nothing}
-          >${isSeat ? `${strings.seat(place)}: ` : ''}${said}</span
+          >${isSeat ? `${strings.seat(place)}: ` : ''}${text}</span
         >
         ${together.length === 0 ? nothing : html`<span class="with">${strings.together[tone === 'broken' ? 'neither' : 'with'](wholeListOf(together))}</span>`}
         ${actions.map(action => {
@@ -345,7 +345,7 @@ export class WsBookings extends DocumentScreen {
         ${slotState.hasRoom ? nothing : html`<span class="left">${strings.full}</span>`}
         ${joinButton(this.editing, slotState, waiting, () => this.#warningsFor([slot]))}
         ${kind === 'slot' ? slotControl(offered, isAwaited, this.#selection, book) : nothing}
-        ${kind === 'tickets' ? ticketControl(offered, () => this.#take(slot)) : nothing}
+        ${kind === 'tickets' ? ticketControl(offered, () => this.#bookTicket(slot)) : nothing}
         ${
           kind === 'seats'
             ? html`<span class="left">${strings.free(Math.max(0, places - owners.length), places)}</span>`
@@ -355,7 +355,7 @@ export class WsBookings extends DocumentScreen {
       </div>
       ${slotDetails(slot)} ${kind === 'seats' ? seatControls(offered, this.#selection, book) : nothing}
       ${holdersOf(slotState)} ${traces.map(trace => html`<p class="trace">${trace}</p>`)}
-      ${slotState.others.map(said => html`<p class="others">${said}</p>`)}
+      ${slotState.others.map(text => html`<p class="others">${text}</p>`)}
       <div aria-live="polite">
         ${requests.map(request => this.#own(slot, request))}${waitersOf(this.editing, slot, waiting)}
       </div>
@@ -429,7 +429,7 @@ export class WsBookings extends DocumentScreen {
     );
     const { limit, left, over, waiting } = allowanceOf(document, documentId, this.#sheet, group, this.viewer);
     const hasForecast = view?.decides !== true && this.session.hasAllRequests?.(documentId) === true;
-    const lineOf = (slot: SheetSlot): SlotState => {
+    const stateOf = (slot: SheetSlot): SlotState => {
       const slotState = this.#requests.stateOf(slot, group, view, awaited, held =>
         holdersOfTickets(this.session, held),
       );
@@ -458,9 +458,9 @@ export class WsBookings extends DocumentScreen {
           this.#requests
             .for(slot)
             .some(request => isOpen(request, group) && group.decisionOf(request.name) === undefined),
-        brief: slot => briefOf(slot, lineOf(slot).owners),
+        brief: slot => briefOf(slot, stateOf(slot).owners),
         line: slot => {
-          const [slotState, traces] = [lineOf(slot), this.#traces(slot)];
+          const [slotState, traces] = [stateOf(slot), this.#traces(slot)];
           const waitingState = {
             waiters: waiting.get(slot.resource) ?? [],
             mayAsk: !isClosed && left > 0 && !isPast(slot),

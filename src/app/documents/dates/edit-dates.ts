@@ -17,7 +17,7 @@ import { strings as all } from './strings.ts';
 import { shownTitle, fullTitle } from './local-dates.ts';
 import type { OpId } from '../../../crdt/context.ts';
 
-const words = all.edit;
+const strings = all.edit;
 
 /** One line of text that an item holds beside its name. */
 export interface TextField {
@@ -51,7 +51,7 @@ export interface EditRequest<Item extends Scheduled> {
 const scopeField = (scopes: ReturnType<typeof scopesOf>): TemplateResult | typeof nothing =>
   scopes.length < 2
     ? nothing
-    : html`<fieldset class="whole" aria-label=${words.scope}>
+    : html`<fieldset class="whole" aria-label=${strings.scope}>
         ${scopes.map(
           ({ label }, at) =>
             html`<p>
@@ -127,7 +127,7 @@ export async function editItem<Item extends Scheduled>({
       const moved = one.when && { ...(span ? movedAlike(one.when, when, span) : one.when), label };
       const title = moved ? datedTitle(moved) : label;
       if (moved && title !== one.title && taken.has(identityOf(moved)))
-        throw new DateError(words.taken(fullTitle({ title, when: moved })));
+        throw new DateError(strings.taken(fullTitle({ title, when: moved })));
       const refusal = count === undefined ? undefined : places?.refusal(one, count);
       if (refusal !== undefined) throw new DateError(refusal);
       return { before: one, after: { ...one, ...edited, title, when: moved }, count };
@@ -173,12 +173,12 @@ export async function editItem<Item extends Scheduled>({
         value=${times?.[name] ?? ''}
     /></label>`;
   const form = await askFor(
-    { ...words.question, text: fullTitle(item) },
+    { ...strings.question, text: fullTitle(item) },
     html`<label class="whole"
         >${nameLabel}<input name="name" ?required=${!when} value=${when?.label ?? item.title}
       /></label>
       ${times && [input('date', 'date'), input('endDay', 'date'), input('from', 'time'), input('to', 'time')]}
-      ${places && !isNameOnly ? html`<label>${words.places}<input name="places" type="number" required min="1" max=${places.max} value=${places.now} /></label>` : nothing}
+      ${places && !isNameOnly ? html`<label>${strings.places}<input name="places" type="number" required min="1" max=${places.max} value=${places.now} /></label>` : nothing}
       ${shownTexts.map(({ key, label, now }) => html`<label class="whole">${label}<input name="text-${key}" maxlength=${titleLengthMax} value=${now} /></label>`)}
       ${scopeField(scopes)}`,
     filled => {
@@ -200,8 +200,8 @@ export async function editItem<Item extends Scheduled>({
     move !== undefined &&
     (before.when?.startMs !== after.when?.startMs || before.when?.endMs !== after.when?.endMs);
   const ids = retitled.map(({ before }) => before.id);
-  if (overlap !== undefined && !(await ask({ ...words.overlap, text: overlap }))) return;
-  if (!(await ask(editing.question(ids, retitled.some(isMove) ? words.move : words.sure)))) return;
+  if (overlap !== undefined && !(await ask({ ...strings.overlap, text: overlap }))) return;
+  if (!(await ask(editing.question(ids, retitled.some(isMove) ? strings.move : strings.sure)))) return;
   editing.asOneStep(() => {
     for (const change of retitled) {
       const { id, duplicates = [], title, when: moved } = change.after;
@@ -223,7 +223,7 @@ export async function deleteFollowing(
   const scopes = scopesOf(item, items).slice(1);
   const form = await askFor(
     {
-      ...words.delete,
+      ...strings.delete,
       text: scopes.length === 1 ? `${fullTitle(item)}. ${scopes[0]?.label ?? ''}` : fullTitle(item),
     },
     html`${scopeField(scopes)}`,

@@ -152,7 +152,7 @@ function ownReply(answer: Answer, { own, reply }: DateRows): TemplateResult | ty
   if (reply === undefined) return nothing;
   const given = own?.replies.get(answer.key);
   const next = given === undefined ? replies[0] : replies[replies.indexOf(given) + 1];
-  const said = given === undefined ? strings.dates.unanswered : strings.dates.replies[given];
+  const label = given === undefined ? strings.dates.unanswered : strings.dates.replies[given];
   return html`<div class="replies">
       ${replies.map(
         one =>
@@ -170,10 +170,10 @@ function ownReply(answer: Answer, { own, reply }: DateRows): TemplateResult | ty
     <button
       type="button"
       class="reply stepping ${given ?? ''}"
-      aria-label="${said}: ${shownTitle(answer)}"
+      aria-label="${label}: ${shownTitle(answer)}"
       aria-description=${strings.dates.tapToChange}
       @click=${() => reply(answer, next)}
     >
-      ${given === undefined ? icons.plus : signs[given]}${said}
+      ${given === undefined ? icons.plus : signs[given]}${label}
     </button>`;
 }

@@ -269,7 +269,7 @@ export class WsPoll extends DocumentScreen {
     const { by, several, voted } = poll;
     const isRenamed = this.isRenaming(answer.key);
     const traces = this.#traces(answer, people, answer.key);
-    const said = JSON.stringify([
+    const signature = JSON.stringify([
       answer,
       by,
       several,
@@ -281,7 +281,7 @@ export class WsPoll extends DocumentScreen {
       this.opened.has(answer.key),
     ]);
     return guard(
-      [said, this.viewer.directory],
+      [signature, this.viewer.directory],
       () =>
         html`<li data-key=${answer.key}>
           ${
@@ -365,7 +365,7 @@ export class WsPoll extends DocumentScreen {
       ${hasDates || poll.by === 'tally' || declined.length === 0 ? nothing : html`<p class="promise">${strings.none(declined.map(({ name }) => name))}</p>`}
       ${this.#isFixed || !this.isOrganising ? nothing : this.#adding(poll)}
       ${poll.by === 'votes' ? missingLine(this.session, people, directory) : nothing}
-      ${this.#uncounted(poll).map(said => html`<p class="undecided">${said}</p>`)}
+      ${this.#uncounted(poll).map(text => html`<p class="undecided">${text}</p>`)}
       ${readRuleChanges(document, directory)
         .slice(-ruleChangesShown)
         .map(({ change, name }) => html`<p class="trace">${ruleStrings[change].did(name)}</p>`)}

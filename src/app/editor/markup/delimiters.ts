@@ -40,7 +40,7 @@ export function stylesOf(
   survives: (span: Span) => boolean,
 ): Map<Unit | undefined, Styles> {
   const styles = new Map<Unit | undefined, Styles>();
-  const places = new Map<Unit | undefined, number>(all.map((unit, at) => [unit, at]));
+  const indexes = new Map<Unit | undefined, number>(all.map((unit, at) => [unit, at]));
   const apply = (units: readonly Unit[], { kind }: Span, mark: string): void => {
     for (const unit of units) styles.set(unit, { [kind]: mark, ...styles.get(unit) });
   };
@@ -61,7 +61,7 @@ export function stylesOf(
       halves.push(delimiter);
       continue;
     }
-    const between = all.slice(places.get(opener.units[0]), places.get(units[0]));
+    const between = all.slice(indexes.get(opener.units[0]), indexes.get(units[0]));
     const former = new Set([...span.words, ...opener.span.words]);
     // Lines and cells that someone has added between the two do not take the style.
     for (const [n, part] of runsOf(between, (_, next) => !/[\n|]/.test(next.text)).entries())

@@ -73,9 +73,9 @@ function completeTyping(transaction: Transaction, from: number, to: number): Tra
 
   // Backticks are meant to turn markup into text.
   const line = startState.doc.lineAt(from);
-  const isInWords =
+  const isInText =
     from >= line.from + prefixOf(line.text).length && !isRule(line.text) && !fenceOf(line.text);
-  if (text.trim() === '`' && isInWords && startState.selection.main.empty) return [];
+  if (text.trim() === '`' && isInText && startState.selection.main.empty) return [];
 
   // A third dash makes a rule of two that were text.
   if (line.text === '\\--' && text === '-')

@@ -55,7 +55,7 @@ export function readRoles(all: readonly Unit[]): Roles {
   let opening: Role | undefined;
   for (const { type, prefix, obstacle, units: line } of lines) {
     const units = line.filter(({ text }) => text !== '\n');
-    const words = units.slice(prefix.length);
+    const content = units.slice(prefix.length);
     if (type === 'opening-fence') opening = { type, units };
     // A fence is one of a pair only once it is closed.
     if (type === 'closing-fence' && opening) assign(roles, opening);
@@ -63,10 +63,10 @@ export function readRoles(all: readonly Unit[]): Roles {
     assign(roles, {
       type: 'prefix',
       units: units.slice(0, prefix.length),
-      isInert: obstacle !== undefined && words.length > 0,
+      isInert: obstacle !== undefined && content.length > 0,
     });
-    if (type === 'text' && definitionPattern.test(textOf(words)))
-      assign(roles, { type: 'definition', units: words.filter(({ text }) => text === '[').slice(0, 1) });
+    if (type === 'text' && definitionPattern.test(textOf(content)))
+      assign(roles, { type: 'definition', units: content.filter(({ text }) => text === '[').slice(0, 1) });
   }
   for (const passage of passagesOf(lines)) readInline(passage, roles);
   return roles;

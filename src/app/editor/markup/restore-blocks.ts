@@ -67,14 +67,14 @@ function onePrefix(all: readonly Unit[], roles: Roles): Unit[] {
 const isNumbered = (line: string): boolean => marksOf(line).number !== undefined;
 
 /** Content at the start of a line must not read as a prefix or a definition. In a list, a bare number is an empty item. */
-function escapedStart(words: readonly Unit[], roles: Roles, isBelowNumber: boolean): readonly Unit[] {
-  const text = textOf(words);
+function escapedStart(content: readonly Unit[], roles: Roles, isBelowNumber: boolean): readonly Unit[] {
+  const text = textOf(content);
   const isMarkup =
     prefixOf(text) !== '' ||
     definitionPattern.test(text) ||
     (!isBelowNumber && isNumbered(`${text.trim()} `));
   const at = text.search(/[^\s\d]/);
-  return isMarkup && !roles.has(words[at]) ? words.toSpliced(at, 0, ...newEscape(roles)) : words;
+  return isMarkup && !roles.has(content[at]) ? content.toSpliced(at, 0, ...newEscape(roles)) : content;
 }
 
 /** `formerLines`: the number of the line that each character was on before lines were joined. */
@@ -86,8 +86,8 @@ export function restorePrefixes(
   const isPrefix = (unit: Unit): boolean => roles.get(unit)?.type === 'prefix';
   return linesOf(all).flatMap(line => {
     if (!line.some(isPrefix)) return line;
-    const words = line.filter(unit => !isPrefix(unit));
-    const first = words.find(unit => !isBlank(unit) && !roles.has(unit));
+    const content = line.filter(unit => !isPrefix(unit));
+    const first = content.find(unit => !isBlank(unit) && !roles.has(unit));
     // A line that is joined to text loses its prefix. One that is joined to a bare prefix keeps its own.
     const candidates = line.filter(
       unit => isPrefix(unit) && (formerLines.get(unit) ?? 0) <= (formerLines.get(first) ?? Infinity),
@@ -97,11 +97,11 @@ export function restorePrefixes(
       roles,
     );
     let prefix = own.length > 0 ? own : onePrefix(candidates, roles);
-    if (own.length === 0 && isRow(textOf(words))) return words;
-    const start = words[0] ? line.indexOf(words[0]) : Infinity;
+    if (own.length === 0 && isRow(textOf(content))) return content;
+    const start = content[0] ? line.indexOf(content[0]) : Infinity;
     if (prefix.some(unit => line.indexOf(unit) > start)) prefix = unitsOf(textOf(prefix));
     if (!prefix.every(isPrefix)) assign(roles, { type: 'prefix', units: prefix, isInert: false });
-    return prefix.concat(words);
+    return prefix.concat(content);
   });
 }
 

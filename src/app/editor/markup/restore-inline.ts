@@ -28,11 +28,11 @@ const styleKey = (kind: Kind, mark = ''): string => (kind === 'Link' || mark ===
 function isSound(passage: readonly Unit[], roles: Roles, styles: StyleMap): boolean {
   const { spans, roles: read } = readInline(passage);
   const found: StyleMap = new Map();
-  for (const { kind, words, close } of spans) {
-    const isDoubled = [words[0], words.at(-1)].some(unit => spanOf(read.get(unit))?.kind === kind);
+  for (const { kind, words: content, close } of spans) {
+    const isDoubled = [content[0], content.at(-1)].some(unit => spanOf(read.get(unit))?.kind === kind);
     if (isDoubled) return false;
     const mark = textOf(close);
-    for (const unit of words) found.set(unit, { ...found.get(unit), [kind]: mark });
+    for (const unit of content) found.set(unit, { ...found.get(unit), [kind]: mark });
   }
   return passage.every(unit => {
     const role = roles.get(unit);
@@ -55,11 +55,11 @@ interface Draft {
  * Puts new delimiters around the text. The longest style goes outside, unless the order of `kinds` is to
  * decide.
  */
-function draftOf(words: readonly Unit[], styles: StyleMap, isByLength: boolean): Draft {
+function draftOf(content: readonly Unit[], styles: StyleMap, isByLength: boolean): Draft {
   const draft: Draft = { units: [], spans: [] };
   const keyAt = (kind: Kind, at: number): string =>
-    words[at]?.text === '\n' ? '' : styleKey(kind, styles.get(words[at])?.[kind]);
-  const isBlankAt = (at: number): boolean => words[at]?.text.trim() === '';
+    content[at]?.text === '\n' ? '' : styleKey(kind, styles.get(content[at])?.[kind]);
+  const isBlankAt = (at: number): boolean => content[at]?.text.trim() === '';
   const endOf = (kind: Kind, from: number, to: number, left: readonly Kind[]): number => {
     const key = keyAt(kind, from);
     // Emphasis must touch its text, and code can hold no other style.
@@ -71,20 +71,20 @@ function draftOf(words: readonly Unit[], styles: StyleMap, isByLength: boolean):
     const cutLink = isEmphasis && left.includes('Link') ? keyAt('Link', end) : '';
     while (cutLink !== '' && end > from && keyAt('Link', end - 1) === cutLink) end--;
     while (isEmphasis && end > from && isBlankAt(end - 1)) end--;
-    return words.slice(from, end).every(isBlank) ? from : end;
+    return content.slice(from, end).every(isBlank) ? from : end;
   };
   const write = (from: number, to: number, left: readonly Kind[]): void => {
     for (let at = from; at < to;) {
       const ends = left.map(kind => endOf(kind, at, to, left));
       const end = Math.max(at + 1, ...ends);
       const kind = left[ends.indexOf(end)];
-      if (kind === undefined) draft.units.push(...words.slice(at, end));
+      if (kind === undefined) draft.units.push(...content.slice(at, end));
       else {
-        const mark = styles.get(words[at])?.[kind] ?? '';
+        const mark = styles.get(content[at])?.[kind] ?? '';
         const span = {
           kind,
           open: unitsOf(kind === 'Link' ? '[' : mark),
-          words: words.slice(at, end),
+          words: content.slice(at, end),
           close: unitsOf(mark),
         };
         draft.spans.push(span);
@@ -99,7 +99,7 @@ function draftOf(words: readonly Unit[], styles: StyleMap, isByLength: boolean):
       at = end;
     }
   };
-  write(0, words.length, kinds);
+  write(0, content.length, kinds);
   return draft;
 }
 
@@ -107,23 +107,24 @@ function draftOf(words: readonly Unit[], styles: StyleMap, isByLength: boolean):
  * Removes the style from punctuation at a span's edges, beside which Markdown may not read it; or else from
  * all of it.
  */
-function giveUp({ kind, words }: Span, styles: StyleMap): void {
+function giveUp({ kind, words: content }: Span, styles: StyleMap): void {
   const isLetter = (unit: Unit): boolean =>
     /[\p{L}\p{M}\p{N}]/u.test(unit.text) && !styles.get(unit)?.InlineCode;
   const edges = [
-    ...words.slice(0, Math.max(0, words.findIndex(isLetter))),
-    ...words.slice(words.findLastIndex(isLetter) + 1),
+    ...content.slice(0, Math.max(0, content.findIndex(isLetter))),
+    ...content.slice(content.findLastIndex(isLetter) + 1),
   ];
-  for (const unit of edges.length > 0 ? edges : words) styles.set(unit, { ...styles.get(unit), [kind]: '' });
+  for (const unit of edges.length > 0 ? edges : content)
+    styles.set(unit, { ...styles.get(unit), [kind]: '' });
 }
 
 /** Tries drafts until the parser agrees. Each round escapes a character, replaces a `_` or takes a style away, so it ends. */
 function readableDraft(content: readonly Unit[], roles: Roles, styles: StyleMap): Draft {
-  let words = content;
+  let textUnits = content;
   let isByLength = true;
   const escaped = new Set<Unit>();
   for (;;) {
-    const draft = draftOf(words, styles, isByLength);
+    const draft = draftOf(textUnits, styles, isByLength);
     const { roles: read } = readInline(draft.units);
     const failed = draft.spans.filter(
       ({ open, close }) =>
@@ -131,12 +132,15 @@ function readableDraft(content: readonly Unit[], roles: Roles, styles: StyleMap)
         close.some(unit => read.get(unit)?.type !== 'close'),
     );
     const suspects = new Set(
-      failed.flatMap(span => [words[words.findIndex(unit => unit === span.words[0]) - 1], ...span.words]),
+      failed.flatMap(span => [
+        textUnits[textUnits.findIndex(unit => unit === span.words[0]) - 1],
+        ...span.words,
+      ]),
     );
-    const misread = words.filter((unit, at) => {
+    const misread = textUnits.filter((unit, at) => {
       if (
         escaped.has(unit) ||
-        [unit, words[at - 1]].some(one => roles.get(one)?.type === 'escape') ||
+        [unit, textUnits[at - 1]].some(one => roles.get(one)?.type === 'escape') ||
         styles.get(unit)?.InlineCode
       )
         return false;
@@ -151,7 +155,7 @@ function readableDraft(content: readonly Unit[], roles: Roles, styles: StyleMap)
     );
     const weakest = failed.toSorted((a, b) => kinds.indexOf(a.kind) - kinds.indexOf(b.kind)).at(-1);
     if (misread.length > 0)
-      words = words.flatMap(unit => {
+      textUnits = textUnits.flatMap(unit => {
         if (!misread.includes(unit)) return unit;
         const escape = newEscape(roles);
         escaped.add(unit);
@@ -171,14 +175,14 @@ function readableDraft(content: readonly Unit[], roles: Roles, styles: StyleMap)
     else if (isByLength) isByLength = false;
     else {
       giveUp(weakest, styles);
-      styleAtoms(words, styles, weakest.kind);
+      styleAtoms(textUnits, styles, weakest.kind);
     }
   }
 }
 
 /** An atom has a style only as a whole. */
-function styleAtoms(words: readonly Unit[], styles: StyleMap, ...which: readonly Kind[]): void {
-  for (const atom of readInline(words).atoms)
+function styleAtoms(content: readonly Unit[], styles: StyleMap, ...which: readonly Kind[]): void {
+  for (const atom of readInline(content).atoms)
     for (const kind of which)
       if (kind !== 'InlineCode' && atom.some(unit => !styles.get(unit)?.[kind]))
         for (const unit of atom) styles.set(unit, { ...styles.get(unit), [kind]: '' });
@@ -214,9 +218,9 @@ function reusing(old: readonly Unit[], wanted: readonly Unit[], roles: Roles): U
 
 export function restoreInline(passage: readonly Unit[], roles: Roles, styles: StyleMap): readonly Unit[] {
   if (isSound(passage, roles, styles)) return passage;
-  const words = passage.filter(unit => !spanOf(roles.get(unit)));
-  styleAtoms(words, styles, ...kinds);
-  const draft = readableDraft(words, roles, styles);
+  const content = passage.filter(unit => !spanOf(roles.get(unit)));
+  styleAtoms(content, styles, ...kinds);
+  const draft = readableDraft(content, roles, styles);
   for (const span of draft.spans) {
     assign(roles, { type: 'open', units: span.open, span });
     assign(roles, { type: 'close', units: span.close, span });

@@ -78,14 +78,14 @@ export interface Change {
 
 /** The changes that lead to `after`, at the positions of `before`, which begins at `offset`. */
 export function changesTo(before: readonly Unit[], after: readonly Unit[], offset: number): Change[] {
-  const places = new Map<Unit | undefined, number>(
+  const indexes = new Map<Unit | undefined, number>(
     [...before, undefined].map((unit, at) => [unit, offset + at]),
   );
   const changes: Change[] = [];
   let from = offset;
   let insert = '';
   for (const unit of [...after, undefined]) {
-    const to = places.get(unit);
+    const to = indexes.get(unit);
     if (to === undefined) insert += unit?.text ?? '';
     else {
       if (to > from || insert !== '') changes.push({ from, to, insert });

@@ -69,8 +69,8 @@ export function escapesFor(doc: Text, typed: TextSpan, old: string): number[] {
     if (!isReferredTo(doc.toString(), label)) escapes.push(line.from + line.text.indexOf('[', prefix.length));
   }
   // Two dashes above a signature would make a heading of the line before them.
-  const isBelowWords = line.number > 1 && doc.line(line.number - 1).text.trim() !== '';
-  if (isBelowWords && /^(?:--|=+)\s*$/.test(line.text)) escapes.push(line.from);
+  const isBelowText = line.number > 1 && doc.line(line.number - 1).text.trim() !== '';
+  if (isBelowText && /^(?:--|=+)\s*$/.test(line.text)) escapes.push(line.from);
   return escapes;
 }
 
@@ -102,7 +102,7 @@ export function escapedShortcut(
 ): { changes: ChangeSpec; words: TextSpan & { styles: Styles } } | undefined {
   const line = doc.lineAt(to);
   if (!/[*_~]/.test(doc.sliceString(to, to + 1))) return undefined;
-  const [all = '', open = '', words = '', close = ''] =
+  const [all = '', open = '', content = '', close = ''] =
     escapedPair.exec(line.text.slice(0, to - line.from)) ?? [];
   const mark = open.replaceAll('\\', '');
   const kind = shortcutKinds[mark];
@@ -113,15 +113,15 @@ export function escapedShortcut(
       { from, to: from + open.length },
       { from: to - close.length, to },
     ],
-    words: { from, to: from + words.length, styles: { [kind]: mark } },
+    words: { from, to: from + content.length, styles: { [kind]: mark } },
   };
 }
 
 /** Markdown hides the `#` that end a heading. Undefined if there are none. */
 function closingHashes(line: string): number | undefined {
-  const { heading, words } = marksOf(line);
-  const at = heading === '' ? -1 : words.search(/(?<=^|\s)#+\s*$/);
-  return at < 0 ? undefined : line.length - words.length + at;
+  const { heading, words: content } = marksOf(line);
+  const at = heading === '' ? -1 : content.search(/(?<=^|\s)#+\s*$/);
+  return at < 0 ? undefined : line.length - content.length + at;
 }
 
 /** Escapes the `#` that these changes have left at the end of a heading. Those of an imported page stay hidden. */

@@ -6,13 +6,13 @@ import { WidgetType, type EditorView } from '@codemirror/view';
 import { contentStrings } from '../content-strings.ts';
 
 class Aside extends WidgetType {
-  readonly #words: string;
-  constructor(words: string) {
+  readonly #label: string;
+  constructor(label: string) {
     super();
-    this.#words = words;
+    this.#label = label;
   }
   override eq(other: Aside): boolean {
-    return other.#words === this.#words;
+    return other.#label === this.#label;
   }
   override get estimatedHeight(): number {
     return 24;
@@ -20,7 +20,7 @@ class Aside extends WidgetType {
   override toDOM(view: EditorView): HTMLElement {
     const box = document.createElement('div');
     box.className = 'md-aside';
-    box.textContent = this.#words;
+    box.textContent = this.#label;
     box.addEventListener('mousedown', event => {
       event.preventDefault();
       view.dispatch({ selection: { anchor: view.posAtDOM(box) } });

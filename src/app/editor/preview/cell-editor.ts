@@ -229,9 +229,9 @@ class CellEditor {
   #style(): void {
     const { state } = this.#view;
     const content = CaretText.of(state);
-    const words = content?.words;
+    const textRange = content?.words;
     const styles = (['bold', 'italic'] as const).filter(
-      kind => words !== undefined && hasEmphasis(state, words, kind),
+      kind => textRange !== undefined && hasEmphasis(state, textRange, kind),
     );
     const className = styles.map(kind => `md-${kind}`).join(' ');
     if (this.#input.className !== className) this.#input.className = className;
@@ -264,9 +264,9 @@ class CellEditor {
   }
 
   /** Makes the caret's row ready to be written in. */
-  #prepare(hasWords: boolean): CaretText | undefined {
+  #prepare(hasText: boolean): CaretText | undefined {
     const view = this.#view;
-    if (hasWords) this.#claimRow();
+    if (hasText) this.#claimRow();
     const cell = caretCell(view.state);
     if (cell === undefined) return undefined;
     // Without outer pipes, an emptied cell would vanish.

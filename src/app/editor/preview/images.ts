@@ -14,17 +14,17 @@ export const imageArrived = StateEffect.define();
 
 class Picture extends WidgetType {
   readonly #id: DocumentId;
-  readonly #words: string;
+  readonly #altText: string;
   /** While the picture is missing, its alt text is shown instead. */
   readonly #shown: { url: string | undefined };
-  constructor(id: DocumentId, words: string) {
+  constructor(id: DocumentId, altText: string) {
     super();
     this.#id = id;
-    this.#words = words;
+    this.#altText = altText;
     this.#shown = { url: undefined };
   }
   override eq(other: Picture): boolean {
-    return other.#id === this.#id && other.#words === this.#words && this.#shown.url !== undefined;
+    return other.#id === this.#id && other.#altText === this.#altText && this.#shown.url !== undefined;
   }
   override toDOM(view: EditorView): HTMLElement {
     const imageStore = view.state.facet(imageStores);
@@ -33,15 +33,15 @@ class Picture extends WidgetType {
     if (url === undefined) {
       const missing = document.createElement('span');
       missing.className = 'md-missing';
-      missing.textContent = this.#words
-        ? contentStrings.missingNamed(this.#words)
+      missing.textContent = this.#altText
+        ? contentStrings.missingNamed(this.#altText)
         : contentStrings.missingPicture;
       return missing;
     }
     const { info } = imageStore?.get(this.#id) ?? {};
     const image = document.createElement('img');
     image.className = info !== undefined && isLong(info) ? 'md-image md-long' : 'md-image';
-    image.alt = this.#words;
+    image.alt = this.#altText;
     image.src = url;
     if (info !== undefined) [image.width, image.height] = [info.width, info.height];
     image.draggable = false;
@@ -53,8 +53,8 @@ class Picture extends WidgetType {
   }
 }
 
-export function imageOf(id: DocumentId, words: string): WidgetType {
-  return new Picture(id, words);
+export function imageOf(id: DocumentId, altText: string): WidgetType {
+  return new Picture(id, altText);
 }
 
 const arrivals = ViewPlugin.define(view => {

@@ -40,9 +40,9 @@ export interface Source {
   /** Everything that was parsed. */
   readonly text: string;
   /** A picture of this space; undefined: it is not here. */
-  readonly picture?: (id: DocumentId, words: string) => Node | undefined;
+  readonly picture?: (id: DocumentId, label: string) => Node | undefined;
   /** An attached file; without this it is a link to its address, which an export replaces. */
-  readonly file?: (id: string, words: string) => Node;
+  readonly file?: (id: string, label: string) => Node;
   /** Where a document of this space is; undefined: nowhere that the reader could go. */
   readonly hrefOf?: (id: DocumentId) => string | undefined;
   /** What the page defines for all of its text. */
@@ -123,8 +123,8 @@ export function noteSign(name: string): HTMLElement {
 function codeOf(node: SyntaxNode, { text }: Source): HTMLElement {
   const code = document.createElement('code');
   const [open, close] = [node.firstChild, node.lastChild];
-  const words = text.slice(open?.to ?? node.from, close?.from ?? node.to).replace(/\n/g, ' ');
-  const inner = /^ .* $/.test(words) && words.trim() !== '' ? words.slice(1, -1) : words;
+  const content = text.slice(open?.to ?? node.from, close?.from ?? node.to).replace(/\n/g, ' ');
+  const inner = /^ .* $/.test(content) && content.trim() !== '' ? content.slice(1, -1) : content;
   code.textContent = node.parent?.name === 'TableCell' ? inner.replaceAll('\\|', '|') : inner;
   return code;
 }
@@ -137,17 +137,17 @@ function appendLink(parent: HTMLElement, node: SyntaxNode, source: Source, depth
     () => source.definitions?.(),
   );
   const id = address === undefined ? undefined : imageIdOf(address);
-  const words = wordsOf(node);
+  const label = labelOf(node);
   const isPicture = node.name === 'Image';
   const append = (to: HTMLElement): void => {
-    if (words === undefined) to.append(address ?? '');
+    if (label === undefined) to.append(address ?? '');
     else if (isPicture)
-      to.append(plainWords(node, source, words) || (id === undefined ? (address ?? '') : ''));
-    else appendInline(to, node, { ...source, isInLink: true }, depth + 1, words);
+      to.append(plainLabel(node, source, label) || (id === undefined ? (address ?? '') : ''));
+    else appendInline(to, node, { ...source, isInLink: true }, depth + 1, label);
   };
   const fileId = fileIdIn(address ?? '');
   if (fileId !== undefined) {
-    const name = plainWords(node, source, words);
+    const name = plainLabel(node, source, label);
     parent.append(
       source.file?.(fileId, name) ??
         Object.assign(document.createElement('a'), { href: address, textContent: name }),
@@ -155,7 +155,7 @@ function appendLink(parent: HTMLElement, node: SyntaxNode, source: Source, depth
     return;
   }
   if (isPicture && id !== undefined) {
-    const shown = picture?.(id, plainWords(node, source, words));
+    const shown = picture?.(id, plainLabel(node, source, label));
     if (shown === undefined) append(parent);
     else parent.append(shown);
     return;
@@ -180,16 +180,16 @@ function appendLink(parent: HTMLElement, node: SyntaxNode, source: Source, depth
 }
 
 /** A picture's alt text, without any marks. */
-function plainWords(node: SyntaxNode, source: Source, words: TextSpan | undefined): string {
-  if (words === undefined) return '';
+function plainLabel(node: SyntaxNode, source: Source, label: TextSpan | undefined): string {
+  if (label === undefined) return '';
   const box = document.createElement('span');
-  appendInline(box, node, { text: source.text, isInLink: true }, 1, words);
+  appendInline(box, node, { text: source.text, isInLink: true }, 1, label);
   for (const line of box.querySelectorAll('br')) line.replaceWith(' ');
   return box.textContent.replace(/\s+/g, ' ').trim();
 }
 
 /** The range of a link's text: between its first two marks. */
-function wordsOf(node: SyntaxNode): TextSpan | undefined {
+function labelOf(node: SyntaxNode): TextSpan | undefined {
   const [open, close] = node.getChildren('LinkMark');
   if (node.name === 'URL' || node.name === 'Autolink' || open === undefined || close === undefined)
     return undefined;

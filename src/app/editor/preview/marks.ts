@@ -169,8 +169,8 @@ function enter(node: SyntaxNodeRef, context: Context): boolean {
     case 'Comment':
     case 'CommentBlock':
       if (!isTouched(from, to))
-        for (const { index, 0: words } of state.sliceDoc(from, to).matchAll(/<!--[^]*?-->/g))
-          hide(from + index, from + index + words.length);
+        for (const { index, 0: comment } of state.sliceDoc(from, to).matchAll(/<!--[^]*?-->/g))
+          hide(from + index, from + index + comment.length);
       return true;
     case 'Blockquote':
       quoteLines(from, to, context);
@@ -349,14 +349,14 @@ function image(node: SyntaxNode, { state, hide, mark }: Context, active: boolean
   const [first, second] = node.getChildren('LinkMark');
   const address = addressIn(state, node);
   if (address === '' || first === undefined || second === undefined) return;
-  const words = state.sliceDoc(first.to, second.from);
+  const altText = state.sliceDoc(first.to, second.from);
   const id = imageIdOf(address);
   if (id !== undefined) {
-    if (!active) hide(node.from, node.to, imageOf(id, words.replace(/\s+/g, ' ')));
+    if (!active) hide(node.from, node.to, imageOf(id, altText.replace(/\s+/g, ' ')));
     return;
   }
   const href = safeHref(address);
-  if (href === undefined || words === '') return;
+  if (href === undefined || altText === '') return;
   const title = open(href, `\n${contentStrings.remotePicture}`);
   // In a link, it is that link which people follow.
   const isLink = node.parent?.name !== 'Link';

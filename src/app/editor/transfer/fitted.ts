@@ -60,9 +60,9 @@ export function asItems(doc: Text, at: number, markdown: string): string | undef
   const line = doc.lineAt(at);
   const lines = markdown.split('\n').filter(text => text.trim() !== '');
   // Below a line of text only the number 1 begins a list, so "17. April" is plain text too.
-  const isWords = (text: string, n: number): boolean =>
+  const isPlainText = (text: string, n: number): boolean =>
     kindOf(text) === 'words' || (n > 0 && (marksOf(text).number ?? 1) !== 1);
-  const isPlain = lines.length > 1 && lines.every(isWords);
+  const isPlain = lines.length > 1 && lines.every(isPlainText);
   const item = isPlain && at >= line.to - marksOf(line.text).words.length ? listItemAt(doc, line) : undefined;
   return (
     item &&

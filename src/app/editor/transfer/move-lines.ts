@@ -69,11 +69,11 @@ const moveLines =
           ];
     const growth = text.length - (moved.to - moved.from);
     const start = step < 0 ? neighbour.from : own.from + neighbour.to - own.to + (keepsOwn ? growth : 0);
-    const placeOf = (at: number): number =>
+    const positionOf = (at: number): number =>
       start + Math.min(at - own.from, keepsOwn ? own.to - own.from : text.length);
     view.dispatch({
       changes,
-      selection: { anchor: placeOf(main.anchor), head: placeOf(main.head) },
+      selection: { anchor: positionOf(main.anchor), head: positionOf(main.head) },
       scrollIntoView: true,
       annotations: [moveSource.of(moved), moveTarget.of(true)],
       userEvent: 'move.line',

@@ -40,10 +40,10 @@ function linesIn(text: Text, { from, to }: TextSpan): KnownLine[] {
  * escapes.
  */
 function paired(old: KnownLine, copy: KnownLine): MovedLine {
-  const wordsAt = ({ text }: KnownLine): number => text.length - marksOf(text).words.length;
+  const textStart = ({ text }: KnownLine): number => text.length - marksOf(text).words.length;
   const sources: (OpId | undefined)[] = [];
-  const oldStart = wordsAt(old);
-  let next = wordsAt(copy);
+  const oldStart = textStart(old);
+  let next = textStart(copy);
   for (let back = 1; back <= Math.min(oldStart, next); back++)
     sources[next - back] = old.ids[oldStart - back];
   for (let at = oldStart; at < old.text.length; at++) {

@@ -38,8 +38,8 @@ const checklistOf = ({ name, checkItems }: Values, unnamed: string): string =>
 
 function linkOf({ name, url }: Values): string {
   const href = safeHref(textOf(url));
-  const words = literal(textOf(name));
-  return href === undefined ? words : textOf(name) === textOf(url) ? `<${href}>` : `[${words}](<${href}>)`;
+  const label = literal(textOf(name));
+  return href === undefined ? label : textOf(name) === textOf(url) ? `<${href}>` : `[${label}](<${href}>)`;
 }
 
 /** `fields`: the board's custom fields by id. */
@@ -52,7 +52,7 @@ function fieldOf({ idCustomField, idValue, value }: Values, fields: Map<unknown,
 
 export function readTrello(
   board: Values,
-  words: Labels,
+  strings: Labels,
 ): { title: string; content: BoardContent; flaws: Flaw[] } {
   const members = groupedBy(objectsIn(board.members), ({ id }) => id);
   const labels = groupedBy(objectsIn(board.labels), ({ id }) => id);
@@ -69,10 +69,10 @@ export function readTrello(
       : listOf(card.idLabels).flatMap(id => labels.get(id) ?? []);
     const note = [
       textOf(card.desc).trim(),
-      start === undefined ? '' : `${words.start} ${start}`,
+      start === undefined ? '' : `${strings.start} ${start}`,
       ...objectsIn(card.customFieldItems).map(item => fieldOf(item, fields)),
       ...(checklists.get(card.id) ?? inOrder(card.checklists)).map(list =>
-        checklistOf(list, words.checklist),
+        checklistOf(list, strings.checklist),
       ),
       ...objectsIn(card.attachments).map(linkOf),
     ];
@@ -82,7 +82,7 @@ export function readTrello(
       // A label may be only a colour.
       tags: [
         ...own.map(({ name, color }) => textOf(name) || textOf(color)),
-        card.dueComplete === true ? words.done : '',
+        card.dueComplete === true ? strings.done : '',
       ].filter(Boolean),
       people: listOf(card.idMembers)
         .flatMap(id => members.get(id) ?? [])
@@ -103,7 +103,7 @@ export function readTrello(
   const cards = groupedBy(all, ({ idList }) => idList);
   const lists = inOrder(board.lists).filter(({ id, closed }) => closed !== true || cards.has(id));
   for (const id of cards.keys())
-    if (!lists.some(list => list.id === id)) lists.push({ id, name: words.otherCards });
+    if (!lists.some(list => list.id === id)) lists.push({ id, name: strings.otherCards });
   const columns = lists.map(({ id, name, closed }) => ({
     title: textOf(name),
     cards: (cards.get(id) ?? []).map(card => cardOf(card, closed === true)),

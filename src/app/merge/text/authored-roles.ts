@@ -25,12 +25,12 @@ interface Turn {
 }
 
 /** The indexes of the characters that each edit inserted or deleted, with the edits in the order of delivery. */
-function placesByEdit(chars: readonly Char[]): [Edit, number[]][] {
-  const places = new Map<Edit, number[]>();
+function indexesByEdit(chars: readonly Char[]): [Edit, number[]][] {
+  const indexes = new Map<Edit, number[]>();
   for (const [at, { insertedBy, deletedBy }] of chars.entries())
     for (const edit of deletedBy.concat(insertedBy ?? []))
-      if (!places.get(edit)?.push(at)) places.set(edit, [at]);
-  return [...places].sort(([a], [b]) => a.order - b.order);
+      if (!indexes.get(edit)?.push(at)) indexes.set(edit, [at]);
+  return [...indexes].sort(([a], [b]) => a.order - b.order);
 }
 
 /**
@@ -40,12 +40,12 @@ function placesByEdit(chars: readonly Char[]): [Edit, number[]][] {
 function turnsOf(chars: readonly Char[]): Turn[] {
   const turns: Turn[] = [];
   const open = new Map<number, Turn>();
-  for (const [edit, places] of placesByEdit(chars)) {
+  for (const [edit, indexes] of indexesByEdit(chars)) {
     const { chain, counts } = edit.clock;
     const isTyping = edit.ops.every(({ type }) => type === 'insert');
     const turn = open.get(chain);
-    const from = places[0] ?? 0;
-    const to = places.at(-1) ?? 0;
+    const from = indexes[0] ?? 0;
+    const to = indexes.at(-1) ?? 0;
     if (
       turn &&
       isTyping &&

@@ -23,14 +23,14 @@ export function quoteWholeWords(session: SpaceSession, documentId: DocumentId, c
   );
   if (entries.length === 0) return;
   const text = session.pageOf(documentId).crdt();
-  const places = new Map(
+  const positions = new Map(
     splitCells(chars).flatMap(part => part.chars.map(char => [opKey(char.id), { ...part, char }] as const)),
   );
   for (const entry of entries)
     for (const { cell, pieces } of displacedIn(text, [entry])) {
       const rest = [pieces[0], pieces.at(-1)].flatMap(piece => {
-        const place = piece && places.get(opKey(piece.id));
-        return place?.lead ? restOfWord(place.chars, place.lead, place.char) : [];
+        const position = piece && positions.get(opKey(piece.id));
+        return position?.lead ? restOfWord(position.chars, position.lead, position.char) : [];
       });
       reviewDisplaced(session, documentId, [{ cell, pieces: charactersOf(rest) }], () => entry.author);
     }

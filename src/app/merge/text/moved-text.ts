@@ -114,8 +114,8 @@ class Follower {
     stranded: ReadonlySet<Instance>,
     to: Extent,
   ): Carry[] {
-    const places = new Map(chars.map((char, n) => [char, n]));
-    const anchors = chars.filter(char => own.has(char) && !places.has(currentOf(char)));
+    const indexes = new Map(chars.map((char, n) => [char, n]));
+    const anchors = chars.filter(char => own.has(char) && !indexes.has(currentOf(char)));
     // Text in a line that has been deleted since stays where it was written.
     if (!anchors.some(char => currentOf(char).isShown)) return [];
     const runs = runsOf(
@@ -126,7 +126,7 @@ class Follower {
       const [first] = run;
       if (!first || !stranded.has(first)) return [];
       const seen = anchors.filter(({ insertedBy }) => !areConcurrent(insertedBy, first.insertedBy));
-      const behind = seen.findLast(char => (places.get(char) ?? 0) < (places.get(first) ?? 0));
+      const behind = seen.findLast(char => (indexes.get(char) ?? 0) < (indexes.get(first) ?? 0));
       const anchor = behind ?? anchors[0];
       if (anchor === undefined) return [];
       if (behind) {

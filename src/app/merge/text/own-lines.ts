@@ -142,13 +142,11 @@ export function lineStartsIn(chars: readonly Char[], roles: Roles): Map<Char, st
 
 /** Line breaks that several devices put before the same text at once, as each does that repairs it. The first stays. */
 export function repeatedBreaks(chars: readonly Char[], roles: Roles): Char[] {
-  const wroteWords = new Set(
-    chars.flatMap(char => (isBlank(char) || roles.has(char) ? [] : char.insertedBy)),
-  );
+  const wroteText = new Set(chars.flatMap(char => (isBlank(char) || roles.has(char) ? [] : char.insertedBy)));
   // Each run is some line breaks with the markup that was inserted along with them, and the character after those.
   const wroteBreak = new Set(
     chars.flatMap(({ text, insertedBy }) =>
-      text === '\n' && insertedBy && !wroteWords.has(insertedBy) ? insertedBy : [],
+      text === '\n' && insertedBy && !wroteText.has(insertedBy) ? insertedBy : [],
     ),
   );
   const isPartOfBreak = ({ insertedBy }: Char): boolean =>

@@ -283,8 +283,8 @@ function readDeleted(chars: readonly Char[], log: Replica, note: (op: TextOp) =>
   const missing = new Map<string, Char[]>();
   for (const char of chars.filter(({ text }) => text === '').sort((a, b) => a.id.counter - b.id.counter))
     if (!missing.get(char.id.replicaId)?.push(char)) missing.set(char.id.replicaId, [char]);
-  for (let place = log.delivered.length - 1; place >= 0 && missing.size > 0; place--) {
-    const batch = log.delivered.at(place);
+  for (let logIndex = log.delivered.length - 1; logIndex >= 0 && missing.size > 0; logIndex--) {
+    const batch = log.delivered.at(logIndex);
     if (batch === undefined) {
       const unread = [...missing.values()].flat().flatMap(({ text, id }) => (text === '' ? id : []));
       const inserts = olderInserts(log, unread);

@@ -68,7 +68,7 @@ export function separateWords(
 /** Separates two numbers that only the merge has put side by side. */
 function separateNumbers(content: readonly Char[], isTaken: (char: Char) => boolean, repair: Repair): void {
   const shown = shownOf(content);
-  const places = new Map(content.map((char, at) => [char, at]));
+  const indexes = new Map(content.map((char, at) => [char, at]));
   for (const { index, 0: match } of textOf(shown).matchAll(/\p{N} *(?=\p{N})/gu)) {
     const [last, ...spaces] = shown.slice(index, index + match.length);
     const first = shown[index + match.length];
@@ -76,7 +76,7 @@ function separateNumbers(content: readonly Char[], isTaken: (char: Char) => bool
     const separators = spaces.filter(space => viewOf([last, first], after(space.insertedBy)).length === 2);
     deleteCopies(separators, repair);
     if (spaces.length > 0 || repair.inserted.has(first.at)) continue;
-    const joint = [...content.slice(places.get(last), places.get(first)), first];
+    const joint = [...content.slice(indexes.get(last), indexes.get(first)), first];
     const [a, b] = insertionsOf([last, first]).filter(edit => !isUndo(edit));
     const hasJoined = (edit: Edit): boolean => {
       const [left, right] = viewOf(joint, after(edit));

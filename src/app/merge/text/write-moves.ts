@@ -19,10 +19,10 @@ export const positionsOf = ({ surplus, carries }: Followed): number[] => [
 
 /** The ranges of those that are still shown, the last one first. */
 function rangesOf({ text }: TextTransaction, chars: readonly Char[]): { from: number; to: number }[] {
-  const places = chars
+  const found = chars
     .flatMap(({ id }) => positionOfCharacter(text, id) ?? [])
     .filter(({ isShown }) => isShown);
-  const positions = [...new Set(places.map(({ at }) => at))].sort((a, b) => a - b);
+  const positions = [...new Set(found.map(({ at }) => at))].sort((a, b) => a - b);
   return runsOf(positions, (a, b) => a + 1 === b)
     .map(([from = 0, ...more]) => ({ from, to: from + 1 + more.length }))
     .reverse();

@@ -14,7 +14,7 @@ const spanMs = 400;
 
 export function knotsIn(
   traced: readonly Traced[],
-  places: ReadonlyMap<ReplicaId, DeviceIndex>,
+  indexes: ReadonlyMap<ReplicaId, DeviceIndex>,
   names: readonly string[],
 ): readonly Knot[] {
   const knots: Knot[] = [];
@@ -29,7 +29,7 @@ export function knotsIn(
   for (const { atMs, event } of traced) {
     if (event.type === 'batch-closed') note(atMs, 'writes', 'write', sentences.writes);
     if (event.type !== 'batch-delivered' && event.type !== 'member') continue;
-    const about = places.get(event.replicaId);
+    const about = indexes.get(event.replicaId);
     if (about === undefined || about === 0) continue;
     const name = names[about] ?? '';
     const shown = nameOf(name);

@@ -25,7 +25,7 @@ const underWayMaxMs = 3000;
 /** Until the first round trip is known. */
 const firstOneWayMs = 20;
 
-type Said = ReturnType<typeof saidIn>;
+type Decoded = ReturnType<typeof saidIn>;
 export type Source = Pick<SpaceSession, 'network' | 'status' | 'people' | 'group'>;
 
 /** The other end of a link. */
@@ -41,7 +41,7 @@ export class LiveRecorder {
   storedNames: readonly string[] = [];
   readonly #source: Source;
   /** Each message is read once, and not twice a second. */
-  readonly #said = new WeakMap<Uint8Array, Said>();
+  readonly #decoded = new WeakMap<Uint8Array, Decoded>();
   /** The Raft leaders seen since the first read. */
   readonly #led: { readonly by: ReplicaId; readonly term: number; readonly atMs: number }[] = [];
 
@@ -65,18 +65,18 @@ export class LiveRecorder {
       const oneWayMs = (peer?.roundTripMs ?? 2 * firstOneWayMs) / 2;
       lines.set(replicaId, { device, name: names[device] ?? '', oneWayMs, changes });
     }
-    const places = new Map(people.map(({ replicaId }, device) => [replicaId, device]));
+    const indexes = new Map(people.map(({ replicaId }, device) => [replicaId, device]));
     const { messages, elections } = this.#messages(network, lines, nowMs);
     const knots = [
       ...elections,
-      ...this.#leaders(places, names),
-      ...knotsIn(network.traced, places, this.storedNames),
+      ...this.#leaders(indexes, names),
+      ...knotsIn(network.traced, indexes, this.storedNames),
     ];
     const all = [...lines.values()];
     return {
       experiment: {
         ...{ version: 1, seed: 'life', devices: names, text: '', places: [], steps: [] },
-        rules: { voters: this.#voters(places) },
+        rules: { voters: this.#voters(indexes) },
         forMs: tapedMs,
       },
       beginsMs,
@@ -115,7 +115,7 @@ export class LiveRecorder {
     const messages: Message[] = [];
     const candidacies = new Map<string, Knot>();
     /** From the last message to the first: when the next one was received. */
-    const heardMs = new Map<Line, number>();
+    const receivedMs = new Map<Line, number>();
     for (const entry of passed.toReversed()) {
       if (entry.type !== 'sent' && entry.type !== 'heard') continue;
       const replicaId = ends.get(entry.linkId);
@@ -125,10 +125,10 @@ export class LiveRecorder {
       const { kind, words, candidateTerm } = this.#read(bytes);
       const { device, oneWayMs } = line;
       const isOwn = entry.type === 'sent';
-      const isAnswered = (heardMs.get(line) ?? Infinity) - atMs <= underWayMaxMs;
+      const isAnswered = (receivedMs.get(line) ?? Infinity) - atMs <= underWayMaxMs;
       const isCut = stateAt(line.changes, atMs) === 'cut';
       const isLost = isOwn && (isCut || (!isAnswered && nowMs - atMs > underWayMaxMs));
-      if (!isOwn) heardMs.set(line, atMs);
+      if (!isOwn) receivedMs.set(line, atMs);
       const about = { kind, words, bytes: bytes.length, isLost };
       const arrivedMs = isAnswered && !isLost ? atMs + oneWayMs : undefined;
       if (isOwn) messages.push({ ...about, from: 0, to: device, sentMs: atMs, arrivedMs });
@@ -145,10 +145,10 @@ export class LiveRecorder {
     }
     return { messages: messages.reverse(), elections: [...candidacies.values()] };
   }
-  #read(bytes: Uint8Array): Said {
-    let said = this.#said.get(bytes);
-    if (said === undefined) this.#said.set(bytes, (said = saidIn(bytes)));
-    return said;
+  #read(bytes: Uint8Array): Decoded {
+    let decoded = this.#decoded.get(bytes);
+    if (decoded === undefined) this.#decoded.set(bytes, (decoded = saidIn(bytes)));
+    return decoded;
   }
 
   #noteLeader(nowMs: number): void {
@@ -161,15 +161,15 @@ export class LiveRecorder {
     if (last === undefined) this.#led.push({ by, term, atMs: -Infinity });
     else if (last.by !== by || last.term !== term) this.#led.push({ by, term, atMs: nowMs });
   }
-  #voters(places: ReadonlyMap<ReplicaId, DeviceIndex>): readonly DeviceIndex[] {
+  #voters(indexes: ReadonlyMap<ReplicaId, DeviceIndex>): readonly DeviceIndex[] {
     const voters = this.#source.group.view()?.voters ?? [];
     return voters.flatMap(({ isSelf, replicaId }) =>
-      isSelf ? 0 : ((replicaId && places.get(replicaId)) ?? []),
+      isSelf ? 0 : ((replicaId && indexes.get(replicaId)) ?? []),
     );
   }
-  #leaders(places: ReadonlyMap<ReplicaId, DeviceIndex>, names: readonly string[]): readonly Knot[] {
+  #leaders(indexes: ReadonlyMap<ReplicaId, DeviceIndex>, names: readonly string[]): readonly Knot[] {
     return this.#led.flatMap(({ by, term, atMs }): Knot[] => {
-      const device = places.get(by);
+      const device = indexes.get(by);
       if (device === undefined) return [];
       const words = `${device === 0 ? 'lead' : 'leads'} in term ${String(term)}`;
       const sentence = device === 0 ? sentences.youLead(term) : sentences.leads(names[device] ?? '', term);

@@ -22,7 +22,7 @@ export interface LecturePort {
   nowMs(): number;
   /** The lecture state in the presence of every other replica that is connected and has a profile. */
   states(): ReadonlyMap<ReplicaId, LectureState | undefined>;
-  say(word: LectureState | undefined): void;
+  say(state: LectureState | undefined): void;
   /** From now on, blocks the links to all other replicas; undefined unblocks every link. */
   keepTo(company: ReadonlySet<ReplicaId> | undefined): void;
 }
@@ -62,7 +62,7 @@ export class Lecture {
   /** The lecturer whose request for consent we have not answered yet. */
   get asks(): ReplicaId | undefined {
     if (this.#seat !== undefined || this.#lecture !== undefined) return undefined;
-    const lecturers = [...this.#port.states()].filter(([, word]) => word?.type === 'lectures');
+    const lecturers = [...this.#port.states()].filter(([, state]) => state?.type === 'lectures');
     return lecturers.map(([replicaId]) => replicaId).find(replicaId => !this.#answered.has(replicaId));
   }
   get seat(): Readonly<Seat> | undefined {
@@ -70,9 +70,9 @@ export class Lecture {
   }
 
   sit(lecturer: ReplicaId, row: number): void {
-    const word = this.#port.states().get(lecturer);
+    const state = this.#port.states().get(lecturer);
     // A partition that began before we consented does not apply to us.
-    const lastNumber = word?.type === 'lectures' ? (word.parting?.number ?? 0) : 0;
+    const lastNumber = state?.type === 'lectures' ? (state.parting?.number ?? 0) : 0;
     const nowMs = this.#port.nowMs();
     this.#answered.add(lecturer);
     this.#seat = { lecturer, row, sinceMs: nowMs, heardMs: nowMs, lastNumber, apart: undefined };
@@ -85,7 +85,7 @@ export class Lecture {
   standUp(): void {
     if (this.#seat === undefined) return;
     this.#seat = undefined;
-    this.#keepTo(undefined);
+    this.#restrictTo(undefined);
     this.#port.say(undefined);
   }
 
@@ -123,45 +123,45 @@ export class Lecture {
       lecture.parted = undefined;
       this.#port.say({ type: 'lectures' });
     }
-    const words = this.#port.states();
+    const states = this.#port.states();
     for (const lecturer of this.#answered)
-      if (words.has(lecturer) && words.get(lecturer)?.type !== 'lectures') this.#answered.delete(lecturer);
-    if (this.#seat !== undefined) this.#lookFrom(this.#seat, words, nowMs);
+      if (states.has(lecturer) && states.get(lecturer)?.type !== 'lectures') this.#answered.delete(lecturer);
+    if (this.#seat !== undefined) this.#updateSeat(this.#seat, states, nowMs);
   }
 
-  #lookFrom(seat: Seat, words: ReturnType<LecturePort['states']>, nowMs: number): void {
+  #updateSeat(seat: Seat, states: ReturnType<LecturePort['states']>, nowMs: number): void {
     if (seat.apart !== undefined && nowMs >= seat.apart.untilMs) {
       seat.apart = undefined;
       seat.heardMs = nowMs;
-      this.#keepTo(undefined);
+      this.#restrictTo(undefined);
     }
     if (seat.apart === undefined) {
-      const word = words.get(seat.lecturer);
-      if (word !== undefined) seat.heardMs = nowMs;
-      const isOver = words.has(seat.lecturer) && word?.type !== 'lectures';
+      const state = states.get(seat.lecturer);
+      if (state !== undefined) seat.heardMs = nowMs;
+      const isOver = states.has(seat.lecturer) && state?.type !== 'lectures';
       if (isOver || nowMs - seat.heardMs > awayMsMax || nowMs - seat.sinceMs > seatedMsMax) {
         this.standUp();
         return;
       }
-      const parting = word?.type === 'lectures' ? word.parting : undefined;
+      const parting = state?.type === 'lectures' ? state.parting : undefined;
       if (parting === undefined || parting.number <= seat.lastNumber) return;
       seat.lastNumber = parting.number;
       if (seat.row < parting.fromRow) return;
       seat.apart = { parting, untilMs: nowMs + 1000 * parting.forS, company: new Set() };
     }
     const { company, parting } = seat.apart;
-    for (const [replicaId, word] of words) {
+    for (const [replicaId, state] of states) {
       const isBehind =
-        word?.type === 'sits' && word.lecturer === seat.lecturer && word.row >= parting.fromRow;
+        state?.type === 'sits' && state.lecturer === seat.lecturer && state.row >= parting.fromRow;
       if (isBehind) company.add(replicaId);
       // A replica that has only fallen silent stays allowed: otherwise nothing could be received from it
       // again.
       else company.delete(replicaId);
     }
-    this.#keepTo(new Set(company));
+    this.#restrictTo(new Set(company));
   }
 
-  #keepTo(company: ReadonlySet<ReplicaId> | undefined): void {
+  #restrictTo(company: ReadonlySet<ReplicaId> | undefined): void {
     const named = company === undefined ? '' : `only ${[...company].sort().join()}`;
     if (named === this.#company) return;
     this.#company = named;

@@ -27,28 +27,28 @@ export interface Heard {
 
 /** `before`: the previous result. */
 export function placesIn(heard: Heard, before: readonly Attendee[]): readonly Attendee[] {
-  const { people, states: words, reached, lecturer, parting } = heard;
+  const { people, states, reached, lecturer, parting } = heard;
   const isBehind = (row: number | undefined): boolean =>
     row !== undefined && parting !== undefined && row >= parting.fromRow;
-  const places = new Map<ReplicaId, Attendee>();
-  for (const place of before)
-    if (isBehind(place.row)) places.set(place.replicaId, { ...place, state: 'apart' });
+  const attendees = new Map<ReplicaId, Attendee>();
+  for (const attendee of before)
+    if (isBehind(attendee.row)) attendees.set(attendee.replicaId, { ...attendee, state: 'apart' });
   for (const { replicaId, profile, self } of people) {
     if (self || !reached.has(replicaId)) continue;
-    const word = words.get(replicaId);
-    const row = word?.type === 'sits' && word.lecturer === lecturer ? word.row : undefined;
+    const state = states.get(replicaId);
+    const row = state?.type === 'sits' && state.lecturer === lecturer ? state.row : undefined;
     // It may not have learned of the partition yet.
-    places.set(replicaId, { replicaId, profile, row, state: isBehind(row) ? 'apart' : 'heard' });
+    attendees.set(replicaId, { replicaId, profile, row, state: isBehind(row) ? 'apart' : 'heard' });
   }
-  return [...places.values()];
+  return [...attendees.values()];
 }
 
 /** From the front to the back; those without a row come first. */
 export function rowsOf(
-  places: readonly Attendee[],
+  attendees: readonly Attendee[],
 ): readonly (readonly [row: number | undefined, Attendee[]])[] {
   const rows = new Map<number | undefined, Attendee[]>();
-  for (const place of places) rows.set(place.row, [...(rows.get(place.row) ?? []), place]);
+  for (const attendee of attendees) rows.set(attendee.row, [...(rows.get(attendee.row) ?? []), attendee]);
   return [...rows].sort(([a = 0], [b = 0]) => a - b);
 }
 

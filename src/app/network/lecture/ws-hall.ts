@@ -18,7 +18,7 @@ import './ws-wall.ts';
 import type { WsWall } from './ws-wall.ts';
 import { strings } from './strings.ts';
 
-const lookEveryMs = 250;
+const pollEveryMs = 250;
 
 @customElement('ws-hall')
 export class WsHall extends LitElement {
@@ -32,18 +32,18 @@ export class WsHall extends LitElement {
     const lecture = (this.#lecture = new Lecture({
       nowMs: () => performance.now(),
       states: () => readLectureStates(session.lecture.states()),
-      say: word => session.lecture.say(word),
+      say: state => session.lecture.say(state),
       keepTo: company => session.lecture.keepTo(company),
     }));
-    const look = (): void => {
+    const poll = (): void => {
       lecture.look();
       // It re-renders only when its text would change.
-      const shown = this.#words(lecture);
+      const shown = this.#renderKey(lecture);
       if (shown !== this.#shown) this.requestUpdate();
       this.#shown = shown;
     };
-    const unsubscribe = session.subscribe(look);
-    const timer = window.setInterval(look, lookEveryMs);
+    const unsubscribe = session.subscribe(poll);
+    const timer = window.setInterval(poll, pollEveryMs);
     return () => {
       unsubscribe();
       window.clearInterval(timer);
@@ -56,7 +56,7 @@ export class WsHall extends LitElement {
     if (this.session !== undefined) this.#following.follow(this.session);
   }
 
-  #words(lecture: Lecture): string {
+  #renderKey(lecture: Lecture): string {
     const { asks, seat, lectures, parted } = lecture;
     const untilMs = (seat?.apart ?? parted)?.untilMs;
     const left = untilMs === undefined ? '' : countdown(untilMs - performance.now());

@@ -19,7 +19,7 @@ import { styles } from './ws-wall.styles.ts';
 import { showModal } from '../../../ui/back.ts';
 import { strings } from './strings.ts';
 
-const lookEveryMs = 500;
+const pollEveryMs = 500;
 const lengths = [
   [30, strings.halfMinute],
   [60, strings.oneMinute],
@@ -46,19 +46,19 @@ export class WsWall extends LitElement {
     super();
     this.addController({
       hostConnected: () => {
-        this.#timer = window.setInterval(() => this.#look(), lookEveryMs);
+        this.#timer = window.setInterval(() => this.#poll(), pollEveryMs);
       },
       hostDisconnected: () => window.clearInterval(this.#timer),
     });
   }
 
   async show(): Promise<void> {
-    this.#look();
+    this.#poll();
     await this.updateComplete;
     showModal(this.dialog);
   }
 
-  #look(): void {
+  #poll(): void {
     const { session, lecture } = this;
     const people = session.people();
     const lecturer = people.find(({ self }) => self)?.replicaId;
@@ -85,7 +85,7 @@ export class WsWall extends LitElement {
     const apart = this.places.filter(({ row = 0 }) => row >= fromRow).map(({ replicaId }) => replicaId);
     this.last = { apart: new Set(apart), clock: new Map(this.session.network.read().clock) };
     this.lecture.part(fromRow, Number(asked.get('for')));
-    this.#look();
+    this.#poll();
   }
   #end(): void {
     this.dialog.close();
@@ -129,7 +129,7 @@ export class WsWall extends LitElement {
       <div class="foot">
         <ws-qr .text=${this.session.shareLink()} label=${strings.wayIntoRoom}></ws-qr>
         ${lecture.parted === undefined ? this.#levers(rows.map(([row]) => row)) : nothing}
-        <p role="status">${this.#told()}</p>
+        <p role="status">${this.#summary()}</p>
         <button type="button" class="button" @click=${() => this.#end()}>${strings.endLecture}</button>
       </div>
     </dialog>`;
@@ -163,7 +163,7 @@ export class WsWall extends LitElement {
   }
 
   /** During a partition this view knows only one side. */
-  #told(): string {
+  #summary(): string {
     const { last, lecture, places } = this;
     if (last === undefined) return '';
     const written = writtenSince(last.clock, this.session.network.read().clock, id => last.apart.has(id));

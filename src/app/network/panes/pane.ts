@@ -38,14 +38,14 @@ export const profileOf = (view: SessionView, replicaId: ReplicaId): Profile =>
 
 /** In the same order as in the People panel. */
 export function peersOf({ status, devices }: SessionView): readonly PeerStatus[] {
-  const places = new Map(
+  const indexes = new Map(
     [...devices.ownTabs, ...devices.others.flatMap(({ tabs }) => tabs)].map((peer, at) => [
       peer.replicaId,
       at,
     ]),
   );
   return status.peers.toSorted(
-    (a, b) => (places.get(a.replicaId) ?? Infinity) - (places.get(b.replicaId) ?? Infinity),
+    (a, b) => (indexes.get(a.replicaId) ?? Infinity) - (indexes.get(b.replicaId) ?? Infinity),
   );
 }
 

@@ -31,7 +31,7 @@ async function apart(
 }
 
 /** A match outside code. */
-function placeOf({ source }: Look, pattern: RegExp, where: number): RegExpExecArray | undefined {
+function matchOf({ source }: Look, pattern: RegExp, where: number): RegExpExecArray | undefined {
   return pick(
     [...source.matchAll(pattern)].filter(({ index }) => !source.slice(0, index).includes('`')),
     where,
@@ -41,7 +41,7 @@ function placeOf({ source }: Look, pattern: RegExp, where: number): RegExpExecAr
 /** Both replace one value. Then one of them decides in Review, or writes over it. */
 const replaceValue: Clash = async (scene, where) => {
   const { first, stage } = scene;
-  const value = placeOf(first.look, /(?<= )(?:\d{3}|\p{L}{2})(?= |$)/gmu, where);
+  const value = matchOf(first.look, /(?<= )(?:\d{3}|\p{L}{2})(?= |$)/gmu, where);
   if (value === undefined) return;
   const typed: string[] = [];
   await apart(scene, async person => {
@@ -60,7 +60,7 @@ const replaceValue: Clash = async (scene, where) => {
 
 const addWords: Clash = async (scene, where) => {
   const { first, stage, meet } = scene;
-  const line = placeOf(first.look, /^[^|`\n]*\p{L}$/gmu, where);
+  const line = matchOf(first.look, /^[^|`\n]*\p{L}$/gmu, where);
   if (line === undefined) return;
   await first.select(line.index + line[0].length);
   await first.type(' ');
@@ -78,7 +78,7 @@ const addWords: Clash = async (scene, where) => {
 
 /** One moves a task, and the other ticks it or its neighbour. */
 const moveTask: Clash = async (scene, where) => {
-  const tasks = placeOf(scene.first.look, /^(- \[ \] \p{L}[\p{L} ]*)\n- \[ \] \p{L}[\p{L} ]*$/gmu, where);
+  const tasks = matchOf(scene.first.look, /^(- \[ \] \p{L}[\p{L} ]*)\n- \[ \] \p{L}[\p{L} ]*$/gmu, where);
   if (tasks === undefined) return;
   const ticked = tasks[where % 2] ?? '';
   const letter = lettersIn(ticked).at(-1) ?? '';
@@ -93,7 +93,7 @@ const moveTask: Clash = async (scene, where) => {
 
 /** One moves a line, and the other replaces its last word. */
 const moveLine: Clash = async (scene, where) => {
-  const line = placeOf(scene.first.look, /^(?:- \[.\] |#+ )?(\p{L})[\p{L} ]* (\p{L}+)$/gmu, where);
+  const line = matchOf(scene.first.look, /^(?:- \[.\] |#+ )?(\p{L})[\p{L} ]* (\p{L}+)$/gmu, where);
   if (line === undefined) return;
   const [{ length }, letter = '', word = ''] = line;
   const end = line.index + length;

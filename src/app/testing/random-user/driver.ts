@@ -90,7 +90,7 @@ export interface Device {
   /** A dialog that asks for a file is cancelled. */
   click(control: Control, index: number): Promise<void>;
   /** Submits the link form. `label` goes into its text field if that is empty. */
-  submitLink(address: string, words: string): Promise<void>;
+  submitLink(address: string, label: string): Promise<void>;
   setOnline(isOnline: boolean): Promise<void>;
   /** Opens the page anew. */
   reload(): Promise<void>;

@@ -216,11 +216,11 @@ class InPageDevice implements Device {
     await microtasks();
   }
 
-  async submitLink(address: string, words: string): Promise<void> {
+  async submitLink(address: string, label: string): Promise<void> {
     const [addressField, textField] = this.#host.querySelectorAll<HTMLInputElement>('.cm-bar input');
     if (!addressField || !textField) return;
     addressField.value = address;
-    if (textField.value.trim() === '') textField.value = words;
+    if (textField.value.trim() === '') textField.value = label;
     addressField.form?.requestSubmit();
     await microtasks();
   }

@@ -283,7 +283,7 @@ export class Model {
     const text = textOf(page);
     const isFixed = (letter: string): boolean =>
       this.#isOriginal(letter) && text.includes(letter) && !versions.includes(letter);
-    this.#checkPlaces(page, isFixed);
+    this.#checkPositions(page, isFixed);
     this.#checkLines(page, isFixed);
 
     const summary = ({ lines, tables }: Drawn): string[] =>
@@ -347,7 +347,7 @@ export class Model {
     }
   }
 
-  #checkPlaces(page: Drawn, isFixed: (letter: string) => boolean): void {
+  #checkPositions(page: Drawn, isFixed: (letter: string) => boolean): void {
     const text = textOf(page);
     const now = cellsOf(page.tables);
     // What is written in a line that someone moves may follow it (MERGE8), and keeps only its own order.

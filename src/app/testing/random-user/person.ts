@@ -33,7 +33,7 @@ const isInSource = (look: Look): boolean =>
   /\]\([^)]*$/.test(lineBefore(look)) || (lineBefore(look).startsWith('```') && isInCode(look));
 
 /** For each line outside tables, where a click can put the caret: between letters, and on either side of a mark. */
-function caretPlaces(source: string): number[][] {
+function caretPositions(source: string): number[][] {
   return [...source.matchAll(/^(?<marks>(?: *(?:[>-]|#+|\d+\.|\[[ x]\]) )*)(.*)$/gm)]
     .filter(([line]) => !isRow(line))
     .map(({ index, 0: line, 1: marks = '', 2: rest = '' }) => [
@@ -141,23 +141,24 @@ export class Person {
     this.#stage.model.faults.push(...faults);
   }
 
-  async moveTo(place: 'stay' | 'caret' | 'range' | 'cell', where: number): Promise<void> {
+  async moveTo(position: 'stay' | 'caret' | 'range' | 'cell', where: number): Promise<void> {
     const { source, tables, cell } = this.#look;
     const isInTables = this.#stage.story.scope === 'tables';
-    if (place === 'stay' && (cell || !isInTables)) return;
+    if (position === 'stay' && (cell || !isInTables)) return;
     const cells = tables.flatMap((rows, table) =>
       rows.flatMap((texts, row) => texts.map((_, column) => ({ table, row, column }))),
     );
-    const target = place === 'cell' || isInTables ? pick(cells, where) : undefined;
+    const target = position === 'cell' || isInTables ? pick(cells, where) : undefined;
     const detail = Math.floor(where / 100);
     if (target)
       await this.#device.openCell(target, pick(['end', 'all', 'end', 'start'] as const, detail) ?? 'end');
     else {
-      const lines = caretPlaces(source);
+      const lines = caretPositions(source);
       const line = pick(lines, where) ?? [0];
       const anchor = pick([...line, line[0], line.at(-1)], detail) ?? 0;
       const later = lines.flat().filter(at => at > anchor);
-      const head = place === 'range' ? pick(later.slice(0, where % 7 === 0 ? 40 : 6), detail >> 3) : anchor;
+      const head =
+        position === 'range' ? pick(later.slice(0, where % 7 === 0 ? 40 : 6), detail >> 3) : anchor;
       await this.#device.select(anchor, head ?? anchor);
     }
     const before = this.#look;
@@ -247,8 +248,8 @@ export class Person {
     const before = this.#look;
     await run();
     this.#look = await this.#device.look();
-    const place = `${lineBefore(before).slice(-12)}‹${selected(before)}›${lineAfter(before).slice(0, 12)}`;
-    this.#stage.note(this.#number, `${what} at ${JSON.stringify(place)}`, this.#look);
+    const position = `${lineBefore(before).slice(-12)}‹${selected(before)}›${lineAfter(before).slice(0, 12)}`;
+    this.#stage.note(this.#number, `${what} at ${JSON.stringify(position)}`, this.#look);
     this.#stage.model.acted(
       this.#number,
       typeof intent === 'function' ? intent(this.#look) : intent,
@@ -380,7 +381,7 @@ export class Person {
   async #drag(which: number): Promise<void> {
     if (selected(this.#look) === '') await this.moveTo('range', 13 * which);
     const look = this.#look;
-    const to = pick(caretPlaces(look.source).flat(), which) ?? 0;
+    const to = pick(caretPositions(look.source).flat(), which) ?? 0;
     if (look.cell || selected(look) === '' || look.source.includes('```')) return;
     let copies = '';
     const intent = (): Intent => ({

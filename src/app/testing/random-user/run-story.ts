@@ -36,7 +36,7 @@ async function runSteps(driver: Driver, stage: Stage): Promise<void> {
     await driver.settle();
     for (const person of people) await person.rejoin();
   };
-  for (const [device, place, where, action, which, pauseMs] of stage.story.steps) {
+  for (const [device, position, where, action, which, pauseMs] of stage.story.steps) {
     const person = people[device % people.length];
     const other = people[(device + 1) % people.length];
     assert(person !== undefined && other !== undefined, 'a story has people');
@@ -54,8 +54,8 @@ async function runSteps(driver: Driver, stage: Stage): Promise<void> {
       }
     } else {
       await person.resume();
-      if (place !== 'stay' && place !== 'same') last = [place, where];
-      await (place === 'stay' ? person.moveTo(place, where) : person.moveTo(...last));
+      if (position !== 'stay' && position !== 'same') last = [position, where];
+      await (position === 'stay' ? person.moveTo(position, where) : person.moveTo(...last));
       await person.act(action, which);
     }
     await driver.wait(pauseMs);

@@ -38,8 +38,8 @@ const actions = {
 export type Action = keyof typeof actions;
 
 /** Where the caret goes first. `same` is the position that the last person chose. */
-const places = { stay: 7, caret: 4, range: 2, cell: 4, same: 3 };
-export type Place = keyof typeof places;
+const positions = { stay: 7, caret: 4, range: 2, cell: 4, same: 3 };
+export type Place = keyof typeof positions;
 
 export type Step = readonly [
   device: number,
@@ -65,7 +65,7 @@ const weighted = <T extends string>(weights: Readonly<Record<T, number>>): fc.Ar
 
 const step: fc.Arbitrary<Step> = fc.tuple(
   fc.nat(59),
-  weighted(places),
+  weighted(positions),
   fc.nat(99_999),
   weighted(actions),
   fc.nat(9999),

@@ -8,13 +8,13 @@ import type { Device, Driver } from './driver.ts';
  */
 export type Turn = readonly [device: number, place: string, keys: string] | 'meet';
 
-export async function act(device: Device, place: string, keys: string): Promise<void> {
+export async function act(device: Device, where: string, keys: string): Promise<void> {
   await device.focus();
-  if (place !== '') {
-    const start = (await device.look()).source.indexOf(place.replaceAll('‸', ''));
-    assert(start >= 0, `the page has "${place}"`);
-    const anchor = start + place.indexOf('‸');
-    await device.select(anchor, Math.max(anchor, start + place.lastIndexOf('‸') - 1));
+  if (where !== '') {
+    const start = (await device.look()).source.indexOf(where.replaceAll('‸', ''));
+    assert(start >= 0, `the page has "${where}"`);
+    const anchor = start + where.indexOf('‸');
+    await device.select(anchor, Math.max(anchor, start + where.lastIndexOf('‸') - 1));
   }
   for (const [part, name] of keys.matchAll(/\{(.+?)\}|[^{]+/g))
     if (name === 'cut') await device.copy(true);
@@ -30,10 +30,10 @@ export async function takeTurns(driver: Driver, turns: readonly Turn[]): Promise
       await driver.settle();
       continue;
     }
-    const [number, place, keys] = turn;
+    const [number, where, keys] = turn;
     const device = driver.devices[number];
     assert(device !== undefined, 'the story has this device');
-    await act(device, place, keys);
+    await act(device, where, keys);
   }
   const sources = await Promise.all(driver.devices.map(async device => (await device.look()).source));
   assert(new Set(sources).size === 1, 'all devices have one text');

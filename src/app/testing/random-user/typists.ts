@@ -20,8 +20,16 @@ const blocks = [
   { markdown: '- Camp\n  1. Food', item: '→#.' },
 ];
 
-const places = ['next line', 'next line', 'same end', 'empty line', 'placeholder', 'value', 'cell'] as const;
-type Place = (typeof places)[number];
+const positions = [
+  'next line',
+  'next line',
+  'same end',
+  'empty line',
+  'placeholder',
+  'value',
+  'cell',
+] as const;
+type Position = (typeof positions)[number];
 
 const backspace = '\b';
 
@@ -65,10 +73,10 @@ function withoutRestingOnSpaces(strokes: readonly Keystroke[]): Keystroke[] {
   return joined;
 }
 
-function pageFor(place: Place, block: string): string {
-  if (place === 'cell') return '| Item | Note |\n| --- | --- |\n| Food |  |';
-  if (place === 'empty line') return block.replace('Food', '');
-  return place === 'placeholder' || place === 'value' ? `${block} tbd` : block;
+function pageFor(position: Position, block: string): string {
+  if (position === 'cell') return '| Item | Note |\n| --- | --- |\n| Food |  |';
+  if (position === 'empty line') return block.replace('Food', '');
+  return position === 'placeholder' || position === 'value' ? `${block} tbd` : block;
 }
 
 /** Ana's line grows, so the others find its end when their turn comes. */
@@ -88,26 +96,26 @@ function faultsOfSentence(text: string, sentence: string): string[] {
 
 export function typists(random: SeededRandom, link: number | 'apart'): Scenario {
   const letters = new Letters();
-  const place = oneOf(random, places);
+  const position = oneOf(random, positions);
   const block = oneOf(random, blocks);
   const people = 2 + Number(random.below(3) === 0);
-  const head = `# Trip\n\n${pageFor(place, block.markdown)}`;
+  const head = `# Trip\n\n${pageFor(position, block.markdown)}`;
   const tail = oneOf(random, ['', '\n\nEnd', '\n## End']);
   const sentences = Array.from({ length: people }, () => {
-    if (place === 'value') return [letters.fill(oneOf(random, ['N', 'xxx']))];
-    const count = place !== 'cell' && random.below(3) === 0 ? 2 : 1;
+    if (position === 'value') return [letters.fill(oneOf(random, ['N', 'xxx']))];
+    const count = position !== 'cell' && random.below(3) === 0 ? 2 : 1;
     return Array.from({ length: count }, () =>
       letters.fill(oneOf(random, ['xxx xx xx', 'x xxx', 'xx x xxx'])),
     );
   });
   const leadOf = (person: number): string => {
-    if (place === 'next line') return person === 0 ? ' ' : '\n';
-    return place === 'same end' ? ' ' : '';
+    if (position === 'next line') return person === 0 ? ' ' : '\n';
+    return position === 'same end' ? ' ' : '';
   };
   // Identical rivals become one (MERGE4). Those who then type on are writing in one word, so they rest only once they differ.
   const beginAlike = new Set(sentences.map(([first]) => first?.[0])).size === 1;
   const restsAfter = oneOf(random, [beginAlike ? 2 : 1, 2, 3, 4, Infinity, Infinity]);
-  const spreadMs = place === 'next line' ? 1500 : 100 + (link === 'apart' ? 0 : link / 2);
+  const spreadMs = position === 'next line' ? 1500 : 100 + (link === 'apart' ? 0 : link / 2);
   const strokes = sentences.map((own, person) =>
     keystrokesOf(
       random,
@@ -122,11 +130,11 @@ export function typists(random: SeededRandom, link: number | 'apart'): Scenario 
     const selected = head.endsWith('tbd') ? 3 : 0;
     for (const device of driver.devices) {
       await device.focus();
-      if (place === 'cell') await device.openCell({ table: 0, row: 1, column: 1 }, 'end');
+      if (position === 'cell') await device.openCell({ table: 0, row: 1, column: 1 }, 'end');
       else await device.select(head.length - selected, head.length);
     }
     const all = strokes.flatMap(own =>
-      place === 'cell' && driver.sharesFocus ? withoutRestingOnSpaces(own) : own,
+      position === 'cell' && driver.sharesFocus ? withoutRestingOnSpaces(own) : own,
     );
     let nowMs = 0;
     for (const stroke of all.sort((a, b) => a.atMs - b.atMs)) {
@@ -136,22 +144,22 @@ export function typists(random: SeededRandom, link: number | 'apart'): Scenario 
       await driver.wait(atMs - nowMs);
       nowMs = atMs;
       await device.focus();
-      if (place === 'next line' && stroke === strokes[person]?.[0]) await goToEndOfFood(device);
+      if (position === 'next line' && stroke === strokes[person]?.[0]) await goToEndOfFood(device);
       for (const key of keys) await (key === backspace ? device.press('Backspace') : device.type(key));
     }
   }
 
   function checkStored({ source, conflicts, rivals }: Look): string[] {
     // The one exception: a short value that competes is in Review instead.
-    const competing = place === 'value' ? conflicts.flat() : [];
-    const areRivals = link === 'apart' && (place === 'placeholder' || place === 'cell');
+    const competing = position === 'value' ? conflicts.flat() : [];
+    const areRivals = link === 'apart' && (position === 'placeholder' || position === 'cell');
     return [
       ...(areRivals && rivals.length === 0 ? ['review: it does not point to the rivals'] : []),
       ...sentences
         .flat()
         .filter(one => !competing.includes(one))
         .flatMap(one => faultsOfSentence(source, one)),
-      ...(place !== 'value' && conflicts.length > 0 ? [`competing: ${conflicts.join()}`] : []),
+      ...(position !== 'value' && conflicts.length > 0 ? [`competing: ${conflicts.join()}`] : []),
     ];
   }
 
@@ -162,7 +170,7 @@ export function typists(random: SeededRandom, link: number | 'apart'): Scenario 
     if (!/^(?:Trip|Camp|Food|End|Item|Note|[\s/])*$/.test(rest))
       faults.push(`stray: ${JSON.stringify(rest)}`);
     const ownLines = sentences.flatMap((own, person) => own.slice(leadOf(person) === '\n' ? 0 : 1));
-    if (place === 'next line') ownLines.push(`Food ${sentences[0]?.[0] ?? ''}`);
+    if (position === 'next line') ownLines.push(`Food ${sentences[0]?.[0] ?? ''}`);
     for (const line of ownLines) if (!text.split('\n').includes(line)) faults.push(`line: ${line}`);
     const written = page.lines.filter(line => !/^(?:Trip|Camp|End)$/.test(line.text));
     for (const [n, line] of written.entries())
@@ -175,7 +183,7 @@ export function typists(random: SeededRandom, link: number | 'apart'): Scenario 
   return {
     people,
     text: head + tail,
-    description: `${place} ${JSON.stringify(keys)}`,
+    description: `${position} ${JSON.stringify(keys)}`,
     run,
     checkStored,
     checkDrawn,

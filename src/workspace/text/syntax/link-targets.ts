@@ -60,8 +60,8 @@ export function definitionsOf(tree: Tree, slice: Slice): Definitions {
 /** The address in the brackets of `node`. Another one may stand in its text. */
 export function writtenTarget(node: SyntaxNode): SyntaxNode | undefined {
   if (node.name === 'URL') return node;
-  const words = node.name === 'Autolink' ? node.from : (node.getChildren('LinkMark')[1]?.to ?? node.to);
-  return node.getChildren('URL').find(({ from }) => from >= words);
+  const textEnd = node.name === 'Autolink' ? node.from : (node.getChildren('LinkMark')[1]?.to ?? node.to);
+  return node.getChildren('URL').find(({ from }) => from >= textEnd);
 }
 
 /** `node`: a link, a picture, or a bare address. Undefined: it leads nowhere. */

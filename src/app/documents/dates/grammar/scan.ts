@@ -129,6 +129,6 @@ export const placeOf = ({ chosen }: Scan, role: Role): Placed | undefined =>
 
 /** The words that gave this role. */
 export function textOf(found: Scan, role: Role): string {
-  const place = placeOf(found, role);
-  return place ? found.line.slice(place.from, place.end) : '';
+  const reading = placeOf(found, role);
+  return reading ? found.line.slice(reading.from, reading.end) : '';
 }

@@ -377,7 +377,7 @@ const limits: Record<string, () => Promise<unknown>> = {
     await book(pia);
     await settle();
     const quin = await open();
-    // As `admit` does: only a lock part whose owner has one is taken.
+    // As `admit` does: only a access part whose owner has one is accepted.
     world.host.intercept = async (request, address, serve) =>
       request.type === 'put' && address === 'guests' && request.owner !== pia.person.owner
         ? { type: 'refused', reason: 'host-full' }

@@ -1,3 +1,4 @@
+/** Checks whether this device is an admin, and asks before making another person one. */
 import type { DeviceId } from '../../base/ids.ts';
 import type { LockState } from '../../space/access/api.ts';
 import { ask } from '../../ui/ask.ts';

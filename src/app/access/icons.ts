@@ -1,3 +1,4 @@
+/** The icons of the screens about access. */
 import { svg } from 'lit';
 import { icon } from '../../ui/icons.ts';
 

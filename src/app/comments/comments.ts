@@ -134,6 +134,7 @@ function contextFrom(value: Value | undefined): QuoteContext | undefined {
 export const quoteOf = (text: string): string =>
   text.slice(0, quoteLengthMax).replace(/[\ud800-\udbff]$/, '');
 
+/** A comment to be written. A thread's list of them has the stored name `words`. */
 export interface Words extends Profile {
   readonly wallMs: number;
   readonly text: string;

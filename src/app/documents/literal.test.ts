@@ -33,7 +33,7 @@ function theirs(markdown: string): HTMLElement {
   return new DOMParser().parseFromString(html, 'text/html').body;
 }
 
-/** Words among all that could be a mark. */
+/** Text among all that could be a mark. */
 const pieces = fc.oneof(
   { weight: 3, arbitrary: fc.constantFrom('a', 'b', ' ', 'x1', 'Ana', 'é', '漢', '🙂') },
   {

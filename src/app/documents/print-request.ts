@@ -1,3 +1,4 @@
+/** The event by which a screen asks for a document to be printed. */
 import type { SpaceSession } from '../session/space-session.ts';
 import type { CatalogueEntry } from '../../workspace/model/catalogue.ts';
 import type { PagesBy } from './kind.ts';

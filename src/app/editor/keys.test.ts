@@ -37,10 +37,7 @@ function open(marked: string): { page: PlainPage; view: EditorView; asked: Comme
   return { page, view, asked };
 }
 
-/**
- * Returns whether somebody handled the key. What the browser does with an unhandled key is not
- * played.
- */
+/** Returns whether somebody handled the key. What the browser does with an unhandled key is not simulated. */
 function press(
   view: EditorView,
   key: string,

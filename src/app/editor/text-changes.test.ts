@@ -7,7 +7,7 @@ import { composedChanges, sequentialChanges } from '../../space/codemirror/text-
 const textOf = (text: string): Text => Text.of(text.split('\n'));
 const someText = fc.string({ unit: fc.constantFrom('a', 'b', '\n', '\r', '😀', 'é'), maxLength: 40 });
 
-/** Changes at places of the old text, without overlap and in order, as an editor makes them. */
+/** Changes at positions of the old text, without overlap and in order, as an editor makes them. */
 const someChanges = (length: number) =>
   fc
     .array(fc.record({ gap: fc.nat(8), removed: fc.nat(5), insert: someText }), { maxLength: 6 })

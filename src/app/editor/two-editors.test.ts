@@ -38,10 +38,10 @@ const others = fc.constantFrom(
 );
 /** As a share of the text's length. */
 const place = fc.double({ min: 0, max: 1, noNaN: true });
-/** If this place is inside a character of two units, the next one. */
+/** If this position is inside a character of two units, the next one. */
 const whole = (text: string, at: number): number =>
   /[\ud800-\udbff]$/.test(text.slice(0, at)) ? at + 1 : at;
-/** The next place behind a space, a bracket or a quote, where people break lines. */
+/** The next position behind a space, a bracket or a quote, where people break lines. */
 function breakable(text: string, place: number): number {
   const at = Math.round(place * text.length);
   const found = text.slice(at).search(/(?<=[\s()[\]"|*])/);

@@ -86,7 +86,7 @@ describe('a space as files', () => {
     expect(files[file!]).toEqual(await picture());
     expect(strFromU8(files['Plan.md']!)).toContain(`![the *pier*](${file!})`);
     expect(strFromU8(files['plan 2.md']!)).toContain('- Rope (deck)');
-    // Bo wished for it, but nobody has booked it.
+    // Bo requested it, but nobody has booked it.
     expect(strFromU8(files['Who drives.md']!)).toBe(
       '# Who drives\n\n- Van (1 of 3): 2 Ana\n  - Requested by: Bo\n',
     );

@@ -54,7 +54,7 @@ const shrunk = async (bytes: Uint8Array<ArrayBuffer>, type = '', work: typeof fi
 };
 /** On this page and not in a Worker, where a test can change what the browser does. */
 const here = (bytes: Uint8Array<ArrayBuffer>) => shrunk(bytes, '', fitImage);
-/** The dot at a place; the place is given as shares of the whole. */
+/** The pixel at a position, which is given as fractions of the whole. */
 async function dotAt(bytes: Uint8Array<ArrayBuffer>, x: number, y: number): Promise<number[]> {
   const bitmap = await createImageBitmap(new Blob([bytes]));
   const context = new OffscreenCanvas(bitmap.width, bitmap.height).getContext('2d')!;

@@ -28,7 +28,7 @@ export class MergeWatch {
   readonly #replica: Pick<Replica, 'replicaId' | 'delivered' | 'readFurther'>;
   #partition: { readonly fork: number; readonly wallMs: number } | undefined;
   #back: { readonly sinceMs: number; readonly wallMs: number } | undefined;
-  /** Since `#parted`, a peer has had exactly what this tab had. */
+  /** Since `#partition`, a peer has had exactly what this tab had. */
   #wasLevel = false;
 
   /** How much of the log has been scanned, and the log index of this tab's last edit in it. */

@@ -18,7 +18,7 @@ const add = (at: number, insert: string): ApartEdit => ({ at, remove: 0, insert 
 const labels = (place: MergeSite, page: PlainPage): string[] =>
   actsOf(place, page, 'Ana', false).map(({ said, label }) => [said, label].join(' ').trim());
 
-/** The only place, the page, and functions that take back or bring back one side there. */
+/** The only merge site, the page, and functions that revert or restore one side there. */
 function onePlace(before: string, ...edits: readonly (readonly ApartEdit[])[]) {
   const { page, text } = writtenApart(before, ...edits);
   const [place, ...more] = sitesOf(text);

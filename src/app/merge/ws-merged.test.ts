@@ -15,7 +15,7 @@ let session: PlainSession;
 const before = 'Supper at eight.\n\nBring knives.\n\nThe end';
 const yoko = ' Yoko brings the table.';
 const ana = ' Ana brings the lanterns.';
-/** Both wrote at one place; Ana alone deleted something further down. */
+/** Both wrote at one position; Ana alone deleted something further down. */
 const usual = [
   [{ at: 16, remove: 0, insert: yoko }],
   [
@@ -128,7 +128,7 @@ test(
     session.page.receive([{ from: at, to: at, insert: 'LONG ' }], { name: 'Ana', colour: 2 });
     session.changed(session.firstPage);
     await expect.element(places.first()).toHaveTextContent('Yoko brings the LONG table.');
-    // Ana keeps only her words, on her device.
+    // Ana keeps only her text, on her device.
     const from = session.page.text().indexOf(' Yoko');
     const long = session.page.text().indexOf('LONG');
     session.page.receive([

@@ -50,7 +50,7 @@ export interface NewsEntry {
   readonly key: string;
   /** Where a mention is in a page's text. */
   readonly at?: number;
-  /** Of a guest on a sheet. */
+  /** Of a guest on a sheet. `wish` is the booking request's id; the name is stored. */
   readonly request?: { readonly wish: string; readonly did: 'asked' | 'cancelled' | 'changed' };
   readonly by?: DeviceId | undefined;
   /** The comment, or the title of the card or slot. */

@@ -1,3 +1,4 @@
+/** Display names and labels for devices. */
 import type { DeviceId } from '../../base/ids.ts';
 import { Naming } from '../session/naming.ts';
 import type { SpaceSession } from '../session/space-session.ts';

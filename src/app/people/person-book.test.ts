@@ -9,7 +9,7 @@ import { PersonBook } from './person-book.ts';
 import { Document } from '../../crdt/document/document.ts';
 
 const spaceId = 'ab'.repeat(16) as SpaceId;
-/** What the group has agreed on. */
+/** What the Raft group has agreed on. */
 const store = new Map<string, Version>();
 const cancelled = new Set<string>();
 let revision = 0;

@@ -178,7 +178,7 @@ async function keysFor(
     const secret =
       known?.secret ?? (await newSecret(await (await opening).signingKey(made ?? makeDeviceKeys())));
     const spaceKeys = await spaceKeysSoon(secret);
-    // A joiner does not wait for the disk to learn that it has no keyring. The profile's backup in local
+    // A joiner does not wait for the disk to learn that it has no keyring. The space list's copy in local
     // storage knows.
     const isRestricted = keptAside().some(({ spaceId, keyring }) => spaceId === spaceKeys.spaceId && keyring);
     const kept =

@@ -51,7 +51,7 @@ async function open(gathered: Gathered): Promise<LocalSession> {
   const { record, locks, spaceKeys, isJoiner, tabNetwork, device, profiles } = gathered;
   const { spaceId, place, named = [], founds: isFounder = false } = record;
   const firstShown = place?.lastDocument ?? firstPageIdOf(nobleCrypto, spaceId);
-  // Another tab has followed a key rotation since this one chose its keys, or the profile's backup had no
+  // Another tab has followed a key rotation since this one chose its keys, or the space list's copy had no
   // keyring.
   if (record.keyring?.key !== undefined && locks?.keysOf(record).topic !== spaceKeys.topic) {
     history.replaceState(null, '', documentHref(spaceId, firstShown));

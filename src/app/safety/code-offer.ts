@@ -1,3 +1,4 @@
+/** Shows the notice that suggests making a recovery code. */
 import { settingsHref } from '../session/route.ts';
 import { strings } from './strings.ts';
 import { noticeBeside } from './ws-notice.ts';

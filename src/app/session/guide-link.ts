@@ -1,3 +1,4 @@
+/** The link to the user guide. */
 import { html } from 'lit';
 import { appRoot } from './app-root.ts';
 import { frameStrings } from './frame-strings.ts';

@@ -5,7 +5,10 @@
  */
 import { isId, type ReplicaId } from '../../base/ids.ts';
 
-/** A partition: for its duration, devices in row `fromRow` or behind it receive only from each other. */
+/**
+ * A partition: for its duration, devices in row `fromRow` or behind it receive only from each other. It is
+ * sent as `parting`.
+ */
 export interface Parting {
   /** Counts up, so that the same one is not begun twice. */
   readonly number: number;

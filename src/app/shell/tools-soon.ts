@@ -1,3 +1,4 @@
+/** Defers loading the keyboard shortcuts and their dialogs (tools.ts). */
 import { afterOpening, whenLoaded } from '../chunks.ts';
 import { isLetter } from '../../ui/letter-key.ts';
 

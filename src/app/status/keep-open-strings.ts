@@ -1,3 +1,4 @@
+/** UI strings for ws-keep-open.ts. */
 import { t } from '../../ui/messages.ts';
 
 export const strings = {

@@ -1,3 +1,4 @@
+/** The button that saves a date or a booking as a calendar file. */
 import { html, nothing, type TemplateResult } from 'lit';
 import { saveFile } from '../../ui/save-file.ts';
 import { nodeHashOf } from '../../services/guest-links/answer.ts';

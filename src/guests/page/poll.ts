@@ -1,3 +1,4 @@
+/** Renders a poll on the guests' page. */
 import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import type { GuestAnswer, GuestReply } from '../../services/guest-links/answer.ts';

@@ -1,3 +1,4 @@
+/** Matches a guest's booking requests to the slots of a view. */
 import { nodeHashOf } from '../../services/guest-links/answer.ts';
 import type { ShownRequest } from '../person.ts';
 import type { SheetContent, Slot } from '../../services/guest-links/view.ts';

@@ -100,7 +100,7 @@ test('what is held is not exported, nor counted as booked', () => {
   };
   const slots = { resource: 'r', kind: 'seats' } as const;
   expect([...confirmedOf(group, slots, () => undefined)]).toEqual([[2, 'had']]);
-  // A ticket that nobody wishes is in the hand of a device.
+  // A ticket that nobody has requested is held by a device.
   const tickets = { resource: 'r', kind: 'tickets' } as const;
   expect([...confirmedOf(group, tickets, () => undefined)]).toEqual([]);
   expect([...confirmedOf(group, tickets, name => (name === 'had' ? { parts: [] } : undefined))]).toEqual([

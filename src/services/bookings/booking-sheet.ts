@@ -213,7 +213,10 @@ function readSlot(document: Document, documentId: DocumentId, id: OpId): SheetSl
   };
 }
 
-/** Also those for deleted slots. `parts` has only requests that are among `names`. */
+/**
+ * Reads the booking requests, whose map has the stored name `wishes`. It includes those for deleted slots.
+ * `parts` has only requests that are among `names`.
+ */
 export function readRequests(
   document: Document,
   documentId: DocumentId,

@@ -1,4 +1,4 @@
-/** Who asks for which wish, and when. The group here is a list of what it was asked. */
+/** Who submits which booking request, and when. The Raft group here is a list of what it was asked. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
 import { PlainSession } from '../../app/testing/plain-session.ts';

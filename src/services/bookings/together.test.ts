@@ -1,4 +1,6 @@
-/** Joint bookings on real desks and the real rules of bookings, with a seed deciding what happens when. */
+/**
+ * Joint bookings on real submitters and the real rules of bookings, with a seed deciding what happens when.
+ */
 import { expect, test } from 'vitest';
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
 import { SeededRandom } from '../../base/random.ts';

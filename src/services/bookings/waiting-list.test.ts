@@ -1,4 +1,4 @@
-/** Two devices with real documents, and the group's real state machine between them. */
+/** Two devices with real documents, and the Raft group's real state machine between them. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { twoDevices } from '../../app/testing/two-devices.ts';
@@ -31,7 +31,7 @@ const hours = (count: number): Dated[] =>
     label: '',
   }));
 
-/** The group's machine, as the rules of a sheet see it. */
+/** The Raft group's machine, as the rules of a sheet see it. */
 class TestBookings extends Bookings {
   decisionOf(requestId: string) {
     return this.wish(requestId);
@@ -76,7 +76,7 @@ function club(places = 1) {
           random: new Uint8Array(8).fill(count),
         }),
       ),
-    /** `wish`: the name of a guest's single attempt. */
+    /** `requestId`: the id of a guest's single attempt. */
     wait: (session: SpaceSession, who: string, requestId?: string) =>
       run(session, document =>
         joinWaitingList(
@@ -90,7 +90,7 @@ function club(places = 1) {
       for (const step of moveUp(values(session).document, sheetId, group, wallMs))
         values(session).transact(step);
     },
-    /** What every version does: it submits `wishes` for the top-level bookables. */
+    /** What every version does: it submits the booking requests for the top-level slots. */
     submit: (session: SpaceSession) => {
       const { document } = values(session);
       for (const { resource, places: all } of readShownSlots(document, sheetId))

@@ -1,3 +1,4 @@
+/** The public handle of a board, and its snapshots. */
 import { assert } from '../../base/assert.ts';
 import type { OpId } from '../../crdt/context.ts';
 import { cleanTitle, keyOf } from '../../base/values.ts';

@@ -1,3 +1,4 @@
+/** The public handle of a page, and its snapshot. */
 import type { SpaceText } from '../../space/space-text.ts';
 import { exportedMarkdown } from '../../space/pages/shown-markdown.ts';
 import { DocumentHandle } from './document.ts';

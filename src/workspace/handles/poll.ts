@@ -1,3 +1,4 @@
+/** The public handle of a poll, and its snapshots. */
 import type { DeviceId } from '../../base/ids.ts';
 import { datedTitle } from '../../base/time-span.ts';
 import { keyOf } from '../../base/values.ts';

@@ -1,3 +1,4 @@
+/** The public handle of a booking sheet, and its snapshots. */
 import { resourcesMax } from '../../base/limits.ts';
 import {
   addSlotNode,

@@ -1,3 +1,4 @@
+/** The content operations of a board (../kind.ts): creating, copying, exporting and searching it. */
 import type { DocumentId } from '../../../base/ids.ts';
 import { shownText } from '../../../workspace/text/shown-text.ts';
 import type { Part } from '../search-parts.ts';

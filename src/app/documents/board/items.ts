@@ -1,3 +1,4 @@
+/** Describes a board's items to the code that all kinds of document share (`Items` in ../kind.ts). */
 import { isId, type DocumentId } from '../../../base/ids.ts';
 import type { OpId } from '../../../crdt/context.ts';
 import { draftOf } from '../../../ui/drafts.ts';

@@ -1,3 +1,4 @@
+/** The content operations of a booking sheet (../kind.ts): creating, copying, exporting and searching it. */
 import type { DocumentId } from '../../../base/ids.ts';
 import { setOfflineSignUp } from '../../../services/bookings/held-tickets.ts';
 import { questionOf, sharedQuestionKey } from '../../../services/bookings/sign-up.ts';

@@ -1,3 +1,4 @@
+/** Describes a booking sheet's items to the code that all kinds of document share (`Items` in ../kind.ts). */
 import type { DocumentId } from '../../../base/ids.ts';
 import { sheetTree, type BookingSheet, requestsFor } from '../../../services/bookings/booking-sheet.ts';
 import { keyOf } from '../../../base/values.ts';

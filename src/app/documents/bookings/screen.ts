@@ -1,3 +1,4 @@
+/** The entry of the chunk that shows a booking sheet. */
 import { html } from 'lit';
 import type { Screen } from '../kind.ts';
 import './ws-bookings.ts';

@@ -1,3 +1,4 @@
+/** Declares the page as a kind of document (../kind.ts). */
 import type { Kind } from '../kind.ts';
 import { kindStrings } from '../kind-strings.ts';
 

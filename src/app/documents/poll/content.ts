@@ -1,3 +1,4 @@
+/** The content operations of a poll (../kind.ts): creating, copying, exporting and searching it. */
 import type { DocumentId } from '../../../base/ids.ts';
 import type { Part } from '../search-parts.ts';
 import type { SpaceSession } from '../../session/space-session.ts';

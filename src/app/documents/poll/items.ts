@@ -1,3 +1,4 @@
+/** Describes a poll's items to the code that all kinds of document share (`Items` in ../kind.ts). */
 import type { DocumentId } from '../../../base/ids.ts';
 import { keyOf } from '../../../base/values.ts';
 import { directoryOf } from '../../people/directory.ts';

@@ -1,3 +1,4 @@
+/** The stored notices that tell voters about a change of a poll's rules. */
 import type { Notice } from '../../../workspace/model/agreed.ts';
 import type { RuleChange } from '../../../workspace/model/poll.ts';
 

@@ -6,7 +6,7 @@ import { page as documentId } from '../../../replica/line.testing.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import { openInPage } from '../../testing/random-user/in-page.ts';
 
-/** `‸`: where the words go. */
+/** `‸`: where the text goes. */
 const kinds = {
   paragraph: '‸',
   'line below another': 'Above\n‸',
@@ -27,7 +27,7 @@ const runs = [
 /** With a space behind them, or alone on their line. */
 const shortcut = /^(?:(?:#{1,6}|[-*+]|\d[.)]|\[x\])$|(?:#{1,6}|[-*+]|>+|1[.)]|\[x\]) )/;
 
-/** `there`: words in front of which the text is typed. */
+/** `there`: existing text, in front of which the new text is typed. */
 type Case = readonly [kind: keyof typeof kinds, typed: string, there?: string];
 const cases = (Object.keys(kinds) as (keyof typeof kinds)[])
   .flatMap(kind =>

@@ -38,7 +38,7 @@ async function open(text: string, cell?: number) {
   };
   if (cell === undefined) editor.focus();
   else await userEvent.click(root.querySelectorAll('th, td')[cell]!);
-  /** Someone else inserts each text before its words, in one edit. */
+  /** Someone else inserts each text before its anchor text, in one edit. */
   const insert = (...all: (readonly [words: string, text: string])[]) =>
     page.receive(
       all.toReversed().map(([words, insert]) => ({

@@ -232,7 +232,7 @@ function expectSoundMerges(wanted: readonly Case[]): void {
         ...marked.flatMap(({ versions }) => versions),
         ...notices.filter(({ target }) => target.documentId === ids[at]),
       ];
-      // Whichever side is picked at the marked places, the page must be sound.
+      // Whichever side is picked at the marked positions, the page must be sound.
       const faults = [0, 1].flatMap(side => {
         const picked = marked.reduceRight(
           (text, { from, to, versions }) => text.slice(0, from) + versions[side]!.text + text.slice(to),

@@ -5,13 +5,13 @@ import { readLectureState, type LectureState } from '../../session/lecture-state
 import { replica } from '../../testing/plain-status.ts';
 import { Lecture } from './lecture.ts';
 
-/** Everybody hears everybody whose valve and whose own let it through. */
+/** A device receives from another unless either of them blocks the link. */
 class Room {
   nowMs = 0;
   readonly halls: Lecture[] = [];
   readonly #said: (LectureState | undefined)[] = [];
   readonly #company: (ReadonlySet<ReplicaId> | undefined)[] = [];
-  /** Whose words do not come at the moment. */
+  /** Those whose presence does not arrive at the moment. */
   silent: number | undefined;
 
   constructor(count: number) {

@@ -107,7 +107,7 @@ test('the wall shows the rows, and where they are parted', { tags: 'rest' }, asy
   await wall().getByRole('combobox', { name: 'Part before row' }).selectOptions('4');
   await wall().getByRole('button', { name: 'Part the room' }).click();
   expect(session.lecture.said).toEqual({ type: 'lectures', parting: { number: 1, fromRow: 4, forS: 30 } });
-  // Nobody hears Bo any more, and the wall still knows where he sits.
+  // Bo is unreachable, and the projector view still knows where he sits.
   session.lecture.others.delete(bo);
   session.show(status(together, { peers: [peer(1), peer(2, { state: 'gone' }), peer(3)] }), [
     'Ana',

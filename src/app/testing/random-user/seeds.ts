@@ -1,3 +1,4 @@
+/** Chooses the seeds that the random user's tests run. */
 export const range = (first: number, count: number): number[] =>
   Array.from({ length: count }, (_, n) => first + n);
 

@@ -1,3 +1,4 @@
+/** Lets a test format dates as in another locale. */
 import { onTestFinished, vi } from 'vitest';
 import { pageLanguage } from '../../../../ui/language.ts';
 import { spanStrings } from '../../../../ui/span-strings.ts';

@@ -1,3 +1,4 @@
+/** The German vocabulary of the date grammar (../vocabulary.ts). */
 import { counted, type Vocabulary } from '../vocabulary.ts';
 
 /** An adjective with its endings. */

@@ -1,3 +1,4 @@
+/** The English vocabulary of the date grammar (../vocabulary.ts). */
 import { counted, type Vocabulary } from '../vocabulary.ts';
 
 export const en: Vocabulary = {

@@ -11,7 +11,7 @@ import { strings as all } from './strings.ts';
 import { styles } from './ws-locks.styles.ts';
 import { setUrgency } from '../status/urgency.ts';
 
-const strings = all.unshared;
+const texts = all.unshared;
 const excerptLength = 80;
 
 @customElement('ws-unshared')
@@ -52,25 +52,25 @@ export class WsUnshared extends LitElement {
     const parts = this.documents.flatMap(({ title, passages, page }) => [
       `# ${title}`,
       ...passages,
-      ...(page === '' ? [] : [`## ${strings.wholePage}`, page]),
+      ...(page === '' ? [] : [`## ${texts.wholePage}`, page]),
     ]);
-    saveFile(strings.fileName, new Blob([`${parts.join('\n\n')}\n`], { type: 'text/markdown' }));
+    saveFile(texts.fileName, new Blob([`${parts.join('\n\n')}\n`], { type: 'text/markdown' }));
   }
 
   override render(): TemplateResult | typeof nothing {
     const letters = Array.from(this.documents[0]?.passages[0]?.slice(0, 4 * excerptLength) ?? '');
     if (letters.length === 0) return nothing;
     const excerpt = letters.slice(0, excerptLength).join('') + (letters.length > excerptLength ? '…' : '');
-    return html`<section aria-label=${strings.title}>
+    return html`<section aria-label=${texts.title}>
         ${eyeIcon}
         <p class="says">
-          <b>${strings.notice}</b> <q><bdi>${excerpt}</bdi></q>
+          <b>${texts.notice}</b> <q><bdi>${excerpt}</bdi></q>
         </p>
-        <button type="button" class="button" @click=${() => showModal(this.dialog)}>${strings.show}</button>
+        <button type="button" class="button" @click=${() => showModal(this.dialog)}>${texts.show}</button>
       </section>
       <dialog aria-labelledby="title">
-        <h2 id="title">${strings.title}</h2>
-        <p>${strings.about}</p>
+        <h2 id="title">${texts.title}</h2>
+        <p>${texts.about}</p>
         ${this.documents.map(
           ({ title, passages }) =>
             html`<h3>${title}</h3>
@@ -78,9 +78,7 @@ export class WsUnshared extends LitElement {
         )}
         <div class="choices">
           <button type="button" class="button" @click=${() => this.dialog.close()}>${all.close}</button>
-          <button type="button" class="button primary" @click=${() => this.#export()}>
-            ${strings.export}
-          </button>
+          <button type="button" class="button primary" @click=${() => this.#export()}>${texts.export}</button>
         </div>
       </dialog>`;
   }

@@ -23,7 +23,7 @@ function lengthOf(data: DataTransfer | null): number {
 
 const millions = (units: number): string => numberOf(units / 1e6, units < 1e7 ? 1 : 0);
 
-/** `say`: shows a message to the user. */
+/** `report`: shows a message to the user. */
 export function roomOnPage(report: (message: string) => void): Extension {
   const refuses = (data: DataTransfer | null, { state }: EditorView): boolean => {
     const length = lengthOf(data);

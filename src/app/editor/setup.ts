@@ -48,7 +48,7 @@ const typesCharacter = /(?:^| |Mod-|Shift-)Alt-\S(?: |$)/;
 /** Above the title; nothing that a key scrolls to is nearer to the upper edge. */
 export const spaceAbove = 48;
 
-/** `look`: how the text is shown, and the keys for that. */
+/** `presentation`: how the text is shown, and the keys for that. */
 export function editorExtensions(presentation: Extension = markdown, label = contentStrings.page): Extension {
   return [
     // A `\r` that someone else's device wrote is a character like any other, so positions stay equal on both

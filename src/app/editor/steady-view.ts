@@ -32,7 +32,7 @@ export class SteadyView extends EditorView {
   /**
    * Throws if `state` cannot be drawn at all, and leaves nothing behind. CodeMirror's own
    * constructor would leave what it began: plugins that listen to the page and draw in a dead view.
-   * So the view is first made empty, and then gets its state. `tell`: called in the turn in which
+   * So the view is first made empty, and then gets its state. `onFailure`: called in the turn in which
    * the view ends, when the page may be in the middle of reporting an edit.
    */
   constructor(

@@ -5,7 +5,7 @@ import type { SpaceSession } from '../session/space-session.ts';
 export const entryKey = 'vault';
 export const notesKeyOf = (spaceId: string): string => `peerloom vault ${spaceId}`;
 
-/** `say`: shows a message, whichever screen is open. */
+/** `report`: shows a message, whichever screen is open. */
 export function watchVault(session: SpaceSession, report: (message: string) => void): void {
   const { catalogue, spaceId } = session;
   const begin = (): void => {

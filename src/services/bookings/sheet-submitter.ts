@@ -52,7 +52,7 @@ export class SheetSubmitter {
   readonly #attempts = new Map<string, 'in-flight' | 'backing-off'>();
   readonly #deadlinesMs = new Map<string, number>();
 
-  /** `look` asks for another call of `submit`. */
+  /** `wake` asks for another call of `submit`. */
   constructor(documentId: DocumentId, values: SheetValues, asker: Asker, timers: Timers, wake: () => void) {
     this.values = values;
     this.#documentId = documentId;

@@ -1,6 +1,6 @@
 /**
- * Light, dark, or like the system. The choice is for this browser, and is read before anything is
- * drawn.
+ * The colour theme: light, dark, or the system's. The choice is for this browser, and is read before anything
+ * is drawn.
  */
 import { keepChoice, keptChoice } from './kept-choice.ts';
 
@@ -10,8 +10,8 @@ export type Theme = (typeof themes)[number];
 const key = 'peerloom-look';
 
 export function chosenTheme(): Theme {
-  const kept = keptChoice(key);
-  return themes.find(theme => theme === kept) ?? 'system';
+  const stored = keptChoice(key);
+  return themes.find(theme => theme === stored) ?? 'system';
 }
 
 function apply(theme: Theme): void {

@@ -1,6 +1,6 @@
 /**
- * The dialog for a new lock: what it does, what it cannot, and who stays. On a device that is no
- * admin it first says so; going on from there makes an offer.
+ * The key rotation dialog: what a rotation does, what it cannot do, and who keeps access. A device that is
+ * not an admin is told so first; continuing from there makes an offer, which each member accepts or declines.
  */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
@@ -45,10 +45,10 @@ import { wholeListOf } from '../../ui/format.ts';
 import { strings } from './rotation-strings.ts';
 
 export type RotationQuestion =
-  /** `isLost`: only this device goes, and its person's others stay. */
+  /** `isLost`: only this device is removed; its person's other devices stay. */
   | { readonly type: 'remove'; readonly device: DeviceId; readonly name: string; readonly isLost?: boolean }
   | { readonly type: 'renew' }
-  /** A first lock for the sake of reading links, where it has to be an offer. */
+  /** A first access list, needed for reading links, where it has to be an offer. */
   | { readonly type: 'reading' };
 
 interface Asked {
@@ -68,10 +68,10 @@ export class WsNewLock extends LitElement {
   @state() private step: 'not-founder' | 'choosing' | 'locking' = 'choosing';
   /** Undefined while the log is read. */
   @state() private rows: readonly Row[] | undefined;
-  /** What the person has said, over what is proposed. */
+  /** The user's choices, which override the proposals. */
   @state() private chosen: ReadonlyMap<DeviceId, boolean> = new Map();
   @state() private failure: TemplateResult | string = '';
-  /** By fingerprint: what the person has said about a recovery code. */
+  /** By fingerprint: the user's choice about a recovery code. */
   @state() private keptCodes: ReadonlyMap<string, boolean> = new Map();
   @state() private withdrawsAtOnce = false;
   @state() private undoes = false;
@@ -158,7 +158,7 @@ export class WsNewLock extends LitElement {
         const { stays, reason } = shown(one.deviceId) ?? proposalFor(one, listed, occasion);
         return { ...one, stays, ...(reason && { reason }) };
       });
-      // What needs a look stands first. Rows never move under the pointer, so late ones come last.
+      // Rows that need attention come first. Rows never move under the pointer, so late ones come last.
       const rank = ({ deviceId, stays }: Row): number => {
         if (before === undefined) return stays === undefined ? 1 : 2 * Number(stays);
         const at = before.findIndex(row => row.deviceId === deviceId);
@@ -190,7 +190,7 @@ export class WsNewLock extends LitElement {
     };
   }
 
-  /** The devices that stay, that go, or that the person has yet to choose for. */
+  /** The devices that stay, that are removed, or that the user has yet to decide on. */
   #those(stays: boolean | undefined): DeviceId[] {
     const rows = this.rows?.filter(row => (this.chosen.get(row.deviceId) ?? row.stays) === stays);
     return rows?.map(({ deviceId }) => deviceId) ?? [];
@@ -217,7 +217,7 @@ export class WsNewLock extends LitElement {
       : [];
   }
 
-  async #lock(asked: Asked): Promise<void> {
+  async #rotate(asked: Asked): Promise<void> {
     const { session, locks: access, question } = asked;
     this.step = 'locking';
     this.failure = '';
@@ -267,7 +267,7 @@ export class WsNewLock extends LitElement {
 
   #notFounder(asked: Asked): TemplateResult {
     const { session, locks: access } = asked;
-    const said = all.notFounder;
+    const labels = all.notFounder;
     const { founder } = access.state;
     const name = knownName(session, founder);
     const isOld = founder === undefined;
@@ -276,9 +276,9 @@ export class WsNewLock extends LitElement {
       void this.#choose(asked);
       this.dialog.focus();
     };
-    return html`<h2 id="title">${isOld ? said.oldTitle : said.title(admins ?? name)}</h2>
-      <p id="about">${isOld ? said.old : said.about(admins ?? name)}</p>
-      ${isOld ? nothing : html`<p class="quiet">${said.lost}</p>`}
+    return html`<h2 id="title">${isOld ? labels.oldTitle : labels.title(admins ?? name)}</h2>
+      <p id="about">${isOld ? labels.old : labels.about(admins ?? name)}</p>
+      ${isOld ? nothing : html`<p class="quiet">${labels.lost}</p>`}
       <div class="choices">
         <button type="button" class="button ${isOld ? '' : 'quiet'}" @click=${takeOver}>
           ${all.takeOver.open}
@@ -295,8 +295,8 @@ export class WsNewLock extends LitElement {
     const removesAdmin = this.#those(false).some(one => access.state.admins?.includes(one));
     const isFollowed = access.state.isFounder || (isAdmin(session, access.state) && !removesAdmin);
     const lost = lostFounder(asked);
-    const [title, about, yes] = wordsOf(question);
-    const isLocking = this.step === 'locking';
+    const [title, about, yes] = headingsOf(question);
+    const isRotating = this.step === 'locking';
     const removed = question.type === 'remove' ? question : undefined;
     // A dialog that says "Remove Eli" must not keep Eli.
     const keepsRemoved = removed !== undefined && staying.includes(removed.device);
@@ -318,7 +318,7 @@ export class WsNewLock extends LitElement {
       ${this.#own.length > 0 ? html`<p>${strings.otherSpaces}</p>` : nothing}
       ${isFollowed ? nothing : html`<p>${isAdmin(session, access.state) ? strings.adminOffer : `${strings.offer} ${hasCopy ? strings.offerCopy : ''}`}</p>`}
       ${endsGuestLinks && html`<p>${endsGuestLinks}</p>`}
-      <fieldset ?disabled=${isLocking}>
+      <fieldset ?disabled=${isRotating}>
         <legend>${strings.stays}</legend>
         <div class="devices">
           ${repeat(
@@ -334,31 +334,31 @@ export class WsNewLock extends LitElement {
         ${open.length < 2 ? nothing : html`<button type="button" class="button quiet" @click=${keepOpen}>${strings.keepOpen(open.length)}</button>`}
       </fieldset>
       ${question.type === 'reading' ? nothing : html`<p class="quiet">${strings.secondBrowser(removed?.name)}</p>`}
-      ${removed && isFollowed ? this.#undoChoice(isLocking) : nothing}
-      ${question.type === 'reading' ? nothing : this.#terms(session, isLocking)}
+      ${removed && isFollowed ? this.#undoChoice(isRotating) : nothing}
+      ${question.type === 'reading' ? nothing : this.#terms(session, isRotating)}
       ${warning === '' ? nothing : html`<p class="failure" role="alert">${warning}</p>`}
       <p class="failure" role="alert">${this.failure}</p>
       <div class="choices">
-        <p class="count" role="status">${isLocking ? strings.busy : count}</p>
-        <button type="button" class="button" ?disabled=${isLocking} @click=${() => this.dialog.close()}>
+        <p class="count" role="status">${isRotating ? strings.busy : count}</p>
+        <button type="button" class="button" ?disabled=${isRotating} @click=${() => this.dialog.close()}>
           ${all.cancel}
         </button>
         <button
           type="button"
           class="button primary"
-          ?disabled=${isLocking || rows === undefined || keepsRemoved || open.length > 0}
-          @click=${() => void this.#lock(asked)}
+          ?disabled=${isRotating || rows === undefined || keepsRemoved || open.length > 0}
+          @click=${() => void this.#rotate(asked)}
         >
           <span>${isFollowed ? yes : strings.offerYes}</span>
         </button>
       </div>`;
   }
 
-  #undoChoice(isLocking: boolean): TemplateResult {
+  #undoChoice(isRotating: boolean): TemplateResult {
     return html`<label class="device">
       <input
         type="checkbox"
-        ?disabled=${isLocking}
+        ?disabled=${isRotating}
         .checked=${live(this.undoes)}
         @change=${() => (this.undoes = !this.undoes)}
       />
@@ -366,9 +366,9 @@ export class WsNewLock extends LitElement {
     </label>`;
   }
 
-  /** The recovery codes that the lock would end, and what becomes of the old mailbox. */
-  #terms(session: SpaceSession, isLocking: boolean): TemplateResult {
-    const said = strings.codes;
+  /** The recovery codes that the rotation would revoke, and what becomes of the old mailbox. */
+  #terms(session: SpaceSession, isRotating: boolean): TemplateResult {
+    const labels = strings.codes;
     const codes = this.#codes.map(
       ({ fingerprint, deviceId, reason, isKept }) =>
         html`<label class="device">
@@ -377,23 +377,23 @@ export class WsNewLock extends LitElement {
             .checked=${live(isKept)}
             @change=${() => (this.keptCodes = new Map(this.keptCodes).set(fingerprint, !isKept))}
           />
-          <span class="name">${said.keep(knownName(session, deviceId))}</span>
-          <span class="line reason">${said.fingerprint(fingerprint)}</span>
-          <span class="line">${said.reasons[reason]}</span>
+          <span class="name">${labels.keep(knownName(session, deviceId))}</span>
+          <span class="line reason">${labels.fingerprint(fingerprint)}</span>
+          <span class="line">${labels.reasons[reason]}</span>
         </label>`,
     );
     const atOnce = html`<label class="device">
       <input
         type="checkbox"
-        ?disabled=${isLocking}
+        ?disabled=${isRotating}
         .checked=${live(this.withdrawsAtOnce)}
         @change=${() => (this.withdrawsAtOnce = !this.withdrawsAtOnce)}
       />
       <span class="name">${strings.atOnce[0]}</span> <span class="line">${strings.atOnce[1]}</span>
     </label>`;
-    const list = html`<fieldset ?disabled=${isLocking}>
-      <legend>${said.legend}</legend>
-      <p class="quiet">${said.about}</p>
+    const list = html`<fieldset ?disabled=${isRotating}>
+      <legend>${labels.legend}</legend>
+      <p class="quiet">${labels.about}</p>
       <div class="devices">${codes}</div>
     </fieldset>`;
     return html`${codes.length > 0 ? list : nothing}
@@ -454,12 +454,12 @@ async function noteLoss({ runtime }: SpaceSession, keys: readonly PublicKey[]): 
   if (runtime !== undefined) await (await ownPerson(runtime)).lose(keys);
 }
 
-/** The founder's device, if the lock is made without it. */
+/** The founder's device, if the new access list omits it. */
 function lostFounder({ session, locks: { state } }: Asked): DeviceId | undefined {
   return isAdmin(session, state) ? undefined : state.founder;
 }
 
-function wordsOf(question: RotationQuestion): readonly [title: string, about: string, yes: string] {
+function headingsOf(question: RotationQuestion): readonly [title: string, about: string, yes: string] {
   const { remove, renew, reading } = strings;
   switch (question.type) {
     case 'remove':
@@ -478,7 +478,7 @@ declare global {
     'ws-new-lock': WsNewLock;
   }
   interface HTMLElementEventMap {
-    /** Load the locks' screens before telling it. */
+    /** Load `access-screens.ts` before dispatching it. */
     'lock-asked': CustomEvent<RotationQuestion | AdminQuestion>;
   }
 }

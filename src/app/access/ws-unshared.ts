@@ -1,4 +1,4 @@
-/** For a device that wrote and now only reads: the words that never reached the others, to see and to export. */
+/** For a device that has lost write access: shows and exports its text that never reached the others. */
 import { LitElement, css, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
 import { showModal } from '../../ui/back.ts';
@@ -11,7 +11,7 @@ import { strings as all } from './strings.ts';
 import { styles } from './ws-locks.styles.ts';
 import { setUrgency } from '../status/urgency.ts';
 
-const words = all.unshared;
+const texts = all.unshared;
 const excerptLength = 80;
 
 @customElement('ws-unshared')
@@ -52,25 +52,25 @@ export class WsUnshared extends LitElement {
     const parts = this.documents.flatMap(({ title, passages, page }) => [
       `# ${title}`,
       ...passages,
-      ...(page === '' ? [] : [`## ${words.wholePage}`, page]),
+      ...(page === '' ? [] : [`## ${texts.wholePage}`, page]),
     ]);
-    saveFile(words.fileName, new Blob([`${parts.join('\n\n')}\n`], { type: 'text/markdown' }));
+    saveFile(texts.fileName, new Blob([`${parts.join('\n\n')}\n`], { type: 'text/markdown' }));
   }
 
   override render(): TemplateResult | typeof nothing {
     const letters = Array.from(this.documents[0]?.passages[0]?.slice(0, 4 * excerptLength) ?? '');
     if (letters.length === 0) return nothing;
     const excerpt = letters.slice(0, excerptLength).join('') + (letters.length > excerptLength ? '…' : '');
-    return html`<section aria-label=${words.title}>
+    return html`<section aria-label=${texts.title}>
         ${eyeIcon}
         <p class="says">
-          <b>${words.notice}</b> <q><bdi>${excerpt}</bdi></q>
+          <b>${texts.notice}</b> <q><bdi>${excerpt}</bdi></q>
         </p>
-        <button type="button" class="button" @click=${() => showModal(this.dialog)}>${words.show}</button>
+        <button type="button" class="button" @click=${() => showModal(this.dialog)}>${texts.show}</button>
       </section>
       <dialog aria-labelledby="title">
-        <h2 id="title">${words.title}</h2>
-        <p>${words.about}</p>
+        <h2 id="title">${texts.title}</h2>
+        <p>${texts.about}</p>
         ${this.documents.map(
           ({ title, passages }) =>
             html`<h3>${title}</h3>
@@ -78,7 +78,7 @@ export class WsUnshared extends LitElement {
         )}
         <div class="choices">
           <button type="button" class="button" @click=${() => this.dialog.close()}>${all.close}</button>
-          <button type="button" class="button primary" @click=${() => this.#export()}>${words.export}</button>
+          <button type="button" class="button primary" @click=${() => this.#export()}>${texts.export}</button>
         </div>
       </dialog>`;
   }

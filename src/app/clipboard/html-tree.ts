@@ -1,6 +1,6 @@
 /**
- * HTML from outside as a plain tree, for the modules here that make Markdown of it. DOMPurify parses
- * it in a document that is never shown: nothing runs there, and nothing is loaded.
+ * Parses untrusted HTML into a plain tree, for the modules here that make Markdown of it. DOMPurify parses it
+ * in a document that is never shown: nothing runs there, and nothing is loaded.
  */
 import DOMPurify from 'dompurify';
 import { fromDom } from 'hast-util-from-dom';
@@ -9,8 +9,8 @@ export type Element = Extract<ReturnType<typeof fromDom>, { type: 'element' }>;
 export type Child = Element['children'][number];
 
 /**
- * The policy refuses a style in any document, and reports each one. But the style is all that tells
- * a bold word of Google Docs from a plain one. So it is read under this name.
+ * The Content Security Policy blocks and reports `style` attributes in any document. But only the style
+ * distinguishes bold from plain text in Google Docs, so the attribute is renamed to this.
  */
 const styleName = 'data-look';
 
@@ -28,29 +28,29 @@ export function treeOf(html: string): Element {
   const children =
     'children' in tree ? tree.children.flatMap(child => (child.type === 'doctype' ? [] : [child])) : [];
   const body = element('body', children);
-  const looks = looksOfClasses(sheets.join('\n'));
-  if (looks.size > 0) dress(body, looks);
+  const styles = stylesOfClasses(sheets.join('\n'));
+  if (styles.size > 0) applyClassStyles(body, styles);
   return body;
 }
 
 /** Files of Google Docs and of Apple's programs say in a style sheet which words are bold. */
-function looksOfClasses(sheet: string): ReadonlyMap<string, string> {
-  const looks = new Map<string, string>();
+function stylesOfClasses(sheet: string): ReadonlyMap<string, string> {
+  const styles = new Map<string, string>();
   for (const rule of sheet.split('}')) {
-    const [selector = '', look] = rule.split('{').slice(-2);
+    const [selector = '', style] = rule.split('{').slice(-2);
     const [, name] = /(?:^|[>;/])\s*(?:span)?\.([\w-]+)$/.exec(selector.trimEnd().slice(-80)) ?? [];
-    if (name !== undefined && look !== undefined && look.length < 1000) looks.set(name, look);
+    if (name !== undefined && style !== undefined && style.length < 1000) styles.set(name, style);
   }
-  return looks;
+  return styles;
 }
 
-/** Gives each `span` the look of its classes, behind its own. */
-function dress(node: Element, looks: ReadonlyMap<string, string>): void {
+/** Appends the styles of its classes to each `span`'s own. */
+function applyClassStyles(node: Element, styles: ReadonlyMap<string, string>): void {
   if (node.tagName === 'span')
-    node.properties.dataLook = [node.properties.dataLook, ...classesOf(node).map(name => looks.get(name))]
-      .filter(look => typeof look === 'string')
+    node.properties.dataLook = [node.properties.dataLook, ...classesOf(node).map(name => styles.get(name))]
+      .filter(style => typeof style === 'string')
       .join(';');
-  for (const child of node.children) if (isElement(child)) dress(child, looks);
+  for (const child of node.children) if (isElement(child)) applyClassStyles(child, styles);
 }
 
 export const classesOf = ({ properties: { className } }: Element): readonly string[] =>
@@ -98,7 +98,7 @@ function endOfSheet(html: string, at: number): number {
   return end.exec(html) === null ? -1 : end.lastIndex;
 }
 
-/** Behind the `>` that ends the tag at `at`; one inside a value does not. */
+/** The index after the `>` that ends the tag at `at`. A `>` inside an attribute value does not end it. */
 function endOfTag(html: string, at: number): number {
   const next = /=\s*["']|>/g;
   next.lastIndex = at;
@@ -123,7 +123,7 @@ export const element = (
   properties: Element['properties'] = {},
 ): Element => ({ type: 'element', tagName, properties, children: [...children] });
 
-/** What the element's own style says about `property`, in small letters; otherwise ''. */
+/** The value of `property` in the element's inline style, in lower case; otherwise ''. */
 export function styleOf(node: Element, property: string): string {
   const style = node.properties.dataLook;
   if (typeof style !== 'string') return '';
@@ -143,7 +143,7 @@ export function textOf(node: Child): string {
   return 'children' in node ? node.children.map(textOf).join('') : '';
 }
 
-/** Nothing that anybody sees. */
+/** Whether it has no visible content. */
 export const isBlank = (node: Child): boolean =>
   node.type === 'comment' ||
   (node.type === 'text' && /^[\s\u200b\ufeff]*$/.test(node.value)) ||

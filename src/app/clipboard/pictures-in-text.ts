@@ -1,6 +1,6 @@
 /**
- * Markdown that holds whole pictures as `data:` addresses: what Google Docs copies as Markdown, and
- * HackMD. On a page they would be walls of letters, so each becomes a picture of the space.
+ * Extracts pictures that pasted Markdown embeds as `data:` URLs, as Google Docs and HackMD do. On a page they
+ * would be walls of base64, so each is stored as a picture of the space.
  */
 import { pictureInUrl } from '../images/data-url.ts';
 import { pictureAddress } from './clip.ts';
@@ -27,12 +27,12 @@ export async function withPictures(text: string, taker: PictureTaker): Promise<s
   return inline
     .replace(
       /!\[([^\]\n]*)\](?:\(<?(data:image\/[^\s)>]+)>?[^)\n]*\)|\[([^\]\n]*)\])/g,
-      (all, words: string, source: string | undefined, label: string | undefined) => {
+      (all, altText: string, source: string | undefined, label: string | undefined) => {
         const addresses =
           source === undefined
-            ? labelled.get((label === undefined || label === '' ? words : label).toLowerCase())
+            ? labelled.get((label === undefined || label === '' ? altText : label).toLowerCase())
             : taken.get(source);
-        return addresses === undefined ? all : linesOf(wordsOf(words), addresses);
+        return addresses === undefined ? all : linesOf(wordsOf(altText), addresses);
       },
     )
     .trimEnd();

@@ -1,6 +1,5 @@
 /**
- * The comments beside a page: threads in the order of their text, each with its answers. A separate
- * chunk.
+ * The comments beside a page: threads in the order of their text, each with its replies. A separate chunk.
  */
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
@@ -49,15 +48,12 @@ interface Placed extends CommentThread {
   readonly at: number | undefined;
 }
 
-/**
- * Typing moves the places of threads. We read them only this often, so that keystrokes cost
- * nothing.
- */
+/** Typing moves the positions of threads. We read them only this often, so that keystrokes cost nothing. */
 const readEveryMs = 1000;
 /** A quote only has to be recognised, not read in full. */
 const quoteShown = 90;
 
-const placesOf = (threads: readonly Placed[]): string =>
+const positionsOf = (threads: readonly Placed[]): string =>
   threads.map(({ id, at }) => `${id} ${String(at)}`).join('\n');
 
 @customElement('ws-comments')
@@ -75,8 +71,8 @@ export class WsComments extends LitElement {
   readonly #controller = new ValuesController(this);
   readonly #people = new DirectoryController(this);
   #timer: number | undefined;
-  /** The places of the threads when they were last drawn. */
-  #places = '';
+  /** The threads' positions at the last render. */
+  #positions = '';
   /** The open thread, if it was already resolved when it was opened. */
   #amongResolved: string | undefined;
 
@@ -86,14 +82,14 @@ export class WsComments extends LitElement {
     this.addController({
       hostConnected: () => {
         this.#timer = window.setInterval(() => {
-          if (!document.hidden && placesOf(this.#threads()) !== this.#places) this.requestUpdate();
+          if (!document.hidden && positionsOf(this.#threads()) !== this.#positions) this.requestUpdate();
         }, readEveryMs);
       },
       hostDisconnected: () => window.clearInterval(this.#timer),
     });
   }
 
-  /** Focuses the field to write in: the draft, or the answer to the open thread. */
+  /** Focuses the field to write in: the draft, or the reply to the open thread. */
   async focusWriting(): Promise<void> {
     await this.updateComplete;
     const box = this.renderRoot.querySelector<HTMLTextAreaElement>(
@@ -141,7 +137,7 @@ export class WsComments extends LitElement {
   #read(thread: string | undefined): void {
     if (thread !== this.thread) tell(this, 'thread-chosen', thread ?? null);
   }
-  #words(text: string): Words {
+  #newComment(text: string): Words {
     const { name, colour }: Profile = this.session?.profile() ?? { name: '', colour: 1 };
     return { name, colour, wallMs: Date.now(), text };
   }
@@ -153,7 +149,7 @@ export class WsComments extends LitElement {
       byte.toString(16).padStart(2, '0'),
     ).join('');
     const context = this.page && contextOf(this.page, draft);
-    this.#transact(document => beginThread(document, id, { ...draft, context }, this.#words(text)));
+    this.#transact(document => beginThread(document, id, { ...draft, context }, this.#newComment(text)));
     tell(this, 'draft-ended');
     this.#read(id);
   }
@@ -268,7 +264,7 @@ export class WsComments extends LitElement {
         (isRead || this.#hasDraft(id)) && !this.#isReader
           ? this.#box(
               id,
-              said => this.#transact(document => reply(document, id, this.#words(said))),
+              text => this.#transact(document => reply(document, id, this.#newComment(text))),
               () => this.#read(undefined),
             )
           : html`<button
@@ -293,7 +289,7 @@ export class WsComments extends LitElement {
   override render(): TemplateResult {
     if (this.session !== undefined) this.#people.follow(this.session);
     const threads = this.#threads();
-    this.#places = placesOf(threads);
+    this.#positions = positionsOf(threads);
     // A thread stays where it is while a reply is being written, even if someone resolves it.
     const open = threads.filter(
       ({ id, resolved }) => !resolved || (this.#hasDraft(id) && id !== this.#amongResolved),

@@ -5,27 +5,27 @@ import { prefixOf } from '../../workspace/text/line-marks.ts';
 
 const names = new Set(['ListMark', 'QuoteMark', 'HeaderMark']);
 
-/** Where the words of a line begin. */
+/** Where a line's text begins, after its marks. */
 export function wordsFrom(state: EditorState, { from, text }: Line): number {
   const prefix = prefixOf(text);
   if (prefix === '') return from;
   // Further blanks are hidden with any mark but a quote's.
   const length = prefix.length + (/> ?$/.test(prefix) ? 0 : text.slice(prefix.length).search(/[^ \t]|$/));
-  let words = from;
+  let textStart = from;
   syntaxTree(state).iterate({
     from,
     to: from + length,
     enter: ({ name }) => {
-      if (names.has(name)) words = from + length;
-      return words === from && !name.endsWith('Code');
+      if (names.has(name)) textStart = from + length;
+      return textStart === from && !name.endsWith('Code');
     },
   });
-  return words;
+  return textStart;
 }
 
 /**
- * How many blanks belong to the mark of an item. `text`: what stands behind it. More than four, and
- * the words are code.
+ * How many blanks belong to the mark of an item. `text`: what stands behind it. More than four, and the text
+ * is code.
  */
 export function blanksBefore(text: string): number {
   const blanks = /^[ \t]{1,4}(?=[^ \t\n])/.exec(text)?.[0].length ?? 0;

@@ -1,6 +1,6 @@
 /**
- * Find and replace in the whole page: a separate chunk, loaded when somebody first searches. The
- * browser's own search finds only the lines in sight, since the editor draws no others.
+ * Find and replace in the whole page: a separate chunk, loaded when somebody first searches. The browser's
+ * own search finds only the visible lines, since the editor draws no others.
  */
 import { html, nothing, render, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
@@ -285,7 +285,7 @@ class FindPanel implements Panel {
   }
 }
 
-const look = EditorView.theme({
+const theme = EditorView.theme({
   '.cm-panels': { background: 'var(--paper)', color: 'var(--ink)', zIndex: '3' },
   '.cm-panels-top': { borderBottom: '1px solid var(--line)' },
   '.cm-find': { padding: '6px 16px', font: '400 14px/20px var(--ui)' },
@@ -344,10 +344,10 @@ const keys = keymap.of([
   { key: 'Escape', run: closeFind, scope },
 ]);
 
-/** Opens the search, with the words that are selected. */
+/** Opens the search, with the selected text. */
 export function openFind(view: EditorView): void {
   if (view.state.field(search, false) === undefined)
-    view.dispatch({ effects: StateEffect.appendConfig.of([search, look, keys]) });
+    view.dispatch({ effects: StateEffect.appendConfig.of([search, theme, keys]) });
   const { main } = view.state.selection;
   const { text = '' } = main.empty ? {} : shownIn(view.state, main);
   view.dispatch({ effects: setSearch.of({ isOpen: true, ...(/^[^\n\t]{1,100}$/.test(text) && { text }) }) });

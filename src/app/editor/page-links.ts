@@ -22,11 +22,11 @@ export interface LinkedDocument {
 /** The documents that a page can link to. */
 const documents = Facet.define<() => readonly LinkedDocument[]>();
 
-/** More than anybody reads: a further letter finds the rest. */
+/** Typing another letter narrows the list. */
 const choicesMax = 8;
 
 function choices(state: EditorState, typed: string): Choice[] {
-  // Who closes the brackets means them.
+  // Someone who types the closing bracket means literal brackets.
   if (typed.includes(']')) return [];
   return state
     .facet(documents)
@@ -89,7 +89,7 @@ export function showLinks(view: EditorView, pages: readonly LinkingPage[]): void
   view.dispatch({ effects: setLinks.of(pages) });
 }
 
-const look = EditorView.theme({
+const theme = EditorView.theme({
   '.cm-linked-from': {
     padding: `32px ${side} 0`,
     color: 'var(--ink-3)',
@@ -106,5 +106,5 @@ export const pageLinks = (list: () => readonly LinkedDocument[]): Extension => [
   documents.of(list),
   menuSource.of({ opening: '[[', opensAfter: () => true, name: contentStrings.linkToDocument, choices }),
   linkedFrom,
-  look,
+  theme,
 ];

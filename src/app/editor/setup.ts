@@ -1,7 +1,6 @@
 /**
- * The editor without a page: what people type into. It has Markdown and the look; undo comes with
- * the page (undo.ts). The benchmark puts other bindings on exactly this list, so that it compares
- * only the bindings.
+ * The editor's base extensions, not yet bound to a page: Markdown and the theme; undo comes with the page
+ * (undo.ts). The benchmark puts other bindings on exactly this list, so that it compares only the bindings.
  */
 import { defaultKeymap } from '@codemirror/commands';
 import { EditorState, Transaction, type Extension, type TransactionSpec } from '@codemirror/state';
@@ -17,8 +16,8 @@ const loneSurrogate = /[\ud800-\udbff](?![\udc00-\udfff])|(?<![\ud800-\udbff])[\
 const replacementCharacter = '\ufffd';
 
 /**
- * Half a character may also come from a keyboard. It is replaced in the same transaction, unit for
- * unit, so no place moves, and undo takes both back together.
+ * A lone surrogate can also come from a keyboard. It is replaced in the same transaction, unit for unit, so
+ * no position moves, and undo reverts both together.
  */
 const wholeCharacters = EditorState.transactionFilter.of(transaction => {
   if (!transaction.docChanged || transaction.annotation(Transaction.remote) === true) return transaction;
@@ -49,17 +48,17 @@ const typesCharacter = /(?:^| |Mod-|Shift-)Alt-\S(?: |$)/;
 /** Above the title; nothing that a key scrolls to is nearer to the upper edge. */
 export const spaceAbove = 48;
 
-/** `look`: how the text is shown, and the keys for that. */
-export function editorExtensions(look: Extension = markdown, label = contentStrings.page): Extension {
+/** `presentation`: how the text is shown, and the keys for that. */
+export function editorExtensions(presentation: Extension = markdown, label = contentStrings.page): Extension {
   return [
-    // A `\r` that someone else's device wrote is a character like any other, so places stay equal
-    // on both sides.
+    // A `\r` that someone else's device wrote is a character like any other, so positions stay equal on both
+    // sides.
     EditorState.lineSeparator.of('\n'),
     EditorView.clipboardInputFilter.of(cleanText),
     wholeCharacters,
     orderedSelection,
     links,
-    look,
+    presentation,
     keymap.of(defaultKeymap.filter(({ key = '', mac = '' }) => !typesCharacter.test(`${key} ${mac}`))),
     // This listener does nothing, but it must exist. The browser reports changed text whenever a
     // listener has finished, and otherwise only after everything that it does for the key itself.

@@ -1,6 +1,7 @@
 /**
- * Keys at a place where someone else has written since the caret was put there. The person meant the place as it
- * was, so Enter leaves the other's words on their line, and a first letter neither overwrites nor joins them.
+ * Handles keys at a position where someone else has written since the caret was put there. The user meant the
+ * position as it was, so Enter leaves the other's text on its line, and a first letter neither overwrites nor
+ * joins that text.
  */
 import { EditorState, Prec, StateField, Transaction, type Extension } from '@codemirror/state';
 import { keymap, type Command } from '@codemirror/view';
@@ -25,7 +26,7 @@ function deletesSelection({ changes, startState }: Transaction): boolean {
   return isDeleted;
 }
 
-const place = StateField.define<SharedPosition>({
+const positionField = StateField.define<SharedPosition>({
   create: ({ selection }) => ({ arrivedTo: selection.main.to }),
   update(before, transaction) {
     const { changes, docChanged, newSelection, startState } = transaction;
@@ -56,7 +57,7 @@ const separateFirstLetter = EditorState.transactionFilter.of(transaction => {
   if (!transaction.isUserEvent('input.type') || transaction.isUserEvent('input.type.compose'))
     return transaction;
   const { startState: state, newDoc, newSelection } = transaction;
-  const { arrivedTo, deletedFrom = Infinity } = state.field(place);
+  const { arrivedTo, deletedFrom = Infinity } = state.field(positionField);
   const { head, empty } = state.selection.main;
   const end = newSelection.main.head;
   if (!empty || end <= head || !isWordUnit(newDoc.sliceString(head, head + 1))) return transaction;
@@ -73,18 +74,18 @@ const separateFirstLetter = EditorState.transactionFilter.of(transaction => {
 });
 
 /** Moves a caret that was at the end of its line there again, and leaves the key to the usual bindings. */
-const pastArrivedWords: Command = view => {
+const pastArrivedText: Command = view => {
   const { state } = view;
   const { head, empty } = state.selection.main;
   const { to } = state.doc.lineAt(head);
-  if (empty && head < to && to <= state.field(place).arrivedTo)
+  if (empty && head < to && to <= state.field(positionField).arrivedTo)
     view.dispatch({ selection: { anchor: to }, effects: keepTyping(state, to) });
   return false;
 };
 
 export const sharedPosition: Extension = [
-  place,
+  positionField,
   collapseDeletedSelection,
   separateFirstLetter,
-  Prec.high(keymap.of([{ key: 'Enter', run: pastArrivedWords, shift: pastArrivedWords }])),
+  Prec.high(keymap.of([{ key: 'Enter', run: pastArrivedText, shift: pastArrivedText }])),
 ];

@@ -13,9 +13,9 @@ class Box extends WidgetType {
   /** The task's Markdown. */
   readonly words: string;
 
-  constructor(checked: boolean, words: string) {
+  constructor(checked: boolean, markdown: string) {
     super();
-    this.words = words;
+    this.words = markdown;
     this.checked = checked;
   }
   override eq(other: Box): boolean {
@@ -42,7 +42,7 @@ class Box extends WidgetType {
   }
 }
 
-/** `at`: the place of `[`. */
+/** `at`: the position of `[`. */
 function toggleAt(view: EditorView, at: number): void {
   const now = view.state.sliceDoc(at, at + 3);
   if (!isBox(now)) return;

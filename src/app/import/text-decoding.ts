@@ -1,11 +1,10 @@
 /**
- * The text of a file that does not say how it was written.
+ * Decodes a text file that does not declare its encoding.
  *
- * UTF-8 can hardly be mistaken for anything else, and neither can UTF-16. All other encodings give
- * some text for any bytes: read as Western European, a Polish or a Russian letter becomes another
- * letter, and nobody notices before the file is gone. So Windows-1252 is only assumed if the result
- * looks like one of its languages. Otherwise the person sees a line of the text in each encoding
- * that is possible, and chooses.
+ * UTF-8 can hardly be mistaken for anything else, and neither can UTF-16. All other encodings give some text
+ * for any bytes: read as Western European, a Polish or a Russian letter becomes another letter, and nobody
+ * notices before the file is gone. So Windows-1252 is only assumed if the result looks like one of its
+ * languages. Otherwise the person sees a line of the text in each encoding that is possible, and chooses.
  */
 import { cleanText } from '../documents/markdown-files.ts';
 import type { Reading } from '../documents/incoming.ts';
@@ -40,8 +39,8 @@ const encodings = [
 
 const readingsMax = 5;
 const sampleUnits = 80;
-/** So much of a file shows how it was written. */
-const lookedAtBytes = 64 * 1024;
+/** This much of a file is enough to detect its encoding. */
+const sampleBytes = 64 * 1024;
 
 /** The letters beyond ASCII of languages that are written in Windows-1252. */
 const alphabets = [
@@ -71,7 +70,7 @@ export function decodeText(bytes: Uint8Array, encoding?: string, named?: string)
   const [a, b, c] = bytes;
   if (a === 0xff && b === 0xfe) return utf16(bytes, 'utf-16le');
   if (a === 0xfe && b === 0xff) return utf16(bytes, 'utf-16be');
-  const start = bytes.subarray(0, lookedAtBytes);
+  const start = bytes.subarray(0, sampleBytes);
   if (start.includes(0)) {
     const order = utf16Order(start);
     return order === undefined ? { type: 'binary' } : utf16(bytes, order);
@@ -91,10 +90,10 @@ export function decodeText(bytes: Uint8Array, encoding?: string, named?: string)
 
 function utf16(bytes: Uint8Array, encoding: 'utf-16le' | 'utf-16be'): Decoded {
   const text = new TextDecoder(encoding).decode(bytes);
-  return isBinary(text.slice(0, lookedAtBytes)) ? { type: 'binary' } : plain(text, text.includes('\ufffd'));
+  return isBinary(text.slice(0, sampleBytes)) ? { type: 'binary' } : plain(text, text.includes('\ufffd'));
 }
 
-/** Without a mark at the beginning: every other byte of European text is zero. */
+/** Without a byte order mark: every other byte of European text is zero. */
 function utf16Order(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | undefined {
   let [even, odd] = [0, 0];
   bytes.forEach((byte, at) => {
@@ -140,7 +139,7 @@ const oddPairs =
   /\p{L}[^\p{L}\p{M}\p{N}\0-\x7f’‘·\u00ad–—…]\p{L}|\p{Ll}(?=[^\0-\x7f])\p{Lu}|\p{L}[‚„¸¨¬¿¡]|[\p{Script=Latin}](?=[^\0-\x7f])[\p{Script=Cyrillic}\p{Script=Greek}\p{Script=Hebrew}\p{Script=Arabic}]/gu;
 
 function isWestern(text: string): boolean {
-  const start = text.slice(0, lookedAtBytes);
+  const start = text.slice(0, sampleBytes);
   const letters = start.toLowerCase().match(/[^\0-\x7f\P{L}]/gu) ?? [];
   const all = start.match(/\p{L}/gu)?.length ?? 0;
   if (letters.length > 8 && letters.length > 0.35 * all) return false;
@@ -158,7 +157,7 @@ export function readingsOf(bytes: Uint8Array, first: readonly string[] = []): re
     const sample = tellingLine(text);
     if (samples.has(sample)) return [];
     samples.add(sample);
-    return [{ encoding, sample, oddity: oddityOf(text.slice(0, lookedAtBytes)) }];
+    return [{ encoding, sample, oddity: oddityOf(text.slice(0, sampleBytes)) }];
   });
   return likely
     .sort((a, b) => a.oddity - b.oddity)
@@ -179,7 +178,7 @@ function oddityOf(text: string): number {
 function tellingLine(text: string): string {
   let best = '';
   let most = 0;
-  for (const line of text.slice(0, lookedAtBytes).split(/[\r\n]+/)) {
+  for (const line of text.slice(0, sampleBytes).split(/[\r\n]+/)) {
     const first = line.search(/[^\0-\x7f]/);
     if (first === -1) continue;
     const part = line.slice(Math.max(0, first - sampleUnits / 2)).slice(0, sampleUnits);

@@ -50,7 +50,10 @@ interface Separator {
 
 export class ContinuedValues {
   readonly #session: SpaceSession;
-  /** Of concurrent copies one counts (tables/duplicates.ts). A replica whose copy does not takes its space back. */
+  /**
+   * Of concurrent copies one counts (tables/duplicates.ts). A replica whose copy does not deletes its space
+   * again.
+   */
   readonly #separators = new Set<Separator>();
 
   constructor(session: SpaceSession) {
@@ -83,8 +86,9 @@ export class ContinuedValues {
       )
         continue;
       this.#separators.delete(separator);
-      const place = positionOfCharacter(text, space);
-      if (place?.isShown) page.transact(edit => edit.untracked(() => edit.replace(place.at, place.at + 1)));
+      const position = positionOfCharacter(text, space);
+      if (position?.isShown)
+        page.transact(edit => edit.untracked(() => edit.replace(position.at, position.at + 1)));
     }
   }
 

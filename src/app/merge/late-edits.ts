@@ -1,4 +1,6 @@
-/** Review's entries for what a removed device wrote after its removal. Loaded only if there is any. */
+/**
+ * The Review panel's entries for what a removed device wrote after its removal. Loaded only if there is any.
+ */
 import type { DeviceId } from '../../base/ids.ts';
 import { lateEditsOf, type LateEdit } from '../../space/access/late-edits.ts';
 import { LogReader } from '../../space/reading/log-reader.ts';
@@ -21,9 +23,9 @@ async function read(session: SpaceSession, device: DeviceId): Promise<LateEdit[]
 }
 const prefixOf = (device: DeviceId, { documentId }: LateEdit): string => `late/${device}/${documentId}/`;
 
-function lineOf(words: readonly string[]): string {
+function lineOf(texts: readonly string[]): string {
   const letters = Array.from(
-    [...new Set(words)]
+    [...new Set(texts)]
       .map(markdown => shownExcerpt(markdown))
       .join(' · ')
       .replace(/\s+/g, ' ')

@@ -1,6 +1,6 @@
 /**
- * Notices when this tab was apart from everybody and is back, and counts what was merged. It is
- * back when nobody who is here has anything that we lack, and nothing has arrived for a moment.
+ * Detects when this tab has reconnected after being cut off from all peers, and counts what was merged. It
+ * has caught up when no connected peer has anything that it lacks, and nothing has arrived for a moment.
  */
 import type { Divergence } from '../../replica/log/divergence.ts';
 import { divergenceSince } from '../../replica/log/divergence.ts';
@@ -12,7 +12,7 @@ const backForMs = 1500;
 const quietForMs = 1000;
 /** Someone who writes on without a pause cannot put the merge off for ever. */
 const settledAfterMs = 30_000;
-/** A shorter silence is a hiccup, and does not count as a stretch apart. */
+/** A shorter silence does not count as a disconnection. */
 const apartMinMs = 4000;
 
 export interface WatchedMerge {
@@ -26,12 +26,12 @@ export class MergeWatch {
   /** The last merge in which both sides wrote. */
   merge: WatchedMerge | undefined;
   readonly #replica: Pick<Replica, 'replicaId' | 'delivered' | 'readFurther'>;
-  #parted: { readonly fork: number; readonly wallMs: number } | undefined;
+  #partition: { readonly fork: number; readonly wallMs: number } | undefined;
   #back: { readonly sinceMs: number; readonly wallMs: number } | undefined;
-  /** Since `#parted`, a peer has had exactly what this tab had. */
+  /** Since `#partition`, a peer has had exactly what this tab had. */
   #wasLevel = false;
 
-  /** How much of the log has been looked at, and this tab's last edit in it. */
+  /** How much of the log has been scanned, and the log index of this tab's last edit in it. */
   #own = { read: 0, place: -1 };
   #grown = { count: 0, atMs: 0 };
 
@@ -49,15 +49,16 @@ export class MergeWatch {
     const { delivered } = this.#replica;
     if (this.#back === undefined) this.#findOwnEdit();
     if (pill.type === 'offline' || pill.type === 'alone') {
-      // A short meeting ends the stretch before it too, if it brought all and there was nothing to merge.
-      if (this.#wasLevel && this.#divergence() === undefined) this.#parted = undefined;
+      // A short reconnection also ends the disconnection before it, if it delivered everything and there was
+      // nothing to merge.
+      if (this.#wasLevel && this.#divergence() === undefined) this.#partition = undefined;
       this.#wasLevel = false;
-      this.#parted ??= { fork: delivered.length, wallMs };
+      this.#partition ??= { fork: delivered.length, wallMs };
       this.#back = undefined;
       return false;
     }
-    if (pill.type !== 'together' || this.#parted === undefined) return false;
-    const { fork, wallMs: partedMs } = this.#parted;
+    if (pill.type !== 'together' || this.#partition === undefined) return false;
+    const { fork, wallMs: partedMs } = this.#partition;
     this.#wasLevel ||= peers.some(
       ({ state, ahead, behind }) => state === 'connected' && ahead + behind === 0,
     );
@@ -69,12 +70,12 @@ export class MergeWatch {
       peers.every(({ state, ahead }) => state !== 'connected' || ahead === 0);
     if (backMs < backForMs || (!isSettled && backMs < settledAfterMs)) return false;
     const joinedMs = this.#back.wallMs;
-    // Most meetings merge nothing, and must not read a long history from the disk.
+    // Most reconnections merge nothing, and must not read a long history from the disk.
     const mayMerge = joinedMs - partedMs >= apartMinMs && this.#own.place >= fork;
     const isHeld = (delivered.heldFrom ?? 0) <= fork;
     if (mayMerge && !isHeld && this.#replica.readFurther()) return false;
     const lanes = mayMerge && isHeld ? this.#divergence() : undefined;
-    this.#parted = this.#back = undefined;
+    this.#partition = this.#back = undefined;
     this.#wasLevel = false;
     if (lanes === undefined) return false;
     this.merge = { lanes, partedMs, joinedMs };
@@ -83,17 +84,25 @@ export class MergeWatch {
 
   #findOwnEdit(): void {
     const { delivered, replicaId } = this.#replica;
-    for (let place = Math.max(this.#own.read, delivered.heldFrom ?? 0); place < delivered.length; place++) {
-      const batch = delivered.at(place);
-      if (batch?.replicaId === replicaId && batch.body.type === 'operations') this.#own.place = place;
+    for (
+      let logIndex = Math.max(this.#own.read, delivered.heldFrom ?? 0);
+      logIndex < delivered.length;
+      logIndex++
+    ) {
+      const batch = delivered.at(logIndex);
+      if (batch?.replicaId === replicaId && batch.body.type === 'operations') this.#own.place = logIndex;
     }
     this.#own.read = delivered.length;
   }
 
-  /** Undefined unless both sides have written since they parted. */
+  /** Undefined unless both sides have written since they were partitioned. */
   #divergence(): Divergence | undefined {
     const { delivered, replicaId } = this.#replica;
-    const lanes = divergenceSince(delivered, this.#parted?.fork ?? 0, batch => batch.replicaId === replicaId);
+    const lanes = divergenceSince(
+      delivered,
+      this.#partition?.fork ?? 0,
+      batch => batch.replicaId === replicaId,
+    );
     return lanes.mine.length === 0 || lanes.theirs.length === 0 ? undefined : lanes;
   }
 }

@@ -1,6 +1,7 @@
 /**
- * Entries of Review that point to longer rivals, which both stay in the text. An entry names a character and quotes
- * nothing, since people go on typing there.
+ * Review entries for rivals (what several people wrote at once over the same text) that are too long to
+ * compete, so all stay in the text. An entry names a character and quotes nothing, since people go on typing
+ * there.
  */
 import type { DocumentId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
@@ -34,9 +35,9 @@ export function quoteRivals(
     const character = parseOpId(entry.key.split(' ')[2]);
     if (documentId === undefined || character === undefined) continue;
     const page = session.pageOf(documentId);
-    const place = positionOfCharacter(page.crdt(), character);
-    if (place?.isShown !== true) continue;
-    const line = lineAt(page.text(), place.at);
+    const position = positionOfCharacter(page.crdt(), character);
+    if (position?.isShown !== true) continue;
+    const line = lineAt(page.text(), position.at);
     const key = `${documentId} ${String(line.from)}`;
     const text = shownExcerpt(line.text.trim()).replaceAll('\t', ' · ');
     lines.set(key, { ...entry, text, parts: [...(lines.get(key)?.parts ?? []), entry] });

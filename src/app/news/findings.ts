@@ -1,4 +1,4 @@
-/** Finds what concerns one person: in other people's batches, in texts, and in the group's answers. */
+/** Finds the news for one person: in other people's batches, in texts, and in the Raft group's decisions. */
 import { isId, type DeviceId, type DocumentId } from '../../base/ids.ts';
 import { readBookings } from '../../services/bookings/booking-sheet.ts';
 import { isPromoted } from '../../services/bookings/waiting-list.ts';
@@ -50,7 +50,7 @@ export interface NewsEntry {
   readonly key: string;
   /** Where a mention is in a page's text. */
   readonly at?: number;
-  /** Of a guest on a sheet. */
+  /** Of a guest on a sheet. `wish` is the booking request's id; the name is stored. */
   readonly request?: { readonly wish: string; readonly did: 'asked' | 'cancelled' | 'changed' };
   readonly by?: DeviceId | undefined;
   /** The comment, or the title of the card or slot. */
@@ -136,7 +136,7 @@ export class Finder {
         readThreads(this.#session.valuesOf(documentId).document).find(({ id }) => id === key) ?? {};
       const comment = comments.find(one => one.key === keyOf(op.id));
       const isInvolved = comments.some(({ author }) => this.isOwn(this.#session.replica?.deviceOf(author)));
-      return comment ? [{ ...found, id: comment.key, ...this.#said(comment.text, isInvolved) }] : [];
+      return comment ? [{ ...found, id: comment.key, ...this.#commentEntry(comment.text, isInvolved) }] : [];
     });
   }
 
@@ -203,7 +203,7 @@ export class Finder {
     );
   }
 
-  #said(text: string, isInvolved: boolean): Pick<NewsEntry, 'type' | 'text'> {
+  #commentEntry(text: string, isInvolved: boolean): Pick<NewsEntry, 'type' | 'text'> {
     return {
       type: this.#mentions(text).length > 0 ? 'mention' : isInvolved ? 'reply' : 'comment',
       text: excerpt(text),
@@ -226,7 +226,9 @@ export class Finder {
     if (card === undefined || by.deviceId !== found.by || !card.comments.some(one => one.wallMs === wallMs))
       return [];
     const isInvolved = card.isMine || card.comments.some(one => this.isOwn(one.by.deviceId));
-    return [{ ...found, id: `${String(by.deviceId)} ${String(wallMs)}`, ...this.#said(text, isInvolved) }];
+    return [
+      { ...found, id: `${String(by.deviceId)} ${String(wallMs)}`, ...this.#commentEntry(text, isInvolved) },
+    ];
   }
 
   /** A page or a card's note. A mention is known by the id of its `@`, so edits around it do not repeat it. */
@@ -253,7 +255,7 @@ export class Finder {
       });
   }
 
-  /** The group's answers to this device's requests. `askedMs`: when each was made. */
+  /** The Raft group's decisions on this device's requests. `askedMs`: when each was made. */
   inSheet(
     documentId: DocumentId,
     isKnown: (id: string) => boolean,
@@ -273,7 +275,7 @@ export class Finder {
         group.decisionOf(name)?.type === 'confirmed',
         isPromoted(document, name),
       ];
-      // A lost attempt leaves the person on the waiting list, and half a joint booking is no answer yet.
+      // A lost attempt leaves the person on the waiting list, and half a joint booking is no outcome yet.
       if (isConfirmed ? parts.some(part => group.decisionOf(part)?.type !== 'confirmed') : isFromList)
         return [];
       const { key = '', title = '' } = [...slots, ...deleted].find(one => one.resource === resource) ?? {};

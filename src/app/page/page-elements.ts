@@ -1,7 +1,7 @@
 /**
- * A page as real HTML: its headings are headings, its lists are lists. It is made from the same tree
- * as the page in the editor, so both show the same, and of each block it is known where its text
- * begins. Paper and files are made from it, too. Nothing in it comes from HTML.
+ * Renders a page as semantic HTML elements. It is made from the same tree as the page in the editor, so both
+ * show the same, and of each block it is known where its text begins. Printouts and exports are made from it,
+ * too. Nothing in it comes from HTML.
  */
 import type { SyntaxNode } from '@lezer/common';
 import { language } from '../editor/markdown.ts';
@@ -20,7 +20,7 @@ export interface Block {
   readonly element: HTMLElement;
 }
 
-/** What has words, … */
+/** Blocks that hold text, … */
 const lines: Readonly<Record<string, string>> = {
   ATXHeading1: 'h1',
   ATXHeading2: 'h2',
@@ -32,7 +32,7 @@ const lines: Readonly<Record<string, string>> = {
   SetextHeading2: 'h2',
   Paragraph: 'p',
 };
-/** … what has other blocks, … */
+/** … blocks that hold other blocks, … */
 const holders: Readonly<Record<string, string>> = {
   Blockquote: 'blockquote',
   BulletList: 'ul',
@@ -40,7 +40,7 @@ const holders: Readonly<Record<string, string>> = {
   ListItem: 'li',
   Footnote: 'div',
 };
-/** … and what is HTML in the text: it is shown as it was written, but for its comments. */
+/** … and raw HTML, which is shown as it was written, except for its comments. */
 const foreign = new Set(['HTMLBlock', 'CommentBlock', 'ProcessingInstructionBlock']);
 
 /** As many cells as a browser lays out in a moment. */
@@ -55,17 +55,17 @@ interface Making extends Source {
 function make(node: SyntaxNode, making: Making): HTMLElement | undefined {
   const { text } = making;
   const [line, holder] = [lines[node.name], holders[node.name]];
-  if (line !== undefined) return withWords(line, node, making);
+  if (line !== undefined) return withText(line, node, making);
   if (holder !== undefined) return withBlocks(holder, node, making);
   if (foreign.has(node.name)) {
-    const words = text
+    const content = text
       .slice(node.from, node.to)
       .replace(/<!--[^]*?-->/g, '')
       .replace(/<br\s*\/?>/gi, '\n')
       .trim();
-    if (words === '') return undefined;
+    if (content === '') return undefined;
     const element = withDirection('p');
-    appendLines(element, words);
+    appendLines(element, content);
     return element;
   }
   switch (node.name) {
@@ -128,7 +128,7 @@ function blocksIn(parent: SyntaxNode, text: string): { node: SyntaxNode; to: num
   return blocks;
 }
 
-function appendWords(element: HTMLElement, node: SyntaxNode, making: Making): void {
+function appendText(element: HTMLElement, node: SyntaxNode, making: Making): void {
   appendInline(element, node, making);
   for (let piece = nextPiece(node, making.text); piece; piece = nextPiece(piece, making.text)) {
     appendLines(element, '\n');
@@ -136,10 +136,10 @@ function appendWords(element: HTMLElement, node: SyntaxNode, making: Making): vo
   }
 }
 
-function withWords(name: string, node: SyntaxNode, making: Making): HTMLElement {
+function withText(name: string, node: SyntaxNode, making: Making): HTMLElement {
   const element = withDirection(name);
-  appendWords(element, node, making);
-  // What parted the words from a mark before or below them.
+  appendText(element, node, making);
+  // Removes the whitespace that separated the text from a mark before or below it.
   while (element.lastChild instanceof HTMLBRElement) element.lastChild.remove();
   const { firstChild: first, lastChild: last } = element;
   if (first instanceof Text) first.data = first.data.trimStart();
@@ -154,7 +154,7 @@ function withBlocks(name: string, node: SyntaxNode, making: Making): HTMLElement
   const list = node.name === 'ListItem' ? node.parent : null;
   const isTight = list !== null && !hasGaps(list, text);
   for (const { node: child } of blocksIn(node, text))
-    if (isTight && child.name === 'Paragraph') appendWords(element, child, making);
+    if (isTight && child.name === 'Paragraph') appendText(element, child, making);
     else {
       const inner = make(child, making);
       if (inner !== undefined) element.append(inner);
@@ -169,7 +169,7 @@ function withBlocks(name: string, node: SyntaxNode, making: Making): HTMLElement
 
 const gaps = new WeakMap<object, boolean>();
 
-/** Whether empty lines part its items, or the blocks in one of them. */
+/** Whether empty lines separate its items, or the blocks in one of them. */
 function hasGaps(list: SyntaxNode, text: string): boolean {
   const known = list.tree === null ? undefined : gaps.get(list.tree);
   if (known !== undefined) return known;
@@ -196,7 +196,7 @@ function task(node: SyntaxNode, making: Making): HTMLElement {
   box.type = 'checkbox';
   box.checked = /x/i.test(making.text.slice(mark.from, mark.from + 3));
   box.dataset.at = String(mark.from - making.begin);
-  label.append(box, withWords('span', node, making));
+  label.append(box, withText('span', node, making));
   return label;
 }
 
@@ -234,7 +234,7 @@ export function blocksOf(source: Source, before: readonly Block[] = []): Block[]
   });
 }
 
-/** What is written for programs, and for those who write, is not. */
+/** Front matter, comments and other text for programs or authors is not shown. */
 function isShown({ name, from, to }: SyntaxNode, text: string): boolean {
   if (name === 'LinkReference' || name === 'FrontMatter') return false;
   return (

@@ -1,6 +1,6 @@
 /**
- * What stands on a page beside its text: under the title who wrote it, and at the end which pages
- * link to it. It loads with the aids for writing.
+ * The notes around a page's text: who wrote it, under the title, and which pages link to it, at the end. It
+ * loads with writing-aids.ts.
  */
 import type { DocumentId } from '../../base/ids.ts';
 import { addressOf } from '../images/image-store.ts';
@@ -21,7 +21,7 @@ export const hrefIn =
   (documentId: DocumentId): string =>
     documentHref(spaceId, documentId);
 
-/** The pages that have a link to this one. It looks through all of them. */
+/** The pages that have a link to this one. It scans all of them. */
 export function linkedFrom(
   session: Pick<SpaceSession, 'pageOf'>,
   page: PageSession,
@@ -39,13 +39,13 @@ export function linkedFrom(
 }
 
 /** Both change slowly, and nobody waits for them. */
-const lookEveryMs = 3000;
+const refreshEveryMs = 3000;
 
 export interface PageNotesOptions {
   readonly session: Session;
   readonly page: PageSession;
   readonly documents: () => readonly ListedDocument[];
-  readonly showWriters: (words: string) => void;
+  readonly showWriters: (text: string) => void;
   readonly showLinks: (from: readonly ListedDocument[]) => void;
 }
 
@@ -53,7 +53,7 @@ export interface PageNotesOptions {
 export class PageNotes {
   readonly #options: PageNotesOptions;
   readonly #ends: readonly (() => void)[];
-  /** Another page has changed since we looked through them. */
+  /** Another page has changed since the last scan. */
   #areLinksStale = true;
   #timer: number | undefined;
 
@@ -65,26 +65,26 @@ export class PageNotes {
         ({ documentId, kind }) => documentId === id && kind === 'page' && session.pageOf(id) !== page,
       );
     this.#ends = [
-      session.subscribe(() => this.#lookSoon()),
+      session.subscribe(() => this.#refreshSoon()),
       session.subscribeDocuments(id => {
         this.#areLinksStale ||= isOther(id);
-        this.#lookSoon();
+        this.#refreshSoon();
       }),
     ];
-    this.#look();
+    this.#refresh();
   }
   close(): void {
     window.clearTimeout(this.#timer);
     for (const end of this.#ends) end();
   }
 
-  #lookSoon(): void {
+  #refreshSoon(): void {
     this.#timer ??= window.setTimeout(() => {
       this.#timer = undefined;
-      keysFirst(() => this.#look());
-    }, lookEveryMs);
+      keysFirst(() => this.#refresh());
+    }, refreshEveryMs);
   }
-  #look(): void {
+  #refresh(): void {
     const { session, page, documents, showWriters, showLinks } = this.#options;
     showWriters(writtenBy(page));
     if (this.#areLinksStale) showLinks(linkedFrom(session, page, documents()));

@@ -1,11 +1,11 @@
 /**
- * The page. It hosts the editor, which is a separate chunk and is loaded when a page is first
- * shown. A reader gets the page to read in its place, and no editor.
+ * The element that shows a page. It hosts the editor, which is a separate chunk and is loaded when a page is
+ * first shown. A reader gets the reading view instead, and no editor.
  *
- * The editor is a child of this element, not part of its shadow root, and elements that show a page
- * must keep it out of theirs. In a shadow root, Chromium lays out the whole page each time the
- * selection is read. CodeMirror reads it at every keystroke before anyone hears of the key, which
- * takes 2 of a reader's 4 ms. And Safari gives no selection there at all.
+ * The editor is a child of this element, not part of its shadow root, and elements that show a page must keep
+ * it out of theirs. In a shadow root, Chromium lays out the whole page each time the selection is read.
+ * CodeMirror reads it at every keystroke before the edit is sent, which takes 2 of a reader's 4 ms. And
+ * Safari gives no selection there at all.
  */
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
@@ -36,12 +36,12 @@ export class WsPage extends LitElement {
   /** What a page can link to. */
   @property({ attribute: false }) documents: readonly ListedDocument[] = [];
   @state() private editor: 'loading' | 'ready' | 'failed' | 'none' = 'loading';
-  /** The page is shown to be read. `from`: the place in the text at its top. */
+  /** The reading view is shown. `from`: the text position at its top. */
   @state() private reading: { readonly from: number } | undefined;
   #open: PageEditor | undefined;
   #imageStore: ImageStore | undefined;
   #wantsFocus = false;
-  #wantsPlace: readonly [from: number, to: number] | undefined;
+  #wantedRange: readonly [from: number, to: number] | undefined;
   /** Counts openings, so a chunk that arrives too late opens nothing. */
   #opening = 0;
   #notes: PageNotes | undefined;
@@ -66,11 +66,11 @@ export class WsPage extends LitElement {
     (this.#open ?? this.#reader)?.readThread(thread, reveal);
   }
 
-  /** Selects a stretch of the text and scrolls to it, even while the editor is still loading. */
+  /** Selects a range of the text and scrolls to it, even while the editor is still loading. */
   reveal(from: number, to: number): void {
     if (this.#open !== undefined) this.reading = undefined;
     const shown = this.#open ?? this.#reader;
-    if (shown === null) this.#wantsPlace = [from, to];
+    if (shown === null) this.#wantedRange = [from, to];
     else shown.reveal(from, to);
   }
 
@@ -82,14 +82,14 @@ export class WsPage extends LitElement {
   get #reader(): WsReading | null {
     return this.renderRoot.querySelector('ws-reading');
   }
-  /** Shows the page to be read, or to be written on again, at the same place. */
+  /** Switches between the reading view and the editor, at the same position. */
   async read(): Promise<void> {
     if (this.reading !== undefined) {
-      const place = this.#reader?.position ?? 0;
-      const hasMoved = place !== this.reading.from;
+      const position = this.#reader?.position ?? 0;
+      const hasMoved = position !== this.reading.from;
       this.reading = undefined;
       await this.updateComplete;
-      if (hasMoved) this.#open?.goOnAt(place);
+      if (hasMoved) this.#open?.goOnAt(position);
       else this.#open?.focus();
       return;
     }
@@ -116,7 +116,7 @@ export class WsPage extends LitElement {
     if (this.#open !== undefined) openFind(this.#open.view);
   }
 
-  /** On a narrow page the button to read would cover words that were scrolled below it. */
+  /** On a narrow page the button to read would cover text that was scrolled below it. */
   readonly #scrolled = ({ target }: Event): void => {
     const scroller = this.view?.scrollDOM;
     if (scroller !== undefined && target === scroller)
@@ -148,8 +148,8 @@ export class WsPage extends LitElement {
       if (this.session?.isReader === true) {
         await load.reading();
         if (opening !== this.#opening) return;
-        this.reading = { from: this.#wantsPlace?.[0] ?? 0 };
-        this.#wantsPlace = undefined;
+        this.reading = { from: this.#wantedRange?.[0] ?? 0 };
+        this.#wantedRange = undefined;
         this.editor = 'none';
         return;
       }
@@ -158,7 +158,7 @@ export class WsPage extends LitElement {
       const { session } = this;
       this.#imageStore = session && new ImageStore(session);
       this.#showWriters(writtenBy(page));
-      const say = (words: string): void => tell(this, 'remark-made', words);
+      const say = (message: string): void => tell(this, 'remark-made', message);
       this.#open = openEditor({
         parent: this,
         page,
@@ -179,15 +179,15 @@ export class WsPage extends LitElement {
       if (this.#wantsFocus || document.activeElement === null || document.activeElement === document.body)
         this.#open.focus();
       this.#wantsFocus = false;
-      if (this.#wantsPlace !== undefined) this.#open.reveal(...this.#wantsPlace);
-      this.#wantsPlace = undefined;
+      if (this.#wantedRange !== undefined) this.#open.reveal(...this.#wantedRange);
+      this.#wantedRange = undefined;
       afterOpening(() => void this.#aid(opening));
     } catch (error) {
       if (opening === this.#opening) this.editor = 'failed';
       console.error(error);
     }
   }
-  /** People can write without all this, so a failure is no news to them. */
+  /** The editor works without these, so a failure is not reported. */
   async #aid(opening: number): Promise<void> {
     // Until Find has loaded, the word that follows its shortcut would be typed into the page.
     preload('reading', 'find');
@@ -201,16 +201,16 @@ export class WsPage extends LitElement {
           session,
           page,
           documents: () => this.documents,
-          showWriters: words => this.#showWriters(words),
+          showWriters: text => this.#showWriters(text),
         });
     } catch (error) {
       console.error(error);
     }
   }
-  /** The editor's theme shows these words under the title. */
-  #showWriters(words: string): void {
-    if (words === '') this.style.removeProperty('--written-by');
-    else this.style.setProperty('--written-by', `"${words}"`);
+  /** The editor's theme shows this text under the title. */
+  #showWriters(text: string): void {
+    if (text === '') this.style.removeProperty('--written-by');
+    else this.style.setProperty('--written-by', `"${text}"`);
     this.view?.requestMeasure();
   }
 

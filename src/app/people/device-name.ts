@@ -1,9 +1,10 @@
+/** Display names and labels for devices. */
 import type { DeviceId } from '../../base/ids.ts';
 import { Naming } from '../session/naming.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { kindName } from './kind-strings.ts';
 
-/** What screens call the person who uses a device; undefined where nobody has said. */
+/** The display name of the person who uses a device; undefined if unknown. */
 export const nameOfDevice = (session: SpaceSession, deviceId: DeviceId): string | undefined =>
   deviceNamer(session)(deviceId);
 

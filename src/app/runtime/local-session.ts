@@ -44,9 +44,9 @@ import type { LocalMailbox } from '../mailbox/local-mailbox.ts';
 /** What the app knows about the space beside its runtime. */
 export interface SessionContext extends PeopleContext {
   readonly mesh: LazyMesh;
-  /** Where the person left the space. */
+  /** Where the user left off in the space. */
   readonly place: Partial<Pick<LastPosition, 'lastDocument' | 'recent'>> | undefined;
-  readonly storePosition: (place: LastPosition) => void;
+  readonly storePosition: (position: LastPosition) => void;
   readonly spaceList: SpaceList;
   readonly wasCleared: boolean;
   /** The space is other people's: this device neither made it nor has lost its copy. */
@@ -104,7 +104,7 @@ export class LocalSession implements SpaceSession {
   /** `runtime` has not started yet. */
   constructor(runtime: SpaceRuntime, context: SessionContext) {
     const { driver, documents, locks, spaceId } = runtime;
-    const { mesh, place, spaceList } = context;
+    const { mesh, place: position, spaceList } = context;
     const changed = this.#updates.request;
     this.runtime = runtime;
     this.#context = context;
@@ -113,8 +113,8 @@ export class LocalSession implements SpaceSession {
     this.mesh = mesh;
     this.spaceList = spaceList;
     this.firstPage = firstPageIdOf(nobleCrypto, spaceId);
-    this.lastDocument = place?.lastDocument;
-    this.recent = place?.recent ?? [];
+    this.lastDocument = position?.lastDocument;
+    this.recent = position?.recent ?? [];
     this.#seen = new Seen(spaceId, this.replica);
     this.#mergeWatch = new MergeWatch(this.replica);
     this.#people = new LocalPeople(runtime, context);
@@ -208,7 +208,7 @@ export class LocalSession implements SpaceSession {
       });
   }
 
-  /** A lock replaces it. */
+  /** A key rotation replaces it. */
   get replica(): Replica {
     return this.runtime.replica;
   }
@@ -216,7 +216,7 @@ export class LocalSession implements SpaceSession {
   get driver(): Watched {
     return this.runtime.driver;
   }
-  /** A lock replaces them. */
+  /** A key rotation replaces them. */
   get keys(): SpaceKeys {
     return this.runtime.keys;
   }
@@ -228,11 +228,14 @@ export class LocalSession implements SpaceSession {
     return this.#context.isEmpty ? 'now' : 'earlier';
   }
 
-  storePosition(place: LastPosition): void {
-    this.#unstoredPosition = place;
+  storePosition(position: LastPosition): void {
+    this.#unstoredPosition = position;
     this.#storePosition();
   }
-  /** Not before the disk has something of the space: a place beside an empty disk means that it was lost. */
+  /**
+   * Not before the disk has something of the space: a stored position beside an empty disk means that the
+   * copy was lost.
+   */
   #storePosition(): void {
     if (this.#unstoredPosition === undefined || this.replica.durableClock.size === 0) return;
     this.#context.storePosition(this.#unstoredPosition);
@@ -333,7 +336,7 @@ export class LocalSession implements SpaceSession {
 
   setNetwork(on: boolean): void {
     this.runtime.setOnline(on);
-    // From here on people write apart, even before the screens are updated.
+    // From here on this tab is partitioned, even before the screens are updated.
     this.#noteMerge();
   }
   setLink(replicaId: ReplicaId, on: boolean): void {

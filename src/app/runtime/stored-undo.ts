@@ -1,6 +1,6 @@
 /**
- * What can be undone, for the same tab after a reload. It is kept in the tab's own storage, which
- * outlives a reload and ends with the tab.
+ * Persists the undo stacks for the same tab after a reload, in the tab's session storage, which outlives a
+ * reload and ends with the tab.
  */
 import { isId, type DocumentId, type SpaceId } from '../../base/ids.ts';
 import { isFlagEdit, type MarkEdit, type TextEdit } from '../../crdt/undo/text-edit.ts';
@@ -8,16 +8,16 @@ import type { Replica } from '../../replica/replica.ts';
 
 /** People undo the last minutes, not the last weeks. */
 const editsMax = 200;
-/** Deleted words are kept along. A tab's storage holds some five million letters. */
+/** Deleted text is stored too. A tab's storage holds some five million characters. */
 const lettersMax = 500_000;
 
-type Kept = Map<string, readonly TextEdit[]>;
+type StoredStacks = Map<string, readonly TextEdit[]>;
 
 export class StoredUndo {
   readonly #key: string;
   readonly #driver: { readonly replica: Replica };
-  /** What was kept before, by document, for the texts that nobody has written on since. */
-  #before: Kept | undefined;
+  /** The stacks stored earlier, by document, for the texts that have not been edited since. */
+  #before: StoredStacks | undefined;
 
   constructor(spaceId: SpaceId, driver: { readonly replica: Replica }) {
     this.#key = `peerloom/undo/${spaceId}/${driver.replica.replicaId}`;
@@ -34,12 +34,12 @@ export class StoredUndo {
 
   /** The tab is about to close or to reload. */
   persist(documentIds: Iterable<DocumentId>): void {
-    const kept: Kept = new Map(this.#before ?? read(this.#key));
+    const stacks: StoredStacks = new Map(this.#before ?? read(this.#key));
     for (const documentId of documentIds) {
       const edits = this.#driver.replica.undoable(documentId).slice(-editsMax);
-      if (edits.length > 0) kept.set(documentId, edits);
+      if (edits.length > 0) stacks.set(documentId, edits);
     }
-    const text = JSON.stringify(Object.fromEntries(kept));
+    const text = JSON.stringify(Object.fromEntries(stacks));
     try {
       if (text.length > lettersMax) sessionStorage.removeItem(this.#key);
       else sessionStorage.setItem(this.#key, text);
@@ -49,11 +49,11 @@ export class StoredUndo {
   }
 }
 
-function read(key: string): Kept {
+function read(key: string): StoredStacks {
   try {
-    const kept: unknown = JSON.parse(sessionStorage.getItem(key) ?? '{}');
-    if (isRecord(kept) && Object.values(kept).every(isEdits))
-      return new Map(Object.entries(kept as Readonly<Record<string, readonly TextEdit[]>>));
+    const stacks: unknown = JSON.parse(sessionStorage.getItem(key) ?? '{}');
+    if (isRecord(stacks) && Object.values(stacks).every(isEdits))
+      return new Map(Object.entries(stacks as Readonly<Record<string, readonly TextEdit[]>>));
   } catch {
     // As if there were nothing.
   }
@@ -63,7 +63,7 @@ function read(key: string): Kept {
 // Another version of the app may have written it.
 const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null;
-const isPlace = (value: unknown): boolean =>
+const isPosition = (value: unknown): boolean =>
   isRecord(value) &&
   typeof value.replicaId === 'string' &&
   isId(value.replicaId) &&
@@ -76,13 +76,13 @@ const isEdits = (value: unknown): boolean =>
       [edit.inserted, edit.deleted, edit.marked].every(Array.isArray) &&
       (edit.marked as readonly MarkEdit[]).every(isFlagEdit) &&
       (edit.inserted as readonly unknown[]).every(
-        one => isRecord(one) && isPlace(one.target) && Number.isSafeInteger(one.length),
+        one => isRecord(one) && isPosition(one.target) && Number.isSafeInteger(one.length),
       ) &&
       (edit.deleted as readonly unknown[]).every(
         one =>
           isRecord(one) &&
-          isPlace(one.id) &&
+          isPosition(one.id) &&
           typeof one.text === 'string' &&
-          (one.behind === undefined || isPlace(one.behind)),
+          (one.behind === undefined || isPosition(one.behind)),
       ),
   );

@@ -1,4 +1,7 @@
-/** "What if I lose this device?": where the space is now, the one best next step, and the tasks' dialog. */
+/**
+ * "What if I lose this device?": where the space's copies are now, the one best next step, and the tasks'
+ * dialog.
+ */
 import { LitElement, css, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { repeat } from 'lit/directives/repeat.js';
@@ -163,12 +166,12 @@ export class WsSafety extends LitElement {
       // The person has said no before the dialog opened.
       if (this.shown === undefined && !signal.aborted) this.#task.abort();
     } catch (error) {
-      const said = error instanceof PairingFailure ? strings.pairing[error.reason] : failureText(error);
+      const message = error instanceof PairingFailure ? strings.pairing[error.reason] : failureText(error);
       // A code that is on the screen must stay there.
       show(
         this.shown?.title ?? strings.offer.title,
         html`${task === makeCode ? this.shown?.body : nothing}
-          <p role="alert">${said}</p>`,
+          <p role="alert">${message}</p>`,
       );
     }
   }
@@ -184,7 +187,7 @@ export class WsSafety extends LitElement {
     if (session === undefined) return nothing;
     const { facts, actions } = strings;
     const lost = this.person?.record.lost.map(deviceOf) ?? [];
-    // The pill's status, so that the two agree.
+    // The status pill's status, so that the two agree.
     const status = this.view?.calm ?? session.status();
     const devices = status.devices.filter(({ deviceId }) => !lost.includes(deviceId));
     const { runtime } = session;
@@ -280,11 +283,11 @@ export class WsSafety extends LitElement {
       this.#task.abort();
       this.shown = undefined;
     };
-    const lineOf = ({ name, state: said, href }: SpaceLine): TemplateResult =>
+    const lineOf = ({ name, state: message, href }: SpaceLine): TemplateResult =>
       html`<dt>
           ${href === undefined ? listedTitle(name, strings.unnamed) : html`<a href=${href}>${listedTitle(name, strings.unnamed)}</a>`}
         </dt>
-        <dd>${said}</dd>`;
+        <dd>${message}</dd>`;
     return html`<dialog aria-labelledby="title" @close=${closed}>
       <h2 id="title">${title}</h2>
       <div aria-live="polite">

@@ -1,6 +1,6 @@
 /**
- * The index of a space, and what is found in it. MiniSearch finds the parts. For the few parts that
- * are shown, this file looks for the words around the best place.
+ * The full-text index of a space, and its queries. MiniSearch finds the matching parts. For the few that are
+ * shown, this file builds a snippet around the best hit.
  */
 import MiniSearch, { type Query, type SearchResult } from 'minisearch';
 import type { DocumentId } from '../../base/ids.ts';
@@ -61,7 +61,7 @@ export class Finder {
   readonly #ids = new Map<DocumentId, readonly number[]>();
   #next = 0;
 
-  /** Replaces what the document said before. */
+  /** Replaces the document's earlier entry. */
   put({ documentId, parts }: SearchedDocument): void {
     this.drop(documentId);
     const ids = parts.flatMap(indexedParts).map(part => {
@@ -139,11 +139,11 @@ function foundIn(
   const end = Math.max(best.end, wordEnd(text, start + snippetUnits));
   const lead = start > 0 ? '… ' : '';
   const upTo = (at: number): string => lead + text.slice(start, at).replace(/\s+/g, ' ').trimStart();
-  const place = { from: from + best.at, to: from + best.end };
+  const range = { from: from + best.at, to: from + best.end };
   return {
     documentId,
     key,
-    ...(page?.toStored(place.from, place.to) ?? place),
+    ...(page?.toStored(range.from, range.to) ?? range),
     snippet: upTo(end) + (end < text.length ? ' …' : ''),
     marks: hits
       .filter(hit => hit.at >= start && hit.end <= end)

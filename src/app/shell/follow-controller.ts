@@ -1,6 +1,6 @@
 /**
- * Follows a person: goes to the document that their caret is in, and keeps it in sight. Who types,
- * scrolls, points or opens something else goes their own way again.
+ * Follows a person: opens the document that their caret is in, and keeps the caret visible. Following ends
+ * when the user types, scrolls, points or opens something else.
  */
 import { html, nothing, type ReactiveController, type TemplateResult } from 'lit';
 import type { DocumentId, ReplicaId } from '../../base/ids.ts';
@@ -18,8 +18,8 @@ declare global {
   }
 }
 
-/** What ends it, by the names of events. */
-const ownWays = ['keydown', 'wheel', 'touchmove', 'pointerdown'] as const;
+/** The events that end following. */
+const endingEvents = ['keydown', 'wheel', 'touchmove', 'pointerdown'] as const;
 
 export class FollowController implements ReactiveController {
   /** Who is followed. */
@@ -28,7 +28,7 @@ export class FollowController implements ReactiveController {
   readonly #documents: DocumentsController;
   #ends: (() => void)[] = [];
   #seen = '';
-  /** Where both were. */
+  /** The last document that both were in. */
   #met: DocumentId | undefined;
 
   constructor(space: WsSpace, documents: DocumentsController) {
@@ -37,7 +37,7 @@ export class FollowController implements ReactiveController {
     space.addController(this);
     space.addEventListener('follow-pressed', ({ detail }) => {
       const { session } = space;
-      // What happens where the document is, is one's own way.
+      // Input in the document's area ends following.
       const area = space.renderRoot.querySelector('main');
       if (session === undefined || area === null || detail === this.replicaId) this.#stop();
       else this.#start(session, detail, area);
@@ -64,11 +64,11 @@ export class FollowController implements ReactiveController {
       // The button that ends it says so itself.
       if (!(event.target instanceof Element && event.target.closest('[data-following]'))) this.#stop();
     };
-    for (const type of ownWays)
+    for (const type of endingEvents)
       area.addEventListener(type, own, { capture: true, passive: true, signal: unlisten.signal });
-    const look = (): void => this.#look(session, replicaId);
-    this.#ends = [() => unlisten.abort(), session.subscribe(look), session.page.subscribeCursors(look)];
-    look();
+    const check = (): void => this.#check(session, replicaId);
+    this.#ends = [() => unlisten.abort(), session.subscribe(check), session.page.subscribeCursors(check)];
+    check();
     this.#space.requestUpdate();
   }
 
@@ -82,7 +82,7 @@ export class FollowController implements ReactiveController {
     this.#space.requestUpdate();
   }
 
-  #look(session: SpaceSession, replicaId: ReplicaId): void {
+  #check(session: SpaceSession, replicaId: ReplicaId): void {
     const caret = session.caretOf(replicaId);
     if (caret === undefined) return;
     const holder = this.#documents.view?.documents.find(one => isNoteOf(caret.documentId, one.documentId));
@@ -111,7 +111,7 @@ export class FollowController implements ReactiveController {
       <button type="button" @click=${() => this.#end()}>${frameStrings.stopFollowing}</button>
     </p>`;
   }
-  /** The line goes, and the button in it. */
+  /** The notice disappears, along with its button. */
   #end(): void {
     this.#stop();
     void this.#space.updateComplete.then(() => this.#space.focus());

@@ -14,7 +14,7 @@ import { tell } from '../../ui/tell.ts';
 declare global {
   interface HTMLElementEventMap {
     'template-chosen': CustomEvent<Template>;
-    /** The place of a search result. */
+    /** The location of a search result. */
     'place-chosen': CustomEvent<SearchLocation>;
   }
 }
@@ -23,7 +23,7 @@ export class NavigationController {
   readonly #space: WsSpace;
   readonly #documents: DocumentsController;
   readonly #panels: PanelsController;
-  /** The place to go to once its document is shown. */
+  /** The location to go to once its document is shown. */
   #wanted: SearchLocation | undefined;
   /** People write on what they have just made, so the focus goes there next. */
   #focusNext = false;
@@ -38,7 +38,7 @@ export class NavigationController {
       this.#expect();
       documents.createFrom(detail);
     });
-    space.addEventListener('place-chosen', ({ detail }) => void this.#toPlace(detail));
+    space.addEventListener('place-chosen', ({ detail }) => void this.#goTo(detail));
   }
 
   to(href: string): void {
@@ -46,10 +46,10 @@ export class NavigationController {
     void this.#panels.showRail(false);
   }
 
-  async #toPlace(place: SearchLocation): Promise<void> {
+  async #goTo(target: SearchLocation): Promise<void> {
     await this.#panels.showRail(false);
-    this.#wanted = place;
-    location.hash = place.document.href;
+    this.#wanted = target;
+    location.hash = target.document.href;
     this.#space.requestUpdate();
   }
 

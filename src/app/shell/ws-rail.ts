@@ -1,4 +1,4 @@
-/** The rail: the space's name and its documents, in the order that people gave them. */
+/** The sidebar (the "rail"): the space's name and its documents, in the order that people gave them. */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
 import { guard } from 'lit/directives/guard.js';
@@ -53,7 +53,7 @@ export class WsRail extends LitElement {
 
   @property({ attribute: false }) session: SpaceSession | undefined;
   @property({ attribute: false }) view: DocumentsView | undefined;
-  /** Opens Review, if the rail is to offer that. */
+  /** Opens the Review panel, if the sidebar is to offer that. */
   @property({ attribute: false }) review: (() => void) | undefined;
   /** What the commands do to a document, or without one. */
   @property({ attribute: false }) actions: (document?: ListedDocument) => CommandActions = () => ({});
@@ -65,9 +65,7 @@ export class WsRail extends LitElement {
   @query('ws-search') private search!: WsSearch;
   @query('.file') private fileInput!: HTMLInputElement;
   @query('.folder') private folderInput!: HTMLInputElement;
-  /**
-   * The document that has the focus, or had it last. Its row is always drawn, even out of sight.
-   */
+  /** The document that has the focus, or had it last. Its row is always drawn, even when scrolled away. */
   @state() private reached: DocumentId | undefined;
   #dragged: DocumentId | undefined;
   readonly #rows: RowsController = new RowsController(
@@ -102,10 +100,10 @@ export class WsRail extends LitElement {
     input.value = '';
   };
 
-  /** Searches all documents for `words`, or for what is typed next. */
-  searchFor(words?: string): void {
-    if (words === undefined) this.search.focus();
-    else this.search.searchFor(words);
+  /** Searches all documents for `query`, or for what is typed next. */
+  searchFor(query?: string): void {
+    if (query === undefined) this.search.focus();
+    else this.search.searchFor(query);
   }
   duplicate(document: ListedDocument): void {
     if (this.session)
@@ -123,7 +121,7 @@ export class WsRail extends LitElement {
   focusCurrent(): void {
     this.renderRoot.querySelector<HTMLElement>('[aria-current], a')?.focus();
   }
-  /** Works even if the document's row is out of sight, or is being moved. */
+  /** Works even if the document's row is scrolled away, or is being moved. */
   async #focusOn({ documentId, href }: ListedDocument): Promise<void> {
     this.reached = documentId;
     await this.updateComplete;
@@ -354,23 +352,23 @@ export class WsRail extends LitElement {
     return count > 0 || news?.isChanged(documentId) === true ? count : undefined;
   }
 
-  #item(place: RailRow, document: ListedDocument, row: number, current: boolean): TemplateResult {
+  #item(railRow: RailRow, document: ListedDocument, row: number, current: boolean): TemplateResult {
     const count = this.#shown.length;
     const { documentId, kind, shown, href } = document;
     if (this.renaming === documentId)
       return html`<li aria-posinset=${row + 1} aria-setsize=${count}>${this.#renameField(document)}</li>`;
     const unseen = this.#newIn(document);
-    const before = this.dropAt === place ? 'drop' : '';
+    const before = this.dropAt === railRow ? 'drop' : '';
     return html`<li
       class=${before}
-      aria-level=${place.depth + 1}
+      aria-level=${railRow.depth + 1}
       aria-posinset=${row + 1}
       aria-setsize=${count}
       @focusin=${() => (this.reached = documentId)}
     >
       <a
         class="item"
-        .style=${indentOf(place)}
+        .style=${indentOf(railRow)}
         href=${href}
         title=${shown}
         draggable=${this.#isReader ? 'false' : 'true'}

@@ -1,7 +1,7 @@
 /**
- * Searches all documents of a space, in the rail: a field, and under it the results, each with the
- * words around it. A Worker holds the index; it loads with the first search. While a search is
- * shown, its results follow what anybody writes.
+ * Searches all documents of a space, in the sidebar: a field, and under it the results, each with a snippet.
+ * A Worker holds the index; it loads with the first search. While a search is shown, its results follow what
+ * anybody writes.
  */
 import { LitElement, adoptStyles, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
@@ -19,12 +19,12 @@ import { styles } from './ws-search.styles.ts';
 import { listedFiles } from '../attachments/listed-files.ts';
 import { openFiles } from './ws-files-item.ts';
 
-/** A place in a document. */
+/** A location in a document. */
 export interface SearchLocation {
   readonly document: ListedDocument;
   /** The key of a card, an answer or a thread; empty: none. */
   readonly key: string;
-  /** The place in the text of a page. */
+  /** The position in the text of a page. */
   readonly from: number;
   readonly to: number;
   /** A card is opened, not only shown. */
@@ -61,10 +61,10 @@ export class WsSearch extends LitElement {
     this.input.focus();
     this.input.select();
   }
-  searchFor(words: string): void {
-    this.input.value = words;
+  searchFor(query: string): void {
+    this.input.value = query;
     this.focus();
-    this.#typed(words);
+    this.#typed(query);
   }
 
   constructor() {
@@ -80,8 +80,8 @@ export class WsSearch extends LitElement {
     this.#search = undefined;
   }
 
-  #typed(words: string): void {
-    this.typed = words.trim();
+  #typed(query: string): void {
+    this.typed = query.trim();
     this.#limit = pageSize;
     tell(this, 'search-typed', this.typed !== '');
     this.#finding = this.#find();
@@ -177,7 +177,7 @@ export class WsSearch extends LitElement {
         class=${(this.findings?.total === 0 && this.#files.length === 0) || this.failed ? 'said' : 'sr-only'}
         role="status"
       >
-        ${this.#said()}
+        ${this.#statusText()}
       </p>
       ${this.#found()}
       ${
@@ -238,7 +238,7 @@ export class WsSearch extends LitElement {
     </button>`;
   }
 
-  #said(): string {
+  #statusText(): string {
     if (this.failed) return strings.search.failed;
     if (this.findings === undefined) return '';
     const total = this.findings.total + this.#files.length;

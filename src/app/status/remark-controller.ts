@@ -1,14 +1,14 @@
-/** A remark at the foot of the document for a moment: that a file was not taken, or a picture. */
+/** Shows a brief message at the foot of the document, such as that a file or a picture was refused. */
 import type { ReactiveControllerHost } from 'lit';
 
 declare global {
   interface HTMLElementEventMap {
-    /** Words for the person who writes. */
+    /** A message for the user. */
     'remark-made': CustomEvent<string>;
   }
 }
 
-const saidMs = 8000;
+const shownMs = 8000;
 
 export class RemarkController {
   said: string | undefined;
@@ -20,13 +20,13 @@ export class RemarkController {
     host.addEventListener('remark-made', ({ detail }) => this.say(detail));
   }
 
-  say(words: string): void {
-    this.#show(words);
+  say(message: string): void {
+    this.#show(message);
     window.clearTimeout(this.#timer);
-    this.#timer = window.setTimeout(() => this.#show(undefined), saidMs);
+    this.#timer = window.setTimeout(() => this.#show(undefined), shownMs);
   }
-  #show(words: string | undefined): void {
-    this.said = words;
+  #show(message: string | undefined): void {
+    this.said = message;
     this.#host.requestUpdate();
   }
 }

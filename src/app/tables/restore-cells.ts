@@ -1,4 +1,7 @@
-/** Review's Restore for displaced words: it brings back their row and column, and puts them where they were written. */
+/**
+ * The Review panel's Restore for displaced text: brings back its row and column, and puts it where it was
+ * written.
+ */
 import { opKey, type OpId } from '../../crdt/context.ts';
 import type { KnownText } from '../../crdt/text/deleted-text.ts';
 import type { TextTransaction } from '../../crdt/undo/text-transaction.ts';
@@ -59,8 +62,8 @@ function reviveCells(transaction: TextTransaction, cell: CellLabel, deletedWith:
   recordRestores(transaction);
 }
 
-/** `wasShown`: the cell has a life of its own by now, so the words must not run into what it holds. */
-function restoreWords(transaction: TextTransaction, displaced: Displaced, wasShown: boolean): void {
+/** `wasShown`: the cell already exists again, so the text must not run into what it holds. */
+function restoreText(transaction: TextTransaction, displaced: Displaced, wasShown: boolean): void {
   const { text } = transaction;
   const { cell, pieces } = displaced;
   const reading = new LabelledTables(text);
@@ -120,7 +123,7 @@ export async function restoreDisplaced(
       for (const cell of cells) reviveCells(transaction, cell, deletedWith);
       left.push(...tidyText(transaction));
       for (const one of displacedIn(text, parts))
-        restoreWords(
+        restoreText(
           transaction,
           one,
           shown.some(pipe => cellKey(pipe) === cellKey(one.cell)),

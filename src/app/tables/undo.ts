@@ -1,4 +1,4 @@
-/** Undo on a page with tables. It never removes a cell that holds someone else's words (TABLE7). */
+/** Undo on a page with tables. It never removes a cell that holds someone else's text (TABLE7). */
 import { opKey } from '../../crdt/context.ts';
 import { knownText, type KnownText } from '../../crdt/text/deleted-text.ts';
 import { idAt } from '../../crdt/text/id-range.ts';
@@ -15,8 +15,8 @@ import { labelGone, labelTables, maskOf, removedPipes, tableMargin } from './lab
 import { recordMoveBack, undoStepOf, type UndoStep } from './undo-moves.ts';
 
 /**
- * Restores each cell directly behind the tombstone of its own pipe. Restored as one piece, a row would
- * stand before all its tombstones, and words typed into it meanwhile would end up behind it.
+ * Restores each cell directly behind the tombstone of its own pipe. Restored as one piece, a row would stand
+ * before all its tombstones, and text typed into it meanwhile would end up behind it.
  */
 export function cellByCell(text: Text, deleted: readonly KnownText[]): KnownText[] {
   const { byId } = labelsOf(text);
@@ -34,8 +34,8 @@ export function cellByCell(text: Text, deleted: readonly KnownText[]): KnownText
   });
 }
 
-/** Whether words would be left in the rows, columns or table that `removed` takes away. */
-function holdsOtherWords(
+/** Whether text would be left in the rows, columns or table that `removed` takes away. */
+function holdsOtherText(
   reading: LabelledTables,
   shown: readonly Pipe[],
   removed: readonly Pipe[],
@@ -89,24 +89,31 @@ function wouldSplice(text: Text, piece: KnownText): boolean {
   return joints.some(joint => /[\p{L}\p{N}]{2}/u.test(joint));
 }
 
-/** What to take back of `edit`. Undefined if others have since replaced its value, or filled the cells that it added. */
+/**
+ * What to revert of `edit`. Undefined if others have since replaced its value, or filled the cells that it
+ * added.
+ */
 function adjusted(transaction: TextTransaction, edit: TextEdit): TextEdit | undefined {
   const { text } = transaction;
-  const places = shownPositions(text, edit.inserted);
-  if (places.length === 0 && edit.inserted.length > 0 && edit.deleted.some(piece => wouldSplice(text, piece)))
+  const positions = shownPositions(text, edit.inserted);
+  if (
+    positions.length === 0 &&
+    edit.inserted.length > 0 &&
+    edit.deleted.some(piece => wouldSplice(text, piece))
+  )
     return undefined;
-  const structural = places.filter(({ from, to }) => /[|\n]/.test(text.slice(from, to)));
+  const structural = positions.filter(({ from, to }) => /[|\n]/.test(text.slice(from, to)));
   if (structural.length > 0) labelTables(transaction, structural);
   const { pipes } = labelsOf(text);
   if (pipes.length === 0) return edit;
 
   const reading = new LabelledTables(text);
-  const mask = maskOf(text.length, places);
+  const mask = maskOf(text.length, positions);
   let { inserted, deleted } = edit;
   for (const table of reading.tables.keys()) {
     const shown = reading.shown(table);
     const removed = removedPipes(reading, table, mask);
-    if (!holdsOtherWords(reading, shown, removed, mask)) labelGone(transaction, removed);
+    if (!holdsOtherText(reading, shown, removed, mask)) labelGone(transaction, removed);
     else {
       spareStructure(reading, shown, mask);
       inserted = rangesIn(text, mask);
@@ -136,7 +143,7 @@ export function revertEdit(transaction: TextTransaction, which: 'undo' | 'redo')
   recordRestores(transaction);
 }
 
-/** As `PageSession.takeBack`. */
+/** As `PageSession.revertEdit`. */
 export function takeBack(page: PageSession, edit: TextEdit, isUndoable: boolean): TextEdit | undefined {
   let inverse: TextEdit | undefined;
   page.transact(transaction => {

@@ -1,3 +1,4 @@
+/** Writes the edits of a planned undo (plan-undo.ts), and records it. */
 import type { DocumentId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { TextEdit } from '../../crdt/undo/text-edit.ts';
@@ -11,8 +12,8 @@ import { isEdit, type UndoPlan } from './plan-undo.ts';
 import { addUndoRecord, type CounterRange } from './undo-records.ts';
 
 /**
- * Reverts an edit of a page or a note. It may return edits that put other people's words back. Those are made after
- * the record, so that taking the undo back leaves them.
+ * Reverts an edit of a page or a note. It may return edits that put other people's text back. Those are made
+ * after the record, so that reverting the undo leaves them.
  */
 export type RevertText = (textId: DocumentId, edit: TextEdit) => (() => void) | undefined;
 

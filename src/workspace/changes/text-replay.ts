@@ -45,7 +45,7 @@ interface Insertion {
 }
 
 export interface TextUndoing {
-  /** For `takeBack`. */
+  /** For `revertEdit`. */
   readonly edit: TextEdit;
   /** The text that goes, and the text that comes back. */
   readonly removed: string;
@@ -212,7 +212,7 @@ export class TextReplay {
       isShown: isShownNow,
     };
     if (character.text === '') return { ...present, state: 'provisional' };
-    // Taking the undo back has left this spot as it was, and so does every later plan.
+    // Reverting the undo has left this spot as it was, and so does every later plan.
     const isSettled = character.role === 'taken-back';
     const isWanted = isSettled ? isShown : character.isWanted && !character.isUndone;
     if (isWanted) return { ...character, addedBy: nobody, state: isShown ? 'stays' : 'missing' };
@@ -232,9 +232,9 @@ export class TextReplay {
     ];
     const byIndex = new Map<number, Cell[]>();
     for (const cell of cells) {
-      const place = positionOfCharacter(this.#text, cell.id);
-      if (place === undefined || place.isShown) continue;
-      if (byIndex.get(place.at)?.push(cell) === undefined) byIndex.set(place.at, [cell]);
+      const position = positionOfCharacter(this.#text, cell.id);
+      if (position === undefined || position.isShown) continue;
+      if (byIndex.get(position.at)?.push(cell) === undefined) byIndex.set(position.at, [cell]);
     }
     const pointAt = ({ id }: Cell) => pointOf(tree, { id, assoc: 1 });
     for (const some of byIndex.values()) some.sort((a, b) => comparePoints(tree, pointAt(a), pointAt(b)));

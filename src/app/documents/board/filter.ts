@@ -64,9 +64,9 @@ export class CardFilter {
         })),
       ];
     };
-    const chip = (said: string, remove: () => void) =>
-      html`<button type="button" class="button" aria-label=${strings.filter.remove(said)} @click=${remove}>
-        ${said} ×
+    const chip = (label: string, remove: () => void) =>
+      html`<button type="button" class="button" aria-label=${strings.filter.remove(label)} @click=${remove}>
+        ${label} ×
       </button>`;
     return html`<div class="filter">
       <ws-menu label=${strings.filter.label} .items=${items}><span>${strings.filter.short}</span></ws-menu>
@@ -76,7 +76,10 @@ export class CardFilter {
   }
 }
 
-/** Turns a place among the shown cards of a column into one among all. Neither counts `card` itself. */
+/**
+ * Converts an index among a column's shown cards into an index among all its cards. Neither counts `card`
+ * itself.
+ */
 export function indexAmongAll(all: Board, shown: Board, card: OpId, column: OpId, index: number): number {
   const keysIn = ({ columns }: Board): string[] =>
     (columns.find(({ key }) => key === keyOf(column))?.cards ?? [])

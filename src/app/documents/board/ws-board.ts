@@ -128,8 +128,8 @@ export class WsBoard extends DocumentScreen {
 
   #noteMovers(changes: readonly DocumentChange[], author: Profile): void {
     const keys = new Set<string>();
-    for (const { kind, changes: told } of changes)
-      if (kind === 'tree') for (const { node } of told as readonly TreeChange[]) keys.add(keyOf(node));
+    for (const { kind, changes: nodeChanges } of changes)
+      if (kind === 'tree') for (const { node } of nodeChanges as readonly TreeChange[]) keys.add(keyOf(node));
     for (const key of keys) this.#movers.set(key, author);
     window.setTimeout(() => {
       for (const key of keys) if (this.#movers.get(key) === author) this.#movers.delete(key);
@@ -282,10 +282,7 @@ export class WsBoard extends DocumentScreen {
     </li>`;
   }
 
-  /**
-   * Skips a column that has not changed and has no card in hand: a board may have thousands of
-   * cards.
-   */
+  /** Skips a column that has not changed and has no held card: a board may have thousands of cards. */
   #guardedColumn(column: Column, at: number): unknown {
     const { cards, key } = column;
     const drop = this.drop?.column === key ? this.drop.index : undefined;

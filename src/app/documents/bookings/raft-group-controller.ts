@@ -1,13 +1,13 @@
 /**
- * Lets a component follow the group that decides: told of each change, and once a second, since who
- * is reachable changes by silence.
+ * Updates a component on each change of the Raft group that decides bookings, and once a second, because a
+ * member becomes unreachable without any event.
  */
 import type { ReactiveControllerHost } from 'lit';
 import type { RaftGroupView } from '../../../replica/raft-group/view.ts';
 import type { RaftGroupSession } from '../../session/raft-group-session.ts';
 import { Following } from '../../../ui/following.ts';
 
-const lookEveryMs = 1000;
+const pollEveryMs = 1000;
 
 export class RaftGroupController {
   readonly #following: Following<RaftGroupSession>;
@@ -17,7 +17,7 @@ export class RaftGroupController {
       const unsubscribe = group.subscribe(() => host.requestUpdate());
       const timer = window.setInterval(() => {
         if (!document.hidden) host.requestUpdate();
-      }, lookEveryMs);
+      }, pollEveryMs);
       return () => {
         unsubscribe();
         window.clearInterval(timer);

@@ -1,4 +1,4 @@
-/** A booking sheet for a reader, who is not in the group and goes by the decider's record. */
+/** A booking sheet for a reader, who is not in the Raft group and relies on the decider's record. */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { SheetSlot, BookingSheet, Decisions } from '../../../services/bookings/booking-sheet.ts';
 import { titleOf, type Agenda } from './agenda.ts';
@@ -20,29 +20,29 @@ export function readersSheet(
     ${title}
     <p class="promise deciding"><strong>${strong}</strong> ${rest}</p>
     ${agenda.render(sheet.slots, {
-      line: slot => line(requestsFor(slot)),
+      line: slot => slotRow(requestsFor(slot)),
       brief: slot => briefOf(slot, requestsFor(slot).owners),
     })}
   </div>`;
 }
 
-/** What a cell of the week says. */
+/** The text of a cell in the week view. */
 export function briefOf(
   { kind, places }: SheetSlot,
   owners: readonly { readonly who: string | undefined; readonly isMine?: boolean }[],
 ): { readonly said: string; readonly state: 'free' | 'mine' | 'gone' } {
   const left = Math.max(0, places - owners.length);
   if (owners.some(({ isMine }) => isMine)) return { said: strings.yours, state: 'mine' };
-  const said =
+  const label =
     kind !== 'slot'
       ? strings.free(left, places)
       : left > 0
         ? strings.agenda.free
         : nameOf(owners[0]?.who ?? '');
-  return { said, state: left > 0 ? 'free' : 'gone' };
+  return { said: label, state: left > 0 ? 'free' : 'gone' };
 }
 
-function line(requests: Requests): TemplateResult {
+function slotRow(requests: Requests): TemplateResult {
   const { key, kind, places } = requests.slot;
   return html`<li class="bookable" data-key=${key} tabindex="-1">
     <div class="line">

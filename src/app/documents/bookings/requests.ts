@@ -1,4 +1,4 @@
-/** Who has which place and who still waits, as a reader's sheet and the search say it. */
+/** Who has which place and who is still waiting, as shown by a reader's sheet and by the search. */
 import {
   confirmedOf,
   earlier,
@@ -14,7 +14,7 @@ export interface Requests {
   readonly slot: SheetSlot;
   /** Confirmed, by place. */
   readonly owners: readonly { readonly place: number; readonly who: string }[];
-  /** Those that stand and have no final outcome, the earliest first. */
+  /** The open requests without a final outcome, earliest first. */
   readonly requests: readonly BookingRequest[];
 }
 
@@ -55,13 +55,13 @@ export function askedText(
   { slot, owners, requests }: Requests,
   wording: typeof exportedWording = { ...strings.reader, seat: strings.seat },
 ): string {
-  const seated = (one: Pick<BookingRequest, 'place'>, said: string): string => {
+  const seated = (one: Pick<BookingRequest, 'place'>, text: string): string => {
     const seat = seatOf(slot, one);
-    return seat === undefined ? said : `${wording.seat(seat)}: ${said}`;
+    return seat === undefined ? text : `${wording.seat(seat)}: ${text}`;
   };
-  const said = [
+  const parts = [
     ...owners.map(owner => seated(owner, wording.booked(owner.who))),
     ...requests.map(request => seated(request, wording.asked(request.who))),
   ];
-  return said.join(' · ') || wording.nobody;
+  return parts.join(' · ') || wording.nobody;
 }

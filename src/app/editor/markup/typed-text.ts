@@ -1,4 +1,7 @@
-/** Ordinary writing that Markdown would take for markup: `2*3*4`, `Spieler*innen`, `17. April`, `[Ana]: agreed`. */
+/**
+ * Escapes ordinary writing that Markdown would parse as markup: `2*3*4`, `Spieler*innen`, `17. April`,
+ * `[Ana]: agreed`.
+ */
 import { Text, type ChangeSet, type ChangeSpec, type Line } from '@codemirror/state';
 import type { TextSpan } from '../../../space/codemirror/composition.ts';
 import { isReferredTo, starsInWords } from '../../../workspace/text/stored-text.ts';
@@ -35,7 +38,10 @@ export function nextNumber(doc: Text, { from, to }: Line, lead: string): number 
   return numberAfter(listItemAt(withItem, withItem.lineAt(from))?.previous);
 }
 
-/** Where backslashes must go for the `typed` stretch of a line to show as typed. `old`: that line before the key. */
+/**
+ * Where backslashes must go for the `typed` range of a line to show as typed. `old`: that line before the
+ * key.
+ */
 export function escapesFor(doc: Text, typed: TextSpan, old: string): number[] {
   const line = doc.lineAt(typed.to);
   const escapes = literalStars(line, typed);
@@ -63,8 +69,8 @@ export function escapesFor(doc: Text, typed: TextSpan, old: string): number[] {
     if (!isReferredTo(doc.toString(), label)) escapes.push(line.from + line.text.indexOf('[', prefix.length));
   }
   // Two dashes above a signature would make a heading of the line before them.
-  const isBelowWords = line.number > 1 && doc.line(line.number - 1).text.trim() !== '';
-  if (isBelowWords && /^(?:--|=+)\s*$/.test(line.text)) escapes.push(line.from);
+  const isBelowText = line.number > 1 && doc.line(line.number - 1).text.trim() !== '';
+  if (isBelowText && /^(?:--|=+)\s*$/.test(line.text)) escapes.push(line.from);
   return escapes;
 }
 
@@ -87,8 +93,8 @@ const escapedPair =
   /(?<![\p{L}\p{N}\\*_~])((?:\\[*_~]){1,2})([^\s\\*_~](?:[^\\*_~]*[^\s\\*_~])?)((?:\\?[*_~]){1,2})$/u;
 
 /**
- * A style's shortcut that ends at `to`, directly before styled words. Its opening signs would have paired with theirs,
- * and so were escaped. Returns the deletion of its signs, and its words after that.
+ * A style's shortcut that ends at `to`, directly before styled text. Its opening signs would have paired with
+ * that text's, and so were escaped. Returns the deletion of its signs, and its own text after that.
  */
 export function escapedShortcut(
   doc: Text,
@@ -96,7 +102,7 @@ export function escapedShortcut(
 ): { changes: ChangeSpec; words: TextSpan & { styles: Styles } } | undefined {
   const line = doc.lineAt(to);
   if (!/[*_~]/.test(doc.sliceString(to, to + 1))) return undefined;
-  const [all = '', open = '', words = '', close = ''] =
+  const [all = '', open = '', content = '', close = ''] =
     escapedPair.exec(line.text.slice(0, to - line.from)) ?? [];
   const mark = open.replaceAll('\\', '');
   const kind = shortcutKinds[mark];
@@ -107,15 +113,15 @@ export function escapedShortcut(
       { from, to: from + open.length },
       { from: to - close.length, to },
     ],
-    words: { from, to: from + words.length, styles: { [kind]: mark } },
+    words: { from, to: from + content.length, styles: { [kind]: mark } },
   };
 }
 
 /** Markdown hides the `#` that end a heading. Undefined if there are none. */
 function closingHashes(line: string): number | undefined {
-  const { heading, words } = marksOf(line);
-  const at = heading === '' ? -1 : words.search(/(?<=^|\s)#+\s*$/);
-  return at < 0 ? undefined : line.length - words.length + at;
+  const { heading, words: content } = marksOf(line);
+  const at = heading === '' ? -1 : content.search(/(?<=^|\s)#+\s*$/);
+  return at < 0 ? undefined : line.length - content.length + at;
 }
 
 /** Escapes the `#` that these changes have left at the end of a heading. Those of an imported page stay hidden. */
@@ -141,7 +147,7 @@ export function literalSigns(lead: string, text: string): number[] {
   return [...backslashes, ...tags].filter(at => !endsVerbatim(line.slice(0, at)));
 }
 
-/** Four blanks before a line's words would make them code. These changes write no-break spaces instead. */
+/** Four blanks before a line's text would make it code. These changes write no-break spaces instead. */
 export function literalIndent(doc: Text, line: Line): ChangeSpec {
   const prefix = prefixOf(line.text);
   const blanks = line.text.slice(prefix.length).search(/[^ ]|$/);

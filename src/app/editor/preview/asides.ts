@@ -1,18 +1,18 @@
 /**
- * What stands on a page and is not for its readers: front matter, and comments. A small sign says
- * that it is there, and a click on the sign shows it.
+ * Collapses the parts of a page that are not for its readers: front matter and HTML comments. A small icon
+ * marks each, and a click on it shows the source.
  */
 import { WidgetType, type EditorView } from '@codemirror/view';
 import { contentStrings } from '../content-strings.ts';
 
 class Aside extends WidgetType {
-  readonly #words: string;
-  constructor(words: string) {
+  readonly #label: string;
+  constructor(label: string) {
     super();
-    this.#words = words;
+    this.#label = label;
   }
   override eq(other: Aside): boolean {
-    return other.#words === this.#words;
+    return other.#label === this.#label;
   }
   override get estimatedHeight(): number {
     return 24;
@@ -20,7 +20,7 @@ class Aside extends WidgetType {
   override toDOM(view: EditorView): HTMLElement {
     const box = document.createElement('div');
     box.className = 'md-aside';
-    box.textContent = this.#words;
+    box.textContent = this.#label;
     box.addEventListener('mousedown', event => {
       event.preventDefault();
       view.dispatch({ selection: { anchor: view.posAtDOM(box) } });
@@ -38,7 +38,7 @@ const signs = {
   comment: new Aside(contentStrings.comment),
 };
 
-/** Undefined: there are words in it that are to be read. */
+/** Undefined if it contains text that readers should see. */
 export function asideOf(name: string, text: string): WidgetType | undefined {
   if (name === 'FrontMatter') return signs.properties;
   return /^\s*<!--(?:(?!-->)[^])*-->\s*$/.test(text) ? signs.comment : undefined;

@@ -1,4 +1,6 @@
-/** Alt+↑ and Alt+↓. CodeMirror's commands know no lists, and always write the neighbour anew. */
+/**
+ * Moves lines by Alt+↑ and Alt+↓. CodeMirror's commands know no lists, and always write the neighbour anew.
+ */
 import { Prec, type EditorState } from '@codemirror/state';
 import { keymap, type Command } from '@codemirror/view';
 import type { TextSpan } from '../../../space/codemirror/composition.ts';
@@ -9,7 +11,10 @@ import { fenceOf, isRow } from '../markup/layout.ts';
 import { markdownIn } from './copy.ts';
 import { moveSource, moveTarget } from './record-moves.ts';
 
-/** What changes places. An item moves with all that it contains, past a whole sibling, and stays in its parent. */
+/**
+ * The two ranges to swap. An item moves with all that it contains, past a whole sibling, and stays in its
+ * parent.
+ */
 function swapOf(state: EditorState, step: 1 | -1): { own: TextSpan; neighbour: TextSpan } | undefined {
   const { doc } = state;
   const { main } = state.selection;
@@ -64,11 +69,11 @@ const moveLines =
           ];
     const growth = text.length - (moved.to - moved.from);
     const start = step < 0 ? neighbour.from : own.from + neighbour.to - own.to + (keepsOwn ? growth : 0);
-    const placeOf = (at: number): number =>
+    const positionOf = (at: number): number =>
       start + Math.min(at - own.from, keepsOwn ? own.to - own.from : text.length);
     view.dispatch({
       changes,
-      selection: { anchor: placeOf(main.anchor), head: placeOf(main.head) },
+      selection: { anchor: positionOf(main.anchor), head: positionOf(main.head) },
       scrollIntoView: true,
       annotations: [moveSource.of(moved), moveTarget.of(true)],
       userEvent: 'move.line',

@@ -1,7 +1,7 @@
 /**
- * Which characters of a weave their authors meant as markup. Each edit is replayed on the text that its
- * author saw, and counts for the roles that it changed. So a star that only a merge has paired stays
- * content, and a delimiter whose partner a merge or an undo has taken stays a delimiter.
+ * Determines which characters of a weave (weave.ts) their authors meant as markup. Each edit is replayed on
+ * the text that its author saw, and counts for the roles that it changed. So a star that only a merge has
+ * paired stays content, and a delimiter whose partner a merge or an undo has taken stays a delimiter.
  */
 import { opKey } from '../../../crdt/context.ts';
 import { idAt } from '../../../crdt/text/id-range.ts';
@@ -25,27 +25,27 @@ interface Turn {
 }
 
 /** The indexes of the characters that each edit inserted or deleted, with the edits in the order of delivery. */
-function placesByEdit(chars: readonly Char[]): [Edit, number[]][] {
-  const places = new Map<Edit, number[]>();
+function indexesByEdit(chars: readonly Char[]): [Edit, number[]][] {
+  const indexes = new Map<Edit, number[]>();
   for (const [at, { insertedBy, deletedBy }] of chars.entries())
     for (const edit of deletedBy.concat(insertedBy ?? []))
-      if (!places.get(edit)?.push(at)) places.set(edit, [at]);
-  return [...places].sort(([a], [b]) => a.order - b.order);
+      if (!indexes.get(edit)?.push(at)) indexes.set(edit, [at]);
+  return [...indexes].sort(([a], [b]) => a.order - b.order);
 }
 
 /**
- * Joins each stretch that one author typed in a row, without hearing from anyone, into one turn. Replaying
- * every key of a long absence would take seconds.
+ * Joins each run that one author typed without receiving anyone's edits into one turn. Replaying every key of
+ * a long absence would take seconds.
  */
 function turnsOf(chars: readonly Char[]): Turn[] {
   const turns: Turn[] = [];
   const open = new Map<number, Turn>();
-  for (const [edit, places] of placesByEdit(chars)) {
+  for (const [edit, indexes] of indexesByEdit(chars)) {
     const { chain, counts } = edit.clock;
     const isTyping = edit.ops.every(({ type }) => type === 'insert');
     const turn = open.get(chain);
-    const from = places[0] ?? 0;
-    const to = places.at(-1) ?? 0;
+    const from = indexes[0] ?? 0;
+    const to = indexes.at(-1) ?? 0;
     if (
       turn &&
       isTyping &&
@@ -144,7 +144,8 @@ function replay(
     if (!differsIn(was)) continue;
     if (wasSound && isWritten && (role.type !== 'prefix' || isOnePrefix(units, roles))) assign(roles, role);
     else {
-      // In a damaged line, the parser's word counts only for new markup, and for text that this edit made markup.
+      // In a damaged line, the parser's verdict counts only for new markup, and for text that this edit made
+      // markup.
       const promoted = units.filter(
         unit => isNew.has(unit) || (isWritten && !roles.has(unit) && !was.has(unit)),
       );

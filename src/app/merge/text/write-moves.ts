@@ -17,12 +17,12 @@ export const positionsOf = ({ surplus, carries }: Followed): number[] => [
   ...carries.map(({ anchor, side }) => anchor.at + Number(side === 'behind' && anchor.isShown)),
 ];
 
-/** The stretches of those that are still shown, the last one first. */
+/** The ranges of those that are still shown, the last one first. */
 function rangesOf({ text }: TextTransaction, chars: readonly Char[]): { from: number; to: number }[] {
-  const places = chars
+  const found = chars
     .flatMap(({ id }) => positionOfCharacter(text, id) ?? [])
     .filter(({ isShown }) => isShown);
-  const positions = [...new Set(places.map(({ at }) => at))].sort((a, b) => a - b);
+  const positions = [...new Set(found.map(({ at }) => at))].sort((a, b) => a - b);
   return runsOf(positions, (a, b) => a + 1 === b)
     .map(([from = 0, ...more]) => ({ from, to: from + 1 + more.length }))
     .reverse();
@@ -70,7 +70,7 @@ function deleteEmptyLines(edit: TextTransaction, chars: readonly Char[]): void {
 export function writeMoves(page: PageSession, followed: readonly Followed[]): void {
   page.transact(edit =>
     edit.untracked(() => {
-      // From the end, so that what goes to one place keeps its order.
+      // From the end, so that what goes to one position keeps its order.
       for (const one of followed.flatMap(({ carries }) => carries).reverse()) carry(edit, one);
       for (const { from, to } of rangesOf(
         edit,

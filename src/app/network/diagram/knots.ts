@@ -1,4 +1,7 @@
-/** What the cores of this tab said, as events on the Loom's threads. Pure. */
+/**
+ * Converts the events that this tab's protocols reported into points ("knots") on the timelines of the
+ * space-time diagram. Pure.
+ */
 import type { ReplicaId } from '../../../base/ids.ts';
 import type { Traced } from '../../../base/trace.ts';
 import type { DeviceIndex } from '../../../recording/experiment.ts';
@@ -6,12 +9,12 @@ import type { Knot, KnotKind } from '../../../recording/recording.ts';
 import { strings as sentences } from './strings.ts';
 import { nameOf } from '../../../ui/names.ts';
 
-/** A stretch of typing is one event, and not one for each letter. */
+/** A run of typing is one event, and not one for each letter. */
 const spanMs = 400;
 
 export function knotsIn(
   traced: readonly Traced[],
-  places: ReadonlyMap<ReplicaId, DeviceIndex>,
+  indexes: ReadonlyMap<ReplicaId, DeviceIndex>,
   names: readonly string[],
 ): readonly Knot[] {
   const knots: Knot[] = [];
@@ -26,7 +29,7 @@ export function knotsIn(
   for (const { atMs, event } of traced) {
     if (event.type === 'batch-closed') note(atMs, 'writes', 'write', sentences.writes);
     if (event.type !== 'batch-delivered' && event.type !== 'member') continue;
-    const about = places.get(event.replicaId);
+    const about = indexes.get(event.replicaId);
     if (about === undefined || about === 0) continue;
     const name = names[about] ?? '';
     const shown = nameOf(name);

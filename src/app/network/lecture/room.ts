@@ -1,6 +1,6 @@
 /**
- * The room as the wall shows it: who sits where, and on which side of a cut. Those behind it are not
- * heard, so their places are remembered until they are. Pure.
+ * The lecture room as the projector view shows it: who sits in which row, and on which side of a partition.
+ * Devices behind the cut are unreachable, so their rows are remembered until they return. Pure.
  */
 import type { ReplicaId } from '../../../base/ids.ts';
 import type { LectureState, Parting } from '../../session/lecture-state.ts';
@@ -19,42 +19,42 @@ export interface Attendee {
 export interface Heard {
   readonly people: readonly Person[];
   readonly states: ReadonlyMap<ReplicaId, LectureState | undefined>;
-  /** Who has a way to this tab now. */
+  /** The replicas that can reach this tab now. */
   readonly reached: ReadonlySet<ReplicaId>;
   readonly lecturer: ReplicaId;
   readonly parting: Parting | undefined;
 }
 
-/** `before`: what it was at the last look. */
+/** `before`: the previous result. */
 export function placesIn(heard: Heard, before: readonly Attendee[]): readonly Attendee[] {
-  const { people, states: words, reached, lecturer, parting } = heard;
+  const { people, states, reached, lecturer, parting } = heard;
   const isBehind = (row: number | undefined): boolean =>
     row !== undefined && parting !== undefined && row >= parting.fromRow;
-  const places = new Map<ReplicaId, Attendee>();
-  for (const place of before)
-    if (isBehind(place.row)) places.set(place.replicaId, { ...place, state: 'apart' });
+  const attendees = new Map<ReplicaId, Attendee>();
+  for (const attendee of before)
+    if (isBehind(attendee.row)) attendees.set(attendee.replicaId, { ...attendee, state: 'apart' });
   for (const { replicaId, profile, self } of people) {
     if (self || !reached.has(replicaId)) continue;
-    const word = words.get(replicaId);
-    const row = word?.type === 'sits' && word.lecturer === lecturer ? word.row : undefined;
-    // It may not have heard yet that it is apart.
-    places.set(replicaId, { replicaId, profile, row, state: isBehind(row) ? 'apart' : 'heard' });
+    const state = states.get(replicaId);
+    const row = state?.type === 'sits' && state.lecturer === lecturer ? state.row : undefined;
+    // It may not have learned of the partition yet.
+    attendees.set(replicaId, { replicaId, profile, row, state: isBehind(row) ? 'apart' : 'heard' });
   }
-  return [...places.values()];
+  return [...attendees.values()];
 }
 
 /** From the front to the back; those without a row come first. */
 export function rowsOf(
-  places: readonly Attendee[],
+  attendees: readonly Attendee[],
 ): readonly (readonly [row: number | undefined, Attendee[]])[] {
   const rows = new Map<number | undefined, Attendee[]>();
-  for (const place of places) rows.set(place.row, [...(rows.get(place.row) ?? []), place]);
+  for (const attendee of attendees) rows.set(attendee.row, [...(rows.get(attendee.row) ?? []), attendee]);
   return [...rows].sort(([a = 0], [b = 0]) => a - b);
 }
 
 type Clock = ReadonlyMap<ReplicaId, number>;
 
-/** What both sides have written since `then`, as far as it has come here. */
+/** What both sides have written since `then`, as far as it has arrived here. */
 export function writtenSince(
   then: Clock,
   now: Clock,

@@ -1,7 +1,7 @@
 /**
- * A lecture in this space, as this tab takes part in it. Who sits in it is asked once whether the
- * lecturer may part the room, and from then on a line says so, with the way to take it back. Who
- * holds it has the wall. A chunk that loads when somebody lectures.
+ * This tab's part in a lecture (lecture.ts). A listener is asked once whether the lecturer may partition the
+ * room; from then on a notice says so, with a button to withdraw consent. The lecturer gets the projector
+ * view (ws-wall.ts). A chunk that loads when somebody starts a lecture.
  */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query } from 'lit/decorators.js';
@@ -18,7 +18,7 @@ import './ws-wall.ts';
 import type { WsWall } from './ws-wall.ts';
 import { strings } from './strings.ts';
 
-const lookEveryMs = 250;
+const pollEveryMs = 250;
 
 @customElement('ws-hall')
 export class WsHall extends LitElement {
@@ -32,18 +32,18 @@ export class WsHall extends LitElement {
     const lecture = (this.#lecture = new Lecture({
       nowMs: () => performance.now(),
       states: () => readLectureStates(session.lecture.states()),
-      say: word => session.lecture.say(word),
+      say: state => session.lecture.say(state),
       keepTo: company => session.lecture.keepTo(company),
     }));
-    const look = (): void => {
+    const poll = (): void => {
       lecture.look();
-      // It is drawn anew when it would say something else.
-      const shown = this.#words(lecture);
+      // It re-renders only when its text would change.
+      const shown = this.#renderKey(lecture);
       if (shown !== this.#shown) this.requestUpdate();
       this.#shown = shown;
     };
-    const unsubscribe = session.subscribe(look);
-    const timer = window.setInterval(look, lookEveryMs);
+    const unsubscribe = session.subscribe(poll);
+    const timer = window.setInterval(poll, pollEveryMs);
     return () => {
       unsubscribe();
       window.clearInterval(timer);
@@ -56,7 +56,7 @@ export class WsHall extends LitElement {
     if (this.session !== undefined) this.#following.follow(this.session);
   }
 
-  #words(lecture: Lecture): string {
+  #renderKey(lecture: Lecture): string {
     const { asks, seat, lectures, parted } = lecture;
     const untilMs = (seat?.apart ?? parted)?.untilMs;
     const left = untilMs === undefined ? '' : countdown(untilMs - performance.now());
@@ -66,7 +66,7 @@ export class WsHall extends LitElement {
     return nameOf(this.session?.people().find(person => person.replicaId === replicaId)?.profile.name ?? '');
   }
 
-  /** Begins a lecture, unless one is held here already, and shows the wall. */
+  /** Begins a lecture, unless one is held here already, and shows the projector view. */
   async hold(): Promise<void> {
     await this.updateComplete;
     this.#lecture?.begin();

@@ -1,6 +1,6 @@
 /**
- * The room on the wall: who sits where, where it is parted, and how long that lasts. The lecturer
- * has it on the projector, so it is read from the last row.
+ * The lecturer's projector view: who sits where, where the room is partitioned, and for how long. It must be
+ * legible from the last row.
  */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
@@ -19,7 +19,7 @@ import { styles } from './ws-wall.styles.ts';
 import { showModal } from '../../../ui/back.ts';
 import { strings } from './strings.ts';
 
-const lookEveryMs = 500;
+const pollEveryMs = 500;
 const lengths = [
   [30, strings.halfMinute],
   [60, strings.oneMinute],
@@ -34,7 +34,7 @@ export class WsWall extends LitElement {
   @property({ attribute: false }) session!: SpaceSession;
   @property({ attribute: false }) lecture!: Lecture;
   @state() private places: readonly Attendee[] = [];
-  /** The last parting: who was behind the cut, and what everybody had written before it. */
+  /** The last partition: who was behind the cut, and what everybody had written before it. */
   @state() private last:
     | { readonly apart: ReadonlySet<ReplicaId>; readonly clock: ReadonlyMap<ReplicaId, number> }
     | undefined;
@@ -46,19 +46,19 @@ export class WsWall extends LitElement {
     super();
     this.addController({
       hostConnected: () => {
-        this.#timer = window.setInterval(() => this.#look(), lookEveryMs);
+        this.#timer = window.setInterval(() => this.#poll(), pollEveryMs);
       },
       hostDisconnected: () => window.clearInterval(this.#timer),
     });
   }
 
   async show(): Promise<void> {
-    this.#look();
+    this.#poll();
     await this.updateComplete;
     showModal(this.dialog);
   }
 
-  #look(): void {
+  #poll(): void {
     const { session, lecture } = this;
     const people = session.people();
     const lecturer = people.find(({ self }) => self)?.replicaId;
@@ -85,7 +85,7 @@ export class WsWall extends LitElement {
     const apart = this.places.filter(({ row = 0 }) => row >= fromRow).map(({ replicaId }) => replicaId);
     this.last = { apart: new Set(apart), clock: new Map(this.session.network.read().clock) };
     this.lecture.part(fromRow, Number(asked.get('for')));
-    this.#look();
+    this.#poll();
   }
   #end(): void {
     this.dialog.close();
@@ -129,7 +129,7 @@ export class WsWall extends LitElement {
       <div class="foot">
         <ws-qr .text=${this.session.shareLink()} label=${strings.wayIntoRoom}></ws-qr>
         ${lecture.parted === undefined ? this.#levers(rows.map(([row]) => row)) : nothing}
-        <p role="status">${this.#told()}</p>
+        <p role="status">${this.#summary()}</p>
         <button type="button" class="button" @click=${() => this.#end()}>${strings.endLecture}</button>
       </div>
     </dialog>`;
@@ -162,8 +162,8 @@ export class WsWall extends LitElement {
     </form>`;
   }
 
-  /** While it is parted the wall knows one side only. */
-  #told(): string {
+  /** During a partition this view knows only one side. */
+  #summary(): string {
     const { last, lecture, places } = this;
     if (last === undefined) return '';
     const written = writtenSince(last.clock, this.session.network.read().clock, id => last.apart.has(id));

@@ -109,7 +109,7 @@ class InPageDevice implements Device {
     // Only one editor can have the focus, and laying out the others at each delivery is slow.
     for (const host of document.querySelectorAll<HTMLElement>('.device'))
       host.style.contentVisibility = host === this.#host ? 'visible' : 'hidden';
-    // No frame passes, so this makes CodeMirror find what is in sight.
+    // No frame passes, so this makes CodeMirror find what is visible.
     if (this.#view.viewport.to - this.#view.viewport.from < this.#view.state.doc.length) {
       this.#view.requestMeasure();
       this.#view.lineBlockAtHeight(0);
@@ -216,11 +216,11 @@ class InPageDevice implements Device {
     await microtasks();
   }
 
-  async submitLink(address: string, words: string): Promise<void> {
+  async submitLink(address: string, label: string): Promise<void> {
     const [addressField, textField] = this.#host.querySelectorAll<HTMLInputElement>('.cm-bar input');
     if (!addressField || !textField) return;
     addressField.value = address;
-    if (textField.value.trim() === '') textField.value = words;
+    if (textField.value.trim() === '') textField.value = label;
     addressField.form?.requestSubmit();
     await microtasks();
   }

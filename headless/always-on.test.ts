@@ -45,7 +45,7 @@ test(
     await expect.poll(() => ana.holding, poll).toBe(2);
     for (let n = 0; n < 20; n++) ana.append(`Line ${String(n)}. `);
     await expect.poll(() => ana.holding, poll).toBe(2);
-    // What it has acknowledged is kept, so the process gets no warning.
+    // What it has acknowledged is stored, so the process gets no warning.
     await peer.end('SIGKILL');
     ana.leave();
     const wrote = ana.text;

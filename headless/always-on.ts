@@ -1,8 +1,8 @@
 /**
- * An always-on replica: one more member of a space, which is never away. Through it, people who are
- * never online at the same time still meet. It is the same replica as in a tab, in a Node process.
- * It keeps what it is told before it says so, and gives it to everybody who lacks it. It has the
- * space's secret, like everybody who was given the link.
+ * An always-on replica: one more member of a space, which is never offline. Through it, people who are never
+ * online at the same time still sync. It is the same replica as in a tab, in a Node process. It stores what
+ * it receives before it acknowledges it, and sends it to everybody who lacks it. It has the space's secret,
+ * like everybody who was given the link.
  */
 import type { ReplicaId } from '../src/base/ids.ts';
 import { countAhead } from '../src/clocks/vector-clock.ts';
@@ -27,7 +27,7 @@ export interface AlwaysOnOptions extends FolderOptions {
   readonly name: string;
   /** The most that the space's files may take here. */
   readonly filesBytesMax?: number | undefined;
-  /** The tuning of the group that decides; tests wait less long. */
+  /** The tuning of the Raft group; tests wait less long. */
   readonly tuning?: RaftGroupTuning;
 }
 
@@ -67,14 +67,14 @@ export class AlwaysOn {
     const mailbox = offline ? undefined : new MailboxService(runtime, { files: () => peer.files });
     if (mailbox !== undefined) {
       names.mailbox = mailbox;
-      // A removal may have been left there while this copy was down.
+      // A removal may have been uploaded to the mailbox while this copy was down.
       runtime.locks.holdLinksUntil(mailbox.catchUp());
     }
     await started;
     if (mailbox === undefined) return peer;
     names.setName(name);
     peer.files = useFiles(runtime, { isAlwaysOn: true, bytesMax: filesBytesMax });
-    // It votes, ahead of everybody who comes and goes.
+    // It votes, and is preferred to devices that come and go.
     const bookings = new BookingService(runtime, new RaftGroupService(runtime, tuning));
     serveGuests(runtime, names, { mailbox, decisions: bookings.knownDecisions() });
     return peer;
@@ -89,16 +89,16 @@ export class AlwaysOn {
   }
 
   /**
-   * A copy of this folder is at work elsewhere: as this very replica, or beside it once their logs
-   * have parted.
+   * A copy of this folder is running elsewhere: as this very replica, or beside it once their logs have
+   * forked.
    */
   get hasCopy(): boolean {
     const { replica } = this;
     if (replica.hasCopy) return true;
     const always = new Set<ReplicaId>();
     for (const { replicaId, role } of replica.members()) if (role === 'always-on') always.add(replicaId);
-    // Only a replica that is heard on a link counts: if a process of this folder was killed, others
-    // take it for alive for a while.
+    // Only a replica with an active link counts: if a process of this folder was killed, others consider it
+    // alive for a while.
     return replica
       .status()
       .peers.some(

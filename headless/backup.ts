@@ -1,6 +1,6 @@
 /**
- * Writes the copy of an always-on replica to a file, and takes a file into the copy: while no
- * process serves the copy, and without a network.
+ * Exports an always-on replica's copy to a file, and imports a file into the copy: while no process serves
+ * the copy, and without a network.
  */
 import { existsSync } from 'node:fs';
 import { open, readFile, rename } from 'node:fs/promises';

@@ -58,7 +58,7 @@ test(
     await expect.poll(copy.health, poll).toEqual(unwell);
     expect(news.sort()).toEqual(['copy: copied', 'original: copied']);
 
-    // People are connected with the replica that they met last, and that one goes.
+    // People are connected with the replica that they discovered last, and that one goes.
     await copy.close();
     await expect.poll(original.health, poll).toEqual([200, undefined]);
     expect(news).toContain('original: alone-again');

@@ -1,16 +1,15 @@
 /**
- * What `npm run crash-points` kills: a replica on the real store, in a process of its own. It
- * writes together with another replica in the same process, whose disk is memory, so that both
- * kinds of transaction happen all the time. Everything that leaves it is a promise, and it tells
- * the parent before that leaves:
+ * What `npm run crash-points` kills: a replica on the real store, in a process of its own. It writes together
+ * with another replica in the same process, whose disk is memory, so that both kinds of transaction happen
+ * all the time. Everything that leaves it is a promise, which it reports to the parent first:
  *
  *     {"loaded": {replica: count}, "ids": […], …}    what was found on the disk
  *     {"sent": [replica, sequence, id]}              a batch of its own that another may have now
- *     {"acknowledged": {replica: count}}             what it said that its disk holds
- *     {"done": {point: times}}                       how often it came by each point
+ *     {"acknowledged": {replica: count}}             what it has acknowledged as stored
+ *     {"done": {point: times}}                       how often it passed each point
  *
- * Arguments: the folder, what happens (`none`, `kill`, `full`), at which point, at which visit to
- * that point, a seed, and a planted bug.
+ * Arguments: the folder, what happens (`none`, `kill`, `full`), at which point, at which visit to that point,
+ * a seed, and a planted bug.
  */
 import { join } from 'node:path';
 import { firstPageIdOf } from '../src/base/ids.ts';
@@ -87,7 +86,7 @@ function tellPromises(replica: Replica, bytes: Uint8Array): void {
   }
 }
 
-/** Says that it has kept what it has not. A checker that does not notice this notices nothing. */
+/** Confirms writes that it has not stored. A checker that does not notice this notices nothing. */
 function hasty(store: Store & PackReader): Store & PackReader {
   return committingThrough(store, transaction => {
     setTimeout(() => void store.commit(transaction), 20);
@@ -160,8 +159,8 @@ async function main(): Promise<void> {
     else type(far.driver);
     await wait(random.below(6));
     if (edit % 8 === 5) await level.scrub(undefined, 1000);
-    // A silence that is longer than batches of others are gathered, so that the next ones get a
-    // transaction of their own.
+    // A pause that is longer than the gathering of others' batches, so that the next ones get a transaction
+    // of their own.
     if (edit % 12 === 11) {
       type(far.driver);
       await wait(550);

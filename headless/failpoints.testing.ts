@@ -1,4 +1,6 @@
-/** What the subjects of `npm run crash-points` share: their arguments, their output, and the strike. */
+/**
+ * What the subjects of `npm run crash-points` share: their arguments, their output, and the injected fault.
+ */
 import { writeSync } from 'node:fs';
 import process from 'node:process';
 import { utf8 } from '../src/base/bytes.ts';

@@ -1,10 +1,10 @@
 /**
- * `peerloom --keep LINK`: copies of spaces in the process that also serves the app, so that a
- * household has only one process to run.
+ * `peerloom --keep LINK`: copies of spaces in the process that also serves the app, so that a household has
+ * only one process to run.
  *
- * People meet where their link leads. Usually that is this very server, and then the copy reaches
- * it from inside: only the household's devices may trust its certificate, and only the network
- * outside may know its name.
+ * People connect where their link leads. Usually that is this very server, and then the copy reaches it from
+ * inside: only the household's devices may trust its certificate, and only the network outside may know its
+ * name.
  */
 import { lookup } from 'node:dns/promises';
 import { networkInterfaces } from 'node:os';
@@ -34,7 +34,7 @@ export class Household {
     this.#copies = copies;
   }
 
-  /** Rejects with a sentence if one of the copies cannot be kept; then none is open. */
+  /** Rejects with a readable message if one of the copies cannot be opened; then none is open. */
   static async open({ links, dataDir, filesMax, server, log }: HouseholdOptions): Promise<Household> {
     const filesBytesMax = filesMax === undefined ? undefined : readFilesMax(filesMax);
     if (filesMax !== undefined && filesBytesMax === undefined) throw new Error(filesMaxHint);
@@ -64,7 +64,7 @@ export class Household {
     }
   }
 
-  /** Says goodbye, and keeps what it was told. Call it while the server is still there. */
+  /** Sends a goodbye, and stores what it has received. Call it while the server is still running. */
   async close(): Promise<void> {
     const report = (error: unknown): void => this.#log.warn(errorMessage(error));
     await Promise.all(this.#copies.map(copy => copy.close().catch(report)));

@@ -1,6 +1,6 @@
 /**
- * Keeps one copy, and tells the person who runs it what happens: each line says what is the case
- * and what to do.
+ * Runs one always-on copy, and logs what happens for its operator: each line gives the situation and what to
+ * do.
  */
 import { questionDeadlineMs } from '../src/net/webrtc/server-round-trips.ts';
 import type { AlwaysOnOptions } from './always-on.ts';
@@ -16,14 +16,14 @@ export interface Log {
   readonly warn: (line: string) => void;
 }
 
-/** The reasons behind the words of a status. */
+/** Explanations of the values of a status. */
 const reasons: Readonly<Record<string, string>> = {
   full: 'the disk is full',
   failed: 'the disk doesn’t accept them',
   crowded: 'this space has reached its limit of devices',
 };
 
-/** Why a server takes no socket, where that is more than silence. */
+/** Why a server accepts no socket, if more is known than that it is silent. */
 const faults: Readonly<Partial<Record<ServerFault, string>>> = {
   certificate:
     'has a certificate that doesn’t fit: it has expired, is for another name, or its issuer is unknown here. NODE_EXTRA_CA_CERTS=FILE names an issuer of your own.',
@@ -37,8 +37,8 @@ const faults: Readonly<Partial<Record<ServerFault, string>>> = {
 const quoted = (name: string): string => `"${plainLine(name.replaceAll(/[\p{Cc}\p{Zl}\p{Zp}]/gu, ' '))}"`;
 
 /**
- * Rejects with a sentence. `failed`: it could not go on after a copy of it had gone, and has said
- * so.
+ * Rejects with a readable message. `failed` is called if it could not restart after a duplicate of it had
+ * gone, and has logged that.
  */
 export async function keepCopy(options: AlwaysOnOptions, log: Log, failed: () => void): Promise<Service> {
   const service = await Service.open(options, news => {

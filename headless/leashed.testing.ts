@@ -17,8 +17,7 @@ export interface LeashedPeer {
 }
 
 /**
- * Runs `npx peerloom-peer`, and resolves once it says where its vitals are; rejects if it ends
- * before.
+ * Runs `npx peerloom-peer`, and resolves once it prints the address of its vitals; rejects if it ends before.
  */
 export async function startLeashedPeer(
   link: string,

@@ -1,4 +1,4 @@
-/** `peerloom-peer`: an always-on replica until it is told to stop. */
+/** `peerloom-peer`: runs an always-on replica until it is stopped. */
 import process from 'node:process';
 import type { AlwaysOn } from './always-on.ts';
 import { missingNative } from './natives.ts';

@@ -1,5 +1,5 @@
 /**
- * The native packages that keeping a copy needs. An installation may lack them, and then it can do
+ * The native packages that an always-on copy needs. An installation may lack them, and then it can do
  * everything else.
  */
 import { errorMessage } from '../src/base/errors.ts';
@@ -13,7 +13,7 @@ const natives: readonly {
   { name: 'node-datachannel', does: 'connects it with people', load: () => import('node-datachannel') },
 ];
 
-/** Resolves with a sentence if a package is missing or does not run on this system. */
+/** Resolves with a readable message if a package is missing or does not run on this system. */
 export async function missingNative(): Promise<string | undefined> {
   for (const { name, does, load } of natives) {
     try {

@@ -30,7 +30,7 @@ export interface MemberLocation {
   readonly seed: number;
   readonly store: Store & PackReader;
   readonly shown: (effect: Shown) => void;
-  /** Whether the replica hears an event of the mesh. */
+  /** Whether the replica receives an event of the mesh. */
   readonly hears?: (event: TransportEvent) => boolean;
 }
 

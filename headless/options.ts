@@ -54,7 +54,7 @@ export type ReadLink =
   | ({ readonly ok: true; readonly signalingUrls: readonly string[] } & SpaceLink)
   | { readonly ok: false; readonly reason: string };
 
-/** A space's link, and the places where people with that link meet. */
+/** A space's link, and the signaling servers at which people with that link connect. */
 export function readLink(link: string): ReadLink {
   if (!URL.canParse(link))
     return { ok: false, reason: 'Use the whole link, beginning with https:// or http://.' };

@@ -55,7 +55,7 @@ export class Person {
   insert(at: number, text: string): void {
     this.#runtime.driver.edit(this.#page, [{ from: at, to: at, insert: text }]);
   }
-  /** From now on it is a member of the space's group. */
+  /** From now on it is a member of the space's Raft group. */
   joinGroup(isFounder: boolean, tuning: RaftGroupTuning): void {
     const traits = {
       isAlwaysOn: false,
@@ -70,7 +70,7 @@ export class Person {
       host => new RaftGroup(host, { stored, tabIndex: 0, isFounder, traits, random, tuning }),
     );
   }
-  /** Offers a boat, and books it once the group has agreed on that. */
+  /** Offers a boat, and books it once the Raft group has agreed on that. */
   wish(requestId: string): void {
     const command = { type: 'book', wish: requestId, resource: 'boat', place: 1 } as const;
     this.#answered.set(1, () => this.#runtime.driver.withRaftGroup(group => group.request(command, 2)));

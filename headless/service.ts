@@ -1,11 +1,11 @@
 /**
- * The always-on replica, as the command runs it. It reports if a copy of its folder is at work
- * elsewhere, and starts again when that copy has ended.
+ * The always-on replica, as the command runs it. It reports if a copy of its folder is running elsewhere, and
+ * starts again when that copy has ended.
  *
- * To everybody else the two are one replica, and they keep one link to it: the link to the session
- * they met last. So one of the two is cut off. It stays cut off after the other has gone, because
- * nobody meets an old session again, only a new one. Until then it can only report this, since a
- * person has to decide which of the two is to stay.
+ * To everybody else the two are one replica, and they keep one link to it: the link to the session they
+ * discovered last. So one of the two is cut off. It stays cut off after the other has gone, because peers
+ * dial only a new session, never an old one. Until then it can only report this, since a person has to decide
+ * which of the two is to stay.
  */
 import type { ReopenReason } from '../src/space/runtime/service.ts';
 import { AlwaysOn, type AlwaysOnOptions } from './always-on.ts';
@@ -13,19 +13,18 @@ import { AlwaysOn, type AlwaysOnOptions } from './always-on.ts';
 /** If a copy or its connection is restarted, it is back within this time. */
 const goneForMs = 3000;
 /**
- * After this many ticks in a row without a signaling server, it says so: a server that restarts is
- * back sooner. It counts ticks, not time, because a process that was held up itself has nobody to
- * blame.
+ * After this many ticks in a row without a signaling server, it reports that: a server that restarts is back
+ * sooner. It counts ticks, not time, because a process that was held up itself must not blame the server.
  */
 const unreachedTicks = 120;
 
 export type News =
   | { readonly type: 'copied' | 'alone-again' | 'renamed' | 'new-lock' | 'erased' }
-  /** A lock does not list this device, or is an offer that nobody here can answer. */
+  /** An access list omits this device, or is an offer that nobody here can answer. */
   | { readonly type: 'left-out' | 'left-behind' | 'offer'; readonly name: string }
   /** No signaling server can be reached, or one can again. */
   | { readonly type: 'unreached' | 'reached' }
-  /** The disk refuses new words, or accepts them again. */
+  /** The disk refuses new edits, or accepts them again. */
   | { readonly type: 'not-kept'; readonly reason: string }
   | { readonly type: 'kept-again' }
   /** Some attached files do not fit. */
@@ -48,7 +47,7 @@ export class Service {
   #ticksUnreached = 0;
   #notKept = '';
   #lacksRoom = false;
-  /** The last news of a lock that it has reported. */
+  /** The last change of access that it has reported. */
   #toldLock = '';
 
   private constructor(peer: AlwaysOn, tell: (news: News) => void) {
@@ -76,7 +75,7 @@ export class Service {
     return new Service(peer, tell);
   }
 
-  /** A copy of the folder is at work elsewhere, or was a moment ago. */
+  /** A copy of the folder is running elsewhere, or was a moment ago. */
   get isCopied(): boolean {
     return this.#copySeenMs !== undefined;
   }

@@ -7,6 +7,6 @@ export function readSize(text: string): number | undefined {
   return bytes > 0 && Number.isSafeInteger(bytes) ? bytes : undefined;
 }
 
-/** With 0, a copy keeps no attached files. */
+/** With 0, a copy stores no attached files. */
 export const readFilesMax = (text: string): number | undefined => (text === '0' ? 0 : readSize(text));
 export const filesMaxHint = '--files-max needs a size such as 500MB or 2GB, or 0.';

@@ -1,4 +1,7 @@
-/** `peerloom-peer --vault`: runs a vault until it is told to stop, and says how much it keeps and how fresh. */
+/**
+ * `peerloom-peer --vault`: runs a vault until it is stopped, and logs how much it stores and how fresh that
+ * is.
+ */
 import process from 'node:process';
 import { endNodeWebRtc } from '../src/net/node-webrtc/node-platform.ts';
 import type { Listing } from '../src/services/vault/messages.ts';
@@ -9,10 +12,10 @@ import { Vault, VaultRefused, type VaultNews } from './vault.ts';
 import { metric, serveReports, type Reports } from './vitals.ts';
 import { errorMessage } from '../src/base/errors.ts';
 
-/** It says that no server answers if two looks in a row find none: one that restarts is back sooner. */
+/** It reports that no server answers if two polls in a row find none: one that restarts is back sooner. */
 const lookEveryMs = 15_000;
 
-/** Rejects with a sentence. */
+/** Rejects with a readable message. */
 export async function runVault(options: VaultOptions, { say, warn }: Log): Promise<void> {
   const { dataDir, vitalsPort } = options;
   const report = (): void => {
@@ -84,7 +87,7 @@ function troubleOf({ reason, detail }: NonNullable<Vault['trouble']>, { bytesMax
   return reason === 'disk-full' ? 'the disk is full' : `the disk failed (${detail})`;
 }
 
-/** It is not well if it refuses files or has a damaged one. It is no illness if none comes. */
+/** It is unhealthy if it refuses files or has a damaged one, but not if no file arrives. */
 function reportsOf(vault: Vault, options: VaultOptions): Reports {
   const health = () => {
     const { listing, trouble, signaling } = vault;

@@ -1,7 +1,7 @@
 /**
- * A vault's folder: its keep link, and its files. A file is written beside its place, synced, and
- * renamed, and then the folder is synced. So it is there whole or not at all, and the names of the
- * files are the only index. Call one method at a time.
+ * A vault's folder: its link, and its files. A file is written under a temporary name, synced, and renamed,
+ * and then the folder is synced. So it is there whole or not at all, and the names of the files are the only
+ * index. Call one method at a time.
  */
 import { createHash, type Hash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
@@ -33,7 +33,7 @@ const checkEveryMs = 24 * 3600_000;
 /** The content of `vault.json`. */
 export interface VaultState {
   readonly version: 1;
-  /** The keep link that is good now. */
+  /** The vault's link that is valid now. */
   readonly link: string;
   /** SHA-256 of the fragment that it was first started with. */
   readonly first: string;
@@ -166,7 +166,7 @@ export class VaultFolder {
     return 'kept';
   }
 
-  /** Gives back the room of a file that did not come to its end. */
+  /** Frees the space of an unfinished file. */
   async abandon(): Promise<void> {
     const handle = this.#upload?.handle;
     this.#upload = undefined;
@@ -191,7 +191,7 @@ export class VaultFolder {
   }
 }
 
-/** Undefined if the disk does not give the file back. */
+/** Undefined if the file cannot be read. */
 async function hashOf(path: string): Promise<string | undefined> {
   const hash = createHash('sha256');
   try {

@@ -8,7 +8,7 @@ import { readSize } from './size.ts';
 const bytesMaxDefault = 2e9;
 
 export interface VaultOptions {
-  /** A keep link. A folder that has run before needs none. */
+  /** A vault's link (a "keep link"). A folder that has run before needs none. */
   readonly link: string | undefined;
   readonly dataDir: string;
   readonly bytesMax: number;

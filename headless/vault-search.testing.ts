@@ -13,7 +13,7 @@ export interface Known {
   readonly batches: readonly Uint8Array[];
 }
 
-/** Twelve letters each, which stand nowhere by chance. */
+/** Twelve letters each, which occur nowhere by chance. */
 export const drawWords = (count: number): string[] =>
   Array.from({ length: count }, () => String.fromCharCode(...randomBytes(12).map(byte => 97 + (byte % 26))));
 
@@ -23,7 +23,7 @@ const batchIdOf = (batch: Uint8Array): string =>
 
 const textForms = (text: string): Buffer[] => [Buffer.from(text), Buffer.from(text, 'utf16le')];
 
-/** Its first twelve bytes: as they are, in hex, and in base64url wherever they stand in a longer text. */
+/** Its first twelve bytes: as they are, in hex, and in base64url wherever they occur in a longer text. */
 function idForms(hex: string): Buffer[] {
   const bytes = Buffer.from(hex, 'hex');
   const base64 = [0, 1, 2].map(from => bytes.subarray(from, from + 12).toString('base64url'));
@@ -36,7 +36,7 @@ export class Search {
     number,
     { readonly secret: Secret; readonly text: string; readonly bytes: Buffer }[]
   >();
-  /** By their first three, to pass over most places quickly. */
+  /** By their first three, to skip most positions quickly. */
   readonly #begins = new Uint8Array(2 ** 24);
 
   constructor({ words, spaceId, replicaIds, batches }: Known) {

@@ -347,7 +347,7 @@ test.concurrent(
     const { key, former } = (await entryOf(ana.space))!;
     expect([keyIn(dataDir), former]).toEqual([ana.firstKey, [ana.firstKey]]);
     await ana.bringUpToDate();
-    // The vault has it, and the space has not noted that. Or a second tab has not heard of it at all.
+    // The vault has it, and the space has not noted that. Or a second tab has not learned of it at all.
     for (ana.entry of [entryThen, first]) {
       await ana.write('More. ');
       await ana.bringUpToDate();

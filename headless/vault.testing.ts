@@ -20,7 +20,7 @@ import { nodeNetwork, Vault, type VaultNews } from './vault.ts';
 
 export const never = new AbortController().signal;
 
-/** It meets no other member, so all that it gets comes from a vault. */
+/** It connects to no other member, so all that it gets comes from a vault. */
 export class Laptop {
   readonly secret: Uint8Array;
   readonly network: Network;
@@ -74,7 +74,7 @@ export class Laptop {
     while (replica.isBatching || !covers(replica.durableClock, replica.clock))
       await new Promise(resolve => setTimeout(resolve, 5));
   }
-  /** What a lock is to a vault: another storage key. */
+  /** To a vault, a key rotation is only another storage key. */
   lock(): void {
     this.keys = { ...this.keys, storage: drawKey() };
   }

@@ -1,6 +1,6 @@
 /**
- * A vault: it keeps sealed files for a space of which it knows nothing. It has no replica and no key
- * of a space. It waits in the room of its keep link, and answers one request after another
+ * A vault: it stores encrypted files for a space of which it knows nothing. It has no replica and no key of a
+ * space. It waits in the signaling room of its link, and answers one request after another
  * (docs/protocols/vault.md).
  */
 import { createHash } from 'node:crypto';
@@ -30,14 +30,14 @@ import { VaultFolder, type VaultReach, type VaultState } from './vault-folder.ts
 import { readKeepLink, type VaultOptions } from './vault-options.ts';
 import { errorMessage } from '../src/base/errors.ts';
 
-/** A tab that was closed says nothing. This is enough for a device to seal a large space. */
+/** A tab that was closed sends nothing. This is enough for a device to encrypt a large space. */
 const silentForMs = 5 * 60_000;
 /** The last answer in a room has this long to leave. */
 const farewellMs = 1000;
 
 export type VaultNews =
   | { readonly type: 'changed' | 'rekeyed' }
-  /** A file or a key was not taken. */
+  /** A file or a key was refused. */
   | {
       readonly type: 'refused';
       readonly reason: 'quota' | 'disk-full' | 'disk-failed';
@@ -71,10 +71,10 @@ interface Visitor {
 }
 
 export class Vault {
-  /** It was given a link that is neither its first nor its present one, and goes on with its own. */
+  /** It was given a link that is neither its first nor its present one, and continues with its own. */
   readonly ignoresLink: boolean;
   signaling: SignalingState = 'connecting';
-  /** Why the last file or key was not taken; undefined once one was. */
+  /** Why the last file or key was refused; undefined once one was accepted. */
   trouble: Extract<VaultNews, { type: 'refused' }> | undefined;
   readonly #parts: Parts;
   readonly #rooms = new Set<Room>();
@@ -155,7 +155,7 @@ export class Vault {
       visitor.silence.refresh();
       const request = decodeRequest(bytes.slice());
       void this.#inTurn(async () => {
-        // From the moment it has a new key, nothing is given under the old one.
+        // From the moment it has a new key, nothing is served under the old one.
         if (!isCurrent()) return;
         const answer = request.ok ? await this.#answer(request.value, visitor) : refused('unknown');
         visitor.isWaiting = false;
@@ -233,7 +233,7 @@ export class Vault {
     }
   }
 
-  /** Says so if the disk holds something else than it did. */
+  /** Reports it if the disk's contents have changed. */
   async #scan(): Promise<void> {
     const { folder, tell } = this.#parts;
     const seen = (): string =>
@@ -282,8 +282,8 @@ const refused = (reason: Extract<Answer, { type: 'refused' }>['reason']): Answer
 const firstOf = (link: string): string => createHash('sha256').update(new URL(link).hash).digest('hex');
 
 /**
- * Node cannot lock a file, but LevelDB can, and the system ends its lock with the process. On a full
- * disk it does not open. Then the vault goes on without it, since its files must still be given out.
+ * Node cannot lock a file, but LevelDB can, and the system ends its lock with the process. On a full disk it
+ * does not open. Then the vault continues without it, since its files must still be served.
  */
 function guardOf(dataDir: string): Promise<LevelStore | undefined> {
   return LevelStore.open(join(dataDir, 'lock')).catch((error: unknown) => {

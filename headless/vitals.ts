@@ -1,7 +1,6 @@
 /**
- * Tells the people who run an always-on replica how it is, on this computer only: whether it is
- * well (`/healthz`) and how it is doing (`/metrics`, Prometheus text format 0.0.4). Nothing in it
- * names anybody or says what was written.
+ * Reports an always-on replica's health (`/healthz`) and metrics (`/metrics`, Prometheus text format 0.0.4),
+ * on this computer only. Nothing in it names anybody or reveals what was written.
  */
 import { createServer, type Server, type ServerResponse } from 'node:http';
 import { once } from 'node:events';
@@ -52,8 +51,8 @@ export async function serveReports(reports: Reports, port: number): Promise<Vita
 }
 
 /**
- * It is not well if it cannot keep what it is told, or if a copy of it takes its place. It is no
- * illness if nobody else is there.
+ * It is unhealthy if it cannot store what it receives, or if a copy of it has replaced it, but not if nobody
+ * else is online.
  */
 function healthOf({ peer, isCopied }: Service) {
   const { keeping, signaling, peers } = peer.replica.status();
@@ -97,7 +96,7 @@ function metricsOf(service: Service): string {
     ...metric('uptime_seconds', 'gauge', 'Since the process began.', Math.floor(process.uptime())),
     '# HELP peerloom_peer_refused_total What came and was refused or dropped.',
     '# TYPE peerloom_peer_refused_total counter',
-    // The reasons are words of this program.
+    // The reasons are fixed strings of this program.
     ...refusals.map(
       ([reason, count]) => `peerloom_peer_refused_total{reason="${escaped(reason)}"} ${String(count)}`,
     ),

@@ -1,6 +1,6 @@
 /**
- * Decides who is let in: origins, caps in all and per address, and token buckets per address. The
- * callers count the refusals. It has no sockets, and its clock is handed in.
+ * Decides who is admitted: origins, caps in all and per address, and token buckets per address. The callers
+ * count the refusals. It has no sockets, and its clock is injected.
  */
 import type { ServerLimits } from './limits/limits.mjs';
 import { TokenBuckets } from './limits/token-buckets.ts';
@@ -135,8 +135,8 @@ export class Admission {
   }
 
   /**
-   * A foreign page must not use a visitor's browser to reach a server in the visitor's network. A
-   * program sends no origin, and could send any, so it is let in.
+   * A foreign page must not use a visitor's browser to reach a server in the visitor's network. A program
+   * sends no origin, and could send any, so it is admitted.
    */
   isWelcome(origin: string | undefined, host: string | undefined): boolean {
     if (origin === undefined) return true;

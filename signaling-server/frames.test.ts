@@ -14,7 +14,7 @@ const otherTopic = '22'.repeat(32);
 const frame = (to: string, body: string): string => encodeClientMessage({ type: 'frame', to, body });
 const kinds = (messages: readonly ServerMessage[]): string[] =>
   messages.map(message => (message.type === 'refused' ? message.reason : message.type));
-/** Sends frames that cost 1,000 bytes each, and returns what the server says to that. */
+/** Sends frames that cost 1,000 bytes each, and returns what the server answers. */
 async function sent(client: Client, to: string, count: number): Promise<string[]> {
   await client.drain();
   for (let n = 0; n < count; n++) client.socket.send(frame(to, 'x'.repeat(1000 - frame(to, '').length)));

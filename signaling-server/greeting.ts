@@ -15,7 +15,10 @@ export interface Lan {
 const virtualInterface =
   /^(?:docker|br-|bridge|veth|virbr|vmnet|vmware|vbox|virtualbox|u?tun|tap|wg|tailscale|zt)/i;
 
-/** The likeliest way to a phone first. Only IPv4: nobody types a link with an IPv6 address. */
+/**
+ * The address that a phone most likely reaches comes first. Only IPv4: nobody types a link with an IPv6
+ * address.
+ */
 export function lanAddresses(interfaces = networkInterfaces()): string[] {
   return Object.entries(interfaces)
     .flatMap(([name, addresses = []]) =>

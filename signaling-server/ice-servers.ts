@@ -43,8 +43,8 @@ export class IceServers {
 }
 
 /**
- * `expiry`: seconds since 1970. `nonce` tells users apart in the TURN server's log, and says
- * nothing about them.
+ * `expiry`: seconds since 1970. `nonce` tells users apart in the TURN server's log, and reveals nothing about
+ * them.
  */
 export function turnCredentials(
   secret: string,

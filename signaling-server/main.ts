@@ -129,7 +129,7 @@ class OptionUnusable extends Error {
   override readonly name = 'OptionUnusable';
 }
 
-/** What `--mailboxes` asks for. Most servers keep none, and load none of this code. */
+/** What `--mailboxes` asks for. Most servers host none, and load none of this code. */
 function mailboxesOf({
   mailboxDir,
   areMailboxesLocal,

@@ -1,7 +1,6 @@
 /**
- * What the server can be told on its command line and in its environment. It is plain JavaScript
- * because scripts/start.mjs reads it before anything is installed: a mistyped port should not cost
- * a build first.
+ * The server's options, on its command line and in its environment. It is plain JavaScript because
+ * scripts/start.mjs reads it before anything is installed: a mistyped port should not cost a build first.
  */
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
@@ -147,7 +146,7 @@ function argsOf(env) {
 }
 
 /**
- * Reads both. The command line comes last, and so has the last word.
+ * Reads both. The command line comes last, and so wins.
  * @param {readonly string[]} args
  * @param {Readonly<Record<string, string | undefined>>} env
  * @returns {{ ok: true, value: Readonly<ServerOptions> } | { ok: false, reason: string }}

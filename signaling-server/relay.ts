@@ -1,8 +1,8 @@
 /**
- * One WebSocket's life on the relay. It must join within seconds, and may then send signals,
- * frames and pings. The relay tells it what it did wrong, and drops it if it keeps doing so, falls
- * silent, or does not read. Nothing that arrives here may throw: a relay that one malformed frame
- * can stop is a relay that anybody can stop.
+ * The lifecycle of one WebSocket on the relay. It must join within seconds, and may then send signals, frames
+ * and pings. The relay tells it what it did wrong, and drops it if it keeps doing so, falls silent, or does
+ * not read. Nothing that arrives here may throw: a relay that one malformed frame can stop is a relay that
+ * anybody can stop.
  */
 import type { RawData, WebSocket } from 'ws';
 import { assertNever } from '../src/base/assert.ts';
@@ -149,7 +149,7 @@ export class RelaySocket implements Member {
     });
   }
 
-  /** Says why, and when to come back if that is known, and closes the socket. */
+  /** Sends the reason, and when to come back if that is known, and closes the socket. */
   refuse(reason: RefusedReason, retryAfterMs?: number): void {
     const { admission, nowMs } = this.#settings;
     if (limitReasons.has(reason)) admission.noteRefusal(this.address, nowMs());

@@ -69,7 +69,7 @@ test('a peer that joins again replaces its older self, even as the only one or i
   const newest = seated(rooms, 0);
   expect(newer.member.take()).toEqual(['refused replaced']);
   expect(newest.member.heard).toHaveLength(1);
-  // The replaced seat no longer counts: leaving it removes nobody.
+  // The replaced occupant no longer counts: leaving it removes nobody.
   rooms.leave(older.occupant);
   rooms.leave(newer.occupant);
   expect(rooms.join(topic, peerOf(roomPeersMax), new TestMember()).ok).toBe(false);

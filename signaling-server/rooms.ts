@@ -1,9 +1,8 @@
 /**
- * Who is in which room, in memory only: a room exists while somebody is in it. The relay knows
- * topics and peer ids. Both are derived and reveal nothing. It never looks inside a body.
+ * Who is in which room, in memory only: a room exists while somebody is in it. The relay knows topics and
+ * peer ids. Both are derived and reveal nothing. It never looks inside a body.
  *
- * It has no sockets, so that tests can use it as it is: a member's `send` and `close` are handed
- * in.
+ * It has no sockets, so that tests can use it as it is: a member's `send` and `close` are injected.
  */
 import { roomPeersMax } from '../src/base/limits.ts';
 import type { RefusedReason, ServerMessage } from '../src/net/signaling.ts';
@@ -15,7 +14,7 @@ export interface Member {
   refuse(reason: RefusedReason): void;
 }
 
-/** A member's place in a room: `join` returns it, and the member hands it back. */
+/** A member's entry in a room: `join` returns it, and the member hands it back. */
 export interface Occupant {
   readonly topic: string;
   readonly peer: string;
@@ -58,11 +57,11 @@ export class Rooms {
   }
 
   /**
-   * Welcomes the member, tells it who is there, and tells them about it. If the peer is there
-   * already, the new socket replaces the old one: after a network change the old socket looks alive
-   * for minutes, and the newer one is the one that works. The others hear `left` and then `joined`,
-   * so that their view stays a plain set. An old socket on another process is not replaced, since
-   * no clock says which is older: both get what is sent to the peer.
+   * Welcomes the member, tells it who is there, and tells them about it. If the peer is there already, the
+   * new socket replaces the old one: after a network change the old socket looks alive for minutes, and the
+   * newer one is the one that works. The others receive `left` and then `joined`, so that their view stays a
+   * plain set. An old socket on another process is not replaced, since no clock shows which is older: both
+   * get what is sent to the peer.
    */
   join(topic: string, peer: string, member: Member): Joined {
     const known = this.#rooms.get(topic);
@@ -88,7 +87,7 @@ export class Rooms {
     return { ok: true, occupant };
   }
 
-  /** Harmless for a seat that was left or replaced before. */
+  /** Harmless for an occupant that has left or was replaced before. */
   leave(occupant: Occupant): void {
     const { topic, peer } = occupant;
     const room = this.#rooms.get(topic);

@@ -1,18 +1,17 @@
 /**
- * The one server that Peerloom needs: it hands out the built app and lets peers find each other.
- * One port, one process, and without mailboxes no state on disk.
- * Once pages are connected, they do not need the server,
+ * The one server that Peerloom needs: it hands out the built app and lets peers find each other. One port,
+ * one process, and without mailboxes no state on disk. Once pages are connected, they do not need the server,
  * nor it them, and it can be restarted at any time.
  *
- *     GET /healthz, /readyz, /metrics     how it is doing (endpoints.ts)
+ *     GET /healthz, /readyz, /metrics     health and metrics (http/endpoints.ts)
  *     GET /signal                         WebSocket upgrade: the relay (relay.ts, rooms.ts)
- *     POST /mailbox                       sealed parts, if the host offers that (mailboxes/)
+ *     POST /mailbox                       encrypted parts, if the host offers that (mailboxes/)
  *     GET, POST /ring                     push notifications, if the host offers that (push/)
  *     GET any other path, as WebSocket    y-webrtc's protocol (y-webrtc/)
- *     GET anything                        the app (static.ts)
+ *     GET anything                        the app (http/static.ts)
  *     UDP, the same port                  STUN (stun.ts)
  *
- * admission.ts decides who is let in, by the bounds in limits.mjs.
+ * admission.ts decides who is admitted, by the bounds in limits/limits.mjs.
  */
 import { randomInt } from 'node:crypto';
 import { once } from 'node:events';
@@ -74,11 +73,11 @@ export interface SignalingServerOptions {
   readonly also?: readonly string[];
   /** Shares rooms and topics with other processes (nats/cluster.ts). */
   readonly createCluster?: (parts: ClusterParts) => Cluster;
-  /** Keeps mailboxes (mailboxes/mailboxes.ts). */
+  /** Hosts mailboxes (mailboxes/mailboxes.ts). */
   readonly openMailboxes?: (parts: MailboxParts) => Promise<MailboxHost | undefined>;
   /** Forwards push notifications (push/ringer.ts). */
   readonly openPush?: (parts: MailboxParts) => Promise<PushHost>;
-  /** Hears what is wrong in front of the server, as sentences for its operator. */
+  /** Receives what is wrong in front of the server, as sentences for its operator. */
   readonly warn?: (line: string) => void;
   /** Changes to the table of limits. */
   readonly limits?: Partial<ServerLimits>;
@@ -212,7 +211,7 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
     if (refusal !== undefined) {
       metrics.add('requestsRefused', refusal.reason);
       const status = Number.parseInt(refusal.status, 10);
-      // Released pages know the short answer (src/net/webrtc/server-check.ts). The long one is for a person.
+      // Older pages know the short answer (src/net/webrtc/server-check.ts). The long one is for a person.
       const sentence = draining || request.url?.startsWith(signalingPath) ? 'Not now.' : tooManyRequests;
       answer(response, status, sentence, { ...headers, 'retry-after': '5', connection: 'close' });
       return;
@@ -273,7 +272,7 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
   const webSockets = new WebSocketServer({
     noServer: true,
     clientTracking: false,
-    // With it a connection takes 28 times the memory, and sealed bodies do not compress.
+    // With it a connection takes 28 times the memory, and encrypted bodies do not compress.
     perMessageDeflate: false,
     maxPayload: signalingTextBytesMax,
   });
@@ -299,7 +298,7 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
     try {
       stun = await startStun({ at, limits, metrics, nowMs });
     } catch (error) {
-      // Another program has the UDP port. Peers of one network meet without STUN too.
+      // Another program has the UDP port. Peers of one network connect without STUN too.
       stunFailure = error instanceof Error && 'code' in error ? String(error.code) : String(error);
     }
   }

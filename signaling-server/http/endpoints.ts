@@ -1,7 +1,4 @@
-/**
- * Tells the people who run the server whether it is alive, whether it accepts peers, and how it is
- * doing.
- */
+/** The server's liveness, readiness and metrics endpoints. */
 import type { ServerResponse } from 'node:http';
 import process from 'node:process';
 import { metric, type Metrics } from '../limits/metrics.ts';
@@ -17,7 +14,7 @@ export interface MailboxHealth {
 export interface Vitals {
   readonly mailboxes: MailboxHealth | undefined;
   readonly rooms: number;
-  /** y-webrtc's. */
+  /** The number of y-webrtc topics. */
   readonly topics: number;
   readonly sockets: number;
   /** Connections that are not WebSockets. */

@@ -15,7 +15,7 @@ function isPlainHost(host: string | undefined): host is string {
   return host !== undefined && HOST.test(host);
 }
 
-/** The Host header without its port; undefined if it must not stand in an address. */
+/** The Host header without its port; undefined if it is not safe in an address. */
 export function hostNameOf(host: string | undefined): string | undefined {
   return HOST.exec(host ?? '')?.[1];
 }

@@ -1,10 +1,10 @@
 /**
- * Tells the operator what is wrong in front of the server: a proxy, an origin, a certificate. A page
- * learns nothing from a WebSocket that does not open, not even the status, so it may ask here too
+ * Tells the operator what is wrong in front of the server: a proxy, an origin, a certificate. A page learns
+ * nothing from a WebSocket that does not open, not even the status, so it may ask here too
  * (src/net/webrtc/server-check.ts).
  *
- * Anybody can provoke these lines. So each kind is said seldom, and of a request it quotes only a
- * host's name, in letters that are harmless in a terminal.
+ * Anybody can provoke these lines. So each kind is logged seldom, and of a request it quotes only a host's
+ * name, in letters that are harmless in a terminal.
  */
 import { X509Certificate } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
@@ -16,7 +16,7 @@ import { answer } from './static.ts';
 type Kind = 'host' | 'origin' | 'upgrade' | 'path' | 'certificate' | 'forwarded';
 
 const sayAgainAfterMs = 10 * 60_000;
-/** Node's codes for a client that has seen the certificate, and will not go on. */
+/** Node's codes for a client that has seen the certificate, and refuses it. */
 const REFUSED_CERTIFICATE = /ALERT_(?:UNKNOWN_CA|BAD_CERTIFICATE|CERTIFICATE_(?:UNKNOWN|EXPIRED))$/;
 
 const quoted = (said: string | undefined): string =>
@@ -48,7 +48,7 @@ export class HostingFaults {
     this.#checkCertificate(undefined);
   }
 
-  /** Looks at a request that is no upgrade. True if it was for `/signal`, and is answered. */
+  /** Inspects a request that is no upgrade. True if it was for `/signal`, and is answered. */
   request(request: IncomingMessage, response: ServerResponse, address: string, nowMs: number): boolean {
     const [path = '', query] = (request.url ?? '').split('?', 2);
     const { headers } = request;
@@ -89,7 +89,7 @@ export class HostingFaults {
     return true;
   }
 
-  /** Says why, if the page that asks for a socket is not welcome. */
+  /** Logs why, if the page that asks for a socket is not admitted. */
   socketAsked({ headers: { origin, host } }: IncomingMessage): void {
     const refusal = this.#refusalOf(origin, host);
     if (refusal === undefined) return;
@@ -103,7 +103,7 @@ export class HostingFaults {
     );
   }
 
-  /** `name`: the host that the client asked for, if it said so. */
+  /** `name`: the host that the client asked for, if it named one. */
   handshakeFailed(code: string | undefined, name: unknown): void {
     if (!REFUSED_CERTIFICATE.test(code ?? '')) return;
     this.#checkCertificate(typeof name === 'string' ? name : undefined);

@@ -10,15 +10,15 @@
 import { createHash } from 'node:crypto';
 import { signalingPath } from '../../src/net/signaling.ts';
 
-/** The place in index.html. */
+/** The tag to fill in index.html. */
 const PLACE = /(<meta name="peerloom-signaling" content=")(")/;
-/** The place in the page's own policy (vite.config.ts), which allows sockets to anywhere. */
+/** The directive to extend in the page's own policy (vite.config.ts), which allows sockets to anywhere. */
 const POLICY = /connect-src [^"]*? wss:/;
-/** The place in the service worker's list, as scripts/build/precache.ts writes it. */
+/** The revision to replace in the service worker's list, as scripts/build/precache.ts writes it. */
 const REVISION = /(url:"index\.html",revision:"[0-9a-f]+)(")/;
 
 export class OtherServers {
-  /** What a policy has to allow: their sockets, and the question why one does not open. */
+  /** What a policy has to allow: their sockets, and the request that asks why one does not open. */
   readonly sources: readonly string[];
   readonly #urls: string;
   readonly #mark: string;
@@ -34,7 +34,7 @@ export class OtherServers {
     this.#tag = createHash('sha256').update(whole).digest('hex').slice(0, 8);
   }
 
-  /** What tells the served file from the one on the disk; empty if they are the same. */
+  /** What distinguishes the served file from the one on the disk; empty if they are the same. */
   tagOf(name: string): string {
     return this.#urls !== '' && ['index.html', 'guest.html', 'sw.js'].includes(name) ? this.#tag : '';
   }

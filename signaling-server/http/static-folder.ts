@@ -1,6 +1,6 @@
 /**
- * `--static DIR`: the app as a folder for any host of plain files. Its servers are written into the
- * page, since a file of settings would cost every guest a round trip before the first socket.
+ * `--static DIR`: the app as a folder for any host of plain files. Its servers are written into the page,
+ * since a file of settings would cost every visitor a round trip before the first socket.
  */
 import { cp, readdir, readFile, writeFile } from 'node:fs/promises';
 import { basename, join, resolve } from 'node:path';
@@ -10,7 +10,7 @@ import { OtherServers } from './other-servers.ts';
 const lastFiles = ['guest.html', 'index.html', 'sw.js'];
 
 /**
- * Rejects with a sentence. An earlier version in the folder is replaced; its scripts stay, since open
+ * Rejects with a readable message. An earlier version in the folder is replaced; its scripts stay, since open
  * tabs may still ask for them.
  */
 export async function writeStaticFolder(

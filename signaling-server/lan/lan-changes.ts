@@ -4,9 +4,9 @@ import { errorMessage } from '../../src/base/errors.ts';
 export const lanCheckMs = 5000;
 
 export interface LanChanges {
-  /** This computer's, the likeliest first. */
+  /** This computer's addresses, the likeliest first. */
   readonly addresses: () => readonly string[];
-  /** `--host` has chosen the address, so no other takes its place. */
+  /** `--host` has chosen the address, so no other replaces it. */
   readonly isChosen: boolean;
   /** Undefined: there is none to hand out. */
   readonly use: (address: string | undefined) => Promise<void>;
@@ -18,7 +18,7 @@ export function lanCheckOf(
   first: string,
   { addresses, isChosen, use, warn }: LanChanges,
 ): () => Promise<void> {
-  // A name, or a router's address, is not this computer's to lose.
+  // A name, or a router's address, does not change with this computer's network.
   const isOwn = addresses().includes(first);
   let inUse: string | undefined = first;
   return async () => {

@@ -1,14 +1,14 @@
 /**
- * How much the server relays for peers that have no direct link. A frame takes its bytes from four
- * buckets: its socket's, its room's, its address's, and the one of the whole server. Signals have
- * other buckets, so a busy relayed link never keeps a direct one from being made.
+ * Limits how much the server relays for peers that have no direct link. A frame takes its bytes from four
+ * buckets: its socket's, its room's, its address's, and the one of the whole server. Signals have other
+ * buckets, so a busy relayed link never keeps a direct one from being made.
  *
- * The obvious bucket drops what it cannot pay for. But a lost frame ends its link, and no sender
- * knows what the others in its room take. So the last quarter of each bucket is a reserve: a frame
- * that reaches into it is still passed on, and its sender is asked to pause. The reserve pays for
- * what was under way, and for heartbeats. Only senders that do not pause find a bucket empty.
+ * The obvious bucket drops what it cannot pay for. But a lost frame ends its link, and no sender knows what
+ * the others in its room take. So the last quarter of each bucket is a reserve: a frame that reaches into it
+ * is still passed on, and its sender is asked to pause. The reserve pays for what was under way, and for
+ * heartbeats. Only senders that do not pause find a bucket empty.
  *
- * Pure and synchronous: the clock is handed in.
+ * Pure and synchronous: the clock is injected.
  */
 import type { ServerLimits } from './limits.mjs';
 import { TokenBucket, TokenBuckets, type Rate } from './token-buckets.ts';

@@ -21,8 +21,8 @@ const limits = {
   /** A socket may subscribe to many topics, but one address must not take them all. */
   subscriptionsPerAddress: 1024,
   /**
-   * What an address publishes, times the subscribers that get it. A class of thirty that comes in
-   * at once makes 435 links of some 7 KiB, and each of them hears all of that: 90 MiB.
+   * What an address publishes, times the subscribers that get it. A class of thirty that comes in at once
+   * makes 435 links of some 7 KiB, and each of them receives all of that: 90 MiB.
    */
   publishedBytesPerAddressBurst: 256 * 1024 * 1024,
   publishedBytesPerAddressPerSecond: 2 * 1024 * 1024,
@@ -56,8 +56,8 @@ const limits = {
   messageBytesPerAddressBurst: 128 * 1024 * 1024,
   messageBytesPerAddressPerSecond: 4 * 1024 * 1024,
   /**
-   * Bytes of relayed frames per socket, where each frame counts as 256 bytes at least. A guest gets
-   * a space with some dozen pictures at once, and a larger one at the speed of a poor line.
+   * Bytes of relayed frames per socket, where each frame counts as 256 bytes at least. A joiner gets a space
+   * with some dozen pictures at once, and a larger one at the speed of a poor connection.
    */
   frameBytesBurst: 16 * 1024 * 1024,
   frameBytesPerSecond: 256 * 1024,
@@ -70,7 +70,7 @@ const limits = {
   /** Rooms cost nothing, so an address has the same bound. */
   frameBytesPerAddressBurst: 128 * 1024 * 1024,
   frameBytesPerAddressPerSecond: 4400 * 1024,
-  /** What the operator pays for at most: a third of a line of 100 Mbit/s. */
+  /** What the operator pays for at most: a third of a connection of 100 Mbit/s. */
   frameBytesInAllBurst: 512 * 1024 * 1024,
   frameBytesInAllPerSecond: 4 * 1024 * 1024,
   /**
@@ -90,7 +90,7 @@ const limits = {
 
   /**
    * A peer that connects wants to join: it sends its first message as the socket opens. The server cannot
-   * trust a stranger's round trips, so this is fixed at three of the slowest line's (NET171).
+   * trust a stranger's round trips, so this is fixed at three of the slowest connection's (NET171).
    */
   joinMs: 15_000,
   /** Home routers forget a quiet connection after 30 to 60 s; this is less. */
@@ -99,7 +99,7 @@ const limits = {
   headersMs: 15_000,
   /** To the end of the body. TCP's slow start takes seven round trips for the largest. */
   requestMs: 60_000,
-  /** Between two requests of a browser: two round trips of the slowest line. */
+  /** Between two requests of a browser: two round trips of the slowest connection. */
   keepAliveMs: 10_000,
   /** The same with `--trusted-hops`. The proxy must close first, or it may answer 502. Caddy does after two minutes. */
   proxyKeepAliveMs: 130_000,
@@ -114,8 +114,8 @@ const limits = {
   returnsPerSecond: 500,
 
   /**
-   * Among several processes, how often each repeats whom it has in a room. A killed one's peers are
-   * gone after four times this, about as soon as a silent socket. It must be the same on all.
+   * Among several processes, how often each repeats its roster of a room. A killed one's peers are gone after
+   * four times this, about as soon as a silent socket. It must be the same on all.
    */
   rosterEveryMs: 10_000,
   /** How long the bus between processes may take to answer, before it is dialled again. */
@@ -125,7 +125,7 @@ const limits = {
 
   /** One mailbox: half a million keystrokes, or some hundred pictures. */
   mailboxMegabytes: 128,
-  /** One attached file. Devices keep to this; the host cannot tell files apart. */
+  /** One attached file. Devices respect this; the host cannot tell files apart. */
   mailboxFileMegabytes: 25,
   /** What one address has uploaded, over all mailboxes: mailboxes cost nothing to make. */
   mailboxMegabytesPerAddress: 512,

@@ -1,8 +1,8 @@
 /**
- * Counts what the server does. /healthz reports the counts as JSON, /metrics in the Prometheus text
- * format 0.0.4. Nothing that happens here disappears silently, and no report names anybody: a
- * detail is one of a few words of this program, never a topic, a peer or an address. The number of
- * details is limited, in case one ever is something else.
+ * Counts what the server does. /healthz reports the counts as JSON, /metrics in the Prometheus text format
+ * 0.0.4. Nothing that happens here disappears silently, and no report names anybody: a detail is one of a few
+ * fixed strings of this program, never a topic, a peer or an address. The number of details is limited, in
+ * case one ever is something else.
  */
 /** Each counter with its HELP line. A counter with `by` has a label of that name. */
 const families = {

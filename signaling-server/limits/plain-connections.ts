@@ -1,11 +1,9 @@
 /**
- * Connections that are not WebSockets, or not yet. An attacker who opens many and says little
- * ("slowloris") would take all of the process's descriptors. So they are capped, in all and per
- * address. They are counted apart from the WebSockets, which must not lose their places to them.
- * server.ts says how long they may take.
+ * Connections that are not WebSockets, or not yet. An attacker who opens many and sends little ("slowloris")
+ * would take all of the process's descriptors. So they are capped, in all and per address. They are counted
+ * apart from the WebSockets, which they must not crowd out. server.ts sets how long they may take.
  *
- * They are known by where they come from: under TLS the socket of a request is not the one that
- * connected.
+ * They are known by where they come from: under TLS the socket of a request is not the one that connected.
  */
 import type { Server, Socket } from 'node:net';
 import { addressKey } from './addresses.ts';

@@ -1,12 +1,12 @@
 /**
- * Token buckets: so many tokens at once, and so many per second. The obvious bucket keeps a count
- * and a time, and adds what has flowed in since. This one keeps a single number: the instant at
- * which it will be full again. (That is the generic cell rate algorithm of ITU-T I.371, which calls
- * the instant the "theoretical arrival time".) Taking tokens moves the instant ahead. If that would
- * move it further ahead than a whole burst, the tokens are refused. A bucket whose instant has
- * passed is as good as a new one, so it can be forgotten.
+ * Token buckets: so many tokens at once, and so many per second. The obvious bucket keeps a count and a time,
+ * and adds what has flowed in since. This one keeps a single number: the instant at which it will be full
+ * again. (That is the generic cell rate algorithm of ITU-T I.371, which calls the instant the "theoretical
+ * arrival time".) Taking tokens moves the instant ahead. If that would move it further ahead than a whole
+ * burst, the tokens are refused. A bucket whose instant has passed is as good as a new one, so it can be
+ * forgotten.
  *
- * Pure and synchronous: the clock is handed in.
+ * Pure and synchronous: the clock is injected.
  */
 export interface Rate {
   /** The tokens in a full bucket. */

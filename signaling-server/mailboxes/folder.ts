@@ -31,7 +31,7 @@ import { unlessDiskFull } from '../limits/full-disk.ts';
 export const hashing = { sha256: (bytes: Uint8Array) => createHash('sha256').update(bytes).digest() };
 
 export interface StoredPart extends Part {
-  /** Its place in the order of arrival. */
+  /** Its index in the order of arrival. */
   readonly number: number;
   /** A keyed hash of the address that it came from, for that address's quota. */
   readonly payer: string;

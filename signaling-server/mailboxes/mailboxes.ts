@@ -1,6 +1,6 @@
 /**
- * `--mailboxes DIR`: keeps sealed parts for spaces whose members are not online together. The rules
- * are in src/services/mailbox/admission.ts; this file adds HTTP, signatures and the host's limits.
+ * `--mailboxes DIR`: stores encrypted parts for spaces whose members are not online together. The rules are
+ * in src/services/mailbox/admission.ts; this file adds HTTP, signatures and the host's limits.
  */
 import { createHmac, createPublicKey, verify } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
@@ -33,7 +33,7 @@ import type { MailboxHealth } from '../http/endpoints.ts';
 
 const megabyte = 1024 * 1024;
 const dayMs = 24 * 3_600_000;
-/** What a request costs of an address's rate at least: a listing or a sync is dearer than its bytes. */
+/** What a request costs of an address's rate at least: a listing or a sync costs more than its bytes. */
 const requestCostMin = 16 * 1024;
 /** How often a fetch lists the folder again because a part has gone while it was being read. */
 const relistsMax = 3;
@@ -185,7 +185,7 @@ export class Mailboxes implements MailboxHost {
 
   #refused(reason: Refusal, isMemoryFull: boolean): void {
     this.#parts.metrics.add('requestsRefused', `mailbox: ${reason}`);
-    // A device that has not seen a lock fetches it and goes on. A disk error has its own line.
+    // A device that has not seen an access part fetches it and continues. A disk error has its own log line.
     if (reason === 'unseen-lock' || reason === 'disk') return;
     const limit = isMemoryFull ? 'mailboxBufferedBytes' : limitNames[reason];
     this.#log(

@@ -1,11 +1,11 @@
 /**
- * The connection to NATS: subjects with texts, delivered at most once and in the order of their
- * publisher. It connects again for as long as it is open. Nothing waits for NATS: what cannot be
- * sent now is dropped and counted.
+ * The connection to NATS: subjects with texts, delivered at most once and in the order of their publisher. It
+ * connects again for as long as it is open. Nothing waits for NATS: what cannot be sent now is dropped and
+ * counted.
  *
- * The client library could reconnect too. But it notices a silent server only after minutes, then
- * waits for a socket that is full to drain, and buffers without a bound meanwhile. So a round trip
- * is always due here, which also says how many bytes NATS has taken.
+ * The client library could reconnect too. But it notices a silent server only after minutes, then waits for a
+ * socket that is full to drain, and buffers without a bound meanwhile. So a round trip is always due here,
+ * which also shows how many bytes NATS has received.
  */
 import { setTimeout as wait } from 'node:timers/promises';
 import type { NatsConnection } from '@nats-io/transport-node';
@@ -44,7 +44,7 @@ export class Bus {
   readonly #listeners = new Map<string, (text: string) => void>();
   #closed = false;
   #session: Session | undefined;
-  /** The log says each reason once an outage. */
+  /** Each reason is logged once per outage. */
   readonly #logged = new Set<string>();
 
   constructor(options: BusOptions) {
@@ -169,7 +169,7 @@ export class Bus {
     });
   }
 
-  /** NATS keeps a connection whose user may not publish or subscribe. Its words would name a room. */
+  /** NATS keeps a connection whose user may not publish or subscribe. Its message would name a room. */
   async #logRefusals(connection: NatsConnection): Promise<void> {
     for await (const status of connection.status())
       if (status.type === 'error' && status.error.name === 'PermissionViolationError')

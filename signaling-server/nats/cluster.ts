@@ -14,8 +14,8 @@ export function natsCluster(
 ): Cluster {
   const connected = (): void => {
     shared.publishRosters();
-    // y-webrtc announces a peer only when its socket opens. Peers that missed each other's
-    // announcement would never meet, so they are made to connect again.
+    // y-webrtc announces a peer only when its socket opens. Peers that missed each other's announcement would
+    // never connect, so they are made to connect again.
     topics?.dropSubscribers();
   };
   const bus = new Bus({ urls, limits, metrics, log, connected });

@@ -1,6 +1,6 @@
 /**
- * What processes say to each other on a room's subject (docs/nats.md): the sender,
- * the receiver, and a message as browsers get it, so that one decoder checks both.
+ * What processes send each other on a room's subject (docs/nats.md): the sender, the receiver, and a message
+ * as browsers get it, so that one decoder checks both.
  */
 import type { Decoded } from '../../src/base/codec.ts';
 import { isId } from '../../src/base/ids.ts';

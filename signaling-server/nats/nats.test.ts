@@ -61,7 +61,7 @@ async function cluster(limits: Partial<ServerLimits> = {}) {
   return { nats, one, two };
 }
 
-/** Alice on one server and Bob on the other, who have heard of each other. */
+/** Alice on one server and Bob on the other, who have learned of each other. */
 async function pair(one: SignalingServer, two: SignalingServer, room = topic): Promise<[Client, Client]> {
   const a = await harness.joined(one, alice, room);
   const b = await harness.joined(two, bob, room);
@@ -196,7 +196,7 @@ describe('rooms across processes', () => {
     const { one, two } = await cluster();
     const names = ['a b', '>', 'a.*', '', 'é\r\nPUB'];
     const reader = await TopicSocket.subscribed(one, names);
-    // When these have met, NATS has the subscriptions of `one`.
+    // When these have discovered each other, NATS has the subscriptions of `one`.
     await pair(one, two);
     const writer = await TopicSocket.subscribed(two, []);
     for (const name of ['a.b', ...names]) await writer.say({ type: 'publish', topic: name, data: 'é' });

@@ -1,12 +1,12 @@
 /**
- * Rooms whose peers sit on several processes (ADR 31). Each room has a subject, and a process
- * subscribes while it has a peer there.
+ * Rooms whose peers sit on several processes (ADR 31). Each room has a subject, and a process subscribes
+ * while it has a peer there.
  *
- * The obvious `joined` and `left` fail, because NATS may lose either and a killed process says
- * nothing. So a process publishes its whole roster of a room: when it changes, in answer to a
- * process that is new there, and every `rosterEveryMs`. A roster that is not renewed expires.
+ * The obvious `joined` and `left` fail, because NATS may lose either and a killed process sends nothing. So a
+ * process publishes its whole roster of a room: when it changes, in answer to a process that is new there,
+ * and every `rosterEveryMs`. A roster that is not renewed expires.
  *
- * Pure and synchronous: bus and clock are handed in.
+ * Pure and synchronous: bus and clock are injected.
  */
 import { roomPeersMax } from '../../src/base/limits.ts';
 import type { Metrics } from '../limits/metrics.ts';
@@ -21,7 +21,7 @@ const missedRostersMax = 3;
 export type Subjects = Pick<Bus, 'subscribe' | 'unsubscribe' | 'publish'>;
 
 export interface SharedRoomsOptions {
-  /** This process: 32 hex digits, drawn at its start. */
+  /** This process: 32 hex digits, generated at its start. */
   readonly process: string;
   readonly bus: Subjects;
   readonly rooms: Rooms;
@@ -122,7 +122,7 @@ export class SharedRooms implements OtherProcesses {
     }
     if (!room.rosters.has(value.process)) {
       if (value.peers.length === 0 || room.rosters.size >= roomPeersMax) return;
-      // Before our peers hear of the new ones: their first signals must not come from strangers.
+      // Before our peers learn of the new ones: their first signals must not come from strangers.
       this.#publishRoster(topic, room);
     }
     this.#setRoster(topic, room, value.process, new Set(value.peers));

@@ -1,4 +1,7 @@
-/** `--push`: opens bells and forwards them to the browser makers' push services (docs/protocols/push.md). */
+/**
+ * `--push`: decrypts bells (prepared notifications) and forwards them to the browser makers' push services
+ * (docs/protocols/push.md).
+ */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { setTimeout as wait } from 'node:timers/promises';
 import { assert } from '../../src/base/assert.ts';

@@ -1,7 +1,7 @@
 /**
- * What y-webrtc's clients say to a signaling server: JSON texts over a WebSocket. The protocol has
- * no specification; this follows y-webrtc 10.3 (docs/y-webrtc.md). Unlike in Peerloom's own, unknown
- * fields are allowed, since apps add theirs to what they publish.
+ * What y-webrtc's clients send to a signaling server: JSON texts over a WebSocket. The protocol has no
+ * specification; this follows y-webrtc 10.3 (docs/y-webrtc.md). Unlike in Peerloom's own, unknown fields are
+ * allowed, since apps add theirs to what they publish.
  */
 import type { Decoded } from '../../src/base/codec.ts';
 

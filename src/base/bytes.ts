@@ -34,7 +34,7 @@ export function fromHex(hex: string): Uint8Array<ArrayBuffer> {
 
 const codesByLength: (number[] | undefined)[] = [];
 const seenHex = new Array<string>(4096).fill('');
-/** Their bytes, 32 for each. Comparing these is several times faster than reading a string. */
+/** The bytes of those ids, 32 for each. Comparing these is several times faster than reading a string. */
 const seenBytes = new Uint8Array(32 * seenHex.length);
 
 /**

@@ -33,8 +33,8 @@ let pass: 'none' | 'look' | 'keep' = 'none';
 /** Reads encoded fields from bytes, with bounds checks. */
 export class Reader {
   /**
-   * It only looks: what it reads is thrown away, and nothing that grows with the input may be kept.
-   * See `decodeTwice`.
+   * True in the validating pass: what is read is thrown away, and nothing that grows with the input may be
+   * kept. See `decodeTwice`.
    */
   readonly looks = pass === 'look';
   readonly #bytes: Uint8Array;
@@ -326,10 +326,10 @@ export function decodeTwice<T>(bytes: Uint8Array, read: (reader: Reader) => T): 
 }
 
 /**
- * Like `decodeTwice`, for a state whose parts refer to each other. `look` goes through the whole
- * input, however short, and refuses anything that `read` could not handle; it keeps only a few
- * bytes per input byte. `read` then trusts what it finds. Inside something that is only looked at,
- * nothing is read, and the value is `undefined`.
+ * Like `decodeTwice`, for a state whose parts refer to each other. `look` goes through the whole input,
+ * however short, and refuses anything that `read` could not handle; it keeps only a few bytes per input byte.
+ * `read` then trusts what it finds. Inside an outer validating pass, nothing is read, and the value is
+ * `undefined`.
  */
 export function decodeLooked<T>(
   bytes: Uint8Array,

@@ -32,7 +32,7 @@ export type ListKind = KindWith<'takesLists'>;
 /** It can have a guest link. A page's link shows a copy. */
 export type GuestLinkKind = AnswerableKind | 'page';
 
-/** These take any stored value: a newer version may have written it. */
+/** These accept any stored value: a newer version may have written it. */
 export const isKnownKind = (kind: unknown): kind is DocumentKind => knownKinds.includes(kind as DocumentKind);
 export const isAnswerableKind = (kind: unknown): kind is AnswerableKind =>
   isKnownKind(kind) && traits[kind].isAnswerable;

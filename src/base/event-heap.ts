@@ -1,7 +1,6 @@
 /**
- * What is going to happen, earliest first: a binary heap. Of two events at one time the one that
- * was put in first comes first, or the order would hang on how the heap happens to lie and no run
- * would repeat.
+ * A binary heap of future events, the earliest first. Events at the same time come in insertion order.
+ * Otherwise their order would depend on the heap's layout, and no run would be reproducible.
  */
 export interface Event {
   readonly atMs: number;

@@ -1,6 +1,6 @@
 /**
- * The names of things. All are lower-case hex of a fixed length, so they compare, sort and serve as
- * map keys everywhere. On the wire they are the bytes themselves.
+ * The types of ids. All are lower-case hex of a fixed length, so they compare, sort and serve as map keys
+ * everywhere. On the wire they are the bytes themselves.
  */
 import { fromHex, toHex, utf8 } from './bytes.ts';
 import type { Crypto } from './ports.ts';
@@ -8,11 +8,11 @@ import type { Crypto } from './ports.ts';
 declare const brand: unique symbol;
 type Hex<Name extends string> = string & { readonly [brand]: Name };
 
-/** 16 bytes: what a group shares. It is derived from the space's secret, but does not reveal it. */
+/** 16 bytes: a shared workspace. It is derived from the space's secret, but does not reveal it. */
 export type SpaceId = Hex<'space'>;
 /** 16 bytes: one disk, the hash of its Ed25519 public key. */
 export type DeviceId = Hex<'device'>;
-/** 16 bytes: a space open in one tab or process, `hash(device key, space, slot, incarnation)`. */
+/** 16 bytes: a space open in one tab or process, `hash(device key, space, tab index, incarnation)`. */
 export type ReplicaId = Hex<'replica'>;
 /** 16 bytes: one document of a space. */
 export type DocumentId = Hex<'document'>;
@@ -46,9 +46,9 @@ export function deviceIdOf(crypto: Crypto, devicePublicKey: Uint8Array): DeviceI
 }
 
 /**
- * `slot`: which of the device's tabs; 0 is the first. `incarnation`: which of that slot's logs; it
- * rises whenever the end of the last one was lost. Both are part of the name, so a log is never
- * continued by mistake.
+ * `tabIndex`: which of the device's tabs; 0 is the first. `incarnation`: which of that tab index's logs; it
+ * rises whenever the end of the last one was lost. Both are part of the id, so a log is never continued by
+ * mistake.
  */
 export function replicaIdOf(
   crypto: Crypto,
@@ -77,17 +77,19 @@ export function catalogueIdOf(crypto: Crypto, spaceId: SpaceId): DocumentId {
   return hashedId(crypto, 'peerloom/catalogue', [fromHex(spaceId)]) as DocumentId;
 }
 
-/** The document into which the group's decisions are copied (src/replica/raft-group/decision-record.ts). */
+/**
+ * The document into which the Raft group's decisions are copied (src/replica/raft-group/decision-record.ts).
+ */
 export function decisionRecordIdOf(crypto: Crypto, spaceId: SpaceId): DocumentId {
   return hashedId(crypto, 'peerloom/decision-record', [fromHex(spaceId)]) as DocumentId;
 }
 
 /**
- * An entry of the catalogue that only versions without locks list: it tells their tabs to reload
+ * A catalogue entry that only versions without access lists show: it tells their tabs to reload
  * (src/space/access/older-tabs.ts).
  */
 export const lockNote = '10c'.padEnd(32, '0') as DocumentId;
-/** The same, for versions that know locks but no admins. */
+/** The same, for versions that know access lists but no admins. */
 export const adminNote = '10d'.padEnd(32, '0') as DocumentId;
 /** The same for versions without packs, in a compacted space. */
 export const compactionNote = '10e'.padEnd(32, '0') as DocumentId;
@@ -97,6 +99,6 @@ export function newDocumentId(random: Uint8Array): DocumentId {
   return toHex(random.subarray(0, idBytes)) as DocumentId;
 }
 
-/** How the id of somebody who answers by a guest link begins. It stands where a device's id would. */
+/** The prefix of the id of somebody who answers by a guest link. That id is used in place of a device's. */
 export const guestIdPrefix = '9e579e57';
 export const isGuestId = (id: string): boolean => id.startsWith(guestIdPrefix) && isId(id);

@@ -1,6 +1,6 @@
 /**
- * Every bound on what an outsider can make us hold or do, each with its reason. They are checked
- * before allocation. Our own side keeps the same bounds, so an honest peer is never refused.
+ * Every bound on what an outsider can make us hold or do, each with its reason. They are checked before
+ * allocation. Our own side respects the same bounds, so an honest peer is never refused.
  */
 
 /**
@@ -27,31 +27,31 @@ export const reassemblyTimeoutMs = 10_000;
  * bytes.
  */
 export const backupBatchesMax = 4 * 1024 * 1024;
-/** One file in a vault. A tab holds it whole while it seals or opens it. */
+/** One file in a vault. A tab holds it whole while it encrypts or decrypts it. */
 export const vaultFileBytesMax = 1024 * 1024 * 1024;
 /** Files in one vault: two whole ones, each with all that may follow it, and some to spare. */
 export const vaultFilesMax = 256;
 /** How much of a file one message carries. One is under way at a time: 2.6 MB/s at 50 ms. */
 export const vaultPieceBytesMax = 128 * 1024;
-/** Keys under which a vault may still wait: one for each lock that it has not heard of. */
+/** Keys under which a vault may still wait: one for each key rotation that it has missed. */
 export const vaultFormerKeysMax = 8;
 /** One part in a mailbox: the largest batch fits, and a request stays below nginx's default of 1 MiB. */
 export const mailboxPartBytesMax = 768 * 1024;
 /** Parts in one mailbox. A device's first fetch lists them all, at some 50 bytes each. */
 export const mailboxPartsMax = 4096;
-/** The room that a mailbox reserves for each uploader's lock part: the longest lock fits. */
+/** The room that a mailbox reserves for each uploader's access part: the longest access list fits. */
 export const mailboxAccessBytesMax = 48 * 1024;
 /** Bytes of parts in one answer. The server holds an answer in memory while it sends it. */
 export const mailboxPageBytesMax = 2 * 1024 * 1024;
 /**
- * How many bytes may wait for one link, in our own queue and the channel's together, before `send`
- * says `full`.
+ * How many bytes may wait for one link, in our own queue and the channel's together, before `send` returns
+ * `full`.
  */
 export const sendQueueBytesMax = 4 * 1024 * 1024;
 /**
- * How much of the data lane may be under way: what the line delivers in this time beyond its own
- * delay. A switch cannot recall what the channel has taken, and heartbeats wait behind it. A
- * quarter of a second bridges every event loop that still feels alive.
+ * How much of the data lane may be under way: what the connection delivers in this time beyond its own delay.
+ * A switch cannot recall what the channel has taken, and heartbeats wait behind it. A quarter of a second
+ * covers the pauses of any event loop that is still responsive.
  */
 export const channelAheadMs = 250;
 /**
@@ -75,7 +75,7 @@ export const controlBufferedBytesMax = 64 * 1024;
 export const handshakeBytesMax = 1024;
 /** How many versions a hello may offer. */
 export const linkVersionsMax = 8;
-/** The greatest number of a tab's slot that a certificate or a hello can name. */
+/** The greatest tab index that a certificate or a hello can name. */
 export const tabIndexMax = 0xffff;
 
 /**
@@ -89,30 +89,30 @@ export const batchBodyBytesMax = 512 * 1024;
  */
 export const batchDependenciesMax = 1024;
 /**
- * Logs of a space, and so entries of a clock, replicas of a document, and ends of logs in a
- * snapshot. Every profile, private window and parallel tab that ever wrote has one. This is fifty a
- * day for three years, and a place among them takes two bytes.
+ * Logs of a space, and so entries of a clock, replicas of a document, and ends of logs in a snapshot. Every
+ * profile, private window and parallel tab that ever wrote has one. This is fifty a day for three years, and
+ * an index among them takes two bytes.
  */
 export const clockEntriesMax = 65_536;
 /**
- * A device that comes to a space with this many logs may read but not write. Others that come at
- * the same time, or know of fewer logs, still find a place.
+ * A device that joins a space with this many logs may read but not write. Others that join at the same time,
+ * or know of fewer logs, still fit.
  */
 export const logsWrittenMax = 60_000;
 /**
- * How many entries are told at once. With more logs, heads and changes replace whole clocks
+ * How many entries are sent at once. With more logs, heads and changes replace whole clocks
  * (`acknowledgements.ts`).
  */
 export const clockToldMax = 1024;
 /**
- * How many batches together may stand for everything below them: as many as write at once in a
- * large room. They take two kilobytes.
+ * How many heads may be sent in place of a whole clock: as many as write at once in a large room. They take
+ * two kilobytes.
  */
 export const headsToldMax = 64;
 /**
- * Branches of one replica's log. A copied profile has two, and a room full of machines made from
- * one image has one per machine. Anyone who makes more of them lies. Each branch costs everybody an
- * entry in the clock and a rebuild of documents.
+ * Branches of one replica's log. A copied profile has two, and a room full of machines made from one image
+ * has one per machine. Anyone who makes more of them is malicious. Each branch costs everybody an entry in
+ * the clock and a rebuild of documents.
  */
 export const branchesMax = 256;
 /** Document sections of one batch. */
@@ -124,7 +124,7 @@ export const counterMax = 2 ** 48;
  * many names.
  */
 export const markNameBytesMax = 256;
-/** Bytes of a picture on a page: everybody keeps it for good, and it travels in one batch. */
+/** Bytes of a picture on a page: everybody stores it for good, and it travels in one batch. */
 export const imageBytesMax = 256 * 1024;
 /**
  * The length of its longer edge when we make it, unless the shorter one would become unreadable.
@@ -137,8 +137,7 @@ export const imageEdge = 1600;
  */
 export const imageEdgeMax = 4096;
 /**
- * How many pictures one page looks for at once: each named picture makes an empty document until it
- * comes.
+ * How many pictures one page waits for at once: each named picture makes an empty document until it arrives.
  */
 export const imagesAwaitedMax = 256;
 /** A stamp further ahead of our clock than this is delivered, but our clock never follows it. */
@@ -148,7 +147,7 @@ export const clockDriftMaxMs = 60_000;
  * 6-byte field.
  */
 export const stampWallMsMax = 2 ** 48 - 1;
-/** The number of stamps within one millisecond. No clock that keeps the rules gets near it. */
+/** The number of stamps within one millisecond. No clock that follows the rules gets near it. */
 export const stampLogicalMax = 2 ** 32;
 /**
  * How many batches may wait for a dependency, over all links. Beyond it the newest are dropped, and
@@ -190,7 +189,7 @@ export const presenceBytesMax = 2048;
 /** A display name, in UTF-16 units. */
 export const nameLengthMax = 40;
 
-/** One signal through the signaling server: a sealed SDP with all its candidates is 2–6 kB. */
+/** One signal through the signaling server: an encrypted SDP with all its candidates is 2–6 kB. */
 export const signalBytesMax = 64 * 1024;
 /**
  * How many sessions all peers together can make us know: several full rooms. Names beyond that are
@@ -198,12 +197,12 @@ export const signalBytesMax = 64 * 1024;
  */
 export const knownPeersMax = 256;
 /**
- * Batches that went by lately, and batches that were named but have not come: some minutes of a
- * busy space.
+ * Batches that were seen lately, and batches that were named but have not arrived: some minutes of a busy
+ * space.
  */
 export const recentBatchesMax = 2048;
 /**
- * Bytes of introductions that one peer may send at once. A newcomer that meets 63 peers through it
+ * Bytes of introductions that one peer may send at once. A newcomer that connects to 63 peers through it
  * sends some 400 kB of signals.
  */
 export const introductionBytesMax = 1024 * 1024;
@@ -217,8 +216,8 @@ export const dialSignalsMax = 256;
 /** The length of one candidate line. Those of browsers have fewer than 200 characters. */
 export const iceCandidateLengthMax = 512;
 /**
- * How many senders' last sequence numbers are kept, so that each signal opens only once: all
- * sessions that meet in a long day.
+ * How many senders' last sequence numbers are kept, so that each signal is accepted only once: all sessions
+ * that connect in a long day.
  */
 export const encryptingPeersMax = 4096;
 /** How many peers the server lets into one room. Each costs every other one a name of 34 bytes. */
@@ -230,7 +229,7 @@ export const roomPeersMax = 256;
 export const fullMeshMax = 8;
 /** How many links a mesh makes or accepts, including those that are about to be refused. */
 export const linksMax = 64;
-/** A server that asks peers to come back later may ask for at most this much patience. */
+/** The longest delay that a server may ask for before peers retry. */
 export const retryAfterMsMax = 60_000;
 /**
  * How many STUN and TURN servers a signaling server may name. Each costs every new link its
@@ -275,7 +274,7 @@ export const voteSignatureBytesMax = 128;
 /** Bytes of a read's name, or of what an application adds to a configuration change. */
 export const raftContextBytesMax = 1024;
 
-/** Bytes of one key in the replicated store, or of the name of a lock, a resource or a wish. */
+/** Bytes of one key in the replicated store, or of the name of a lock, a resource or a booking request. */
 export const storeKeyBytesMax = 1024;
 /**
  * Bytes of one command in the log. An append carries many, and a snapshot keeps the answers to
@@ -285,8 +284,8 @@ export const commandBytesMax = 64 * 1024;
 /** Comparisons in one transaction, and operations in one transaction. */
 export const transactionOpsMax = 128;
 /**
- * Bytes of keys and values that the replicated store keeps, with their history. A snapshot must fit
- * through a phone's line.
+ * Bytes of keys and values that the replicated store holds, with their history. A snapshot must fit through a
+ * phone's connection.
  */
 export const storeBytesMax = 16 * 1024 * 1024;
 /**
@@ -302,7 +301,7 @@ export const clientWindowMax = 64;
 export const leasesMax = 1024;
 export const locksMax = 4096;
 /**
- * Resources to book, places of each, and wishes of all. A wish is never forgotten: otherwise it
+ * Resources to book, places of each, and booking requests of all. A request is never forgotten: otherwise it
  * could be confirmed twice.
  */
 export const resourcesMax = 1024;
@@ -315,13 +314,10 @@ export const bookingRequestsMax = 65_536;
 export const advanceMsMax = 10_000;
 /** The longest lease or reservation. */
 export const ttlMsMax = 24 * 60 * 60 * 1000;
-/**
- * A session whose client says nothing for this long is forgotten. It is longer than a night's
- * sleep.
- */
+/** A session whose client sends nothing for this long is forgotten. It is longer than a night's sleep. */
 export const clientSessionMs = 24 * 60 * 60 * 1000;
 /**
- * Bytes of a snapshot of the machine: the store, its wishes, and the answers that clients have not
+ * Bytes of a snapshot of the machine: the store, its booking requests, and the answers that clients have not
  * got yet.
  */
 export const snapshotBytesMax = 64 * 1024 * 1024;
@@ -330,8 +326,8 @@ export const snapshotBytesMax = 64 * 1024 * 1024;
  */
 export const snapshotPieceBytes = 64 * 1024;
 /**
- * Requests of this member's clients that may wait for a place in the window, and reads that may
- * wait for a round.
+ * Requests of this member's clients that may wait for room in the window, and reads that may wait for a
+ * round.
  */
 export const clientWaitingMax = 1024;
 /**
@@ -339,18 +335,16 @@ export const clientWaitingMax = 1024;
  * no longer leads.
  */
 export const snapshotSendersMax = 4;
-/**
- * Payload bytes that a leader accepts before any of it is committed: one second of a phone's line.
- */
+/** Payload bytes that a leader accepts before any of it is committed: one second of a phone's connection. */
 export const raftUncommittedBytesMax = 1024 * 1024;
 /**
- * How often a message between members without a link may be passed on: the longest way in a full
- * space, and one more.
+ * How often a message between members without a link may be passed on: the longest path in a full space, and
+ * one more.
  */
 export const relayHopsMax = 4;
 /**
- * Signatures of such messages that may be in the making, and that may be being checked: what a
- * leader hears in a second from a full space.
+ * Signatures of such messages that may be in the making, and that may be being checked: what a leader
+ * receives in a second from a full space.
  */
 export const relayedVerifyingMax = 256;
 /**
@@ -369,17 +363,14 @@ export const memberNameBytesMax = 160;
 export const neighboursMax = 8;
 /** One signed record: an honest one is below 350 bytes. */
 export const memberRecordBytesMax = 512;
-/** Rumours in one message: a newcomer to a space of a thousand hears about all of them at once. */
+/** Rumours in one message: a newcomer to a space of a thousand learns of all of them at once. */
 export const rumoursMax = 2048;
 /**
  * How many parts two members' tables are compared in. Each part takes four bytes and has a handful
  * of members.
  */
 export const tablePartsMax = 256;
-/**
- * How often a request to probe may be passed on: to a member that has a link, as far as records
- * tell.
- */
+/** How often a request to probe may be passed on: to a member that has a link, as far as records show. */
 export const probeHopsMax = 1;
 /** The greatest age that a tombstone may claim, in seconds: a day and some slack. */
 export const tombstoneAgeSMax = 100_000;
@@ -401,15 +392,15 @@ export const incarnationsAheadMax = 1000;
 
 // ── Locks ───────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** Devices on a lock's list. With the two limits below, a whole lock fits into one note. */
+/** Devices on an access list. With the two limits below, a whole list fits into one signaling note. */
 export const accessListDevicesMax = 512;
-/** Storage keys of earlier secrets in a lock: a new lock every week for five years. */
+/** Storage keys of earlier secrets in an access list: a key rotation every week for five years. */
 export const olderKeysMax = 256;
-/** The name of a lock's signer. */
+/** The name of an access list's signer. */
 export const accessListNameBytesMax = 256;
-/** Locks in force at once: one, or two from a founder's profile that was brought back from a copy. */
+/** Access lists in force at once: one, or two from a founder's profile that was restored from a copy. */
 export const concurrentAccessListsMax = 16;
-/** The locks in one note. In base64url twice over, they stay below `signalBytesMax`. */
+/** The access lists in one note. In base64url twice over, they stay below `signalBytesMax`. */
 export const noteBytesMax = 35_000;
 /** Records that are held although they do not count so far. Those dropped come with the next link. */
 export const accessRecordsMax = 1024;
@@ -432,5 +423,8 @@ export const packInflatedBytesMax = 640 * 1024;
 /** Packs that may wait to be checked. Their bytes have the same limit as those of single batches. */
 export const packsQueuedMax = 1024;
 
-/** A sealed push notification, in base64url. Most have 1,500 characters, and Microsoft's longer endpoints 2,200. */
+/**
+ * An encrypted push notification, in base64url. Most have 1,500 characters, and Microsoft's longer endpoints
+ * 2,200.
+ */
 export const bellLengthMax = 4096;

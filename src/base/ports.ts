@@ -1,6 +1,6 @@
 /**
- * What the pure cores are given, instead of reaching for it. The browser, Node and the simulator
- * each bring their own. A core that used `Date.now` or `Math.random` itself could not be replayed
+ * The ports through which the pure cores get time, randomness and hashing. The browser, Node and the
+ * simulator each bring their own. A core that used `Date.now` or `Math.random` itself could not be replayed
  * from a seed.
  */
 

@@ -43,8 +43,7 @@ test('draws are evenly spread over buckets, for many close seeds', () => {
       buckets[bucket] = (buckets[bucket] ?? 0) + 1;
     }
   }
-  // 16,000 draws, with 1,000 expected per bucket. A standard deviation is 31, and five of them are
-  // 153.
+  // 16,000 samples, with 1,000 expected per bucket. A standard deviation is 31, and five of them are 153.
   for (const count of buckets) expect(Math.abs(count - 1000)).toBeLessThan(153);
 });
 

@@ -1,14 +1,14 @@
 /**
- * A deterministic generator: the same seed gives the same draws on every machine and engine. It is
- * for simulation, for the link conditioner and for jitter in tests, never for keys or nonces.
+ * A deterministic generator: the same seed gives the same numbers on every machine and engine. It is for
+ * simulation, for the link conditioner and for jitter in tests, never for keys or nonces.
  *
- * The generator is sfc32 (Chris Doty-Humphrey, PractRand): It has four 32-bit words, and a counter
- * that guarantees a period of at least 2^32. It uses only additions, shifts and xors, so `| 0`
- * arithmetic is exact everywhere.
+ * The generator is sfc32 (Chris Doty-Humphrey, PractRand): It has four 32-bit words, and a counter that
+ * guarantees a period of at least 2^32. It uses only additions, shifts and xors, so `| 0` arithmetic is exact
+ * everywhere.
  *
- * If many users shared one stream, every draw would depend on all draws before it: one more frame
- * on one link would change the fate of every frame on the others. So `split(label)` derives a child
- * only from the seed and the label, not from what was drawn so far.
+ * If many users shared one stream, every number would depend on all numbers before it: one more frame on one
+ * link would change the fate of every frame on the others. So `split(label)` derives a child only from the
+ * seed and the label, not from what was generated so far.
  */
 import { assert } from './assert.ts';
 import type { Random } from './ports.ts';
@@ -31,8 +31,7 @@ export class SeededRandom implements Random {
   }
 
   /**
-   * A whole number in [0, below), evenly distributed: draws that would favour small numbers are
-   * repeated.
+   * A whole number in [0, below), evenly distributed: samples that would favour small numbers are rejected.
    */
   below(below: number): number {
     assert(Number.isSafeInteger(below) && below > 0, 'below must be a whole number above 0');
@@ -50,9 +49,7 @@ export class SeededRandom implements Random {
     return this.#next() / TWO_32;
   }
 
-  /**
-   * A separate generator. It is the same for the same seed and label, however much was drawn here.
-   */
+  /** A separate generator. It is the same for the same seed and label, however much was generated here. */
   split(label: string): SeededRandom {
     // The length keeps split('a').split('b') apart from split('a/b').
     return new SeededRandom(`${this.#seed}/${String(label.length)}:${label}`);

@@ -1,11 +1,11 @@
 /** Binary search. */
 
 /**
- * The last of `count` places, from 0 on, where `holds` is true, or -1. If it is true at a place, it
- * must be true at all places before.
+ * The last index below `count` where `holds` is true, or -1. If it is true at an index, it must be true at
+ * all earlier ones.
  */
 export function lastWhere(count: number, holds: (at: number) => boolean): number {
-  // Searches mostly come in order, so the result is often the last place.
+  // Searches mostly come in order, so the result is often the last index.
   if (count > 0 && holds(count - 1)) return count - 1;
   let low = -1;
   let high = count - 1;

@@ -14,7 +14,7 @@ export interface SpaceKeys {
   readonly spaceId: SpaceId;
   /** 64 hex digits: the name of the room at the signaling server. */
   readonly topic: string;
-  /** 32 bytes, AES-256-GCM: seals signals, so the server can neither read nor alter an SDP. */
+  /** 32 bytes, AES-256-GCM: encrypts signals, so the server can neither read nor alter an SDP. */
   readonly signaling: Uint8Array;
   /** 32 bytes, HMAC: proves in a replica's certificate that its device knew the secret. */
   readonly membership: Uint8Array;
@@ -51,8 +51,8 @@ export function spaceKeysFrom(derived: readonly Derived[]): SpaceKeys {
 }
 
 /**
- * A new space's secret names the device that makes it: its second half is a hash of the first and of
- * the device's key. So the others can follow that device's first lock unasked. `chance`: 16 bytes.
+ * A new space's secret names the device that makes it: its second half is a hash of the first and of the
+ * device's key. So the others can follow that device's first access list unasked. `chance`: 16 random bytes.
  */
 export function foundedSecret(
   crypto: Crypto,
@@ -68,7 +68,7 @@ export function isFounderOf(crypto: Crypto, secret: Uint8Array, deviceKey: Uint8
   return equalBytes(secret, foundedSecret(crypto, deviceKey, secret.subarray(0, 16)));
 }
 
-/** A handshake says this under every lock: each lock has a room and keys of its own. */
+/** The epoch in the handshake under every access list: each list has a room and keys of its own. */
 export const firstKeyEpoch = 0;
 
 /** What a link allows. Version 1 has only `edit`; `keep` is a vault's, and opens no space. */
@@ -77,7 +77,7 @@ const seedBytes = 16;
 
 /** What a link of version 2 carries beside its secret. */
 export interface RestrictedLink {
-  /** Under a lock it no longer follows from the secret. */
+  /** Under an access list it no longer follows from the secret. */
   readonly spaceId: SpaceId;
   /** Only an editing link has one. */
   readonly seed: Uint8Array | undefined;
@@ -98,8 +98,9 @@ export function encodeLinkFragment(secret: Uint8Array, locked?: RestrictedLink):
 }
 
 /**
- * Chat apps cut a final `-` or `_` off a link. Only an editing link under a lock can end so, since only its bytes fill
- * their last character. That character holds the seed's last six bits.
+ * Generates a link's seed. Chat apps cut a final `-` or `_` off a link. Only an editing link under an access
+ * list can end so, since only its bytes fill their last character. That character holds the seed's last six
+ * bits.
  */
 export function drawLinkSeed(draw: () => Uint8Array): Uint8Array {
   for (;;) {
@@ -120,7 +121,7 @@ export type LinkFragment =
   | { readonly ok: false; readonly reason: 'malformed' | 'newer-version' | 'unknown-kind' };
 
 export function decodeLinkFragment(text: string): LinkFragment {
-  // A link may go on to name a document.
+  // A link may also name a document.
   const fragment = text.replace(/\/\w{32}$/, '');
   const bytes = fragment.length > 100 ? undefined : fromBase64Url(fragment);
   const [version = 0, flagged] = bytes ?? [];

@@ -42,7 +42,7 @@ export const wordPattern =
 
 export const foldedWords = (text: string): string[] => fold(text).match(wordPattern) ?? [];
 
-/** For filters: each typed word stands somewhere in `text`, in any order. */
+/** For filters: each typed word occurs somewhere in `text`, in any order. */
 export function containsWords(text: string, typed: string): boolean {
   const folded = fold(text);
   return fold(typed)
@@ -50,7 +50,7 @@ export function containsWords(text: string, typed: string): boolean {
     .every(word => folded.includes(word));
 }
 
-/** For suggestions: `typed` stands at the beginning of a word of `text`. A space after it is part of it. */
+/** For suggestions: `typed` occurs at the beginning of a word of `text`. A space after it is part of it. */
 export function beginsWord(text: string, typed: string): boolean {
   const spaced = (one: string): string => ` ${fold(one).replace(/['-]/g, ' ')}`;
   return spaced(text).includes(spaced(typed));

@@ -89,7 +89,7 @@ export function datedTitle(dated: Dated): string {
   return label === '' ? text : `${label}, ${text}`;
 }
 
-/** The value `when` of a node. Its last element is the part of the title that says the same. */
+/** The value `when` of a node. Its last element is the part of the title that shows the same time. */
 export const encodeSpan = (span: TimeSpan): (string | number | boolean)[] => [
   span.startMs,
   span.endMs,

@@ -41,7 +41,7 @@ export type TraceEvent =
       readonly behind: number;
       readonly ahead: number;
     }
-  /** We accuse it. `phi` is 0 if not its silence but the end of its link told us. */
+  /** We suspect the member. `phi` is 0 if the cause was the end of its link, not its silence. */
   | {
       readonly type: 'suspected';
       readonly replicaId: ReplicaId;
@@ -49,8 +49,8 @@ export type TraceEvent =
       readonly threshold: number;
     }
   /**
-   * A suspect did not answer us in time. `confirmations`: how many confirmed our accusation, or the
-   * one that we had heard.
+   * A suspect did not answer us in time. `confirmations`: how many confirmed our accusation, or the one that
+   * we had received.
    */
   | {
       readonly type: 'buried';
@@ -60,7 +60,7 @@ export type TraceEvent =
     }
   /** A suspect has answered. */
   | { readonly type: 'refuted'; readonly replicaId: ReplicaId; readonly incarnation: number }
-  /** What we take a member for from now on. */
+  /** The state in which we consider a member from now on. */
   | {
       readonly type: 'member';
       readonly replicaId: ReplicaId;
@@ -70,7 +70,7 @@ export type TraceEvent =
   | { readonly type: 'not-kept'; readonly reason: string }
   | { readonly type: 'kept-again' };
 
-/** An event, with its time (monotonic milliseconds) and place. */
+/** An event, with its time in monotonic milliseconds. */
 export interface Traced {
   readonly atMs: number;
   readonly event: TraceEvent;

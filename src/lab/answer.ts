@@ -1,4 +1,6 @@
-/** A Worker of the Lab: plays what the page asks for, so that the page goes on drawing meanwhile. */
+/**
+ * The message handler of a Lab Worker: runs what the page asks for, so that the page keeps drawing meanwhile.
+ */
 import type { Experiment } from '../recording/experiment.ts';
 import { readExperiment } from '../recording/read-experiment.ts';
 import type { PlayAnswer, PlayRequest, Recording, StandRequest } from '../recording/recording.ts';
@@ -6,7 +8,7 @@ import { errorMessage } from '../base/errors.ts';
 
 interface Player {
   play(experiment: Experiment): Recording;
-  /** The visitor looks at this moment, and may do something there. */
+  /** The visitor is viewing this moment, and may act there. */
   stand?(experiment: Experiment, atMs: number): void;
 }
 
@@ -16,7 +18,7 @@ function answerTo({ id, experiment }: PlayRequest, player: Player): PlayAnswer {
   try {
     return { id, type: 'played', recording: player.play(read.experiment) };
   } catch (error) {
-    // An assertion of the cores: with what a visitor does, one may find a mistake of ours.
+    // An assertion of the cores: a visitor's steps may have found a bug of ours.
     return { id, type: 'failed', reason: errorMessage(error) };
   }
 }

@@ -1,6 +1,6 @@
 /**
- * What a group did for what it was asked, in numbers that can be compared: each with the moment
- * that it comes from. Everything is counted from the first step on.
+ * Comparable figures for the work that a consensus group did for its requests, each with the moment that it
+ * comes from. Everything is counted from the first step on.
  */
 import type { DeviceIndex } from '../recording/experiment.ts';
 import type { Recording, Request } from '../recording/recording.ts';
@@ -25,13 +25,13 @@ export interface Figure {
     | {
         readonly atMs: number;
         readonly device: DeviceIndex;
-        /** What happens there. */
+        /** Describes what happens there. */
         readonly words: string;
       }
     | undefined;
 }
 
-/** So much is looked at together to find where most was sent or written. */
+/** The window over which the peak of sending or writing is found. */
 const windowMs = 500;
 
 interface Weighed {
@@ -40,7 +40,7 @@ interface Weighed {
   readonly weight: number;
 }
 
-/** The sum, and where half a second has most of it. */
+/** The sum, and the half second that has most of it. */
 function sumOf(name: FigureName, all: readonly Weighed[]): Figure {
   const value = all.reduce((sum, { weight }) => sum + weight, 0);
   let [first, inWindow] = [0, 0];

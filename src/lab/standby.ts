@@ -1,20 +1,19 @@
 /**
- * A world that stands at the moment shown, so that what a visitor does there need not be played
- * from the beginning. It gets there in small pieces, between which the Worker hears what it is
- * asked.
+ * A standby world that is advanced to the moment shown, so that a visitor's step there need not be run from
+ * the beginning. It advances in small slices, between which the Worker receives requests.
  */
 import type { Experiment } from '../recording/experiment.ts';
 import type { Recording } from '../recording/recording.ts';
 import { Playing } from './world/play.ts';
 
-/** Real time that a piece takes. */
+/** The real time that a slice takes. */
 const pieceMs = 8;
 
 export class Standby {
   #playing: Playing | undefined;
   #next: ReturnType<typeof setTimeout> | undefined;
 
-  /** To be at `atMs` of `experiment`, soon. */
+  /** Starts advancing to `atMs` of `experiment`. */
   stand(experiment: Experiment, atMs: number): void {
     this.#playing = this.#beginningOf(experiment, atMs) ?? new Playing(experiment);
     clearTimeout(this.#next);
@@ -30,7 +29,7 @@ export class Standby {
           return;
         }
       } catch {
-        // Nobody has asked for it yet. The play that does is told why it breaks.
+        // Nobody has asked for this run yet. The request that does will get the error.
         this.#playing = undefined;
       }
     });
@@ -39,7 +38,7 @@ export class Standby {
   play(experiment: Experiment): Recording {
     clearTimeout(this.#next);
     const playing = this.#beginningOf(experiment, Infinity) ?? new Playing(experiment);
-    // It is played out, or broken where it throws.
+    // It is used up, or broken if it throws.
     this.#playing = undefined;
     return playing.finish(experiment);
   }

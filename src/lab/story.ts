@@ -28,7 +28,7 @@ export interface Change {
 export interface Scene {
   readonly text: Prose;
   readonly atMs: number;
-  /** Highlights the messages whose words match, sent since `sinceMs`: by default, since the scene before. */
+  /** Highlights the messages whose labels match, sent since `sinceMs`: by default, since the scene before. */
   readonly highlight?: RegExp;
   readonly sinceMs?: number;
   /** Shows a variant of the experiment. */
@@ -125,7 +125,9 @@ export interface Story extends Listing {
   readonly controls?: readonly Control[];
   readonly experiment: Experiment;
   readonly mustHappen: readonly Expectation[];
-  /** Of its run, which must be the same in every JavaScript engine. The test prints the right one. */
+  /**
+   * The hash of its run, which must be the same in every JavaScript engine. The test prints the right one.
+   */
   readonly hash: string;
 }
 

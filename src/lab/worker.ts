@@ -1,4 +1,4 @@
-/** Plays experiments with whole replicas. */
+/** The Worker for experiments with whole replicas. */
 import { answerWith } from './answer.ts';
 import { Standby } from './standby.ts';
 

@@ -1,11 +1,11 @@
 /**
- * What led to an event, and what it led to: happened-before (Lamport, *Time, Clocks, and the
- * Ordering of Events*, 1978). On one device the earlier may have led to the later; between two,
- * only a message carries anything.
+ * The causes and effects of an event: happened-before (Lamport, *Time, Clocks, and the Ordering of Events*,
+ * 1978). On one device an earlier event may have caused a later one; between two devices, only a message
+ * carries causality.
  *
- * To follow each path from event to event takes as long as there are paths. It is enough to know
- * for each device *until when* what happened there may have led to the event: one pass over the
- * messages, the last to arrive first, since what a message can add lies before it.
+ * Following each path from event to event takes as long as there are paths. It is enough to know for each
+ * device *until when* its events may have caused the event: one pass over the messages, the last to arrive
+ * first, since what a message can add lies before it.
  */
 import type { Knot, Message, Recording } from './recording.ts';
 
@@ -28,8 +28,7 @@ export class CauseFinder {
   readonly #byArrival: readonly Arrived[];
 
   /**
-   * `carries`: which messages count. Everybody hears a heartbeat a second, so through those all is
-   * connected.
+   * `carries`: which messages count. Everybody receives a heartbeat a second, which would connect everything.
    */
   constructor(
     { experiment, messages, knots }: Pick<Recording, 'experiment' | 'messages' | 'knots'>,
@@ -50,7 +49,7 @@ export class CauseFinder {
   }
   ofKnot(knot: Knot): Causes {
     const [before, after] = [this.#before(knot.device, knot.atMs), this.#after(knot.device, knot.atMs)];
-    // At one moment of a device they stand in the order in which they happened.
+    // Events at the same moment of a device are listed in the order in which they happened.
     const at = this.#knots.indexOf(knot);
     const isTied = (other: Knot) => other.device === knot.device && other.atMs === knot.atMs;
     const only = (lit: Lit, isOn: (n: number) => boolean): Lit => ({

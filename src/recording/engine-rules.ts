@@ -1,19 +1,19 @@
 /**
- * An experiment with a group alone: no replica stands around it, so that what its engine says and
- * writes is the whole story.
+ * The rules of an experiment with a bare consensus group: there are no replicas, so it shows only what the
+ * engine sends and writes.
  */
 import type { Reader, Writer } from '../base/codec.ts';
 import type { DeviceIndex } from './experiment.ts';
 
-/** The number of each in a link is its place: new ones come at the end. */
+/** A link encodes each by its index: add new ones at the end. */
 export const engineNames = ['raft', 'multi-paxos', 'zab', 'tendermint', 'caspaxos', 'pbft'] as const;
 export type EngineName = (typeof engineNames)[number];
 
 export interface GroupRules {
   readonly engine: EngineName;
-  /** These two devices run one member, with one key: it may say one thing here, another there. */
+  /** These two devices run one member, with one key: it may equivocate. */
   readonly twins?: readonly [DeviceIndex, DeviceIndex];
-  /** Where members should wait for times that chance draws, all wait equally long. */
+  /** Replaces random timeouts by equal ones. */
   readonly withoutChance?: true;
   /** PBFT takes a checkpoint every third request, so that a short run shows one. */
   readonly earlyCheckpoints?: true;

@@ -1,6 +1,6 @@
 /**
- * An experiment as few bytes: a step is most often four. What is read is no experiment yet:
- * `readExperiment` says whether it is one.
+ * A compact encoding of an experiment: most steps take four bytes. What is decoded is not validated yet:
+ * `readExperiment` does that.
  *
  *     step = since the last one (ms)  type and device (4 bits each)  what more the type has
  */
@@ -37,7 +37,7 @@ const types = [
   'ask',
 ] as const satisfies readonly Action['type'][];
 const linkStates = ['whole', 'slow', 'lossy', 'cut', 'held'] as const;
-/** Of a character in UTF-8. */
+/** A character takes up to three bytes in UTF-8. */
 const bytesMax = 3 * textMax;
 const numberMax = 2 ** 48;
 
@@ -77,7 +77,7 @@ export function readWritten(reader: Reader): unknown {
   return { version: 1, seed, devices, rules, text, places, forMs, steps, ...told };
 }
 
-/** What more is written, and what is there by being named. */
+/** Each flag announces a further field, or is itself a rule's value. */
 const flags = {
   lastWriterWins: 1,
   plant: 2,
@@ -147,7 +147,7 @@ function readRules(reader: Reader): Rules {
 const readDevices = (reader: Reader): readonly number[] =>
   Array.from({ length: reader.varUint(devicesMax) }, () => reader.byte());
 
-/** The third bit of the state came later, and stands above the device. */
+/** The third bit of the state came later, and is stored above the device. */
 const linkByte = (to: number, state: number, bothWays: boolean): number =>
   128 * (state >> 2) + 8 * to + 2 * (state & 3) + Number(bothWays);
 

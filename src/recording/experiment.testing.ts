@@ -1,4 +1,7 @@
-/** Any experiment that the Worker takes; or, of those, any in which nobody lies or forgets. */
+/**
+ * Generators of any experiment that the Worker accepts, or only of those in which no device lies or loses
+ * data.
+ */
 import * as fc from 'fast-check';
 import { engineNames, type GroupRules } from './engine-rules.ts';
 import { beliefs, type Action, type Experiment } from './experiment.ts';
@@ -87,7 +90,7 @@ export const experiments = ({
           },
     );
 
-/** The same with a group alone. `hasTwins`: one member of it may lie. */
+/** The same with a bare consensus group. `hasTwins`: one member of it may lie. */
 export const groupExperiments = ({
   hasTwins = true,
   ...options

@@ -6,7 +6,7 @@
  */
 import type { GroupRules } from './engine-rules.ts';
 
-/** A device by its place in `devices`. */
+/** A device by its index in `devices`. */
 export type DeviceIndex = number;
 
 /** What one link does in one direction. */
@@ -14,7 +14,7 @@ export type DeviceIndex = number;
 export type LinkState = 'whole' | 'slow' | 'lossy' | 'cut' | 'held';
 
 export type Action =
-  /** Apart are those in different groups; who is in none hears everybody. */
+  /** Partitions the devices into these groups; a device in none reaches everybody. */
   | { readonly type: 'part'; readonly groups: readonly (readonly DeviceIndex[])[] }
   | {
       readonly type: 'link';
@@ -23,18 +23,18 @@ export type Action =
       readonly state: LinkState;
       readonly bothWays: boolean;
     }
-  /** Every link, device, clock and disk is as it was meant to be; what was wiped stays wiped. */
+  /** Restores every link, device, clock and disk; what was wiped stays wiped. */
   | { readonly type: 'heal' }
   /** A page that is killed keeps its disk; `start` opens it again. */
   | { readonly type: 'kill' | 'start' | 'freeze' | 'thaw' | 'wipe'; readonly device: DeviceIndex }
-  /** Its disk is again what it was when the experiment began: somebody had made a copy of it. */
+  /** Restores its disk from a copy that was made when the experiment began. */
   | { readonly type: 'restore'; readonly device: DeviceIndex }
-  /** It runs twice from now on, and each side of a split has one of the two for the only one. */
+  /** It runs twice from now on, and each side of a partition takes one of the two for the only one. */
   | { readonly type: 'lie'; readonly device: DeviceIndex }
   /** The wall clock is set forward, or back. */
   | { readonly type: 'clock'; readonly device: DeviceIndex; readonly byMs: number }
   | { readonly type: 'disk'; readonly device: DeviceIndex; readonly full: boolean }
-  /** In the shared page: `remove` characters from `at` on make place for `insert`. */
+  /** In the shared page: `insert` replaces `remove` characters from `at` on. */
   | {
       readonly type: 'write';
       readonly device: DeviceIndex;
@@ -46,31 +46,31 @@ export type Action =
   /** A request in the syntax of the experiment's protocol, such as `write 2` or `add milk`. */
   | { readonly type: 'ask'; readonly device: DeviceIndex; readonly request: string };
 
-/** Done between two events of the world, in the order of the list. */
+/** Applied between two events of the world, in the order of the list. */
 export type Step = Action & { readonly atMs: number };
 
-/** What decides in this world, and what stands beside it to compare with. */
+/** The mechanisms that this world runs, and alternatives to compare them with. */
 export interface Rules {
-  /** Who votes, from the beginning and for good; without it the shipped policy chooses. */
+  /** The voters, from the beginning and for good; without it the shipped policy chooses. */
   readonly voters?: readonly DeviceIndex[];
-  /** Gone after so long without a word, in place of phi. */
+  /** A peer counts as gone after this much silence, in place of phi. */
   readonly fixedTimeoutMs?: number;
   /** Beside the shared page, a text that the last writer's copy replaces whole. */
   readonly lastWriterWins?: boolean;
-  /** The bug that is planted in the code: hunt/bugs.ts. Another Worker plays it. */
+  /** The bug that is planted in the code: hunt/bugs.ts. Another Worker runs it. */
   readonly plant?: string;
-  /** A group alone, of this engine, in place of whole replicas. */
+  /** A bare consensus group of this engine, in place of whole replicas. */
   readonly group?: GroupRules;
   /** A protocol of `src/lab/protocols` in place of whole replicas. */
   readonly protocol?: ProtocolRules;
   /**
-   * What can be booked is a lock, lent for so long at a time. Only who has it writes on the page,
-   * which the group then keeps as one text.
+   * What can be booked is a lock, leased for this long at a time. Only its holder writes on the page, which
+   * the Raft group then stores as one text.
    */
   readonly leaseMs?: number;
-  /** What is written under a lock is taken without a look at its fencing token. */
+  /** Writes under a lock are accepted without checking their fencing token. */
   readonly withoutTokens?: boolean;
-  /** What somebody believed of networks, who is to learn how they really are. */
+  /** The fallacy about networks that this experiment disproves. */
   readonly belief?: Belief;
 }
 
@@ -103,7 +103,7 @@ export interface Experiment {
   readonly seed: string;
   readonly devices: readonly string[];
   readonly rules: Rules;
-  /** What the shared page says when it begins. */
+  /** The shared page's initial text. */
   readonly text: string;
   /** What can be booked. */
   readonly places: readonly string[];
@@ -113,5 +113,5 @@ export interface Experiment {
   readonly story?: string;
 }
 
-/** Words with `*emphasis*` and `**names**`, and nothing else. */
+/** Text with `*emphasis*` and `**names**`, and nothing else. */
 export type Prose = string;

@@ -1,11 +1,11 @@
 /**
- * A moment of an experiment as what follows `#` in a link, and back. A visitor who opens it plays
- * the same and sees the same moment, or is told why not.
+ * Encodes and decodes a moment of an experiment as a link's fragment. A visitor who opens it gets the same
+ * run and sees the same moment, or is told why not.
  *
- *     fragment = base64url( version (1)  checksum (4)  deflated: hash of the play (8)  moment (ms)  experiment )
+ *     fragment = base64url( version (1)  checksum (4)  deflated: hash of the run (8)  moment (ms)  experiment )
  *
- * Version 2 adds protocols with their settings, and the step `ask`. A link that needs neither is
- * written as version 1, which released Labs can open.
+ * Version 2 adds protocols with their settings, and the step `ask`. A link that needs neither is written as
+ * version 1, which older Labs can open.
  */
 import { deflateSync, inflateSync } from 'fflate';
 import { concatBytes, fromBase64Url, toBase64Url } from '../base/bytes.ts';
@@ -18,18 +18,18 @@ import type { Recording } from './recording.ts';
 
 const versionMax = 2;
 const hashBytes = 8;
-/** In place of a hash: the experiment comes from a space, and nobody has played it yet. */
+/** In place of a hash: the experiment comes from a space, and nobody has run it yet. */
 export const notPlayed = '00'.repeat(hashBytes);
-/** A longer one is no link of ours. */
+/** A longer fragment is refused. */
 const fragmentMax = 100_000;
-/** What would inflate to more is none, either. */
+/** So is one that would inflate to more. */
 const inflatedMax = 100_000;
 
 export interface Linked {
   readonly experiment: Experiment;
-  /** What was shown. */
+  /** The moment that was shown. */
   readonly atMs: number;
-  /** Of the play that was looked at: see `isPlayedAlike`; `notPlayed` if there was none. */
+  /** The hash of the run that was shown: see `isPlayedAlike`; `notPlayed` if there was none. */
   readonly hash: string;
 }
 export type OpenedLink =
@@ -38,7 +38,7 @@ export type OpenedLink =
   | { readonly type: 'damaged' }
   /** Made by a later version of the Lab. */
   | { readonly type: 'newer' }
-  /** Whole, and yet nothing that can be played. */
+  /** Intact, but not an experiment that can be run. */
   | { readonly type: 'refused'; readonly reason: string };
 
 export function linkTo({ experiment, atMs, hash }: Linked): string {
@@ -69,7 +69,7 @@ export function openLink(fragment: string): OpenedLink {
   return { type: 'moment', experiment: played.experiment, atMs, hash };
 }
 
-/** Whether today's code has played what the link's maker was looking at. */
+/** Whether today's code gives the run that the link's maker saw. */
 export const isPlayedAlike = ({ hash }: Pick<Linked, 'hash'>, played: Pick<Recording, 'hash'>): boolean =>
   hash === played.hash;
 

@@ -1,4 +1,4 @@
-/** What a message is about, and what it says, in the words of its protocol. */
+/** Describes a message: its kind, and a label in the terms of its protocol. */
 import { decodeMessage } from '../consensus/raft/codec.ts';
 import { decodeGossip, isGossip } from '../membership/codec.ts';
 import { decodeRaftGroupMessage, type RaftGroupMessage } from '../replica/raft-group/messages.ts';

@@ -33,7 +33,7 @@ export interface Partition {
   readonly fromMs: number;
   readonly untilMs: number;
   readonly side: readonly string[];
-  /** With an empty `side`: all nodes in a circle, where each hears only the majority around it. */
+  /** With an empty `side`: all nodes in a circle, where each reaches only the majority around it. */
   readonly ring?: readonly string[];
 }
 

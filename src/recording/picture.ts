@@ -4,7 +4,7 @@
  */
 import type { DeviceIndex } from './experiment.ts';
 
-/** `lit` marks what the reader should look at. A tone never stands alone: the text says it too. */
+/** `lit` marks what the reader should look at. A tone is never the only cue: the text says it too. */
 export type Tone = 'safe' | 'waiting' | 'broken' | 'lit' | 'muted';
 
 export interface Span {

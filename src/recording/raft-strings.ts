@@ -1,4 +1,4 @@
-/** What a message of Raft is about, and what it says. */
+/** Describes a Raft message: its kind and its label. */
 import type { Message } from '../consensus/raft/messages.ts';
 import type { MessageKind } from './recording.ts';
 

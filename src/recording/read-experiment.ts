@@ -1,7 +1,7 @@
 /**
- * An experiment from outside: a link that somebody sent, a message to the Worker. What is not one,
- * or would take too long to play, is refused with a reason; what is not known to this version is
- * left out.
+ * Validates an experiment from outside: a link that somebody sent, or a message to the Worker. What is
+ * invalid, or would take too long to run, is refused with a reason; what this version does not know is left
+ * out.
  */
 import { engineNames, type GroupRules } from './engine-rules.ts';
 import {
@@ -14,16 +14,16 @@ import {
   type Step,
 } from './experiment.ts';
 
-/** From nine devices on others pass words on, which is another story: docs/simulation.md. */
+/** From nine devices on, peers relay messages, which is another subject: docs/simulation.md. */
 export const devicesMax = 9;
 export const forMsMax = 120_000;
 export const stepsMax = 500;
 export const placesMax = 8;
 export const settingsMax = 16;
 const settingMax = 1_000_000;
-/** Of the shared page when it begins, and of one edit. */
+/** The length limit of the shared page's initial text, and of one edit. */
 export const textMax = 2000;
-/** Of all that is written in it, so that a link can have it. */
+/** The limit on all text that is written, so that it fits into a link. */
 const writtenMax = 20_000;
 export const nameMax = 24;
 const idMax = 64;
@@ -67,7 +67,7 @@ function wholeOf(value: unknown, least: number, most: number, what: string): num
   const isWhole = typeof value === 'number' && Number.isInteger(value) && value >= least && value <= most;
   return isWhole ? value : refuse(`${what} is no whole number from ${least} to ${most}.`);
 }
-/** A visitor stops between two milliseconds; a link has whole ones, and is to play the same. */
+/** A visitor can stop between two milliseconds; a link has whole ones, and must give the same run. */
 function timeOf(value: unknown, what: string): number {
   const isTime = typeof value === 'number' && value >= 0 && value <= forMsMax;
   return isTime ? Math.round(value) : refuse(`${what} is no time within ${forMsMax / 1000} s.`);

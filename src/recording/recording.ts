@@ -1,25 +1,25 @@
 /**
- * What a play of an experiment was: all that the Lab shows is read from here, at any moment, and
- * all of it was said by the cores or measured at their ports. Lists are in the order in which
- * things happened; every time is in virtual milliseconds from the beginning.
+ * The recording of one run of an experiment. All that the Lab shows is read from here, at any moment, and all
+ * of it was reported by the cores or measured at their ports. Lists are in the order in which things
+ * happened; every time is in virtual milliseconds from the beginning.
  */
 import type { DeviceIndex, Experiment, LinkState } from './experiment.ts';
 import type { Badge, Frame } from './picture.ts';
 
-/** What a message is about: what one can hide on the Loom. */
+/** The kind of a message, by which the space-time diagram can hide it. */
 export type MessageKind = 'heartbeat' | 'vote' | 'log' | 'text' | 'members';
 
 export interface Message {
   readonly from: DeviceIndex;
   readonly to: DeviceIndex;
   readonly kind: MessageKind;
-  /** In the protocol's own words: `append 8`, `vote granted`. */
+  /** The label, in the protocol's own terms: `append 8`, `vote granted`. */
   readonly words: string;
   readonly bytes: number;
   readonly sentMs: number;
-  /** `undefined`: lost, or under way at the end. */
+  /** `undefined`: lost, or in flight at the end. */
   readonly arrivedMs: number | undefined;
-  /** When it had come to a frozen page, which took it in later. */
+  /** When it reached a frozen page, which handled it later. */
   readonly cameMs?: number;
   readonly isLost: boolean;
 }
@@ -38,7 +38,7 @@ export type KnotKind =
   | 'trusts'
   | 'refusal';
 
-/** Something that happened at one device. */
+/** An event at one device, drawn as a dot ("knot") on its row of the space-time diagram. */
 export interface Knot {
   readonly device: DeviceIndex;
   readonly atMs: number;
@@ -46,35 +46,35 @@ export interface Knot {
   readonly words: string;
   /** With its subject, in the page's language. `words` is English, and is what exports have. */
   readonly sentence?: string;
-  /** Whom it suspects, trusts or follows, or whose words come in. */
+  /** Whom it suspects, trusts or follows, or whose edit arrives. */
   readonly about?: DeviceIndex;
-  /** Beside it on the Loom, where the engine has a word of its own. */
+  /** The label beside it on the diagram, if the engine has a term of its own. */
   readonly label?: string;
 }
 
-/** What somebody wrote on the page, and when, by four kinds of clocks. */
+/** An edit of the page, with its time by four kinds of clocks. */
 export interface Writing {
   readonly device: DeviceIndex;
   readonly atMs: number;
   readonly words: string;
-  /** How many edits of its author one has who has read it. */
+  /** A device that has read this edit has this many edits of its author. */
   readonly edit: number;
-  /** Of its author's wall clock, since the experiment began by a right one. */
+  /** The author's wall clock, counted from the true start of the experiment. */
   readonly wallMs: number;
   readonly lamport: number;
-  /** Of each device, by index: how many writings its author had read, or written. */
+  /** By device index: how many of that device's edits the author had read, or written. */
   readonly vector: readonly number[];
   readonly hybrid: { readonly wallMs: number; readonly logical: number };
 }
 
-/** What one user was told about one booking, and for how long. */
+/** What one user was shown about one booking, and for how long. */
 export interface Booking {
   readonly device: DeviceIndex;
   readonly place: string;
   readonly state: 'wished' | 'held' | 'confirmed' | 'refused' | 'cancelled';
-  /** As the app says it. */
+  /** The text that the app shows. */
   readonly words: string;
-  /** On the Loom, in place of the place and the state. */
+  /** The label on the diagram, instead of the place and the state. */
   readonly label?: string;
   /** The fencing token, where what is held is a lock. */
   readonly token?: number;
@@ -82,19 +82,19 @@ export interface Booking {
   readonly untilMs: number;
 }
 
-/** A fault that lasts: a split, a dead page, a wrong clock. */
+/** A lasting fault: a partition, a dead page, a wrong clock. */
 export interface Fault {
   readonly words: string;
   readonly devices: readonly DeviceIndex[];
   readonly fromMs: number;
   readonly untilMs: number;
-  /** Of a split: who is apart from whom. */
+  /** For a partition: its sides. */
   readonly groups?: readonly (readonly DeviceIndex[])[];
 }
 
 export interface Entry {
   readonly term: number;
-  /** In place of its number, where the engine has another. */
+  /** Shown in place of its number, if the engine has another name. */
   readonly name?: string;
   readonly words: string;
 }
@@ -108,22 +108,22 @@ export interface Knowledge {
   readonly leader: DeviceIndex | undefined;
   readonly term: number;
   readonly votedFor: DeviceIndex | undefined;
-  /** Behind the snapshot, if there is one: `firstIndex` is the number of the first. */
+  /** The entries follow the snapshot, if there is one: `firstIndex` is the index of the first. */
   readonly firstIndex: number;
-  /** With holes, where the engine has them. */
+  /** With holes, if the engine has them. */
   readonly entries: readonly (Entry | undefined)[];
   readonly committed: number;
-  /** Voters that it hears, itself included, of all. */
+  /** How many of the voters it reaches, itself included. */
   readonly reachable: number;
   readonly voters: readonly DeviceIndex[];
-  /** Of each other device, by index: how sure it is that it is gone. */
+  /** By device index: its suspicion that the device is gone. */
   readonly phi: readonly (number | undefined)[];
   /**
-   * Of each device, by index: how many of its edits it has. Behind them, of each log of a stranger,
-   * and of each branch of one that was written twice.
+   * By device index: how many of its edits it has. After the devices come the logs of strangers, and the
+   * branches of forked logs.
    */
   readonly clock: readonly number[];
-  /** What its user reads in the status, as the app says it. */
+  /** The status text that the app shows its user. */
   readonly status: string;
   readonly text: string;
   /** The text that the last writer's copy replaces, where the experiment has one. */
@@ -136,12 +136,12 @@ export interface Knowledge {
     readonly children: readonly string[];
     readonly leaves: readonly string[];
   };
-  /** Of a group alone: in the words of its engine. */
+  /** For a bare consensus group: its state in the terms of its engine. */
   readonly own?: OwnText;
 }
 
 export interface OwnText {
-  /** Behind the device's name: `leads with ballot 3.Ana`. */
+  /** Shown after the device's name: `leads with ballot 3.Ana`. */
   readonly is: string;
   readonly lines: readonly OwnLine[];
   /** What its log is, and how it is to be read. */
@@ -156,21 +156,21 @@ export interface OwnText {
 export interface OwnLine {
   readonly word: string;
   readonly value: string;
-  /** A sentence for those who ask. */
+  /** A sentence that explains it. */
   readonly meaning: string;
 }
 
-/** Something that a person asked of the group. */
+/** A user's request to the consensus group. */
 export interface Request {
   readonly device: DeviceIndex;
   readonly words: string;
   readonly askedMs: number;
   /** `undefined`: not yet. */
   readonly answeredMs: number | undefined;
-  /** At some time nobody could say whether it was done. */
+  /** At some time its outcome was unknown. */
   readonly isInDoubt: boolean;
 }
-/** What a group did for what it was asked, to be counted. */
+/** The work that a consensus group did for its requests, for counting. */
 export interface Work {
   readonly requests: readonly Request[];
   /** Transactions on disks. */
@@ -185,11 +185,11 @@ export interface Verdict {
   /** Progress has stopped. */
   readonly isBlocked?: boolean;
   readonly words: string;
-  /** What shows it: both who were told *confirmed*. */
+  /** The evidence: both users who were shown *confirmed*. */
   readonly shownBy: readonly { readonly device: DeviceIndex; readonly atMs: number }[];
 }
 
-/** One direction of one link, until it says otherwise. */
+/** The state of one direction of one link, until its next change. */
 export interface LinkChange {
   readonly from: DeviceIndex;
   readonly to: DeviceIndex;
@@ -199,23 +199,23 @@ export interface LinkChange {
 
 export interface Recording {
   readonly experiment: Experiment;
-  /** When a leader stood: what the Loom begins with. */
+  /** When a leader was elected: the diagram begins there. */
   readonly beginsMs: number;
   readonly endsMs: number;
   readonly messages: readonly Message[];
   readonly knots: readonly Knot[];
-  /** Not known where a tab has recorded itself: it has no such clocks. */
+  /** Absent if a tab has recorded itself: it has no such clocks. */
   readonly writings?: readonly Writing[];
   readonly bookings: readonly Booking[];
   readonly faults: readonly Fault[];
   readonly links: readonly LinkChange[];
   readonly knowledge: readonly Knowledge[];
   readonly verdicts: readonly Verdict[];
-  /** Of a group alone. */
+  /** Only for a bare consensus group. */
   readonly work?: Work;
   /** What a protocol draws in the side panel. */
   readonly frames?: readonly Frame[];
-  /** The same wherever it is played by the same code. */
+  /** The same wherever the same code runs it. */
   readonly hash: string;
 }
 
@@ -224,7 +224,7 @@ export interface PlayRequest {
   readonly id: number;
   readonly experiment: Experiment;
 }
-/** Nothing is answered: what is asked next is answered sooner. */
+/** Advances the standby world. It has no answer, but the next request is answered sooner. */
 export interface StandRequest {
   readonly experiment: Experiment;
   readonly standAtMs: number;

@@ -1,11 +1,11 @@
 /**
- * A recording as a log that ShiViz reads (Beschastnikh et al., "Visualizing Distributed System
- * Executions", 2020): an event a line, as JSON, each with its vector clock.
+ * A recording as a log that ShiViz reads (Beschastnikh et al., "Visualizing Distributed System Executions",
+ * 2020): an event a line, as JSON, each with its vector clock.
  *
  *     {"event":"hears append 8 of Ana","host":"Bo","clock":{"Ana":7,"Bo":4}}
  *
- * ShiViz takes the first line of a file for the regular expression that reads the others, and the
- * second for what stands between several logs, which is nothing here.
+ * ShiViz takes the first line of a file for the regular expression that reads the others, and the second for
+ * the separator between several logs, which is empty here.
  */
 import type { DeviceIndex } from './experiment.ts';
 import type { Recording } from './recording.ts';
@@ -60,5 +60,5 @@ export function shivizLog({ experiment, messages, knots, bookings }: Told): stri
   return [shivizPattern, '', ...lines, ''].join('\n');
 }
 
-/** The pattern takes a text as it stands in the line, where JSON would write these otherwise. */
+/** The pattern reads the text as it is in the line, where JSON would escape these characters. */
 const plain = (text: string): string => text.replaceAll(/["\\\p{Cc}]/gu, '’');

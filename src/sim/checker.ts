@@ -1,8 +1,7 @@
 /**
- * What may be checked, and when. A checker keeps its own picture of what must be true, brought up
- * to date by each event, so that checking after every event costs little; what cannot be kept up to
- * date is looked at in whole now and then (`checkpoint`). It belongs to one protocol, whose process
- * is its `P`: sync today, membership and Raft later.
+ * The interface of checkers. A checker maintains its own model of what must be true and updates it with each
+ * event, so that checking after every event costs little. What cannot be maintained incrementally is checked
+ * in full now and then (`checkpoint`). A checker belongs to one protocol, whose process type is `P`.
  */
 import type { DocumentId, ReplicaId } from '../base/ids.ts';
 import type { TraceEvent } from '../base/trace.ts';
@@ -16,34 +15,34 @@ import type { ReplicaProcess } from './sync/replica-process.ts';
 export type Ending = 'close' | 'crash' | 'power';
 
 export interface Checker<P> {
-  /** What a violation is reported under. */
+  /** The name under which a violation is reported. */
   readonly invariant: string;
-  /** A process has begun with what its disk held. */
+  /** A process has started from what its disk held. */
   opened?(process: P): void;
   stopped?(process: P, ending: Ending): void;
-  /** A message leaves, on whichever way; the link is named after the session at its other end. */
+  /** A message is sent, by any path; the link is named after the session at its other end. */
   sending?(process: P, bytes: Uint8Array, linkId: LinkId): void;
-  /** After each event at a process: input, answer or call, with all that it brought about there. */
+  /** Called after each event at a process (input, answer or call), and all its effects there. */
   after?(process: P): void;
-  /** Every thousand events, and at the end: in whole. */
+  /** Called every thousand events, and at the end, for full checks. */
   checkpoint?(processes: readonly P[]): void;
 }
 
-/** What replicas do beside. */
+/** The further events of replicas. */
 export interface SyncChecker<P = ReplicaProcess> extends Checker<P> {
   edited?(process: P, documentId: DocumentId, changes: readonly TextChange[]): void;
-  /** Another's edit came into the document. */
+  /** A remote edit was applied to the document. */
   shown?(process: P, documentId: DocumentId, changes: readonly TextChange[], author: ReplicaId): void;
   traced?(process: P, event: TraceEvent): void;
-  /** Something has come to it, which it has not acted on yet. */
+  /** It has received something that it has not handled yet. */
   heard?(process: P, event: TransportEvent): void;
-  /** Its group has news for the app. */
+  /** Its Raft group has an event for the app. */
   told?(process: P, told: RaftGroupEvent): void;
-  /** Handed to the disk. */
+  /** A transaction was handed to the disk. */
   keeping?(process: P, transaction: StoreTransaction): void;
-  /** The disk has done it, and says so if the process is still there. */
+  /** The disk has stored it, and confirms that if the process is still running. */
   kept?(process: P, transaction: StoreTransaction, result: CommitResult): void;
-  /** The process has heard of it. */
+  /** The process has received the confirmation. */
   confirmed?(process: P, transaction: StoreTransaction): void;
 }
 
@@ -56,19 +55,19 @@ export class Violation extends Error {
   }
 }
 
-/** For checkers: what must hold, said as a sentence that tells what did not. */
+/** Asserts an invariant, with a sentence that describes the violation. */
 export function must(holds: boolean, invariant: string, message: () => string): void {
   if (!holds) throw new Violation(invariant, message());
 }
 
-/** Runs `play`; what an assertion or a checker says of it, if anything. */
+/** Runs `play`, and returns the violation that an assertion or a checker reports, if any. */
 export function violationOf(play: () => void): Violation | undefined {
   try {
     play();
     return undefined;
   } catch (error) {
     if (error instanceof Violation) return error;
-    // An assertion of the cores, or an error nobody expected: nothing may throw, whatever comes.
+    // An assertion of the cores, or an unexpected error: no input may make the code throw.
     if (!(error instanceof Error)) return new Violation('nothing throws', String(error));
     const violation = new Violation('nothing throws', `${error.name}: ${error.message}`);
     violation.stack = (error.cause instanceof Error ? error.cause : error).stack ?? '';

@@ -1,7 +1,7 @@
 /**
- * The two clocks of a device. The monotonic one may stop while the device sleeps (browsers differ;
- * the worse one is played). The wall clock is what the device believes: it runs too fast or too
- * slow, and somebody may set it.
+ * The two clocks of a device. The monotonic one may stop while the device sleeps (browsers differ; the worse
+ * one is simulated). The wall clock is what the device believes: it runs too fast or too slow, and somebody
+ * may set it.
  */
 import type { Clock } from '../base/ports.ts';
 
@@ -52,7 +52,7 @@ export class DeviceClock implements Clock {
     this.#drift = drift;
   }
 
-  /** Right again, as after a word with a time server. */
+  /** Corrects the wall clock, as a time server would. */
   correctWall(): void {
     this.#wallFromMs = epochMs + this.#now();
     this.#wallSinceMs = this.#now();

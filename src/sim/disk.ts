@@ -1,7 +1,7 @@
 /**
- * One device's disk in virtual time. What was synced stays; of what was committed and not synced, a
- * power cut leaves any subset of the transactions (each of them whole, as IndexedDB promises); a
- * killed process loses neither. Records rot, a full disk refuses, a wiped one has nothing.
+ * One device's disk in virtual time. What was synced stays; of what was committed and not synced, a power cut
+ * leaves any subset of the transactions (each of them whole, as IndexedDB promises); a killed process loses
+ * neither. Records can be corrupted, a full disk refuses writes, and a wiped one is empty.
  */
 import { assert } from '../base/assert.ts';
 import { toHex } from '../base/bytes.ts';
@@ -24,14 +24,14 @@ import {
 } from '../storage/records.ts';
 import type { BatchKey, CommitResult, ScrubStep, StoredSpace, StoreTransaction } from '../storage/store.ts';
 
-/** A value as it lies there, under its checksum. */
+/** A stored value with its checksum. */
 export interface DiskRow {
   readonly key: Uint8Array;
   readonly record: Uint8Array;
 }
 
 type Kind = RecordKind;
-/** By the hex of the key, undefined where a row goes. */
+/** By the hex of the key; undefined deletes a row. */
 type Writes = Readonly<Record<Kind, ReadonlyMap<string, DiskRow | undefined>>>;
 type Rows = Readonly<Record<Kind, Map<string, DiskRow>>>;
 
@@ -75,7 +75,7 @@ function apply(rows: Rows, writes: Writes): void {
   }
 }
 
-/** By key, which is by replica, sequence and, of a fork, batch. */
+/** By key, which is by replica, sequence and, in a fork, batch id. */
 function inOrder(rows: ReadonlyMap<string, DiskRow>): DiskRow[] {
   return [...rows].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, row]) => row);
 }
@@ -154,14 +154,14 @@ export class Disk {
     return rows;
   }
 
-  /** Of what is not synced only what `survives` says is left, and that is on the platter now. */
+  /** Of the unsynced transactions, only those that `survives` accepts are left, and are durable now. */
   losePower(survives: (transaction: StoreTransaction) => boolean): void {
     this.#inOrder = undefined;
     this.#unsynced = this.#unsynced.filter(({ transaction }) => survives(transaction));
     this.sync();
   }
 
-  /** The n-th synced record of a batch, counting round. */
+  /** The n-th synced batch record, wrapping around. */
   record(n: number): (DiskRow & BatchKey) | undefined {
     const { batch } = this.#synced;
     const row = [...batch.values()][n % Math.max(1, batch.size)];
@@ -201,7 +201,7 @@ export class Disk {
     this.#unsynced = [];
   }
 
-  /** Another disk with the same on it: a profile that somebody copied. */
+  /** Copies the contents to another disk, as when somebody copies a profile. */
   copyTo(other: Disk): void {
     this.sync();
     other.#inOrder = undefined;
@@ -213,7 +213,7 @@ function batchesOf({ batch }: Rows): { readonly keys: readonly string[]; readonl
   const keys = [...batch.keys()].sort();
   return { keys, rows: keys.map(key => batch.get(key) as DiskRow) };
 }
-/** The place of the first key after `key`. */
+/** The index of the first key after `key`. */
 function firstBehind(keys: readonly string[], key: string): number {
   let [low, high] = [0, keys.length];
   while (low < high) {

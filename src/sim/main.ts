@@ -1,7 +1,7 @@
 /**
- * One process of `npm run sim` (scripts/sim.mjs starts several): plays seeds, or shrinks or traces
- * one, and says on standard output what came of it, one JSON object a line. Only this module and
- * the scenarios of `year/scenarios.ts` use Node.
+ * One process of `npm run sim` (scripts/sim.mjs starts several). It runs seeds, or shrinks or traces one, and
+ * writes the results to standard output, one JSON object a line. Only this module and the scenarios of
+ * `year/scenarios.ts` use Node.
  */
 import { createWriteStream } from 'node:fs';
 import process from 'node:process';
@@ -51,12 +51,12 @@ function told({ seed, violation, atMs, counts, hash }: Outcome, cpuMs: number): 
   return { seed, ...broken, atMs, counts, hash, cpuMs };
 }
 
-/** The seeds that come in, one a line; the next comes when this one is told. */
+/** Runs the seeds from standard input, one a line; the next arrives when this one is reported. */
 async function playSeeds(): Promise<void> {
   for await (const seed of createInterface({ input: process.stdin })) {
     const before = process.cpuUsage();
     const outcome = await playSeed(seed);
-    // Of all its threads: on a busy machine the clock on the wall says more about the others.
+    // The CPU time of all its threads: on a busy machine, wall time mostly measures other processes.
     const { user, system } = process.cpuUsage(before);
     say(told(outcome, (user + system) / 1000));
   }

@@ -1,11 +1,11 @@
 /**
- * The simulated network: channels between the sessions of nodes, and the meeting place where they
- * find each other.
+ * The simulated network: channels between the sessions of nodes, and the signaling server where they find
+ * each other.
  *
- * What makes a link bad in the app makes it bad here: the production conditioner, at each end of
- * each link, inside `FramedLinks`. Below it a channel delivers in order after its latency, as SCTP
- * over ICE does, and may clog: then everything waits and comes at once. Who dials whom, and when
- * again, is the production dialler's business.
+ * Links are degraded as in the app: by the production conditioner, at each end of each link, inside
+ * `FramedLinks`. Below it a channel delivers in order after its latency, as SCTP over ICE does, and may clog:
+ * then everything waits and arrives at once. The production dialler decides who dials whom, and when to
+ * retry.
  */
 import { frameBytesMax } from '../base/limits.ts';
 import type { SeededRandom } from '../base/random.ts';
@@ -21,9 +21,9 @@ export interface Schedule {
   at(atMs: number, run: () => void): void;
 }
 
-/** How two nodes are joined, in one direction. */
+/** The path between two nodes, in one direction. */
 interface Way {
-  /** Under which nothing is worse than the distance. */
+  /** The base latency, without faults. */
   latencyMs: number;
   /** How many faults cut it now. */
   cuts: number;
@@ -36,7 +36,7 @@ interface Way {
 
 type Side = 0 | 1;
 
-/** One connection; each end believes in it for itself. */
+/** One connection; each end has its own view of whether it is up. */
 interface Channel {
   readonly ends: readonly [Session, Session];
   readonly up: [boolean, boolean];
@@ -55,7 +55,7 @@ export class Network {
   #weather: Partial<Condition>;
   #signalingUp = true;
 
-  /** `weather`: what every link is like when no fault touches it. */
+  /** `weather`: the condition of every link that no fault affects. */
   constructor(
     schedule: Schedule,
     latency: (from: number, to: number) => number,
@@ -123,7 +123,7 @@ export class Network {
     this.#signalingUp = up;
     for (const session of [...this.#room.values()]) session.signalingChanged(up);
   }
-  /** No faults any more, and fair weather if that is asked for. */
+  /** Ends all faults, and restores good link conditions if that is asked for. */
   heal(): void {
     this.#weather = {};
     for (const [key, way] of this.#ways) {
@@ -155,7 +155,7 @@ export class Network {
       other.hearsOf(session.id);
     }
     this.#room.set(session.id, session);
-    // What has been cut or mended while it was away.
+    // Applies what was cut or restored while it was away.
     for (const to of session.nodes()) session.condition(to);
   }
   leave(session: Session): void {
@@ -167,10 +167,7 @@ export class Network {
     return this.#room.get(id);
   }
 
-  /**
-   * An offer and an answer through the meeting place, then ICE: two round trips, if the way is
-   * free.
-   */
+  /** An offer and an answer through the signaling server, then ICE: two round trips, if the path is open. */
   dial(from: Session, to: Session): void {
     const tripMs = this.way(from.node, to.node).latencyMs + this.way(to.node, from.node).latencyMs;
     const free = () =>
@@ -193,7 +190,7 @@ export class Network {
     let atMs = this.#schedule.nowMs + way.latencyMs;
     if (lane === 'data') atMs = channel.dataArrivesMs[side] = Math.max(atMs, channel.dataArrivesMs[side]);
     const arrive = () => {
-      // What comes after a clog began waits, and what comes behind that keeps its place.
+      // What is sent after a clog began waits, and what follows stays in order behind it.
       if (way.clogs > 0 || (way.held.length > 0 && lane === 'data')) way.held.push(arrive);
       else if (channel.up[(1 - side) as Side]) to.take(from.id, lane, frames);
     };
@@ -203,7 +200,7 @@ export class Network {
 
 export interface SessionEvents {
   readonly event: (event: TransportEvent) => void;
-  /** Runs what a frame brings when the node can: a frozen tab's channel keeps it. */
+  /** Handles a frame when the node can: a frozen tab's channel queues it. */
   readonly whenAwake: (lane: Lane, run: () => void) => void;
 }
 
@@ -216,11 +213,11 @@ export class Session {
   readonly node: number;
   readonly framed: FramedLinks;
   readonly refusals = new Counters();
-  /** It meets only sessions with the same one. */
+  /** It connects only to sessions with the same topic. */
   topic = '';
   alive = true;
   online = true;
-  /** Of the frames that arrived here. */
+  /** The bytes of the frames that arrived here. */
   arrivedBytes = 0;
   readonly #network: Network;
   readonly #events: SessionEvents;
@@ -235,7 +232,7 @@ export class Session {
     this.id = id;
     this.#events = events;
     this.#dialer = new Dialer(id, random.split('dialler'));
-    // One seed a node, not a session: the draws of a link hang on its two names already.
+    // One seed per node, not per session: a link's random stream depends on its two names already.
     this.framed = new FramedLinks(random.below(2 ** 32), {
       carry: (linkId, lane, frames) => this.#carry(linkId, lane, frames),
       message: (linkId, lane, bytes) => {
@@ -251,7 +248,7 @@ export class Session {
   get links(): Iterable<LinkId> {
     return this.#channels.keys();
   }
-  /** At the other ends of its links. */
+  /** The nodes at the other ends of its links. */
   nodes(): number[] {
     return Array.from(this.#channels.values(), ({ channel, side }) => channel.ends[(1 - side) as Side].node);
   }
@@ -278,12 +275,12 @@ export class Session {
     return this.#channels.has(linkId) && this.framed.conditioner.isClear(linkId, 'out');
   }
 
-  /** A frame of the outbox lane, which passes the conditioner by. */
+  /** A frame of the outbox lane, which bypasses the conditioner. */
   sendClear(linkId: LinkId, frame: Uint8Array): boolean {
     return this.online && !this.#switchedOff.has(linkId) && this.#carry(linkId, 'data', [frame]);
   }
 
-  /** Says goodbye on one link. */
+  /** Sends a goodbye on one link. */
   drop(linkId: LinkId, reason: string): void {
     const found = this.#channels.get(linkId);
     if (found === undefined) return;
@@ -338,13 +335,13 @@ export class Session {
     }
   }
 
-  /** Goodbye to all. */
+  /** Sends a goodbye on all links. */
   close(): void {
     for (const linkId of [...this.#channels.keys()]) this.drop(linkId, 'closed');
     this.vanish();
   }
 
-  /** Gone without a word; the meeting place notices after a second. */
+  /** Ends silently; the signaling server notices after a second. */
   vanish(): void {
     this.alive = false;
     for (const { channel, side } of this.#channels.values()) channel.up[side] = false;
@@ -364,7 +361,7 @@ export class Session {
     this.#dialer.absent(peer);
     this.#met(peer, false);
   }
-  /** After what made it known: that may be an input of this very process. */
+  /** Reports a discovered session later, since the cause may be an input of this very process. */
   #met(session: LinkId, isMet: boolean): void {
     this.#network.schedule.at(this.nowMs, () => {
       this.#events.whenAwake('data', () => {
@@ -407,14 +404,14 @@ export class Session {
         // The channel's buffer is its own: a receiver that keeps a view of it finds it overwritten.
         const lent = frame.slice();
         this.framed.arrived(linkId, lane, lent, this.nowMs);
-        // Full ones belong to longer messages and are kept until those are whole.
+        // Full frames belong to longer messages, and are retained until those are whole.
         if (frame.length < frameBytesMax) lent.fill(0xee);
       }
       this.#scheduleFlush();
     });
   }
 
-  /** The condition of the way to `node` has changed. */
+  /** The condition of the path to `node` has changed. */
   condition(node: number): void {
     for (const [linkId, { channel, side }] of this.#channels) {
       if (channel.ends[(1 - side) as Side].node !== node) continue;

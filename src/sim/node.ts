@@ -41,16 +41,15 @@ export class Device {
   /** Counts power cuts and wipes: what was being written then never gets there. */
   epoch = 0;
   /**
-   * What processes that are gone had begun to write: each takes effect, or does not. A process that
-   * reads comes after them, as a transaction of IndexedDB that reads waits for those that write,
-   * and one whose page is gone is over.
+   * The writes of processes that have ended: each takes effect, or does not. A process that reads comes after
+   * them, as an IndexedDB read waits for earlier writes, and a transaction whose page is gone is over.
    */
   readonly orphaned = new Set<() => void>();
-  /** By how many faults it sleeps. */
+  /** How many faults keep it asleep. */
   sleeps = 0;
   /**
-   * A record of it was damaged: its replicas may know less than they were told is kept, until
-   * others tell them.
+   * One of its records was damaged: its replicas may lack batches that were confirmed as stored, until peers
+   * resend them.
    */
   damaged = false;
   readonly #crypto: Crypto;
@@ -104,12 +103,12 @@ export class Node<D extends Machine = Device, P extends Pick<Process, 'setOnline
   session = 0;
   /** Its last process was closed in order, or there was none. */
   closedWell = true;
-  /** By how many faults it is frozen. */
+  /** How many faults keep it frozen. */
   freezes = 0;
   /** Timers run at whole multiples of this, as in a hidden tab; 0 is no throttle. */
   throttleMs = 0;
   online = true;
-  /** Held down by how many faults: it starts again when the last one ends. */
+  /** How many faults keep it down: it starts again when the last one ends. */
   downs = 0;
   readonly #inbox: (() => void)[] = [];
 
@@ -133,7 +132,7 @@ export class Node<D extends Machine = Device, P extends Pick<Process, 'setOnline
     else if (lane === 'data' || this.device.sleeps === 0) this.#inbox.push(run);
   }
 
-  /** Lets in what has gathered. */
+  /** Delivers the events that were queued. */
   resume(): void {
     while (this.isAwake) {
       const run = this.#inbox.shift();

@@ -44,7 +44,7 @@ export function fromSeeds(seeds: number, ...counts: readonly string[]): Record<s
   return Object.fromEntries(counts.map(name => [name, seeds]));
 }
 
-/** `run` and `shrink` of a scenario whose seed draws a plan of a generic world or a group. */
+/** `run` and `shrink` of a scenario whose seed generates a plan of a generic world or a consensus group. */
 export function planned<P extends Plan>(
   draw: (seed: string, minutes: number) => P,
   run: (plan: P, trace?: Trace) => Outcome,

@@ -1,7 +1,7 @@
 /**
- * The production hash, worked out once for the same bytes: in one process five replicas hash every
- * batch, and four of five times the answer is known. A table of the last few thousand inputs; a hit
- * is compared byte for byte, so what comes out is SHA-256 and nothing else.
+ * The production hash, memoized: in one process five replicas hash every batch, and four of five times the
+ * answer is known. The table holds the last few thousand inputs. A hit is compared byte for byte, so the
+ * result is always SHA-256.
  */
 import { concatBytes, equalBytes, utf8 } from '../base/bytes.ts';
 import { Writer } from '../base/codec.ts';
@@ -35,7 +35,7 @@ export function sharedHashing(crypto: Crypto): Crypto {
   };
 }
 
-/** Over some of the bytes, from the end, where a batch's operations are. */
+/** The table index: a hash of some bytes from the end, where a batch's operations are. */
 function slotOf(bytes: Uint8Array): number {
   let hash = bytes.length;
   for (let i = bytes.length - 1; i >= 0; i -= i > 96 ? 7 : 1)

@@ -1,8 +1,8 @@
 /**
- * The signer of simulated devices: a keyed hash in the place of Ed25519, which is asynchronous and
- * a thousand times dearer. A peer that has not got a signature cannot guess it, and no simulated
- * peer tries harder than that: what breaks Ed25519 is not looked for here. Four lanes of murmur3's
- * mixing over key and message, spread over 64 bytes.
+ * The signer of simulated devices: a keyed hash in place of Ed25519, which is asynchronous and a thousand
+ * times slower. A peer that has not received a signature cannot guess it, and no simulated peer tries harder:
+ * attacks on Ed25519 are out of scope. It is four lanes of murmur3's mixing over key and message, spread over
+ * 64 bytes.
  */
 import { equalBytes } from '../base/bytes.ts';
 import { signatureBytes } from '../sync/batch.ts';

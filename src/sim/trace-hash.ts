@@ -1,7 +1,6 @@
 /**
- * One number for everything that happened in a run: what two engines, or two versions of a tool,
- * must agree on. Whole-number arithmetic only, since `Math.log` and its like may differ in the last
- * bit between engines.
+ * A hash of everything that happened in a run: what two engines, or two versions of a tool, must agree on.
+ * Whole-number arithmetic only, since `Math.log` and its like may differ in the last bit between engines.
  */
 export class TraceHash {
   #high = 0x243f6a88;
@@ -18,9 +17,7 @@ export class TraceHash {
     this.word((whole % 0x1_0000_0000) | 0);
   }
 
-  /**
-   * Length, beginning and end: a batch ends with its signature, which says all that is before it.
-   */
+  /** Length, beginning and end: a batch ends with its signature, which depends on all that is before it. */
   bytes(bytes: Uint8Array): void {
     this.word(bytes.length);
     const { length } = bytes;

@@ -24,9 +24,9 @@ const colours = EditorView.baseTheme({
 });
 
 /**
- * Binds a CodeMirror 6 view to a shared text. The view shows `text`, whatever it began with, and undo
- * takes back only our own edits. `presence`: carets are shared. Without it nobody sees ours, and we see
- * none. One view per text. /
+ * Binds a CodeMirror 6 view to a shared text. The view shows `text`, whatever it began with, and undo reverts
+ * only our own edits. `presence`: carets are shared. Without it nobody sees ours, and we see none. One view
+ * per text. /
  *
  * @group Start here
  * @example
@@ -57,8 +57,8 @@ export function collab(text: SpaceText, presence?: Presence): Extension {
   } satisfies BoundText;
   const binding = ViewPlugin.define(view => new Binding(page, view));
   return [
-    // A `\r` that someone else's device wrote is a character like any other, so places stay equal
-    // on both sides.
+    // A `\r` that someone else's device wrote is a character like any other, so positions stay equal on both
+    // sides.
     EditorState.lineSeparator.of('\n'),
     EditorState.readOnly.of(session.isReadOnly),
     // Nothing typed into a closed space could be stored.
@@ -78,7 +78,7 @@ const isOfText = (transaction: Transaction): boolean =>
 
 class Binding {
   readonly #page: BoundText;
-  /** The view shows what the text says, so an edit of one is an edit of the other. */
+  /** The view shows the same as the text, so an edit of one is an edit of the other. */
   #isEqual: boolean;
   #end: (() => void) | undefined;
   #isClosed = false;

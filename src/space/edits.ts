@@ -39,7 +39,7 @@ export function isolated(callback: () => void): void {
 export interface Subscriber {
   readonly notify: () => void;
 }
-/** Hears of a change at once, and returns whom to notify. */
+/** Receives a change synchronously, and returns the subscribers to notify. */
 type Follower = (changed: Changed) => Iterable<Subscriber>;
 
 /** @internal */

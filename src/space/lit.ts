@@ -81,7 +81,7 @@ export class StatusController extends SpaceController<SpaceStatus> {
   }
 }
 
-/** `value` is everybody else who is there. */
+/** `value` is everybody else who is present. */
 export class PresenceController extends SpaceController<readonly Present[]> {
   constructor(host: ControllerHost, space: Space) {
     super(host, presenceSource(space));

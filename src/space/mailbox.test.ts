@@ -43,7 +43,10 @@ afterAll(async () => {
   rmSync(root, { recursive: true, force: true });
 });
 
-/** Closes whatever is open. Unless `isOffline`, it then follows locks until it has been through the mailbox. */
+/**
+ * Closes whatever is open. Unless `isOffline`, it then follows key rotations until it has been through the
+ * mailbox.
+ */
 async function visit(device: string, link?: string, isOffline = false): Promise<Space> {
   await open?.close();
   const signaling = isOffline ? [] : [`ws://127.0.0.1:${String(port)}/signal`];
@@ -194,7 +197,7 @@ test(
     append(await visit('eli', link), 'eli ');
     ana = await visit('ana', link);
     const [eli] = await ana.locks.candidates();
-    // Cy comes through the mailbox, and Ana has not looked since.
+    // Cy comes through the mailbox, and Ana has not polled since.
     append(await visit('cy', link), 'cy ');
     append(await visit('cy', link, true), 'written-offline ');
     await open?.close();

@@ -49,7 +49,7 @@ export class Network {
     });
   }
 
-  /** The position of the switch, whether or not anybody is reached. */
+  /** The state of the switch, whether or not anybody is reachable. */
   get isOnline(): boolean {
     return this.#isOnline;
   }
@@ -61,11 +61,11 @@ export class Network {
     this.#runtime.setOnline(online);
   }
 
-  /** The position of the switch for the link to the member `id`. */
+  /** The state of the switch for the link to the member `id`. */
   isLinkOn(id: ReplicaId): boolean {
     return !this.#cut.has(id);
   }
-  /** Cuts the link to the member `id`, or mends it. Changes still reach it through other members. */
+  /** Cuts the link to the member `id`, or restores it. Changes still reach it through other members. */
   setLink(id: ReplicaId, on: boolean): void {
     checkType('on', on, 'boolean');
     if (on) this.#cut.delete(id);

@@ -1,6 +1,6 @@
 /**
- * The secret of a space that this device makes, as `foundedSecret` has it. It is computed by
- * WebCrypto, since a page needs it before our own hashes are loaded.
+ * The secret of a space that this device makes, as `foundedSecret` defines it. It is computed by WebCrypto,
+ * since a page needs it before our own hashes are loaded.
  */
 import { concatBytes } from '../base/bytes.ts';
 import { founderMessage } from '../base/space-keys.ts';

@@ -19,7 +19,7 @@ interface NodeOptions extends SpaceOptions {
    */
   readonly folder: string;
   /**
-   * The folder was moved here, and its original never runs again, so it keeps its vote in the space's
+   * The folder was moved here, and its original never runs again, so it keeps its vote in the space's Raft
    * group. Pass it at the first opening only: a later restore from a backup must not count as a move.
    */
   readonly moved?: boolean;

@@ -1,6 +1,6 @@
 /**
- * The reasons for which a space may fail to open. If nobody can be met, that is not a failure: the
- * status says so.
+ * The reasons for which a space may fail to open. If no peer is reachable, that is not a failure: the status
+ * shows it.
  */
 
 /**

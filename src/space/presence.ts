@@ -1,6 +1,6 @@
 /**
- * Who is there, and what they say about themselves. It is never stored, and is gone when they
- * leave.
+ * Presence: who has the space open, and what they share about themselves. It is never stored, and is gone
+ * when they leave.
  */
 import { checkType } from '../base/arguments.ts';
 import type { ReplicaId } from '../base/ids.ts';
@@ -82,7 +82,7 @@ export class Presence {
     this.changed();
   }
 
-  /** Everybody who is there, except this tab or process, as far as they have said who they are. */
+  /** Everybody present, except this tab or process and those who have not sent their profile. */
   others(): Present[] {
     const { replica } = this.#runtime;
     const states = this.#transient.statesOf(topic);
@@ -91,7 +91,7 @@ export class Presence {
       const said = replica.presenceOf(replicaId);
       if (said !== undefined && state !== 'gone') found.set(replicaId, said);
     }
-    // Those that are reached through these.
+    // Members that are reached only through other peers.
     for (const { replicaId, state, name, colour, visible } of found.size > 0 ? replica.members() : []) {
       const said = replica.presenceOf(replicaId);
       if (state === 'alive' || (state === 'suspect' && said !== undefined))

@@ -52,7 +52,7 @@ export function useStatus(space: Space): SpaceStatus {
   return useSource(() => statusSource(space), [space]);
 }
 
-/** Everybody else who is there. */
+/** Everybody else who is present. */
 export function usePresence(space: Space): readonly Present[] {
   return useSource(() => presenceSource(space), [space]);
 }

@@ -45,7 +45,7 @@ export class SpaceDocument<Shape = unknown> {
   readonly #texts = new Map<string, SpaceText>();
   readonly #snapshot = new SnapshotCache();
   readonly #undo = new UndoStacks();
-  /** For each subscriber, what it has not been told yet. */
+  /** For each subscriber, the changes that it has not been notified of yet. */
   readonly #queues = new Map<Subscriber, SpaceChange[]>();
   /** The replica's document, as it was last used. */
   #known: Document | undefined;
@@ -54,7 +54,7 @@ export class SpaceDocument<Shape = unknown> {
   #uncommittedReads = 0;
 
   /**
-   * `spoilt`: called if what is shown here is not what is kept.
+   * `spoilt`: called if what is shown here is not what is stored.
    * @internal
    */
   constructor(
@@ -73,9 +73,9 @@ export class SpaceDocument<Shape = unknown> {
   }
 
   /**
-   * Everything that `edits` changes is one unit: it is signed, kept and shown to others as a whole.
-   * An edit outside any transaction is one by itself. If `edits` throws, what it did until then is
-   * stored; `atomically` takes it back.
+   * Everything that `edits` changes is one unit: it is signed, stored and shown to others as a whole. An edit
+   * outside any transaction is one by itself. If `edits` throws, what it did until then is stored;
+   * `atomically` rolls it back.
    */
   transact(edits: () => void): void {
     this.#document.join(edits);
@@ -92,7 +92,7 @@ export class SpaceDocument<Shape = unknown> {
       const rolledBack = this.#savepoint();
       try {
         document.atomically(() => {
-          // What follows an `await` could not be taken back, so an async function does not even begin.
+          // What follows an `await` could not be rolled back, so an async function does not even begin.
           const isAsync = edits.constructor.name === 'AsyncFunction';
           if (!isAsync) result = this.#edits.confine(this.#values.documentId, edits);
           if (isAsync || result instanceof Promise)
@@ -167,7 +167,7 @@ export class SpaceDocument<Shape = unknown> {
   undo(): boolean {
     return this.#revert('undo');
   }
-  /** Takes back the last `undo`, unless an edit was made here since. */
+  /** Reverts the last `undo`, unless an edit was made here since. */
   redo(): boolean {
     return this.#revert('redo');
   }

@@ -1,3 +1,4 @@
+/** `SpaceText`: a collaborative text of a space, as programs use it. */
 import type { DocumentId } from '../base/ids.ts';
 import type { TextSession } from './documents.ts';
 import type { Edits } from './edits.ts';
@@ -10,9 +11,9 @@ import { inStoredOrder } from './pages/stored-order.ts';
 import { tableLines } from './tables/syntax.ts';
 
 /**
- * A text that several people write at once. Places count UTF-16 code units. It is a separate
- * document, beside the values of the document that it was requested from. So what is written into
- * it during a `transact` is not part of that transaction.
+ * A text that several people write at once. Positions count UTF-16 code units. It is a separate document,
+ * beside the values of the document that it was requested from. So what is written into it during a
+ * `transact` is not part of that transaction.
  */
 export class SpaceText {
   /** @internal Keeps Vue from wrapping it in a proxy, which would lack its private fields. */
@@ -53,8 +54,8 @@ export class SpaceText {
     this.#write(at, at + length, '');
   }
   /**
-   * Makes the text say `text`, and edits only the lines and words that differ. So what others do in
-   * the rest meanwhile stays. A competing value that is unchanged from `toMarkdown()` stays as it is.
+   * Replaces the content by `text`, and edits only the lines and words that differ. So what others do in the
+   * rest meanwhile stays. A competing value that is unchanged from `toMarkdown()` stays as it is.
    */
   set(text: string): void {
     checkText(text);
@@ -121,7 +122,7 @@ export class SpaceText {
   undo(): boolean {
     return this.#revert('undo');
   }
-  /** Takes back the last `undo`. False if there is none. */
+  /** Reverts the last `undo`. False if there is none. */
   redo(): boolean {
     return this.#revert('redo');
   }

@@ -46,7 +46,7 @@ export interface SyncOptions extends WaitOptions {
   readonly mailbox?: boolean;
 }
 
-/** Changes of status are gathered for this long: nobody can read words that change more often. */
+/** Changes of status are gathered for this long: nobody can read a status that changes more often. */
 const statusSoonMs = 60;
 
 /**
@@ -135,7 +135,7 @@ export class Space {
     const abort = (): void => void runtime.stop();
     signal?.addEventListener('abort', abort);
     try {
-      // A device that has a member always joins: it may be the decider, for whom the others wait. Other
+      // A device that has a Raft member always joins: it may be the decider, for whom the others wait. Other
       // pages need not load Raft and the store, which are a fifth of the library.
       const joins = store || runtime.memberStorage.stored.agreement.length > 0;
       const [connectionCode, storeCode, mailboxCode] = await Promise.all([
@@ -208,13 +208,13 @@ export class Space {
     };
   }
 
-  /** Who may read and write, links of each kind, and new locks. */
+  /** Access control: who may read and write, links of each kind, and key rotation. */
   get locks(): Locks {
     this.#preload('locks');
     return this.runtime.locks;
   }
 
-  /** Files of any kind, kept on several devices (docs/library-files.md). */
+  /** Files of any kind, stored on several devices (docs/library-files.md). */
   get files(): Files {
     this.#preload('files');
     return this.#files;
@@ -305,9 +305,9 @@ export class Space {
   }
 
   /**
-   * Makes every device drop the signatures inside packs, which are most of a long history's bytes.
-   * Versions without packs must then update. Rejects unless this device founded the space, or is an
-   * admin that has signed a lock.
+   * Makes every device drop the signatures inside packs, which are most of a long history's bytes. Versions
+   * without packs must then update. Rejects unless this device founded the space, or is an admin that has
+   * signed an access list.
    */
   async compact(): Promise<void> {
     return (await this.runtime.history()).compact();

@@ -9,9 +9,9 @@ export interface SpaceStatus {
   /** How many other tabs and processes are there now. */
   readonly peers: number;
   /**
-   * At least one peer is connected, and this copy has everything that each connected peer held when
-   * its link came up. Newcomers who have met only each other are not synced. The device that created
-   * the space is synced while it knows of no other device.
+   * At least one peer is connected, and this copy has everything that each connected peer held when its link
+   * came up. Newcomers who have connected only to each other are not synced. The device that created the
+   * space is synced while it knows of no other device.
    */
   readonly synced: boolean;
   /**
@@ -30,13 +30,13 @@ export interface SpaceStatus {
    */
   readonly signaling: 'connecting' | 'connected' | 'unreachable' | 'off';
   /**
-   * Everything is kept, but this copy of the space cannot continue: it has a new lock, or another
-   * page or process has taken its place. Close the space and open it again.
+   * Everything is stored, but this copy of the space cannot continue: it has a new key, or another page or
+   * process has replaced it. Close the space and open it again.
    */
   readonly mustReopen: boolean;
   /**
-   * A lock has left this device out, or its link had ended. Edits are still stored here, but the
-   * others do not accept them. `locks.state.leftOut` says who made the lock.
+   * An access list omits this device, or its link was no longer valid. Edits are still stored here, but the
+   * others do not accept them. `locks.state.leftOut` says who signed that list.
    */
   readonly removed: boolean;
 }

@@ -36,8 +36,8 @@ export class Synced {
   }
 
   /**
-   * Newcomers who have met only each other hold nothing but their certificates and names. Their link is
-   * not latched yet, because the space may still arrive through it.
+   * Newcomers who have connected only to each other hold nothing but their certificates and names. Their link
+   * is not latched yet, because the space may still arrive through it.
    */
   get #hasHistory(): boolean {
     const { replica } = this.#driver;

@@ -1,11 +1,11 @@
 /**
- * CRC-32C (Castagnoli 1993; RFC 3720, appendix B.4). In records of the lengths stored here, it
- * certainly finds every burst of up to 32 bits and any three flipped bits, and all other damage
- * except for one case in 4 × 10⁹.
+ * CRC-32C (Castagnoli 1993; RFC 3720, appendix B.4). In records of the lengths stored here, it certainly
+ * finds every burst of up to 32 bits and any three flipped bits, and all other damage except for one case in
+ * 4 × 10⁹.
  *
- * It protects against rot, not against people: anyone who can write to the disk can compute it,
- * too. A batch's hash and signature protect its content. SHA-256 over every record would make
- * opening a space three times as slow, and find no more.
+ * It protects against bit rot, not against attackers: anyone who can write to the disk can compute it, too. A
+ * batch's hash and signature protect its content. SHA-256 over every record would make opening a space three
+ * times as slow, and find no more.
  */
 
 /**

@@ -1,4 +1,4 @@
-/** What happens to stored values on a disk that rots. */
+/** Simulates bit rot in stored values. */
 import type { SeededRandom } from '../base/random.ts';
 
 export function flipped(value: Uint8Array, bit: number): Uint8Array {

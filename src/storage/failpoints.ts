@@ -1,7 +1,7 @@
 /**
- * Every wait on the way to the disk and back has a name, so a test can act there: kill the process,
- * or say that the disk is full. So "a crash at every await" is a list to go through, and not a
- * hope. In production nobody acts there, and reaching a point costs nothing.
+ * Failpoints: every wait on the way to the disk and back has a name, so a test can act there: kill the
+ * process, or report that the disk is full. So "a crash at every await" is a list that can be tested. In
+ * production nothing acts there, and reaching a point costs nothing.
  */
 export const storagePoints = [
   'device.read',

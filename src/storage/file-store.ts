@@ -30,7 +30,7 @@ export interface CopyRecord {
   readonly stored: number;
   /** Added or opened here, so never dropped automatically. */
   readonly isPinned: boolean;
-  /** Hinted handoff: the absent home for which this copy was fetched. */
+  /** Hinted handoff: the absent home device for which this copy was fetched. */
   readonly hintFor?: DeviceId | undefined;
   /** Identifies the attempt to drop a `leaving` copy. */
   readonly nonce?: string | undefined;
@@ -73,8 +73,8 @@ export interface FileStore<Content = unknown> {
   blob(id: FileId): Promise<Content>;
   freeBytes(): Promise<number>;
   /**
-   * `changed`: another tab has changed a record. `elected`: whether this tab places the device's
-   * copies. One tab does, except for a moment after a frozen one has thawed.
+   * `changed`: another tab has changed a record. `elected`: whether this tab manages the device's copies. One
+   * tab does, except for a moment after a frozen one has thawed.
    */
   watch(events: { changed(id: FileId): void; elected(isElected: boolean): void }): void;
   close(): Promise<void>;

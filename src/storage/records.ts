@@ -1,14 +1,13 @@
 /**
- * What a store writes for a record: its value with a checksum, the same in every adapter. Sometimes
- * a disk returns other bytes than it was given, and says nothing; databases check at best their own
- * pages. So every record is checked whenever it is read. A damaged one is reported, and its content
- * is never used.
+ * What a store writes for a record: its value with a checksum, the same in every adapter. Sometimes a disk
+ * returns other bytes than it was given, without an error; databases check at best their own pages. So every
+ * record is checked whenever it is read. A damaged one is reported, and its content is never used.
  *
  *     record = version(1)  length(4, big-endian)  crc(4, big-endian)  value
  *
- * The checksum also covers kind and key, so a record under a wrong key is found. It covers the
- * length, too, so a cut record is always found, instead of being missed once in 2^32 times.
- * docs/protocols/store.md has the bytes.
+ * The checksum also covers kind and key, so a record under a wrong key is found. It covers the length, too,
+ * so a cut record is always found, instead of being missed once in 2^32 times. docs/protocols/store.md has
+ * the bytes.
  */
 import { concatBytes, fromHex, toHex, utf8 } from '../base/bytes.ts';
 import { Reader, Writer, decode } from '../base/codec.ts';

@@ -11,8 +11,8 @@
 import type { BatchId, ReplicaId } from '../base/ids.ts';
 
 /**
- * The place of a batch among all batches of a store: by replica, then by sequence, then (for a
- * fork) by id.
+ * The position of a batch among all batches of a store: by replica, then by sequence, then (for a fork) by
+ * id.
  */
 export interface BatchKey {
   readonly replicaId: ReplicaId;
@@ -40,9 +40,9 @@ export interface OutboxRow {
 }
 
 /**
- * The documents after the batches that `clock` counts, so that opening need not replay these. A
- * snapshot never goes beyond the log beside it. It is written, strict, once all of those batches
- * are there, and a flush covers everything written before it.
+ * A snapshot: the documents after the batches that `clock` counts, so that opening need not replay these. A
+ * snapshot never goes beyond the log beside it. It is written, strict, once all of those batches are there,
+ * and a flush covers everything written before it.
  */
 export interface Snapshot {
   /** For each log, how many of its batches are in the state. */
@@ -52,7 +52,7 @@ export interface Snapshot {
 }
 
 /**
- * What a member of the space's group has written (src/replica/raft-group/rows.ts). To a store, keys and
+ * What a member of the space's Raft group has written (src/replica/raft-group/rows.ts). To a store, keys and
  * values are just bytes.
  */
 export interface AgreementRow {
@@ -112,7 +112,7 @@ export interface StoreTransaction {
   /** Replaces the last one; null removes it. */
   readonly snapshot?: Snapshot | null;
   readonly agreement?: readonly AgreementRow[];
-  /** Keys of the group's rows to remove. */
+  /** Keys of the Raft group's rows to remove. */
   readonly forgotten?: readonly Uint8Array[];
   /** Packs, and their inner signatures. To a store, a key is any hex string. */
   readonly packs?: readonly { readonly key: string; readonly bytes: Uint8Array }[];
@@ -127,11 +127,11 @@ export interface StoreTransaction {
 }
 
 /**
- * `full`: the disk or the origin's quota is exhausted. What was kept stays readable, and a later
- * commit may succeed. `outdated`: a newer version in another tab has taken the store over.
- * `closed`: it was closed for good. `disconnected`: the browser has dropped the connection, and the
- * next commit tries a new one. `failed`: anything else. A transaction that did not commit changed
- * nothing; after `disconnected` it may have committed, and repeating it does no harm.
+ * `full`: the disk or the origin's quota is exhausted. What was stored stays readable, and a later commit may
+ * succeed. `outdated`: a newer version in another tab has taken the store over. `closed`: it was closed for
+ * good. `disconnected`: the browser has dropped the connection, and the next commit tries a new one.
+ * `failed`: anything else. A transaction that did not commit changed nothing; after `disconnected` it may
+ * have committed, and repeating it does no harm.
  */
 export type StoreFailure = 'full' | 'outdated' | 'closed' | 'disconnected' | 'failed';
 export type CommitResult =
@@ -139,7 +139,7 @@ export type CommitResult =
   | { readonly ok: false; readonly reason: StoreFailure; readonly cause?: unknown };
 
 export interface Store {
-  /** Everything that was kept, except the snapshot. */
+  /** Everything that was stored, except the snapshot. */
   load(): Promise<StoredSpace>;
   /**
    * The snapshot, only the batches beyond it, and at least the first outbox row of each log. If
@@ -147,9 +147,9 @@ export interface Store {
    */
   resume(): Promise<StoredSpace>;
   /**
-   * Reads up to `recordsMax` batches again, those behind `after`; from the beginning, and the heads
-   * and the outbox first, when that is undefined. What the group has written is not among it: its
-   * member has all of it in memory, and reads it when it begins. Never rejects.
+   * Reads up to `recordsMax` batches again, those behind `after`; from the beginning, and the heads and the
+   * outbox first, when that is undefined. The Raft group's rows are not among them: its member has them all
+   * in memory, and reads them when it starts. Never rejects.
    */
   scrub(after: BatchKey | undefined, recordsMax: number): Promise<ScrubStep>;
   /** Never rejects. Commits take effect in the order of the calls. */

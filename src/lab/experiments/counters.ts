@@ -4,7 +4,7 @@ import { ask } from './ask.ts';
 
 const [ana, bo] = [0, 1];
 
-/** Counting at two doors that cannot hear each other. */
+/** Counting at two doors that cannot reach each other. */
 export const story: Story = {
   id: 'counters',
   title: 'CRDTs: G-Counter and PN-Counter',

@@ -23,7 +23,7 @@ export const isEver =
         knot.atMs <= untilMs,
     );
 
-/** What stands on its screen at the end. */
+/** What the device's screen shows at the end. */
 export const endsTold =
   (device: DeviceIndex, state: Booking['state']) =>
   ({ bookings, endsMs }: Recording): boolean =>
@@ -36,7 +36,7 @@ export const neverTold =
   ({ bookings }: Recording): boolean =>
     !bookings.some(booking => booking.device === device && booking.state === state);
 
-/** Who read *confirmed* until then, in the order in which they did. */
+/** Who was shown *confirmed* until then, in order. */
 export const ownersBy =
   (ms: number) =>
   ({ bookings }: Recording): readonly DeviceIndex[] => [
@@ -45,7 +45,7 @@ export const ownersBy =
     ),
   ];
 
-/** What the pages, or the last writer's copies, say at the end. */
+/** What the pages, or the last writer's copies, contain at the end. */
 export function endsReading(recording: Recording, which: 'text' | 'lastWritten'): readonly string[] {
   return recording.experiment.devices.map(
     (_, device) => recording.knowledge.findLast(known => known.device === device)?.[which] ?? '',

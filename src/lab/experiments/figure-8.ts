@@ -116,7 +116,7 @@ export const story: Story = {
       { atMs: 3400, type: 'start', device: ana },
       ...links(3400, 'whole', ana, cleo),
       ...links(3400, 'whole', eli, bo, cleo, dov),
-      // A server that returns first stands in a term whose votes are taken.
+      // A server that returns first campaigns in a term whose votes are taken.
       ask(4200, ana, 'stand'),
       ask(5000, ana, 'stand'),
       ...links(betweenAppendsMs, 'cut', ana, cleo),

@@ -6,7 +6,7 @@ import { endsWith } from './expectations.ts';
 const guests = [1, 2, 3];
 const [visits, visitEveryMs] = [12, 700];
 
-/** Three guests take turns, and their visits overlap. The last two stay. */
+/** Three visitors take turns, and their visits overlap. The last two stay. */
 const steps = Array.from({ length: visits }, (_, visit): readonly Step[] => {
   const [guest = 0, atMs] = [guests[visit % guests.length], 1000 + visit * visitEveryMs];
   const leaves = visit < visits - 2 ? [ask(atMs + 1750, guest, 'leave')] : [];

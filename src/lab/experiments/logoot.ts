@@ -4,7 +4,7 @@ import { endsWith } from './expectations.ts';
 
 const [ana, bo] = [0, 1];
 
-/** Two sentences typed at one place: Logoot interleaves them, and the library's text does not. */
+/** Two sentences typed at one position: Logoot interleaves them, and the library's text does not. */
 export const story: Story = {
   id: 'logoot',
   title: 'Logoot: interleaving',

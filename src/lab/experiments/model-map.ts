@@ -1,8 +1,8 @@
 /** The map of consistency models as data: its nodes, its edges, and for each edge a history that separates its ends. */
 
 /**
- * `x`, `y`: its place in the picture. Those on the right judge single operations: a write, or one
- * read of several keys. Transactions are split into such operations for them.
+ * `x`, `y`: its position in the picture. Those on the right judge single operations: a write, or one read of
+ * several keys. Transactions are split into such operations for them.
  */
 export const models = {
   'strict serializable': { x: 150, y: 10, level: 'strict-serializable' },

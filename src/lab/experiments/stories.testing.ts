@@ -1,6 +1,6 @@
 /**
- * What every engine must play of the experiments that ship. When the code that they run does other
- * things, the hashes change.
+ * The runs of the shipped experiments that every JavaScript engine must reproduce. The hashes change when the
+ * code that they run behaves differently.
  */
 import type { Experiment, Step } from '../../recording/experiment.ts';
 import type { Recording } from '../../recording/recording.ts';

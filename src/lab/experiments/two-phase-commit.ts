@@ -4,7 +4,7 @@ import { endsWith } from './expectations.ts';
 
 const [agent, boat, cabin, train] = [0, 1, 2, 3];
 
-/** The coordinator decides, and crashes before anybody hears of it. */
+/** The coordinator decides, and crashes before anybody learns of it. */
 export const story: Story = {
   id: 'two-phase-commit',
   title: 'Two-phase commit and why it blocks',

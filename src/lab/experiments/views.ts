@@ -117,7 +117,7 @@ export const acceptors: View = {
   },
 };
 
-/** Two devices' Merkle trees, root to root, with the branches that differ lit. */
+/** Two devices' Merkle trees, root to root, with the branches that differ highlighted. */
 export function merkleTrees(
   timeline: Timeline,
   ms: number,

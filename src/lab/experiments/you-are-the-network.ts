@@ -8,7 +8,10 @@ const place = 'boat';
 const healedMs = 13_200;
 const withChance: Change = { rules: { group: { engine: 'caspaxos' } } };
 
-/** At these moments one of the two is about to be through: she is held back, and the other let go. */
+/**
+ * At these moments one of the two proposers is about to succeed: her messages are held back, and the other's
+ * released.
+ */
 const turns: readonly (readonly [atMs: number, held: DeviceIndex])[] = [
   [5086, cleo],
   [5261, ana],

@@ -1,17 +1,16 @@
 /**
- * The bugs that a visitor can plant in the production code. Each changes one place of it, in a
- * Worker of its own (scripts/lab/planting.ts has how): others have shipped them, or papers warn of
- * them.
+ * The bugs that a visitor can plant in the production code. Each changes one spot of it, in a Worker of its
+ * own (see scripts/lab/planting.ts). Others have shipped these bugs, or papers warn of them.
  */
 import type { Prose } from '../../recording/experiment.ts';
 
 export interface Bug {
-  /** As the simulator's tests know it: scripts/plants/by-scenario.mjs. */
+  /** Its name in the simulator's tests: scripts/plants/by-scenario.mjs. */
   readonly name: string;
   readonly title: string;
-  /** What the code does wrong. What comes of it is for the visitor to find. */
+  /** What the code does wrong. The consequence is for the visitor to find. */
   readonly says: Prose;
-  /** For who looks for it by hand. */
+  /** For a visitor who searches by hand. */
   readonly hint: Prose;
 }
 

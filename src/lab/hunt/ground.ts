@@ -3,9 +3,8 @@ import type { Experiment } from '../../recording/experiment.ts';
 export const place = '10 o’clock';
 
 /**
- * Where a hunt begins, and who wants to try it by hand: nothing has happened yet. Three devices are
- * enough for most bugs (the small scope hypothesis: Jackson 2006), and play five times as fast as
- * five.
+ * The empty experiment from which a hunt begins, by machine or by hand. Three devices are enough for most
+ * bugs (the small scope hypothesis: Jackson 2006), and run five times as fast as five.
  */
 export const ground: Experiment = {
   version: 1,

@@ -1,20 +1,20 @@
 /**
- * Looks for a schedule that shows a bug, and makes it as small as it goes: random schedules are
- * played until a verdict says no. Then steps are left out, many at once at first, for as long as it
- * still says no (Zeller's ddmin, 1999).
+ * A hunt searches for a schedule that shows a bug, and minimizes it: random schedules are run until a verdict
+ * fails. Then steps are left out, many at once at first, for as long as it still fails (Zeller's ddmin,
+ * 1999).
  */
 import type { Experiment, Step } from '../../recording/experiment.ts';
 import type { Recording, Verdict } from '../../recording/recording.ts';
 import { scheduleOf } from './schedule.ts';
 
-/** So far one still sees what came of it. */
+/** The run continues this long, so that the consequence is visible. */
 const seenForMs = 1500;
 const roundMs = 100;
 
 /** What a hunt has done so far. */
 export interface Progress {
   readonly plays: number;
-  /** Of the least schedule that shows it, once there is one. */
+  /** The steps of the smallest failing schedule, once there is one. */
   readonly steps: number | undefined;
 }
 export interface Found extends Progress {
@@ -25,8 +25,8 @@ export interface Found extends Progress {
 type Shown = Pick<Found, 'recording' | 'verdict'>;
 
 /**
- * Ends when it has found something. `play`: throws where the code notices by itself that something
- * is wrong, which a visitor could not see.
+ * Ends when it has found something. `play` throws if an assertion of the code fails, which a visitor could
+ * not see.
  */
 export function hunt(
   seed: string,
@@ -65,7 +65,7 @@ function shrunk(found: Shown, shows: (experiment: Experiment) => Shown | undefin
     return simpler !== undefined;
   };
   const steps = (): readonly Step[] => least.recording.experiment.steps;
-  // What came later has not led to it.
+  // Later steps cannot have caused it.
   const endsMs = Math.ceil(found.verdict.atMs);
   attempt({ steps: steps().filter(({ atMs }) => atMs <= endsMs), forMs: endsMs + seenForMs });
   for (let size = Math.max(1, steps().length >> 1); size >= 1; size >>= 1)
@@ -73,7 +73,7 @@ function shrunk(found: Shown, shows: (experiment: Experiment) => Shown | undefin
       const left = steps().filter((_, n) => n < from || n >= from + size);
       if (left.length < steps().length) attempt({ steps: left });
     }
-  // Times that one can read, and remember.
+  // Rounds to times that are easy to read and remember.
   const round = (atMs: number): number => Math.round(atMs / roundMs) * roundMs;
   attempt({ steps: steps().map(step => ({ ...step, atMs: round(step.atMs) })) });
   const shownMs = least.verdict.atMs;

@@ -1,10 +1,9 @@
 /**
- * A schedule drawn at random, for a hunt: what befalls three devices that write on one page and book
- * one boat. It ends with a few quiet seconds, in which those who were apart hear what the others
- * were told.
+ * Generates a random schedule for a hunt: what happens to three devices that write on one page and book one
+ * boat. It ends with a few quiet seconds, in which partitioned devices catch up.
  *
- * Each schedule has some kinds of moves and lacks others. A bug often needs several of one kind in
- * a row, which a mixture of all seldom has (swarm testing: Groce and others 2012).
+ * Each schedule has some kinds of moves and lacks others. A bug often needs several of one kind in a row,
+ * which a mixture of all seldom has (swarm testing: Groce and others 2012).
  */
 import { SeededRandom } from '../../base/random.ts';
 import type { Action, DeviceIndex, Experiment, Step } from '../../recording/experiment.ts';
@@ -16,7 +15,7 @@ const movesMost = 10;
 /** From one move to the next: now and then enough for an election. */
 const gapMs = [20, 2500] as const;
 const quietMs = 4000;
-/** In one spurt, all before anybody has heard of the others. */
+/** The edits of one burst are this close, so that all are concurrent. */
 const spurtMs = 25;
 const words = ['bread ', 'butter ', 'cheese ', 'apples ', 'tea ', 'honey '];
 
@@ -26,13 +25,13 @@ type Move = (random: SeededRandom) => readonly Timed[];
 const devices = ground.devices.map((_, device) => device);
 const anyOf = <Thing>(random: SeededRandom, things: readonly Thing[]): Thing =>
   things[random.below(things.length)] as Thing;
-/** So many different ones. */
+/** Picks `count` different devices. */
 function someOf(random: SeededRandom, count: number): readonly DeviceIndex[] {
   const left = [...devices];
   return Array.from({ length: count }, () => left.splice(random.below(left.length), 1)[0] as DeviceIndex);
 }
 
-/** What people do. At one place of the page, so that it matters whose word comes first. */
+/** User actions. Edits are at one position of the page, so that their order matters. */
 const book: Move = random =>
   someOf(random, 1 + random.below(2)).map(device => [random.below(400), { type: 'book', device, place }]);
 const write: Move = random => {
@@ -46,7 +45,7 @@ const write: Move = random => {
   });
 };
 
-/** What befalls the devices. */
+/** Faults of devices. */
 const away = (random: SeededRandom, action: 'kill' | 'freeze'): readonly Timed[] => {
   const forMs = 100 + random.below(2500);
   return someOf(random, 1 + random.below(2)).flatMap((device): Timed[] => [
@@ -60,7 +59,7 @@ const part: Move = random => {
 };
 const faults: readonly Move[] = [
   part,
-  // Most of what goes wrong goes wrong between those who are apart.
+  // Most bugs show during partitions.
   part,
   () => [[0, { type: 'heal' }]],
   random => away(random, 'kill'),

@@ -1,6 +1,6 @@
 /**
- * The Worker of a planted bug: plays what the page asks for, as the plain one does, or hunts until
- * it has found a schedule that shows the bug. Who no longer wants that ends the Worker.
+ * The Worker of a planted bug: runs what the page asks for, as the plain one does, or hunts until it has
+ * found a schedule that shows the bug. To cancel a hunt, terminate the Worker.
  */
 import { answerWith } from '../answer.ts';
 import type { PlayRequest } from '../../recording/recording.ts';
@@ -9,7 +9,7 @@ import { play } from '../world/play.ts';
 import { hunt, type Found, type Progress } from './hunt.ts';
 
 export interface HuntRequest {
-  /** Two Workers with different seeds look in different places. */
+  /** Two Workers with different seeds try different schedules. */
   readonly huntSeed: string;
   readonly plant: string;
 }

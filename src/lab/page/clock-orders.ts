@@ -1,6 +1,6 @@
 /**
- * The same writings, in the order that each kind of clock gives them. Only the vector knows which
- * had read which; it tells where another clock is wrong. Pure.
+ * Sorts the same edits in the order that each kind of clock gives them. Only the vector clock knows which
+ * edit had seen which, so it shows where another clock is wrong. Pure.
  */
 import type { Writing } from '../../recording/recording.ts';
 
@@ -10,9 +10,9 @@ export type ClockName = (typeof clockNames)[number];
 export interface Placed {
   readonly writing: Writing;
   readonly stamp: string;
-  /** Stands before something that its author had read. */
+  /** It is sorted before an edit that its author had read. */
   readonly isWrong: boolean;
-  /** What the clock says of the one before it: it came first, or nobody can say. */
+  /** Whether the clock orders it after the previous edit; otherwise the two are unordered. */
   readonly isAfter: boolean;
 }
 
@@ -35,7 +35,7 @@ const compare: Readonly<Record<Exclude<ClockName, 'vector'>, (a: Writing, b: Wri
   hybrid: (a, b) => a.hybrid.wallMs - b.hybrid.wallMs || a.hybrid.logical - b.hybrid.logical,
 };
 
-/** Each behind all that its author had read, and right behind one of those if it can be. */
+/** Each edit comes after all that its author had read, and directly after one of those if possible. */
 function byVector(writings: readonly Writing[]): readonly Writing[] {
   const order: Writing[] = [];
   const left = writings.toSorted(compare.hybrid);

@@ -1,5 +1,5 @@
 /**
- * Where a reader is in a story, and whether the stage still shows what the text says. The column
+ * Tracks where a reader is in a story, and whether the stage still shows what the text describes. The column
  * beside the map and the projector view both read from here.
  */
 import type { Experiment, Step } from '../../recording/experiment.ts';
@@ -40,7 +40,7 @@ export class Guide {
     | { readonly timeline: Timeline; readonly at: number; readonly messages: readonly Message[] }
     | undefined;
 
-  /** Finds the place in the story that the stage shows, as it may when it comes from a link. */
+  /** Finds the scene of the story that the stage shows, as it may when it comes from a link. */
   constructor(story: Story, stage: Stage) {
     this.story = story;
     this.stage = stage;

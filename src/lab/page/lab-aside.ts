@@ -38,7 +38,7 @@ export class LabAside extends LitElement {
     `,
   ];
 
-  /** It changes within, so this is drawn whenever the page is. */
+  /** It is mutated in place, so this renders whenever the page does. */
   @property({ attribute: false, hasChanged: () => true }) stage!: Stage;
   @property({ attribute: false }) view: View = {};
   @property({ attribute: false }) controls: readonly Control[] = [];

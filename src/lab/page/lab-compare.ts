@@ -1,6 +1,6 @@
 /**
- * One schedule, played to a group of each engine: what the people were answered, how long they
- * waited, and what it took. Each figure opens the moment that it comes from.
+ * Compares the consensus engines on one schedule: what the users were answered, how long they waited, and
+ * what it cost. Each figure opens the moment that it comes from.
  */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
@@ -46,13 +46,13 @@ const reasons: Readonly<Record<EngineName, string>> = {
   pbft: 'Votes twice to everyone like Tendermint, but keeps its primary. Losing that costs a timeout and a view change.',
 };
 
-/** A group is asked for something, and is all that the experiment is about. */
+/** Whether the experiment is only about a consensus group, and makes a request of it. */
 const isComparable = ({ rules, steps }: Experiment): boolean =>
   steps.some(({ type }) => type === 'book') &&
   !steps.some(({ type }) => type === 'restore' || type === 'lie') &&
   Object.keys(rules).every(rule => rule === 'voters' || rule === 'group');
 
-/** The less the better: bars show how much it is. */
+/** Figures where less is better: bars show their size. */
 const sparing: ReadonlySet<FigureName> = new Set([
   'first confirmation',
   'longest wait',
@@ -69,12 +69,12 @@ export class LabCompare extends LitElement {
   @property({ attribute: false }) play: Play = () => Promise.reject(new Error('Nothing plays here.'));
   @state() private played: ReadonlyMap<EngineName, Played> = new Map();
   @query('dialog') private dialog!: HTMLDialogElement;
-  /** What is compared, while it is. */
+  /** The experiment that is being compared, if any. */
   #compared: Experiment | undefined;
-  /** What led to another play. */
+  /** The element by which another run was opened. */
   #left: HTMLElement | undefined;
 
-  /** What has been played for it already is there at once, and the figure that was left has the focus. */
+  /** Runs that are already done show at once, and the figure that was last opened gets the focus. */
   async open(): Promise<void> {
     this.dialog.showModal();
     this.#left?.focus();
@@ -102,7 +102,7 @@ export class LabCompare extends LitElement {
     tell(this, 'play-opened', { recording, atMs });
   }
 
-  /** Of all engines, so that one sees who needs more. */
+  /** The maximum over all engines, to show which needs more. */
   #most(name: FigureName): number {
     const all = [...this.played.values()].flatMap(played => (played.type === 'played' ? played.figures : []));
     return Math.max(1, ...all.filter(figure => figure.name === name).map(({ value }) => value));
@@ -218,7 +218,7 @@ declare global {
     'lab-compare': LabCompare;
   }
   interface HTMLElementEventMap {
-    /** Another play is to be looked at, at this moment. */
+    /** Asks to show another run, at this moment. */
     'play-opened': CustomEvent<{ readonly recording: Recording; readonly atMs: number }>;
   }
 }

@@ -1,6 +1,6 @@
 /**
- * A device, opened: what its user sees, and can do. What is typed and pressed here is done in the
- * world, to the code that ships; what stands here is what that code then tells its user.
+ * The view of one device: what its user sees, and can do. What is typed and pressed here becomes a step of
+ * the simulated production code, and what is shown here is that code's output.
  */
 import { LitElement, html, nothing, svg, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, query } from 'lit/decorators.js';
@@ -26,10 +26,10 @@ export class LabDevice extends LitElement {
   @property({ attribute: false }) timeline!: Timeline;
   @property({ type: Number }) ms = 0;
   @property({ type: Number }) device: DeviceIndex = 0;
-  /** A step is being played: what was typed is not in the recording yet. */
+  /** A step is being run: what was typed is not in the recording yet. */
   @property({ type: Boolean }) waiting = false;
   @query('textarea') private page!: HTMLTextAreaElement | null;
-  /** What the page says with what was typed since. */
+  /** The page's text, with what was typed since. */
   #text = '';
 
   protected override willUpdate(changed: PropertyValues<this>): void {
@@ -39,7 +39,7 @@ export class LabDevice extends LitElement {
   protected override updated(): void {
     const { page } = this;
     if (page === null || page.value === this.#text) return;
-    // Who writes stays where they are, whatever others put before it.
+    // The caret keeps its position, whatever others insert before it.
     const [change] = changesBetween(page.value, this.#text);
     const moved = (at: number): number =>
       change !== undefined && change.from < at
@@ -100,7 +100,7 @@ export class LabDevice extends LitElement {
     const { device } = this;
     const stands = booking?.state;
     const owner = this.timeline.knowledge(device, this.ms)?.owners?.[place];
-    // What is lent for a moment is taken, not booked.
+    // A lease is taken, not booked.
     const verb = this.timeline.recording.experiment.rules.leaseMs === undefined ? 'Book' : 'Take';
     const isOwn = stands === 'wished' || stands === 'held' || stands === 'confirmed';
     return html`<li class=${stands ?? 'free'}>
@@ -147,7 +147,7 @@ export class LabDevice extends LitElement {
       ></textarea>`;
   }
 
-  /** What a click on the map does to a link, for keys. */
+  /** The keyboard's equivalent of clicking a link on the map. */
   #links(): TemplateResult {
     const { timeline, device, ms } = this;
     const textOf = (other: DeviceIndex): string => {
@@ -175,7 +175,10 @@ export class LabDevice extends LitElement {
     </p>`;
   }
 
-  /** In a group alone a visitor may be its network: what a device says waits until it is let go. */
+  /**
+   * In a bare consensus group a visitor can act as the network: a device's messages wait until they are
+   * released.
+   */
   #hold(): TemplateResult {
     const { timeline, device, ms } = this;
     const others = timeline.devices.map((_, other) => other).filter(other => other !== device);

@@ -1,6 +1,4 @@
-/**
- * The map as a table: of each device what it is, what its user is told, and whom it is linked with.
- */
+/** The map as a table: each device's role, what its user is shown, and whom it is linked with. */
 import { LitElement, css, html, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { base } from '../../ui/base.styles.ts';
@@ -50,7 +48,7 @@ export class LabDevices extends LitElement {
   @property({ type: Number }) ms = 0;
   @property({ attribute: false }) kinds: ReadonlySet<MessageKind> = new Set();
 
-  /** `whole: Bo; cut: Cleo, Dov`, of what it sends. */
+  /** The state of its outgoing links: `whole: Bo; cut: Cleo, Dov`. */
   #links(device: DeviceIndex): string {
     const { timeline, ms } = this;
     const by = new Map<LinkChange['state'], string[]>();

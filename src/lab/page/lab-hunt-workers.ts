@@ -1,21 +1,21 @@
 /**
- * Lets the machine hunt for a schedule that shows a bug, in as many Workers as there are cores. The
- * first that has one ends it for all.
+ * Hunts for a schedule that shows a bug, in as many Workers as there are cores. The first that finds one
+ * stops them all.
  */
 import type { Found, Progress } from '../hunt/hunt.ts';
 import type { HuntNews, HuntRequest } from '../hunt/worker.ts';
 import { workerFor } from './worlds.ts';
 
-/** More warm the room. */
+/** More would only heat the machine. */
 const workersMax = 4;
 
 export interface Listener {
-  /** Of all Workers together. */
+  /** Reports the progress of all Workers together. */
   readonly went: (progress: Progress) => void;
   readonly found: (found: Found) => void;
   readonly failed: (reason: string) => void;
 }
-/** `round`: another one looks in other places. Returns what ends it. */
+/** Another `round` tries other schedules. Returns a function that stops the hunt. */
 export type StartHunt = (plant: string, round: number, listener: Listener) => () => void;
 
 export const startHunt: StartHunt = (plant, round, { went, found, failed }) => {

@@ -1,6 +1,6 @@
 /**
- * Plant a bug: the mistakes that can be switched on in the production code, and the hunt for a
- * schedule that shows one. One hunts by hand, on the map, or lets the machine do it.
+ * Plant a bug: the mistakes that can be switched on in the production code, and the hunt for a schedule that
+ * shows one. The visitor hunts by hand, on the map, or lets the machine do it.
  */
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
@@ -27,7 +27,7 @@ type Hunt =
 export class LabHunt extends LitElement {
   static override styles = [base, storyStyles, styles];
 
-  /** Undefined: one chooses. */
+  /** Undefined: the visitor chooses one. */
   @property({ attribute: false }) bug: Bug | undefined;
   /** What the page shows. */
   @property({ attribute: false }) experiment: Experiment | undefined;

@@ -1,6 +1,6 @@
 /**
- * What one device knows at the moment shown: all that it decides by. Two devices differ here, and
- * are both right about what they know. Each word has a sentence.
+ * Shows what one device knows at the moment shown: everything that it decides by. Two devices can differ
+ * here, and both be right about what they know. Each term has a sentence that explains it.
  */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
@@ -12,9 +12,9 @@ import { styles } from './lab-knowledge.styles.ts';
 import type { Timeline } from '../../recording/diagram/timeline.ts';
 import { bytesOf, meanings, roleText, secondsOf, type Word } from '../../recording/diagram/label-text.ts';
 
-/** It says so at this phi (src/membership). */
+/** A device is suspected at this phi (src/membership). */
 const accusedAtPhi = 8;
-/** Of a value that stands beside another. */
+/** The length limit of a value that is shown beside another. */
 const shortMax = 12;
 
 @customElement('lab-knowledge')
@@ -46,7 +46,7 @@ export class LabKnowledge extends LitElement {
     </div>`;
   }
 
-  /** Of a group alone, in the words of its engine. */
+  /** The state of a bare consensus member, in the terms of its engine. */
   #own({ lines }: OwnText): TemplateResult {
     return html`<dl>
       ${lines.map(({ word, value, meaning }) => this.#lineOf(word, value, meaning, value.length > shortMax))}

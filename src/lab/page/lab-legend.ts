@@ -1,4 +1,4 @@
-/** What the marks on the Loom mean. */
+/** The legend of the space-time diagram. */
 import { LitElement, css, html, svg, type TemplateResult } from 'lit';
 import { customElement } from 'lit/decorators.js';
 import { base } from '../../ui/base.styles.ts';

@@ -1,6 +1,4 @@
-/**
- * What one does to a link: slow, lossy or cut, both ways or one. Opens where the link was clicked.
- */
+/** The menu of a link: slow, lossy or cut, in both directions or one. It opens where the link was clicked. */
 import { LitElement, css, html, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
 import { base } from '../../ui/base.styles.ts';

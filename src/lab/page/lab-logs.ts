@@ -4,9 +4,9 @@ import { customElement, property } from 'lit/decorators.js';
 import { base } from '../../ui/base.styles.ts';
 import type { Timeline } from '../../recording/diagram/timeline.ts';
 
-/** So many entries of a log fit side by side. */
+/** This many entries of a log fit side by side. */
 const columnsMax = 9;
-/** Terms follow each other: neighbours differ most in the order of the peers. */
+/** Colours for terms. Consecutive terms take consecutive peer colours, which differ most. */
 const terms = unsafeCSS(
   [5, 3, 1, 4, 6, 2]
     .map((peer, term) => `.term-${String(term)} { --t: var(--peer-${String(peer)}); }`)

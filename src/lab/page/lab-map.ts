@@ -1,8 +1,8 @@
 /**
- * The map: devices, their links, and what is on its way between them. A line drawn over it parts
- * who is on either side; a link is clicked to slow or cut it, a device to open it.
+ * The map: devices, their links, and the messages in flight. Drawing a line over it partitions the devices on
+ * either side; clicking a link slows or cuts it, and clicking a device opens it.
  *
- * Devices are buttons. Links are drawn, and reached by keys from the device that has them.
+ * Devices are buttons. Links are drawn, and the keyboard reaches them through their device.
  */
 import { LitElement, html, nothing, svg, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
@@ -22,15 +22,15 @@ import { SizeController } from '../../recording/diagram/size-controller.ts';
 import type { Flight, Timeline } from '../../recording/diagram/timeline.ts';
 import { bookingText, linkText, roleText, secondsOf } from '../../recording/diagram/label-text.ts';
 
-/** Less is a click. */
+/** A shorter stroke is a click. */
 const strokeMinPx = 12;
-/** So near to a link is on it. */
+/** A click this near to a link hits it. */
 const linkReachPx = 12;
-/** What a message says, from its dot. */
+/** The offset of a message's label from its dot. */
 const wordsAt: Point = { x: 9, y: -7 };
-/** Two directions that differ are drawn so far apart. */
+/** Two directions that differ are drawn this far apart. */
 const lanePx = 3.5;
-/** The two halves of a liar that runs twice stand this far from their common place. */
+/** The two halves of a liar that runs twice are drawn this far from their common position. */
 const halfPx = 3;
 
 @customElement('lab-map')
@@ -42,9 +42,9 @@ export class LabMap extends LitElement {
   @property({ attribute: false }) kinds: ReadonlySet<MessageKind> = new Set();
   @property({ attribute: false }) opened: DeviceIndex | undefined;
   @property({ attribute: false }) view: View = {};
-  /** Drawn as arrows, in place of what is under way. */
+  /** Drawn as arrows, in place of the messages in flight. */
   @property({ attribute: false }) highlighted: readonly Message[] = [];
-  /** No tools lie over it. */
+  /** Hides the tools. */
   @property({ type: Boolean }) bare = false;
   @state() private stroke: readonly Point[] = [];
   @query('.ground') private ground!: HTMLElement;
@@ -221,7 +221,7 @@ export class LabMap extends LitElement {
     const at = this.timeline.recording.experiment.rules.group?.twins?.indexOf(device) ?? -1;
     return device === this.#liar ? 'halves' : (['first-half', 'second-half'][at] ?? '');
   }
-  /** Twins share one place. */
+  /** Twins share one position. */
   #layout(): readonly PlacedDevice[] {
     const { devices, rules } = this.timeline.recording.experiment;
     const [one, other] = rules.group?.twins ?? [];
@@ -236,7 +236,7 @@ export class LabMap extends LitElement {
     });
   }
 
-  /** Of many places the last ones: there is no room for more, and the device has all. */
+  /** Only the last bookings: there is no room for more, and the device's view has all. */
   #lastTold(device: DeviceIndex): readonly Booking[] {
     const { places } = this.timeline.recording.experiment;
     return this.timeline
@@ -300,7 +300,7 @@ declare global {
     'link-opened': CustomEvent<{
       readonly from: DeviceIndex;
       readonly to: DeviceIndex;
-      /** Where on the screen. */
+      /** The position on the screen. */
       readonly x: number;
       readonly y: number;
     }>;

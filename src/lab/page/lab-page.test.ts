@@ -46,7 +46,7 @@ const story: Story = {
 };
 
 const root = screenForEach();
-/** What was asked to be played, the last at the end. */
+/** What was asked to be run, the last at the end. */
 let played: Experiment[] = [];
 
 async function open(atMs = 12_000) {

@@ -1,6 +1,6 @@
 /**
- * The Lab: the story on the left, the map, what one device shows and knows, and under them the Loom
- * with its moment and the verdict. All of it is one recording at one moment; the stage has both.
+ * The Lab's page: the story on the left, the map, what one device shows and knows, and under them the
+ * space-time diagram and the verdict. All of it shows one recording at one moment; `Stage` holds both.
  */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
@@ -43,10 +43,10 @@ import type { Stand } from './worlds.ts';
 import type { Happening, Timeline } from '../../recording/diagram/timeline.ts';
 import { engineText, textOf } from '../../recording/diagram/label-text.ts';
 
-/** Who asked for less motion sees the moments one by one. */
+/** With reduced motion, moments are shown one by one, this far apart. */
 const stillMs = 500;
 type Picture = 'map' | 'loom';
-/** As their files are called. */
+/** The names of the saved files. */
 const pictureNames = { 'lab-map': 'Map', 'lab-loom': 'Loom', 'lab-panel': 'Panel' };
 const plainView: View = {};
 
@@ -62,13 +62,16 @@ export class LabPage extends LitElement {
   /** In place of a story: a bug that can be planted, or all of them. */
   @property({ attribute: false }) bug: Bug | 'all' | undefined;
   @property({ attribute: false }) startHunt: StartHunt = () => () => undefined;
-  /** Plays an experiment, in the Worker. */
+  /** Runs an experiment, in the Worker. */
   @property({ attribute: false }) play: Play = () => Promise.reject(new Error('Nothing plays here.'));
   /** Advances the Worker to this moment, so that the next action is quick. */
   @property({ attribute: false }) stand: Stand = () => undefined;
   /** The address that shows a moment. */
   @property({ attribute: false }) linkOf: (moment: Linked) => string = () => location.href;
-  /** Is told what the address should say, so that a reload shows the same: a scene of the story, or a link. */
+  /**
+   * Is called with what the address should be, so that a reload shows the same: a scene of the story, or a
+   * link.
+   */
   @property({ attribute: false }) locate: (place: { story: Story; scene: number } | Linked) => void = () =>
     undefined;
   /** For a projector. */
@@ -91,7 +94,7 @@ export class LabPage extends LitElement {
   #frame = 0;
   #frameAt = 0;
   #resting: ReturnType<typeof setTimeout> | undefined;
-  /** There the map needs all its room, and its tools stand below the verdict. */
+  /** On a phone the map needs all its room, and its tools are below the verdict. */
   readonly #phone = new MediaController(this, '(max-width: 699px)');
   readonly #still = matchMedia('(prefers-reduced-motion: reduce)');
 
@@ -225,7 +228,7 @@ export class LabPage extends LitElement {
     run();
   };
 
-  /** What led to the chosen event and from it, or else what the scene highlights. */
+  /** The causes and effects of the chosen event, or else what the scene highlights. */
   #related({ chosen, timeline }: Stage): ReadonlySet<unknown> | undefined {
     const highlighted = this.#guide?.highlighted ?? [];
     if (chosen === undefined && highlighted.length === 0) return undefined;

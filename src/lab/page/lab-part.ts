@@ -1,6 +1,6 @@
 /**
- * Who is cut off from the rest, chosen by name: what a line drawn over the map does, for keys and
- * thumbs.
+ * Chooses by name who is partitioned from the rest: the keyboard and touch equivalent of drawing a line over
+ * the map.
  */
 import { LitElement, css, html, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';

@@ -6,7 +6,7 @@ import { dialogStyles } from '../../ui/dialog.styles.ts';
 import { icons } from '../../ui/all-icons.ts';
 import '../../ui/ws-qr.ts';
 
-/** What can be saved as it stands behind the dialog. */
+/** A picture behind the dialog, which can be saved as it is. */
 export interface ShownPicture {
   readonly name: string;
   readonly part: HTMLElement;
@@ -53,7 +53,7 @@ export class LabShare extends LitElement {
   @query('dialog') private dialog!: HTMLDialogElement;
   @query('input') private input!: HTMLInputElement;
 
-  /** Copies it, and shows it where the browser lets nothing be copied. */
+  /** Copies the link, and shows it in case the browser refuses to copy. */
   async show(link: string, pictures: readonly ShownPicture[] = []): Promise<void> {
     this.link = link;
     this.pictures = pictures;

@@ -17,7 +17,7 @@ import { prose } from './prose.ts';
 export class LabStory extends LitElement {
   static override styles = [base, styles];
 
-  /** It changes within, so this is drawn whenever the page is. */
+  /** It is mutated in place, so this renders whenever the page does. */
   @property({ attribute: false, hasChanged: () => true }) guide!: Guide;
   /** The experiment that comes after this one. */
   @property({ attribute: false }) following: Listing | undefined;

@@ -8,7 +8,7 @@ import { bugOf } from '../hunt/bugs.ts';
 
 interface Timed {
   readonly minutes: number;
-  /** What can be shown in these minutes in its place. */
+  /** Alternatives for these minutes. */
   readonly instead?: readonly Instead[];
 }
 interface Instead {
@@ -16,7 +16,7 @@ interface Instead {
   /** What it brings to this part, or for whom it is. */
   readonly suits: Prose;
 }
-/** Between the experiments, or around them. */
+/** A part without an experiment: between the experiments, or around them. */
 interface Talk extends Timed {
   readonly title: string;
   readonly does: Prose;

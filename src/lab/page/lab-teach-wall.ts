@@ -20,7 +20,7 @@ const drawnHeightPx = 550;
 export class LabTeachWall extends LitElement {
   static override styles = [base, tones, styles];
 
-  /** It changes within, so this is drawn whenever the page is. */
+  /** It is mutated in place, so this renders whenever the page does. */
   @property({ attribute: false, hasChanged: () => true }) guide!: Guide;
   @property({ attribute: false }) view: View = {};
   @property({ attribute: false }) play: Play = () => Promise.reject(new Error('Nothing runs here.'));

@@ -50,7 +50,7 @@ async function onWall(width = 1280, height = 720) {
   return { lab, played };
 }
 
-/** A slide's words are a twentieth of its height; what is a fortieth is still read. */
+/** A slide's letters are a twentieth of its height; what is a fortieth is still read. */
 test.each([
   [1280, 720],
   [1024, 768],

@@ -1,4 +1,7 @@
-/** For who teaches: a lesson of ninety minutes with its questions and answers, and how to take the Lab along. */
+/**
+ * The page for teachers: a lesson of ninety minutes with its questions and answers, and how to use the Lab
+ * offline.
+ */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { base, brand } from '../../ui/base.styles.ts';

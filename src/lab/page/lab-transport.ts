@@ -1,4 +1,4 @@
-/** What moves the time: play, step, pace; which messages are shown; and branching. */
+/** The playback controls: play, step and speed, which messages are shown, and branching. */
 import { LitElement, html, nothing, svg, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { base } from '../../ui/base.styles.ts';
@@ -15,7 +15,7 @@ const icons = {
   pause: icon(svg`<path d="M8.500 6v12M15.500 6v12" stroke-width="3"/>`),
 };
 
-/** A message's kind as one chooses it. */
+/** The names of the message kinds in the filter. */
 const kindNames: readonly (readonly [MessageKind, string])[] = [
   ['log', 'Requests'],
   ['vote', 'Votes'],
@@ -29,7 +29,7 @@ export class LabTransport extends LitElement {
   static override styles = [base, styles];
 
   @property({ attribute: false }) stage!: Stage;
-  /** The stage is one and the same; what changes in it is told by its moment. */
+  /** The stage is always the same object, so a change of this moment triggers rendering. */
   @property({ type: Number }) ms = 0;
   @property({ type: Boolean }) playing = false;
 

@@ -9,7 +9,7 @@ import { haveRoom, type PlacedDevice } from './map-layout.ts';
 const discPx = 36;
 /** The two directions of a link are drawn this far from it, on either side. */
 const lanePx = 7;
-/** Where along its arrow a label may stand, the best place first. */
+/** Where along its arrow a label may be, the best position first. */
 const labelShares = [0.5, 0.3, 0.7];
 
 /** Of several messages from one device to another, the last is drawn. */

@@ -1,19 +1,19 @@
 /**
- * Where the devices stand on the map, and what a line drawn over it parts. They stand on an ellipse
- * in their order, the first on the left above, so that neighbours in the list are neighbours here,
- * and a split of such can be drawn as one line. Pure.
+ * The positions of the devices on the map, and which of them a drawn line partitions. They are on an ellipse
+ * in their order, the first at the upper left, so that neighbours in the list are neighbours here, and a
+ * partition between neighbours can be drawn as one line. Pure.
  */
 import type { DeviceIndex } from '../../recording/experiment.ts';
 import { Labels, type Box } from '../../recording/diagram/labels.ts';
 import { between, distance, type Point, type Size } from '../../recording/diagram/geometry.ts';
 
-/** Where a device's words stand: outside of the ring, where no link runs, or above or below it. */
+/** A device, and where its label goes: outside the ring, where no link runs, or above or below it. */
 export interface PlacedDevice extends Point {
   readonly side: 'left' | 'right' | 'above' | 'below';
   readonly height: 'upper' | 'middle' | 'lower';
 }
 
-/** Room for a device and its words, and for what stands over the map, in pixels. */
+/** Room for a device and its label, and for the tools over the map, in pixels. */
 const wide = { x: 206, top: 92, bottom: 84 };
 const narrow = { x: 72, top: 134, bottom: 88 };
 /** A crowd has short labels, and needs the room for its ring. */
@@ -24,7 +24,7 @@ const narrowBelowPx = 580;
 const toolsPx = 48;
 const radiusMaxPx = 300;
 
-/** `count` places in a picture of this size. */
+/** `count` positions in a picture of this size. */
 export function placesOf(count: number, { width, height }: Size, hasTools = true): readonly PlacedDevice[] {
   const isNarrow = width < narrowBelowPx;
   const { top, ...sides } = isNarrow ? narrow : wide;
@@ -35,7 +35,7 @@ export function placesOf(count: number, { width, height }: Size, hasTools = true
       ? 0
       : Math.min(radiusMaxPx, Math.max(60, width / 2 - (count > crowdMin && !isNarrow ? crowdPx : room.x)));
   const ry = count === 1 ? 0 : Math.max(60, (height - room.top - room.bottom) / 2);
-  // The first two of five stand on the left, one above the other; two stand side by side.
+  // The first two of five are on the left, one above the other; two are side by side.
   const first = count === 2 ? Math.PI : Math.PI + Math.PI / count;
   return Array.from({ length: count }, (_, index) => {
     const angle = first - (index * 2 * Math.PI) / count;
@@ -49,11 +49,11 @@ export function placesOf(count: number, { width, height }: Size, hasTools = true
   });
 }
 
-/** So wide is a letter of what a message says, on average, and so high its line. */
+/** The average width of a letter in a message's label, and the height of its line. */
 const letterPx = 6;
 const linePx = 14;
 
-/** A device with the first two lines of its words, from its middle. */
+/** A device with the first two lines of its label, relative to its centre. */
 const deviceBoxes: Readonly<Record<PlacedDevice['side'], Box>> = {
   left: { left: -130, right: 29, top: -29, bottom: 29 },
   right: { left: -29, right: 130, top: -29, bottom: 29 },
@@ -62,8 +62,8 @@ const deviceBoxes: Readonly<Record<PlacedDevice['side'], Box>> = {
 };
 
 /**
- * Which of these words have room, from where they begin: within the picture, not over a device, nor
- * over words before them. Messages that fly together often say the same.
+ * Which of these labels have room at their positions: within the picture, not over a device, nor over an
+ * earlier label. Messages that travel together often have the same label.
  */
 export function haveRoom(
   words: readonly (Point & { readonly text: string })[],
@@ -86,15 +86,12 @@ const turn = (a: Point, b: Point, c: Point): number => (b.x - a.x) * (c.y - a.y)
 const cross = (a: Point, b: Point, c: Point, d: Point): boolean =>
   turn(a, b, c) > 0 !== turn(a, b, d) > 0 && turn(c, d, a) > 0 !== turn(c, d, b) > 0;
 
-/** So much of its length may be missing between a ring's end and its beginning. */
+/** This share of its length may be missing between a ring's end and its beginning. */
 const ringGap = 0.2;
 /** Farther than any picture is wide. */
 const farPx = 10_000;
 
-/**
- * The stroke as what it means: a ring around some, or else a line that goes on at both ends for
- * ever.
- */
+/** Interprets the stroke: a ring around some devices, or else a line that extends for ever at both ends. */
 function boundaryOf(stroke: readonly Point[]): readonly Point[] {
   const [first, last] = [stroke[0], stroke.at(-1)];
   if (first === undefined || last === undefined) return [];
@@ -104,10 +101,7 @@ function boundaryOf(stroke: readonly Point[]): readonly Point[] {
   return [on(last, first), ...stroke, on(first, last)];
 }
 
-/**
- * Who is on the one side of `stroke` and who on the other, where the devices stand at `places`.
- * Undefined where all are on one.
- */
+/** The devices on each side of `stroke`, given their positions. Undefined if all are on one side. */
 export function partedBy(
   stroke: readonly Point[],
   places: readonly Point[],
@@ -115,7 +109,7 @@ export function partedBy(
   const line = boundaryOf(stroke);
   const [origin] = places;
   if (origin === undefined) return undefined;
-  // On the other side is who is reached over the line an odd number of times.
+  // A device is on the other side if the way to it crosses the line an odd number of times.
   const isBeyond = places.map(place => {
     const crossings = line.filter((point, at) => {
       const before = line[at - 1];
@@ -130,9 +124,9 @@ export function partedBy(
 }
 
 /**
- * A line between two groups of neighbours, from edge to edge of the picture. Undefined where they
- * do not stand together, so that no line could part them. It runs through the device `astride`, which
- * is on both sides.
+ * A line between two groups of neighbours, from edge to edge of the picture. Undefined if a group is not
+ * contiguous, so that no line could separate them. It runs through the device `astride`, which is on both
+ * sides.
  */
 export function cutBetween(
   group: readonly DeviceIndex[],

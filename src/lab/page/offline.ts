@@ -1,16 +1,16 @@
-/** Has the browser keep the Lab, so that it opens where there is no network. */
+/** Registers the service worker that caches the Lab, so that it opens without a network. */
 import { scriptUrl } from '../../ui/trusted.ts';
 
-/** Until then the visitor wants to look at something, and the rest can wait. */
+/** Caching waits this long, so that it does not delay the first picture. */
 const firstTimeAfterMs = 3_000;
 
 export function keepOffline(): void {
   if (!('serviceWorker' in navigator) || import.meta.env.DEV) return;
   const { serviceWorker } = navigator;
-  // Beside the app it has this page alone, and in a folder of its own all of that.
+  // Beside the app the scope is this page alone; in a folder of its own, the whole folder.
   const scope = /\/lab(?:\.html)?$/.test(location.pathname) ? 'lab' : './';
   setTimeout(() => {
-    // Where a browser keeps nothing, the Lab works all the same.
+    // If the browser caches nothing, the Lab still works.
     serviceWorker.register(scriptUrl('lab-sw.js'), { scope }).catch(() => undefined);
   }, firstTimeAfterMs);
 }

@@ -1,13 +1,12 @@
 /**
- * The plays that were opened from the comparison, one after the other, each with an entry in the
- * browser's history. So Back leads to the comparison, and Forward to the play again, with whatever
- * was done in it.
+ * The runs that were opened from the comparison, one after the other, each with an entry in the browser's
+ * history. So Back leads to the comparison, and Forward to the run again, with whatever was done in it.
  */
 import type { ReactiveController, ReactiveControllerHost } from 'lit';
 import type { Stage } from './stage.ts';
 
 interface Entry {
-  /** Tells these entries from those of another experiment, or of the page before a reload. */
+  /** Distinguishes these entries from those of another experiment, or of the page before a reload. */
   readonly series?: number;
   readonly play?: number;
 }
@@ -29,7 +28,7 @@ export class OpenedPlays implements ReactiveController {
     removeEventListener('popstate', this.#went);
   }
 
-  /** What the address names: nothing leads back from here. */
+  /** Begins with the run that the address names: Back leads nowhere from here. */
   begin(stage: Stage): void {
     this.#stages = [stage];
     this.#at = 0;

@@ -1,4 +1,4 @@
-/** The Lab's pictures as files, for slides and papers. */
+/** Saves the Lab's pictures as files, for slides and papers. */
 import { saveFile } from '../../ui/save-file.ts';
 import type { LabLoom } from '../../recording/diagram/lab-loom.ts';
 import { DiagramPicture } from '../../recording/diagram/diagram-picture.ts';
@@ -7,14 +7,14 @@ import { SvgCanvas } from './svg-canvas.ts';
 import { colourOf, svgElement } from './svg-elements.ts';
 import { svgOf } from './svg-of-element.ts';
 
-/** On its own ground: on a white slide the colours of the dark scheme would be lost. */
+/** With its own background: on a white slide the colours of the dark scheme would be lost. */
 export function pictureOf(part: HTMLElement): string {
   const ground = groundOf(part);
   const svg = isLoom(part) ? ofLoom(part, ground) : svgOf(part, ground);
   return new XMLSerializer().serializeToString(svg);
 }
 
-/** What it lies on. */
+/** The background colour behind the element. */
 function groundOf(part: HTMLElement): string {
   const colour = getComputedStyle(part).backgroundColor;
   if (colourOf(colour) !== 'none') return colour;

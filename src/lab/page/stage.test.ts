@@ -4,7 +4,7 @@ import type { Recording } from '../../recording/recording.ts';
 import { recording } from './recording.testing.ts';
 import { Stage } from './stage.ts';
 
-/** A stage whose plays are answered by hand. */
+/** A stage whose runs are answered by hand. */
 function staged(atMs: number) {
   const played: { experiment: Experiment; answer: (with_: Partial<Recording>) => void; fail: () => void }[] =
     [];

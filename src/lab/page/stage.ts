@@ -1,7 +1,6 @@
 /**
- * What the page shows and when: an experiment, its recording, and a moment of it. Whatever a
- * visitor does is a step at that moment, and the whole experiment is played again: there is no
- * other state, so a link has everything.
+ * The state of the page: an experiment, its recording, and a moment of it. Whatever a visitor does is a step
+ * at that moment, and the whole experiment is run again: there is no other state, so a link has everything.
  */
 import type { Action, Experiment, Rules, Step } from '../../recording/experiment.ts';
 import type { MessageKind, Recording } from '../../recording/recording.ts';
@@ -9,7 +8,7 @@ import { Timeline, type Happening, type PreviousRun } from '../../recording/diag
 import { isSame } from '../story.ts';
 import { errorMessage } from '../../base/errors.ts';
 
-/** Virtual milliseconds in a real one, with how it is said. */
+/** The playback speeds, in virtual milliseconds per real one, with their labels. */
 export const paces = [
   { rate: 0.02, words: '0.02×' },
   { rate: 0.1, words: '0.1×' },
@@ -24,7 +23,7 @@ const firstKinds: ReadonlySet<MessageKind> = new Set(['vote', 'log', 'text']);
 const longestMs = 60_000;
 const moreMs = 10_000;
 const leastAfterMs = 3000;
-/** Who writes stops the time, which goes on so long after the last letter. */
+/** Typing pauses the playback, which resumes this long after the last letter. */
 const writtenAfterMs = 900;
 
 export type Play = (experiment: Experiment) => Promise<Recording>;
@@ -33,17 +32,17 @@ export class Stage {
   timeline: Timeline;
   experiment: Experiment;
   ms: number;
-  /** How far one has seen: what lies ahead of that is not told. */
+  /** How far the visitor has watched: what lies ahead of that is not revealed. */
   seenMs: number;
   isPlaying = false;
   rate: number = paces[2].rate;
   kinds = firstKinds;
-  /** What led to it, and what it led to, stays lit. */
+  /** The chosen event. Its causes and effects stay highlighted. */
   chosen: Happening | undefined;
-  /** What one has just stepped to. */
+  /** The event that the visitor has just stepped to. */
   reached: Happening | undefined;
   other: PreviousRun | undefined;
-  /** Why the last step could not be played. */
+  /** Why the last step could not be run. */
   failure: string | undefined;
   isWaiting = false;
   readonly #play: Play;
@@ -75,9 +74,9 @@ export class Stage {
     this.seenMs = Math.max(this.seenMs, this.ms);
     this.#changed();
   }
-  /** So much real time has gone by. */
+  /** Advances the playback by this much real time. */
   tick(elapsedMs: number): void {
-    // What comes of the last step is not known yet.
+    // The result of the last step is not known yet.
     if (!this.isPlaying || this.isWaiting) return;
     this.goTo(this.ms + elapsedMs * this.rate);
     if (this.ms >= this.timeline.recording.endsMs) this.pause();
@@ -118,7 +117,8 @@ export class Stage {
   // ── What a visitor does ────────────────────────────────────────────────────────────────────────
 
   /**
-   * Done at the moment shown; what is planned for later stays. Time then runs, so that one sees it.
+   * Adds a step at the moment shown; what is planned for later stays. Playback then starts, to show the
+   * result.
    */
   act(action: Action): void {
     const atMs = this.#wholeMs();
@@ -131,17 +131,17 @@ export class Stage {
     if (joined === undefined) this.#undone.push(this.experiment);
     if (action.type === 'write') this.#hold();
     else this.isPlaying = true;
-    // Who does something at the end wants to see what comes of it.
+    // A step at the end extends the run, so that its result is visible.
     const forMs = Math.max(this.experiment.forMs, Math.min(longestMs, atMs + leastAfterMs));
     this.#change({ ...this.experiment, steps, forMs });
   }
-  /** Time waits for who writes, or the page would move under the words. */
+  /** Pauses the playback while the visitor types, or the page would change under the caret. */
   #hold(): void {
     this.isPlaying = false;
     clearTimeout(this.#writing);
     this.#writing = setTimeout(() => this.play(), writtenAfterMs);
   }
-  /** Drops what was planned after this moment; what came of it stays to compare with. */
+  /** Drops what was planned after this moment; the previous run stays for comparison. */
   branch(): void {
     this.#undone.push(this.experiment);
     const atMs = this.#wholeMs();
@@ -149,9 +149,7 @@ export class Stage {
     this.isPlaying = false;
     this.#change({ ...this.experiment, steps: this.experiment.steps.filter(step => step.atMs <= atMs) });
   }
-  /**
-   * The same, decided by other rules from the beginning; what came of these stays to compare with.
-   */
+  /** Runs the same steps under other rules from the beginning; the previous run stays for comparison. */
   playBy(rules: Rules): void {
     this.#undone.push(this.experiment);
     this.other = { fromMs: this.timeline.recording.beginsMs, timeline: this.timeline };
@@ -189,7 +187,7 @@ export class Stage {
     this.#change({ ...this.experiment, forMs: Math.min(longestMs, this.experiment.forMs + moreMs) });
   }
 
-  /** Steps stand at whole milliseconds, and so does who takes one. */
+  /** Steps are at whole milliseconds, so the moment is rounded when one is added. */
   #wholeMs(): number {
     this.ms = this.#within(Math.ceil(this.ms));
     return this.ms;
@@ -203,7 +201,7 @@ export class Stage {
     this.#changed();
     this.#play(experiment).then(
       recording => {
-        // What was asked for since has everything of this one.
+        // A later request includes everything of this one.
         if (asked !== this.#asked) return;
         this.timeline = new Timeline(recording);
         this.#settle(undefined);
@@ -217,7 +215,7 @@ export class Stage {
     this.isWaiting = false;
     this.ms = this.#within(this.ms);
     this.failure = failure;
-    // What cannot be played is no experiment: what is shown is the last that could.
+    // An experiment that fails to run is dropped: the last one that ran stays on display.
     if (failure !== undefined) {
       this.experiment = this.timeline.recording.experiment;
       this.#undone.pop();

@@ -1,4 +1,4 @@
-/** A step in words, as one would do it by hand. */
+/** Describes a step as an instruction to do it by hand. */
 import type { Step } from '../../recording/experiment.ts';
 import { linkText } from '../../recording/diagram/label-text.ts';
 

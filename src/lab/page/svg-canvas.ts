@@ -1,6 +1,6 @@
 /**
- * A canvas that writes SVG: so much of `CanvasRenderingContext2D` as the Loom is drawn with. What is
- * missing throws at once, and a test draws a whole Loom.
+ * A canvas that writes SVG: the part of `CanvasRenderingContext2D` that the space-time diagram uses. What is
+ * missing throws at once, and a test draws a whole diagram.
  */
 import { colourOf, svgElement } from './svg-elements.ts';
 
@@ -81,7 +81,7 @@ export class SvgCanvas {
   restore(): void {
     this.#pen = this.#saved.pop() ?? this.#pen;
   }
-  /** One pixel is one, and nothing is there yet. */
+  /** Nothing to do: the scale is 1, and the canvas is empty. */
   setTransform(): void {
     this.#path = '';
   }
@@ -100,7 +100,7 @@ export class SvgCanvas {
   lineTo(x: number, y: number): void {
     this.#path += `L${near(x)} ${near(y)}`;
   }
-  /** Whole circles. */
+  /** Only whole circles. */
   arc(x: number, y: number, radius: number): void {
     const [r, d] = [near(radius), near(2 * radius)];
     this.#path += `M${near(x - radius)} ${near(y)}a${r} ${r} 0 1 0 ${d} 0a${r} ${r} 0 1 0 -${d} 0`;

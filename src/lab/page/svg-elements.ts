@@ -1,4 +1,4 @@
-/** Parts of an SVG that is to be read by any program: no style sheets, colours as they have always been. */
+/** Helpers for an SVG that any program can read: no style sheets, and only legacy colour syntax. */
 const namespace = 'http://www.w3.org/2000/svg';
 
 export function svgElement(

@@ -1,11 +1,11 @@
 /**
- * What an element shows, as SVG: grounds, borders and rings as shapes, words where they stand, and
- * pictures with their colours written into them. Enough for the Lab's own parts; no general
- * renderer of pages. (An SVG with the page itself in a `foreignObject` is shown by browsers alone.)
+ * Converts what an element shows to SVG: backgrounds, borders and rings as shapes, text at its position, and
+ * pictures with their colours inlined. It is enough for the Lab's own components, and no general renderer.
+ * (Only browsers show an SVG with the page itself in a `foreignObject`.)
  */
 import { colourOf, svgElement } from './svg-elements.ts';
 
-/** Of a drawn shape, what its style sheet says. */
+/** The style properties that are copied from a drawn shape. */
 const painted = [
   ...['fill', 'stroke', 'stroke-width', 'stroke-dasharray', 'stroke-linecap', 'stroke-linejoin'],
   ...['opacity', 'paint-order', 'text-anchor', 'font-family', 'font-size', 'font-weight'],
@@ -48,7 +48,7 @@ class Copy {
     }
     if (!(node instanceof HTMLElement || node instanceof SVGSVGElement)) return;
     const style = getComputedStyle(node);
-    // What only screen readers are told has no size to speak of.
+    // Text for screen readers only has almost no size.
     const box = node.getBoundingClientRect();
     const isHidden =
       style.display === 'none' ||
@@ -132,7 +132,7 @@ class Copy {
         ...{ x: left, y: top + this.#ascentOf(style), fill: colourOf(style.color) },
         ...{ 'font-family': style.fontFamily, 'font-size': size, 'font-weight': style.fontWeight },
         ...(style.fontStyle === 'normal' ? {} : { 'font-style': style.fontStyle }),
-        // A program without the typeface takes another: the words still fit their place.
+        // A program without the typeface uses another: the text still fits its width.
         ...{ textLength: width, lengthAdjust: 'spacingAndGlyphs' },
         ...(isHaloed ? { stroke: this.#ground, 'stroke-width': haloPx, 'paint-order': 'stroke' } : {}),
       });
@@ -142,7 +142,7 @@ class Copy {
   }
   #ascentOf({ fontStyle, fontWeight, fontSize, fontFamily }: CSSStyleDeclaration): number {
     if (this.#measure === null) return Number.parseFloat(fontSize);
-    // `font` itself is empty where the style has more than it can say.
+    // `font` itself is empty where the style has more than it can express.
     this.#measure.font = `${fontStyle} ${fontWeight} ${fontSize} ${fontFamily}`;
     return this.#measure.measureText('x').fontBoundingBoxAscent;
   }
@@ -173,7 +173,7 @@ interface Line {
   readonly top: number;
   width: number;
 }
-/** As the browser has broken them, without the spaces around. */
+/** The lines as the browser has broken them, without the spaces around. */
 function linesOf(text: Text): readonly Line[] {
   const range = document.createRange();
   const lines: Line[] = [];

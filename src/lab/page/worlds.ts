@@ -1,4 +1,4 @@
-/** The Workers that play experiments. Each is asked for with its first one, or ahead of it. */
+/** The Workers that run experiments. Each is loaded with its first experiment, or ahead of it. */
 import { workers } from 'virtual:lab-workers';
 import { scriptUrl } from '../../ui/trusted.ts';
 import type { Experiment, Rules } from '../../recording/experiment.ts';
@@ -23,7 +23,7 @@ function urlOf(rules: Rules): string {
   if (url === undefined) throw new Error('this version of the Lab has no such bug or protocol');
   return url;
 }
-/** Another one than those that play: who asks for it also ends it. */
+/** A Worker apart from those that run experiments: the caller must terminate it. */
 export const workerFor = (rules: Rules): Worker =>
   new Worker(scriptUrl(urlOf(rules)), { type: 'module', name: 'lab' });
 
@@ -32,7 +32,7 @@ export class Worlds {
   readonly #workers = new Map<string, Worker>();
   #asked = 0;
 
-  /** Loads what plays it, before a visitor does something. */
+  /** Loads the experiment's Worker, before a visitor acts. */
   prepare(experiment: Experiment): Worker {
     const url = urlOf(experiment.rules);
     const running = this.#workers.get(url);
@@ -51,7 +51,7 @@ export class Worlds {
     return worker;
   }
 
-  /** What is played next will go on from there, if it can. */
+  /** The next run continues from that moment, if it can. */
   readonly stand: Stand = (experiment, standAtMs) => {
     const request: StandRequest = { experiment, standAtMs };
     this.prepare(experiment).postMessage(request);

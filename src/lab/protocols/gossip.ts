@@ -22,7 +22,9 @@ const news = 'has news';
 const crowds = [100, 1000, 10_000];
 const roundsShown = 22;
 
-/** A ring, and random links until each has about `fanout + 1`: one to hear from, and the others to tell. */
+/**
+ * A ring, and random links until each has about `fanout + 1`: one to receive from, and the others to send to.
+ */
 function neighboursOf(count: number, fanout: number, random: Random): readonly (readonly number[])[] {
   const links = Array.from({ length: count }, (_, at) => [(at + 1) % count, (at + count - 1) % count]);
   for (let more = 1; more < fanout; more++) {

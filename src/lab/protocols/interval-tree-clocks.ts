@@ -1,6 +1,6 @@
 /**
- * Guests open tabs, edit and leave; each visit is a new member. Every member has an interval tree
- * clock and a vector clock. The first device stays, hands out shares and takes them back.
+ * Visitors open tabs, edit and leave; each visit is a new member. Every member has an interval tree clock and
+ * a vector clock. The first device stays, hands out shares and takes them back.
  */
 import { Writer } from '../../base/codec.ts';
 import type { ReplicaId } from '../../base/ids.ts';
@@ -42,7 +42,7 @@ function bytesOf({ stamp, vector }: Member): readonly [tree: number, vector: num
 
 export const protocol: Protocol<Message> = setup => {
   const { names } = setup;
-  /** The owner's is on its disk; a guest's lives only as long as its tab. */
+  /** The owner's is on its disk; a visitor's lives only as long as its tab. */
   const first: Member = { id: replicaIdOf(owner), stamp: new IntervalTreeClock(), vector: new Map() };
   const members: (Member | undefined)[] = [first];
   /** The owner's sizes, by the number of members that there have been. */

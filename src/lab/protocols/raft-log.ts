@@ -1,6 +1,6 @@
 /**
- * The bare Raft core, for looking at logs. Nobody's election timer runs: a server stands when it is
- * asked to. An append carries one entry, and messages are slow, so each step can be seen.
+ * The bare Raft core, for looking at logs. Nobody's election timer runs: a server campaigns when it is asked
+ * to. An append carries one entry, and messages are slow, so each step can be seen.
  */
 import { decodeMessage, encodeMessage } from '../../consensus/raft/codec.ts';
 import { foundingLog } from '../../consensus/raft/driver.ts';
@@ -48,7 +48,7 @@ export const protocol: Protocol<Uint8Array> = setup => {
       { ...config, messageBytesMax: 0, applyingBytesMax: Infinity },
       disk,
     ));
-    /** By index: is told the term of what is committed there. */
+    /** By index: a callback that gets the term of what is committed there. */
     const writes = new Map<number, (term: number) => void>();
     let ledTerm = 0;
     /** The answer on display is “stand: for term N”, which is true only of a candidate. */

@@ -87,7 +87,7 @@ export const protocol: Protocol<Message> = ({ names }) => {
     if (resumes) renew();
     return {
       receive: (_, message) => {
-        // A watcher takes nothing beyond a gap: its next renewal fetches all of it in order.
+        // A watcher accepts nothing beyond a gap: its next renewal fetches all of it in order.
         if (
           message.type === 'watch' ||
           (resumes && message.type === 'changes' && message.from > client.upTo + 1)

@@ -1,4 +1,4 @@
-/** What each user is told of each booking, and for how long. */
+/** Records what each user is shown of each booking, and for how long. */
 import type { DeviceIndex } from '../../recording/experiment.ts';
 import type { Booking } from '../../recording/recording.ts';
 import type { Told } from './device-app.ts';
@@ -7,7 +7,7 @@ type Open = { -readonly [Field in keyof Booking]: Booking[Field] };
 
 export class Bookings {
   readonly all: Open[] = [];
-  /** By device, what stands on its screen, by wish. */
+  /** By device and booking request: what its screen shows. */
   readonly #shown = new Map<DeviceIndex, Map<string, Open>>();
 
   shows(device: DeviceIndex, nowMs: number, told: ReadonlyMap<string, Told>): void {

@@ -1,6 +1,6 @@
 /**
- * Who is who in a world: a device has a name, an id, and at each start another replica's session.
- * Who lies has a second node, which everybody takes for the same device.
+ * Maps between the identities in a world: a device has a name, an id, and a new replica session at each
+ * start. A lying device has a second node, which everybody takes for the same device.
  */
 import type { DeviceId, ReplicaId } from '../../base/ids.ts';
 import type { LinkId } from '../../net/transport.ts';
@@ -12,9 +12,9 @@ import type { DeviceIndex } from '../../recording/experiment.ts';
 export class Cast implements SyncChecker {
   readonly invariant = 'the cast of an experiment';
   readonly names: readonly string[];
-  /** The number of the node that has it. */
+  /** By session: the number of its node. */
   readonly #sessions = new Map<LinkId, number>();
-  /** By the number of a second node, whose it is. */
+  /** By the number of a second node: its device. */
   readonly #twins = new Map<number, DeviceIndex>();
   readonly #replicas = new Map<ReplicaId, DeviceIndex>();
   readonly #devices = new Map<DeviceId, DeviceIndex>();
@@ -38,7 +38,7 @@ export class Cast implements SyncChecker {
   deviceOf({ index }: Pick<Node, 'index'>): DeviceIndex {
     return this.#twins.get(index) ?? index;
   }
-  /** At the other end of a link. */
+  /** The device at the other end of a link. */
   atEnd(linkId: LinkId): DeviceIndex | undefined {
     const index = this.nodeAtEnd(linkId);
     return index === undefined ? undefined : this.deviceOf({ index });

@@ -1,6 +1,6 @@
 /**
- * What the app is around a replica, as far as an experiment needs it: it joins the group, submits
- * wishes, and does what a person does on the page and on the booking sheet.
+ * The part of the app around a replica that an experiment needs: it joins the Raft group, submits booking
+ * requests, and does what a person does on the page and on the booking sheet.
  */
 import type { DocumentId } from '../../base/ids.ts';
 import type { SeededRandom } from '../../base/random.ts';
@@ -29,10 +29,7 @@ import { GuardedPage, type Guard } from './guarded-page.ts';
 
 /** The documents of an experiment's space beside its first page. */
 export const sheetId = 'b'.repeat(32) as DocumentId;
-/**
- * Of a text that is kept whole each device has the copy that it wrote last, and when, by its own
- * clock.
- */
+/** The last-writer-wins text: each device has the copy that it wrote last, and when, by its own clock. */
 export const copiesId = 'c'.repeat(32) as DocumentId;
 const pictureId = 'e'.repeat(32) as DocumentId;
 
@@ -54,9 +51,9 @@ interface Beginning {
   readonly contents:
     | { readonly text: string; readonly places: readonly string[]; readonly hasRegister: boolean }
     | undefined;
-  /** Only who holds its lock writes on the page. */
+  /** Only the holder of its lock writes on the page. */
   readonly guard: Guard | undefined;
-  /** What is shown may be different. */
+  /** Called when what is shown may have changed. */
   readonly changed: () => void;
   /** Something that this device asked for was refused. */
   readonly refused: (words: string) => void;
@@ -95,7 +92,7 @@ export class DeviceApp {
         changed,
         refused,
       });
-    // A page that has opened loads its group.
+    // A page that has opened loads its Raft group.
     this.#after(0, () => this.#begin(beginning));
   }
 
@@ -151,7 +148,7 @@ export class DeviceApp {
     });
   }
 
-  /** Effect `group`: behind whatever it came with, since who is told may ask for more. */
+  /** Handles the effect `group` after the current step, since the handler may make further requests. */
   told(told: RaftGroupEvent): void {
     this.#after(0, () => {
       this.#client.onEvent(told);
@@ -182,7 +179,7 @@ export class DeviceApp {
     return this.#world.documents[0] as DocumentId;
   }
 
-  /** False: it is not this device's turn. */
+  /** False if this device does not hold the lock. */
   write(at: number, remove: number, insert: string): boolean {
     const { text } = this;
     const { from, to } = rangeIn(text, at, remove);
@@ -191,7 +188,7 @@ export class DeviceApp {
     this.process.edit(this.#page, [{ from, to, insert }]);
     return true;
   }
-  /** The same on the text that is kept whole: all of it is written anew. */
+  /** The same on the last-writer-wins text: all of it is written anew. */
   overwrite(at: number, remove: number, insert: string): void {
     const before = this.lastWritten;
     const { from, to } = rangeIn(before, at, remove);
@@ -296,7 +293,7 @@ export class DeviceApp {
   }
 }
 
-/** Within the text, and never half of a character: no editor puts a caret there. */
+/** Clamps a range to the text, and never splits a character: no editor puts a caret there. */
 function rangeIn(text: string, at: number, remove: number): { readonly from: number; readonly to: number } {
   const whole = (place: number): number => (/^[\udc00-\udfff]/.test(text.slice(place)) ? place - 1 : place);
   const from = whole(Math.min(at, text.length));

@@ -1,4 +1,4 @@
-/** What an entry of the group's log says. */
+/** Describes an entry of the Raft group's log. */
 import { toHex } from '../../base/bytes.ts';
 import type { Command } from '../../consensus/machine/commands.ts';
 import { decodeEntry } from '../../consensus/machine/entries-codec.ts';
@@ -28,7 +28,7 @@ function commandText(command: Command, nameOf: (deviceId: DeviceId) => string): 
     case 'reserve':
     case 'confirm':
     case 'cancel':
-      // A wish is called after its device.
+      // A booking request's id begins with its device's.
       return `${command.type} for ${nameOf(command.wish.split('.')[0] as DeviceId)}`;
     case 'transaction':
       return `write ${command.operations.map(({ key }) => key.split('/').slice(0, 2).join('/')).join(', ')}`;

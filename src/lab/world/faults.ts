@@ -1,4 +1,7 @@
-/** The faults that last, in words, from when until when: a step begins each, and another ends it. */
+/**
+ * Records lasting faults, each with its description, beginning and end: a step begins each, and another ends
+ * it.
+ */
 import type { DeviceIndex, LinkState } from '../../recording/experiment.ts';
 import type { Fault } from '../../recording/recording.ts';
 
@@ -12,14 +15,14 @@ const linkText: Readonly<Record<Exclude<LinkState, 'whole'>, string>> = {
 };
 const lost = 'lost ';
 const lieOf = (device: DeviceIndex): string => `lie ${device}`;
-/** Less is no wrong clock. */
+/** A smaller offset does not count as a wrong clock. */
 const clockOffMs = 1000;
 
 export class Faults {
   readonly all: Open[] = [];
   readonly #names: readonly string[];
   readonly #world: { readonly nowMs: number };
-  /** Those that last, by what they are of. */
+  /** The open faults, by their subject. */
   readonly #open = new Map<string, Open>();
 
   constructor(names: readonly string[], world: { readonly nowMs: number }) {
@@ -63,11 +66,11 @@ export class Faults {
   isLying(device: DeviceIndex): boolean {
     return this.#open.has(lieOf(device));
   }
-  /** Who is apart now; none while all hear each other. */
+  /** The sides of the current partition; empty if there is none. */
   get sides(): readonly (readonly DeviceIndex[])[] {
     return this.#open.get('part')?.groups ?? [];
   }
-  /** In a group whose members are counted, a lost disk is a lost member, for good. */
+  /** In a consensus group, a lost disk is a lost member, for good. */
   expelled(device: DeviceIndex): void {
     this.#of(`${lost}${device}`, device, 'disk is wiped: it is no member any more');
   }

@@ -1,4 +1,4 @@
-/** The obvious failure detector: who says nothing for so long is gone, on whatever road. */
+/** The obvious failure detector: a peer that is silent for a fixed time is gone, whatever its link. */
 import { phiDoubt, phiSuspect } from '../../membership/config.ts';
 import type { FailureDetector } from '../../membership/phi-accrual.ts';
 
@@ -20,7 +20,7 @@ export class FixedTimeout implements FailureDetector {
   reset(nowMs: number): void {
     this.heardMs = nowMs;
   }
-  /** It knows no doubt: there, or gone. */
+  /** There is no degree of suspicion: a peer is present or gone. */
   phi(nowMs: number): number {
     const share = (nowMs - this.heardMs) / this.#timeoutMs;
     return share < 1 ? phiDoubt * share : phiSuspect;

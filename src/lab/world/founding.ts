@@ -1,7 +1,6 @@
 /**
- * A group that is there before anything opens: on the disks of those who vote lies what founding
- * and many days would have left. Who votes stays so, since an experiment is about those and no
- * others.
+ * Prepares a Raft group before anything opens: it writes to the voters' disks what founding and many days
+ * would have left. The voters never change, since an experiment is about those and no others.
  */
 import { toHex } from '../../base/bytes.ts';
 import { foundingLog } from '../../consensus/raft/driver.ts';

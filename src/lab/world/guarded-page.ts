@@ -1,10 +1,10 @@
 /**
- * A page that is one text in the group's store, with a lock on it: who holds the lock may write,
- * for as long as its lease lasts.
+ * A page that is one text in the Raft group's store, guarded by a lock: its holder may write for as long as
+ * its lease lasts.
  *
- * A page looks whether it holds the lock, and then writes. Between the two it may fall asleep, and
- * go on when another has the lock: no clock of its own can tell it. So what it writes goes with the
- * lock's fencing token, and the group refuses one that is no longer the latest.
+ * A tab checks that it holds the lock, and then writes. Between the two it may be paused, and continue when
+ * another has the lock: its own clock cannot reveal that. So each write carries the lock's fencing token, and
+ * the group refuses one that is no longer the latest.
  */
 import { utf8 } from '../../base/bytes.ts';
 import type { Machine } from '../../consensus/machine/machine.ts';
@@ -12,10 +12,10 @@ import type { Answer, RaftGroupClient, HeldLock, Written } from '../../replica/r
 import type { Booking } from '../../recording/recording.ts';
 
 const key = 'page';
-/** From the look at the lock until the words are on their way. */
+/** From checking the lock until the write is sent. */
 const writesForMs = 200;
 
-/** What its user is told of the lock. */
+/** What its user is shown of the lock. */
 type Told = Pick<Booking, 'place' | 'state' | 'words' | 'token'>;
 
 export interface Guard {
@@ -25,7 +25,7 @@ export interface Guard {
 export interface GuardedPageHost {
   /** What was agreed on, as far as it is known here. */
   machine(): Machine | undefined;
-  /** Later, and not before the page is awake. */
+  /** Runs later, and not before the page is awake. */
   after(ms: number, run: () => void): void;
   changed(): void;
   /** Something was refused. */
@@ -83,7 +83,7 @@ export class GuardedPage {
     this.#over();
   }
 
-  /** False: who has no lock does not write. */
+  /** False if this device does not hold the lock. */
   write(text: string): boolean {
     const lock = this.#lock;
     if (lock?.holds !== true) return false;

@@ -1,4 +1,4 @@
-/** What happens at a device, as far as it is to be seen on its thread. */
+/** Records the events ("knots") that the space-time diagram shows on each device's row. */
 import type { TraceEvent } from '../../base/trace.ts';
 import type { DocumentId, ReplicaId } from '../../base/ids.ts';
 import type { Ending, SyncChecker } from '../../sim/checker.ts';
@@ -18,9 +18,9 @@ export class Knots implements SyncChecker {
   readonly #candidacy = new Map<DeviceIndex, number>();
   /** By device, whom it follows, in which term. */
   readonly #led = new Map<DeviceIndex, string>();
-  /** By device, those whom it doubts. */
+  /** By device, those whom it suspects. */
   readonly #doubts = new Map<DeviceIndex, Set<DeviceIndex>>();
-  /** What each has refused from strangers, who may say it a hundred times. */
+  /** What each device has refused from strangers, who may send it a hundred times. */
   readonly #refused = new Set<string>();
 
   constructor(world: World, cast: Cast) {
@@ -29,7 +29,7 @@ export class Knots implements SyncChecker {
   }
 
   note(device: DeviceIndex, kind: KnotKind, words: string, about?: DeviceIndex): void {
-    // What happens at a liar's second node is nobody's thread.
+    // A liar's second node has no row.
     if (device >= this.#cast.names.length) return;
     const last = this.all.at(-1);
     const atMs = this.#world.nowMs;
@@ -46,14 +46,14 @@ export class Knots implements SyncChecker {
     this.#doubts.delete(node.index);
   }
 
-  /** A message leaves. */
+  /** A message is sent. */
   said(device: DeviceIndex, { candidateTerm }: Said): void {
     if (candidateTerm === undefined || this.#candidacy.get(device) === candidateTerm) return;
     this.#candidacy.set(device, candidateTerm);
     this.note(device, 'asks-for-votes', `asks for votes in term ${candidateTerm}`);
   }
 
-  /** Its group says something else. */
+  /** The state of its Raft group has changed. */
   groupChanged({ node, replica }: ReplicaProcess): void {
     const view = replica.group?.view();
     if (view?.leader?.deviceId === undefined) return;
@@ -66,7 +66,7 @@ export class Knots implements SyncChecker {
       this.note(node.index, 'follows', `follows ${this.#cast.nameOf(leader)} in term ${view.term}`, leader);
   }
 
-  /** Another's words come into the page. */
+  /** A remote edit is applied to the page. */
   shown({ node }: ReplicaProcess, documentId: DocumentId, _: unknown, author: ReplicaId): void {
     const about = this.#cast.ofReplica(author);
     if (documentId !== this.#world.documents[0] || about === undefined) return;

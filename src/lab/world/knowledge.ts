@@ -1,6 +1,6 @@
 /**
- * What each device knows, whenever that is something else, and four times a second for how sure it
- * is of the others.
+ * Records what each device knows whenever that changes, and four times a second for its suspicion of the
+ * others.
  */
 import { toHex } from '../../base/bytes.ts';
 import { bucketKeysMax, type Subtree } from '../../sync/merkle-nodes.ts';
@@ -19,12 +19,10 @@ import { shownEntry } from './entry-text.ts';
 
 const everyMs = 250;
 
-/**
- * What was read of a device last, so that what has not changed is not read again, nor kept twice.
- */
+/** What was read of a device last, so that what has not changed is not read again, nor stored twice. */
 interface Read {
   isOutdated: boolean;
-  /** When its replica was asked for the others and the disk, which takes longest. */
+  /** When its replica's status was last read, which is the slowest part. */
   statusMs: number;
   isTextOutdated: boolean;
   last: Knowledge | undefined;
@@ -80,7 +78,7 @@ export class KnowledgeLog implements SyncChecker {
     }));
   }
 
-  /** What the app shows is different. */
+  /** What the app shows has changed. */
   changed(device: DeviceIndex): void {
     const read = this.#read[device];
     if (read !== undefined) read.isOutdated = true;
@@ -127,7 +125,7 @@ export class KnowledgeLog implements SyncChecker {
   }
   #note(read: Read, knowledge: Knowledge): void {
     read.last = knowledge;
-    // Of one moment the last counts.
+    // Of several states at one moment, the last counts.
     const before = this.all.at(-1);
     if (before?.device === knowledge.device && before.atMs === knowledge.atMs) this.all.pop();
     this.all.push(knowledge);
@@ -141,7 +139,7 @@ export class KnowledgeLog implements SyncChecker {
       isUp: true,
       ...this.#ofGroup(app, read),
       ...this.#ofOthers(app.process, read),
-      // What the group keeps may change with any of its news.
+      // The text in the Raft group's store may change with any of its events.
       text: last === undefined || read.isTextOutdated || app.isGuarded ? app.text : last.text,
       lastWritten: this.#hasRegister ? app.lastWritten : undefined,
       owners: app.owners(),

@@ -1,6 +1,6 @@
 /**
- * Each message, from where it leaves to where it arrives. Nothing in it says which one it is, so
- * what arrives is taken for the oldest under way between the same two that has the same bytes.
+ * Traces each message from sender to receiver. Messages carry no id, so an arrival is matched with the oldest
+ * message in flight between the same two devices that has the same bytes.
  */
 import { equalBytes } from '../../base/bytes.ts';
 import type { LinkId, TransportEvent } from '../../net/transport.ts';
@@ -13,7 +13,7 @@ import type { Cast } from './cast.ts';
 import { saidIn } from '../../recording/message-strings.ts';
 import type { Said } from '../../recording/raft-strings.ts';
 
-/** The slowest link of an experiment takes less, so what is longer under way is lost. */
+/** The slowest link of an experiment takes less, so a message that is in flight for longer is lost. */
 const underWayMaxMs = 3000;
 /** … and what arrives after this has waited for a page to wake up. */
 const slowestMs = 1500;
@@ -83,7 +83,7 @@ export class Messages implements SyncChecker {
     const { nowMs, nodes } = this.#world;
     for (const underWay of this.#underWay.values())
       for (const { message } of underWay) {
-        // A frozen page's channel keeps what comes.
+        // A frozen page's channel queues what arrives.
         const waits = nodes[message.to]?.isAwake === false;
         message.isLost = !waits && nowMs - message.sentMs > underWayMaxMs;
       }

@@ -1,4 +1,4 @@
-/** Plays any experiment, where it does not matter what is loaded: in the build and in tests. */
+/** Runs any experiment, for the build and tests, where it does not matter how much code is loaded. */
 import type { Experiment } from '../../recording/experiment.ts';
 import type { Recording } from '../../recording/recording.ts';
 import { playGroup } from './engines/play.ts';

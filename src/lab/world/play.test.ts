@@ -64,7 +64,7 @@ test(
         const playing = new Playing(before);
         while (playing.goOn(atMs));
         const restores = (steps: readonly Step[]) => steps.filter(({ type }) => type === 'restore').length;
-        // What is done late, or needs a copy from the beginning, is played from there.
+        // What is done late, or needs a copy from the beginning, is run from there.
         const isLate = whole.steps.some(step => step.atMs > atMs && step.atMs < playing.nowMs);
         expect(playing.isBeginningOf(whole)).toBe(
           !isLate && restores(whole.steps) === restores(before.steps) && playing.nowMs <= whole.forMs,

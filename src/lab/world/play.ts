@@ -1,11 +1,10 @@
 /**
- * Plays an experiment: the production code on the simulator's network, in virtual time, and notes
- * what can be seen. The same experiment gives the same recording, wherever it is played by the same
- * code.
+ * Runs an experiment: the production code on the simulator's network, in virtual time, and records what can
+ * be seen. The same experiment gives the same recording wherever the same code runs it.
  *
- * Steps are done between two events of the world. Put among them beforehand, one might stand on the
- * other side of an event of the same instant, and what a person does live would give another play
- * than the same step read from a link.
+ * Steps are applied between two events of the world. If they were scheduled among the events beforehand, one
+ * might land on the other side of an event of the same instant, and a live action would give another run than
+ * the same step read from a link.
  */
 import type { SyncChecker } from '../../sim/checker.ts';
 import { schedule } from '../../sim/sync/inflict.ts';
@@ -65,7 +64,7 @@ const watchersOf = (
 };
 type Watchers = ReturnType<typeof watchersOf>;
 
-/** A play under way. Another future of what was played so far can take it over. */
+/** A run in progress. An experiment with the same beginning can continue it. */
 export class Playing {
   #experiment: Experiment;
   readonly #truth: Truth;
@@ -75,7 +74,7 @@ export class Playing {
   readonly #bookings = new Bookings();
   readonly #watchers: Watchers;
   readonly #steps: Steps;
-  /** All that is to be done, in order, and how much of it is. */
+  /** All steps, in order, and how many of them are done. */
   #due: readonly Step[];
   #done = 0;
   #beginsMs: number | undefined;
@@ -88,7 +87,7 @@ export class Playing {
     this.#cast = new Cast(names);
     const hasRegister = rules.lastWriterWins === true;
     const appOf = (device: DeviceIndex) => this.#apps.get(device);
-    // The world makes what watches it, which is wanted here as well.
+    // The world creates its watchers, which are needed here too.
     let watchers: Watchers | undefined;
     const { fixedTimeoutMs } = rules;
     this.#world = new World(
@@ -120,7 +119,7 @@ export class Playing {
     return this.#world.nowMs;
   }
 
-  /** What each device's user has before them, while their page is open. */
+  /** Each device's app, while its page is open. */
   #appsOf(world: World, { knots, knowledge }: Watchers): SyncChecker {
     const { devices: names, rules, text, places } = this.#experiment;
     const { leaseMs } = rules;
@@ -173,7 +172,7 @@ export class Playing {
       this.#world.at(picture.atMs, () => this.#apps.get(picture.device)?.putPicture(picture.bytes));
   }
 
-  /** A moment further, at most to `untilMs`. False: it is there. */
+  /** Advances a little, at most to `untilMs`. False once it is there. */
   goOn(untilMs: number): boolean {
     const { nowMs } = this;
     if (this.#beginsMs === undefined) {
@@ -193,7 +192,7 @@ export class Playing {
     return true;
   }
 
-  /** Whether all that was played so far is the beginning of `experiment`, too. */
+  /** Whether the run so far is also the beginning of `experiment`. */
   isBeginningOf(experiment: Experiment): boolean {
     const due = dueOf(experiment, this.#truth);
     const next = due[this.#done];
@@ -206,7 +205,7 @@ export class Playing {
     );
   }
 
-  /** To the end, as `experiment` has it, which this is the beginning of. */
+  /** Runs `experiment`, of which this is the beginning, to its end. */
   finish(experiment: Experiment): Recording {
     this.#experiment = experiment;
     this.#due = dueOf(experiment, this.#truth);
@@ -238,7 +237,7 @@ const dueOf = ({ steps }: Experiment, truth: Truth): readonly Step[] =>
   [...(truth.steps ?? []), ...steps].sort((a, b) => a.atMs - b.atMs);
 const restoredIn = (steps: readonly Step[]): readonly DeviceIndex[] =>
   steps.flatMap(step => (step.type === 'restore' ? [step.device] : []));
-/** All that is so from the beginning. */
+/** The parts of an experiment that are fixed from the beginning. */
 const worldOf = ({ seed, devices, rules, text, places }: Experiment) => ({
   seed,
   devices,
@@ -246,5 +245,5 @@ const worldOf = ({ seed, devices, rules, text, places }: Experiment) => ({
   text,
   places,
 });
-/** Both were read by the same reader, so that their parts stand in one order. */
+/** Both were read by the same reader, so their keys are in the same order. */
 const isSame = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other);

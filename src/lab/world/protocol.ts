@@ -26,7 +26,7 @@ export interface Host<Message> {
   after(ms: number, run: () => void): void;
   /** One disk transaction: `change` runs when it is durable, and then `done`. */
   write(change: () => void, done: () => void): void;
-  /** An event on the Loom. `label` is the word beside it. */
+  /** An event on the space-time diagram. `label` is the short text beside it. */
   note(kind: Knot['kind'], words: string, label?: string): void;
   /** Stops showing the answer to this device's last request, once it is out of date. */
   clearAnswer(): void;

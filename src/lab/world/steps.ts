@@ -1,4 +1,4 @@
-/** Does what a step of an experiment says, and keeps account of the faults that last. */
+/** Applies the steps of an experiment, and records the lasting faults. */
 import { assertNever } from '../../base/assert.ts';
 import { Disk } from '../../sim/disk.ts';
 import { heal } from '../../sim/sync/inflict.ts';
@@ -17,7 +17,7 @@ export interface Stage {
   readonly wires: Wires;
   readonly hasRegister: boolean;
   appOf(device: DeviceIndex): DeviceApp | undefined;
-  /** A person did something that is to be seen on the Loom. */
+  /** A person did something that the space-time diagram shows. */
   acted(device: DeviceIndex, kind: 'writes' | 'freezes' | 'refusal', words: string): void;
 }
 
@@ -32,7 +32,7 @@ export class Steps {
     this.#faults = new Faults(stage.cast.names, stage.world);
   }
 
-  /** Of those whose disk is put back later. */
+  /** Copies the disks that are restored later. */
   copyDisks(devices: readonly DeviceIndex[]): void {
     for (const device of devices) {
       const copy = new Disk();
@@ -127,14 +127,17 @@ export class Steps {
       case 'write':
       case 'book':
       case 'cancel':
-        // A frozen page takes no keys, and one that was killed is not there.
+        // A frozen page takes no keystrokes, and one that was killed is not there.
         if (node.isAwake) this.#person(action);
         return;
       default:
         assertNever(action);
     }
   }
-  /** What opens again, if it was open, is another device to everybody once the disk is wiped. */
+  /**
+   * Closes the node, makes the change, and reopens it if it was open. After a wipe it is another device to
+   * everybody.
+   */
   #whileClosed(node: Node, change: () => void): void {
     const { world } = this.#stage;
     const wasOpen = node.process !== undefined;
@@ -155,7 +158,7 @@ export class Steps {
   #lie(device: DeviceIndex, node: Node): void {
     const { world, cast, wires } = this.#stage;
     if (node.process === undefined || this.#faults.isLying(device)) return;
-    // One side of a split; where there is none, half of the others.
+    // One side of the partition; if there is none, half of the others.
     const others = cast.names.map((_, other) => other).filter(other => other !== device);
     const oneSide =
       this.#faults.sides.find(group => !group.includes(device)) ?? others.slice(0, others.length / 2);
@@ -174,7 +177,7 @@ export class Steps {
     const { hasRegister } = this.#stage;
     const { device } = action;
     const app = this.#stage.appOf(device);
-    // Until others have said what a page that was killed had written, nobody writes on it.
+    // A page that was killed takes no edits until it has recovered its log from peers.
     if (app === undefined || app.process.replica.isRecovering) return;
     if (action.type === 'write') {
       const { at, remove, insert } = action;

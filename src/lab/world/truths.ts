@@ -6,9 +6,9 @@ import type { Fault, Shape, StrangerKind } from '../../sim/sync/plan.ts';
 import type { Belief, DeviceIndex, Step } from '../../recording/experiment.ts';
 
 export interface Truth {
-  /** What a band over the whole play says. */
+  /** The label of a band over the whole run. */
   readonly words?: string;
-  /** Of every link, once a leader stands. */
+  /** The condition of every link, once a leader is elected. */
   readonly weather?: Shape;
   readonly strangers?: readonly StrangerKind[];
   readonly faults?: readonly Fault[];
@@ -19,7 +19,7 @@ export interface Truth {
 
 const [ana, bo, cleo, dov, eli] = [0, 1, 2, 3, 4];
 const link = { type: 'link', from: ana } as const;
-/** Until the play is over. */
+/** Until the run is over. */
 const forGoodMs = 120_000;
 
 export const truths: Readonly<Record<Belief, Truth>> = {

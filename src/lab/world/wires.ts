@@ -1,6 +1,6 @@
 /**
- * What a visitor made of the links: who is apart, and what each link does in each direction. The
- * simulator counts its faults; here the last word on a link is what counts.
+ * The state of the links after a visitor's steps: the partition, and what each link does in each direction.
+ * The simulator counts overlapping faults; here the last step on a link wins.
  */
 import type { LinkId, TransportEvent } from '../../net/transport.ts';
 import type { SyncChecker } from '../../sim/checker.ts';
@@ -10,7 +10,7 @@ import type { Action, DeviceIndex, LinkState } from '../../recording/experiment.
 import type { LinkChange } from '../../recording/recording.ts';
 import type { Cast } from './cast.ts';
 
-/** Beyond the distance: enough to be seen, and less than what counts as gone. */
+/** On top of the base latency: enough to be seen, and less than what counts as gone. */
 const shapes: Readonly<Record<'slow' | 'lossy', Shape>> = {
   slow: { delayMs: 500, jitterMs: 300 },
   lossy: { loss: 0.4 },
@@ -19,12 +19,12 @@ const shapes: Readonly<Record<'slow' | 'lossy', Shape>> = {
 interface Wire {
   readonly from: DeviceIndex;
   readonly to: DeviceIndex;
-  /** Of this link alone. */
+  /** The state that was set for this link alone. */
   state: LinkState;
   isParted: boolean;
-  /** Those that `from` believes in: for a moment there may be an old one beside the new. */
+  /** The links that `from` considers up: for a moment there may be an old one beside the new. */
   readonly links: Set<LinkId>;
-  /** What the network was told. */
+  /** The state that was applied to the network. */
   applied: LinkState;
   shown: LinkChange['state'];
 }
@@ -43,7 +43,7 @@ export const waysOf = ({
       ]
     : [[from, to]];
 
-/** What has links, as far as they go. */
+/** What this module needs of a node. */
 interface OnDevice {
   readonly node: { readonly index: DeviceIndex };
 }
@@ -54,7 +54,7 @@ export class Wires implements SyncChecker {
   readonly #world: Pick<World, 'network' | 'nowMs'>;
   readonly #cast: Pick<Cast, 'names' | 'atEnd'>;
   readonly #wires: readonly Wire[];
-  /** What a link is like that nothing is done to. */
+  /** The condition of a link that no step has changed. */
   #weather: Shape | undefined;
 
   constructor(world: Pick<World, 'network' | 'nowMs'>, cast: Pick<Cast, 'names' | 'atEnd'>) {
@@ -109,7 +109,7 @@ export class Wires implements SyncChecker {
     }
   }
 
-  /** The node `twin` speaks for `device` with these; with all others the device does so itself. */
+  /** The node `twin` acts as `device` towards these devices; towards all others the device does so itself. */
   deceive(device: DeviceIndex, twin: number, believers: readonly DeviceIndex[]): void {
     const { network } = this.#world;
     const cut = (a: number, b: number): void => {

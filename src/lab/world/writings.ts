@@ -1,7 +1,7 @@
 /**
- * What people wrote on the page, as each kind of clock has it (src/clocks). The hybrid stamp and
- * the wall clock are the app's own. It has no use for a Lamport clock, nor for a vector for each
- * edit; these two run beside it and see the same: what is written here, and what comes in.
+ * Records the edits of the page with the timestamp of each kind of clock (src/clocks). The hybrid stamp and
+ * the wall clock are the app's own. The app has no use for a Lamport clock, nor for a vector for each edit;
+ * these two run beside it and see the same local and remote edits.
  */
 import type { DocumentId, ReplicaId } from '../../base/ids.ts';
 import { counterMax } from '../../base/limits.ts';

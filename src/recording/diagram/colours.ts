@@ -8,9 +8,9 @@ const names = [
 ] as const;
 
 export interface Colours {
-  /** Of a token, by its name without dashes before it. */
+  /** The colour of a token, by its name without the leading dashes. */
   readonly of: (name: string) => string;
-  /** Of a device. */
+  /** The colours of the devices. */
   readonly peers: readonly string[];
   readonly ui: string;
   readonly mono: string;
@@ -27,7 +27,7 @@ export class SchemeColours {
 
   read(): Colours {
     const style = getComputedStyle(this.#host);
-    // All change together, with the ink of the text.
+    // All change together with the text colour.
     if (this.#colours !== undefined && this.#scheme === style.color) return this.#colours;
     this.#scheme = style.color;
     const probe = document.createElement('span');

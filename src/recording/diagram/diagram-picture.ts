@@ -1,6 +1,6 @@
 /**
- * Draws the Loom: a thread a device, messages as slants, faults as bands, bookings as bars,
- * elections and merges as knots.
+ * Draws the space-time diagram: a row ("thread") for each device, messages as slanted lines, faults as bands,
+ * bookings as bars, and events such as elections and merges as dots ("knots").
  */
 import type { Booking, Fault, Knot } from '../recording.ts';
 import { axisPx, isKnotShown, rowOf, scaleOf, type DiagramScene } from './scene.ts';
@@ -12,7 +12,7 @@ import { pictureStrings } from './picture-strings.ts';
 import { duration } from '../../ui/format.ts';
 
 const barPx = 17;
-/** Of a protocol's request. A booking, in contrast, is a state that lasts. */
+/** Whether the bar is the answer to a protocol's request. A booking, in contrast, is a state that lasts. */
 const isAnswer = ({ label, state }: Booking): boolean => label !== undefined && state !== 'wished';
 export const smallDownPx = 13;
 
@@ -71,7 +71,7 @@ function drawBands(
   for (const fault of faults) {
     const { fromMs, untilMs, devices } = fault;
     const isWide = isOfAll(fault);
-    // What begins and ends together is one band.
+    // Faults that begin and end together share one band.
     const alike = faults.filter(
       other => isWide && isOfAll(other) && other.fromMs === fromMs && other.untilMs === untilMs,
     );
@@ -82,7 +82,7 @@ function drawBands(
       scale.xOf(Math.min(untilMs, scale.endsMs)),
     ];
     const [first = 0] = devices;
-    // One link's is on the thread of the device that is not heard, and seen behind its bookings.
+    // A link's fault is on the row of the device whose messages are lost, and shows behind its bookings.
     const halfPx = devices.length === 2 ? 15 : 11;
     const [top, tall] = isWide ? [0, height - axisPx + 6] : [rowOf(first, scene) - halfPx, 2 * halfPx];
     context.globalAlpha = isWide || devices.length === 2 ? 0.07 : 0.14;
@@ -98,7 +98,7 @@ function drawBands(
   }
 }
 
-/** Readable on whatever runs behind it. */
+/** Text with a halo, which is readable over any line. */
 function haloedText(
   context: CanvasRenderingContext2D,
   words: string,
@@ -116,7 +116,7 @@ function haloedText(
 
 const labelHalfPx = 6.5;
 
-/** The first of `choices` that has room from `x` on. It takes that room. */
+/** The first of `choices` that has room from `x` on. It reserves that room. */
 function fitting(
   context: CanvasRenderingContext2D,
   labels: Labels,
@@ -173,7 +173,7 @@ function drawAxis(
     context.fillText(String(second), x, y);
     freeFrom = x + 34;
   }
-  // In the lens a line each 50 ms says how far it enlarges.
+  // In the lens, a grid line every 50 ms shows the magnification.
   const { fromMs, toMs } = scale.lens;
   context.beginPath();
   for (let ms = Math.ceil(fromMs / 50) * 50; ms <= toMs; ms += 50) {
@@ -280,7 +280,7 @@ function drawBookings(
   context.globalAlpha = 1;
 }
 
-/** Those with a name beside them; others are small. */
+/** The events with a label beside them; others are drawn small. */
 const named: Partial<Record<Knot['kind'], string>> = {
   leads: pictureStrings.leader,
   'asks-for-votes': pictureStrings.candidate,
@@ -312,7 +312,7 @@ function drawKnots(
   context.textAlign = 'left';
   for (const knot of shownKnots(scene, scale)) {
     const word = wordOf(knot);
-    // The small ones stand under the thread, where no bar covers them.
+    // Small events are drawn under the row, where no bar covers them.
     const y = rowOf(knot.device, scene) + (word === undefined ? smallDownPx : 0);
     const x = scale.xOf(knot.atMs);
     context.globalAlpha = lit !== undefined && !lit.has(knot) ? 0.2 : knot.atMs > ms ? 0.4 : 1;
@@ -338,7 +338,7 @@ function drawKnots(
   context.globalAlpha = 1;
 }
 
-/** The other future, under the threads: who led, and what was told of bookings. */
+/** Draws the run from before a branch, under the rows: who led, and the bookings shown. */
 function drawOther(
   context: CanvasRenderingContext2D,
   scene: DiagramScene,
@@ -381,7 +381,7 @@ function drawOther(
   context.globalAlpha = 1;
 }
 
-/** The steps that are still to come, as small triangles above their device's thread. */
+/** The steps that are still to come, as small triangles above their device's row. */
 function drawPlanned(context: CanvasRenderingContext2D, scene: DiagramScene, scale: DiagramScale): void {
   context.fillStyle = scene.colours.of('ink-3');
   context.beginPath();

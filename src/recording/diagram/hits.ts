@@ -1,6 +1,4 @@
-/**
- * What stands under the pointer on the Loom: knots first, then bars, then slants in the lens. Pure.
- */
+/** Hit testing for the space-time diagram: events first, then bars, then messages in the lens. Pure. */
 import { distance, distanceToLine } from './geometry.ts';
 import { isKnotShown, rowOf, scaleOf, type DiagramScene } from './scene.ts';
 import { cameMsOf, countUntil, type Happening } from './timeline.ts';

@@ -1,6 +1,6 @@
 /**
- * The Loom as a table: every event in words, the moment's own in sight. A line that is pressed is
- * chosen, as on the picture.
+ * The space-time diagram as a table: every event as text, scrolled to the moment shown. Pressing a row
+ * chooses its event, as in the picture.
  */
 import { LitElement, css, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
@@ -11,10 +11,10 @@ import { countUntil, type Timeline } from './timeline.ts';
 import { deviceOf, secondsOf, textOf } from './label-text.ts';
 import { pictureStrings } from './picture-strings.ts';
 
-/** Of thousands, those around the moment. */
+/** Of thousands of events, only those around the moment are rendered. */
 const beforeMax = 200;
 const afterMax = 100;
-/** Said all the time, and no event of its own: hundreds of lines would hide the others. */
+/** Periodic messages are not listed as events: hundreds of rows would hide the others. */
 const isQuiet = (kind: MessageKind): boolean => kind === 'heartbeat' || kind === 'members';
 
 @customElement('lab-events')

@@ -1,7 +1,7 @@
 /**
- * The Loom: all that happened, with time from left to right. One drags the moment, or chooses an
- * event. For keys and screen readers it is a slider; its events in words are in the table beside
- * it.
+ * The space-time diagram: all that happened, with time from left to right. The user drags the moment, or
+ * chooses an event. For the keyboard and screen readers it is a slider; the table beside it has its events as
+ * text.
  */
 import { LitElement, html, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
@@ -20,7 +20,7 @@ import type { Happening, Timeline } from './timeline.ts';
 import { secondsOf } from './label-text.ts';
 import { pictureStrings } from './picture-strings.ts';
 
-/** Less is a click. */
+/** A shorter drag is a click. */
 const dragMinPx = 4;
 const keySteps: Readonly<Record<string, number>> = {
   ArrowLeft: -100,
@@ -43,7 +43,7 @@ export class LabLoom extends LitElement {
   @property({ attribute: false }) kinds: ReadonlySet<MessageKind> = new Set();
   @property({ attribute: false }) lit: ReadonlySet<unknown> | undefined;
   @property({ attribute: false }) other: PreviousRun | undefined;
-  /** Told beside it, as what is under the pointer is. */
+  /** An event that gets a tooltip, like the one under the pointer. */
   @property({ attribute: false }) reached: Happening | undefined;
   @state() private hovered: Happening | undefined;
   @query('canvas') private canvas!: HTMLCanvasElement;
@@ -57,7 +57,7 @@ export class LabLoom extends LitElement {
     super();
     new MediaController(this, '(prefers-color-scheme: dark)');
     const redraw = (): void => this.requestUpdate();
-    // Words are drawn in the faces that are there.
+    // Text is drawn in the fonts that have loaded, so it is redrawn once all have.
     void document.fonts.ready.then(redraw);
   }
 
@@ -78,7 +78,7 @@ export class LabLoom extends LitElement {
     };
   }
 
-  /** The same on another canvas. */
+  /** Draws the same on another canvas. */
   drawOn(context: CanvasRenderingContext2D, picture: DiagramPicture): void {
     picture.draw(context, this.#scene);
   }

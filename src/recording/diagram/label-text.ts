@@ -1,6 +1,6 @@
 /**
- * How the page says what a recording has: times, links, faults, and a sentence for each word of
- * Raft. What only the Lab shows is plain English; what the app shows too is in picture-strings.ts.
+ * The labels for what a recording holds: times, links, faults, and a sentence for each term of Raft. What
+ * only the Lab shows is plain English; what the app shows too is in picture-strings.ts.
  */
 import type { EngineName } from '../engine-rules.ts';
 import type { DeviceIndex, LinkState, Prose } from '../experiment.ts';
@@ -14,7 +14,7 @@ import { pictureStrings } from './picture-strings.ts';
 const thousandths = (value: number, digits: number): string =>
   numberOf(Number((value / 1000).toFixed(digits)), digits);
 
-/** `12.4 s`; `12.43 s` where one steps through messages. */
+/** `12.4 s`; `12.43 s` when stepping through messages. */
 export const secondsOf = (ms: number, digits = 1): string => units.seconds(thousandths(ms, digits));
 
 export const linkText: Readonly<Record<LinkState | 'none', string>> = {
@@ -43,7 +43,7 @@ export const bookingText: Readonly<Record<Booking['state'], string>> = {
   cancelled: 'cancelled',
 };
 
-/** What a device is in its group, in a few words. */
+/** A device's role in its consensus group, in a few words. */
 export function roleText(
   known: Knowledge | undefined,
   nameOf: (device: DeviceIndex | undefined) => string,
@@ -58,7 +58,7 @@ export function roleText(
   return leader === undefined ? `no leader, term ${String(term)}` : `follows ${nameOf(leader)}`;
 }
 
-/** A sentence for each word that the panel uses. */
+/** A sentence for each term that the panel uses. */
 export const meanings = {
   term: 'An election’s number. A leader that hears of a higher one steps down.',
   'voted for': 'Each device gives one vote a term, and writes down whom it went to before it says so.',
@@ -86,7 +86,7 @@ export const clockMeanings = {
 export const bytesOf = (bytes: number): string =>
   bytes < 1000 ? units.bytes(bytes) : pictureStrings.kilobytes(thousandths(bytes, 1));
 
-/** Where it happened. */
+/** The device at which it happened. */
 export function deviceOf(happening: Happening): DeviceIndex {
   switch (happening.type) {
     case 'message':

@@ -1,4 +1,4 @@
-/** The Loom's labels that the app's network view shows too. */
+/** The diagram's labels that the app's network view shows too. */
 import { t } from '../../ui/messages.ts';
 
 export const pictureStrings = {

@@ -1,16 +1,17 @@
 /**
- * What led to an event and what it led to, as the Loom lights it: messages, knots and bars. Pure.
+ * The causes and effects of an event, as the space-time diagram highlights them: messages, events and bars.
+ * Pure.
  */
 import { CauseFinder } from '../causes.ts';
 import type { Booking, Knot, Message } from '../recording.ts';
 import type { Happening, Timeline } from './timeline.ts';
 
-/** Everybody hears heartbeats, so that through them everything has led to everything. */
+/** Everybody receives heartbeats, so through them everything would have caused everything. */
 const carries = ({ kind }: Message): boolean => kind !== 'heartbeat' && kind !== 'members';
 
 export class Related {
   readonly #finder: CauseFinder;
-  /** What a user is told happens at a device like all else. */
+  /** What a user is shown counts as an event at that device. */
   readonly #told: ReadonlyMap<Knot, Booking>;
 
   constructor({ recording, bars }: Timeline) {
@@ -21,7 +22,7 @@ export class Related {
     this.#finder = new CauseFinder({ ...recording, knots }, carries);
   }
 
-  /** The event itself among them. Undefined for a fault: it comes from outside. */
+  /** Includes the event itself. Undefined for a fault, which comes from outside. */
   of(happening: Happening): ReadonlySet<unknown> | undefined {
     const causes = this.#causesOf(happening);
     if (causes === undefined) return undefined;

@@ -1,11 +1,11 @@
 /**
- * Time from left to right, with a lens at the moment shown. Twenty seconds fill the picture, of
- * which a message's way takes two pixels; so what is around the moment is enlarged, the rest makes
- * room, and all of it stays in sight (after Furnas, "Generalized fisheye views", 1986, with a flat
- * lens: in it as outside slants of one speed are parallel).
+ * The time axis, with a lens at the moment shown. Twenty seconds fill the picture, in which a message's
+ * flight takes two pixels. So the time around the moment is enlarged, the rest is compressed, and all of it
+ * stays visible (after Furnas, "Generalized fisheye views", 1986, with a flat lens: inside as outside,
+ * messages of one speed are parallel).
  *
- * The moment itself stands where it would without a lens, so that it stays under the pointer that
- * drags it. Pure.
+ * The moment itself is where it would be without a lens, so that it stays under the pointer that drags it.
+ * Pure.
  */
 export interface Span {
   readonly fromMs: number;
@@ -17,7 +17,7 @@ export interface Span {
 /** In the lens; a message of 40 ms is 30 pixels wide. */
 const lensPxPerMs = 0.75;
 const lensMs = 200;
-/** A side gives the lens this much of itself at most. */
+/** The lens takes at most this share of each side. */
 const lensShareMax = 0.55;
 
 export class DiagramScale {
@@ -68,12 +68,12 @@ export class DiagramScale {
     const { fromMs, toMs, fromX, toX } = this.spans.find(span => ms <= span.toMs) ?? this.spans[3];
     return toMs === fromMs ? toX : fromX + ((ms - fromMs) / (toMs - fromMs)) * (toX - fromX);
   }
-  /** What is drawn at `x`. */
+  /** The time that is drawn at `x`. */
   msAt(x: number): number {
     const { fromMs, toMs, fromX, toX } = this.spans.find(span => x <= span.toX) ?? this.spans[3];
     return toX === fromX ? toMs : fromMs + ((x - fromX) / (toX - fromX)) * (toMs - fromMs);
   }
-  /** The moment that stands at `x`, once it is the one shown. */
+  /** The moment that is at `x` once it is the one shown. */
   momentAt(x: number): number {
     const share = (x - this.left) / Math.max(1, this.right - this.left);
     return this.beginsMs + Math.min(1, Math.max(0, share)) * (this.endsMs - this.beginsMs);

@@ -1,4 +1,4 @@
-/** What the Loom shows, and where in its picture. Pure. */
+/** What the space-time diagram shows, and its layout. Pure. */
 import type { DeviceIndex } from '../experiment.ts';
 import type { Knot, MessageKind } from '../recording.ts';
 import type { Colours } from './colours.ts';
@@ -11,11 +11,11 @@ export interface DiagramScene {
   readonly ms: number;
   readonly seenMs: number;
   readonly kinds: ReadonlySet<MessageKind>;
-  /** What belongs to the chosen event; all else fades. */
+  /** What is related to the chosen event; all else fades. */
   readonly lit: ReadonlySet<unknown> | undefined;
   readonly hovered: Happening | undefined;
   readonly other: PreviousRun | undefined;
-  /** While time runs on as in life, nobody can look through a lens. */
+  /** No lens: at real speed nobody could follow it. */
   readonly isFlat?: boolean;
   /** Strengthens the lens, for messages that take less than the usual 40 ms. 1 by default. */
   readonly zoom?: number;
@@ -27,9 +27,9 @@ export interface DiagramScene {
 const labelPx = 84;
 const narrowLabelPx = 52;
 const topPx = 34;
-/** Under the last thread: its small knots. */
+/** Room under the last row, for its small events. */
 const lowestPx = 16;
-/** Under all: the seconds. */
+/** Room at the bottom, for the time axis. */
 export const axisPx = 26;
 
 /** The kinds of messages with which an event is shown. Other events, and labelled ones, always are. */

@@ -1,4 +1,4 @@
-/** How large a component is drawn, in pixels; it is drawn anew when that changes. */
+/** Tracks a component's size in pixels, and renders it again when that changes. */
 import type { ReactiveController, ReactiveControllerHost } from 'lit';
 import type { Size } from './geometry.ts';
 

@@ -1,21 +1,21 @@
 /**
- * The messages on the Loom. Thousands of slants would not be drawn sixty times a second; so all of
- * them are drawn once, without a lens, and that picture is stretched on both sides of it. In the
- * lens they are drawn anew.
+ * Draws the messages of the space-time diagram as slanted lines. Thousands could not be drawn sixty times a
+ * second; so all are drawn once, without a lens, and that picture is stretched on both sides of the lens.
+ * Inside the lens they are drawn anew.
  */
 import type { Message } from '../recording.ts';
 import { rowOf, type DiagramScene } from './scene.ts';
 import type { DiagramScale, Span } from './scale.ts';
 import { cameMsOf, countUntil, lostForMs } from './timeline.ts';
 
-/** Lost where a cut takes it: half-way there. */
+/** A lost message ends about half-way. */
 const lostShare = 0.45;
-/** Who was longer under way than this is not seen to enter the lens. */
+/** A message that was in flight for longer than this is not drawn entering the lens. */
 const longestMs = 1000;
 
 export class Slants {
   #all: HTMLCanvasElement | undefined;
-  /** What it was drawn from. */
+  /** The inputs from which the cached picture was drawn. */
   #allOf: readonly unknown[] = [];
 
   draw(context: CanvasRenderingContext2D, scene: DiagramScene, scale: DiagramScale, ratio: number): void {
@@ -95,7 +95,7 @@ export class Slants {
   }
 }
 
-/** All of them drawn anew: for a picture that is drawn once, and has no pixels. */
+/** Draws every message anew: for a vector picture that is drawn once. */
 export class EverySlant {
   draw(context: CanvasRenderingContext2D, scene: DiagramScene, scale: DiagramScale): void {
     const { timeline, ms, seenMs, kinds, lit } = scene;
@@ -128,7 +128,7 @@ export class EverySlant {
   }
 }
 
-/** What is said all the time is fainter than what is said once. */
+/** Periodic messages are drawn fainter than others. */
 const quiet: ReadonlySet<Message['kind']> = new Set(['heartbeat', 'members']);
 const quietShare = 0.38;
 
@@ -153,7 +153,7 @@ function slant(
   );
 }
 
-/** Messages as slants, all of one device with one stroke. */
+/** Draws all messages of one device with one stroke. */
 function slantAlike(
   context: CanvasRenderingContext2D,
   messages: readonly Message[],

@@ -1,6 +1,6 @@
 /**
- * A recording, read at any moment: the pictures ask it sixty times a second, so nothing is gone
- * through from the beginning. Pure.
+ * An index for reading a recording at any moment: the pictures query it sixty times a second, so nothing is
+ * scanned from the beginning. Pure.
  */
 import type { DeviceIndex } from '../experiment.ts';
 import type { Block } from '../picture.ts';
@@ -16,20 +16,20 @@ import type {
   Verdict,
 } from '../recording.ts';
 
-/** A message under way, and how much of its way it has behind it, from 0 to 1. */
+/** A message in flight, and its progress from 0 to 1. */
 export interface Flight {
   readonly message: Message;
   readonly share: number;
 }
 
-/** What one can choose, and step to. */
+/** What the user can choose, and step to. */
 export type Happening =
   | { readonly type: 'message'; readonly message: Message; readonly atMs: number }
   | { readonly type: 'knot'; readonly knot: Knot; readonly atMs: number }
   | { readonly type: 'booking'; readonly booking: Booking; readonly atMs: number }
   | { readonly type: 'fault'; readonly fault: Fault; readonly atMs: number };
 
-/** What nobody hears is seen for so long, on half of its way. */
+/** A lost message is shown for this long, on half of its way. */
 export const lostForMs = 40;
 
 /** How many of a sorted list are not after `ms`. */
@@ -43,7 +43,7 @@ export function countUntil<T>(list: readonly T[], ms: number, timeOf: (item: T) 
   return low;
 }
 
-/** When it is no longer under way, though a frozen page may not have taken it in. */
+/** When it is no longer in flight, though a frozen page may not have handled it. */
 export const cameMsOf = ({ sentMs, arrivedMs = sentMs + lostForMs, cameMs = arrivedMs }: Message): number =>
   cameMs;
 
@@ -56,7 +56,7 @@ interface Lasting {
   readonly untilMs: number;
 }
 
-/** The words may change while what they say does not. */
+/** Joins consecutive bookings whose text changes while their state does not. */
 function joined(bookings: readonly Booking[]): readonly Booking[] {
   const bars: Booking[] = [];
   for (const booking of bookings) {
@@ -72,7 +72,7 @@ function joined(bookings: readonly Booking[]): readonly Booking[] {
 
 export class Timeline {
   readonly recording: Recording;
-  /** What one user was told of one place: as long as that is the same, one bar. */
+  /** What one user was shown of one place: one bar for as long as that stays the same. */
   readonly bars: readonly Booking[];
   /** From the first to the last. */
   readonly messages: readonly Message[];
@@ -81,7 +81,7 @@ export class Timeline {
   readonly #longestMs: number;
   readonly #knowledge: readonly (readonly Knowledge[])[];
   readonly #links = new Map<string, LinkChange[]>();
-  /** By device, what it had sent by then: made when it is asked for. */
+  /** By device, the bytes that it had sent by each time; computed on demand. */
   readonly #sent = new Map<DeviceIndex, readonly { readonly atMs: number; readonly bytes: number }[]>();
   #happenings: { readonly kinds: ReadonlySet<MessageKind>; readonly list: readonly Happening[] } | undefined;
 
@@ -118,7 +118,7 @@ export class Timeline {
     return own[countUntil(own, ms, atMsOf) - 1];
   }
 
-  /** What has left this device since the beginning. */
+  /** The bytes that this device has sent since the beginning. */
   sentBytes(device: DeviceIndex, ms: number): number {
     let sent = this.#sent.get(device);
     if (sent === undefined) {
@@ -166,7 +166,7 @@ export class Timeline {
   faults(ms: number): readonly Fault[] {
     return this.recording.faults.filter(this.#isAt(ms));
   }
-  /** Who is apart from whom; undefined where nobody is. */
+  /** The partition at that time; undefined if there is none. */
   split(ms: number): Fault | undefined {
     return this.faults(ms).findLast(({ groups }) => groups !== undefined);
   }
@@ -191,7 +191,7 @@ export class Timeline {
     return leaders[0]?.device;
   }
 
-  /** All that can be stepped to, in order; of messages those of these kinds, as they arrive. */
+  /** All that can be stepped to, in order. It has only messages of these kinds, at their arrival. */
   happenings(kinds: ReadonlySet<MessageKind>): readonly Happening[] {
     if (this.#happenings?.kinds === kinds) return this.#happenings.list;
     const { knots, faults, beginsMs } = this.recording;

@@ -1,21 +1,21 @@
 /**
- * How many slices a receiver may have asked for on one link. Slices share the data lane with edits,
- * so whatever is asked for beyond what the line holds is a queue in front of the next keystroke.
+ * How many slices a receiver may have asked for on one link. Slices share the data lane with edits, so
+ * whatever is asked for beyond what the connection holds is a queue in front of the next keystroke.
  *
  *     window = highest recent delivery rate × (least delay + targetMs)
  *
- * Those are the two filters of BBR (Cardwell et al. 2016). Steering by the delay itself fails here:
- * a page that is busy drawing delays every slice, and the window would collapse on an idle line.
+ * Those are the two filters of BBR (Cardwell et al. 2016). Steering by the delay itself fails here: a page
+ * that is busy drawing delays every slice, and the window would collapse on an idle connection.
  */
 import { slicesMax } from './messages.ts';
 
-/** How long a queue may form on the line. */
+/** How long a queue may form on the connection. */
 const targetMs = 30;
 /** One slice is sent while the request for the next is on its way. */
 const slicesMin = 2;
 /** The highest rate is remembered for one or two such spans. A longer pause resets both filters. */
 const spanMs = 3000;
-/** A slice that is later than this shows that the line has become slower. */
+/** A slice that is later than this shows that the connection has become slower. */
 const overdueMs = 1000;
 
 export class AskWindow {

@@ -1,4 +1,4 @@
-/** One file that is being fetched: which slices were asked for, which have come, and from whom. */
+/** One file that is being fetched: which slices were asked for, which have arrived, and from whom. */
 import { backoffMs } from '../../base/backoff.ts';
 import type { DeviceId } from '../../base/ids.ts';
 import type { LinkId } from '../../net/transport.ts';
@@ -60,7 +60,7 @@ export class Download {
     if (failure === undefined || this.#context.nowMs() >= failure.untilMs) return true;
     return !failure.wasHolder && this.isHolder(peer);
   }
-  /** The timeout doubles with each failure, so that a very slow line still gets through. */
+  /** The timeout doubles with each failure, so that a very slow connection still gets through. */
   get isSilent(): boolean {
     const failures = this.#failures.get(this.source ?? '')?.count ?? 0;
     return (

@@ -106,7 +106,7 @@ export class Downloads {
     const relayed = mayRelay ? peers.filter(({ isRelayed }) => isRelayed) : [];
     const tabsOf = (among: readonly FilePeer[], devices: Want['holders']): FilePeer[] =>
       devices.flatMap(device => among.filter(peer => peer.device === device));
-    // Readers, and devices with part of the file, make no promise but may have what we need.
+    // Readers, and devices with part of the file, claim no copy but may have what we need.
     const others = isUrgent ? [...direct, ...relayed] : [];
     return (
       // Without any holder in reach, a chain would only ask itself.

@@ -1,6 +1,6 @@
 /**
- * The files of one tab or process: begin here. It runs beside the replica, on the same links. The
- * log says which files exist (`setList`); this node moves and keeps their bytes.
+ * The files of one tab or process: begin here. It runs beside the replica, on the same links. The log records
+ * which files exist (`setList`); this node transfers and stores their bytes.
  */
 import { assertNever } from '../../base/assert.ts';
 import { backoffMs } from '../../base/backoff.ts';
@@ -29,7 +29,7 @@ export class FileNode {
   readonly #releases: Releases;
   readonly #planner: Planner;
   #links: readonly FilePeer[] = [];
-  /** Links on which a message about files has come. */
+  /** Links on which a message about files has arrived. */
   readonly #heard = new Set<LinkId>();
   readonly #hellos = new Map<LinkId, { readonly atMs: number; readonly repeats: number }>();
   #planDueMs = -Infinity;
@@ -58,7 +58,7 @@ export class FileNode {
     this.#context.list = list;
     this.#planSoon();
   }
-  /** A lock can turn a writer into a reader, and back. */
+  /** A key rotation can turn a writer into a reader, and back. */
   setDevice(device: FileConfig['device']): void {
     this.#context.device = device;
   }
@@ -80,7 +80,7 @@ export class FileNode {
     this.#planSoon();
     this.#context.ports.changed();
   }
-  /** Whether this tab places the device's copies from now on. */
+  /** Sets whether this tab manages the device's copies from now on. */
   elect(isElected = true): void {
     this.#planner.isElected = isElected;
     this.#planSoon();
@@ -141,7 +141,7 @@ export class FileNode {
   #planSoon(): void {
     this.#planDueMs = -Infinity;
   }
-  /** Only listed devices are greeted, so a device that runs an older version hears nothing of files. */
+  /** Only listed devices are greeted, so a device that runs an older version receives no file messages. */
   #greet(nowMs: number): void {
     for (const { link, device } of this.#links) {
       if (this.#heard.has(link) || device === undefined || !this.#context.list.devices.has(device)) continue;
@@ -187,7 +187,10 @@ export class FileNode {
     if (record?.isPinned === true && record.state !== 'leaving') answer({ type: 'done', record });
     else this.copies.begin(id, size, { isPinned: true }, answer);
   }
-  /** Stops a download and discards its pieces. The next device in line becomes a home instead. */
+  /**
+   * Stops a download and discards its pieces. The next device in line becomes a home (see placement.ts)
+   * instead.
+   */
   cancel(id: FileId, size: number, answer: (result: UpdateResult) => void): void {
     this.copies.begin(id, size, { isPinned: false });
     this.copies.update(id, { type: 'abandon', declines: true }, answer);

@@ -1,4 +1,4 @@
-/** What devices say about files, on the data lane. See docs/protocols/files.md. */
+/** The messages of the file protocol, on the data lane. See docs/protocols/files.md. */
 import { assertNever } from '../../base/assert.ts';
 import { decode, Writer, type Decoded, type Reader } from '../../base/codec.ts';
 import type { FileId } from '../../storage/file-store.ts';
@@ -16,7 +16,7 @@ export type FileMessage =
   | { readonly type: 'hello'; readonly isReply: boolean }
   | ({ readonly type: 'want'; readonly first: number; readonly count: number } & OfPiece)
   | ({ readonly type: 'slice'; readonly slice: number; readonly bytes: Uint8Array } & OfPiece)
-  /** `pending`: the sender is fetching the piece itself, and says `ready` when it has it. */
+  /** `pending`: the sender is fetching the piece itself, and sends `ready` when it has it. */
   | ({ readonly type: 'lacks' | 'pending' | 'ready' } & OfPiece)
   | { readonly type: 'confirm'; readonly id: FileId; readonly nonce: string }
   | { readonly type: 'verdict'; readonly id: FileId; readonly nonce: string; readonly verdict: Verdict };

@@ -18,15 +18,15 @@ export interface FilePolicy {
 }
 
 /**
- * What a device says about one file. `held` is a promise to keep it. The others pass its turn as a
- * home on. Claims show and place copies; they never justify deleting one.
+ * A device's claim about one file. `held` is a promise to store it. The others pass its role as a home to the
+ * next device. Claims show and place copies; they never justify deleting one.
  */
 export type Claim = 'held' | 'declined' | 'full';
 
 export interface ListedFile {
   readonly id: FileId;
   readonly size: number;
-  /** Tells one deletion from another; undefined unless the file is deleted. */
+  /** Identifies the deletion; undefined unless the file is deleted. */
   readonly deletedMs: number | undefined;
   readonly claims: ReadonlyMap<DeviceId, Claim>;
 }

@@ -49,7 +49,7 @@ class Retries {
 }
 
 export class Planner {
-  /** This tab places the device's copies. Other tabs only do what their user asks for. */
+  /** This tab manages the device's copies. Other tabs only do what their user asks for. */
   isElected = false;
   /** Files that should be here and do not fit. */
   readonly tooLarge = new Set<FileId>();
@@ -96,7 +96,7 @@ export class Planner {
       if (listed.deletedMs !== undefined) continue;
       const record = this.#copies.records.get(listed.id);
       if (record?.state === 'declined' || (isWhole(record) && record?.isPinned === true)) continue;
-      // What this device said earlier about its room may be out of date.
+      // What this device claimed earlier about its room may be out of date.
       const file = { ...listed, claims: new Map([...listed.claims].filter(([one]) => one !== device)) };
       const placement = place(list, file, active, one => reachable.has(one));
       const want = isWhole(record) ? undefined : this.#wantOf(file, record, placement);
@@ -160,7 +160,7 @@ export class Planner {
     });
   }
 
-  /** A copy that nobody here asked for goes once the homes have theirs. */
+  /** Drops a copy that nobody here asked for, once the homes have theirs. */
   #shed(
     { id, claims }: ListedFile,
     record: CopyRecord,

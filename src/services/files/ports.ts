@@ -47,7 +47,7 @@ export interface NodeContext extends FileConfig {
   readonly ports: FilePorts;
   device: DeviceId | undefined;
   list: FileList;
-  /** Linked tabs of other devices that have said hello. */
+  /** Linked tabs of other devices that have sent their hello. */
   peers: ReadonlyMap<LinkId, FilePeer>;
   /** Devices that are online, but not linked with us: a large space is no full mesh. */
   distant: readonly DeviceId[];

@@ -1,11 +1,11 @@
 /**
  * Dropping a copy safely: withdraw first, then ask.
  *
- * The obvious rule, "drop if k others have it", loses the file when two devices count on each
- * other. Here a device first writes `leaving` and a fresh nonce to its disk, and only then asks. A
- * witness says yes only if its copy verifies and is not leaving. Of all devices that drop a file,
- * take the last to withdraw: its k witnesses answered after that, so none of them has dropped its
- * copy. No clocks, locks or consensus are needed.
+ * The obvious rule, "drop if k others have it", loses the file when two devices count on each other. Here a
+ * device first writes `leaving` and a fresh nonce to its disk, and only then asks. A witness answers yes only
+ * if its copy verifies and is not leaving. Of all devices that drop a file, take the last to withdraw: its k
+ * witnesses answered after that, so none of them has dropped its copy. No clocks, locks or consensus are
+ * needed.
  */
 import { toHex } from '../../base/bytes.ts';
 import type { DeviceId } from '../../base/ids.ts';
@@ -31,7 +31,7 @@ interface Release {
   readonly needed: number;
   readonly declines: boolean;
   readonly done: (outcome: ReleaseOutcome) => void;
-  /** Devices that said yes, and whether their storage is protected. */
+  /** Devices that answered yes, and whether their storage is protected. */
   readonly witnesses: Map<DeviceId, boolean>;
   readonly answered: Set<LinkId>;
   phase: 'withdrawing' | 'asking' | 'ending';

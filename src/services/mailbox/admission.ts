@@ -6,8 +6,8 @@ import type { Fetch, Part, Put, Refusal } from './messages.ts';
 const blockBytes = 4096;
 
 /**
- * What each part counts towards the limits. An owner's first part also pays for the room of its lock
- * part, which is then free: so nobody can crowd out the lock of a device that has uploaded before.
+ * What each part counts towards the limits. An owner's first part also pays for the room of its access part,
+ * which is then free: so nobody can crowd out the access list of a device that has uploaded before.
  */
 export function* chargesOf<P extends Part>(parts: readonly P[]): Iterable<readonly [P, number]> {
   const owners = new Set<string>();
@@ -36,7 +36,7 @@ export type Admitted<P> =
   | { readonly ok: true; readonly drops: readonly P[] }
   | { readonly ok: false; readonly reason: Refusal };
 
-/** `put`: its signature holds, and `id` is its part's. */
+/** `put`: its signature is valid, and `id` is its part's. */
 export function admit<P extends Part>(parts: readonly P[], put: Put, id: string, room: Room): Admitted<P> {
   const { owner, isLock } = put;
   const [replaced, seen] = [new Set(put.replaces), new Set(put.seenLocks)];
@@ -61,7 +61,7 @@ export function admit<P extends Part>(parts: readonly P[], put: Put, id: string,
   return { ok: true, drops: parts.filter(goes) };
 }
 
-/** The parts whose bytes go into the answer: locks first, then the oldest, while there is room. */
+/** The parts whose bytes go into the answer: access parts first, then the oldest, while there is room. */
 export function pageOf<P extends Part>(parts: readonly P[], { known, wantsBytes, delta }: Fetch): P[] {
   const has = new Set(known);
   const named = new Set(delta?.wanted);

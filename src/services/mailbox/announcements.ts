@@ -1,8 +1,8 @@
-/** The texts with which a device watches a mailbox, on a signaling socket of its own (MAIL25). */
+/** The text messages with which a device watches a mailbox, on a signaling socket of its own (MAIL25). */
 import { fromBase64Url, toBase64Url } from '../../base/bytes.ts';
 
 export interface Announcement {
-  /** Of the new part. */
+  /** The id of the new part. */
   readonly id: string;
   readonly label: Uint8Array | undefined;
 }

@@ -1,5 +1,5 @@
 /**
- * Keeps a long history in a mailbox twice: in packs, which is what guests fetch, and as single batches, for
+ * Stores a long history in a mailbox twice: in packs, which is what joiners fetch, and as single batches, for
  * versions without packs and for the inner signatures (MAIL16). Nobody waits for any of this.
  */
 import { concatBytes } from '../../base/bytes.ts';
@@ -38,7 +38,7 @@ export class Archive {
     this.#uploader = uploader;
   }
 
-  /** The places of the stored batches that no pack in the mailbox holds. */
+  /** The log indexes of the stored batches that no pack in the mailbox holds. */
   unpacked(): Uint32Array {
     return this.#inventory.coverage(this.#inventory.reliableParts('packs')).gaps(this.#log.durableClock);
   }
@@ -125,7 +125,10 @@ export class Archive {
     return yield* this.#putListing(this.#isTight, redundant);
   }
 
-  /** Only of what the mailbox holds, so that a guest can verify it from there (MAIL18). Without one, a guest waits longer. */
+  /**
+   * Covers only what the mailbox holds, so that a joiner can verify it from there (MAIL18). Without a
+   * checkpoint, a joiner waits longer.
+   */
   *#putCheckpoint(): Steps<void> {
     const inventory = this.#inventory;
     const pieces =

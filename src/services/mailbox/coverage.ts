@@ -1,6 +1,6 @@
 /**
- * Which batches a set of parts holds. A vector clock cannot say that: a lost part leaves a gap, and
- * the branches of a forked log share their numbers. So a part is described by runs, each a stretch
+ * Describes which batches a set of parts holds. A vector clock cannot express that: a lost part leaves a gap,
+ * and the branches of a forked log share their sequence numbers. So a part is described by runs, each a range
  * of one hash chain that is named by its last batch.
  */
 import type { BatchId, ReplicaId } from '../../base/ids.ts';
@@ -100,7 +100,7 @@ export class Coverage {
     return this.#ranges.get(name)?.some(range => range.from <= from && to <= range.to) === true;
   }
 
-  /** The places of its batches, ascending. */
+  /** The log indexes of its batches, ascending. */
   logIndexes(): Uint32Array {
     return this.#logIndexesOf([...this.#ranges]);
   }

@@ -1,6 +1,7 @@
 /**
- * A guest's first fetches: a writer's checkpoint, and then the history that it promises (MAIL18). Until that is
- * verified the log knows old batches only by their numbers, so nothing is noted of what these parts hold.
+ * A joiner's first fetches: a writer's checkpoint, and then the unverified history behind it (MAIL18). Until
+ * that is verified the log knows old batches only by their sequence numbers, so the inventory records nothing
+ * of what these parts hold.
  */
 import { claimsOf, type Inventory } from './inventory.ts';
 import type { MailboxKeys } from './keys.ts';
@@ -29,7 +30,7 @@ export class EarlyStart {
     return this.#ports.history?.()?.unverified !== undefined;
   }
 
-  /** The locks and listings must have been read. Does nothing for a member. */
+  /** The access parts and listings must have been read. Does nothing unless the replica is a joiner. */
   *run(): Steps<void> {
     const { parts, listings } = this.#inventory;
     if (this.#ports.wantsCheckpoint?.() === true) {

@@ -27,7 +27,10 @@ import { openLabel } from './label.ts';
 
 /** A device merges its small parts when it has this many. */
 export const compactAtParts = 16;
-/** An upload takes in up to this much of its owner's earlier parts. A slow line sends that in under a second. */
+/**
+ * An upload absorbs up to this much of its owner's earlier parts. A slow connection sends that in under a
+ * second.
+ */
 const absorbedBytesMax = 16 * 1024;
 /** More new batches than this are a part of their own. */
 const absorbingBatchesMax = 128;
@@ -39,7 +42,7 @@ export class Exchange {
   readonly #ports: MailboxPorts;
   readonly #log: Log;
   readonly #keys: MailboxKeys;
-  /** From the lock parts that this fetch has read so far. */
+  /** From the access parts that this fetch has read so far. */
   readonly #accessRecords: Uint8Array[] = [];
   readonly #inventory: Inventory;
   readonly #uploader: Uploader;
@@ -47,7 +50,7 @@ export class Exchange {
   readonly #earlyStart: EarlyStart;
   /** By part: what a device had when the mailbox refused its upload for lack of room (MAIL13). */
   readonly #overflows = new Map<string, { readonly device: string; readonly clock: ReadonlyVectorClock }>();
-  /** After a failure the next upload is as small as it can be: the line may break off large ones. */
+  /** After a failure the next upload is as small as it can be: the connection may interrupt large ones. */
   #hasUploadFailed = false;
 
   /** `noted`: the `summaries` of an earlier exchange. The log must have been read from its disk. */
@@ -75,7 +78,7 @@ export class Exchange {
       ({ device, clock }) => this.#inventory.isWriter(device) && this.#log.lacks(clock) > 0,
     );
   }
-  /** The parts that need not be fetched again. Locks and listings are read anew each time. */
+  /** The parts that need not be fetched again. Access parts and listings are read anew each time. */
   get summaries(): [string, Summary][] {
     const inventory = this.#inventory;
     return this.parts
@@ -98,13 +101,13 @@ export class Exchange {
   *fetch(isVisit: boolean): Steps<MailboxFailure | undefined> {
     const failure = yield* this.#fetchPages(isVisit);
     if (this.#accessRecords.length === 0) return failure;
-    // Some lock parts did not come. Those that did still count.
+    // Some access parts did not arrive. Those that did still count.
     yield* this.#receiveAccessRecords();
     return (yield* wait(this.#ports.isKeyCurrent())) ? failure : 'locked';
   }
 
   /**
-   * All lock parts are heard together: a stolen founder's lock alone would be
+   * All access parts are delivered together: an access list from the founder's stolen device would alone be
    * followed at once, although the owner's offer is in the next part (LOCK38).
    */
   *#receiveAccessRecords(): Steps<void> {
@@ -181,8 +184,8 @@ export class Exchange {
   }
 
   /**
-   * Hands the replica what it lacks, and notes of each part what has proved genuine.
-   * True if another round may get further: packs and single batches can build on each other.
+   * Hands the replica what it lacks, and records for each part what has proved genuine. True if another round
+   * may get further: packs and single batches can build on each other.
    */
   *#settle(): Steps<boolean> {
     const log = this.#log;
@@ -190,13 +193,13 @@ export class Exchange {
     if (open.length === 0) return false;
     const before = log.delivered.length;
     const packs = open.flatMap(([, part]) => part.packs.filter(({ isSettled }) => !isSettled));
-    // Under a lock, packs count only once the records are known, and those may build on the packs.
+    // Under an access list, packs count only once the records are known, and those may build on the packs.
     const records = (packs.length === 0 ? [] : open)
       .flatMap(([, { batches }]) => batches)
       .filter(batch => batch.body.type !== 'operations' && !log.has(batch.id, batch));
     if (records.length > 0) yield* wait(this.#ports.take(records.map(({ bytes }) => bytes)));
     for (const pack of packs) yield* this.#ingestPack(pack);
-    // A lock counts only after those before it, which a pack may have brought.
+    // An access list counts only after the batches before it, which a pack may have brought.
     const early = records.filter(batch => !log.has(batch.id, batch));
     if (early.length > 0) yield* wait(this.#ports.take(early.map(({ bytes }) => bytes)));
     const lacking = open.flatMap(([, { batches }]) => batches.filter(batch => !log.has(batch.id, batch)));
@@ -254,7 +257,7 @@ export class Exchange {
     const lacking = this.#inventory.coverage().gaps(this.#log.durableClock);
     const chosen = (batches: Batch[]) => (upTo ? batches.filter(batch => isWithin(upTo, batch)) : batches);
     const packs = lacking.length >= (this.#ports.history?.()?.unit ?? Infinity);
-    // Packs also take the single batches that they build on, so that a guest can do without those.
+    // Packs also include the single batches that they build on, so that a joiner can do without those.
     let failure = packs
       ? yield* uploader.putAll(
           this.archive.unpacked(),
@@ -263,7 +266,7 @@ export class Exchange {
         )
       : yield* this.#putSingles(lacking, chosen);
     this.#hasUploadFailed = failure !== undefined;
-    // A first part reserves the room for a lock.
+    // A first part reserves the room for an access list.
     if (failure === undefined && (yield* uploader.ownParts()).length === 0)
       failure = yield* uploader.put([], []);
     if (failure === undefined && packs && upTo === undefined) yield* this.archive.list();
@@ -292,7 +295,7 @@ export class Exchange {
     return yield* uploader.putAll(places, batches => uploader.itemsOf(chosen(batches)));
   }
 
-  /** The note is a lock part without batches, since a full mailbox still has room for that. */
+  /** The note is an access part without batches, since a full mailbox still has room for that. */
   *#noteOverflow(): Steps<void> {
     const clock = new Map(this.#log.durableClock);
     if (
@@ -301,7 +304,7 @@ export class Exchange {
       )
     )
       return;
-    // Another tab may have left a real lock in that place.
+    // Another tab may have uploaded a real access list in that part.
     if (!(yield* wait(this.#ports.isKeyCurrent()))) return;
     yield* putPart(this.#ports, this.#keys, [], { isLock: true, replaces: [], seenLocks: [] }, clock);
   }
@@ -367,7 +370,7 @@ export class Exchange {
   }
 }
 
-/** An unsigned batch takes its whole pack along, which must hold nothing later either. */
+/** An unsigned batch brings its whole pack along, which must hold nothing later either. */
 function isWithin(clock: ReadonlyVectorClock, batch: Batch): boolean {
   const alone = { replicaId: batch.replicaId, from: batch.sequence, count: 1 };
   const ranges = batch.pack === undefined || isSigned(batch) ? [alone] : rangesOf(batch.pack.key);

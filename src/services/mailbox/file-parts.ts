@@ -1,6 +1,6 @@
 /**
- * The mailbox for a space's attached files (MAIL15): one part for each encrypted piece. The host cannot
- * tell which file a part belongs to. The log says that (`src/space/mailbox/mailbox-files.ts`).
+ * The mailbox for a space's attached files (MAIL15): one part for each encrypted piece. The host cannot tell
+ * which file a part belongs to. The log records that (`src/space/mailbox/mailbox-files.ts`).
  */
 import { utf8 } from '../../base/bytes.ts';
 import { fileMailboxKeysOf, type MailboxKeys } from './keys.ts';
@@ -15,13 +15,13 @@ export class FileParts {
   readonly keys: MailboxKeys;
   /** As the host last listed them, with our changes since. */
   listed = new Map<string, Part>();
-  /** The default is for released hosts, which name no limit. */
+  /** The default is for older hosts, which name no limit. */
   fileBytesMax = 25 * 1024 * 1024;
   readonly #ports: MailboxPorts;
   /** Our uploads, in order. A listing that was under way may lack the latest. */
   readonly #added: Part[] = [];
 
-  /** `keys`: of the space's mailbox for changes. */
+  /** `keys`: those of the space's mailbox for changes. */
   constructor(ports: MailboxPorts, keys: MailboxKeys) {
     this.#ports = ports;
     this.keys = fileMailboxKeysOf(ports.crypto, keys);
@@ -74,7 +74,7 @@ export class FileParts {
   }
 
   *#put(bytes: Uint8Array, replaces: readonly string[]): Steps<Part | MailboxFailure> {
-    // Lock parts mean nothing here, and must not block uploads.
+    // Access parts mean nothing here, and must not block uploads.
     const seenLocks = [...this.listed.values()].flatMap(({ id, isLock }) => (isLock ? id : []));
     const part = yield* putBytes(this.#ports, this.keys, bytes, { isLock: false, replaces, seenLocks });
     if (typeof part === 'string') return part;

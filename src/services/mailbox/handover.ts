@@ -1,10 +1,11 @@
 /**
- * Leaves the current locks in the mailboxes of earlier keys, and withdraws this device's other parts
- * there (MAIL10). Doing that once is not enough: the host may lose a mailbox at any time, and a device
- * that lacks the lock would then fill it again, for a removed member to read.
+ * Uploads the current access lists to the mailboxes of earlier keys, and withdraws this device's other parts
+ * there (MAIL10). Doing that once is not enough: the host may lose a mailbox at any time, and a device that
+ * lacks the access list would then fill it again, for a removed member to read.
  *
- * Doing it at each opening costs a request and an upload for every lock ever made. So the device notes where it has
- * finished, renews each of those in time, and otherwise checks a sample: a host loses its mailboxes together.
+ * Doing it at each opening costs a request and an upload for every key rotation ever made. So the device
+ * records where it has finished, renews each of those in time, and otherwise checks a sample: a host loses
+ * its mailboxes together.
  */
 import { mailboxAccessBytesMax } from '../../base/limits.ts';
 import { mailboxKeysOf, type MailboxKeys } from './keys.ts';
@@ -19,13 +20,13 @@ export interface EarlierKey {
   readonly storageKey: Uint8Array;
   /** The most needed first; those that do not fit are left out. */
   readonly records: readonly Uint8Array[];
-  /** Somebody may still come with this key, so the lock is left even in an empty mailbox. */
+  /** Somebody may still come with this key, so the access list is uploaded even to an empty mailbox. */
   readonly isExpected: boolean;
-  /** Another admin may have left a lock there that this device does not know (LOCK28). */
+  /** Another admin may have uploaded an access list there that this device does not know (LOCK28). */
   readonly mayHaveRivals: boolean;
 }
 
-/** Set once this device's changes may leave the earlier mailboxes (MAIL20). */
+/** Set once this device's changes may be deleted from the earlier mailboxes (MAIL20). */
 export interface Withdrawal {
   /** The parts of attached files that the new mailbox still lacks. */
   readonly keptFiles: ReadonlySet<string>;
@@ -33,13 +34,16 @@ export interface Withdrawal {
 
 /** What a device knows of one earlier mailbox. */
 export interface EarlierMailbox {
-  /** Of the records that it has left there, or would have. */
+  /** The digest of the records that it has uploaded there, or would have. */
   readonly digest: string;
-  /** When it last left or renewed the lock, or found that none is needed. By the wall clock. */
+  /** When it last uploaded or renewed the access list, or found that none is needed. By the wall clock. */
   readonly refreshedMs: number;
-  /** `needless`: nobody is expected, and the mailbox holds no changes or has an earlier lock. */
+  /** `needless`: nobody is expected, and the mailbox holds no changes or has an earlier access list. */
   readonly lock: 'left' | 'needless';
-  /** Of this device's changes and files. `unchecked`: it has no changes there, and has not looked for files. */
+  /**
+   * The state of this device's changes and files. `unchecked`: it has no changes there, and has not checked
+   * for files.
+   */
   readonly own: 'kept' | 'unchecked' | 'withdrawn';
   /** It holds changes which only their absent uploaders can withdraw. */
   readonly hasLeftovers: boolean;
@@ -58,20 +62,20 @@ export interface HandoverPorts extends MailboxPorts {
 
 type Target = EarlierKey & { readonly keys: MailboxKeys };
 
-/** What a lock part needs beside its batches, with room for their clocks. */
+/** What an access part needs beside its batches, with room for their clocks. */
 const accessOverheadBytes = 4096;
-/** A lock is renewed after this share of the time for which the host keeps it. */
+/** An access list is renewed after this share of the time for which the host keeps it. */
 const renewedAtShare = 0.1;
 const dayMs = 24 * 3_600_000;
 
 export class Handover {
-  /** `refused`: a mailbox has no room for the lock. */
+  /** `refused`: a mailbox has no room for the access list. */
   state: 'pending' | 'done' | 'refused' = 'pending';
   readonly #ports: HandoverPorts;
-  /** By name. A mailbox without an entry is not known to have the lock. */
+  /** By name. A mailbox without an entry is not known to have the access list. */
   readonly #known = new Map<string, EarlierMailbox>();
   readonly #readAccessParts = new Set<string>();
-  /** Of the records, as of the last run. */
+  /** The digest of the records, as of the last run. */
   #digest: string | undefined;
 
   constructor(ports: HandoverPorts) {
@@ -115,7 +119,9 @@ export class Handover {
     yield* wait(notes.storeEarlierMailboxes([...this.#known].filter(([, { own }]) => own === 'withdrawn')));
   }
 
-  /** Takes over the notes that are about these records. Records that come later are left at the next opening. */
+  /**
+   * Loads the notes that are about these records. Records that arrive later are uploaded at the next opening.
+   */
   *#recall(targets: readonly Target[], records: readonly Uint8Array[]): Steps<void> {
     const { crypto, notes } = this.#ports;
     const hashes = records.map(record => toHex(crypto.sha256(record))).sort();
@@ -128,7 +134,7 @@ export class Handover {
     }
   }
 
-  /** The oldest mailbox is where another admin leaves a lock, however long it was away (LOCK28). */
+  /** The oldest mailbox is where another admin uploads an access list, however long it was away (LOCK28). */
   #sampleOf(targets: readonly Target[], isInDoubt: boolean): (Target | undefined)[] {
     const expected = targets.find(({ isExpected }) => isExpected);
     if (!isInDoubt) return [expected];
@@ -161,7 +167,7 @@ export class Handover {
     if (records.length > 0) yield* wait(this.#ports.receiveAccessRecords(records));
   }
 
-  /** `lost`: it needs a lock, although the notes say that it does not. */
+  /** `lost`: it needs an access list, contrary to the notes. */
   *#visit(
     { keys, records, isExpected, mayHaveRivals }: Target,
     withdrawal: Withdrawal | undefined,
@@ -169,7 +175,7 @@ export class Handover {
     const ports = this.#ports;
     const { name, token } = keys;
     const known = this.#known.get(name);
-    // A visit postpones the expiry, so renewing a lock needs no upload.
+    // A visit postpones the expiry, so renewing an access list needs no upload.
     const isRenewal = known !== undefined && this.#isStale(known);
     const reply = yield* wait(
       ports.request({ type: 'fetch', token, isVisit: isRenewal && isExpected, wantsBytes: false, known: [] }),
@@ -185,7 +191,7 @@ export class Handover {
     const hasLock = own.some(({ isLock }) => isLock);
     if (isNeeded && !hasLock && known !== undefined) return 'lost';
     const isLeft = known?.lock === 'left' && hasLock;
-    // Any lock keeps a guest out. Only a member needs the latest.
+    // Any access list keeps a joiner out. Only a member needs the latest.
     const needsLatest = isExpected || hasChanges || (isNeeded && !hasLock);
     const isPutDue = (needsLatest && !isLeft) || (hasChanges && withdrawal !== undefined);
 
@@ -217,7 +223,10 @@ export class Handover {
     return undefined;
   }
 
-  /** The notes go before any lock is put back. Otherwise a crash would leave a sample that hides the other losses. */
+  /**
+   * The notes are deleted before any access list is uploaded again. Otherwise a crash would leave a sample
+   * that hides the other losses.
+   */
   *#forgetAll(): Steps<void> {
     this.state = 'pending';
     this.#known.clear();

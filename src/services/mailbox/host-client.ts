@@ -1,6 +1,6 @@
 /**
- * Speaks to one host in the latest version that it has announced. It remembers each mailbox's list, so that a fetch
- * costs what has changed (MAIL24). Callers always get the whole list.
+ * A client of one host, which uses the latest protocol version that the host has announced. It remembers each
+ * mailbox's list, so that a fetch costs what has changed (MAIL24). Callers always get the whole list.
  */
 import { toHex } from '../../base/bytes.ts';
 import type { Crypto } from '../../base/ports.ts';
@@ -19,7 +19,7 @@ interface List {
 }
 
 export class HostClient {
-  /** Of the protocol, by the host's last answer. */
+  /** The protocol version of the host's last answer. */
   version = 1;
   readonly #crypto: Crypto;
   /** By token. */
@@ -33,7 +33,7 @@ export class HostClient {
     if (this.version > 1) {
       const reply =
         request.type === 'fetch' ? yield* this.#fetchDelta(request, send) : yield* this.#send(request, send);
-      // An older host may have taken the place of the one that we knew.
+      // An older host may have replaced the one that we knew.
       if (reply !== undefined && (reply.type !== 'refused' || reply.reason !== 'malformed')) return reply;
     }
     const reply = yield* this.#send(

@@ -17,7 +17,7 @@ export interface Unsettled {
   readonly batches: readonly Batch[];
   /** `runs`: what the pack has proved to hold of the log. */
   readonly packs: { readonly bytes: Uint8Array; runs: readonly LinkedRun[]; isSettled: boolean }[];
-  /** How often the replica has refused all that it could have taken. */
+  /** How often the replica has refused all that it could have accepted. */
   refusals: number;
 }
 
@@ -42,7 +42,7 @@ export class Inventory {
     this.#log = log;
     this.batchLog = log.inspect(parts => parts.log);
     this.device = device;
-    // The disk may have lost what was taken, or another tab took it.
+    // The disk may have lost what was ingested, or another tab ingested it.
     this.summaries = new Map([...noted].filter(([, { runs }]) => runs.every(run => isLogged(log, run))));
   }
 
@@ -57,7 +57,7 @@ export class Inventory {
     this.covered = this.coverage().count;
   }
 
-  /** Its summary says all that there is to know of it. */
+  /** Whether its summary is final. */
   isSettled({ id, isLock }: Part): boolean {
     return !isLock && this.summaries.has(id) && !this.unsettled.has(id) && !this.listings.has(id);
   }
@@ -98,7 +98,9 @@ export class Inventory {
     this.#labels.set(id, summary);
     for (const oldest of [...this.#labels.keys()].slice(0, -labelsMax)) this.#labels.delete(oldest);
   }
-  /** By part: the labels by which a writer says that a part holds only batches that the log has (MAIL26). */
+  /**
+   * By part: the labels by which a writer states that a part holds only batches that the log has (MAIL26).
+   */
   coveredLabels(): Map<string, Summary> {
     return new Map(
       [...this.#labels].filter(
@@ -108,7 +110,7 @@ export class Inventory {
     );
   }
 
-  /** Takes a writer's word for the parts whose batches the log has already (MAIL17). */
+  /** Trusts a writer's listing for the parts whose batches the log has already (MAIL17). */
   believeListings(): void {
     const claims = new Map([...this.coveredLabels(), ...claimsOf(this.writersListings())]);
     for (const part of this.parts) {
@@ -120,8 +122,8 @@ export class Inventory {
   }
 
   /**
-   * Which of these parts to fetch next: locks and listings, then packs, which may make the others needless.
-   * Anybody's listing may set that order, since a guest does not know the writers yet.
+   * Which of these parts to fetch next: access parts and listings, then packs, which may make the others
+   * needless. Anybody's listing may set that order, since a joiner does not know the writers yet.
    */
   firstOf(unread: readonly Part[]): readonly Part[] {
     const claims = claimsOf(this.listings.values());

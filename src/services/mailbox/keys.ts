@@ -6,11 +6,11 @@ import { concatBytes, fromHex, toHex, utf8, equalBytes } from '../../base/bytes.
 import type { Crypto } from '../../base/ports.ts';
 
 export interface MailboxKeys {
-  /** Sent with every request. It allows fetching and adding, and opens nothing. */
+  /** Sent with every request. It allows fetching and adding, and decrypts nothing. */
   readonly token: Uint8Array;
   /** What the host calls the mailbox on its disk. */
   readonly name: string;
-  /** Seals the parts, as the storage key seals a backup. */
+  /** Encrypts the parts, as the storage key encrypts a backup. */
   readonly sealing: Uint8Array;
 }
 
@@ -20,7 +20,10 @@ export function mailboxKeysOf(crypto: Crypto, storageKey: Uint8Array): MailboxKe
   return { token, name: mailboxNameOf(crypto, token), sealing };
 }
 
-/** Attached files have a mailbox of their own: they cannot crowd out changes, and released devices never fetch them. */
+/**
+ * Attached files have a mailbox of their own: they cannot crowd out changes, and older versions never fetch
+ * them.
+ */
 export const fileMailboxKeysOf = (crypto: Crypto, { sealing }: MailboxKeys): MailboxKeys =>
   mailboxKeysOf(crypto, crypto.hmacSha256(sealing, utf8('peerloom/mailbox-files/v1')));
 
@@ -51,7 +54,7 @@ function derived(crypto: Crypto, { sealing }: MailboxKeys, label: string, owner:
 
 const ownedPrefix = /* @__PURE__ */ utf8('PLOWNED1');
 
-/** Of the mailbox that only `owner` may put into (MAIL23). */
+/** The token of the mailbox to which only `owner` may upload (MAIL23). */
 export const ownedTokenOf = (crypto: Pick<Crypto, 'sha256'>, owner: string): Uint8Array =>
   concatBytes(ownedPrefix, crypto.sha256(fromHex(owner)).subarray(ownedPrefix.length));
 

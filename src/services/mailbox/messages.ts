@@ -13,7 +13,7 @@ import {
 } from '../../base/limits.ts';
 import type { Crypto } from '../../base/ports.ts';
 
-/** The latest that this code speaks. A message has version 1 unless it needs more. */
+/** The latest version that this code supports. A message has version 1 unless it needs more. */
 export const protocolVersion = 2;
 export const digestBytes = 16;
 /** Room for the runs of some seventy logs. */
@@ -21,7 +21,7 @@ export const labelBytesMax = 4096;
 const keyBytes = 32;
 const partIdBytes = 16;
 const signatureBytes = 64;
-/** Each uploader may have a lock part beside the others. */
+/** Each uploader may have an access part beside the others. */
 const listedMax = 2 * mailboxPartsMax;
 
 export const requestBytesMax = mailboxPartBytesMax + listedMax * partIdBytes + labelBytesMax + 256;
@@ -40,7 +40,7 @@ export interface Part {
   readonly id: string;
   /** The upload key that signed it, in hex. No other key can replace it. */
   readonly owner: string;
-  /** It lies in its owner's reserved room, and every other uploader must have seen it. */
+  /** An access part: it lies in its owner's reserved room, and every other uploader must have seen it. */
   readonly isLock: boolean;
   readonly size: number;
 }
@@ -48,7 +48,7 @@ export interface Part {
 export interface Fetch {
   readonly type: 'fetch';
   readonly token: Uint8Array;
-  /** False: only a look, which does not postpone the mailbox's expiry. */
+  /** False: only a poll, which does not postpone the mailbox's expiry. */
   readonly isVisit: boolean;
   /** False: list the parts, and send none. */
   readonly wantsBytes: boolean;
@@ -63,9 +63,9 @@ export interface Put {
   readonly token: Uint8Array;
   readonly owner: string;
   readonly isLock: boolean;
-  /** Parts of the same owner that go once this one is stored. */
+  /** Parts of the same owner that are deleted once this one is stored. */
   readonly replaces: readonly string[];
-  /** The lock parts that the device has read. */
+  /** The access parts that the device has read. */
   readonly seenLocks: readonly string[];
   readonly bytes: Uint8Array;
   /** By `owner`, over `signedPut`. */

@@ -1,4 +1,4 @@
-/** Makes, uploads and opens single parts. A part is a voucher (keys.ts) and then a sealed backup. */
+/** Makes, uploads and decrypts single parts. A part is a voucher (keys.ts) and then an encrypted backup. */
 import { concatBytes, toHex } from '../../base/bytes.ts';
 import { isWeakKey } from '../../base/weak-keys.ts';
 import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
@@ -32,7 +32,7 @@ export const runsOfAll = (contents: readonly Content[]): Run[] =>
   joinRuns(contents.flatMap(({ runs }) => runs));
 
 interface Terms extends Pick<Put, 'isLock' | 'replaces' | 'seenLocks'> {
-  /** What the part's label says, if it gets one. */
+  /** The content of the part's label, if it gets one. */
   readonly summary?: Summary;
 }
 
@@ -94,7 +94,7 @@ export interface OpenedPart {
   readonly clock?: ReadonlyVectorClock;
 }
 
-/** A part that does not open holds nothing. */
+/** A part that does not decrypt holds nothing. */
 export function* openPart(
   ports: MailboxPorts,
   keys: MailboxKeys,

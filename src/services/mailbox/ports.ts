@@ -22,7 +22,7 @@ export function* wait<T>(value: Later<T>): Steps<T> {
   return (yield value) as T;
 }
 
-/** `not-offered`: the server keeps no mailboxes. `locked`: a lock has replaced the key of this one. */
+/** `not-offered`: the server hosts no mailboxes. `locked`: a key rotation has replaced this mailbox's key. */
 export type MailboxFailure = Refusal | 'unreachable' | 'not-offered' | 'locked';
 
 /** An answer comes with the host's headers: `fileLimitHeader`, `keptDaysHeader` and `versionHeader`. */
@@ -74,7 +74,7 @@ export interface MailboxPorts {
   /** The same for a mailbox's name each time, in all tabs of the device. */
   uploadKey(name: string): Later<UploadKey>;
   encrypt(key: Uint8Array, backup: Backup): Later<Uint8Array>;
-  /** Undefined unless the whole file opens. */
+  /** Undefined unless the whole file decrypts. */
   open(key: Uint8Array, file: Uint8Array): Later<Backup | undefined>;
   request(request: Request): Later<Reply>;
   /** Hands batches to the replica, and waits until it has checked them all. */
@@ -83,18 +83,18 @@ export interface MailboxPorts {
   ingestPack?(bytes: Uint8Array): Later<IngestedPack | undefined>;
   /** Undefined while the log is short. */
   history?(): LongLog | undefined;
-  /** The replica is a guest's, and would start from a checkpoint. */
+  /** The replica is a joiner, and would start from a checkpoint. */
   wantsCheckpoint?(): boolean;
   /** Packs are about to come, so their code can load meanwhile. */
   expectPacks?(): void;
-  /** A linked peer is sending the promised history. */
+  /** A linked peer is sending the unverified history. */
   isServedByPeer?(): boolean;
-  /** Waits until what has come of a promised history is verified. */
+  /** Waits until what has arrived of an unverified history is verified. */
   verifyStored?(): Later<unknown>;
   /** As `History.readSome`. */
   readSome(places: readonly number[]): Later<(Batch | undefined)[]>;
-  /** Untrusted bytes that claim to be locks. */
+  /** Untrusted bytes that claim to be access lists. */
   receiveAccessRecords(locks: readonly Uint8Array[]): Later<unknown>;
-  /** False once any tab of the device has a lock that replaces this key, or that leaves it out. */
+  /** False once any tab of the device has an access list that replaces this key, or that omits the device. */
   isKeyCurrent(): Later<boolean>;
 }

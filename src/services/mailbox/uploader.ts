@@ -1,4 +1,4 @@
-/** Puts batches of the log into parts, and notes those in the inventory. */
+/** Puts batches of the log into parts, and records those in the inventory. */
 import { packBatchesMax } from '../../base/limits.ts';
 import { type Batch, isPack, isSigned } from '../../sync/batch.ts';
 import type { Item } from '../../sync/packs/items.ts';
@@ -9,7 +9,7 @@ import { contentOf, putPart, runsOfAll, type Content } from './parts.ts';
 import { wait, type MailboxFailure, type MailboxPorts, type Steps } from './ports.ts';
 import type { Part } from './messages.ts';
 
-/** A slow line uploads this much within the server's time for a request. */
+/** A slow connection uploads this much within the server's time for a request. */
 export const partBytesTarget = 256 * 1024;
 
 export class Uploader {
@@ -33,7 +33,7 @@ export class Uploader {
     return this.#ports.history?.()?.itemsOf(batches, packs) ?? batches.filter(isSigned);
   }
 
-  /** Reads the batches at `places` a pack at a time, and uploads a part whenever one is full. */
+  /** Reads the batches at `logIndexes` a pack at a time, and uploads a part whenever one is full. */
   *putAll(
     places: Uint32Array,
     itemsOf: (batches: Batch[]) => readonly (Batch | Item)[],
@@ -66,7 +66,7 @@ export class Uploader {
     return part.length > 0 ? yield* this.put(part, [], kind) : undefined;
   }
 
-  /** The contents are chosen before the key is checked, so none is from after a lock. */
+  /** The contents are chosen before the key is checked, so none is from after a key rotation. */
   *put(
     contents: readonly Content[],
     replaced: readonly Part[],

@@ -10,7 +10,7 @@ export const bellDays = 60;
 
 export interface Bell {
   readonly endpoint: string;
-  /** As the push service takes it. */
+  /** In the form that the push service accepts. */
   readonly message: Uint8Array;
   readonly expiresMs: number;
   /** PUSH6. Servers of 1.2 ignore it. */
@@ -50,7 +50,7 @@ export async function openBell(
       ? { endpoint, message, expiresMs, ...(kind === 'test' && { isTest: true }) }
       : undefined;
   } catch {
-    // Its sender is a stranger.
+    // Its sender is untrusted.
     return undefined;
   }
 }

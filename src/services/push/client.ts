@@ -39,7 +39,10 @@ export const postBell = (server: string, bell: string): Promise<Response | undef
     signal: AbortSignal.timeout(answerWithinMs),
   }).catch(() => undefined);
 
-/** False if it is worth another try. The server logs a bell that it refuses for good: its ringer could do nothing about that. */
+/**
+ * False if it is worth another try. The server logs a bell that it refuses for good: its sender could do
+ * nothing about that.
+ */
 export async function ring(server: string, bell: string): Promise<boolean> {
   const answer = await postBell(server, bell);
   return answer !== undefined && answer.status < 429 && answer.status !== 408;

@@ -15,7 +15,7 @@ const pointBytes = 65;
 const sizes = Uint8Array.of(0, 0, 16, 0, pointBytes);
 const headerBytes = saltBytes + sizes.length + pointBytes;
 const lastRecord = 2;
-/** So that the length says nothing about the text. */
+/** So that the length reveals nothing about the text. */
 const paddedToBytes = 512;
 
 async function hkdf(
@@ -75,7 +75,7 @@ export async function encrypt(to: Recipient, text: string): Promise<Uint8Array> 
   return concatBytes(header, await crypt('encrypt', to, privateKey, header, record));
 }
 
-/** Rejects unless it opens. */
+/** Rejects unless it decrypts. */
 export async function decrypt(to: Recipient, privateKey: CryptoKey, message: Uint8Array): Promise<string> {
   const record = await crypt(
     'decrypt',

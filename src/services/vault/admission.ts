@@ -4,13 +4,13 @@ import { vaultFilesMax } from '../../base/limits.ts';
 import type { Listing, Refusal, Request, VaultFile } from './messages.ts';
 import { bytesIn } from './plan.ts';
 
-/** A file of which some pieces have come. */
+/** A file of which some pieces have arrived. */
 export interface Upload {
   readonly file: VaultFile;
   readonly received: number;
 }
 
-/** `isOwner`: the link's other end has proven the device key of the keep link. */
+/** `isOwner`: the link's other end has proven the device key of the vault's link. */
 export function refusalOf(
   request: Request,
   isOwner: boolean,

@@ -1,7 +1,7 @@
 /**
- * What a space knows of its vault: one value in the root of its catalogue (VAULT10 to VAULT12 in
- * SPEC.md). Every writer can write there, so the device that set the vault up signs the value.
- * Otherwise a member could name himself as the vault, and be given its next key after his removal.
+ * What a space knows of its vault: one value in the root of its catalogue (VAULT10 to VAULT12 in SPEC.md).
+ * Every writer can write there, so the device that set the vault up signs the value. Otherwise a member could
+ * name itself as the vault, and be given its next key after being removed.
  */
 import { concatBytes, fromHex, toHex, utf8 } from '../../base/bytes.ts';
 import { decode, Writer, type Decoded, type Reader } from '../../base/codec.ts';
@@ -15,22 +15,22 @@ const version = 1;
 const signatureBytes = 64;
 
 export interface Entry extends KeepLink {
-  /** The name that the vault proved when it was first met. */
+  /** The name that the vault proved at the first connection. */
   readonly host: ReplicaId;
-  /** The mark of the storage key under which `key` was drawn. */
+  /** The mark of the storage key under which `key` was generated. */
   readonly mark: string;
-  /** A lock has replaced the key with which the vault was set up. */
+  /** A key rotation has replaced the key with which the vault was set up. */
   readonly isRekeyed: boolean;
-  /** Keys that the vault may still have, the oldest first. None once it was met under `key`. */
+  /** Keys that the vault may still have, the oldest first. None once it was reached under `key`. */
   readonly former: readonly Uint8Array[];
 }
 
-/** Tells two storage keys apart, and gives neither away. */
+/** Distinguishes two storage keys without revealing either. */
 export function markOf(crypto: Crypto, storageKey: Uint8Array): string {
   return toHex(crypto.hashParts('peerloom/vault-mark', [storageKey]).subarray(0, idBytes));
 }
 
-/** After a lock. A vault that was off all the time has the oldest key, so that one always stays. */
+/** After a key rotation. A vault that was off all the time has the oldest key, so that one always stays. */
 export function rekeyed(entry: Entry, key: Uint8Array, mark: string): Entry {
   const former = [...entry.former, entry.key];
   if (former.length > vaultFormerKeysMax) former.splice(1, 1);

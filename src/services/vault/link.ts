@@ -1,6 +1,7 @@
 /**
- * The keep link, and the room in which a vault meets devices. The vault key is drawn at random:
- * nothing of a space is derived from it, or it from a space. Bytes: docs/protocols/vault.md.
+ * The link that sets a vault up (a "keep link"), and the room in which devices connect to the vault. The
+ * vault key is random: nothing of a space is derived from it, or it from a space. Bytes:
+ * docs/protocols/vault.md.
  */
 import { concatBytes, fromBase64Url, toBase64Url, toHex, utf8 } from '../../base/bytes.ts';
 import { idBytes, replicaIdOf, type ReplicaId, type SpaceId } from '../../base/ids.ts';
@@ -31,7 +32,7 @@ export function decodeKeepFragment(fragment: string): KeepLink | undefined {
   return isWeakKey(owner) ? undefined : { key: bytes.slice(2, 2 + keyBytes), owner };
 }
 
-/** What the handshake takes for a space's id. It is the same in every vault's room. */
+/** What the handshake uses as a space's id. It is the same in every vault's room. */
 export const noSpace = '00'.repeat(idBytes) as SpaceId;
 
 /** The name that a device proves in a vault's room. No log of any space has it. */

@@ -11,7 +11,7 @@ const version = 1;
 const nameBytes = 32;
 
 export interface VaultFile {
-  /** SHA-256 of the sealed file, in hex. So it says nothing about what is inside. */
+  /** SHA-256 of the encrypted file, in hex. So it reveals nothing about what is inside. */
   readonly name: string;
   /** A whole space. Any other file holds what came since the file before it. */
   readonly isWhole: boolean;
@@ -19,16 +19,16 @@ export interface VaultFile {
 }
 
 export interface ListedFile extends VaultFile {
-  /** Since the vault took it, by the vault's clock. */
+  /** Since the vault stored it, by the vault's clock. */
   readonly ageMs: number;
   /** What the vault's disk holds under this name has another hash. */
   readonly isDamaged: boolean;
 }
 
 export interface Listing {
-  /** In the order in which the vault took them. */
+  /** In the order in which the vault stored them. */
   readonly files: readonly ListedFile[];
-  /** How much the vault's host lets it keep. */
+  /** How much the vault's host lets it store. */
   readonly bytesMax: number;
 }
 
@@ -41,13 +41,13 @@ export type Request =
   | { readonly type: 'drop'; readonly before: string }
   | { readonly type: 'rekey'; readonly key: Uint8Array };
 
-/** Their places are their codes. */
+/** The index of each is its code. */
 const refusals = [
   /** Not a request of this version. */
   'unknown',
   'not-owner',
   'no-such-file',
-  /** A piece that does not go on where the last one ended, or a file that fits no other. */
+  /** A piece that does not continue where the last one ended, or a file that fits no other. */
   'out-of-turn',
   /** The file's hash is not its name. */
   'wrong-name',

@@ -1,10 +1,10 @@
 /**
  * Which files a device makes, drops and fetches (VAULT6 to VAULT9 in SPEC.md).
  *
- * A vault holds a **chain**: one whole file, then files with what came since. It cannot say what
- * they hold, so the device keeps a receipt of that. The obvious way, to replace the chain whenever
- * it is in doubt, would let a device that was restored from last month replace a good copy by a
- * poor one. So a device first fetches what it cannot vouch for.
+ * A vault holds a **chain**: one whole file, then files with what came since. It cannot read what they hold,
+ * so the device keeps a receipt of that. The obvious way, to replace the chain whenever it is in doubt, would
+ * let a device that was restored from last month replace a good copy by a poor one. So a device first fetches
+ * what it cannot vouch for.
  */
 import { covers, mergeInto, type ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import type { ListedFile, Listing, VaultFile } from './messages.ts';
@@ -19,9 +19,9 @@ export interface Receipt {
   readonly names: readonly string[];
   /** What those files hold together. */
   readonly clock: ReadonlyVectorClock;
-  /** The mark of the storage key that sealed them. */
+  /** The mark of the storage key that encrypted them. */
   readonly mark: string;
-  /** When the vault took the last one, in milliseconds since 1970. */
+  /** When the vault stored the last one, in milliseconds since 1970. */
   readonly wallMs: number;
 }
 
@@ -53,7 +53,7 @@ export function planOf({ files, bytesMax }: Listing, receipt: Receipt | undefine
   return isRenewed ? whole : { type: 'part', since: receipt.clock };
 }
 
-/** The receipt once the vault has taken `file`, which was made from `own`. */
+/** The receipt once the vault has stored `file`, which was made from `own`. */
 export function receiptAfter(
   before: Receipt | undefined,
   file: VaultFile,
@@ -66,13 +66,13 @@ export function receiptAfter(
   return { names: [...(earlier?.names ?? []), file.name], clock, mark: own.mark, wallMs };
 }
 
-/** Whether to go to the vault unasked. A wall clock that was set back holds nothing up. */
+/** Whether an automatic visit to the vault is due. A wall clock that was set back does not delay it. */
 export function isDue(receipt: Receipt | undefined, own: Holding, wallMs: number): boolean {
   if (receipt?.mark !== own.mark) return true;
   return !covers(receipt.clock, own.clock) && Math.abs(wallMs - receipt.wallMs) >= fileEveryMs;
 }
 
-/** The newest comes first. Files before the first whole one belong to none. */
+/** The newest chain comes first. Files before the first whole one belong to none. */
 export function chainsOf(files: readonly ListedFile[]): ListedFile[][] {
   const chains: ListedFile[][] = [];
   for (const file of files) {

@@ -1,4 +1,4 @@
-/** The devices and tabs of one seed on a `VirtualWorld`, and what the checkers are told of them. */
+/** The devices and tabs of one seed on a `VirtualWorld`, and their reports to the checkers. */
 import { equalBytes } from '../../base/bytes.ts';
 import { firstPageIdOf, type BatchId, type DocumentId, type SpaceId } from '../../base/ids.ts';
 import { isReplaced, type Keyring } from '../../base/keyring.ts';
@@ -54,11 +54,11 @@ export class AccessWorld {
   readonly counts = noCounts();
   readonly situations = noSituations();
   readonly hash = new TraceHash();
-  /** The locks of every secret but the first. */
+  /** The access lists of every secret but the first. */
   readonly secrets = new Map<string, readonly BatchId[]>();
-  /** By slot: the wishes that their honest authors were shown as confirmed, and on which device. */
+  /** By slot: the booking requests that their honest authors were shown as confirmed, and on which device. */
   readonly owners = new Map<string, Map<string, AccessDevice>>();
-  /** The node that makes the locks in the end. */
+  /** The node that signs the last access lists. */
   leader = ana;
   /** Until the liveness phase. */
   isTyping = true;
@@ -130,7 +130,7 @@ export class AccessWorld {
   processes(): TabView[] {
     return this.nodes.flatMap(({ process }) => process?.view ?? []);
   }
-  /** If a person can use it now. */
+  /** The tab, if a person can use it now. */
   tab(index: number): TabView | undefined {
     const tab = this.process(index);
     const isRunning = tab?.runtime.state === 'running' && !tab.runtime.mustReopen;
@@ -155,13 +155,13 @@ export class AccessWorld {
     node.process = undefined;
     node.forget();
   }
-  /** The runtime has asked for it. */
+  /** Reloads the tab, as its runtime has asked. */
   reload(node: AccessNode): void {
     this.stop(node, 'close', true);
     this.open(node);
   }
 
-  /** Undefined where nobody books, and for devices that are no members of the group. */
+  /** Undefined where nobody books, and for devices that are no members of the Raft group. */
   bookerFor({ device }: AccessNode, runtime: SpaceRuntime): Booker | undefined {
     const isMember = !/copy|cheat/.test(device.part);
     return isMember && this.plan.deeds.some(({ deed }) => deed.type === 'book')
@@ -245,14 +245,14 @@ export class AccessWorld {
     this.say(node.index, () => `follows ${under.map(id => id.slice(0, 8)).join(' ')}`);
     this.check(() => this.checker.moved(node, before, key.secret, under));
     this.secrets.set(key.secret, under);
-    // Reopening in place reads the log, so only a restart meets the snapshot of the earlier key.
+    // Reopening in place reads the log, so only a restart encounters the snapshot of the earlier key.
     if (node.device.snapshotSecret !== undefined && node.random.below(2) === 0)
       writer.after(1, () => {
         this.stop(node, 'crash');
         this.open(node);
       });
     if (node.random.below(2) === 0) return;
-    // The person has not noticed, and types before the runtime hears that the key is stored, and after.
+    // The person has not noticed, and types before the runtime learns that the key is stored, and after.
     const mark = (): void => writer.view?.mark();
     void Promise.resolve().then(() => writer.whenAwake(mark));
     for (const ms of [10, 20]) writer.after(ms, mark);

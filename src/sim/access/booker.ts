@@ -1,4 +1,4 @@
-/** A tab's group and booking services, on one sheet of slots. */
+/** A tab's Raft group and booking services, on one sheet of slots. */
 import { catalogueIdOf, type DocumentId } from '../../base/ids.ts';
 import {
   addSlotNode,
@@ -39,7 +39,7 @@ export class Booker {
     });
   }
 
-  /** The slots for which its sheet shows that two people had them. */
+  /** The slots that its sheet shows as double-booked. */
   get conflicts(): readonly string[] {
     const known = this.#runtime.replica.group?.view().conflicts ?? [];
     return conflictsIn(this.#sheet.document, sheetId, known, resource => this.#client.owners(resource))
@@ -59,7 +59,10 @@ export class Booker {
     return true;
   }
 
-  /** Its own wishes that it shows as confirmed, and that both its disk's log and its member's have. */
+  /**
+   * Its own booking requests that it shows as confirmed, and that both its stored log and its Raft member's
+   * log have.
+   */
   confirmed(): readonly { readonly name: string; readonly resource: string }[] {
     const { replica } = this.#runtime;
     const { group, deviceId } = replica;

@@ -1,5 +1,5 @@
 /**
- * The rules of src/sync/access/SPEC.md that hold at every moment, judged by `history.ts`. Those that
+ * Checks the rules of src/sync/access/SPEC.md that hold at every moment, judged by `history.ts`. Those that
  * hold in the end are in `play.ts`.
  */
 import { fromHex, toHex } from '../../base/bytes.ts';
@@ -83,16 +83,16 @@ const short = (ids: readonly string[]): string => ids.map(id => id.slice(0, 8)).
 export class AccessChecker implements SyncChecker<TabView> {
   readonly invariant = rules.removed;
   readonly #world: AccessWorld;
-  /** For each tab, what was found to count there. Under one secret that only becomes more. */
+  /** For each tab, what was found to count there. Under one secret that set only grows. */
   readonly #counting = new WeakMap<TabView, Set<BatchId>>();
   readonly #access = new WeakMap<TabView, Access>();
   /** The page of marks as each tab showed it when it was last typed in. */
   readonly #marks = new WeakMap<TabView, string>();
-  /** The same of a node's tab that has closed for a lock. */
+  /** The same for a node's tab that has closed for a key rotation. */
   readonly #owed = new Map<AccessNode, string>();
   readonly #aside = new Set<BatchId>();
   /**
-   * What no lock prevents: a person has accepted the offer of a link to another root that lets Eli in,
+   * What no access list prevents: a person has accepted the offer of a link to another root that admits Eli,
    * or a changed client has taken what it read back to him.
    */
   #isGivenAway = false;
@@ -151,7 +151,7 @@ export class AccessChecker implements SyncChecker<TabView> {
     if (this.#access.get(tab)?.writers.has(written.author) === true) return;
     if (this.#counting.get(tab)?.has(id) === true) return;
     const writers = history.writers(under);
-    // A device that is coming in reads its own words.
+    // A device that is not admitted yet reads its own text.
     if (!tab.replica.isReader) writers.add(tab.device);
     const counting = history.closure(({ author }) => writers.has(author));
     this.#counting.set(tab, counting);
@@ -188,7 +188,7 @@ export class AccessChecker implements SyncChecker<TabView> {
     this.#access.set(tab, gate.access);
   }
 
-  /** Only counts what has reached a gate in vain. */
+  /** Only counts what a gate has refused. */
   checkpoint(tabs: readonly TabView[]): void {
     const world = this.#world;
     const gates = tabs.flatMap(tab => (this.#isJudged(tab) ? (tab.replica.gate ?? []) : []));
@@ -253,7 +253,7 @@ export class AccessChecker implements SyncChecker<TabView> {
     const world = this.#world;
     const { history } = world;
     const { replica, node } = tab;
-    // A checkpoint's version depends on the log's length and forks, not on locks.
+    // A checkpoint's version depends on the log's length and forks, not on access lists.
     if (snapshot && replica.gate === undefined)
       must(
         snapshot.state[0] === 1 || isCheckpoint(snapshot.state),
@@ -266,7 +266,7 @@ export class AccessChecker implements SyncChecker<TabView> {
     }
   }
 
-  /** `under`: the locks of its device's keyring when it began to write. */
+  /** `under`: the access lists of its device's keyring when it began to write. */
   wrote(tab: TabView, bytes: Uint8Array, under: readonly BatchId[]): void {
     const { history } = this.#world;
     const { index: device, isHonest } = tab.node.device;
@@ -374,7 +374,7 @@ export class AccessChecker implements SyncChecker<TabView> {
     );
     this.#pausedAt.set(tab, end);
   }
-  /** For each tab that has stopped: its member, and where that one's log ended. */
+  /** For each tab that has stopped: its Raft member, and where that member's log ended. */
   readonly #pausedAt = new WeakMap<TabView, string>();
 
   sending(tab: TabView, [code]: Uint8Array): void {

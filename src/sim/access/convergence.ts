@@ -53,7 +53,9 @@ export function describe(nodes: readonly AccessNode[]): string {
   return lines.join('; ');
 }
 
-/** Peers link to only one of two copies with the same name, so each gets a turn alone. */
+/**
+ * Lets copies take turns. Peers link to only one of two copies with the same name, so each gets a turn alone.
+ */
 export async function takeTurns(world: AccessWorld, nodes: readonly AccessNode[]): Promise<void> {
   await world.virtual.sleep(reopenedWithinMs);
   const names = nodes.map(node => replicaOf(node)?.replicaId);

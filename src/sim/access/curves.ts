@@ -1,6 +1,6 @@
 /**
- * The Curves port on the simulator's signer. As there, public keys are enough to compute everything,
- * and no simulated peer does: what breaks the curves is not looked for here.
+ * The Curves port on the simulator's signer. As there, public keys are enough to compute everything, and no
+ * simulated peer does: attacks on the curves are out of scope.
  */
 import { toHex } from '../../base/bytes.ts';
 import type { Crypto } from '../../base/ports.ts';
@@ -8,7 +8,7 @@ import type { Curves } from '../../sync/access/curves.ts';
 import { encryptionKeyOf } from '../node.ts';
 import { isSignedBy, signatureOf } from '../signer.ts';
 
-/** What the owners of two sealing keys agree on. */
+/** The shared secret of the owners of two encryption keys. */
 function agreedBy(crypto: Crypto, one: Uint8Array, other: Uint8Array): Uint8Array {
   return crypto.hashParts('agreed', toHex(one) < toHex(other) ? [one, other] : [other, one]);
 }

@@ -1,4 +1,6 @@
-/** Does what people do in a plan. A deed that cannot be done yet is tried again twice a second. */
+/**
+ * Carries out the user actions ("deeds") of a plan. One that cannot be done yet is retried twice a second.
+ */
 import { assertNever } from '../../base/assert.ts';
 import { fromHex, toBase64Url, toHex } from '../../base/bytes.ts';
 import { encodeLinkFragment } from '../../base/space-keys.ts';
@@ -25,7 +27,7 @@ const floodEdits = 32;
 
 export class Deeds {
   readonly #world: AccessWorld;
-  /** Tabs that have been asked for a lock. */
+  /** Tabs that have been asked to rotate the key. */
   readonly #locking = new WeakSet<TabView>();
   /** Those of them whose runtime has yet to answer. */
   readonly #signing = new WeakSet<TabView>();
@@ -92,7 +94,7 @@ export class Deeds {
     }
   }
 
-  /** Somebody has asked for a lock, and the tab has yet to follow it. */
+  /** Somebody has asked for a key rotation, and the tab has yet to follow it. */
   get isLocking(): boolean {
     return this.#world.processes().some(tab => tab.node.device.isHonest && this.#signing.has(tab));
   }
@@ -141,7 +143,7 @@ export class Deeds {
     return link !== undefined;
   }
 
-  /** A restored device is a guest who brings the backup's batches. Its link may have ended by then. */
+  /** A restored device is a joiner that brings the backup's batches. Its link may be invalid by then. */
   #backUp(tab: TabView, { to, afterMs }: Extract<Deed, { type: 'backup' }>): boolean {
     const world = this.#world;
     const link = linkOf(tab, true);
@@ -195,7 +197,7 @@ export class Deeds {
     return true;
   }
 
-  /** It waits until Bo may write under Ana's last locks: who else would go on is not modelled. */
+  /** It waits until Bo may write under Ana's last access lists: who else would continue is not modelled. */
   #lose({ removes, awayMs }: Extract<Deed, { type: 'lose' }>): boolean {
     const world = this.#world;
     const { history } = world;
@@ -229,7 +231,7 @@ export class Deeds {
     return true;
   }
 
-  /** What Ana has built on counts under all her locks. */
+  /** What Ana has built on counts under all her access lists. */
   #rot(device: AccessDevice, record: number | undefined): boolean {
     const world = this.#world;
     const { batch, pack } = device.store.rows;
@@ -266,7 +268,9 @@ export class Deeds {
     return forgeries.length > 0;
   }
 
-  /** First a link with the true root and a key of his own; then, once he has it, one to his own lock. */
+  /**
+   * First a link with the true root and a key of his own; then, once he has it, one to his own access list.
+   */
   #lure(tab: TabView, to: AccessDevice): boolean {
     const world = this.#world;
     if (to.state !== 'member') return true;

@@ -1,4 +1,4 @@
-/** A virtual device with its part in the story, and a clock of its own. */
+/** A virtual device with its role in the plan, and a clock of its own. */
 import { deviceIdOf, type BatchId, type DeviceId } from '../../base/ids.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { DeviceClock } from '../device-clock.ts';
@@ -15,7 +15,7 @@ export class AccessDevice extends VirtualDevice implements Machine {
   readonly isBrowser: boolean;
   /** Only a `member` can be opened. `copied`: it has another's profile, which nobody has opened yet. */
   state: 'blank' | 'copied' | 'member' | 'lost' = 'blank';
-  /** The locks of the last link that a member has given it. */
+  /** The access lists of the last link that a member has given it. */
   invitedTo: readonly BatchId[] | undefined;
   /** The secret under which its snapshot was made. */
   snapshotSecret: string | undefined;

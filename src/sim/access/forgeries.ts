@@ -1,4 +1,4 @@
-/** What a removed device, or a reader with a changed client, tries. None of it may count. */
+/** The forgeries that a removed device, or a reader with a changed client, tries. None of it may count. */
 import type { BatchId } from '../../base/ids.ts';
 import { Gate, type Arrival } from '../../replica/access/gate.ts';
 import { writersIn } from '../../replica/access/new-access-list.ts';
@@ -12,7 +12,7 @@ import { ciphers } from '../year/device.ts';
 import type { TabView } from './tab-view.ts';
 import type { AccessWorld } from './access-world.ts';
 
-/** It keeps its links after it has heard of its removal. */
+/** It keeps its links after it has learned of its removal. */
 export class ChangedAccessLists extends SpaceAccess {
   constructor(...[held, host]: ConstructorParameters<typeof SpaceAccess>) {
     super(held, host, ciphers);
@@ -33,7 +33,7 @@ class ChangedGate extends Gate {
   override note(batch: Batch): void {
     super.note(batch);
     const record = readRecord(batch);
-    // Its own runtime would follow a forged lock, and leave the members alone.
+    // Its own runtime would follow a forged access list, and leave the members alone.
     if (record !== undefined && record.type !== 'lock') this.#all.set(batch.id, record);
   }
   override open(batches: readonly Batch[]): Batch[] {
@@ -50,7 +50,7 @@ export const changedGateOf: typeof gateOf = ({ spaceId, keyring }, deviceKey) =>
   keyring?.key &&
   new ChangedGate({ ...ciphers, spaceId, deviceKey, keyring: { ...keyring, key: keyring.key } });
 
-/** Records under the latest locks that the tab has heard of. */
+/** Records under the latest access lists that the tab has received. */
 export function forgeriesOf(world: AccessWorld, { line, device, replica, node }: TabView): RecordFields[] {
   const { spaceId } = world;
   const [first] = line;

@@ -1,4 +1,4 @@
-/** Stories of locks that once broke something, or that few seeds tell. */
+/** Stories of key rotations that once broke something, or that few seeds produce. */
 import { expect, test } from 'vitest';
 import type { Fault } from '../sync/plan.ts';
 import { ana, bo, cy, eli, type Deed, type AccessPlan, type Part } from './plan.ts';
@@ -55,7 +55,7 @@ test('[LOCK1] a slow tab took its device back to a lock that had lost', { tags: 
 test('[LOCK1] a lock left out a device that was to stay, since its log came while the signer waited', async () => {
   const faults = [
     [0, 3000, { type: 'close', node: bo }],
-    // Before a first lock, its signer waits for every peer's disk.
+    // Before a first access list, its signer waits for every peer's disk.
     [2500, 4000, { type: 'full', device: cy }],
   ] as const;
   expect(await played({ deeds: [[3000, lock(ana, true)]], faults })).toMatchObject({

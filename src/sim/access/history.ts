@@ -1,7 +1,7 @@
 /**
- * Every batch that its author's disk has ever had, and the plain model of what counts among them. It
- * knows who really wrote each, so it checks no signature of a device. Of the production code it uses
- * the decoders alone.
+ * Records every batch that its author's disk has ever had, and the plain model of what counts among them. It
+ * knows who really wrote each, so it checks no signature of a device. Of the production code it uses the
+ * decoders alone.
  */
 import { fromHex } from '../../base/bytes.ts';
 import type { BatchId } from '../../base/ids.ts';
@@ -15,7 +15,7 @@ export interface Written {
   readonly author: string;
   /** Where it was written: copies of a profile have one key. */
   readonly device: number;
-  /** The locks that its tab had followed by then. */
+  /** The access lists that its tab had followed by then. */
   readonly under: readonly BatchId[];
 }
 
@@ -44,7 +44,7 @@ export class History {
   locksOf(ids: readonly BatchId[]): AccessList[] {
     return this.locks.filter(({ batch }) => ids.includes(batch.id));
   }
-  /** The first lock that a lock goes back to, if one signer has made all on the way. */
+  /** The first access list from which a list descends, if one signer has made all in between. */
   firstOf(accessList: AccessList): AccessList | undefined {
     if (accessList.before.length === 0) return accessList;
     const firsts = this.locksOf(accessList.before).map(before => this.firstOf(before));
@@ -53,7 +53,7 @@ export class History {
       firsts.every(first => first?.signer === accessList.signer);
     return isWhole ? firsts[0] : undefined;
   }
-  /** The last locks after a first one, by id. */
+  /** The last access lists after a first one, by id. */
   inForce(first: AccessList): BatchId[] {
     const line = this.locks.filter(accessList => this.firstOf(accessList) === first);
     const ids = line.map(({ batch }) => batch.id);

@@ -1,6 +1,6 @@
 /**
- * What a seed of `locks` decides: a plan of the swarm, who plays which part in it, and what people do
- * about locks. As in the swarm, each seed leaves out about half of what could happen.
+ * The plan of a seed of the scenario `locks`: a swarm plan, each device's role in it, and what people do
+ * about access. As in the swarm, each seed leaves out about half of what could happen.
  */
 import { SeededRandom } from '../../base/random.ts';
 import { longLogBatches } from '../../replica/history/history.ts';
@@ -34,23 +34,25 @@ export type Deed =
   | { readonly type: 'link'; readonly node: number; readonly to: number; readonly edits: boolean }
   /** Disk, keys and keyring go to another device, which stays closed. */
   | { readonly type: 'copy'; readonly device: number; readonly to: number }
-  /** A copy is opened. With `locks` it signs a lock before it goes online. */
+  /** A copy is opened. With `locks` it signs an access list before it goes online. */
   | { readonly type: 'open'; readonly device: number; readonly locks?: { readonly removes: boolean } }
-  /** Ana's devices are gone, for good or for `awayMs`, and Bo offers to go on. */
+  /** Ana's devices are gone, for good or for `awayMs`, and Bo offers to take over. */
   | { readonly type: 'lose'; readonly removes: boolean; readonly awayMs?: number }
   | { readonly type: 'book'; readonly node: number; readonly slot: number }
   /** The node saves a backup and its link, which device `to` opens after `afterMs`. */
   | { readonly type: 'backup'; readonly node: number; readonly to: number; readonly afterMs: number }
-  /** A stored batch or pack rots, which Ana can give back: this one in the order of writing, or any. */
+  /**
+   * A stored batch or pack is corrupted, which Ana can give back: this one in the order of writing, or any.
+   */
   | { readonly type: 'rot'; readonly device: number; readonly record?: number }
   | { readonly type: 'compact'; readonly node: number }
-  /** The node types enough for a snapshot on every device that hears it. */
+  /** The node types enough for a snapshot on every device that receives it. */
   | { readonly type: 'flood'; readonly node: number }
   /** Records that must not count: `forgeries.ts`. */
   | { readonly type: 'forge'; readonly node: number }
   /** All that a device's disk has is read on a node, as a file. */
   | { readonly type: 'file'; readonly device: number; readonly node: number }
-  /** The node goes on alone under a first lock of its own, and sends a member the link. */
+  /** The node continues alone under a first access list of its own, and sends a member the link. */
   | { readonly type: 'lure'; readonly node: number; readonly to: number };
 
 export interface AccessPlan extends Plan {
@@ -74,7 +76,7 @@ const extras: readonly (readonly [Part, oneIn: number])[] = [
   ['cheat', 2],
   ['restored', 3],
 ];
-/** Deeds say who is copied and what may rot, and a wiped device would be a newcomer. */
+/** Deeds determine who is copied and what may rot, and a wiped device would be a newcomer. */
 const leftOut: readonly HarmType[] = ['clone', 'wipe', 'corrupt'];
 
 export function pickAccessPlan(seed: string, minutes: number): AccessPlan {
@@ -121,7 +123,7 @@ class Story {
   /** By node. */
   readonly #devices: readonly number[];
   readonly #safetyMs: number;
-  /** When Ana locks. */
+  /** When Ana rotates the key. */
   readonly #locks: readonly number[];
   /** When she removes Eli. */
   readonly #removal: number;
@@ -152,7 +154,7 @@ class Story {
       this.#at(at, { type: 'lock', node: ana, removes, keepsLink: n === 0 && !removes && chance(random, 2) });
       if (tab !== ana && chance(random, n === 0 ? 6 : 2))
         this.#at(at, { type: 'lock', node: tab, removes: chance(random, 3), keepsLink: false });
-      // Between the lock, the keyring and the next opening.
+      // Between the access list, the keyring and the next opening.
       for (const node of [ana, bo]) {
         if (!chance(random, 3)) continue;
         const harm = chance(random, 2)
@@ -163,7 +165,7 @@ class Story {
     }
   }
 
-  /** A second tab sleeps through the removal, and wakes beside Eli before anybody has told either. */
+  /** A second tab sleeps through the removal, and wakes beside Eli before anybody has notified either. */
   #sleep(): void {
     const random = this.#random;
     for (const [node, device] of this.#devices.entries()) {
@@ -193,7 +195,7 @@ class Story {
       for (const slot of [1, 2]) this.#at(at + between(random, 0.01, 0.25), { type: 'book', node, slot });
   }
 
-  /** Cy misses a lock or all of them: offline, or cut off with Eli. */
+  /** Cy misses a key rotation or all of them: offline, or cut off with Eli. */
   #beAway(): void {
     const random = this.#random;
     if (chance(random, 4)) return;
@@ -209,7 +211,7 @@ class Story {
       chance(random, 3) ? { type: 'offline', node: cy } : { type: 'partition', groups, oneWay: false },
     );
     if (chance(random.split('flood'), 4)) this.#at(from + 0.01, { type: 'flood', node: eli });
-    // The server goes while Cy is being told.
+    // The server goes down while Cy is being notified.
     if (chance(random, 2))
       this.#befall(until + between(random, 0, 500) / this.#safetyMs, 0.02, { type: 'signaling' });
   }

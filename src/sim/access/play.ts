@@ -1,7 +1,7 @@
 /**
- * Plays a plan of `locks`. Safety: as in the swarm. Liveness, twice: those who stay find the last
- * locks and each other with nobody's help; then every other honest device gets a new link, and brings
- * along what it has written meanwhile. Hostile devices stay online throughout.
+ * Runs a plan of the scenario `locks`. Safety: as in the swarm. Liveness, twice: the devices that stay find
+ * the last access lists and each other without help; then every other honest device gets a new link, and
+ * brings along what it has written meanwhile. Hostile devices stay online throughout.
  */
 import { toHex } from '../../base/bytes.ts';
 import type { BatchId } from '../../base/ids.ts';
@@ -25,7 +25,7 @@ import { marksPage, type TabView } from './tab-view.ts';
 import { AccessWorld, type AccessNode } from './access-world.ts';
 
 const lookEveryMs = 500;
-/** Until then the founder's device may still go by the first lock that loses. */
+/** Until then the founder's device may still follow the first access list that loses. */
 const greetedWithinMs = 8000;
 
 export async function runAccessPlan(
@@ -72,7 +72,8 @@ async function live(world: AccessWorld, deeds: Deeds): Promise<void> {
   await tellLeftBehind(world, stayers, others);
   const last = lastLocks(world, leader) ?? [];
   world.situations.stranded += devicesOf(others).filter(device => isLetIn(world, device, last)).length;
-  // No link is made under two locks, and none leads back to a secret that a device has left.
+  // No link is made under two concurrent access lists, and none leads back to a secret that a device has
+  // left.
   const locksAgain = last.length > 1 || world.situations.twoRoots > 0;
   if (locksAgain) {
     await until(world, () => deeds.do({ type: 'lock', node: leader, removes: false, keepsLink: false }));
@@ -87,7 +88,7 @@ async function live(world: AccessWorld, deeds: Deeds): Promise<void> {
   await settle(world, leader, () => honest);
 }
 
-/** Whoever shares a room with a writer that it knows, and that has accepted an offer without it, stops. */
+/** A device must stop if it shares a room with a known writer that has accepted an offer without it. */
 async function tellLeftBehind(
   world: AccessWorld,
   stayers: readonly AccessNode[],
@@ -115,7 +116,7 @@ async function tellLeftBehind(
   );
 }
 
-/** All honest devices have met by now. */
+/** All honest devices have connected by now. */
 async function tellOwners(world: AccessWorld): Promise<void> {
   for (const [slot, owners] of world.owners) {
     const devices = new Set([...owners.values()].filter(device => device.state === 'member'));
@@ -154,8 +155,8 @@ async function until(
 }
 
 /**
- * The locks in force after the leader's last first lock. Of two that were signed at once, that is the
- * one that its device goes by. Undefined while it goes by none that it has signed.
+ * The access lists in force after the leader's last first list. Of two concurrent first lists, that is the
+ * one that its device follows. Undefined while it follows none that it has signed.
  */
 function lastLocks(world: AccessWorld, leader: number): readonly BatchId[] | undefined {
   const { history } = world;
@@ -167,20 +168,23 @@ function lastLocks(world: AccessWorld, leader: number): readonly BatchId[] | und
   return first === undefined ? [] : history.inForce(first);
 }
 
-/** It may write under these locks, or has the link that they keep, or was given one under them. */
+/**
+ * It may write under these access lists, or has the link that they leave valid, or was given one under them.
+ */
 function isLetIn(world: AccessWorld, device: AccessDevice, last: readonly BatchId[]): boolean {
   const { credentials, invitedTo } = device;
   const [accessList, second] = world.history.locksOf(last);
   if (accessList === undefined || (accessList.keptLink && !second && credentials.secret)) return true;
   const key = toHex(device.deviceKey);
-  // A guest that has met nobody yet gives up its key for the next link that it opens, even an older one.
+  // A joiner that has connected to nobody yet gives up its key for the next link that it opens, even an older
+  // one.
   const hasKey =
     isListed(accessList, key) ||
     String(world.secrets.get(credentials.keyring?.key?.secret ?? '')) === String(last);
   return String(invitedTo) === String(last) || (hasKey && world.history.writers(last).has(key));
 }
 
-/** Nothing is promised to a device that shares no room with any that has the locks. */
+/** Nothing is guaranteed to a device that shares no room with any that has the access lists. */
 function stays(
   world: AccessWorld,
   honest: readonly AccessNode[],
@@ -203,8 +207,8 @@ function stays(
 }
 
 /**
- * The founder has signed two first locks, and neither line is sure to let in just a part of the other's
- * devices. Following either could undo a removal.
+ * The founder has signed two first access lists, and neither chain is sure to admit only a subset of the
+ * other's devices. Following either could undo a removal.
  */
 function isParted({ history }: AccessWorld, one: readonly BatchId[], other: readonly BatchId[]): boolean {
   const [ours, theirs] = [one, other].map(
@@ -221,7 +225,7 @@ function isUnder(tab: TabView | undefined, accessLists: readonly BatchId[]): boo
   return tab !== undefined && String(tab.under) === String(accessLists);
 }
 
-/** Waits until those who stay have the same, and judges that. */
+/** Waits until the devices that stay have converged, and checks the result. */
 async function settle(
   world: AccessWorld,
   leader: number,
@@ -240,7 +244,7 @@ async function settle(
       index => !isUnder(world.tab(index), last ?? ['' as BatchId]),
     );
     if (behind.length > 0) return `node ${behind.join(', ')} has not the last locks`;
-    // Where a batch is missing, that says more than clocks do.
+    // A missing batch makes a clearer report than differing clocks.
     judge(world, tabsOf(world, stayers));
     return describe(stayers);
   });

@@ -1,5 +1,5 @@
 /**
- * The signaling server's rooms, in which sessions see each other and send notes about locks. A note is
+ * The signaling server's rooms, in which sessions see each other and send notes about access lists. A note is
  * lost if the network is cut when it arrives. The two then see each other anew, as after reconnecting.
  */
 import type { LinkId } from '../../net/transport.ts';
@@ -32,7 +32,7 @@ export class Signaling {
     }
   }
 
-  /** Announces to this node's seats who has come into sight. */
+  /** Announces to this node's sessions who has become visible. */
   tick(node: AnyNode): void {
     for (const occupant of this.#occupants.values()) {
       if (occupant.node !== node || occupant.onPresent === undefined) continue;

@@ -1,26 +1,26 @@
 /**
- * What must really happen in the seeds, or a rule would hold for lack of a chance to break. Unless a
- * line says otherwise, only honest devices are counted.
+ * Coverage counters: what must happen in the seeds, or a rule would hold vacuously. Unless a line says
+ * otherwise, only honest devices are counted.
  */
 export function noSituations() {
   return {
     locks: 0,
     keptLinks: 0,
-    /** Locks that leave out a device of Eli's that could write. */
+    /** Access lists that leave out a device of Eli's that could write. */
     removals: 0,
-    /** The founder has signed two first locks. */
+    /** The founder has signed two first access lists. */
     twoRoots: 0,
-    /** A device follows two locks at once: only one lists Eli; a device has come in under one. */
+    /** A device follows two access lists at once: only one lists Eli; a device has joined under one. */
     movesToTwo: 0,
     movesToTwoAgainstEli: 0,
     movesToTwoPastAnEntry: 0,
     movesByNote: 0,
     movesByLink: 0,
-    /** A device is back after two locks or more. */
+    /** A device is back after two key rotations or more. */
     movesOverALock: 0,
-    /** A tab ends uncleanly between hearing of a lock and opening again. */
+    /** A tab ends uncleanly between receiving an access list and opening again. */
     crashesWhileMoving: 0,
-    /** A tab is typed in then; on words of a device that the lock leaves out. */
+    /** A tab is typed in during that time; on text of a device that the access list omits. */
     typedWhileMoving: 0,
     typedOnRemoved: 0,
     offersTaken: 0,
@@ -31,7 +31,7 @@ export function noSituations() {
     /** A tab considers an offer that leaves it out: before any acceptance, and after one. */
     leftByOfferAlone: 0,
     leftBehind: 0,
-    /** A tab that has missed its device's lock is about to link, or to write a batch. */
+    /** A tab that has missed its device's access list is about to link, or to write a batch. */
     staleAtLink: 0,
     staleAtBatch: 0,
     /** A new device opens a backup with its link. */
@@ -43,7 +43,7 @@ export function noSituations() {
     entriesByNewcomersLink: 0,
     readersOpened: 0,
     resumesUnderLock: 0,
-    /** A tab starts on a disk whose snapshot or checkpoint is from an earlier key. */
+    /** A tab opens on a disk whose snapshot or checkpoint is from an earlier key. */
     staleSnapshots: 0,
     rotten: 0,
     packsMade: 0,
@@ -53,7 +53,7 @@ export function noSituations() {
     namedBatches: 0,
     /** left out of the log although the disk has them, */
     droppedAtOpening: 0,
-    /** set aside when they came: a removed device's, those of a fork among them, a reader's. */
+    /** set aside when they arrived: a removed device's, those of a fork among them, a reader's. */
     removedAside: 0,
     forksAside: 0,
     readersAside: 0,

@@ -136,7 +136,7 @@ export class TabProcess {
       );
   }
 
-  /** Editors hear of a local edit only after the replica's step. */
+  /** Editors learn of a local edit only after the replica's step. */
   #checkSoon(): void {
     if (this.#isCheckDue) return;
     this.#isCheckDue = true;

@@ -19,7 +19,7 @@ export class TabView implements CheckedReplica {
   readonly runtime: SpaceRuntime;
   readonly replica: Replica;
   readonly mirrors: CheckedReplica['mirrors'];
-  /** The secret under which the replica was opened, and that secret's locks. */
+  /** The secret under which the replica was opened, and that secret's access lists. */
   readonly secret: string;
   readonly under: readonly BatchId[];
   /** The device's key, in hex. */
@@ -60,7 +60,7 @@ export class TabView implements CheckedReplica {
   get acceptedBy(): DeviceId | undefined {
     return this.runtime.locks.loaded?.state.leftBehind?.acceptedBy;
   }
-  /** The secrets in whose rooms it can hear of locks. */
+  /** The secrets in whose rooms it can receive access lists. */
   get rooms(): string[] {
     const { rooms = [], invited } = this.node.device.disk.keyring ?? {};
     return [this.secret, ...[...rooms, invited].flatMap(room => room?.secret ?? [])];
@@ -72,7 +72,7 @@ export class TabView implements CheckedReplica {
   }
 
   edit(documentId: DocumentId, changes: readonly TextChange[]): void {
-    // Past the editor, which is read-only there: the replica itself must refuse.
+    // Bypasses the editor, which is read-only there: the replica itself must refuse.
     if (this.replica.isReader) this.runtime.driver.edit(documentId, changes);
     else this.#write(documentId, changes);
     if (this.node.random.below(4) === 0) this.mark();

@@ -1,4 +1,7 @@
-/** What the worlds of Tendermint and PBFT share: signatures, a member that lies (`liar.ts`), and a check on time. */
+/**
+ * What the worlds of Tendermint and PBFT share: signatures, a Byzantine member (`liar.ts`), and a check on
+ * time.
+ */
 import type { SeededRandom } from '../../base/random.ts';
 import type { BftDriver } from '../../consensus/bft/driver.ts';
 import type { Signing } from '../../consensus/bft/outside.ts';
@@ -14,18 +17,15 @@ import { forgedKey, keyOf, Liar, type Tamper } from './liar.ts';
 import type { GroupPlan } from './plan.ts';
 import { GroupWorld, type AnyChange } from './world.ts';
 
-/** Four are the fewest that bear a liar. */
+/** Four members are the fewest that tolerate a liar. */
 export const least = 4;
 const slowMs = [300, 900] as const;
-/**
- * A clock that counts leases runs fast by so much at most, and a tick is told in whole
- * milliseconds.
- */
+/** A lease clock runs fast by at most this factor, and a tick reports whole milliseconds. */
 const fastest = 1.005;
 /** Signing and verifying take a moment, in which other things happen. */
 const signMs = 3;
 
-/** Of a world in which nobody looks for collisions. */
+/** A weak hash: no simulated member searches for collisions. */
 export const hash = (bytes: Uint8Array): Uint8Array => signatureOf(noKey, bytes).subarray(0, 32);
 const noKey = new Uint8Array(0);
 
@@ -73,7 +73,7 @@ export abstract class ByzantineWorld<
   protected readonly twins: readonly number[];
   readonly #signing: SeededRandom;
   readonly #liar: Liar | undefined;
-  /** What was told last, at one moment, and how much time had passed by then. */
+  /** The time that was last proposed at one moment, and how much time had really passed by then. */
   #told = { atMs: 0, passedMs: 0, toldMs: 0 };
 
   constructor(
@@ -97,7 +97,7 @@ export abstract class ByzantineWorld<
     this.twins = twins;
   }
 
-  /** For the first time, by anybody. */
+  /** Called when any member first decides this index. */
   protected decided(index: number, item: Item): void {
     if (item.type === 'command') this.#checkTime(toldBy(item.data));
     this.committed(
@@ -111,7 +111,7 @@ export abstract class ByzantineWorld<
   #checkTime(toldMs: number): void {
     if (toldMs === 0) return;
     const { nowMs } = this;
-    // A liar may tell it in parts.
+    // A liar may report the time in parts.
     const before = this.#told;
     const { passedMs, toldMs: sumMs } = (this.#told =
       nowMs === before.atMs

@@ -1,4 +1,4 @@
-/** Days and weeks without planned faults: that people come and go is all that happens. */
+/** Runs days and weeks without planned faults: people only come and go. */
 import { violationOf } from '../checker.ts';
 import type { GroupPlan } from './plan.ts';
 import type { GroupOutcome } from './play.ts';

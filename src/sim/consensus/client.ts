@@ -1,7 +1,7 @@
 /**
- * What the people at one device do with the group while its tab is open: registers, transactions
- * over two keys, reads, locks and what they guard, wishes. One operation at a time; whatever is not
- * answered in time is given up, and may have happened.
+ * The client of one device while its tab is open. It uses the group's registers, transactions over two keys,
+ * reads, locks and what they guard, and booking requests. It runs one operation at a time; one that is not
+ * answered in time is given up, and may have taken effect.
  */
 import { utf8 } from '../../base/bytes.ts';
 import type { Clock } from '../../base/ports.ts';
@@ -31,7 +31,7 @@ export interface ClientWorld<D> {
   readonly isCalm: boolean;
   unique(): number;
   later(device: D, ms: number, run: () => void): void;
-  /** Beyond the device: it happens whatever becomes of it. */
+  /** A timer that fires whatever happens to the device. */
   schedule(ms: number, run: () => void): void;
   request(device: D, command: Command, done: (outcome: Outcome) => void): void;
   read(device: D, done: () => void): void;
@@ -42,7 +42,7 @@ const giveUpMs = 8000;
 /** Keys change, so that the histories of each stay short. */
 const keyEveryMs = 10_000;
 const keysAtOnce = 2;
-/** Of the past, when somebody compacts. */
+/** The revisions that a compaction keeps. */
 const keptRevisionsMax = 200;
 const decoder = new TextDecoder();
 const numberOf = (value: Uint8Array | undefined): number | null =>
@@ -55,7 +55,7 @@ export class Client<D extends ClientDevice> {
   readonly #device: D;
   readonly #random: SeededRandom;
   readonly #lane: number;
-  /** Of the operation that is on. */
+  /** Identifies the current operation. */
   #turn = 0;
   #seen = new Map<string, number | null>();
   #watch = new Watch({ from: 'k' }, 1);
@@ -200,7 +200,7 @@ export class Client<D extends ClientDevice> {
     });
   }
 
-  /** Gives up the past, but for a little that the others may still be watching from. */
+  /** Compacts the history, except a little from which the others may still be watching. */
   #compact(): void {
     const revision = (this.#device.driver?.machine.revision ?? 0) - this.#random.below(keptRevisionsMax);
     if (revision <= 0) this.#end();
@@ -219,7 +219,7 @@ export class Client<D extends ClientDevice> {
       this.#acquire(held, lock, lease, 3);
     });
   }
-  /** Again with the lease it has, while another holds the lock. */
+  /** Retries with the same lease while another client holds the lock. */
   #acquire(held: HeldLease, lock: string, lease: number, tries: number): void {
     this.#ask({ type: 'acquire', lock, lease }, acquired => {
       if (acquired.type === 'acquired') {
@@ -244,7 +244,7 @@ export class Client<D extends ClientDevice> {
       this.#end();
       return;
     }
-    // It looked, and then it takes a while, in which the tab may be paused.
+    // It has checked the lock, and the write then takes a while, in which the tab may be paused.
     this.#world.later(this.#device, this.#random.below(60), () => {
       const travelsMs = this.#random.below(4) === 0 ? this.#random.below(6000) : 20;
       this.#world.schedule(travelsMs, () => this.#world.operations.writes(lock, token));
@@ -271,7 +271,7 @@ export class Client<D extends ClientDevice> {
         this.#work(held, lock, lease, token, left - 1);
         return;
       }
-      // Left to run out, at times.
+      // Sometimes the lease is left to expire.
       if (this.#random.below(3) === 0) {
         this.#end();
         return;
@@ -286,7 +286,7 @@ export class Client<D extends ClientDevice> {
   #request(): void {
     const { operations, nowMs } = this.#world;
     const { index } = this.#device;
-    // One of its author's, on whichever of its replicas: two devices share one person here.
+    // A request by the same author, on any of their replicas: two devices share one person here.
     const open = operations.requests.filter(({ author }) => author >> 1 === index >> 1);
     const again = open[open.length - 1 - this.#random.below(4)];
     if (again !== undefined && this.#random.below(3) > 0) {
@@ -349,7 +349,7 @@ export class Client<D extends ClientDevice> {
     });
   }
 
-  /** Whatever changed since it last looked, all of it and in order. */
+  /** Reads all changes since the last poll, in order. */
   #look(): void {
     const { driver, index } = this.#device;
     if (driver === undefined) return;

@@ -1,7 +1,7 @@
 /**
- * The clocks of a device that holds leases: the monotonic one runs a little fast or slow, which is
- * what a lease must bear, and may stop while the device sleeps. The wall clock goes on, drifts
- * less, and is set now and then.
+ * The clocks of a device that holds leases: the monotonic one runs a little fast or slow, which is what a
+ * lease must tolerate, and may stop while the device sleeps. The wall clock keeps running, drifts less, and
+ * is set now and then.
  */
 import type { Clock } from '../../base/ports.ts';
 import { epochMs } from '../device-clock.ts';

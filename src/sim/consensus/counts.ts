@@ -1,4 +1,6 @@
-/** What happened in a group, so that a run that did nothing is not taken for a good one. */
+/**
+ * Counts what happened in a consensus group, so that a run that did nothing is not mistaken for a good one.
+ */
 export type GroupCounts = Record<
   | 'events'
   | 'messages'

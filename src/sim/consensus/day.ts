@@ -1,8 +1,7 @@
 /**
- * A day of a group of tabs: twelve devices whose tabs are closed and opened, a third of them
- * hidden, and a leader that goes by the policy of voters. It measures what people would: how often
- * a lock can be had, and how long nobody leads after a leader is gone. All that is checked in other
- * worlds is checked here too.
+ * Simulates a day of a Raft group of tabs: twelve devices whose tabs are closed and opened, a third of them
+ * hidden, and a leader that follows the voter policy. It measures what users would notice: how often a lock
+ * can be acquired, and how long a failover takes. All checks of the other worlds apply here too.
  */
 import { SeededRandom } from '../../base/random.ts';
 import { must } from '../checker.ts';
@@ -16,9 +15,11 @@ export interface Day {
   readonly name: string;
   readonly plays: string;
   readonly alwaysOn: boolean;
-  /** Mean. */
+  /** The mean. */
   readonly absenceMs: number;
-  /** Share of locks asked for that must be had; checked where a day is long enough to tell. */
+  /**
+   * The share of lock requests that must succeed; checked only if the day is long enough to be significant.
+   */
   readonly least: number;
 }
 export const days: readonly Day[] = [
@@ -48,10 +49,10 @@ export const days: readonly Day[] = [
 const tabs = 12;
 const upLeast = 4;
 const medianLifeMs = 8 * minuteMs;
-/** A lock that is not had within this is not available: as long as a failover may take. */
+/** A lock that is not acquired within this time counts as unavailable: as long as a failover may take. */
 const patienceMs = 4000;
 const failoverMaxMs = 4000;
-/** How late others hear that a device has come or gone. */
+/** How late others learn that a device has come or gone. */
 const presenceMs = 2000;
 const warmUpMs = 5 * minuteMs;
 const tellingMs = 10 * 60 * minuteMs;
@@ -173,7 +174,7 @@ class DayOf implements CalmPlay {
     };
   }
 
-  /** Somebody who is there wants a lock. */
+  /** A device that is present requests a lock. */
   #probe(): void {
     const there = this.world.devices.filter(device => device.isUp && !this.#hidden.has(device));
     const device = there[this.#random.below(Math.max(1, there.length))];
@@ -205,8 +206,7 @@ class DayOf implements CalmPlay {
   }
   #foundLeader(): void {
     if (this.#leaderGoneMs === undefined) return;
-    // Until the first that was asked afterwards is answered, which is later than when it might have
-    // been.
+    // Measured until the first later request is answered, which overestimates the failover.
     this.#failovers.push(this.world.nowMs - this.#leaderGoneMs);
     this.#leaderGoneMs = undefined;
   }

@@ -1,13 +1,13 @@
 /**
- * One log, as seen from outside: what was decided at each index by the member that knew it first,
- * and what every other member must have there.
+ * The decided log, as seen from outside: the value that the first member decided at each index, which every
+ * other member must have there.
  */
 import type { MemberId } from '../../consensus/member.ts';
 import { must } from '../checker.ts';
 
 export class DecidedLog<Value> {
   readonly #isSame: (one: Value, other: Value) => boolean;
-  /** By index; what the group was founded with has none. */
+  /** By index. The founding entry has no value. */
   readonly #values: (Value | undefined)[] = [undefined, undefined];
 
   constructor(isSame: (one: Value, other: Value) => boolean) {
@@ -19,7 +19,7 @@ export class DecidedLog<Value> {
   at(index: number): Value | undefined {
     return this.#values[index];
   }
-  /** `member` takes this as decided. Whether it is the first to. */
+  /** Records that `member` considers this decided. Returns whether it is the first to. */
   see(member: MemberId, index: number, value: Value): boolean {
     if (index > this.lastIndex) {
       must(index === this.lastIndex + 1, 'decisions are seen', () => `${member} applied ${index} before any`);

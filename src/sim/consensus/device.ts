@@ -7,7 +7,7 @@ import type { Signing } from '../../consensus/bft/outside.ts';
 import { BaseDevice } from '../generic/device.ts';
 import type { GroupPlan } from './plan.ts';
 
-/** Members of one device: another store is another member. */
+/** Member ids reserved for one device: a new store makes a new member. */
 const membersOfDevice = 1000;
 export const memberOf = (device: number, store: number): MemberId => 1 + device + membersOfDevice * store;
 export const deviceOf = (member: MemberId): number => (member - 1) % membersOfDevice;
@@ -22,13 +22,13 @@ export class Device<Change, Disk, Driver extends AnyDriver<Change>> extends Base
   #stores = 0;
   writing: { readonly token: number; readonly changes: readonly Change[] } | undefined = undefined;
   hiddenUntilMs = 0;
-  /** The last era it was seen to lead in. */
+  /** The last era (term, ballot, epoch or view) in which it was seen to lead. */
   ledEra = 0;
 
   get isUp(): boolean {
     return this.driver !== undefined;
   }
-  /** With what a member is started for the next time. */
+  /** Prepares the member's next start. */
   begin(plan: GroupPlan, random: SeededRandom): EngineDriverConfig {
     this.life++;
     return {

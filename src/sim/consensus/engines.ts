@@ -1,4 +1,4 @@
-/** The engines whose groups are played, each by a scenario of its name. */
+/** The consensus engines that are simulated, each by a scenario of its name. */
 import { MultiPaxosWorld } from './multi-paxos-world.ts';
 import { PbftWorld } from './pbft-world.ts';
 import type { GroupPlan } from './plan.ts';

@@ -1,6 +1,6 @@
 /**
- * Lets the faults of a plan happen, each where it can be borne: what no protocol survives, a
- * majority of stores lost, shows nothing.
+ * Injects the faults of a plan, each only where it is tolerable: a fault that no protocol survives, such as
+ * losing a majority of stores, shows nothing.
  */
 import type { GroupFault } from './plan.ts';
 import type { GroupWorld } from './world.ts';
@@ -66,8 +66,8 @@ function inflict(world: GroupWorld, fault: GroupFault): void {
 }
 
 /**
- * A leader is cut off with what it alone has accepted, and the next one goes as the first is back:
- * those that are left know different things of the same places in the log.
+ * A leader is cut off with entries that it alone has accepted, and the next one is cut off as the first
+ * returns. The remaining members then have different entries at the same log indexes.
  */
 export function leadersGo(world: GroupWorld): void {
   const { leader, electionMs } = world;

@@ -1,4 +1,4 @@
-/** What the leader does beside: it goes by the policy of voters, as a group of a space does. */
+/** Makes the leader apply the voter policy, as in a space's Raft group. */
 import { VoterPolicy, type Candidate, type PolicyBounds } from '../../consensus/voters/policy.ts';
 import { raftGroupTuningDefault } from '../../replica/raft-group/config.ts';
 import type { RaftDevice, RaftWorld } from './raft-world.ts';

@@ -1,19 +1,18 @@
 /**
- * How people look in: for some minutes, now and then, each on a device of their own. A group of
- * tabs that stay open all day hides what these worlds are about, since there the decider is never
- * away.
+ * Models when people visit: for some minutes, now and then, each on a device of their own. Tabs that stay
+ * open all day would hide what these worlds test, since the decider would never be away.
  */
 import { SeededRandom } from '../../base/random.ts';
 
 export interface Habit {
   readonly name: string;
   readonly plays: string;
-  /** Of each device; the first one founded the group. */
+  /** For each device; the first one founded the Raft group. */
   readonly visitsADay: readonly number[];
   readonly meanMinutes: number;
   /** One more device, which never closes. */
   readonly hasServer: boolean;
-  /** So many times as fast as people: for what goes wrong as pages close and hand the right on. */
+  /** Speeds up time by this factor, to find bugs in handing over as pages close. */
   readonly speed: number;
 }
 const common = { meanMinutes: 20, hasServer: false, speed: 1 };
@@ -67,23 +66,23 @@ export const habits: readonly Habit[] = [
 export interface Visit {
   readonly device: number;
   readonly fromMs: number;
-  /** When its page is hidden; as it closes, unless that was foreseen. */
+  /** When its page is hidden; the time of closing, if that comes without warning. */
   readonly hiddenMs: number;
   readonly untilMs: number;
-  /** Somebody books something. */
+  /** When the visitor books something. */
   readonly requestMs: number;
 }
 
 const minuteMs = 60_000;
 const dayMs = 24 * 60 * minuteMs;
-/** A day begins as they wake. */
+/** The waking hours, with which a day begins. */
 export const wakingMs = 16 * 60 * minuteMs;
-/** In the beginning all are there: somebody shows it to the others. */
+/** At first all are present for this long: somebody shows the space to the others. */
 const togetherMs = 10 * minuteMs;
 /** Half of all pages are hidden for some seconds before they close. */
 const hiddenMsMax = 10_000;
 
-/** Exponential, out of exact arithmetic: the first of many short turns at which it happens. */
+/** An exponential wait from exact arithmetic: the first of many short steps at which the event happens. */
 export function waitOf(random: SeededRandom, meanMs: number): number {
   const turnMs = meanMs / 128;
   let ms = random.fraction() * turnMs;
@@ -91,7 +90,7 @@ export function waitOf(random: SeededRandom, meanMs: number): number {
   return ms;
 }
 
-/** Until some time, in order of their beginnings. Those of one device do not overlap. */
+/** The visits up to some time, ordered by their start. Those of one device do not overlap. */
 export function visitsOf(
   seed: string,
   { visitsADay, meanMinutes, speed }: Habit,
@@ -108,7 +107,7 @@ export function visitsOf(
         spans.push([fromMs, fromMs + minuteMs + waitOf(own, (meanMinutes - 1) * minuteMs)]);
       }
     spans.sort(([a], [b]) => a - b);
-    // One that comes again while it is there stays.
+    // A visit that begins during another extends it.
     const visited: [fromMs: number, untilMs: number][] = [];
     for (const [fromMs, endsMs] of spans) {
       const last = visited.at(-1);

@@ -1,7 +1,6 @@
 /**
- * What must hold of heights, rounds and votes (Buchman, Kwon and Milosevic, section 3): looked at
- * after every event at an honest member and with every message that leaves, with the votes of all
- * in sight, as nobody in the world has them.
+ * The invariants of heights, rounds and votes (Buchman, Kwon and Milosevic, section 3). They are checked
+ * after every event at an honest member and for every message sent, with a global view of all votes.
  */
 import { equalBytes } from '../../base/bytes.ts';
 import type { MemberId } from '../../consensus/member.ts';
@@ -14,15 +13,15 @@ import { must } from '../checker.ts';
 import type { TendermintDevice } from './tendermint-world.ts';
 import type { EngineChecker } from './world.ts';
 
-/** As the paper says it, and not as the code that is looked at does. */
+/** As the paper defines it, independently of the code under test. */
 const isTwoThirds = (part: number, all: number): boolean => part > (2 * all) / 3;
 
-/** All that was ever said of one height, by whomever. */
+/** Everything that anybody has sent for one height. */
 class Height {
   readonly voters: readonly MemberId[];
   /** By stage, round and value. */
   readonly #votes = new Map<string, Set<MemberId>>();
-  /** By stage, round and member: what honest members said. */
+  /** By stage, round and member: what honest members sent. */
   readonly #honest = new Map<string, ValueId | undefined>();
   readonly #locked = new Map<MemberId, { readonly value: ValueId; readonly round: number }>();
   readonly proposed = new Set<string>();
@@ -83,7 +82,7 @@ export class HeightChecker implements EngineChecker<TendermintDevice, ChainChang
     this.#isHonest = isHonest;
     this.#onDecided = onDecided;
   }
-  /** Of the height that nobody has decided yet. */
+  /** The voters of the first undecided height. */
   get voters(): readonly MemberId[] {
     return this.#heights.at(-1)?.voters ?? [];
   }
@@ -91,7 +90,7 @@ export class HeightChecker implements EngineChecker<TendermintDevice, ChainChang
   opened(device: TendermintDevice): void {
     this.#reached.set(device, device.disk.snapshot?.height ?? 0);
   }
-  /** Also what a liar decides is signed by two thirds. */
+  /** Even what a liar decides must be signed by two thirds. */
   after(device: TendermintDevice): void {
     const { member, driver } = device;
     if (driver === undefined) return;
@@ -129,10 +128,10 @@ export class HeightChecker implements EngineChecker<TendermintDevice, ChainChang
   }
 
   written(): void {
-    // What is on a disk is looked at when somebody counts on it.
+    // A disk is checked when a vote relies on it.
   }
   lost(): void {
-    // It comes back under another name, and has said nothing.
+    // It comes back under another name, and has sent nothing.
   }
   sends(device: TendermintDevice, frame: Uint8Array): void {
     if (frame === this.#lastFrame || frame[1] !== 0) return;

@@ -1,7 +1,7 @@
 /**
- * What must hold of epochs and logs (Junqueira, Reed and Serafini, section III; ZooKeeper's own
- * specification): looked at after every event at a member and with every message that leaves, with
- * all disks in sight, as nobody in the world has them.
+ * The invariants of epochs and logs (Junqueira, Reed and Serafini, section III; ZooKeeper's own
+ * specification). They are checked after every event at a member and for every message sent, with a global
+ * view of all disks.
  */
 import { equalBytes } from '../../base/bytes.ts';
 import { majorityVote } from '../../consensus/majority.ts';
@@ -23,7 +23,7 @@ function isSameEntry(one: Entry, other: Entry): boolean {
     return other.value.type === 'command' && equalBytes(one.value.data, other.value.data);
   return other.value.type === 'members' && one.value.voters.join() === other.value.voters.join();
 }
-/** As far as both still have it. */
+/** Compares as far as both still have the entries. */
 const hasSame = (one: History, other: History, index: number): boolean =>
   index < Math.max(one.compacted.index, other.compacted.index) ||
   isSame(one.zxidAt(index), other.zxidAt(index));
@@ -32,13 +32,15 @@ export class HistoryChecker implements EngineChecker<ZabDevice, unknown> {
   readonly #devices: readonly ZabDevice[];
   readonly #onDecided: (index: number, entry: Entry) => void;
   readonly #decided = new DecidedLog(isSameEntry);
-  /** As all decided changes leave it. */
+  /** The voters after all decided changes. */
   #voters: readonly MemberId[];
   readonly #appliedTo = new Map<MemberId, number>();
-  /** Of each epoch, who was established in it. */
+  /** By epoch: its established leader. */
   readonly #led = new Map<number, MemberId>();
   readonly #durable = new Map<MemberId, { readonly accepted: number; readonly current: number }>();
-  /** What those had whose stores are lost: they told of it before, and will not vote again. */
+  /**
+   * The histories of members whose stores are lost: they acknowledged them before, and will not vote again.
+   */
   readonly #lost = new Map<MemberId, History>();
 
   constructor(
@@ -69,8 +71,8 @@ export class HistoryChecker implements EngineChecker<ZabDevice, unknown> {
     const before = this.#appliedTo.get(member) ?? 0;
     must(machine.index >= before, 'applied never falls', () => `of ${member}`);
     for (let at = before + 1; at <= machine.index; at++) {
-      // It may have gone from memory since; but what a snapshot of another's stands for is compared
-      // with the machine.
+      // The entry may have left memory since. What a received snapshot stands for is compared with the state
+      // machine.
       const entry = server.history.at(at) ?? (isOnDisk ? disk.at(at) : undefined);
       if (entry !== undefined && this.#decided.see(member, at, entry)) this.#onFirst(member, at, entry);
     }
@@ -94,7 +96,7 @@ export class HistoryChecker implements EngineChecker<ZabDevice, unknown> {
     );
     if (known !== undefined) return;
     this.#led.set(epoch, member);
-    // One that slept may be established when there is a later one.
+    // A leader that slept may be established after a later one.
     let index = this.committedIndex;
     while ((this.#decided.at(index)?.zxid.epoch ?? 0) > epoch) index--;
     const last = this.#decided.at(index)?.zxid;
@@ -108,7 +110,7 @@ export class HistoryChecker implements EngineChecker<ZabDevice, unknown> {
   #onFollower({ member }: ZabDevice, history: History, leaderId: MemberId): void {
     const leader = this.#devices[deviceOf(leaderId)];
     const server = leader?.member === leaderId ? leader.driver?.server : undefined;
-    // One that was killed and stands again may have forgotten what it sent: it is to find out.
+    // A leader that was killed and is a candidate again may have forgotten what it sent, and has to find out.
     if (server?.isLeading !== true || server.phase !== 'broadcast') return;
     if (server.history.currentEpoch !== history.currentEpoch) return;
     const { lastIndex } = history;

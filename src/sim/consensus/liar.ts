@@ -1,9 +1,9 @@
 /**
- * A member that lies, by twins (Bano and others, *Twins: BFT Systems Made Robust*, 2020): it runs
- * twice, with one key, and who hears which of the two changes all the time. Each is honest for
- * itself, so together they say whatever a liar might say, at the worst moments. Besides, it is
- * silent for a while, at times for good when all else is well; it says things late, and tampers
- * with its messages in the ways that the engine's world knows.
+ * A Byzantine member, made of twins (Bano and others, *Twins: BFT Systems Made Robust*, 2020): it runs twice
+ * with one key, and which twin each device is connected to changes all the time. Each twin is honest by
+ * itself, so together they send whatever a liar might, at the worst moments. It also falls silent for a
+ * while, sometimes for good when nothing else fails; it delays messages, and tampers with them in the ways
+ * that the engine's world defines.
  */
 import { utf8 } from '../../base/bytes.ts';
 import { SeededRandom } from '../../base/random.ts';
@@ -17,7 +17,7 @@ import { signatureOf } from '../signer.ts';
 export const keyOf = (member: MemberId): Uint8Array => utf8(`key of ${member}`);
 export const forgedKey = 'forged';
 
-/** So long everybody hears the same of the two. */
+/** For this long each device stays connected to the same twin. */
 const periodMs = 1500;
 const lateMs = 4000;
 const untrue = encodeItem({ type: 'command', data: encodeEntry({ type: 'advance', byMs: 10_000 }) });
@@ -40,7 +40,7 @@ export class Liar {
   readonly #tamper: Tamper;
   readonly #drawn = new Map<string, number>();
   readonly #goes: boolean;
-  /** One message goes to all, and is changed for all alike. */
+  /** A broadcast is tampered with alike for all recipients. */
   #last: { readonly frame: Uint8Array; readonly said: readonly Uint8Array[] } | undefined = undefined;
 
   constructor(seed: string, tamper: Tamper) {
@@ -49,19 +49,17 @@ export class Liar {
     this.#random = new SeededRandom(`liar ${seed}`);
     this.#goes = this.#random.below(2) === 0;
   }
-  /** Whether this device and this one of the two, 0 or 1, hear each other. */
+  /** Whether this device and this twin, 0 or 1, are connected. */
   hears(device: number, twin: number, nowMs: number): boolean {
     const period = Math.floor(nowMs / periodMs);
     const name = `${device} ${period}`;
     const drawn = this.#drawn.get(name) ?? new SeededRandom(`${this.#seed} ${name}`).below(8);
     this.#drawn.set(name, drawn);
-    // Three times of eight the one, as often the other, else both; now and then nobody.
+    // Three times in eight the first twin, as often the second, else both; now and then neither.
     if (drawn === 7) return period % 4 > 0;
     return drawn === 6 || drawn % 2 === twin;
   }
-  /**
-   * What comes of a message that one of the two sends to somebody. `isCalm`: nothing else fails.
-   */
+  /** What is sent in place of one twin's message. `isCalm`: nothing else fails. */
   says(frame: Uint8Array, isCalm: boolean): readonly Said[] {
     if (isCalm && this.#goes) return [];
     if (this.#last?.frame !== frame) this.#last = { frame, said: this.#changed(frame) };

@@ -1,7 +1,6 @@
 /**
- * What must hold of logs, terms and leaders (Ongaro's thesis, figure 3.2, and sections 3.8, 4.1 and
- * 6.4): looked at after every event at a member, with all members and all disks in sight, as nobody
- * in the world has them.
+ * The invariants of logs, terms and leaders (Ongaro's thesis, figure 3.2, and sections 3.8, 4.1 and 6.4).
+ * They are checked after every event at a member, with a global view of all members and disks.
  */
 import type { Entry } from '../../consensus/raft/entry.ts';
 import type { MemberId } from '../../consensus/member.ts';
@@ -22,7 +21,7 @@ import type { RaftDevice } from './raft-world.ts';
 import type { EngineChecker } from './world.ts';
 import { LogMirror } from './mirror.ts';
 
-/** Terms and indexes of a simulated day stay far below. */
+/** Packs a term and an index into one number. Those of a simulated day stay far below its limits. */
 const key = (term: number, index: number): number => term * 2 ** 28 + index;
 
 const asks = (role: Status['role']): boolean => role === 'pre-candidate' || role === 'candidate';
@@ -47,7 +46,7 @@ export interface Committed {
 export class LogChecker implements EngineChecker<RaftDevice, LogChange> {
   readonly #devices: readonly RaftDevice[];
   readonly #onCommitted: (entry: Entry) => void;
-  /** By index; what the group was founded with has none. */
+  /** By index. The founding entry has no value. */
   readonly #committed: Committed[] = [
     { term: 0, byTerm: 0, hash: 0, entry: undefined },
     { term: 1, byTerm: 1, hash: 0, entry: undefined },
@@ -61,9 +60,9 @@ export class LogChecker implements EngineChecker<RaftDevice, LogChange> {
   readonly #votes = new Map<string, MemberId>();
   readonly #durable = new Map<MemberId, { term: number; commitIndex: number }>();
 
-  /** As all committed changes leave it. */
+  /** The configuration after all committed changes. */
   #configuration: Configuration;
-  /** What those had whose stores are lost: they told of it before, and will not vote again. */
+  /** The logs of members whose stores are lost: they acknowledged them before, and will not vote again. */
   readonly #lost = new Map<MemberId, LogStorage>();
 
   constructor(devices: readonly RaftDevice[], founded: Configuration, onCommitted: (entry: Entry) => void) {
@@ -93,7 +92,7 @@ export class LogChecker implements EngineChecker<RaftDevice, LogChange> {
     this.#bringUpTo(device, status, true);
   }
 
-  /** The disk has it for good. */
+  /** The changes are durable. */
   written(device: RaftDevice, changes: readonly LogChange[]): void {
     const { member, disk } = device;
     for (const { hardState } of changes) {
@@ -184,7 +183,7 @@ export class LogChecker implements EngineChecker<RaftDevice, LogChange> {
     while (at >= firstIndex && mirror.at(at)?.entry.term !== termHere(at)) at--;
     if (role === 'leader' && before.role === 'leader' && before.term === term)
       must(at >= before.lastIndex, 'leader append-only', () => `${member} cut its log to ${at}`);
-    // A snapshot took the place of all, and what was here before it may have been something else.
+    // A snapshot has replaced the whole log, which may have had other entries before.
     const base = this.#committed[firstIndex - 1]?.hash;
     if (mirror.baseIndex < firstIndex && mirror.hashAt(firstIndex - 1) !== base) {
       this.#views.set(member, { ...view, mirror: new LogMirror(firstIndex - 1, base) });
@@ -215,8 +214,8 @@ export class LogChecker implements EngineChecker<RaftDevice, LogChange> {
     const other = this.#leaders.get(term) ?? member;
     must(other === member, 'election safety', () => `${other} and ${member} led in ${term}`);
     this.#leaders.set(term, member);
-    // A candidate that hears late of having won may lead after a later one does, and knows nothing
-    // of what that one committed.
+    // A candidate that learns late that it has won may lead after a later one does, and knows nothing of what
+    // that one committed.
     let index = this.committedIndex;
     while ((this.#committed[index] as Committed).byTerm >= term) index--;
     const last = this.#committed[index] as Committed;
@@ -328,9 +327,9 @@ export class LogChecker implements EngineChecker<RaftDevice, LogChange> {
     return device?.member === voter ? device.disk : this.#lost.get(voter);
   }
 
-  /** Whether any member that may still count goes by a configuration that `says` so. */
+  /** Whether any member that may still count uses a configuration that satisfies the predicate. */
   anyConfiguration(says: (configuration: Configuration) => boolean): boolean {
-    // What is on its way, too, and in the log of one that is down: it may come about.
+    // Also configurations in flight, and in the log of a member that is down: they may still take effect.
     const come = (from: Configuration, entries: Iterable<Entry>): boolean => {
       let configuration = from;
       if (says(configuration)) return true;

@@ -1,13 +1,13 @@
 /**
- * A checker's copy of one member's log: terms, and a hash over each prefix. It costs what changed,
- * not what is there: two logs that end with the same entry are the same (log matching, which is
- * checked here too), so the search for a change begins at the end.
+ * A checker's copy of one member's log: terms, and a hash over each prefix. Its cost is proportional to the
+ * change: two logs that end with the same entry are the same (log matching, which is checked here too), so
+ * the search for a change begins at the end.
  */
 import type { Entry } from '../../consensus/raft/entry.ts';
 
 export interface Mirrored {
   readonly entry: Entry;
-  /** Over the log up to and with this entry. */
+  /** The hash of the log up to and including this entry. */
   readonly hash: number;
 }
 
@@ -23,7 +23,7 @@ export function hashAfter(hash: number, entry: Entry): number {
 }
 
 export class LogMirror {
-  /** Hash of what lies before the first entry; undefined while nobody has told. */
+  /** The hash of the log before the first entry; undefined while it is unknown. */
   #baseHash: number | undefined;
   #baseIndex: number;
   #entries: Mirrored[] = [];
@@ -41,7 +41,7 @@ export class LogMirror {
   get baseIndex(): number {
     return this.#baseIndex;
   }
-  /** Hash of the log up to and with `index`, where that is known here. */
+  /** Hash of the log up to and including `index`, where that is known here. */
   hashAt(index: number): number | undefined {
     return index === this.#baseIndex ? this.#baseHash : this.at(index)?.hash;
   }
@@ -52,11 +52,11 @@ export class LogMirror {
   cutTo(index: number): void {
     if (index < this.lastIndex) this.#entries.length = Math.max(0, index - this.#baseIndex);
   }
-  /** The next one. */
+  /** Appends an entry. */
   push(entry: Entry): Mirrored | undefined {
     const before = this.lastHash;
     if (before === undefined) {
-      // Nobody knows what was before it: it begins with this one.
+      // The earlier entries are unknown: the mirror begins with this one.
       this.#baseIndex = entry.index;
       this.#entries = [];
       return undefined;
@@ -65,7 +65,7 @@ export class LogMirror {
     this.#entries.push(mirrored);
     return mirrored;
   }
-  /** What is committed everywhere is of no more interest. */
+  /** Drops entries that are committed everywhere. */
   forgetTo(index: number): void {
     const count = Math.min(index - this.#baseIndex, this.#entries.length - 1);
     if (count < 512) return;

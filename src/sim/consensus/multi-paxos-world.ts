@@ -1,4 +1,7 @@
-/** A group that Multi-Paxos orders. How many slots may be under way is drawn, and often small. */
+/**
+ * The world of a Multi-Paxos group. The number of slots in flight is picked from the seed, and is often
+ * small.
+ */
 import { SeededRandom } from '../../base/random.ts';
 import type { MemberId } from '../../consensus/member.ts';
 import { multiPaxos, type MultiPaxosDriver } from '../../consensus/multi-paxos/driver.ts';
@@ -31,11 +34,11 @@ export class MultiPaxosWorld extends GroupWorld<SlotChange, MemorySlots, MultiPa
   }
 
   override inflict(fault: GroupFault): void {
-    // Nobody hands over, here.
+    // Multi-Paxos has no leadership transfer.
     if (fault.type === 'hand-over') leadersGo(this);
     if (fault.type !== 'change') return;
     const leaders = this.devices.filter(({ driver, asleep }) => driver?.isLeader === true && !asleep);
-    // One that may not know yet that it leads no more, or the next one in its first moment.
+    // A leader that may not know yet that it is deposed, or the next one in its first moment.
     const leader = leaders[Math.floor(fault.atMs) % Math.max(1, leaders.length)];
     if (leader === undefined || fault.other % 2 === 0)
       this.askNextLeader(next => {
@@ -63,7 +66,7 @@ export class MultiPaxosWorld extends GroupWorld<SlotChange, MemorySlots, MultiPa
       });
   }
 
-  /** One store at a time, and only where a majority is left without it, whomever one goes by. */
+  /** One store at a time, and only if a majority is left without it in every configuration. */
   override mayLose({ member }: MultiPaxosDevice): boolean {
     const present = new Set(this.devices.map(device => device.member));
     return this.#votersAnywhere().every(
@@ -75,7 +78,7 @@ export class MultiPaxosWorld extends GroupWorld<SlotChange, MemorySlots, MultiPa
   #votersAnywhere(): readonly (readonly MemberId[])[] {
     return this.devices.flatMap(({ driver, disk }) => {
       const known = (driver?.members ?? disk.members).voters.map(({ ids }) => ids);
-      // What was accepted may come about.
+      // An accepted change may still take effect.
       const accepted = disk.from(0).flatMap(({ value }) => (value.type === 'members' ? [value.voters] : []));
       return [...known, ...accepted];
     });

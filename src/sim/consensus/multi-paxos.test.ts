@@ -1,4 +1,4 @@
-/** Groups that Multi-Paxos orders; `npm run sim -- --scenario multi-paxos` plays more of them. */
+/** Groups that Multi-Paxos orders; `npm run sim -- --scenario multi-paxos` runs more of them. */
 import { expect, test } from 'vitest';
 import { playedEngines } from './engines.ts';
 import { drawGroup } from './plan.ts';

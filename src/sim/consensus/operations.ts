@@ -1,6 +1,6 @@
 /**
- * What clients were told, over the whole group: histories of registers to be judged when all is
- * over, who holds which lock, what the resource behind it took, and how each wish was decided.
+ * Records the answers that the clients of a group received: register histories to be checked at the end, who
+ * holds which lock, which writes the guarded resource accepted, and how each booking request was decided.
  */
 import { FencedResource, type HeldLease } from '../../consensus/machine/held-lease.ts';
 import type { WishState } from '../../consensus/machine/commands.ts';
@@ -14,7 +14,7 @@ import {
 import { HistoryRecorder } from '../../toolkit/consistency/linearizability/recorder.ts';
 import type { Oracle } from './oracle.ts';
 
-/** A wish as it is kept in its author's document: it outlives every tab. */
+/** A booking request as it is stored in its author's document: it outlives every tab. */
 export interface StoredRequest {
   readonly wish: string;
   readonly author: number;
@@ -68,7 +68,7 @@ export class Operations {
     }
     this.#holders.set(lock, holder);
   }
-  /** It is gone, or has let go. */
+  /** The device is gone, or has released its locks. */
   letGo(device: number): void {
     for (const [lock, holder] of this.#holders) if (holder.device === device) this.#holders.delete(lock);
   }
@@ -88,7 +88,7 @@ export class Operations {
     resource.highest = token;
   }
 
-  /** A client was told so. */
+  /** A client has received this decision. */
   decided(kept: StoredRequest, state: WishState, askedAtMs: number, nowMs: number): void {
     const { wish: requestId, resource } = kept;
     const truth = this.#oracle.machine.wish(requestId);

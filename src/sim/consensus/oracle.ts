@@ -1,6 +1,6 @@
 /**
- * One more machine, which no fault can reach: it applies each entry when it is first committed, and
- * says what the members' machines, and all answers to clients, must agree with.
+ * A reference state machine that no fault can reach. It applies each entry when it is first committed; the
+ * members' machines, and all answers to clients, must agree with it.
  */
 import { equalBytes } from '../../base/bytes.ts';
 import type { Result } from '../../consensus/machine/commands.ts';
@@ -17,10 +17,10 @@ export class Oracle {
   readonly #tokens = new Map<string, number>();
   readonly #owners = new Map<string, string>();
   readonly #guarded = new Map<string, number>();
-  /** The machine as bytes, and how far it was. */
+  /** The encoded machine, and the index at which it was encoded. */
   #bytes = new Uint8Array(0);
   #bytesAt = -1;
-  /** Machines that were the same, and how far they were. */
+  /** Machines that were found equal, and at which index. */
   readonly #same = new WeakMap<Machine, number>();
 
   constructor() {
@@ -56,7 +56,7 @@ export class Oracle {
     const { command } = decoded.value;
     if (command.type === 'acquire' && result.type === 'acquired') {
       const before = this.#tokens.get(command.lock) ?? 0;
-      // Asked again by its holder, it is the same one.
+      // A holder that asks again gets the same token.
       must(result.token >= before, 'tokens rise', () => `${command.lock}: ${result.token} after ${before}`);
       this.#tokens.set(command.lock, result.token);
     }
@@ -95,8 +95,8 @@ export class Oracle {
   }
 
   /**
-   * A member that has applied as much is the same, byte for byte. One that was, and is as far
-   * still, is not asked again.
+   * A member that has applied as many entries must be equal, byte for byte. One that was equal, and has not
+   * advanced, is not compared again.
    */
   compare({
     driver,

@@ -1,4 +1,6 @@
-/** A group that PBFT orders, always with a member that lies. In half of the seeds it is the first primary. */
+/**
+ * The world of a PBFT group, always with a Byzantine member. In half of the seeds that is the first primary.
+ */
 import { toHex } from '../../base/bytes.ts';
 import { SeededRandom } from '../../base/random.ts';
 import type { Decision } from '../../consensus/bft/decisions.ts';

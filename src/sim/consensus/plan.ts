@@ -1,21 +1,20 @@
 /**
- * What happens to a group in one seed: its weather, and everything that goes wrong, drawn before it
- * begins.
+ * The plan of one seed of a consensus group: its network conditions and all faults, generated before the run.
  */
 import { SeededRandom } from '../../base/random.ts';
 
 export type GroupFault = { readonly atMs: number } & (
   | { readonly type: 'crash'; readonly device: number; readonly downMs: number; readonly keepsWrite: boolean }
-  /** `stops`: its monotonic clock, too. */
+  /** `stops`: its monotonic clock stops too. */
   | { readonly type: 'sleep'; readonly device: number; readonly forMs: number; readonly stops: boolean }
   | { readonly type: 'cut'; readonly side: readonly number[]; readonly forMs: number; readonly way: CutWay }
   | { readonly type: 'slow-disk' | 'hidden'; readonly device: number; readonly forMs: number }
   | { readonly type: 'set-wall'; readonly device: number; readonly byMs: number }
   | { readonly type: 'lose-store' | 'clear-store' | 'hand-over'; readonly device: number }
-  /** Its store is gone, and a copy of another's is in its place, whose member runs on. */
+  /** Its store is replaced by a copy of another's, whose member keeps running. */
   | { readonly type: 'copy-store'; readonly device: number; readonly of: number }
   | { readonly type: 'change'; readonly kind: ChangeKind; readonly device: number; readonly other: number }
-  /** For a while: a group in which nobody ever stands would show nothing. */
+  /** Only for a while: a group in which nobody is ever a candidate would show nothing. */
   | { readonly type: 'priority'; readonly device: number; readonly priority: number; readonly forMs: number }
 );
 export type CutWay = 'both' | 'in' | 'out';
@@ -24,7 +23,7 @@ export type ChangeKind = 'add-voter' | 'add-learner' | 'remove' | 'swap' | 'read
 export interface GroupPlan {
   readonly seed: string;
   readonly devices: number;
-  /** The first so many found the group. */
+  /** This many of the first devices found the group. */
   readonly founders: number;
   readonly tickMs: number;
   readonly electionTicks: number;
@@ -50,11 +49,11 @@ export interface GroupPlan {
   readonly rates: readonly number[];
   readonly safetyMs: number;
   readonly faults: readonly GroupFault[];
-  /** Nobody uses it but who plays it. */
+  /** No clients run: only the caller uses the group. */
   readonly silent?: boolean;
 }
 
-/** What a test adds by itself is not drawn: every seed would play another world. */
+/** Faults that only tests add are not generated: that would change the world of every seed. */
 type Kind = Exclude<GroupFault['type'], 'copy-store'>;
 const weights: readonly (readonly [Kind, number])[] = [
   ['crash', 8],
@@ -80,8 +79,8 @@ export function drawGroup(seed: string, minutes: number): GroupPlan {
   const kinds = weights.map(([kind, weight]) => [kind, weight * pick([0, 1, 1, 2])] as const);
   const faults: GroupFault[] = [];
   const rounds = random.split('faults');
-  // Misfortunes come singly, or several at once: a disk that stalls while the leader goes is
-  // another thing than one after the other.
+  // Faults come singly, or several at once: a disk that stalls while the leader fails is another case than
+  // one after the other.
   const together = pick([0, 0, 0.3]);
   for (let atMs = 3000; atMs < safetyMs; atMs += 1 + rounds.below(2 * everyMs)) {
     faults.push(drawFault(rounds, kinds, atMs, devices));

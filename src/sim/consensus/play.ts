@@ -1,7 +1,7 @@
 /**
- * Plays the plan of a group in two phases. Safety: anything goes, and nothing that is checked may
- * break. Liveness: nothing fails any more, and within ten election timeouts a leader is found and
- * every member's request answered; soon after, all have the same.
+ * Runs the plan of a consensus group in two phases. Safety: any fault may happen, and no invariant may break.
+ * Liveness: nothing fails any more, and within ten election timeouts a leader is found and every member's
+ * request answered; soon after, all have converged.
  */
 import { violationOf, must, type Violation } from '../checker.ts';
 import type { DayCounts } from './day.ts';
@@ -63,8 +63,8 @@ function live(world: GroupWorld): void {
   const graceMs = world.graceMs();
   const allowedMs = (timeouts: number): number => graceMs + world.slowness * timeouts * timeoutMs;
   const members = (): GroupWorld['devices'] => world.devices.filter(device => world.isMember(device));
-  // A client that was asking when it healed may have to give up first; so a request of its own
-  // tells.
+  // A client that was waiting when the world healed may have to give up first, so a separate request tests
+  // progress.
   const answered = new Set<number>();
   for (const device of world.devices)
     world.request(device, { type: 'nothing' }, () => answered.add(device.index));

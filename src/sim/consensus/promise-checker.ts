@@ -1,5 +1,6 @@
 /**
- * Promises that leave a member, votes and acknowledgements, are on its disk (thesis, section 3.8).
+ * Checks that a member's votes and acknowledgements are on its disk before they are sent (thesis, section
+ * 3.8).
  */
 import { decodeMessage } from '../../consensus/raft/codec.ts';
 import { must } from '../checker.ts';

@@ -1,6 +1,6 @@
 /**
- * What goes wrong with members of a Raft group alone: changes that are cut off in the middle,
- * hand-over, priority, and members that were removed, emptied and added again.
+ * The faults that only Raft has: interrupted membership changes, leadership transfer, priority, and members
+ * that are removed, emptied and added again.
  */
 import {
   changeConfiguration,
@@ -31,7 +31,7 @@ export function inflictOnRaft(world: RaftWorld, fault: GroupFault, device: RaftD
       if (leader?.driver === undefined || leader.asleep) return;
       world.say(leader, () => 'hands over');
       world.did(leader, leader.driver.handOver());
-      // It hears nothing more, of its successor least of all, and believes to lead for a while.
+      // It receives nothing more, not even from its successor, and believes for a while that it leads.
       if (fault.device % 2 === 0)
         for (const { index } of world.devices)
           if (index !== leader.index) world.cut(index, leader.index, world.nowMs + 3 * world.electionMs);
@@ -45,7 +45,7 @@ export function inflictOnRaft(world: RaftWorld, fault: GroupFault, device: RaftD
       });
       return;
     case 'change': {
-      // One that may not know yet that it leads no more, or the next one in its first moment.
+      // A leader that may not know yet that it is deposed, or the next one in its first moment.
       const leaders = world.devices.filter(({ driver, asleep }) => driver?.isLeader === true && !asleep);
       const leader = leaders[Math.floor(fault.atMs) % Math.max(1, leaders.length)];
       if (leader === undefined || fault.other % 2 === 0)
@@ -67,15 +67,15 @@ function setPriority(device: RaftDevice, priority: number | undefined): void {
 const isMember = (configuration: Configuration, id: MemberId): boolean => membersOf(configuration).has(id);
 
 /**
- * Whether another has forgotten its log and has not got it back. It is a voter again, perhaps, that
- * holds nothing, and may go by what an old message tells it: two such at once could elect each
- * other, and no group promises anything for that.
+ * Whether another member has forgotten its log and has not got it back. It may be a voter again that holds
+ * nothing, and may follow an old message. Two such members could elect each other, and Raft guarantees
+ * nothing then.
  */
 const anotherForgot = ({ devices }: RaftWorld, device: RaftDevice): boolean =>
   devices.some(other => other !== device && hasForgotten(other));
 const hasForgotten = ({ disk, mustReach }: RaftDevice): boolean => disk.hardState.commitIndex < mustReach;
 
-/** Somewhere one is a member that has lost its store. */
+/** Whether some configuration has a member that has lost its store. */
 function isOneGone({ devices, logs }: RaftWorld): boolean {
   const present = new Set(devices.map(({ member }) => member));
   return logs.anyConfiguration(configuration => [...membersOf(configuration)].some(id => !present.has(id)));
@@ -90,14 +90,14 @@ export function mayLoseLog(world: RaftWorld, device: RaftDevice): boolean {
     const halves = outgoing.length > 0 ? [incoming, outgoing] : [incoming];
     return isMember(configuration, device.member) && halves.some(half => half.length < votersLeast);
   };
-  // One that is new and empty has nothing to lose.
+  // A new, empty member has nothing to lose.
   return !logs.anyConfiguration(configuration => configuration.incoming.length > 0 && few(configuration));
 }
 
 /**
- * A member that was removed, and of which nobody thinks otherwise, forgets its log, though not its
- * vote. It may be added again. Nor may anybody think so after a restart: on each disk the removal
- * is committed, and who starts applies that before it stands.
+ * Makes a removed member forget its log, though not its vote. It may be added again. Every member must know
+ * of the removal, also after a restart: it is committed on each disk, and a starting member applies that
+ * before it becomes a candidate.
  */
 function clearStore(world: RaftWorld, device: RaftDevice): boolean {
   const { member, disk } = device;
@@ -105,8 +105,8 @@ function clearStore(world: RaftWorld, device: RaftDevice): boolean {
   const counts = (configuration: Configuration): boolean => isMember(configuration, member);
   if (disk.lastIndex === 0 || anotherForgot(world, device) || isOneGone(world)) return false;
   if (others.some(other => counts(committedOn(other.disk).configuration))) return false;
-  // A newcomer that has a part of the log goes by an old configuration, in which this one would
-  // vote for it with nothing in its log.
+  // A newcomer that has a part of the log uses an old configuration, in which this one would vote for it with
+  // nothing in its log.
   const lastChange = Math.max(...others.map(other => committedOn(other.disk).changedAt));
   const isBehind = ({ member, disk }: RaftDevice): boolean =>
     disk.hardState.commitIndex < lastChange &&
@@ -129,7 +129,7 @@ function clearStore(world: RaftWorld, device: RaftDevice): boolean {
   world.start(device);
   return true;
 }
-/** As all changes leave it that a disk knows to be committed. */
+/** The configuration after all changes that a disk knows to be committed. */
 function committedOn(disk: MemoryLogStorage): {
   readonly configuration: Configuration;
   readonly changedAt: number;
@@ -163,16 +163,13 @@ function addAgain(world: RaftWorld, device: RaftDevice, empties: boolean, untilM
     }
     if (leader?.driver === undefined || leader.asleep) return;
     const wanted = { transition: 'auto', changes: [{ type: 'add-voter', id: device.member }] } as const;
-    // What begins anew has much to write, and its first writes take their time.
+    // An emptied member has much to write, and its first writes are slow.
     if (empties && Math.floor(world.nowMs) % 2 === 0) device.slowDiskUntilMs = world.nowMs + 1000;
     world.did(leader, leader.driver.proposeChange(wanted).effects);
   });
 }
 
-/**
- * A leader goes that has just changed who its members are: others may know of it and not have
- * applied it.
- */
+/** A leader fails just after a membership change: others may know of the change and not have applied it. */
 function leaves(
   world: RaftWorld,
   { device: how, atMs }: GroupFault & { device: number },
@@ -197,15 +194,15 @@ function change(world: RaftWorld, fault: Extract<GroupFault, { type: 'change' }>
   const gone = [...membersOf(configuration)].find(id => !present.has(id));
   const [one, other] = [world.devices[fault.device]?.member, world.devices[fault.other]?.member];
   if (one === undefined || other === undefined) return;
-  // Nobody is sent away while one that votes may hold nothing: the rest would rest on it.
+  // Nobody is removed while a voter may hold nothing: the rest would depend on that voter.
   const forgot = world.devices.some(device => incoming.includes(device.member) && hasForgotten(device));
   const after = new Set(incoming);
   let wanted: ConfigurationChange;
-  // Who has gone for good is removed before anything else.
+  // A member that is gone for good is removed before anything else.
   if (gone !== undefined) {
     wanted = { transition: 'auto', changes: [{ type: 'remove', id: gone }] };
     after.delete(gone);
-    // … in exchange, where there would be too few without it.
+    // … in exchange for another, if there would be too few without it.
     if (after.size < votersLeast && !after.has(one) && one !== gone) {
       wanted = {
         transition: 'auto',
@@ -240,7 +237,7 @@ function change(world: RaftWorld, fault: Extract<GroupFault, { type: 'change' }>
     world.ofNextChange = changed => {
       leaves(world, fault, changed);
     };
-  // In the middle of it the new half, or what leads, is cut off: both halves must still agree.
+  // Midway, the new half or the leader is cut off: both halves must still agree.
   if (fault.kind === 'swap' && fault.device % 2 === 0)
     world.ofNextJoint = ({ index, driver }) => {
       const { incoming: now, outgoing } = driver?.configuration ?? emptyConfiguration;
@@ -258,8 +255,7 @@ function change(world: RaftWorld, fault: Extract<GroupFault, { type: 'change' }>
     };
   if (forgot && incoming.some(id => !after.has(id))) return;
   const comesBack = gone === undefined && fault.kind === 'readd';
-  // While it is small it only grows; and it never gets so small that it cannot lose one, unless for
-  // the moment that one is away.
+  // A small group only grows. It never gets too small to lose a member, except while that one is away.
   const isSmall =
     after.size < Math.min(votersLeast, incoming.length + 1) ||
     (after.size < votersLeast && after.size <= incoming.length);

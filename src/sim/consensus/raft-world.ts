@@ -1,5 +1,5 @@
 /**
- * A group that Raft orders, with what Raft alone has: joint changes, priority, a log to be emptied.
+ * The world of a Raft group, with what only Raft has: joint changes, priority, and logs that can be emptied.
  */
 import {
   emptyConfiguration,
@@ -19,7 +19,7 @@ import { GroupWorld } from './world.ts';
 
 export class RaftDevice extends Device<LogChange, MemoryLogStorage, Driver> {
   priority: number | undefined = undefined;
-  /** It was removed, and has forgotten its log; what comes late may still count on that. */
+  /** It was removed, and has forgotten its log; late messages may still rely on that log. */
   cleared = false;
   /**
    * What was committed when it forgot its log: until it has that again, a copy that was counted is

@@ -1,4 +1,4 @@
-/** Some seconds of what `npm run sim -- --scenario raft` plays for longer. */
+/** Some seconds of what `npm run sim -- --scenario raft` runs for longer. */
 import { expect, test } from 'vitest';
 import { days, playDay } from './day.ts';
 import { playedEngines } from './engines.ts';

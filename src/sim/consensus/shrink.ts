@@ -1,7 +1,7 @@
 /**
- * The least plan that still breaks: the horizon is bisected, then faults are left out in halves,
- * quarters and so on (ddmin, Zeller & Hildebrandt 2002), then what the network does by itself.
- * Every random stream belongs to one concern, so what stays happens much as before.
+ * Shrinks a failing plan: the horizon is bisected, then faults are left out in halves, quarters and so on
+ * (ddmin, Zeller & Hildebrandt 2002), then the network's own loss and delay. Every random stream belongs to
+ * one concern, so what stays happens much as before.
  */
 import type { Plan } from '../generic/plan.ts';
 

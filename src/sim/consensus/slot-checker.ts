@@ -1,7 +1,6 @@
 /**
- * What must hold of ballots and slots (van Renesse and Altinbuken, section 4; Lamport, *Paxos Made
- * Simple*): looked at after every event at a member and with every message that leaves, with all
- * disks in sight, as nobody in the world has them.
+ * The invariants of ballots and slots (van Renesse and Altinbuken, section 4; Lamport, *Paxos Made Simple*).
+ * They are checked after every event at a member and for every message sent, with a global view of all disks.
  */
 import { equalBytes } from '../../base/bytes.ts';
 import type { MemberId } from '../../consensus/member.ts';
@@ -22,20 +21,20 @@ function isSame(one: Value, other: Value): boolean {
   if (one.type === 'command') return other.type === 'command' && equalBytes(one.data, other.data);
   return other.type === 'members' && one.voters.join() === other.voters.join();
 }
-/** Of values that were sent out, so many slots are remembered. */
+/** Sent values are remembered for this many slots. */
 const sentSlotsMax = 4096;
 
 export class SlotChecker implements EngineChecker<MultiPaxosDevice, SlotChange> {
   readonly #devices: readonly MultiPaxosDevice[];
   readonly #onDecided: (index: number, value: Value) => void;
   readonly #decided = new DecidedLog(isSame);
-  /** Reckoned here again: from which slot on who votes. */
+  /** Computed independently here: who votes from which slot on. */
   readonly #voters: Voters[];
   readonly #window: number;
   readonly #appliedTo = new Map<MemberId, number>();
   readonly #led = new Set<string>();
   readonly #durable = new Map<MemberId, { readonly promised: Ballot; readonly decidedTo: number }>();
-  /** What those had whose stores are lost: they told of it before, and will not vote again. */
+  /** The slots of members whose stores are lost: they acknowledged them before, and will not vote again. */
   readonly #lost = new Map<MemberId, MemorySlots>();
   /** By slot and ballot: a ballot has one value for a slot. */
   readonly #sent = new Map<number, Map<string, Value>>();

@@ -1,6 +1,6 @@
 /**
- * A group that Tendermint orders, in most seeds with a member that lies (`liar.ts`). Four are the
- * fewest that bear one.
+ * The world of a Tendermint group, in most seeds with a Byzantine member (`liar.ts`). Four members are the
+ * fewest that tolerate one.
  */
 import { toHex } from '../../base/bytes.ts';
 import { SeededRandom } from '../../base/random.ts';
@@ -17,14 +17,14 @@ import type { GroupFault, GroupPlan } from './plan.ts';
 import { votersAfter } from './voter-changes.ts';
 
 /**
- * A wish for other voters holds for so many election timeouts, and what comes of it is soon known.
+ * A request to change the voters stands for this many election timeouts, and its outcome is known soon after.
  */
 const changeTimeouts = 8;
 
 /** No proposal arrives within the first timeout, so nothing is decided unless timeouts grow. */
 const alwaysLate = { latencyMs: [700, 900], tickMs: 150, electionTicks: 6 } as const;
 
-/** The liar rewrites requests, tells of more time than has passed, and proposes when it is not its turn. */
+/** The liar rewrites requests, reports more time than has passed, and proposes when it is not its turn. */
 const tamperAs =
   (liar: MemberId): Tamper =>
   (bytes, before, random) => {
@@ -67,7 +67,7 @@ export class TendermintWorld extends ByzantineWorld<
   constructor(drawn: GroupPlan, trace?: (line: string) => void) {
     const random = new SeededRandom(`tendermint ${drawn.seed}`);
     const cast = drawCast(drawn, random, random.below(4) > 0);
-    // The host that lets a newcomer in says whom it believes.
+    // The host that admits a newcomer tells it which voters to trust.
     const group = { voters: cast.voters };
     const kind = tendermint(hash, () => group.voters, cast);
     const isAlwaysLate = Number(drawn.seed) % 16 === 5;
@@ -118,7 +118,7 @@ export class TendermintWorld extends ByzantineWorld<
     for (const device of this.devices)
       if (device.driver !== undefined && !device.asleep) this.did(device, device.driver.wishVoters(after));
   }
-  /** One store at a time, and none beside a liar: four bear one of either. */
+  /** One store at a time, and none beside a liar: four members tolerate one of either. */
   override mayLose({ index, member }: TendermintDevice): boolean {
     const { voters } = this.logs;
     const present = new Set(this.devices.map(device => device.member));

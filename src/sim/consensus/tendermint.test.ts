@@ -1,4 +1,4 @@
-/** Some seconds of what `npm run sim -- --scenario tendermint` plays for longer. */
+/** Some seconds of what `npm run sim -- --scenario tendermint` runs for longer. */
 import { expect, test } from 'vitest';
 import { playedEngines } from './engines.ts';
 import { drawGroup } from './plan.ts';
@@ -24,9 +24,9 @@ test('groups agree though one member lies, and the same seed plays the same worl
 });
 
 /**
- * Reads that were asked again and again filled every height of a slow network (500551, 500553), whose
- * first rounds came to nothing (500406, 500738). A liar told true time in two parts (500410).
- * Two of six were locked, and their turn to propose came five rounds later (500182).
+ * Reads that were asked again and again filled every height of a slow network (500551, 500553), whose first
+ * rounds came to nothing (500406, 500738). A liar reported true time in two parts (500410). Two of six were
+ * locked, and their turn to propose came five rounds later (500182).
  */
 test.each(['500551', '500553', '500406', '500738', '500410', '500182'])(
   'seed %s goes on after healing',

@@ -1,8 +1,8 @@
 /**
- * People who look in (habits.ts), with the whole protocol: drivers, disks, messages, elections and
- * joint changes. Each visit somebody books a ticket, on the device that is open, and it is asked
- * for again whenever that is, until the answer is there. All that is checked in other worlds is
- * checked here too, and in the end all meet, and must be able to go on.
+ * Runs people's visits (habits.ts) on the whole protocol: drivers, disks, messages, elections and joint
+ * changes. In each visit somebody books a ticket on the open device, which repeats the request whenever it is
+ * open, until it has the answer. All checks of the other worlds apply here too, and in the end all devices
+ * connect, and must make progress.
  */
 import { SeededRandom } from '../../base/random.ts';
 import { emptyConfiguration, membersOf } from '../../consensus/raft/configuration.ts';
@@ -17,14 +17,14 @@ import { RaftWorld, type RaftDevice } from './raft-world.ts';
 
 export interface VisitCounts {
   visits: number;
-  /** Wishes whose answer was there within ten seconds, on the device that asked. */
+  /** Booking requests whose answer was there within ten seconds, on the device that asked. */
   answeredSoon: number;
   answered: number;
 }
 
 const soonMs = 10_000;
 const { hiddenMs } = raftGroupTuningDefault;
-/** How late others hear that one has closed. */
+/** How late others learn that a device has closed. */
 const presenceMs = 1000;
 const governsEveryMs = 250;
 const meetingMs = 2 * minuteMs;
@@ -131,7 +131,7 @@ class Visits implements CalmPlay {
       this.#attends(device, life);
     });
   }
-  /** While somebody is there. */
+  /** Applies the voter policy while somebody is present. */
   #govern(): void {
     if (this.#isGoverning) return;
     this.#isGoverning = true;
@@ -171,7 +171,8 @@ class Visits implements CalmPlay {
   }
 
   /**
-   * Whatever the last weeks left behind, it goes on: every device becomes a member and is answered.
+   * Whatever the last weeks left behind, the group makes progress: every device becomes a member and is
+   * answered.
    */
   end(): void {
     const { world } = this;

@@ -1,6 +1,6 @@
 /**
- * Changes of members for engines that are told who shall vote, all at once: the faults of a plan as
- * such sets, none of which leaves a group that cannot lose one.
+ * Membership changes for engines that are given the whole set of voters at once. It turns the faults of a
+ * plan into such sets, none of which leaves a group that cannot lose a member.
  */
 import type { MemberId } from '../../consensus/member.ts';
 import type { GroupFault } from './plan.ts';
@@ -30,7 +30,7 @@ export function votersAfter(
     after.add(comes);
   } else if (kind === 'remove' || kind === 'readd') after.delete(one);
   else after.add(one);
-  // While it is small it only grows.
+  // A small group only grows.
   const isSmall = after.size < least && after.size <= voters.length;
   const isSame = after.size === voters.length && voters.every(voter => after.has(voter));
   return isSmall || isSame ? undefined : [...after];

@@ -28,21 +28,23 @@ const hourMs = 60 * minuteMs;
 /** An election, and the two rounds and writes of a joint change. */
 const electionMs = 2000;
 const changeMs = 300;
-/** A leader looks so long after something happened, and so often otherwise. */
+/** A leader reviews the voters this long after something happened, and this often otherwise. */
 const looksMs = [250, 2100, 10_100, 45_300] as const;
 
 const placesInHand = 3;
 const { bounds, hiddenMs } = raftGroupTuningDefault;
 
-/** How each wish was answered: after so many milliseconds, Infinity for never. */
+/** How each booking request was answered: after so many milliseconds, Infinity for never. */
 export interface Waits {
   /** Its own device submits it and learns of the answer, and nobody else. */
   readonly own: number[];
-  /** All who are there carry wishes and answers on. */
+  /** All who are present pass on requests and answers. */
   readonly carried: number[];
   /** … and of places that are alike each device has some in hand. */
   readonly inHand: number[];
-  /** Until the guests' page would say so. Guests ask once in each waking hour, and need a mailbox. */
+  /**
+   * Until the guests' page would show the answer. Guests ask once in each waking hour, and need a mailbox.
+   */
   readonly guests: number[];
 }
 

@@ -1,10 +1,9 @@
 /**
- * A light world for one group of whichever engine: devices with a clock and a disk each, a network
- * between them, and nothing else that the replica has. So a seed of ten minutes takes a second, and
- * what decides, the drivers and all below them, is the very code that ships.
+ * A light world for one consensus group of any engine: devices with a clock and a disk each, a network
+ * between them, and nothing else of a replica. So a seed of ten minutes takes a second, while the drivers and
+ * all below them are the production code.
  *
- * What only one engine has, its checkers and its own ways to change members, is a world that
- * extends this one: engines.ts names them.
+ * What only one engine has, its checkers and its membership changes, is in a subclass; engines.ts lists them.
  */
 import { assertNever } from '../../base/assert.ts';
 import type { EngineDriverConfig, EngineKind } from '../../consensus/driver/driver.ts';
@@ -26,25 +25,25 @@ import type { GroupFault, GroupPlan } from './plan.ts';
 const hiddenTimerMs = 1000;
 /** A write that stalls: longer than an election timeout, at times than several. */
 const stallMs = [1000, 10_000] as const;
-/** One machine after the other, byte for byte with the oracle's. */
+/** This often, the next member's machine is compared with the oracle's, byte for byte. */
 const compareEveryMs = 2000;
 
-/** What one kind of engine is held to, besides what every group is: looked at after each event. */
+/** The invariants of one engine, besides those of every group. They are checked after each event. */
 export interface EngineChecker<D, Change> {
   /** All up to here was decided, no matter who knows it. */
   readonly committedIndex: number;
   readonly leaders: number;
   opened(device: D): void;
   after(device: D): void;
-  /** A message leaves. */
+  /** A message is sent. */
   sends(device: D, frame: Uint8Array): void;
-  /** The disk has it for good. */
+  /** The changes are durable. */
   written(device: D, changes: readonly Change[]): void;
-  /** Its store is gone: what it told of before stays told. */
+  /** Its store is gone; what it acknowledged before still counts. */
   lost(device: D): void;
 }
 
-/** Of all engines; `kept`: with a snapshot. */
+/** A disk change of any engine. `kept`: it stores a snapshot. */
 export interface AnyChange {
   readonly kept?: unknown;
 }
@@ -65,7 +64,7 @@ export abstract class GroupWorld<
   abstract readonly logs: EngineChecker<D, Change>;
   readonly operations: Operations;
   readonly counts = noCounts();
-  /** How much longer than elsewhere what is to happen in the end may take. */
+  /** The factor by which liveness deadlines are longer in this world. */
   readonly slowness: number = 1;
   #ofNextLeader: { ask(device: D): void } | undefined = undefined;
   readonly #asked = new Map<D, Map<string, (outcome: Outcome | undefined) => void>>();
@@ -74,7 +73,7 @@ export abstract class GroupWorld<
   #lanes = 0;
   #unique = 0;
 
-  /** A world that extends it makes its checker, and then begins. */
+  /** A subclass creates its checker, and then starts the world. */
   constructor(
     plan: GroupPlan,
     kind: EngineKind<Change, Disk, Driver>,
@@ -99,7 +98,7 @@ export abstract class GroupWorld<
   protected get founders(): readonly MemberId[] {
     return Array.from({ length: this.plan.founders }, (_, index) => memberOf(index, 0));
   }
-  /** For the first time, by anybody. `changes`: who the members are. */
+  /** Called when any member first commits this index. `changes`: it is a membership change. */
   protected committed(index: number, data: Uint8Array, changes: boolean, author?: MemberId): void {
     this.counts.commits++;
     if (changes) this.counts.changes++;
@@ -113,9 +112,9 @@ export abstract class GroupWorld<
 
   // ── What each engine has its own way for ──────────────────────────────────────────────────────────────────
 
-  /** A fault of which engines know different things, or nothing. */
+  /** Injects a fault that engines handle differently, or not at all. */
   abstract inflict(fault: GroupFault, device: D): void;
-  /** Whether the group can bear that this store is lost. */
+  /** Whether the group can tolerate the loss of this store. */
   abstract mayLose(device: D): boolean;
   /** As its leader sees it. */
   abstract isMember(device: D): boolean;
@@ -127,14 +126,14 @@ export abstract class GroupWorld<
   calm(device: D): void {
     device.slowDiskUntilMs = device.hiddenUntilMs = 0;
   }
-  /** It has done something, and leads. */
+  /** Called after a step of a member that leads. */
   protected leads(_device: D): void {
-    // Nothing, where changes of members are not watched.
+    // Does nothing unless membership changes are watched.
   }
   protected onSigning(device: D, _effect: Signing): void {
     must(false, 'nothing is signed where nobody lies', () => `by ${device.member}`);
   }
-  /** Where what is sent to this member arrives: one that lies may run in two places. */
+  /** The devices that receive this member's messages: a Byzantine member may run on two. */
   protected placesOf(to: MemberId, _from: number): readonly (D | undefined)[] {
     return [this.devices[deviceOf(to)]];
   }
@@ -181,7 +180,7 @@ export abstract class GroupWorld<
       );
     this.#tickLater(device, driver);
   }
-  /** `keepsWrite`: what was being written reached the disk, and nobody was told. */
+  /** `keepsWrite`: what was being written reached the disk, and this was never confirmed. */
   kill(device: D, keepsWrite: boolean): void {
     if (!device.isUp) return;
     this.counts.crashes++;
@@ -235,7 +234,7 @@ export abstract class GroupWorld<
         this.later(device, this.writeMs(device, hangs ? stallMs : undefined), () => {
           this.#toDisk(device, changes);
           device.writing = undefined;
-          // Between the disk and the tab there is a moment, too.
+          // The disk's answer takes a moment to reach the tab.
           this.later(device, this.diskRandom.below(3), () => {
             if (device.driver !== undefined) this.did(device, device.driver.persisted(token));
           });
@@ -333,7 +332,7 @@ export abstract class GroupWorld<
     const { driver, life } = device;
     if (driver === undefined) return;
     if (device.asleep) {
-      // What a frozen tab has in its buffers it hears when it wakes, as far as they reach.
+      // A frozen tab receives what its buffers could hold when it wakes.
       if (device.deferred.length < 500)
         device.deferred.push(() => {
           if (device.life === life) this.#arrive(index, from, device, to, bytes);

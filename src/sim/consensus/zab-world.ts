@@ -1,4 +1,4 @@
-/** A group that Zab orders. */
+/** The world of a Zab group. */
 import type { MemberId } from '../../consensus/member.ts';
 import { zab, type ZabDriver } from '../../consensus/zab/driver.ts';
 import type { History, HistoryChange } from '../../consensus/zab/history.ts';
@@ -30,7 +30,7 @@ export class ZabWorld extends GroupWorld<HistoryChange, History, ZabDriver> {
   override inflict(fault: GroupFault): void {
     if (fault.type !== 'change') return;
     const leaders = this.devices.filter(({ driver, asleep }) => driver?.isLeader === true && !asleep);
-    // One that may not know yet that it leads no more, or the next one in its first moment.
+    // A leader that may not know yet that it is deposed, or the next one in its first moment.
     const leader = leaders[Math.floor(fault.atMs) % Math.max(1, leaders.length)];
     if (leader === undefined || fault.other % 2 === 0)
       this.askNextLeader(next => {
@@ -58,7 +58,7 @@ export class ZabWorld extends GroupWorld<HistoryChange, History, ZabDriver> {
       });
   }
 
-  /** One store at a time, and only where a majority is left without it, whomever one goes by. */
+  /** One store at a time, and only if a majority is left without it in every configuration. */
   override mayLose({ member }: ZabDevice): boolean {
     const present = new Set(this.devices.map(device => device.member));
     const known = this.devices.flatMap(({ driver, disk }) => [

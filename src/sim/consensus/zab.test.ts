@@ -1,4 +1,4 @@
-/** Some seconds of what `npm run sim -- --scenario zab` plays for longer. */
+/** Some seconds of what `npm run sim -- --scenario zab` runs for longer. */
 import { expect, test } from 'vitest';
 import { playedEngines } from './engines.ts';
 import { drawGroup } from './plan.ts';

@@ -1,11 +1,10 @@
 /**
- * A crowd: up to some thousand members in virtual time, each the production membership with its
- * production bytes, over links that are made, lose, delay and end. Without documents, sync and
- * disks, of which a thousand would be too many; the rest of the simulator plays those.
+ * A crowd: up to a few thousand members in virtual time, each running the production membership protocol and
+ * codecs, over links that connect, lose, delay and end. There are no documents, sync or disks, which would
+ * cost too much at this scale; the rest of the simulator covers those.
  *
- * Everything is drawn from the seed. A crash is silent, as a killed tab is; a freeze keeps what
- * arrives until it ends; a throttled node's timers come once a second, while what arrives is taken
- * at once, as browsers do it.
+ * Everything is generated from the seed. A crash is silent, like a killed tab. A frozen node queues what
+ * arrives. A throttled node's timers fire once a second, while messages are handled at once, as in browsers.
  */
 import { assert } from '../../base/assert.ts';
 import type { ReplicaId, SpaceId } from '../../base/ids.ts';
@@ -26,20 +25,20 @@ import { sharedRecords } from './shared-records.ts';
 export interface CrowdOptions {
   readonly seed: number | string;
   readonly crypto: Crypto;
-  /** One way, between any two: each pair draws its own. */
+  /** One-way latency: each pair picks its own from this range. */
   readonly latencyMs: readonly [number, number];
-  /** Of frames on the control lane, 0..1. The data lane repeats what is lost, and is late. */
+  /** The loss rate on the control lane, 0..1. The data lane retransmits what is lost, and is late. */
   readonly loss: number;
   readonly traced?: boolean;
   /**
-   * Whether a meeting place names everyone who is there to everyone, cuts or not; otherwise `start`
-   * says whom one meets.
+   * Whether a signaling server announces everyone to everyone, regardless of cuts; otherwise `start` names
+   * the initial peers.
    */
   readonly meeting?: boolean;
 }
 
 export interface CrowdWatcher {
-  /** `node` takes `replicaId` for this from now on. */
+  /** `node` considers `replicaId` to be in this state from now on. */
   changed?(node: CrowdNode, effect: Extract<MembershipEffect, { type: 'member-changed' }>): void;
   traced?(node: CrowdNode, event: TraceEvent): void;
   stepped?(node: CrowdNode): void;
@@ -53,7 +52,7 @@ export const throttledTickMs = 1000;
 const dialMs = [150, 450] as const;
 /** What a lost frame on the data lane costs until it is repeated. */
 const repeatMs = 300;
-/** Until the meeting place notices that somebody is gone. */
+/** Until the signaling server notices that somebody is gone. */
 const noticedMs = 1000;
 const noState = new Uint8Array(8);
 /** Founders have their links by then. */
@@ -105,9 +104,9 @@ export class Crowd {
   readonly #bySession = new Map<string, CrowdNode>();
   readonly #cuts = new Map<number, number>();
   readonly #decodeRecord = sharedRecords();
-  /** Signatures that hold, so that each is worked out once and not by everyone. */
+  /** Valid signatures, so that each is verified once and not by everyone. */
   readonly #holding = new Set<number>();
-  /** While a crowd is founded nobody says anything of others. */
+  /** While a crowd is founded, nobody gossips about others. */
   #quiet = false;
 
   constructor(options: CrowdOptions) {
@@ -132,7 +131,7 @@ export class Crowd {
     return node;
   }
 
-  /** Opens it, under the id it always has; `meets`: whom the meeting place names. */
+  /** Starts the node under its fixed id. `meets`: the peers that the signaling server announces. */
   start(node: CrowdNode, meets: readonly CrowdNode[]): void {
     this.#bySession.delete(node.sessionName);
     node.session++;
@@ -171,15 +170,15 @@ export class Crowd {
   }
 
   /**
-   * So many at once: a crowd that came together long ago. What they know of each other is given to
-   * them; links are made as ever. If a thousand came one by one, each record that changes meanwhile
-   * would cross every link, and all the time would go to that.
+   * Starts this many at once, as a crowd that formed long ago. They are given each other's records; links are
+   * made as usual. If a thousand joined one by one, each changed record would cross every link, which would
+   * take all the time.
    */
   found(count: number): void {
     const founders = Array.from({ length: count }, () => this.add());
     for (const node of founders) {
       this.start(node, []);
-      // Nobody's timers keep step.
+      // Staggers the nodes' timers.
       this.run(this.nowMs + 1000 / count);
     }
     this.#quiet = true;
@@ -190,7 +189,7 @@ export class Crowd {
     });
     this.#tellAll(founders);
     this.run(this.nowMs + foundingMs);
-    // Records that say who is linked with whom, long before they would be due.
+    // Sends the records that list each node's links, long before they would be due.
     for (const node of founders) this.step(node, { type: 'profile', profile: profileOf(node) });
     this.#tellAll(founders);
     this.run(this.nowMs + 2 * foundingMs);
@@ -208,7 +207,7 @@ export class Crowd {
         this.step(node, { type: 'message', peer, bytes });
   }
 
-  /** Gone without a word; nobody is told, not even by its links. */
+  /** Stops the node silently: not even its links report it. */
   crash(node: CrowdNode): void {
     node.membership = undefined;
     node.links.clear();
@@ -219,7 +218,7 @@ export class Crowd {
     });
   }
 
-  /** Says goodbye, and its links end. */
+  /** Sends a goodbye, and ends its links. */
   leave(node: CrowdNode): void {
     this.step(node, { type: 'leave' });
     for (const peer of [...node.links.keys()]) this.#hangUp(node, peer);
@@ -254,9 +253,7 @@ export class Crowd {
   at(atMs: number, run: () => void): void {
     this.#heap.push(atMs, run);
   }
-  /**
-   * Plays until `untilMs`, or until `done`, which is asked every 10 ms, says so. Whether it did.
-   */
+  /** Runs until `untilMs`, or until `done`, which is polled every 10 ms, is true. Returns whether it was. */
   run(untilMs: number, done?: () => boolean): boolean {
     let askedMs = -Infinity;
     while (this.#heap.nextMs <= untilMs) {
@@ -363,10 +360,7 @@ export class Crowd {
       this.#arrive(peer, node, theirs, bytes);
     });
   }
-  /**
-   * `end`: the receiver's of the connection it came on. What was said before the sender hung up
-   * arrives.
-   */
+  /** `end`: the receiver's end of the connection. What was sent before the sender hung up still arrives. */
   #arrive(peer: CrowdNode, from: CrowdNode, end: End, bytes: Uint8Array): void {
     const take = (): void => {
       if (peer.links.get(from.replicaId) !== end) return;
@@ -450,7 +444,7 @@ function numberOf(signature: Uint8Array): number {
   return number;
 }
 
-/** What leaves as frames. */
+/** The bytes on the wire, with framing. */
 function framedBytes(bytes: Uint8Array): number {
   if (bytes.length <= singlePayloadBytesMax) return bytes.length + 1;
   return encodeFrames(bytes, 0).reduce((sum, frame) => sum + frame.length, 0);

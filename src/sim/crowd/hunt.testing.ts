@@ -1,4 +1,4 @@
-/** Plays crowds until one breaks: what planted bugs are looked for with. */
+/** Runs crowds until one breaks an invariant. It is used to find planted bugs. */
 import { AssertionError } from '../../base/assert.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { sharedHashing } from '../shared-hashing.ts';

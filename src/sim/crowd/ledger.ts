@@ -1,17 +1,16 @@
 /**
- * What must hold of a crowd, whatever befalls it. What really happened stands beside what each
- * member believes: nobody in the crowd can know it.
+ * The invariants of a crowd. The ledger compares what really happened with what each member believes.
  *
- * A member is **hindered** while it is frozen, cut off from anybody, or its session is young, and
- * for a while after: what others then believe of it may be wrong for good reason. Of everyone else:
+ * A member is **hindered** while it is frozen, cut off from anybody, or its session is young, and for a while
+ * after: what others then believe of it may be wrong for good reason. For everyone else:
  *
- *     false-death      nobody takes for dead who is up and unhindered
- *     returned         nobody who was taken for gone is taken for present again, but under a higher incarnation
+ *     false-death      no member that is up and unhindered is declared dead
+ *     returned         a member that was considered gone is present again only under a higher incarnation
  *     reused           no session signs two different records under one incarnation
- *     fell-back        no member's incarnation falls, in anybody's eyes, while it is present
- *     overcounted      nobody is buried with more confirmations than there were accusers
- *     blamed           nobody who wakes up accuses others at once of what it slept through
- *     storm            nobody says hundreds of things between two ticks
+ *     fell-back        no member's incarnation falls, in anybody's view, while it is present
+ *     overcounted      nobody is declared dead with more confirmations than there were accusers
+ *     blamed           a member that wakes up does not at once accuse others of the silence it slept through
+ *     storm            nobody sends hundreds of messages between two ticks
  *     degree           no active view is wider than eight
  */
 import type { ReplicaId } from '../../base/ids.ts';
@@ -32,15 +31,13 @@ export class CrowdViolation extends Error {
   }
 }
 
-/** Of the label that precedes what is signed. */
+/** The length of the label that precedes what is signed. */
 const labelBytes = 'peerloom/member/1'.length;
-/** What was said about somebody under hindrance is under way, and timed, for so long. */
+/** Rumours about a hindered member are in flight, and their timers run, for this long. */
 const aftermathMs = 60_000;
-/**
- * A dozen members that come at once, or wake after a long sleep, say some dozens of things to each.
- */
+/** A dozen members that join at once, or wake after a long sleep, send some dozens of messages to each. */
 const framesMax = 400;
-/** A member that is awake again has heard from nobody yet. */
+/** A member that is awake again has received nothing yet. */
 const wokenMs = 900;
 /** Accusations from before a session began may still be timed in it. */
 const youngMs = 20_000;
@@ -49,7 +46,7 @@ export class CrowdLedger implements CrowdWatcher {
   readonly #crowd: Crowd;
   readonly #hinderedUntilMs = new Map<ReplicaId, number>();
   readonly #startedMs = new Map<ReplicaId, number>();
-  /** By believer: whom it has taken for gone, and under which incarnation. */
+  /** By observer: whom it has considered gone, and under which incarnation. */
   readonly #gone = new Map<CrowdNode, Map<ReplicaId, number>>();
   readonly #believed = new Map<string, number>();
   readonly #signed = new Map<string, string>();
@@ -67,7 +64,7 @@ export class CrowdLedger implements CrowdWatcher {
     crowd.watchers.push(this);
   }
 
-  /** From now on, and for a while after `hinders(node, false)`. */
+  /** Marks the node as hindered from now on, until a while after `hinders(node, false)`. */
   hinders(node: CrowdNode, on: boolean): void {
     this.#hinderedUntilMs.set(node.replicaId, on ? Infinity : this.#crowd.nowMs + aftermathMs);
   }
@@ -133,7 +130,7 @@ export class CrowdLedger implements CrowdWatcher {
       reader.bytes(reader.left);
       return read;
     });
-    // A farewell that was never said shares its incarnation with the record that came instead.
+    // A farewell that was never sent shares its incarnation with the record that came instead.
     if (!head.ok || !head.value.present) return;
     const key = `${node.replicaId} ${String(node.session)} ${String(head.value.incarnation)}`;
     const hex = toHex(message);

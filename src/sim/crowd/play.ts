@@ -1,8 +1,8 @@
 /**
- * A drawn world of a crowd: three to a dozen members on good or bad roads, who crash, reload,
- * leave, sleep, are throttled, cut off from one another and parted into halves. Then everything is
- * mended, and within a while everyone must believe what is true: who is there, who is not, and
- * nothing else; and say nothing else. The ledger looks on all the while.
+ * Runs one seed of a crowd: three to a dozen members on good or bad links, which crash, reload, leave, sleep,
+ * are throttled, cut off from one another and partitioned into halves. Then everything heals, and within a
+ * while everyone must know exactly who is present, and stop gossiping. The ledger checks its invariants
+ * throughout.
  */
 import type { Crypto } from '../../base/ports.ts';
 import { SeededRandom } from '../../base/random.ts';
@@ -11,11 +11,11 @@ import { Crowd, throttledTickMs, type CrowdNode } from './crowd.ts';
 import { CrowdLedger, CrowdViolation } from './ledger.ts';
 
 /**
- * After everything is mended: the longest suspicion, stretched by those whose health is worst, and
- * some rounds to tell.
+ * After healing: the longest suspicion, prolonged by the members whose local health is worst, and some rounds
+ * of gossip.
  */
 const settleMs = 180_000;
-/** Nobody who is up and well takes longer to see a crash, once nothing else befalls anybody. */
+/** Nobody who is up and well takes longer to see a crash, once nothing else happens to anybody. */
 const playedMs = [40_000, 120_000] as const;
 
 /** Then all are at rest. */
@@ -79,7 +79,7 @@ class DrawnCrowd {
     const settled = this.#crowd.run(this.#crowd.nowMs + settleMs, () => this.#disagreement() === undefined);
     const wrong = this.#disagreement();
     if (!settled && wrong !== undefined) throw new CrowdViolation('unsettled', this.#crowd.nowMs, wrong);
-    // And it stays so, and nobody has anything to say but that.
+    // The agreement lasts, and nobody sends anything but heartbeats.
     const said = new Map(this.#crowd.up.map(node => [node, node.sentFrames]));
     this.#crowd.run(this.#crowd.nowMs + calmMs);
     for (const [node, before] of said) {
@@ -172,7 +172,7 @@ class DrawnCrowd {
   #cutSome(node: CrowdNode, others: readonly CrowdNode[]): void {
     const cut = others.filter(other => other !== node);
     for (const other of cut) this.#crowd.cut(node, other);
-    // A member that is cut off from a few only is heard by the rest: no reason to take it for dead,
+    // A member that is cut off from only a few still reaches the rest. That is no reason to declare it dead,
     // unless there is no rest.
     const hindered = cut.length > 1 || this.#crowd.up.length <= 3 ? [node, ...cut] : [];
     for (const each of hindered) this.#ledger.hinders(each, true);
@@ -193,7 +193,7 @@ class DrawnCrowd {
     });
   }
 
-  /** Who believes something else than what is so. */
+  /** Describes a member whose view is wrong, if any. */
   #disagreement(): string | undefined {
     const up = this.#crowd.up;
     for (const { index, membership } of up) {

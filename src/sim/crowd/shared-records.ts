@@ -1,6 +1,6 @@
 /**
- * The production decoder, with one copy of what comes out: a thousand members who know a thousand
- * records would keep a million.
+ * The production decoder, with its results interned: a thousand members that know a thousand records would
+ * otherwise hold a million.
  */
 import { equalBytes } from '../../base/bytes.ts';
 import { decodeRecord, type SignedRecord } from '../../membership/record.ts';

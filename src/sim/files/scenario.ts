@@ -67,7 +67,7 @@ class Run implements FileWatcher {
   get #writers(): FileDevice[] {
     return this.files.world.devices.filter(({ index }) => this.#setup.readers?.includes(index) !== true);
   }
-  /** Rot is the disk's doing, not the protocol's, so a damaged copy counts. */
+  /** Corruption is the disk's fault, not the protocol's, so a damaged copy counts. */
   #copiesOf(id: FileId): FileDevice[] {
     return this.#writers.filter(
       ({ disk }) => isWhole(disk.records.get(id)) || disk.records.get(id)?.state === 'damaged',

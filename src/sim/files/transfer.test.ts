@@ -10,7 +10,7 @@ import { FileWorld, type FileDevice, type FileSetup, type FileWatcher } from './
 const megabit = 125_000;
 const small = new Layout(96, 3);
 
-/** The devices have met, and are past their start. */
+/** The devices have connected, and are past their start. */
 function worldOf(devices: number, setup: Partial<FileSetup>, watcher?: FileWatcher) {
   const files = new FileWorld(calmPlan(devices), { layout: small, policy: defaultPolicy, ...setup }, watcher);
   const { world } = files;

@@ -2,7 +2,7 @@
 import { SeededRandom } from '../../base/random.ts';
 import { drawFault, drawGroup, type GroupFault, type GroupPlan } from '../consensus/plan.ts';
 
-/** Of a group's faults the world knows those in `FaultKind`, and ignores the others. */
+/** Of a consensus group's faults the world knows those in `FaultKind`, and ignores the others. */
 export type Fault = GroupFault | { readonly atMs: number; readonly type: 'die'; readonly device: number };
 export type FaultKind = 'crash' | 'die' | 'sleep' | 'cut' | 'slow-disk' | 'set-wall';
 

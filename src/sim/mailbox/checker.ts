@@ -1,4 +1,7 @@
-/** What members have really written, stored and uploaded, and the invariants that follow from it. */
+/**
+ * Records what members have really written, stored and uploaded, and checks the invariants that follow from
+ * it.
+ */
 import { equalBytes } from '../../base/bytes.ts';
 import type { BatchId } from '../../base/ids.ts';
 import { mailboxKeysOf, voucherBytes } from '../../services/mailbox/keys.ts';
@@ -27,7 +30,7 @@ export class MailboxChecker {
   readonly written = new Map<BatchId, Batch>();
   /** The genuine batches in each part that a member has uploaded. */
   readonly #uploaded = new Map<string, readonly BatchId[]>();
-  /** What each member has stored, and how many of these a power cut cannot take. */
+  /** What each member has stored, and how many of these a power cut cannot lose. */
   readonly #disks = new Map<VirtualDevice, { readonly batches: Batch[]; synced: number }>();
 
   #diskOf(member: VirtualDevice) {

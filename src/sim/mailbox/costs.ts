@@ -1,4 +1,7 @@
-/** What a mailbox costs, on production runtimes and the production host in virtual time. For tests and `bench -- mailbox`. */
+/**
+ * Measures what a mailbox costs, on production runtimes and the production host in virtual time. For tests
+ * and `bench -- mailbox`.
+ */
 import { assert } from '../../base/assert.ts';
 import { encodeAnswer, encodeRequest } from '../../services/mailbox/messages.ts';
 import { MailboxService } from '../../space/services/mailbox.ts';
@@ -94,7 +97,7 @@ export const pastWriters = (writers: number) =>
     return { stored, parts: [...world.host.folder.keys()].flatMap(name => world.host.partsOf(name)).length };
   });
 
-/** The first ten seconds, a day later, while one member has missed all locks. */
+/** The first ten seconds, a day later, while one member has missed all key rotations. */
 export const openingAfterLocks = (locks: number) =>
   inSpace(async (world, ana, link) => {
     const { runtime } = await new Writer(world, 'Bo', link).visit();

@@ -1,4 +1,4 @@
-/** What the screens promise about a long history, whatever has happened to disks and links. */
+/** Checks what the screens promise about a long history, whatever has happened to disks and links. */
 import { copyLog } from '../../space/backup/copy-log.ts';
 import { feedBatches } from '../../space/backup/ingest-backup.ts';
 import { decodeBatch, isPack } from '../../sync/batch.ts';
@@ -37,7 +37,7 @@ export function checkConverged(tabs: readonly Tab[]): void {
   }
 }
 
-/** The disk has every batch of the log again, and the screen says so. */
+/** The disk has every batch of the log again, and the screen shows that. */
 export async function checkDisk({ name, device, runtime: { replica } }: Tab, ledger: Ledger): Promise<void> {
   const intact = await intactOn(device, ledger);
   const lacked = [...ledger.written.keys()].filter(id => !intact.has(id) && replica.has(id));
@@ -63,7 +63,7 @@ export function checkMailboxes(world: VirtualWorld): void {
   );
 }
 
-/** A backup that does not say that it is incomplete gives an empty device all that the tab has stored. */
+/** A backup that is not marked as incomplete gives an empty device all that the tab has stored. */
 export async function checkBackup(
   world: VirtualWorld,
   { name, runtime }: Tab,
@@ -71,7 +71,7 @@ export async function checkBackup(
 ): Promise<void> {
   const link = runtime.locks.link('read') ?? runtime.locks.shareLink();
   const { replica: source } = runtime;
-  // Until a newcomer is let in, its batches count for nobody else.
+  // Until a newcomer is admitted, its batches count for nobody else.
   if (runtime.locks.state.role !== 'writer') return;
   const copy = await copyLog(runtime).catch((error: unknown) => {
     if (source === runtime.replica) throw error;

@@ -65,7 +65,7 @@ export class Ledger {
   #noteSignatures(device: VirtualDevice, { key, bytes }: { key: string; bytes: Uint8Array }): void {
     for (const [at, id] of this.contents.get(key)?.entries() ?? []) {
       const signature = signatureAt(bytes, at);
-      // What a lock has cut off stays unsigned.
+      // What an access list has cut off stays unsigned.
       if (signature.some(byte => byte !== 0)) this.#noteSigned(device, id, signature);
     }
   }

@@ -18,7 +18,9 @@ export async function intactOn({ store }: VirtualDevice, ledger: Ledger): Promis
   return new Set(ids);
 }
 
-/** `others`: the devices that can give it back. Resolves with what has rotted, or undefined if it was spared. */
+/**
+ * `others`: the devices that can restore it. Resolves with what was damaged, or undefined if it was spared.
+ */
 export async function rot(
   { disk, store }: VirtualDevice,
   others: readonly VirtualDevice[],

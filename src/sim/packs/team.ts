@@ -1,4 +1,6 @@
-/** Runs the steps of a plan on real runtimes. Every key types a letter of its own, and nobody deletes. */
+/**
+ * Runs the steps of a plan on real runtimes. Every keystroke types a letter of its own, and nobody deletes.
+ */
 import { assertNever } from '../../base/assert.ts';
 import type { LinkId } from '../../net/transport.ts';
 import { within } from '../../space/until.ts';
@@ -15,7 +17,10 @@ import type { PacksPlan, Step } from './plan.ts';
 import { intactOn, rot } from './rot.ts';
 import { Tab } from './tab.ts';
 
-/** Ana founds the space. Eli is the forger, and the one whom a lock removes. Cy may run an old version. */
+/**
+ * Ana founds the space. Eli is the forger, and the one whom a key rotation removes. Cy may run an old
+ * version.
+ */
 const people = ['Ana', 'Bo', 'Eli', 'Cy', 'Dev'];
 const tabsMax = 7;
 const firstLetter = 0x4e00;
@@ -185,7 +190,7 @@ export class Team {
   }
 
   async #rot(device: VirtualDevice, announce: (sentence: string) => void): Promise<void> {
-    // A copy of the profile may have the same name, and then the two cannot meet. Inner signatures are not
+    // A copy of the profile may have the same name, and then the two cannot connect. Inner signatures are not
     // fetched from a version without packs.
     const others = this.tabs
       .filter(tab => tab.device.device !== device.device && !this.#isElis(tab) && !tab.options.isOld)

@@ -1,6 +1,6 @@
 /**
- * What quorums have on their disks, as no member can know it. Each state that was chosen must come
- * from the one before by changes, and a ballot has one value.
+ * Checks the values that quorums have on their disks, with a global view. Each chosen state must derive from
+ * the one before by changes, and a ballot has one value.
  */
 import { equalBytes } from '../../base/bytes.ts';
 import type { Acceptance } from '../../consensus/caspaxos/acceptor.ts';
@@ -59,7 +59,7 @@ export class ChosenChecker {
     if (proposed.acceptedBy.size === quorumOf(ballot, this.#acceptors)) this.#choose(key, proposed);
   }
 
-  /** Of two that were chosen the one in the higher ballot is the later, whichever shows first. */
+  /** Of two chosen states, the one with the higher ballot is the later, whichever is seen first. */
   #choose(key: string, { ballot, value: bytes }: Proposed): void {
     const state = decodeRegister(bytes);
     if (!state.ok) return;

@@ -1,4 +1,4 @@
-/** What a member tells others that it has promised or accepted is on its disk when it leaves. */
+/** Checks that what a member reports as promised or accepted is on its disk before the message is sent. */
 import { boundTo, nothingAccepted } from '../../consensus/caspaxos/acceptor.ts';
 import { compareBallots } from '../../consensus/caspaxos/ballot.ts';
 import { decodeMessage } from '../../consensus/caspaxos/messages.ts';

@@ -1,4 +1,4 @@
-/** Some seconds of what `npm run sim -- --scenario caspaxos` plays for longer. */
+/** Some seconds of what `npm run sim -- --scenario caspaxos` runs for longer. */
 import { expect, test } from 'vitest';
 import { drawGroup } from '../consensus/plan.ts';
 import { playRegisters } from './play.ts';

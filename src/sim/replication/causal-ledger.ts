@@ -1,5 +1,5 @@
 /**
- * What the clients of a quorum store wrote, and what each had read before. It knows nothing of dots
+ * Records what the clients of a quorum store wrote, and what each had read before. It knows nothing of dots
  * or contexts, so a wrong version vector shows as a lost or a stale value.
  */
 import { must } from '../checker.ts';

@@ -1,4 +1,7 @@
-/** The rows of ../scenarios.ts for src/toolkit/replication: what each mode promises, and what it must fail. */
+/**
+ * The rows of ../scenarios.ts for src/toolkit/replication: what each mode promises, and which invariant it is
+ * expected to break.
+ */
 import type { Mode } from '../../toolkit/replication/primary-backup/view.ts';
 import { quorumPerRegion, quorumPresets, type Quorum } from '../../toolkit/replication/quorum/config.ts';
 import { drawPlan } from '../generic/plan.ts';

@@ -12,7 +12,7 @@ type Step = (tx: StoreTransaction) => MicroOperation;
 type Recording = { -readonly [Field in keyof RecordedTransaction]: RecordedTransaction[Field] };
 
 const activeKeys = 4;
-/** After this many appends a new list takes the place of the oldest, so lists stay short. */
+/** After this many appends a new list replaces the oldest, so lists stay short. */
 const appendsPerKey = 12;
 const patienceMs = 4000;
 

@@ -25,7 +25,7 @@ export type StoreDevice = Device<StoreProcess, Disk>;
 type Effect = EngineDriverEffect<{ readonly space: number; readonly change: LogChange }>;
 type Answered = (answer: Answer<never>) => void;
 
-/** One answer in this many is lost, as when a tab changes its seat or a client session expires. */
+/** One answer in this many is lost, as when a tab changes its Raft member or a client session expires. */
 const lostAnswerOneIn = 40;
 const snapshotEveryEntries = 100;
 

@@ -1,7 +1,4 @@
-/**
- * Writes a log by hand: batches that keep the rules, and batches that break the one that is asked
- * for.
- */
+/** Writes a log by hand: batches that follow the rules, and batches that break the one that is asked for. */
 import { concatBytes } from '../../base/bytes.ts';
 import { replicaIdOf, type BatchId, type DocumentId, type ReplicaId } from '../../base/ids.ts';
 import type { Crypto } from '../../base/ports.ts';
@@ -79,7 +76,7 @@ export class Author {
     return { documentId, kind: textSection, counters, operations: encodeTextOps(ops, this.replicaId, from) };
   }
 
-  /** Takes up the counters of a section that this version cannot write. */
+  /** Consumes the counters of a section that this version cannot write. */
   skip(counters: number): void {
     this.#counter.next += counters;
   }

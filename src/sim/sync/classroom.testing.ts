@@ -1,6 +1,6 @@
 /**
- * Many people type on one page: production replicas with a tab's settings, in virtual time, on hops
- * of 20 to 30 ms. Every key is a different letter, so each can be timed to each screen.
+ * Many people type on one page: production replicas with a tab's settings, in virtual time, on hops of 20 to
+ * 30 ms. Every keystroke is a different letter, so each can be timed to each screen.
  */
 import { assert } from '../../base/assert.ts';
 import { SeededRandom } from '../../base/random.ts';
@@ -13,9 +13,9 @@ export interface ClassroomOptions extends Pick<SceneOptions, 'seed' | 'peerNetwo
 
 /** The overlay has formed by then. */
 const settleMs = 12_000;
-/** Three keys a second on average. */
+/** Three keystrokes a second on average. */
 const keyGapMs = { min: 100, spread: 466 };
-/** From here to the surrogates there is room for 35,000 keys. */
+/** From here to the surrogates there is room for 35,000 keystrokes. */
 const firstLetter = 0x4e00;
 const lettersEnd = 0xd800;
 const awayMs = 3000;
@@ -23,7 +23,7 @@ const churnEveryMs = 5000;
 
 export class Classroom {
   readonly scene: Scene;
-  /** From a key to another screen, for each reader whose tab was open from the one to the other. */
+  /** From a keystroke to another screen, for each reader whose tab was open all that time. */
   readonly delaysMs: number[] = [];
   readonly #random: SeededRandom;
   readonly #keys = new Map<string, { readonly by: number; readonly atMs: number }>();
@@ -52,7 +52,7 @@ export class Classroom {
     return this.#keys.size;
   }
 
-  /** The time within which this share of the keys was seen. */
+  /** The time within which this share of the keystrokes was seen. */
   delayMs(share: number): number {
     const sorted = this.delaysMs.toSorted((a, b) => a - b);
     return sorted[Math.floor(share * sorted.length)] ?? Number.NaN;

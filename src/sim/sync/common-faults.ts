@@ -202,7 +202,7 @@ function partition(world: FaultyWorld, { groups, oneWay }: Extract<Harm, { type:
   for (const { index: from } of world.nodes) {
     for (const { index: to } of world.nodes) {
       const [mine, theirs] = [groupsOf(from), groupsOf(to)];
-      // A node that stands in no group was not there when the fault was drawn.
+      // A node that is in no group of the partition was not there when the fault was generated.
       if (from === to || mine.length === 0 || theirs.length === 0) continue;
       if (mine.some(group => theirs.includes(group))) continue;
       if (oneWay && Math.min(...mine) > Math.min(...theirs)) continue;
@@ -226,6 +226,6 @@ export function revive(node: AnyNode): void {
   node.throttleMs = 0;
   node.downs = 0;
   node.resume();
-  // Going online makes a replica ask everyone anew: only where that is what ends.
+  // Going online makes a replica ask everyone anew, so only a node that was offline does it.
   if (!node.online) setOnline(node, true);
 }

@@ -1,12 +1,12 @@
 /**
- * Draws a plan from a seed. Swarm testing (Groce et al. 2012): each seed leaves out a good part of
- * what could go wrong and gives the rest weights of its own, since a run in which everything
- * happens at once hides what one kind alone would show.
+ * Generates a plan from a seed. Swarm testing (Groce et al. 2012): each seed leaves out a good part of what
+ * could go wrong and gives the rest weights of its own, since a run in which everything happens at once hides
+ * what one kind alone would show.
  */
 import { SeededRandom } from '../../base/random.ts';
 import type { Fault, Harm, HarmType, NodePlan, Plan, Shape, StrangerKind, Workload } from './plan.ts';
 
-/** How often each kind comes, when a seed has it at all. */
+/** The relative frequency of each kind, if a seed has it at all. */
 const weights: Readonly<Record<Exclude<HarmType, 'clone' | 'restore'>, number>> = {
   shape: 6,
   clog: 4,
@@ -32,10 +32,10 @@ const weights: Readonly<Record<Exclude<HarmType, 'clone' | 'restore'>, number>> 
 const kinds = Object.keys(weights) as (keyof typeof weights)[];
 const strangerKinds: readonly StrangerKind[] = ['forger', 'replayer', 'flooder', 'liar', 'newer'];
 
-/** One in so many seeds has a copied profile, after which little can be promised. */
+/** One in this many seeds has a copied profile, after which little can be guaranteed. */
 const clonesOneIn = 30;
 
-/** Kinds of faults and how often each comes, beside the others. */
+/** Kinds of faults, with their relative frequencies. */
 export type Mix = Map<Exclude<HarmType, 'clone' | 'restore'>, number>;
 
 export interface DrawOptions {
@@ -48,12 +48,12 @@ export interface DrawOptions {
  * that a seed does.
  */
 const editsMax = 240;
-/** A seed's typing comes in about so many spells. */
+/** A seed's typing comes in about this many bursts. */
 const spells = [4, 20] as const;
-/** A seed has room for about so many faults, so long ones have them less often. */
+/** A seed has room for about this many faults, so long ones have them less often. */
 const faultsMax = 200;
 
-/** What is drawn when nothing else is said; scenarios change parts of it. */
+/** The default plan; scenarios change parts of it. */
 export function drawPlan(seed: string, { minutes }: DrawOptions): Plan {
   const random = new SeededRandom(`plan ${seed}`);
   const nodes = drawNodes(random.split('nodes'), minutes);
@@ -153,7 +153,7 @@ function drawCore(random: SeededRandom, nodes: number): number[] | undefined {
   return core.length < 2 ? undefined : core.sort((a, b) => a - b);
 }
 
-/** The indexes below `count` in a drawn order, some of them left out. */
+/** The indexes below `count` in a random order, some of them left out. */
 function subset(random: SeededRandom, count: number): number[] {
   return shuffled(random, count).slice(0, 1 + random.below(count));
 }

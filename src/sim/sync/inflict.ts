@@ -1,10 +1,9 @@
 /**
- * Makes the faults of a plan happen, and undoes each when its time is over. Overlapping ones are
- * counted, so that one that ends does not end another.
+ * Injects the faults of a plan, and undoes each when its time is over. Overlapping faults are counted, so
+ * that one that ends does not end another.
  *
- * The atlas: a fault that would take away the last copy of something its author was told is kept is
- * spared, or it takes only what others hold too. Otherwise nothing could be asserted about
- * anything.
+ * The fault atlas: a fault that would destroy the last copy of a batch that was confirmed to its author as
+ * stored is skipped, or destroys only what others hold too. Otherwise no invariant could be asserted.
  */
 import type { SeededRandom } from '../../base/random.ts';
 import type { BatchKey } from '../../storage/store.ts';
@@ -69,7 +68,7 @@ function inflict(world: World, harm: Harm, random: SeededRandom): Undo {
   }
 }
 
-/** Whether some other disk holds what the author was told is kept. */
+/** Whether some other disk holds what was confirmed to the author as stored. */
 function isElsewhere(world: World, device: Device, key: BatchKey): boolean {
   const entry = world.ledger.entry(key.replicaId, key.sequence);
   return entry?.promised !== true || isHeldElsewhere(world, device, key);
@@ -100,8 +99,8 @@ function corrupt(
 ): Undo {
   const device = world.devices[index];
   const found = device?.disk.record(record);
-  // What is on the disk and not yet promised will be: nothing can bring it back when it rots in
-  // between.
+  // What is on the disk and not yet confirmed will be confirmed: nothing could restore it if it were
+  // corrupted in between.
   if (device === undefined || found === undefined || !isHeldElsewhere(world, device, found)) return undefined;
   forgetHolder(world, device, found);
   device.disk.corrupt(found, at, flip);
@@ -159,10 +158,7 @@ function clone(world: World, index: number): Undo {
   return () => undefined;
 }
 
-/**
- * Ends every fault: the world as it was meant to be, for those in `core`; the others stay as they
- * are.
- */
+/** Ends every fault for the nodes in `core`; the others stay as they are. */
 export function heal(world: World, core: readonly Node[]): void {
   const { network } = world;
   network.heal();

@@ -1,8 +1,7 @@
 /**
- * What has really happened, as nobody in the world can know it: every batch that was ever closed,
- * what its author had seen by then, which disks hold it, and whether its author was told that it is
- * kept. Checkers compare what replicas do with it, and faults ask it what they may still take away
- * (the atlas).
+ * The ground truth of a run: every batch that was ever closed, what its author had seen by then, which disks
+ * hold it, and whether it was confirmed to its author as stored. Checkers compare the replicas with it, and
+ * faults ask it what they may still destroy (the fault atlas).
  */
 import type { BatchId, ReplicaId } from '../../base/ids.ts';
 
@@ -17,7 +16,7 @@ export interface Entry {
   logical: number;
   /** Devices whose disk holds it: one bit each. */
   holders: bigint;
-  /** Its author heard that the disk has it: it must never be lost. */
+  /** The disk has confirmed it to its author: it must never be lost. */
   promised: boolean;
   /** Somebody was sent it. */
   sent: boolean;
@@ -29,7 +28,7 @@ export interface Log {
   readonly index: number;
   readonly replicaId: ReplicaId;
   readonly entries: Entry[];
-  /** Of how many batches the author heard that they are kept. */
+  /** How many batches the disk has confirmed to the author. */
   promised: number;
   /** The device that writes it and can be expected to know it after a restart. */
   device: number | undefined;
@@ -38,12 +37,12 @@ export interface Log {
 export class Ledger {
   readonly logs: Log[] = [];
   /**
-   * Batches whose author heard that they are kept, branches of forks included: but for faults that
-   * take disks away, none may be lost.
+   * Batches that the disk has confirmed to their author, including branches of forks. None may be lost,
+   * except by faults that destroy disks.
    */
   readonly promisedIds = new Set<BatchId>();
   readonly #byId = new Map<ReplicaId, Log>();
-  /** By the first six bytes of the replica id, as they stand in messages. */
+  /** By the first six bytes of the replica id, as they appear in messages. */
   readonly #byBytes = new Map<number, Log>();
 
   log(replicaId: ReplicaId): Log {
@@ -57,7 +56,7 @@ export class Ledger {
     return log;
   }
 
-  /** The log whose id stands in `bytes` at `at`; undefined when nobody here ever had it. */
+  /** The log whose id is in `bytes` at `at`; undefined when nobody here ever had it. */
   logIn(bytes: Uint8Array, at: number): Log | undefined {
     let key = 0;
     for (let i = 0; i < 6; i++) key = key * 256 + (bytes[at + i] as number);
@@ -68,7 +67,7 @@ export class Ledger {
     return this.#byId.get(replicaId)?.entries[sequence];
   }
 
-  /** Notes a batch, instead of one that was never kept nor sent. */
+  /** Records a batch, replacing one that was never stored or sent. */
   note(replicaId: ReplicaId, sequence: number, entry: Pick<Entry, 'id' | 'past'>): Entry {
     const { entries } = this.log(replicaId);
     const noted: Entry = {

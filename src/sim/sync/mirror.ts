@@ -1,8 +1,7 @@
 /**
- * An editor, as plain as can be: it has the text of the moment and changes it only as it is told.
- * Beside the text it keeps a number that two equal texts share and two different ones hardly ever:
- * the sum over neighbouring characters of a mix of both, so that a change costs what it changes and
- * not the length of the page.
+ * A minimal editor: it holds the current text and changes it only by the changes that it is given. It also
+ * maintains a hash of the text: the sum of a mix of each pair of neighbouring characters, so that a change
+ * costs its own size and not the length of the page.
  */
 import { assert } from '../../base/assert.ts';
 import type { TextChange } from '../../crdt/text/messages.ts';
@@ -22,7 +21,7 @@ export class Mirror {
   get length(): number {
     return this.#length;
   }
-  /** A 32-bit number, of the text alone. */
+  /** A 32-bit hash of the text alone. */
   get hash(): number {
     return this.#hash | 0;
   }
@@ -47,9 +46,7 @@ export class Mirror {
     this.#hash = (this.#hash + this.#pairs(from, end)) | 0;
   }
 
-  /**
-   * The pairs that have a part in `[from, to)`, and the one that meets there when that is empty.
-   */
+  /** The pairs that overlap `[from, to)`, or the pair that spans it if it is empty. */
   #pairs(from: number, to: number): number {
     let sum = 0;
     let before = this.unit(from - 1);

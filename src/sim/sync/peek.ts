@@ -1,7 +1,7 @@
 /**
- * Reads what checkers must know of a message straight from its bytes: the full decoders make
- * objects and hash, and a checker that looks at every message sent would cost more than what it
- * checks. Own well-formed messages only.
+ * Reads what checkers must know of a message straight from its bytes: the full decoders make objects and
+ * hash, and a checker that looks at every message sent would cost more than what it checks. It handles only
+ * our own well-formed messages.
  */
 export const codeOf = { clock: 3, batches: 5, push: 10, look: 16, records: 20 } as const;
 
@@ -24,7 +24,7 @@ export class Peek {
   }
 }
 
-/** Places in an encoded batch (docs/protocols/batch.md): version, space, then the replica's id. */
+/** Offsets in an encoded batch (docs/protocols/batch.md): version, space, then the replica's id. */
 export const replicaAt = 17;
 const incarnationAt = replicaAt + 16;
 

@@ -1,11 +1,11 @@
 /**
- * All that a seed decides, as data: who takes part, how far apart they are, what they do, and what
- * befalls them when. A plan is drawn up front, so that one fault can be left out without
- * reshuffling the others, and so that it can be printed, kept in a test and played again.
+ * Everything that a seed decides, as data: who takes part, the latencies, the workloads, and which fault
+ * happens when. A plan is generated up front, so that one fault can be left out without reshuffling the
+ * others, and so that it can be printed, saved in a test and run again.
  */
 import type { Condition } from '../../net/condition.ts';
 
-/** A node is a tab or process: which device it is on. The slot counts within the device. */
+/** A node is a tab or process, on this device. Tab indexes count within the device. */
 export interface NodePlan {
   readonly device: number;
   readonly workload: Workload;
@@ -19,12 +19,10 @@ export interface Workload {
    * time.
    */
   readonly spells?: { readonly typesMs: number; readonly restsMs: number };
-  /**
-   * Up to so many edits come in quick succession, then nothing for as long as the average wants.
-   */
+  /** Up to this many edits come in quick succession, followed by a pause that keeps the average. */
   readonly burst: number;
   /**
-   * Where: at its own caret, always at one end of the page (all at once at one place), or anywhere.
+   * Where edits go: at its own caret, always at one end of the page (all at the same position), or anywhere.
    */
   readonly place: 'caret' | 'end' | 'anywhere';
   /** The share of edits that delete or replace, 0..1. */
@@ -35,10 +33,10 @@ export interface Workload {
   readonly pastes: number;
 }
 
-/** What may befall a link, as JSON can say it. */
+/** A link's condition, in a form that JSON can hold. */
 export type Shape = Partial<Omit<Condition, 'cut'>>;
 
-/** What happens; how long for stands beside it. */
+/** What a fault does; its duration is beside it. */
 export type Harm =
   | { readonly type: 'shape'; readonly from: number; readonly to: number; readonly shape: Shape }
   | { readonly type: 'clog'; readonly from: number; readonly to: number }
@@ -48,8 +46,8 @@ export type Harm =
    */
   | { readonly type: 'swizzle'; readonly nodes: readonly number[]; readonly everyMs: number }
   /**
-   * Nodes that share no group cannot reach each other; one in two groups is a bridge. `oneWay`:
-   * only what earlier groups say to later ones is lost.
+   * Nodes that share no group cannot reach each other; one in two groups is a bridge. `oneWay`: only what
+   * earlier groups send to later ones is lost.
    */
   | { readonly type: 'partition'; readonly groups: readonly (readonly number[])[]; readonly oneWay: boolean }
   | { readonly type: 'signaling' }
@@ -73,8 +71,8 @@ export type Harm =
     }
   | { readonly type: 'wipe'; readonly device: number }
   /**
-   * What the device's disk held when this begins is all that it holds when it ends: a cache that
-   * lied, a profile brought back from a copy.
+   * What the device's disk held when this begins is all that it holds when it ends: a cache that lied, a
+   * profile restored from a copy.
    */
   | { readonly type: 'restore'; readonly device: number }
   /** Somebody copies the profile; the copy runs beside the original. */
@@ -85,30 +83,30 @@ export type Harm =
 export interface Fault {
   readonly atMs: number;
   readonly forMs: number;
-  /** Seeds what this one draws when it happens. */
+  /** Seeds the random choices of this fault when it happens. */
   readonly draw: number;
   readonly harm: Harm;
 }
 
 export type HarmType = Harm['type'];
 
-/** A peer that is no replica of ours. */
+/** A peer that does not run our replica. */
 export type StrangerKind =
   | 'forger'
   | 'replayer'
   | 'flooder'
   | 'liar'
   | 'newer'
-  /** Signs two batches with one number, and tells some the one and some the other. */
+  /** Signs two batches with one number, and sends some the one and some the other. */
   | 'equivocator';
 
 export interface Plan {
   readonly seed: string;
   readonly nodes: readonly NodePlan[];
   readonly strangers: readonly StrangerKind[];
-  /** Between any two nodes, one way: each pair draws its own. */
+  /** One-way latency: each pair of nodes picks its own from this range. */
   readonly latencyMs: readonly [number, number];
-  /** What links are like when no fault touches them. */
+  /** The condition of links that no fault affects. */
   readonly weather: Shape;
   /**
    * Wall clocks are off by up to this, either way, from the beginning: nobody set them wrong, no
@@ -119,13 +117,13 @@ export interface Plan {
   /** Every replica pipelines its commits, as tabs do. */
   readonly pipelines?: boolean;
   readonly documents: number;
-  /** So many others have been there before, each once: disks have their logs. */
+  /** This many other devices have visited before, each once: disks have their logs. */
   readonly visitors?: number;
   readonly safetyMs: number;
   readonly faults: readonly Fault[];
   /**
-   * What travels is held against what is written: nothing here repeats messages or has a reason to
-   * ask twice.
+   * Checks the traffic against what is written: nothing in this plan repeats messages or has a reason to ask
+   * twice.
    */
   readonly thrifty?: boolean;
   /** Who must converge at the end; the others stay as the faults left them. All when undefined. */

@@ -1,7 +1,7 @@
 /**
- * Plays a plan in two phases. Safety: anything goes, and nothing that is checked may break.
- * Liveness: the core is healed and must agree within bounded virtual time; a protocol that only
- * never does wrong would pass the first by doing nothing.
+ * Runs a plan in two phases. Safety: any fault may happen, and no invariant may break. Liveness: the core is
+ * healed and must converge within bounded virtual time; a protocol that does nothing would pass the first
+ * phase alone.
  */
 import { fullMeshMax } from '../../base/limits.ts';
 import { equalBytes, toHex } from '../../base/bytes.ts';
@@ -16,7 +16,7 @@ import type { Harm, Plan } from './plan.ts';
 import { ReplicaProcess } from './replica-process.ts';
 import { World, type Counts, type WorldOptions } from './world.ts';
 
-/** Virtual time that a healed core may take until all have the same, on their disks too. */
+/** Virtual time that a healed core may take until all have converged, on their disks too. */
 export const convergeWithinMs = 60_000;
 /**
  * … and then until each knows that the others have it, on a link of its own with each: an attempt
@@ -79,8 +79,8 @@ function live(world: World): void {
 }
 
 /**
- * Whether they can do without the others: of what has rotted on one of their disks, one of them has
- * a whole copy.
+ * Whether the core can do without the others: for each record that is corrupted on one of its disks, another
+ * of them has an intact copy.
  */
 function hasOwnCopies(world: World, core: readonly Node[]): boolean {
   const devices = core.map(({ device }) => device);
@@ -142,8 +142,7 @@ function knowsOfAll(core: readonly Node[]): boolean {
     const isCrowd = there.filter(({ state }) => state !== 'gone').length + 1 > fullMeshMax;
     return (
       peers.length === ids.size - 1 &&
-      // Of whom one has no link with one knows that it is there; what it holds is said on links
-      // alone.
+      // Without a link, a replica knows only that a peer is present: clocks are sent only on links.
       peers.every(({ behind, state, member }) =>
         state === 'through' && isCrowd ? member === 'alive' : behind === 0 && state === 'connected',
       )
@@ -151,16 +150,16 @@ function knowsOfAll(core: readonly Node[]): boolean {
   });
 }
 
-/** As long as each of them is alone for. */
+/** How long each of them is open alone. */
 const turnMs = 30_000;
 
 /**
- * A profile and its copy that have not both written have one name, and drive each other from every
- * link: nothing that they do is promised to arrive. So each is open alone for a while, as it is
- * when people take turns; what then parts gets names of its own.
+ * A profile and its copy have one name until both have written, and push each other off every link, so
+ * nothing that they do is guaranteed to arrive. So each is open alone for a while, as when people take turns;
+ * logs that then fork get names of their own.
  */
 export function takeTurns(world: World, core: readonly Node[]): void {
-  // A replica that is to be opened anew for its fork is that soon.
+  // A replica that must reopen for its fork has done so by then.
   world.run(world.nowMs + 5000);
   const named = new Map<ReplicaId, Node[]>();
   for (const { node, replica } of processesOf(core))
@@ -183,7 +182,7 @@ function haveOneName(nodes: readonly Node[]): boolean {
 
 const takesAway: readonly Harm['type'][] = ['wipe', 'corrupt', 'power', 'restore'];
 
-/** Whatever came first where: all have both branches, and read the same in them. */
+/** Whatever the order of arrival: all have both branches, and show the same text. */
 function branchesAreMerged(world: World, core: readonly Node[]): void {
   const processes = processesOf(core);
   for (const documentId of world.documents) {
@@ -205,7 +204,7 @@ function branchesAreMerged(world: World, core: readonly Node[]): void {
       );
 }
 
-/** All that any author was told is kept is at every replica in the end. */
+/** Every batch that was confirmed to its author as stored is at every replica in the end. */
 function nothingIsMissing(world: World, core: readonly Node[]): void {
   for (const process of processesOf(core)) {
     for (const log of world.ledger.logs) {

@@ -1,7 +1,7 @@
 /**
- * A replica as a node runs it: the production machine and its production driver, on simulated
- * ports. The counterpart of `src/app/session`: opens from disk, signs, keeps, sends, ticks; its
- * editor is a `Mirror`.
+ * A replica as a node runs it: the production state machine and driver, on simulated ports. It is the
+ * counterpart of a tab's runtime: it opens from disk, signs, stores, sends and ticks. Its editor is a
+ * `Mirror`.
  */
 import type { DocumentId, ReplicaId } from '../../base/ids.ts';
 import type { TraceEvent } from '../../base/trace.ts';
@@ -36,9 +36,9 @@ import { isSignedBy, signatureOf } from '../signer.ts';
 import type { World } from './world.ts';
 
 const tickEveryMs = 250;
-/** How soon a page notices that it is throttled no more. */
+/** How soon a page notices that it is no longer throttled. */
 const throttleLookMs = 1000;
-/** Until there is time for what is not urgent. */
+/** The delay of an idle callback. */
 const idleMs = 20;
 /** From a Worker to its page and back. */
 const hopMs = 0.4;
@@ -52,14 +52,14 @@ export class ReplicaProcess implements Process {
   readonly replica: Replica;
   readonly session: Session;
   readonly mirrors = new Map<DocumentId, Mirror>();
-  /** Where a test has one: drawn worlds compare what was typed, and nothing else. */
+  /** Set only by tests: generated worlds compare only what was typed. */
   seams: Seams | undefined;
   alive = true;
-  /** By index of the log, how many of its batches are delivered here; kept up by the checkers. */
+  /** By index of the log, how many of its batches are delivered here; maintained by the checkers. */
   readonly seen: number[] = [];
   /** By index of the log, how many of its batches the disk is known here to hold. */
   readonly confirmed: number[] = [];
-  /** A number that hangs on the set of delivered batches alone. */
+  /** A hash of the set of delivered batches. */
   seenKey = 0;
   /** Something was delivered or edited since the checkers last compared. */
   changed = true;
@@ -115,7 +115,7 @@ export class ReplicaProcess implements Process {
     this.#driver = new ReplicaDriver(this.replica, this.#ports());
   }
 
-  /** After the world has taken note of it. */
+  /** Call it after the world has registered the process. */
   start(): void {
     const { index } = this.node;
     this.#driver.run(this.replica.attachNetwork(this.#world.peerNetworkOf?.(index) ?? PeerNetwork));
@@ -162,7 +162,7 @@ export class ReplicaProcess implements Process {
   join(begin: (host: RaftGroupHost) => RaftGroup): void {
     this.act(() => this.replica.join(begin));
   }
-  /** Undefined where no group has been joined. */
+  /** Undefined where no Raft group has been joined. */
   withRaftGroup<Value>(run: (group: RaftGroup) => Value): Value | undefined {
     const value = this.#driver.withRaftGroup(run);
     this.#world.handled(this);
@@ -239,7 +239,7 @@ export class ReplicaProcess implements Process {
 
   // ── Ports ─────────────────────────────────────────────────────────────────────────────────────────────────
 
-  /** An answer from outside, if anybody is there to hear it. */
+  /** Delivers an answer from outside, if the process is still running. */
   #answer(afterMs: number, run: () => void): void {
     this.#world.at(this.#world.nowMs + afterMs, () => {
       if (!this.alive) return;
@@ -325,7 +325,7 @@ export class ReplicaProcess implements Process {
     };
   }
 
-  /** Takes a moment, in which a process that ends takes everything with it. */
+  /** Signing takes a moment. If the process ends meanwhile, the commit is lost. */
   #sign({ sign }: CommitRequest, then: (signature: Uint8Array | undefined) => void): void {
     if (sign === undefined) {
       then(undefined);
@@ -338,7 +338,7 @@ export class ReplicaProcess implements Process {
     });
   }
 
-  /** What was begun is done even if the process ends meanwhile, or is not: that is chance. */
+  /** If the process ends meanwhile, chance decides whether the write takes effect. */
   #keep(
     { transaction: from, sign, linkIds, frame, answer }: Asked,
     signature: Uint8Array | undefined,
@@ -347,7 +347,7 @@ export class ReplicaProcess implements Process {
     const world = this.#world;
     const { device } = this.node;
     const { disk, epoch } = device;
-    // What a Worker keeps is its own.
+    // A Worker gets its own copy of the bytes.
     const batches = (from.batches ?? []).map(batch => ({ ...batch, bytes: batch.bytes.slice() }));
     const transaction = { ...from, batches };
     if (signature !== undefined) fillIn({ transaction, sign, frame }, signature);
@@ -432,7 +432,7 @@ export class ReplicaProcess implements Process {
   }
 }
 
-/** A trace event for a reader: its type, then what it says, ids cut to their first digits. */
+/** A trace event for a reader: its type, then its fields, ids cut to their first digits. */
 export function lineOf({ type, ...said }: TraceEvent): string {
   const parts = Object.entries(said).map(
     ([key, value]) =>

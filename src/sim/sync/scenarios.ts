@@ -1,8 +1,8 @@
 /**
- * Named worlds. `sync` is the swarm, which draws everything; the others hold one thing still, so
- * that what they show has a name: the eight fallacies of distributed computing (Deutsch, Gosling
- * 1994–97) and the fault models of the handbooks. The numbers are those of real networks: 0.5 ms
- * within a zone, 50–200 ms across regions, 600 ms by satellite.
+ * Named worlds. `sync` is the swarm, which randomizes everything; the others each fix one condition, so that
+ * what they show has a name: the eight fallacies of distributed computing (Deutsch, Gosling 1994–97) and the
+ * fault models of the handbooks. The numbers are those of real networks: 0.5 ms within a zone, 50–200 ms
+ * across regions, 600 ms by satellite.
  */
 import { SeededRandom } from '../../base/random.ts';
 import { drawFaultsOf, drawPlan, type Mix } from './draw.ts';
@@ -10,9 +10,9 @@ import type { Fault, NodePlan, Plan, Shape, StrangerKind, Workload } from './pla
 
 export interface Scenario {
   readonly name: string;
-  /** What it plays, in a line. */
+  /** What it runs, in a line. */
   readonly plays: string;
-  /** What must hold in it above all; all checkers run in every scenario. */
+  /** Its main invariant; all checkers run in every scenario. */
   readonly invariant: string;
   plan(seed: string, minutes: number): Plan;
 }
@@ -357,8 +357,8 @@ export const scenarios: readonly Scenario[] = [
 ];
 
 /**
- * Partitions, losses, repeats, crashes and power cuts as `sync` draws them; beside them what clocks
- * cannot see.
+ * Partitions, losses, repeats, crashes and power cuts as `sync` generates them, and also damage that vector
+ * clocks cannot see.
  */
 function antiEntropyPlan(seed: string, minutes: number): Plan {
   const plan = drawPlan(seed, { minutes });
@@ -377,7 +377,7 @@ function antiEntropyPlan(seed: string, minutes: number): Plan {
       const [device, record, at] = [random.below(devices), random.below(2 ** 16), random.below(2 ** 16)];
       const harm = { type: 'corrupt', device, record, at, flip: 1 + random.below(255) } as const;
       faults.push({ atMs: when(), forMs: 0, draw: n, harm });
-      // Rot is seen when it is read.
+      // Corruption is found when the record is read.
       faults.push({
         atMs: when(),
         forMs: 200,
@@ -389,8 +389,8 @@ function antiEntropyPlan(seed: string, minutes: number): Plan {
 }
 
 /**
- * What the speed is measured with. Who is frozen or down does not type, so more is asked for than
- * the twenty edits a second.
+ * The plan for measuring speed. A node that is frozen or down does not type, so it asks for more than the
+ * twenty edits a second.
  */
 function busyPlan(seed: string, minutes: number): Plan {
   const random = new SeededRandom(`busy ${seed}`);

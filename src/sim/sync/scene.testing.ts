@@ -1,7 +1,7 @@
 /**
- * A simulated world that a test directs: it says what happens when, in the place of a plan's faults
- * and typists. All checkers watch as in every other world, and texts are compared in whole after
- * every stretch of time.
+ * A simulated world that a test directs: the test decides what happens when, in place of a plan's faults and
+ * typists. All checkers run as in every other world, and texts are compared in full after every period of
+ * time.
  */
 import { assert } from '../../base/assert.ts';
 import type { BatchId, DocumentId, ReplicaId } from '../../base/ids.ts';
@@ -20,17 +20,17 @@ import { ReplicaProcess } from './replica-process.ts';
 import { stock } from './visitors.ts';
 import { World, type WorldOptions } from './world.ts';
 
-/** A message of a replica, when it leaves. */
+/** A message that a replica has sent. */
 export interface Sent {
   readonly from: number;
   readonly to: number;
   readonly bytes: Uint8Array;
 }
 
-/** A replica's place in the scene, which outlives its crashes. */
+/** A participant of the scene, which outlives its replica's crashes. */
 export class Peer {
   readonly node: Node;
-  /** Of the batches it has sent, in order, each as often as it was sent. */
+  /** The ids of the batches that it has sent, in order, each as often as it was sent. */
   readonly batchesSent: BatchId[] = [];
   /** Why its links ended, since it was opened first. */
   readonly linksEnded: string[] = [];
@@ -162,7 +162,7 @@ export class Scene {
     device.disk.losePower(() => false);
   }
 
-  /** Its disk has had these for long: of people who are not in the scene, and perhaps of itself. */
+  /** Fills its disk with old batches: of people who are not in the scene, and perhaps its own. */
   stock(index: number, batches: readonly Batch[]): void {
     const { replicaId } = this.peer(index);
     this.close(index);
@@ -202,14 +202,14 @@ export class Scene {
       this.world.network.mend(from, to);
     }
   }
-  /** What is wrong with one way, beside what was before. */
+  /** Degrades one direction of a link, on top of earlier changes. */
   shape(from: number, to: number, change: Shape): void {
     const way = `${String(from)} ${String(to)}`;
     const shape = { ...this.#shapes.get(way), ...change };
     this.#shapes.set(way, shape);
     this.world.network.shape(from, to, shape, this);
   }
-  /** Only pairs for which this holds have a way to each other. */
+  /** Only the pairs for which this holds can reach each other. */
   link(isLinked: (a: number, b: number) => boolean): void {
     this.#pairs((a, b) => {
       this.cut(a, b, !isLinked(a, b));
@@ -223,7 +223,7 @@ export class Scene {
       this.shape(a, b, change);
     });
   }
-  /** Every way is free, and as it was. */
+  /** Restores every link. */
   heal(): void {
     this.#pairs((a, b) => {
       this.cut(a, b, false);
@@ -243,10 +243,7 @@ export class Scene {
     this.world.watch.checkpoint(this.world.processes());
   }
 
-  /**
-   * Runs until `done`, at most `limitMs`; how long it took, or undefined when it did not come to
-   * that.
-   */
+  /** Runs until `done`, at most `limitMs`. Returns how long it took, or undefined on a timeout. */
   runUntil(done: () => boolean, limitMs: number): number | undefined {
     const startMs = this.world.nowMs;
     while (!done()) {

@@ -1,23 +1,22 @@
 /**
- * The least of a plan that still breaks the same invariant. Bisects the horizon, then Zeller's
- * ddmin over the faults, then leaves out nodes and strangers, calms the weather and the writers. A
- * plan is data and each part of it draws from a stream of its own, so leaving one out does not
- * reshuffle the others.
+ * Shrinks a plan while it still breaks the same invariant. It bisects the horizon, runs Zeller's ddmin over
+ * the faults, leaves out nodes and strangers, and calms the network and the writers. A plan is data and each
+ * part of it has its own random stream, so leaving one out does not reshuffle the others.
  */
 import type { Fault, Harm, Plan } from './plan.ts';
 
 export interface Shrunk {
   readonly plan: Plan;
-  /** How many plans were played. */
+  /** How many plans were run. */
   readonly played: number;
 }
 
-/** `fails`: whether a plan breaks what the first one broke. At most `playsMax` plans are played. */
+/** `fails`: whether a plan breaks what the first one broke. At most `playsMax` plans are run. */
 export function shrinkPlan(plan: Plan, fails: (plan: Plan) => boolean, playsMax = 300): Shrunk {
   let played = 0;
   const stillFails = (candidate: Plan): boolean => played < playsMax && (played++, fails(candidate));
   const isSame = (a: Plan, b: Plan) => JSON.stringify(a) === JSON.stringify(b);
-  // What is no simpler is not played: it would fail again, and again in the next round.
+  // What is no simpler is not run: it would fail again, and again in the next round.
   const orSame = (least: Plan, candidate: Plan): Plan =>
     !isSame(candidate, least) && stillFails(candidate) ? candidate : least;
 
@@ -57,7 +56,7 @@ function fewerFaults(plan: Plan, fails: (plan: Plan) => boolean): Plan {
   return faults.length < plan.faults.length ? { ...plan, faults } : plan;
 }
 
-/** Without one node: whatever befell it is gone, and the nodes after it move up. */
+/** The plan without one node: its faults are gone, and the nodes after it move up. */
 function without(plan: Plan, node: number): Plan {
   const move = (index: number) => (index > node ? index - 1 : index);
   const moved = (harm: Harm): Harm | undefined => {
@@ -92,10 +91,10 @@ function without(plan: Plan, node: number): Plan {
   return { ...plan, nodes: plan.nodes.filter((_, index) => index !== node), faults, core };
 }
 
-/** Below this somebody who types hardly does. */
+/** Below this rate a typist hardly types. */
 const editsPerSLeast = 0.2;
 
-/** One simpler thing each. */
+/** Each function simplifies one thing. */
 function calmed(plan: Plan): ((plan: Plan) => Plan)[] {
   return [
     least => ({ ...least, core: undefined }),
@@ -131,7 +130,7 @@ function withWriter(plan: Plan, node: number, factor: number): Plan {
   };
 }
 
-/** The plan as a test that can stand in `found.test.ts` as it is. */
+/** The plan as a test that can be pasted into `found.test.ts`. */
 export function asTest(plan: Plan, name: string): string {
   const { faults, nodes, ...rest } = plan;
   const list = (items: readonly unknown[]) => items.map(item => `      ${JSON.stringify(item)},\n`).join('');

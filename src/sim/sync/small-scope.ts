@@ -1,11 +1,11 @@
 /**
- * Small scopes, tried out: most bugs of a protocol show with a few operations on three replicas
- * (Jackson's small scope hypothesis), if they come in the right order, so all orders are played.
+ * Exhaustive tests of small scopes: most bugs of a protocol show with a few operations on three replicas
+ * (Jackson's small scope hypothesis), if they come in the right order, so all orders are run.
  *
- * What a replica shows hangs on the order of events at that replica alone, so it is enough to go
- * through the orders of each replica's own few events, and to leave out those that no run can have
- * (each waiting for what the other writes later). That is some hundreds of combinations instead of
- * some thousands of interleavings of the same few events.
+ * What a replica shows depends only on the order of events at that replica, so it is enough to go through the
+ * orders of each replica's own few events, and to leave out those that no run can have (each waiting for what
+ * the other writes later). That is some hundreds of combinations instead of some thousands of interleavings
+ * of the same few events.
  */
 import { assert } from '../../base/assert.ts';
 import type { BatchId, DocumentId, ReplicaId, SpaceId } from '../../base/ids.ts';
@@ -100,7 +100,7 @@ function* ordersOf(own: number, arrivals: readonly Step[]): Generator<Step[]> {
       yield [arrival, ...rest];
 }
 
-/** Plays one order of events at each replica. False when no run can have it. */
+/** Runs one order of events at each replica. False when no run can have it. */
 function run(orders: readonly (readonly Step[])[], scripts: readonly (readonly Edit[])[]): boolean {
   const replicas = orders.map((_, index) => new SmallReplica(index));
   const [first] = replicas;

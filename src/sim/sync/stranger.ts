@@ -1,7 +1,7 @@
 /**
- * Peers that are no replicas of ours: hostile ones, and one of a later version. They know the
- * space's secret (anybody with the link does), so nothing keeps them out; the replicas must bear
- * with them, and converge among themselves.
+ * Strangers: peers that do not run our replica, either hostile or of a later version. They know the space's
+ * secret (anybody with the link does), so nothing keeps them out; the replicas must tolerate them, and
+ * converge among themselves.
  */
 import { assertNever } from '../../base/assert.ts';
 import { utf8 } from '../../base/bytes.ts';
@@ -25,16 +25,11 @@ import type { StrangerKind } from './plan.ts';
 import type { World } from './world.ts';
 
 const actEveryMs = 300;
-/**
- * Nobody is at it all the time: for the first part of each minute, and quiet for the rest of it.
- */
+/** A stranger acts for the first part of each minute, and is quiet for the rest. */
 const actsForMs = 20_000;
 const quietEveryMs = 1000;
 const remembered = 200;
-/**
- * Of batches that keep the rules; an endless writer would hold up every replica that wants to
- * have all.
- */
+/** The limit on valid batches; an endless writer would keep replicas from ever catching up. */
 const writesMax = 300;
 
 export class Stranger {
@@ -42,7 +37,7 @@ export class Stranger {
   readonly #kind: StrangerKind;
   readonly #random: SeededRandom;
   readonly #author: Author;
-  /** The other half of a peer that speaks with two tongues: the same key, another log. */
+  /** The other half of an equivocating peer: the same key, another log. */
   readonly #twin: Author;
   readonly #hearTwin = new Set<LinkId>();
   readonly #session: Session;
@@ -200,7 +195,7 @@ export class Stranger {
     }
   }
 
-  /** One more batch of our own log, with a stamp that far from now. */
+  /** One more batch of our own log, with a stamp `offMs` from now. */
   #write(linkId: LinkId, offMs: number, author = this.#author): void {
     const [documentId] = this.#world.documents;
     if (documentId === undefined || !this.#isWriting) return;
@@ -250,8 +245,7 @@ export class Stranger {
         );
         break;
       case 5:
-        // Operations that are none; the batch itself keeps the rules, so every replica must refuse
-        // them alike.
+        // Invalid operations in a valid batch, so every replica must refuse them alike.
         for (const documentId of this.#isWriting ? this.#world.documents : []) {
           author.skip(3);
           const operations = Uint8Array.of(1, this.#random.below(256), this.#random.below(256), 0xff);
@@ -268,7 +262,7 @@ export class Stranger {
   #replay(linkId: LinkId): void {
     for (let n = 0; n < 5; n++) {
       const message = this.#heard[this.#random.below(Math.max(1, this.#heard.length))];
-      // Another's hello would rename the link, which ends it: that, too, now and then.
+      // Another peer's hello would rename the link, which ends it, so it is replayed only now and then.
       if (message !== undefined && (message[0] !== 1 || this.#random.below(40) === 0))
         this.#sendBytes(linkId, message);
     }
@@ -289,7 +283,7 @@ export class Stranger {
         this.#sendBytes(linkId, noise(1 + random.below(50_000)));
         break;
       case 1: {
-        // Frames that no honest peer sends, or that begin what never ends.
+        // Frames that no honest peer sends, or that begin a message which never ends.
         const frame = noise(1 + random.below(frameBytesMax + 100));
         frame[0] = random.below(2) === 0 ? 0x11 : random.below(256);
         this.#session.sendClear(linkId, frame);

@@ -1,4 +1,6 @@
-/** Who sits at a node: edits, moves the caret, changes the name. Draws from streams of its own. */
+/**
+ * The simulated user of a node: edits, moves the caret and changes the name. It has its own random streams.
+ */
 import type { SeededRandom } from '../../base/random.ts';
 import type { TextChange } from '../../crdt/text/messages.ts';
 import type { Mirror } from './mirror.ts';
@@ -40,7 +42,7 @@ export class Typist {
     this.#next();
   }
 
-  /** How long one rests now, if the spell of typing is over. */
+  /** How long the typist pauses now, if the burst of typing is over. */
   #rest(): number {
     const { spells } = this.#workload;
     const { nowMs } = this.#world;
@@ -129,9 +131,7 @@ export class Typist {
   }
 }
 
-/**
- * `at`, or the place before it when that is inside a surrogate pair: no editor puts a caret there.
- */
+/** `at`, or the position before it when that is inside a surrogate pair: no editor puts a caret there. */
 function wholeAt(mirror: Mirror, at: number): number {
   const unit = mirror.unit(at);
   return unit >= 0xdc00 && unit <= 0xdfff ? at - 1 : at;

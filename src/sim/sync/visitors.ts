@@ -1,6 +1,4 @@
-/**
- * Devices that came once and left nothing but a log: disks that know of them before a world begins.
- */
+/** Visitors: devices that came once and left only a log, which disks hold before a run begins. */
 import { assert } from '../../base/assert.ts';
 import { utf8 } from '../../base/bytes.ts';
 import type { ReplicaId } from '../../base/ids.ts';
@@ -9,7 +7,7 @@ import { Author } from './author.ts';
 import { encryptionKeyOf, type Device } from '../node.ts';
 import type { World } from './world.ts';
 
-/** Its disk has had these for long; `own`: of this log it has written the last one. */
+/** Fills a disk with old batches. `own`: the device has written the last batch of this log. */
 export function stock(
   world: World,
   { index, disk }: Device,

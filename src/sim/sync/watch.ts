@@ -1,6 +1,4 @@
-/**
- * Tells all checkers what happens. One that has nothing to do with something is not called for it.
- */
+/** Dispatches each event to the checkers that handle it. */
 import type { DocumentId, ReplicaId } from '../../base/ids.ts';
 import type { TraceEvent } from '../../base/trace.ts';
 import type { TextChange } from '../../crdt/text/messages.ts';

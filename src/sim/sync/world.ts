@@ -31,25 +31,25 @@ import { Watch } from './watch.ts';
 
 const checkpointEvery = 1000;
 
-/** What a run did, so that it can be shown to have done something. */
+/** Counts of what a run did, so that it can be shown to have done something. */
 export interface Counts {
   events: number;
   edits: number;
   messages: number;
   merges: number;
   faults: number;
-  /** Faults that would have lost what nobody else holds, or had nobody to befall. */
+  /** Faults that were skipped: they would have destroyed a last copy, or had no target. */
   spared: number;
   crashes: number;
   restarts: number;
   commits: number;
-  /** Kept, */
+  /** Snapshots stored, */
   snapshots: number;
   /** and opened from. */
   resumes: number;
-  /** Of own batches, when they were kept. */
+  /** The bytes of own batches, when they were stored. */
   batchBytes: number;
-  /** Arrived, on all links together. */
+  /** The bytes that arrived, on all links together. */
   wireBytes: number;
 }
 
@@ -82,7 +82,7 @@ export interface WorldOptions {
   readonly peerNetworkOf?: ((node: number) => typeof PeerNetwork | undefined) | undefined;
   /** Overrides the plan's `pipelines`. */
   readonly pipelines?: boolean;
-  /** What judges silences in the place of phi accrual. */
+  /** A failure detector to use in place of phi accrual. */
   readonly detectorFrom?: MembershipConfig['detectorFrom'];
   /**
    * Node 0 is killed, or its device's power is cut, right after this event, and comes back 50 ms
@@ -96,8 +96,8 @@ export class World implements Schedule {
   /** Until the liveness phase. */
   isTyping = true;
   /**
-   * Two write one log, or somebody signs two: what is known by replica and number alone cannot be
-   * asserted then.
+   * Two nodes write one log, or somebody signs two batches with one number: what is known by replica and
+   * number alone cannot be asserted then.
    */
   forked = false;
   /** Some device's wall clock was wrong at some time. */
@@ -256,7 +256,7 @@ export class World implements Schedule {
     this.watch.checkpoint(this.processes());
   }
 
-  /** Not in the middle of the event that brought us here, but before anything else. */
+  /** Deferred until the current event is over, but before any other. */
   #crash(power: boolean): void {
     const device = power ? 0 : undefined;
     const harm: Harm = device === undefined ? { type: 'crash', node: 0 } : { type: 'power', device };

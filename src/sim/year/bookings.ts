@@ -31,7 +31,10 @@ interface Booking {
   wasConfirmed: boolean;
 }
 
-/** The signer of a lock that removes the deciders takes their place. If it is lost first, a person has to (AGREE28). */
+/**
+ * The signer of an access list that removes the deciders replaces them. If it is lost first, a person has to
+ * take over (AGREE28).
+ */
 function waitsForLostSigner({ runtime: { locks, replica }, group }: Member, all: readonly Member[]): boolean {
   return (
     group.decisions.record.areDecidersRemoved(replica.removedDevices) === true &&
@@ -167,7 +170,10 @@ export class Bookings {
     }
   }
 
-  /** Nobody meets. A request must get its answer, unless it takes a person to give up a lost device. */
+  /**
+   * No devices connect directly. A request must get its answer, unless it takes a person to give up a lost
+   * device.
+   */
   async throughMailbox(founder: Member, all: readonly Member[]): Promise<void> {
     await founder.visit();
     await founder.mailbox.sync();

@@ -59,7 +59,7 @@ export class Checkers {
     return wordsOf(guest);
   }
 
-  /** The mailbox has just refused an upload. A guest who lacks some of `saved` must be able to tell. */
+  /** The mailbox has just refused an upload. A joiner that lacks some of `saved` must be able to tell. */
   async #overflowShows(link: string, saved: readonly string[]): Promise<void> {
     const guest = Object.assign(new VirtualDevice(this.#world, 'Guest', link), { isProbe: true });
     const { isIncomplete, isFetched } = await new MailboxService(await guest.open(), {
@@ -75,7 +75,7 @@ export class Checkers {
     );
   }
 
-  /** Share was opened, and its exchange has just ended. `saved`: the member's words before that. */
+  /** Share was opened, and its exchange has just ended. `saved`: the member's typed words before that. */
   async canClose(member: Member, link: string, saved: readonly string[]): Promise<void> {
     const [{ name, mailbox, runtime }, uploads, words] = [member, this.#uploadsTo(member), wordsOf(member)];
     if (mailbox.status.failure === 'mailbox-full' && uploads.members.has(member)) {
@@ -103,7 +103,7 @@ export class Checkers {
     );
   }
 
-  /** As `canClose`. `endedLink`: from before the lock under which `member` works. */
+  /** As `canClose`. `endedLink`: from before the access list under which `member` works. */
   async removal(member: Member, all: readonly Member[], endedLink: string): Promise<void> {
     const { name, mailbox, promises, runtime } = member;
     // A loss cannot be noticed without an answer from the host.
@@ -120,7 +120,7 @@ export class Checkers {
         () => `${name} has synced, but ${other.name} would not find the lock`,
       );
     }
-    // Anybody can make an offer, so it does not stop a guest. The screen names what is left.
+    // Anybody can make an offer, so it does not stop a joiner. The screen names what is left.
     if (this.#world.host.isDown || (this.isFounderReplaced && mailbox.status.hasLeftovers)) return;
     const got = await this.#wordsBy(endedLink);
     must(

@@ -1,4 +1,7 @@
-/** An act of `year`: a guest starts from a checkpoint, which may be false, and something happens before it is verified. */
+/**
+ * An act (a sub-scenario) of `year`: a joiner starts from a checkpoint, which may be false, and something
+ * happens before it is verified.
+ */
 import type { BatchId, DocumentId } from '../../base/ids.ts';
 import { SeededRandom } from '../../base/random.ts';
 import type { OpId } from '../../crdt/context.ts';
@@ -104,7 +107,7 @@ async function arrive(world: VirtualWorld, plan: Arrival): Promise<void> {
   if (past === 'compaction') await ana.runtime.replica.history?.compact();
   await world.sleep(6000);
 
-  // Eli is the guest's only source.
+  // Eli is the joiner's only source.
   await ana.runtime.close();
   const port = eli.runtime.replica.historyPort;
   const share = port.shareCheckpoint.bind(port);

@@ -1,4 +1,4 @@
-/** Runs the steps of a plan on real runtimes. */
+/** Runs the steps of a plan of `year`, a club's members sharing a space, on real runtimes. */
 import { assertNever } from '../../base/assert.ts';
 import { copyLog } from '../../space/backup/copy-log.ts';
 import type { Candidate } from '../../space/access/api.ts';
@@ -34,7 +34,7 @@ export class Club {
   readonly counts: Record<string, number> = {};
   /** A sentence for each step that has begun. */
   readonly story: string[] = [];
-  /** Who makes the locks. */
+  /** The member who rotates the key. */
   founder: Member;
   readonly #world: VirtualWorld;
   readonly #plan: YearPlan;
@@ -160,7 +160,8 @@ export class Club {
         const guestName = people[this.#joined++] ?? '';
         announce(`${name} invites ${guestName}`);
         const link = await this.#share(member, choice);
-        // Under two locks at once, Share says that there is no link. A device may have missed their merge.
+        // Under two concurrent access lists, Share shows that there is no link. A device may have missed
+        // their merge.
         if (link === '' && member.runtime.locks.state.lock?.isSeveral === true) return;
         await this.#join(guestName, link);
         return;
@@ -283,7 +284,7 @@ export class Club {
         if (!(await this.#rights.lockApart(founder, member, gone))) return;
         if (link !== undefined) this.#endedLinks.push(link);
         this.#handOver(choice % 2 === 0 ? founder : member);
-        // Two locks at once allow no link.
+        // Two concurrent access lists allow no link.
         return this.#lock(undefined, choice);
       }
       case 'erase':
@@ -379,7 +380,7 @@ export class Club {
     else if (await this.#isCurrent(restored)) await this.#succeed(restored, choice);
   }
 
-  /** Whether it writes under the latest lock. */
+  /** Whether it writes under the latest access list. */
   async #isCurrent(member: Member): Promise<boolean> {
     await member.visit();
     await this.#world.sleep(2000);
@@ -414,12 +415,12 @@ export class Club {
   /** Resolves with the link that Share shows. */
   async #share(member: Member, choice: number): Promise<string> {
     await member.visit();
-    // Share shows no link while two admins' locks are being merged.
+    // Share shows no link while two admins' access lists are being merged.
     if (member.runtime.locks.shareLink() === '') await this.#world.sleep(5000);
     const [{ runtime, mailbox, mailboxName }, saved] = [member, [...member.saved]];
     const link = runtime.locks.shareLink();
     await mailbox.sync();
-    // Nothing can be promised by a device that has not heard of the latest lock.
+    // Nothing can be promised by a device that has not received the latest access list.
     const isCurrent = (): boolean =>
       [member, this.founder].every(
         one => one.mailboxName === mailboxName && !one.runtime.locks.state.isMoving,
@@ -452,7 +453,10 @@ export class Club {
     if (choice % 2 === 0) await this.#share(founder, this.#endedLinks.length - 1);
   }
 
-  /** A device that has only a checkpoint makes no lock (START1). Its person asks the others to come online. */
+  /**
+   * A device that has only a checkpoint cannot rotate the key (START1). Its person asks the others to come
+   * online.
+   */
   async #candidatesWithHistory(): Promise<readonly Candidate[]> {
     this.story.push(`${this.founder.name} waits for the history`);
     for (const member of this.#members) {

@@ -44,9 +44,9 @@ export class VirtualDevice {
   readonly name: string;
   disk: VirtualDisk;
   readonly fileStore = new VirtualFileStore(() => this.disk.isFull);
-  /** Of the last `open`. */
+  /** The runtime of the last `open`. */
   runtime!: SpaceRuntime;
-  /** It meets nobody and uploads nothing. */
+  /** It connects to nobody and uploads nothing. */
   isProbe = false;
   /** If not, it has only the mailbox. */
   isLinking = true;
@@ -123,7 +123,7 @@ export class VirtualDevice {
     this.page.write([{ from: length, to: length, insert }]);
   }
 
-  /** For one runtime. Each tab of a device has a `slot` of its own. */
+  /** The platform for one runtime. Each tab of a device has its own tab index. */
   async openPlatform(slot = 0, system = this.world.system): Promise<OpenedPlatform> {
     const stored = await this.store.resume();
     const initial = {

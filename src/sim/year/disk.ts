@@ -26,7 +26,7 @@ export class VirtualDisk {
   mailboxNotes: string | undefined;
   isFounder = true;
   fencingToken = 0;
-  /** By slot: the last batch of a log that was closed in order. */
+  /** By tab index: the last batch of a log that was closed in order. */
   readonly cleanEnds = new Map<number, BatchId | undefined>();
   /** The least time that a commit takes, and that reading the whole log takes. */
   commitMs = 2;

@@ -3,7 +3,7 @@ import { decodeBackup, encodeBackup, type Backup } from '../../sync/backup.ts';
 import { signatureBytes } from '../../sync/batch.ts';
 import { isSignedBy, signatureOf } from '../signer.ts';
 
-/** A mailbox's part is sealed by the simulator's signature, and not encrypted. */
+/** A simulated mailbox part is authenticated by the simulator's signature, and not encrypted. */
 export const sealing = {
   encrypt: (key: Uint8Array, backup: Backup): Uint8Array => {
     const plain = encodeBackup(backup);

@@ -9,7 +9,7 @@ import { VirtualDevice } from './device.ts';
 import type { Member } from './member.ts';
 import type { VirtualWorld } from './world.ts';
 
-/** The voucher of a part, and the simulator's seal. */
+/** The voucher of a part, and the simulator's authentication tag. */
 const partHeadBytes = 32 + 2 * signatureBytes;
 
 function decoded(items: readonly (Uint8Array | undefined)[]): string {
@@ -97,7 +97,7 @@ export class Erasures {
     await world.sleep(40_000);
   }
 
-  /** Once everybody has met. An erasure may be lost with the only device that has it. */
+  /** Call it once everybody has synced. An erasure may be lost with the only device that has it. */
   async check(founder: Member, staying: readonly Member[]): Promise<void> {
     const passwords = [...this.#erased].flatMap(([password, admin]) =>
       staying.includes(admin) ? password : [],

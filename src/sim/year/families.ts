@@ -1,6 +1,7 @@
 /**
- * The fourth act of a year: parents answer for several children in one browser, while organisers come and go, edit, close,
- * delete and restore. The expectations are what the guests' page has said (GUEST6, GUEST14 to GUEST16).
+ * The fourth act of a year: parents answer for several children in one browser, while organisers come and go,
+ * edit, close, delete and restore. The expectations are what the guests' page has shown (GUEST6, GUEST14 to
+ * GUEST16).
  */
 import { assert, assertNever } from '../../base/assert.ts';
 import type { DocumentId } from '../../base/ids.ts';
@@ -159,7 +160,7 @@ class Families {
     }
   }
 
-  /** At once, before the device has looked into any mailbox. */
+  /** At once, before the device has polled any mailbox. */
   async #organise(
     member: Member,
     kind: Exclude<Step['kind'], 'vote' | 'book' | 'cancel' | 'leave'>,

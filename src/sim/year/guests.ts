@@ -187,7 +187,7 @@ export class Guests {
     else await client.book(name, pick(this.#random, itemsOf(client)));
   }
 
-  /** Once everybody has met. */
+  /** Call it once everybody has synced. */
   async check(founder: Member, staying: readonly Member[]): Promise<void> {
     const known = readGuestLinks(founder.catalogue.document);
     for (const member of this.#isOn ? staying : []) this.#checkVotes(member);

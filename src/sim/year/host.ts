@@ -34,7 +34,7 @@ export class VirtualHost {
   readonly mailboxes: Mailboxes;
   /** Simulated files have up to 1,000 bytes. */
   fileBytesMax = 970;
-  /** With 1 it refuses what released hosts do not understand. */
+  /** With 1 it refuses what older hosts do not understand. */
   version = protocolVersion;
   /** In both directions, on all sockets. */
   socketBytes = 0;
@@ -73,7 +73,10 @@ export class VirtualHost {
       : malformed;
   }
 
-  /** As much of a WebSocket as watching a mailbox needs. `later`: calls its argument after the line's delay. */
+  /**
+   * As much of a WebSocket as watching a mailbox needs. `later`: calls its argument after the connection's
+   * delay.
+   */
   openSocket(first: string, later: (run: () => void) => void): WebSocket {
     const { watchers } = this.mailboxes;
     const carry = (text: string, arrive: () => void): void => {

@@ -72,7 +72,7 @@ class Lessons {
   readonly #browser = new Map<string, string>();
   #fragment = '';
   #chosen: Member | 'majority';
-  /** Those who were chosen since all last met. */
+  /** Those who were chosen since all last synced. */
   #mayDecide = new Set<Member>();
   readonly #requests: string[] = [];
   readonly #shifts: string[] = [];

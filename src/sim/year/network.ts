@@ -1,4 +1,7 @@
-/** Links in memory, and the signaling rooms in which devices see each other and exchange notes about locks. */
+/**
+ * Links in memory, and the signaling rooms in which devices see each other and exchange notes about access
+ * lists.
+ */
 import { toHex } from '../../base/bytes.ts';
 import type { LinkId, TransportEvent } from '../../net/transport.ts';
 import type { EnterOldRoom } from '../../space/access/old-rooms.ts';

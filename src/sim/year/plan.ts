@@ -121,7 +121,7 @@ export function planYear(seed: string, settings = settingsOf(seed)): YearPlan {
   return { ...settings, seed, peopleMax, togetherMax: 1 + random.below(4), steps: [...stretched, ...trip] };
 }
 
-/** The year ends with a trip: three members do some of the same `kinds` of steps on a slow line. */
+/** The year ends with a trip: three members do some of the same `kinds` of steps on a slow connection. */
 function tripOf(seed: string, kinds: readonly Step['kind'][]): Step[] {
   const random = new SeededRandom(seed).split('trip');
   const stepOf = (kind: Step['kind'], who: number): Step => ({

@@ -1,6 +1,7 @@
 /**
- * An act of a year: a potluck with two places. Guests and members wait for them and drop out, an organiser changes
- * her mind about sharing replies, and in some seeds a member's tab is a released one (BOOK8, GUEST20, GUEST23).
+ * An act of a year: a potluck with two places. Guests and members wait for them and drop out, an organiser
+ * changes her mind about sharing replies, and in some seeds a member's tab runs an older version (BOOK8,
+ * GUEST20, GUEST23).
  */
 import { assert, assertNever } from '../../base/assert.ts';
 import type { DeviceId } from '../../base/ids.ts';
@@ -95,7 +96,10 @@ function sheetIn({ view }: GuestClient): SheetContent {
   return view.content;
 }
 
-/** What a writer of 1.1 to 1.3 does with every stored answer: it knows wishes, and no guest's waiting list. */
+/**
+ * What a writer of 1.1 to 1.3 does with every stored answer: it knows booking requests, and no guest's
+ * waiting list.
+ */
 function reconcileAsReleased(member: Member): void {
   const { document, transact, nowMs } = targetOf(member, 'bookings', shiftsId);
   const { requests } = readBookings(document, shiftsId);

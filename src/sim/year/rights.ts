@@ -97,7 +97,7 @@ export class Rights {
     return isAdmin(other);
   }
 
-  /** `founder` makes `other` an admin. Each removes one of `gone` while offline, and then they meet. */
+  /** `founder` makes `other` an admin. Each removes one of `gone` while offline, and then they connect. */
   async lockApart(founder: Member, other: Member, gone: readonly (Member | undefined)[]): Promise<boolean> {
     const both = [founder, other];
     if (!(await this.makeAdmin(founder, other))) return false;

@@ -206,7 +206,10 @@ class Season {
     this.#cancelled.push(booking.wish);
   }
 
-  /** Bo alone publishes, and takes in an answer that was built on his view. Then Ana's visit repairs the window. */
+  /**
+   * Bo alone publishes, and ingests an answer that was built on his view. Then Ana's visit repairs the
+   * window.
+   */
   async #serveWithWrongClock(who: number, offsetMs: number): Promise<void> {
     const bo = this.#bo;
     await bo.visit();

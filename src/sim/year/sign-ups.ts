@@ -54,7 +54,7 @@ class SignUps {
   readonly #members: Member[] = [];
   readonly #browsers = parents.map(() => new Map<string, string>());
   #fragment = '';
-  /** By wish: the reply of each booking that stands. */
+  /** By booking request: the reply of each booking that stands. */
   readonly #replies = new Map<string, string>();
   readonly #cancelled: string[] = [];
   readonly #voters: string[] = [];

@@ -1,4 +1,7 @@
-/** What screens and programs are told of a space's locks, from the gate and the locks that were heard. */
+/**
+ * Derives the `LockState` that screens and programs see, from the replica's gate and the access lists
+ * received.
+ */
 import { fromHex } from '../../base/bytes.ts';
 import { deviceIdOf, type DeviceId, isId } from '../../base/ids.ts';
 import type { Gate } from '../../replica/access/gate.ts';
@@ -39,7 +42,8 @@ export function accessStateOf(
 ): LockState {
   const { gate } = replica;
   const founder = founderOf(replica, holder, next);
-  // Where a founder is known, a lock by somebody else is news only for a guest who has met nobody.
+  // If the founder is known, somebody else's access list matters only to a joiner that has not connected to
+  // anybody.
   const isNews = founder === undefined || replica.status().devices.length === 0;
   const leftOut = next.leftOut ?? (isNews && next.offer === undefined ? next.elsewhere : undefined);
   const writes = gate === undefined || gate.access.writers.has(holder.device);
@@ -73,7 +77,7 @@ export function signedOf({ signer, name, batch }: AccessList): LockSigner {
   return { deviceId: deviceOf(signer), name, wallMs: batch.stamp.wallMs };
 }
 
-/** A device without the first secret knows an offer only if a lock came before it. */
+/** A device without the space's first secret can recognize an offer only if an access list came before it. */
 function offeredMsOf(holder: Holder, { line }: Succession): number | undefined {
   const [first] = line;
   if (first === undefined || isFounders(holder, line)) return undefined;
@@ -87,7 +91,8 @@ function accessListInForceOf(gate: Gate, offeredMs: number | undefined): LockInF
   } = gate;
   const [accessList] = accessLists;
   if (accessList === undefined) return undefined;
-  // Whatever a device says under a lock, it says with the lock's key.
+  // Everything that a device sends under an access list uses that list's key, which shows that it has the
+  // key.
   const have = new Set([
     accessList.signer,
     ...records.filter(one => one.type !== 'lock').map(one => one.signer),

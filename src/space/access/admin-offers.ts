@@ -1,6 +1,7 @@
 /**
- * Which new roots an admin has signed (LOCK37). The log cannot tell: a device that was away has never heard of
- * the admin's new phone. So the terms of the root carry its signer's grants.
+ * Finds the new roots (first access lists of a new chain) that an admin has signed (LOCK37). The log cannot
+ * show this: a device that was offline does not know the admin's new phone. So the root's terms carry its
+ * signer's grants.
  */
 import { fromHex } from '../../base/bytes.ts';
 import type { BatchId } from '../../base/ids.ts';
@@ -19,7 +20,7 @@ import type { Admins } from './admins.ts';
 import { deviceOf } from './access-state.ts';
 import type { KnownTerms } from './terms.ts';
 
-/** `own`: the line that the device follows. `under`: the locks by which it works. */
+/** `own`: the chain of access lists that the device follows. `under`: the access lists in force on it. */
 export function rootsByAdmins(
   admins: Admins,
   terms: KnownTerms,
@@ -31,7 +32,7 @@ export function rootsByAdmins(
   const current = own.filter(({ batch }) => under.includes(batch.id));
   const { ciphers, firstSecret, driver } = admins.context;
   const { gate, removedDevices } = driver.replica;
-  /** Grows by the locks of each admin's root, whose admins may have signed a further one. */
+  /** Grows by the access lists of each admin's root, whose admins may have signed a further root. */
   const later = own.filter(accessList => !past.includes(accessList) && !current.includes(accessList));
   const isFounder = (key: PublicKey): boolean =>
     gate === undefined && firstSecret !== undefined && isFounderOf(ciphers.crypto, firstSecret, fromHex(key));

@@ -1,4 +1,7 @@
-/** Who may make locks: those that the locks in force list as admins, and the holders of grants (LOCK25). */
+/**
+ * Who may rotate the key: the devices that the access lists in force name as admins, and the holders of
+ * grants (LOCK25).
+ */
 import { fromHex, toBase64Url, toHex } from '../../base/bytes.ts';
 import { decode, Writer } from '../../base/codec.ts';
 import { catalogueIdOf, type DocumentId, type SpaceId } from '../../base/ids.ts';
@@ -35,7 +38,7 @@ import type { Jobs } from '../runtime/jobs.ts';
 export interface AccessContext {
   readonly driver: ReplicaDriver;
   readonly platform: Platform;
-  /** Of the driver's current replica. */
+  /** The jobs of the driver's current replica. */
   readonly jobs: () => Jobs;
   readonly spaceId: SpaceId;
   readonly ciphers: Ciphers;
@@ -43,7 +46,9 @@ export interface AccessContext {
   readonly line: () => AccessChain;
 }
 
-/** In the catalogue, by the holder's key: the ids of the locks in force then, and the chain of grants. */
+/**
+ * In the catalogue, by the holder's key: the ids of the access lists in force then, and the chain of grants.
+ */
 const grantsMap = 'grants';
 
 type Chain = Required<Pick<AccessList, 'signer' | 'before' | 'grants'>>;
@@ -69,7 +74,10 @@ export class Admins {
     return this.all.has(this.#device);
   }
 
-  /** Devices and recovery codes, each with the grants that its locks must carry. The same map until that changes. */
+  /**
+   * Admin devices and recovery codes, each with the grants that its access lists must carry. The same map
+   * until that changes.
+   */
   get all(): ReadonlyMap<PublicKey, readonly Grant[]> {
     const [line, map] = [this.context.line(), this.catalogue.map(grantsMap)];
     const inputs = [line, ...map.keys().map(key => map.get(key))];
@@ -83,7 +91,7 @@ export class Admins {
     this.#inputs = inputs;
     return (this.#all = new Map([...chains, ...listed].map(({ signer, grants }) => [signer, grants])));
   }
-  /** Every key that could sign a lock under this root, beside an earlier one if need be (LOCK26). */
+  /** Every key that could sign an access list under this root, beside an earlier one if need be (LOCK26). */
   get ever(): PublicKey[] {
     return [
       ...this.all.keys(),
@@ -126,7 +134,7 @@ export class Admins {
       return chain !== undefined && this.#isAuthorized(chain) ? chain : [];
     });
   }
-  /** As the catalogue has them. Empty if there are none. */
+  /** The holder's grants, as stored in the catalogue. Empty if there are none. */
   grantsOf(holder: PublicKey): string {
     const value = this.catalogue.map(grantsMap).get(holder);
     return typeof value === 'string' ? value : '';

@@ -1,10 +1,10 @@
 /**
- * Who may read and write in a space, as screens and programs see it and change it. The rules are in
- * src/sync/access/SPEC.md.
+ * The public API of access control: who may read and write in a space. In its names, a "lock" is a signed
+ * access list with a new key. The rules are in src/sync/access/SPEC.md.
  */
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
 
-/** Who signed a lock, by the name that they gave themselves, and when by their clock. */
+/** Who signed an access list: the name that they gave themselves, and the time by their clock. */
 export interface LockSigner {
   readonly deviceId: DeviceId;
   readonly name: string;
@@ -12,19 +12,19 @@ export interface LockSigner {
   readonly wallMs: number;
 }
 
-/** The lock under which this device works. */
+/** The access list under which this device works. */
 export interface LockInForce extends LockSigner {
-  /** The devices that may write, ours among them if it does. `hasLock`: it has the new key. */
+  /** The devices that may write, including this one if it may. `hasLock`: the device has the new key. */
   readonly devices: readonly { readonly deviceId: DeviceId; readonly hasLock: boolean }[];
-  /** The link from before the first lock still lets people in. */
+  /** The link from before the first access list still admits people. */
   readonly keepsLink: boolean;
-  /** The founder signed two locks at once. No link can be made before the next lock. */
+  /** The founder signed two access lists concurrently. No link can be made before the next key rotation. */
   readonly isSeveral: boolean;
-  /** Set if it goes back to an offer, which each device had to accept: when that was made. */
+  /** Set if the access list descends from an offer, which each device had to accept: when that was made. */
   readonly offeredMs?: number | undefined;
   /** Set once history has been erased. */
   readonly erasure?: {
-    /** This lock has erased it, and not an earlier one. */
+    /** This access list erased it, and not an earlier one. */
     readonly isNew: boolean;
     /** The devices that may still hold it, perhaps this one. */
     readonly unmoved: readonly DeviceId[];
@@ -33,14 +33,17 @@ export interface LockInForce extends LockSigner {
 
 /** An editing link that is still valid. Reading links leave no trace, so nobody can list them. */
 export interface EditingLink {
-  /** The device that made it; undefined for the link from before the first lock. */
+  /** The device that made it; undefined for the link from before the first access list. */
   readonly deviceId: DeviceId | undefined;
   readonly wallMs: number;
-  /** The devices that came in by it. */
+  /** The devices that joined by it. */
   readonly entered: readonly DeviceId[];
 }
 
-/** A first lock that nobody follows unasked: nothing proves that its signer made the space. */
+/**
+ * The first access list of a new chain. Nobody follows it unasked, since nothing proves that its signer made
+ * the space.
+ */
 export interface Offer extends LockSigner {
   /** The devices on its list. */
   readonly devices: readonly DeviceId[];
@@ -57,32 +60,37 @@ export interface Offer extends LockSigner {
 /** An offer that does not list this device. */
 export interface LeftBehind extends LockSigner {
   /**
-   * Another writer that has gone along. From then on this device confirms no bookings, until it opens
+   * Another writer that has accepted the offer. From then on this device confirms no bookings, until it opens
    * a new link or `goOnSeparately` is called.
    */
   readonly acceptedBy: DeviceId | undefined;
 }
 
-/** Who may read and write the space, as this device knows it. */
+/**
+ * Who may read and write the space, as this device knows it. A "lock" is a signed access list with a new key.
+ */
 export interface LockState {
   /**
-   * `entering`: it came by an editing link that no member has confirmed yet. It writes, and that
-   * counts once the link is known.
+   * `entering`: this device joined by an editing link that no member has confirmed yet. It can write, and its
+   * edits count once the link is known.
    */
   readonly role: 'writer' | 'entering' | 'reader';
-  /** This device makes locks, and the others follow unasked. A lock by no admin is an offer. */
+  /**
+   * This device can rotate the key, and the others follow unasked. An access list that no admin signed is an
+   * offer.
+   */
   readonly isFounder: boolean;
-  /** The device that does; undefined in an old space without a lock, or if it is not known yet. */
+  /** The founder's device. Undefined in an old space without an access list, or if it is not known yet. */
   readonly founder: DeviceId | undefined;
-  /** The devices that make locks, the founder among them. Undefined unless there is a second one. */
+  /** The devices that can rotate the key, including the founder. Undefined unless there are at least two. */
   readonly admins?: readonly DeviceId[];
-  /** Undefined if the space has no lock, or a newcomer has not got it yet. */
+  /** The access list in force. Undefined if the space has none, or a new device has not received it yet. */
   readonly lock: LockInForce | undefined;
   readonly links: readonly EditingLink[];
-  /** A later lock does not list this device: it was removed, or its link is an old one. */
+  /** A later access list omits this device: it was removed, or its link is an old one. */
   readonly leftOut: LockSigner | undefined;
   readonly leftBehind: LeftBehind | undefined;
-  /** This device has gone on alone, and so has another copy. Nothing reaches that one. */
+  /** This device has continued the space on its own, and so has another copy. No changes reach that copy. */
   readonly split?: LockSigner;
   readonly offer: Offer | undefined;
   /** An offer that was declined here. `canAccept` is false while accepting it would undo a removal. */
@@ -97,23 +105,23 @@ export interface LockState {
   readonly removed: readonly DeviceId[];
   /** False if `link('edit')` would have to make a link first. */
   readonly hasEditLink: boolean;
-  /** A newer link was opened on this copy, and nobody has answered under it yet. */
+  /** A newer link was opened on this copy, and no peer has answered under its key yet. */
   readonly isInvited: boolean;
-  /** It has a new key, has ended its links, and opens again once everything is kept. */
+  /** This device has a new key, has closed its connections, and reopens once everything is stored. */
   readonly isMoving: boolean;
 }
 
-/** A device that a new lock can list. */
+/** A device that a new access list can include. */
 export interface Candidate {
   readonly deviceId: DeviceId;
-  /** The stamps of its first and last batch, in milliseconds since 1970. */
+  /** The timestamps of its first and last batch, in milliseconds since 1970. */
   readonly firstMs: number;
   readonly lastMs: number;
-  /** The device by whose link it came, if it came since the last lock. */
+  /** The device by whose link it joined, if it joined since the last key rotation. */
   readonly invitedBy: DeviceId | undefined;
-  /** The link by which it last came, and its maker; undefined for the space's first link. */
+  /** The link by which it last joined, and its maker; undefined for the space's first link. */
   readonly link: { readonly deviceId: DeviceId; readonly wallMs: number } | undefined;
-  /** Somebody chose to keep it when the lock in force was made. */
+  /** Somebody chose to keep it when the access list in force was made. */
   readonly wasKept: boolean;
   /** Its last edit. `text`: the end of what it typed there, if that is a page. */
   readonly lastEdit:
@@ -121,33 +129,40 @@ export interface Candidate {
     | undefined;
 }
 
-/** The devices that a change of access keeps, and its terms. */
+/** The options of a key rotation: the devices on the new access list, and its terms. */
 export interface NewLock {
-  /** Who stays, of the candidates. This device always does. */
+  /** The candidates that stay. This device always does. */
   readonly stay: readonly DeviceId[];
-  /** Who does not. If this is given, a candidate in neither list makes the lock fail with `new-device`. */
+  /**
+   * The candidates that are removed. If this is given, a candidate in neither list makes the rotation fail
+   * with `new-device`.
+   */
   readonly leave?: readonly DeviceId[];
-  /** What this device's person is called. Those who open an old link are told to ask them. */
+  /** The name of this device's user. People who open an old link are told to ask them. */
   readonly name: string;
-  /** For a first lock that only makes reading links possible: the link so far stays good. */
+  /** For a first access list that only enables reading links: the existing link stays valid. */
   readonly keepsLink?: boolean;
-  /** Those that do not stay because they were lost. Members are told so. */
+  /** The devices that are removed because they were lost. Members are told so. */
   readonly lost?: readonly DeviceId[];
   /**
-   * The fingerprints of recovery codes that stay although none of their devices does, or although a removed device has
-   * ended them. By default, those that an earlier lock has kept.
+   * The fingerprints of recovery codes that stay although none of their devices does, or although a removed
+   * device has ended them. By default, those that an earlier access list has kept.
    */
   readonly keepCodes?: readonly string[];
   /** Empties the earlier mailbox at once, and not when the new one has everything. */
   readonly withdrawsAtOnce?: boolean;
 }
 
-/** A refusal without `isSigned` has signed nothing. `not-kept`: the disk refuses. `too-many`: more devices than a lock can list. */
+/**
+ * Why a key rotation was refused. Without `isSigned`, nothing was signed. `not-kept`: the disk refuses the
+ * write. `too-many`: more devices than an access list can hold.
+ */
 export type LockRefusal = 'reader' | 'moving' | 'not-kept' | 'too-many' | 'new-device';
 
 /**
- * `unknown-kind`: the space holds something that a newer version has made. `damaged`: this device's copy is.
- * `unfinished`: it has begun, and resumes automatically once it can. After any other reason nothing has changed.
+ * The result of `eraseHistory`. `unknown-kind`: the space holds something that a newer version has made.
+ * `damaged`: this device's copy is damaged. `unfinished`: the erasure has begun, and resumes automatically
+ * once it can. After any other reason nothing has changed.
  */
 export type ErasureOutcome =
   | { readonly ok: true }
@@ -156,36 +171,44 @@ export type ErasureOutcome =
       readonly reason: 'not-admin' | 'unknown-kind' | 'damaged' | 'moving' | 'not-kept' | 'unfinished';
     };
 
-/** `space.locks`: makes links, removes devices and erases history. */
+/**
+ * `space.locks`: makes links, removes devices and erases history. A "lock" is a signed access list with a new
+ * key.
+ */
 export interface Locks {
   /** The same object until something in it changes. */
   readonly state: LockState;
   subscribe(notify: () => void): () => void;
   /**
-   * The whole link; the first call under a lock makes the editing link. Undefined if this device cannot give one: an editing link as a reader, a reading
-   * link in a space without a lock, any link while `isSeveral`.
+   * The whole link; the first call under an access list creates the editing link. Undefined if this device
+   * cannot give one: an editing link as a reader, a reading link in a space without an access list, any link
+   * while `isSeveral`.
    */
   link(kind: 'edit' | 'read'): string | undefined;
   /** The other devices that may write now. Reads the whole log. */
   candidates(): Promise<readonly Candidate[]>;
   /**
-   * Signs a new lock, which ends every link made before. If this device is no admin, or removes one
-   * and is not the founder, it is an offer to the others. Afterwards the space opens again under the new key (`isMoving`).
-   * `isSigned`: the lock is in the log, but this device has not followed it within half a minute. It still may.
+   * Rotates the key: signs a new access list, which invalidates every earlier link. If this device is no
+   * admin, or removes one and is not the founder, the list is an offer to the others. Afterwards the space
+   * reopens under the new key (`isMoving`). `isSigned`: the list is in the log, but this device has not
+   * followed it within half a minute. It still may.
    */
   lock(
     lock: NewLock,
   ): Promise<
     { readonly ok: true } | { readonly ok: false; readonly reason: LockRefusal; readonly isSigned?: true }
   >;
-  /** Lets a device make locks too, until it is removed. False unless this one is an admin and that one may write. */
+  /**
+   * Makes a device an admin, which can rotate the key, until it is removed. False unless this device is an
+   * admin and that one may write.
+   */
   addAdmin(deviceId: DeviceId): Promise<boolean>;
   /**
-   * Continues the space with only its present contents, under a new lock (docs/access.md). Resolves once this
-   * device's old log is deleted. `name`: as in `NewLock`.
+   * Continues the space with only its present contents, under a new access list (docs/access.md). Resolves
+   * once this device's old log is deleted. `name`: as in `NewLock`.
    */
   eraseHistory(name: string): Promise<ErasureOutcome>;
-  /** Answers `state.offer`. Without one, `true` accepts `state.declined`. */
+  /** Accepts or declines `state.offer`. Without one, `true` accepts `state.declined`. */
   answer(goesAlong: boolean): void;
   /** Answers `state.leftBehind`: this device stays apart from them, and confirms bookings again. */
   goOnSeparately(): void;

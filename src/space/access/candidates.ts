@@ -1,4 +1,4 @@
-/** What the log says of each device that a new lock can list. */
+/** Reads from the log what is known of each device that a new access list can include. */
 import { decisionRecordIdOf, type DeviceId, type DocumentId, type SpaceId } from '../../base/ids.ts';
 import { hasPersonalEdit } from '../../replica/documents/automatic-edits.ts';
 import { editsIn, type Edit } from '../../replica/documents/edits-in.ts';
@@ -11,7 +11,7 @@ import { deviceOf } from './access-state.ts';
 import type { Candidate, EditingLink } from './api.ts';
 import { readLogEnds } from './log-ends.ts';
 
-/** Typing makes a batch for each key, so the last words are spread over this many. */
+/** Typing makes a batch per keystroke, so the last words typed are spread over this many batches. */
 const lastBatches = 200;
 const lastUnits = 60;
 
@@ -26,7 +26,7 @@ export async function readCandidates(
   const ends = await readLogEnds(driver, replica, 2 * lastBatches).catch((error: unknown) => {
     if (driver.replica === replica) throw error;
   });
-  // Another admin's lock has replaced the replica meanwhile.
+  // Another admin's key rotation has replaced the replica meanwhile.
   if (ends === undefined || driver.replica !== replica) return readCandidates(driver, spaceId, goodLinks);
   const delivered = replica.history === undefined ? [...replica.delivered] : ends();
   const decisions = decisionRecordIdOf(nobleCrypto, spaceId);
@@ -40,7 +40,7 @@ export async function readCandidates(
     if (record?.type === 'link' && !links.has(record.link))
       links.set(record.link, { deviceId, wallMs: batch.stamp.wallMs });
     if (record?.type === 'entry') entries.set(deviceId, record.link);
-    // The app writes that record, and no person.
+    // The app writes that record automatically.
     if (batch.body.type !== 'operations' || batch.body.sections.every(one => one.documentId === decisions))
       continue;
     if (!hasPersonalEdit(batch)) continue;
@@ -58,7 +58,7 @@ export async function readCandidates(
       lastMs,
       invitedBy: goodLinks().find(({ entered }) => entered.includes(deviceId))?.deviceId,
       link: links.get(entries.get(deviceId) ?? ''),
-      // A lock that keeps the link lists everybody without asking.
+      // An access list that leaves the old link valid includes everybody without asking.
       wasKept:
         accessLists.length > 0 &&
         accessLists.every(accessList => !accessList.keptLink && isListed(accessList, deviceKey)),

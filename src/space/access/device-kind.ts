@@ -1,4 +1,7 @@
-/** What tells a person's devices apart, since they all have the person's name. A device says it of itself. */
+/**
+ * The kind of a device, which distinguishes a person's devices since they all have the person's name. Each
+ * device reports its own.
+ */
 import { fromHex } from '../../base/bytes.ts';
 import { deviceIdOf, type DeviceId } from '../../base/ids.ts';
 import { nobleCrypto } from '../../base/crypto.ts';

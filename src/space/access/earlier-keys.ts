@@ -1,3 +1,4 @@
+/** Recovers the keys that a space had before its current one. */
 import { toHex } from '../../base/bytes.ts';
 import type { Keyring } from '../../base/keyring.ts';
 import { spaceKeysOf } from '../../base/space-keys.ts';
@@ -11,7 +12,10 @@ import type { AccessContext } from './admins.ts';
 import type { LockInForce } from './api.ts';
 import { recentRooms } from './old-rooms.ts';
 
-/** The latest first. Locks hold the keys before them, so a device that joined later has them too (LOCK18). */
+/**
+ * The latest first. Access lists hold the keys before them, so a device that joined later has them too
+ * (LOCK18).
+ */
 export function earlierKeysOf(
   context: AccessContext,
   keyring: Keyring,
@@ -29,7 +33,7 @@ export function earlierKeysOf(
   const keys = new Map(driver.replica.gate?.olderKeys().map(key => [toHex(key), key]));
   return [...keys].reverse().map(([hex, storageKey]) => {
     const room = rooms.get(hex);
-    // The later locks come first, in case not all fit.
+    // The later access lists come first, in case not all fit.
     const next = line.findIndex(one => room && isKeyOf(nobleCrypto, one, bytesIn(room.secret))) + 1;
     const records = [...line.slice(next), ...line.slice(0, next), ...evidence].map(
       ({ batch }) => batch.bytes,

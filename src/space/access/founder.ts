@@ -1,10 +1,12 @@
-/** Who founded a space that has no lock: its secret was made from the founder's key. */
+/**
+ * Identifies the founder of a space without an access list: its secret was derived from the founder's key.
+ */
 import { deviceIdOf, type DeviceId } from '../../base/ids.ts';
 import { isFounderOf } from '../../base/space-keys.ts';
 import type { Replica } from '../../replica/replica.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 
-/** Undefined until the founder's certificate has come, and for secrets that name nobody. */
+/** Undefined until the founder's certificate has arrived, and for secrets that name nobody. */
 export function founderBySecret(
   replica: Replica,
   secret: Uint8Array,

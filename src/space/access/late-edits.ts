@@ -1,6 +1,6 @@
 /**
- * The edits of a removed device that its lock did not know. They count if a member has built on them
- * (LOCK2), so they cannot be left out. They can be undone by new edits (LOCK24).
+ * The edits of a removed device that the access list which removed it did not know. They count if a member
+ * has built on them (LOCK2), so they cannot be left out. They can be undone by new edits (LOCK24).
  */
 import {
   decisionRecordIdOf,
@@ -29,7 +29,7 @@ export interface LateEdit {
   readonly documentId: DocumentId;
   readonly added: readonly string[];
   readonly removed: readonly string[];
-  /** For `takeBack` of the document's text. */
+  /** For `revertEdit` of the document's text. */
   readonly text: TextEdit;
   /** One transaction each, for the values that nobody has changed since. */
   readonly undo: readonly ((document: Document) => void)[];
@@ -47,7 +47,7 @@ export async function lateEditsOf(
   if (known === undefined) return [];
   const lateIds = new Set<BatchId>();
   const documentIds = new Set<DocumentId>();
-  /** Those that change values. Most only type. */
+  /** The batches that change values. Most change only text. */
   const batches: Batch[] = [];
   let firstLate = Infinity;
   for await (const some of reader.stream(0, replica.delivered.length))

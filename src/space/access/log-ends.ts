@@ -1,4 +1,4 @@
-/** What a lock needs of the history: each writer's certificate, and its last batches. */
+/** Reads what a key rotation needs of the history: each writer's certificate, and its last batches. */
 import type { DeviceId } from '../../base/ids.ts';
 import type { Replica } from '../../replica/replica.ts';
 import type { Batch } from '../../sync/batch.ts';
@@ -8,8 +8,8 @@ import { LogReader, detached } from '../reading/log-reader.ts';
 import type { Watched } from '../until.ts';
 
 /**
- * Reads those from the disk. The result lists them in the order of delivery, with whatever has come by the time of
- * its call. Rejects with `UnreadableLog`.
+ * Reads them from the disk. The returned function lists them in delivery order, with whatever has arrived by
+ * the time of its call. Rejects with `UnreadableLog`.
  */
 export async function readLogEnds(
   driver: Watched,

@@ -1,6 +1,6 @@
 /**
- * Where a device hands out locks and hears of them: in the rooms that it has left, in the room of a
- * link that it was given, and in its own. `sync/access/notes.ts` says what is said there.
+ * Sends and receives access lists through signaling rooms: those of the device's earlier keys, that of a link
+ * that it was given, and its own. `sync/access/notes.ts` defines the messages.
  */
 import { fromBase64Url, toBase64Url } from '../../base/bytes.ts';
 import type { BatchId } from '../../base/ids.ts';
@@ -14,13 +14,16 @@ import { decodeNote, encodeNote, Notes, type Note } from '../../sync/access/note
 import type { Evidence } from '../../sync/access/records.ts';
 import type { System } from '../runtime/platform.ts';
 
-/** For this long an old link is told what has happened. */
+/** How long the device stays in an old room, to tell users of an old link what has happened. */
 const sitsForMs = 90 * 24 * 3_600_000;
 /** Each room takes a socket. */
 const roomsMax = 3;
-/** While a device that stays lacks the lock, one more socket visits the older rooms in turn. */
+/** While a listed device lacks the access list, one more socket visits the older rooms in turn. */
 const visitMs = 15_000;
-/** How long and how often links wait for announced locks. Any peer can announce one, so both are bounded. */
+/**
+ * How long and how often links wait for announced access lists. Any peer can announce one, so both are
+ * bounded.
+ */
 const doubt = { forMs: 8000, everyMs: 60_000 };
 
 type OldRoom = Pick<WebOldRoom, keyof WebOldRoom>;
@@ -30,16 +33,16 @@ export interface OldRoomsContext {
   readonly system: System;
   readonly enter: EnterOldRoom;
   readonly servers: Servers;
-  /** The locks of the founder whom the device follows. */
+  /** The chain of access lists that the device follows. */
   readonly line: () => AccessChain;
   readonly acceptances: () => readonly Evidence[];
   readonly isHeard: (id: BatchId) => boolean;
   readonly heard: (locks: readonly Uint8Array[]) => void;
-  /** In the device's own room. */
+  /** Sends a note in the device's own room. */
   readonly send: (to: string, text: string) => void;
 }
 
-/** The rooms in which an old link is still told what has happened. */
+/** The rooms in which users of an old link are still told what has happened. */
 export function recentRooms({ rooms }: Keyring, keepsLink: boolean, wallMs: number): Keyring['rooms'] {
   return rooms.filter(({ leftMs }) => keepsLink || wallMs - leftMs < sitsForMs).slice(-roomsMax);
 }
@@ -58,8 +61,9 @@ export class OldRooms {
   }
 
   /**
-   * `keepsLink`: the lock in force keeps the link of the first room, so that room is always served.
-   * `isAnyMissing`: it lists a device that has not got it, and that may be in any room.
+   * Chooses the old rooms to stay in. `keepsLink`: the access list in force leaves the first room's link
+   * valid, so that room is always served. `isAnyMissing`: a listed device has not received the list, and may
+   * be in any room.
    */
   sit(keyring: Keyring, keepsLink: boolean, isAnyMissing: boolean): void {
     const { rooms, invited } = keyring;
@@ -82,7 +86,7 @@ export class OldRooms {
     for (const secret of secrets) if (!this.#rooms.has(secret)) this.#rooms.set(secret, this.#enter(secret));
   }
 
-  /** There is more to tell those who were greeted before. */
+  /** Repeats the greeting, because there are new records for those who were greeted before. */
   greetAgain(): void {
     for (const room of this.#rooms.values()) for (const session of room.present) this.#greet(room, session);
   }
@@ -106,7 +110,7 @@ export class OldRooms {
     for (const note of new Notes().answers(session, { have: [], accessLists: [] }, [], records))
       this.#context.send(session, textOf(note));
   }
-  /** A note has come in the device's own room. */
+  /** Handles a note that arrived in the device's own room. */
   noteCame(from: string, text: string): void {
     const note = noteOf(text);
     if (note === undefined) return;
@@ -116,13 +120,13 @@ export class OldRooms {
     for (const answer of this.#answers(this.#ownNotes, from, note)) this.#context.send(from, answer);
   }
 
-  /** Somebody in the device's own room has announced locks, and they have not come yet. */
+  /** Somebody in the device's own room has announced access lists, and they have not arrived yet. */
   get isInDoubt(): boolean {
     const { ids, atMs } = this.#announced;
     return this.#context.system.clock.monotonicMs() - atMs < doubt.forMs && !ids.every(this.#context.isHeard);
   }
 
-  /** The locks, for a pasted offer that was made under an earlier key. */
+  /** The access lists, for a pasted offer that was made under an earlier key. */
   async answerPasted(offer: string): Promise<string | undefined> {
     const [note] = new Notes().answers('', { have: [], accessLists: [] }, this.#context.line());
     for (const room of this.#rooms.values()) {

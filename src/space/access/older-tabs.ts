@@ -1,7 +1,7 @@
 /**
- * Tabs of a version without locks stay in the old room, and would only see the others leave. So the
- * last thing before a first lock is an entry of an unknown kind in the catalogue, which they list as
- * made by a newer version. A lock by another admin does the same for versions without admins.
+ * Warns tabs of a version without access lists, which stay in the old room and would only see the others
+ * leave. The last write before a first access list is a catalogue entry of an unknown kind, which they list
+ * as made by a newer version. Another admin's access list does the same for versions without admins.
  */
 import { catalogueIdOf, lockNote, type SpaceId } from '../../base/ids.ts';
 import type { ReplicaDriver } from '../../replica/replica-driver.ts';
@@ -12,7 +12,7 @@ import { within } from '../until.ts';
 /** A peer that is slow must not hold up a removal. */
 const patienceMs = 3000;
 
-/** Resolves when it has reached all who are linked, since their links are about to end. */
+/** Resolves when the entry has reached all linked peers, since their links are about to end. */
 export async function notifyOlderTabs(
   system: System,
   driver: ReplicaDriver,

@@ -1,4 +1,4 @@
-/** What a device's keyring means for the opening of a space. */
+/** Derives what is needed to open a space from a device's keyring. */
 import type { SpaceId } from '../../base/ids.ts';
 import type { Keyring } from '../../base/keyring.ts';
 import { spaceKeysOf, type RestrictedLink, type SpaceKeys } from '../../base/space-keys.ts';
@@ -11,10 +11,10 @@ import { generationMax } from '../../sync/generation.ts';
 
 export const ciphers: Ciphers = { crypto: nobleCrypto, curves: nobleCurves };
 
-/** What a device has of a space. It has at least one of the two. */
+/** The keys that a device holds for a space. It has at least one of the two. */
 export interface SpaceCredentials {
   readonly spaceId: SpaceId;
-  /** From before the first lock. */
+  /** The secret from before the first access list. */
   readonly secret?: Uint8Array | undefined;
   readonly keyring?: Keyring | undefined;
 }
@@ -50,7 +50,7 @@ export function keysOf({ spaceId, secret, keyring }: SpaceCredentials): SpaceKey
   return { ...spaceKeysOf(nobleCrypto, inForce ?? new Uint8Array()), spaceId };
 }
 
-/** Undefined while the device follows no lock. */
+/** Undefined while the device follows no access list. */
 export function gateOf(
   { spaceId, keyring }: SpaceCredentials,
   deviceKey: Uint8Array,

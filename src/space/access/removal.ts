@@ -19,19 +19,22 @@ export interface RemovalContext {
   readonly terms: KnownTerms;
 }
 
-/** A code that works after the lock only if the lock keeps it. */
+/** A recovery code that works after the key rotation only if the rotation's terms keep it. */
 export interface CodeAtStake {
   readonly fingerprint: string;
-  /** One that has registered it. */
+  /** A device that has registered it. */
   readonly deviceId: DeviceId;
-  /** `last-device`: all that have it go. `kept`: they went earlier. `ended`: only devices that go have ended it. */
+  /**
+   * `last-device`: all devices that have it are being removed. `kept`: they were removed earlier. `ended`:
+   * only devices that are being removed have ended it.
+   */
   readonly reason: 'last-device' | 'kept' | 'ended';
 }
 
-/** A device that is its person's only on the word of one that goes. */
+/** A device whose only tie to its person was signed by a device that is being removed. */
 export interface Pairing {
   readonly deviceId: DeviceId;
-  /** Set if it came by a recovery code. */
+  /** Set if it joined by a recovery code. */
   readonly fingerprint: string | undefined;
 }
 
@@ -52,12 +55,15 @@ export function codesAtStake({ codes }: RemovalContext, goes: (device: DeviceId)
   return [...atStake.values()];
 }
 
-/** Those that the lost devices have tied to their person, unless this device has vouched for them too. */
+/**
+ * The devices that the lost devices have tied to their person, unless this device has vouched for them too.
+ */
 export function pairingsOf(parts: RemovalContext, lost: readonly DeviceId[]): Pairing[] {
   const { ties } = personsIn(parts);
   const { codes, admins } = parts;
   const isLost = (key: PublicKey): boolean => lost.includes(deviceOf(key));
-  // A code is no witness: a device registers the one that its record names, and the lost device may have made that.
+  // A code cannot vouch: a device registers the code that its record names, and the lost device may have made
+  // that.
   const vouched = tiedTo(
     toHex(admins.context.platform.device.deviceKey),
     ties.filter(({ keys, code }) => code === undefined && !keys.some(isLost)),
@@ -76,7 +82,7 @@ export function pairingsOf(parts: RemovalContext, lost: readonly DeviceId[]): Pa
   });
 }
 
-/** Undefined if there is nothing to say. */
+/** The terms of the key rotation. Undefined if it needs none. */
 export function termsFor(
   parts: RemovalContext,
   { stay, lost = [], keepCodes, withdrawsAtOnce = false }: NewLock,
@@ -117,7 +123,7 @@ export function termsFor(
   };
 }
 
-/** The reports of writers about devices that may still write. */
+/** Writers' reports of lost devices that may still write. */
 export function reportsIn({
   statements,
   codes,

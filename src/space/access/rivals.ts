@@ -1,6 +1,7 @@
 /**
- * A new root that was made without knowing of a removal here (LOCK27). Locks under one root intersect
- * by themselves. Two roots do not, so an admin signs their intersection as a third.
+ * Handles a rival root: a new chain of access lists that was started without knowing of a removal here
+ * (LOCK27). Concurrent access lists under one root intersect automatically. Two roots do not, so an admin
+ * signs their intersection as a third.
  */
 import { spaceKeysOf } from '../../base/space-keys.ts';
 import type { Replica } from '../../replica/replica.ts';
@@ -35,7 +36,9 @@ export function readmits(
   return [...listed].some(key => writers?.has(key) === false && removedDevices.includes(deviceOf(key)));
 }
 
-/** For a device that cannot merge roots. One that it must not follow would otherwise hide the merged one. */
+/**
+ * For a device that cannot merge roots. A root that it must not follow would otherwise hide the merged one.
+ */
 export function successionWithoutRivals(
   replica: Replica,
   holder: Holder,

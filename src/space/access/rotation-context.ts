@@ -1,4 +1,4 @@
-/** What the signer of a lock writes into the catalogue just before it (docs/protocols/locks.md). */
+/** What the signer of an access list writes into the catalogue just before it (docs/protocols/locks.md). */
 import { catalogueIdOf, type DeviceId, type ReplicaId, type SpaceId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { ReplicaDriver } from '../../replica/replica-driver.ts';
@@ -7,12 +7,15 @@ import { nobleCrypto } from '../../base/crypto.ts';
 import type { AccessChain } from '../../sync/access/access.ts';
 import { decodeRecord, type AccessRecord } from '../../sync/access/records.ts';
 
-/** By batch id: the locks of earlier roots, and the records by which devices came in under the last of them. */
+/**
+ * By batch id: the access lists of earlier roots, and the records by which devices joined under the last of
+ * them.
+ */
 const lineageMap = 'lineage';
 /** By removed device: each of its logs, with the length that the signer knew. */
 export const cutsMap = 'removedAt';
 
-/** An absent member ignores an offer unless it can tell that its signer may write (LOCK23). */
+/** An absent member ignores an offer unless it can verify that its signer may write (LOCK23). */
 export function writeLineage(driver: ReplicaDriver, spaceId: SpaceId, line: AccessChain): void {
   const { entries = [], links } = driver.replica.gate?.access ?? {};
   for (const { batch } of new Set([

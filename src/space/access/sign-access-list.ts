@@ -1,4 +1,4 @@
-/** Writes a new lock into the log. The device then follows it like any other. */
+/** Rotates the key by writing a new access list into the log. The device then follows it like any other. */
 import { toHex } from '../../base/bytes.ts';
 import { adminNote, type DeviceId } from '../../base/ids.ts';
 import { accessListDevicesMax } from '../../base/limits.ts';
@@ -15,10 +15,10 @@ import { keysOf, type SpaceCredentials } from './opening.ts';
 import { type RemovalContext, termsFor } from './removal.ts';
 import { ignoreExpected } from '../runtime/failures.ts';
 
-/** A device follows its own lock once that is stored, unless another lock outranks it. */
+/** A device follows its own access list once that is stored, unless another outranks it. */
 const followedWithinMs = 30_000;
 
-/** What a lock takes over from a rival root. */
+/** What an access list takes over from a rival root. */
 export interface Merged {
   readonly stay: readonly PublicKey[];
   readonly storageKeys: readonly Uint8Array[];
@@ -45,7 +45,8 @@ export async function signAccessList(
   let ends = await readEnds();
   const allWriters = () => writersIn({ gate: replica.gate, delivered: ends?.() ?? [] });
   const listWriters = () => allWriters().filter(({ deviceKey }) => stay.includes(deviceOf(deviceKey)));
-  // A device that is not in yet may have come from a backup, with nobody left to let it in (LOCK15).
+  // A device that is not admitted yet may have been restored from a backup, with nobody left to admit it
+  // (LOCK15).
   if (replica.isReader || replica.gate?.access.accessLists.length === 0) return 'reader';
   if (hasMoved()) return 'moving';
   if (ends === undefined || isRefused()) return 'not-kept';
@@ -58,7 +59,7 @@ export async function signAccessList(
   const signedTerms =
     terms &&
     (await statements.sign({ type: 'terms', lock: toHex(keyHashOf(ciphers.crypto, chance)), ...terms }));
-  // Memory may have dropped what came during that wait.
+  // Batches that arrived during that wait may have been dropped from memory.
   if (replica.history !== undefined) ends = await readEnds();
   if (hasMoved()) return 'moving';
   if (ends === undefined) return 'not-kept';
@@ -90,7 +91,7 @@ export async function signAccessList(
     keptSecret: keepsLink && replica.gate === undefined ? held.secret : undefined,
   };
   driver.record(newAccessList(ciphers, rotation, chance));
-  // It cannot be refused any more. If the disk refuses it, the status says so and it is tried again.
+  // The rotation can no longer be refused. If the disk write fails, the status shows that and it is retried.
   const isSettled = await within(platform, followedWithinMs, driver, () => hasMoved() || isRefused());
   return isSettled ? undefined : 'unconfirmed';
 }

@@ -1,4 +1,4 @@
-/** Locks as a program meets them: real folders, real links, and the real signaling server. */
+/** Access control as a program uses it: real folders, real links, and the real signaling server. */
 import { cp, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -150,7 +150,7 @@ test(
     bo.write(' Along.');
     await ana.reads(`${text}Bo is here. Along.`);
 
-    // A device that never had the first secret opens a file from then, once it has the lock.
+    // A device that never had the first secret opens a file from then, once it has the access list.
     const newLink = ana.space.link;
     await ana.space.close();
     const offline = (name: string, by: string) =>

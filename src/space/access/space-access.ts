@@ -1,7 +1,7 @@
 /**
- * The locks of an open space, in a tab and in Node. It hears of locks, stores the
- * keyring, unseals the new key and has the space opened again. What to do is decided
- * in `sync/access/succession.ts`, and what counts in `replica/access/gate.ts`.
+ * Access control for an open space, in a tab and in Node. It receives access lists, stores the keyring,
+ * decrypts the new key and has the space reopened. `sync/access/succession.ts` decides which list to follow,
+ * and `replica/access/gate.ts` which batches count.
  */
 import { toBase64Url, toHex } from '../../base/bytes.ts';
 import { isReplaced, type Keyring } from '../../base/keyring.ts';
@@ -72,18 +72,18 @@ const storeKeyAgainMs = 2000;
 export interface AccessHost {
   readonly driver: ReplicaDriver;
   readonly platform: Platform;
-  /** Of the driver's current replica. */
+  /** The jobs of the driver's current replica. */
   readonly jobs: () => Jobs;
   readonly enterOldRoom: EnterOldRoom;
-  /** The device has a new key, the links have ended and every edit is stored. */
+  /** Called once the device has a new key, its links have ended and every edit is stored. */
   readonly reopen: () => void;
   /** Fetches what waits in the space's mailbox. */
   readonly catchUp?: () => Promise<unknown> | undefined;
-  /** Nobody can be asked: a link that the device was given is followed to any root. */
+  /** There is no user to ask: a link that the device was given is followed to any root. */
   readonly trustsLinks?: boolean;
 }
 
-/** The signer's links stay for this long, so that the lock leaves on them. */
+/** The signer's links stay up for this long, so that the access list is sent on them. */
 const pushedWithinMs = 300;
 
 export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
@@ -115,7 +115,7 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
   #greeted = new Set<string>();
   #isClosed = false;
 
-  /** `held`: with which the driver's replica was opened. */
+  /** `held`: the credentials with which the driver's replica was opened. */
   constructor(held: SpaceCredentials, host: AccessHost, using = ciphers) {
     this.ciphers = using;
     const { network } = host.platform;
@@ -216,7 +216,7 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
     if (gate === undefined || key === undefined)
       return kind === 'edit' ? held.secret && linkOf(encodeLinkFragment(held.secret)) : undefined;
     if (gate.access.accessLists.length > 1 || (kind === 'edit' && gate.isReader)) return undefined;
-    // A device that is not in yet passes on the link by which it came.
+    // A device that is not admitted yet passes on the link by which it joined.
     const seedOf = () =>
       this.state.role === 'writer' ? this.#ownSeed() : bytesIn(key.seed ?? this.#keyring.ownSeed ?? '');
     const seed = kind === 'edit' ? seedOf() : undefined;
@@ -251,11 +251,12 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
   async candidates(): Promise<Candidate[]> {
     await this.#host.catchUp?.();
     const candidates = await readCandidates(this.#host.driver, this.#held.spaceId, () => this.state.links);
-    // A copy that goes on without the latest lock must not bring back those whom that lock has removed.
+    // A copy that continues without the latest access list must not bring back the devices which that list
+    // removed.
     return candidates.filter(({ deviceId }) => this.isListedLater(deviceId));
   }
 
-  /** False if the lock that leaves this device out leaves that one out too. */
+  /** False if the access list that omits this device omits that one too. */
   isListedLater(deviceId: DeviceId): boolean {
     return this.#next.leftOut?.devices.some(({ deviceKey }) => deviceOf(deviceKey) === deviceId) !== false;
   }
@@ -303,14 +304,14 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
 
   // ── What the space hands in ───────────────────────────────────────────────────────────────────────────────
 
-  /** Bytes from anybody. */
+  /** The bytes are untrusted. */
   receive(locks: readonly Uint8Array[]): void {
     const isKnown = (signer: string): boolean =>
       this.#host.driver.replica.status().devices.some(({ deviceId }) => deviceId === deviceOf(signer));
     const isNews = this.#heard.receive(locks, isKnown);
     if (this.terms.receive(locks, this.#heard.accessLists) || isNews) this.#decide();
   }
-  /** Takes the effects that concern locks, and passes over the others. */
+  /** Handles the effects that concern access lists, and ignores the others. */
   onEffect(effect: Shown): void {
     if (effect.type === 'lock-came') this.receive([effect.bytes]);
     else if (effect.type === 'access-changed') this.#accessChanged();
@@ -324,9 +325,9 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
     this.#rooms.noteCame(from, text);
   }
   /**
-   * A link is proven only after this. A device that comes back into an old room is greeted sooner
-   * than a link comes up, so it hears of the lock before it says anything to a removed device. If
-   * nobody greets it, another tab of its own may still have followed a lock.
+   * A link's handshake waits for this. A device that returns to an old room is greeted sooner than a link
+   * comes up, so it receives the access list before it sends anything to a removed device. If nobody greets
+   * it, another of its tabs may still have followed an access list.
    */
   async settled(): Promise<void> {
     const waits = (): boolean => (this.#rooms.isInDoubt || this.#isMoving) && this.#isOpen();
@@ -335,7 +336,7 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
       await this.reread();
     } while (waits());
   }
-  /** Takes over what other tabs of the device have stored: a new key, a lock, an answer, a link. */
+  /** Loads what other tabs of the device have stored: a new key, an access list, an answer, a link. */
   async reread(): Promise<void> {
     const held = this.#held;
     const stored = await this.#host.platform.disk.readKeyring();
@@ -353,12 +354,15 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
     const known = new Set(records);
     this.receive([...stored.records, ...(stored.news ?? [])].filter(text => !known.has(text)).map(bytesIn));
   }
-  /** False once any tab of the device has a lock that replaces this key, or that leaves the device out, and while it is paused. */
+  /**
+   * False once any tab of the device has an access list that replaces this key or omits the device, and while
+   * it is paused.
+   */
   async isKeyCurrent(): Promise<boolean> {
     await this.reread();
     return !this.#isMoving && this.#next.leftOut === undefined && !this.isPaused;
   }
-  /** Its founder's lock leaves this device out. */
+  /** The founder's access list omits this device. */
   get isShutOut(): boolean {
     return this.#next.leftOut !== undefined;
   }
@@ -375,7 +379,7 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
     if (this.#keyring.generation && this.#keyring.ownSeed && !this.state.hasEditLink && !this.#isMoving)
       this.link('edit');
   }
-  /** A removed or paused device ends its links, and passes the lock on to everybody in the room. */
+  /** A removed or paused device ends its links, and passes the access list on to everybody in the room. */
   #unlinkIfCutOff(): void {
     if (!this.isShutOut && !this.isPaused) return;
     const { platform, driver } = this.#host;
@@ -435,7 +439,7 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
       adminRoots: this.#adminRoots,
     };
   }
-  /** What a device under another root needs, to judge our locks. */
+  /** What a device under another root needs to validate our access lists. */
   get #evidence(): Evidence[] {
     const lineage = lineageIn(this.#host.driver.replica, this.#held.spaceId);
     return [...this.terms.evidenceFor(this.#next.line), ...this.#acceptances, ...this.#withTerms(lineage)];
@@ -445,7 +449,7 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
     return [...records, ...this.terms.evidenceFor(records)];
   }
 
-  /** An admin's open or declined offer, with the locks that show that its signer is an admin. */
+  /** An admin's open or declined offer, with the access lists that show that its signer is an admin. */
   get #offered(): AccessList[] {
     if (!this.isPaused && this.#declined === undefined) return [];
     const others = [...this.#adminRoots].flatMap(root => lineOf(this.#heard.accessLists, root));
@@ -478,7 +482,7 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
     const news = this.#withTerms(needed);
     this.#heard.trim([...next.line, ...needed]);
     if (this.isPaused !== wasPaused) queueMicrotask(() => this.#pauseChanged());
-    // Not within the step that brought the news.
+    // Deferred until after the replica's current step.
     queueMicrotask(() => driver.pauseRaftGroup(this.#leftBehind?.acceptance !== undefined));
     if (next.isInvitationOld === true) this.#change(withoutInvitation);
     const isTrusted =
@@ -491,7 +495,7 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
       this.#keepRecords();
       if (withNews(this.#keyring, news) !== this.#keyring) this.#change(keyring => withNews(keyring, news));
       this.#sit();
-      // A guest with an old link meets no member, and learns here which lock its key belongs to.
+      // A joiner with an old link reaches no member, and learns here which access list its key belongs to.
       if (driver.replica.gate?.access.accessLists.length === 0)
         queueMicrotask(() => driver.ingestRecords(next.line.map(({ batch }) => batch.bytes)));
     }
@@ -520,12 +524,12 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
       this.#change(changed);
   }
 
-  /** Under which this replica works; undefined without a lock. */
+  /** The secret under which this replica works; undefined without an access list. */
   get #secret(): string | undefined {
     return this.#held.keyring?.key?.secret;
   }
 
-  /** If the disk refuses, the change is lost with this tab, and the others say it again. */
+  /** If the disk write fails, the change is lost with this tab, and peers send it again. */
   #change(change: (keyring: Keyring) => Keyring): void {
     const secret = this.#secret;
     const isOurs = (keyring: Keyring) => keyring.key?.secret === secret;
@@ -551,7 +555,7 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
     const agreed = await Promise.all(way.accessLists.map(accessList => device.agree(accessList.ephemeral)));
     const move = moveOf(holder, way, agreed);
     if (move === undefined) {
-      // It lists this device and holds no key for it, which comes to the same as leaving it out.
+      // The access list names this device but holds no key for it, which is the same as omitting it.
       this.#isMoving = false;
       this.#next = { line: this.#next.line, leftOut: firstOf(way.accessLists) };
       this.#tell();
@@ -575,7 +579,7 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
     }
   }
 
-  /** From here on nothing leaves under the old key. What was typed is kept under it first (LOCK10). */
+  /** From here on nothing is sent under the old key. What was typed is stored under it first (LOCK10). */
   async #leave(change?: (keyring: Keyring | undefined) => Keyring): Promise<void> {
     const { driver, reopen } = this.#host;
     const { disk, network } = this.#host.platform;

@@ -1,6 +1,7 @@
 /**
- * Two copies of a space can each go on alone, from a backup or a recovery code. Neither signer is a writer on the
- * other side, so neither lock is an offer there, and both would look complete (LOCK42).
+ * Detects a split: two copies of a space that each continue alone, from a backup or a recovery code. Neither
+ * signer is a writer on the other side, so neither access list is an offer there, and both would look
+ * complete (LOCK42).
  */
 import type { SpaceId } from '../../base/ids.ts';
 import type { Replica } from '../../replica/replica.ts';
@@ -14,7 +15,7 @@ import { deviceOf } from './access-state.ts';
 export const hasGoneOnAlone = (holder: Holder, line: AccessChain): boolean =>
   line[0]?.signer === holder.device && !isFounders(holder, line);
 
-/** The first lock of the other copy. Anybody with an old link could sign one, so it is only shown. */
+/** The first access list of the other copy. Anybody with an old link could sign one, so it is only shown. */
 export function splitOf(
   replica: Replica,
   spaceId: SpaceId,

@@ -1,6 +1,7 @@
 /**
- * Signed JSON, for what released versions must pass on without reading it (docs/protocols/recovery.md). Any writer can
- * overwrite a map's entry, and erasing drops a batch's signature. So a statement has its own, and lives in a grow-only set.
+ * Statements: signed JSON that older versions pass on without reading it (docs/protocols/recovery.md). Any
+ * writer can overwrite a map's entry, and erasing history drops a batch's signature. So a statement has its
+ * own signature, and is stored in a grow-only set.
  */
 import { fromHex, toHex, utf8 } from '../../base/bytes.ts';
 import { isWeakKey } from '../../base/weak-keys.ts';
@@ -81,7 +82,10 @@ export class Statements {
     return this.#admins.catalogue.root.gSet(statementsSet).size;
   }
 
-  /** Those whose body begins with these fields, also by devices that may no longer write. Only they are verified. */
+  /**
+   * The statements whose body begins with these fields, also by devices that may no longer write. Only they
+   * are verified.
+   */
   find(start: { readonly type: string; readonly [field: string]: string }): readonly SignedStatement[] {
     const { catalogue } = this.#admins;
     const { count } = this;

@@ -1,6 +1,7 @@
 /**
- * What the signer of a lock decides beside its list (LOCK35, LOCK36). Released versions must still read the lock,
- * so this is a separate statement, which names the lock by the hash of its key.
+ * The terms of a key rotation: what its signer decides besides the list of devices (LOCK35, LOCK36). Older
+ * versions must still read the access list, so this is a separate statement, which names the list by the hash
+ * of its key.
  */
 import { toHex, utf8 } from '../../base/bytes.ts';
 import type { BatchId } from '../../base/ids.ts';
@@ -27,7 +28,7 @@ export interface Terms {
   readonly own: readonly string[];
   /** The grants that make the signer an admin, as in the catalogue. A new root cannot carry them itself. */
   readonly grants: string;
-  /** Of the signer. */
+  /** The kind of the signer's device. */
   readonly kind: DeviceKind;
   /** Earlier mailboxes are emptied without waiting for the new one (MAIL20). */
   readonly withdraws: boolean;
@@ -46,7 +47,7 @@ export const readTerms = ({ body }: SignedStatement): Terms => ({
   withdraws: body.withdraws === true,
 });
 
-/** The terms that a device knows: from its log, and from wherever it hears of locks. */
+/** The terms that a device knows: from its log, and from wherever it receives access lists. */
 export class KnownTerms {
   readonly #context: AccessContext;
   readonly #statements: Statements;
@@ -57,7 +58,7 @@ export class KnownTerms {
     this.#statements = statements;
   }
 
-  /** Takes untrusted bytes. False unless they have new terms of one of `locks`. */
+  /** `items` are untrusted. False unless they hold new terms of one of `accessLists`. */
   receive(items: readonly Uint8Array[], accessLists: readonly AccessList[]): boolean {
     const { ciphers, spaceId } = this.#context;
     const { size } = this.#known;
@@ -76,12 +77,12 @@ export class KnownTerms {
     return statement && readTerms(statement);
   }
 
-  /** One for each lock in force. */
+  /** One for each access list in force. */
   get inForce(): (Terms | undefined)[] {
     return this.#context.driver.replica.gate?.access.accessLists.map(accessList => this.of(accessList)) ?? [];
   }
 
-  /** A lock of a released version has no terms, and takes nothing from a person. */
+  /** An access list of an older version has no terms, and drops no statement about a person. */
   get storedPersons(): ReadonlySet<string> {
     const under = idsOf(this.#context.driver.replica.gate?.access.accessLists ?? []);
     return new Set(
@@ -89,7 +90,7 @@ export class KnownTerms {
     );
   }
 
-  /** The terms of the first locks among `records`, to be passed on after them. */
+  /** The terms of the first access lists among `records`, to be passed on after them. */
   evidenceFor(records: readonly AccessRecord[]): Evidence[] {
     return records.flatMap(record => {
       const statement =

@@ -1,7 +1,7 @@
 /**
- * A backup for a device that lacks its key: the locks that lead to that key, sealed under each earlier
- * one, and then the backup. The same layout puts the pointers of recovery codes before a backup.
- * Bytes: docs/protocols/backup.md.
+ * A backup for a device that lacks its key: first the access lists that lead to that key, encrypted under
+ * each earlier key, and then the backup. The same layout puts the pointers of recovery codes before a backup.
+ * The format is in docs/protocols/backup.md.
  */
 import { equalBytes, utf8 } from '../../base/bytes.ts';
 import { decode, Writer } from '../../base/codec.ts';
@@ -16,7 +16,7 @@ export interface BackupWithAccess {
 }
 
 export const encodeBackupWithAccess = (file: BackupWithAccess) => join(magics.locks, file);
-/** Anything else is returned as a backup without locks, for its own decoder to judge. */
+/** Anything else is returned as a backup without access lists, for its own decoder to judge. */
 export const decodeBackupWithAccess = (bytes: Uint8Array): BackupWithAccess =>
   split(magics.locks, split(magics.pointers, bytes).backup);
 

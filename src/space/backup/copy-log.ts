@@ -37,8 +37,8 @@ export async function copyLog(source: LogSource, since: ReadonlyVectorClock = ne
 }
 
 /**
- * The same as a sealed file. A browser keeps the parts of a `Blob` outside the page, and on disk if they are
- * large. `progress` gets the share that is done, from 0 to 1.
+ * Like `copyLog`, as an encrypted file. A browser keeps the parts of a `Blob` outside the page, and on disk
+ * if they are large. `progress` gets the share that is done, from 0 to 1.
  */
 export async function encryptLog(
   source: LogSource,
@@ -74,7 +74,8 @@ async function streamLog(
   const clock = new Map(replica.durableClock);
   const from = log.firstBeyond(since);
   const to = log.firstBeyond(clock);
-  // A device can follow a lock before its disk has it in the log. Without the lock, no batch of the file would count.
+  // A device can follow an access list before that is in its stored log. Without the list, no batch of the
+  // file would count.
   const stored = new Set([...(history?.records ?? replica.storedBeyond(new Map()))].map(({ id }) => id));
   const unlogged = gate?.records.filter(record => !gate.isLogged(record, stored)) ?? [];
   const writtenPacks = new Set<string>();
@@ -105,13 +106,16 @@ async function streamLog(
   return { head: { spaceId: keys.spaceId, since, clock }, missing };
 }
 
-/** Records are repeated outside their packs, since locks are read before anything else. */
+/** Records are repeated outside their packs, since access lists are read before anything else. */
 const withRecords = (item: Item): (Item | Batch)[] => [
   item,
   ...(isPack(item.bytes) ? item.batches.filter(({ body }) => body.type === 'record') : []),
 ];
 
-/** A file that is written before the move would hold erased history, and its link would refuse it (ERASE3). */
+/**
+ * A file that is written before the move to the new generation would hold erased history, and its link would
+ * refuse it (ERASE3).
+ */
 export function requireMoved({
   gate,
 }: {

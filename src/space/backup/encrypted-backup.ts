@@ -1,4 +1,4 @@
-/** Seals and opens backups by WebCrypto. The bytes are those of `src/sync/backup.ts`. */
+/** Encrypts and decrypts backups with WebCrypto, in the format of `src/sync/backup.ts`. */
 import { concatBytes } from '../../base/bytes.ts';
 import type { Crypto } from '../../base/ports.ts';
 import {
@@ -18,8 +18,8 @@ import {
 import { isPack } from '../../sync/batch.ts';
 
 /**
- * `seal`: a byte was changed, or chunks were left out, moved or cut off. `form`: a member sealed
- * it, but it is not a backup.
+ * `seal`: authentication failed, because a byte was changed or chunks were left out, moved or cut off.
+ * `form`: a member encrypted it, but it is not a backup.
  */
 export type BackupRefusal = FileRefusal | 'seal' | 'form';
 
@@ -39,7 +39,7 @@ export async function encryptBackup(
 /** Chunks that are read from a `Blob` at once. */
 const chunksAtOnce = 64;
 
-/** The same for an encoded backup that need not fit into memory. */
+/** Encrypts an encoded backup that need not fit into memory. */
 export async function encryptBlob(
   port: Crypto,
   storageKey: Uint8Array,
@@ -70,11 +70,11 @@ async function beginFile(port: Crypto, storageKey: Uint8Array, hasPacks: boolean
   return { header, encrypt };
 }
 
-/** Whether a file was sealed with this key. `start`: at least its first kilobyte, or all of it. */
+/** Whether a file was encrypted with this key. `start`: at least its first kilobyte, or all of it. */
 export const isEncryptedWith = (port: Crypto, storageKey: Uint8Array, start: Uint8Array): boolean =>
   decodeFile(port, storageKey, start).ok;
 
-/** All or nothing: if any part does not open, nothing is read. */
+/** All or nothing: if any part fails to decrypt, nothing is read. */
 export async function openBackup(
   port: Crypto,
   storageKey: Uint8Array,

@@ -1,6 +1,6 @@
 /**
- * Takes a sealed backup into a running replica. It goes only as fast as signatures are checked,
- * until the disk has everything or nothing more comes.
+ * Ingests an encrypted backup into a running replica. It goes only as fast as signatures are checked, until
+ * the disk has everything or progress stops.
  */
 import type { Crypto } from '../../base/ports.ts';
 import type { SpaceKeys } from '../../base/space-keys.ts';
@@ -15,9 +15,7 @@ export type { Backup };
 
 /** How many bytes of batches the replica gets at once, or one batch if that is longer. */
 const bytesAtOnce = 128 * 1024;
-/**
- * What waits for its signatures stays below this: at four times as much the replica refuses more.
- */
+/** The bytes that await verification stay below this: at four times as many the replica refuses more. */
 const verifyingBytesLow = 512 * 1024;
 
 /** The replica to fill, and `run`, which carries out its effects. */
@@ -26,7 +24,7 @@ export interface Taking<Effects> {
     readonly clock: ReadonlyVectorClock;
     readonly durableClock: ReadonlyVectorClock;
     readonly held: { readonly verifyingBytes: number; readonly uncertifiedBytes: number };
-    /** Under a lock. */
+    /** Set under an access list. */
     readonly gate?: { olderKeys(): readonly Uint8Array[] } | undefined;
     loadIndex?(): Promise<void> | undefined;
     ingestRecords(batches: readonly Uint8Array[]): Effects;
@@ -43,8 +41,8 @@ export interface Taking<Effects> {
 export type Taken =
   | { readonly ok: true; readonly added: number }
   /**
-   * `incomplete`: some of it builds on batches that are neither in it nor here, or was refused. The
-   * rest was taken.
+   * `incomplete`: some of it builds on batches that are neither in it nor here, or was refused. The rest was
+   * ingested.
    */
   | {
       readonly ok: false;
@@ -100,7 +98,7 @@ export async function feedBatches<Effects>(
   }
 }
 
-/** The batches of a backup that are locks. */
+/** The batches of a backup that are access lists. */
 export function accessRecordsIn(crypto: Crypto, { batches }: Backup): Uint8Array[] {
   return batches.filter(bytes => {
     const batch = decodeBatch(crypto, bytes);

@@ -3,7 +3,7 @@ import type { ReplicaId } from '../../base/ids.ts';
 import type { TextChange } from '../../crdt/text/messages.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
 
-/** Somebody else's selection, at its present place in the text (UTF-16 code units). */
+/** Somebody else's selection, at its present position in the text (UTF-16 code units). */
 export interface RemoteCursor {
   readonly replicaId: ReplicaId;
   readonly profile: Profile;
@@ -17,8 +17,8 @@ export interface BoundText {
   /** The latest changes came in a pack of old history, and more may follow at once. */
   readonly isUnpacking?: boolean;
   /**
-   * An edit that the editor already shows. Each change applies to the text after those before it.
-   * `isApart`: undo takes it back alone, without what was typed just before or after it.
+   * An edit that the editor already shows. Each change applies to the text after those before it. `isApart`:
+   * undo reverts it alone, without what was typed just before or after it.
    */
   edit(changes: readonly TextChange[], isApart?: boolean): void;
   /**

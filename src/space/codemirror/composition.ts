@@ -1,13 +1,13 @@
 /**
- * The word that is being composed: what nobody else may change meanwhile, and when it is finished.
+ * Tracks an IME composition: the range that remote edits must not change meanwhile, and when it ends.
  *
- * Browsers do not always say when. Safari leaves out the end after some dead keys. On Android a
- * word stays composed for as long as the caret is in it, however long ago it was typed. So while
- * something waits for the end, we check for it some tens of times a second.
+ * Browsers do not always report the end. Safari leaves out the end after some dead keys. On Android a word
+ * stays composed for as long as the caret is in it, however long ago it was typed. So while something waits
+ * for the end, we check for it some tens of times a second.
  */
 import { ViewPlugin, type EditorView, type ViewUpdate } from '@codemirror/view';
 
-/** A stretch of the shown text. */
+/** A range of the shown text. */
 export interface TextSpan {
   readonly from: number;
   readonly to: number;
@@ -26,7 +26,7 @@ const wordUnitsMax = 200;
 interface Composing {
   /** The line with the word. */
   readonly range: TextSpan | undefined;
-  /** Calls `over` once no word is being composed in a stretch that `matters`. */
+  /** Calls `over` once no word is being composed in a range that `matters`. */
   wait(matters: (range: TextSpan) => boolean, over: () => void): void;
 }
 

@@ -1,18 +1,17 @@
 /**
- * Holds back what others write into the line where a word is being composed: Japanese, Chinese, an
- * accent, or on Android every word.
+ * Holds back remote edits to the line in which an IME is composing a word: Japanese, Chinese, an accent, or
+ * on Android every word.
  *
- * The browser composes in a text node of the line. An edit that changes this node ends the
- * composition, but the keyboard continues, and writes the word a second time. So such edits wait.
- * Meanwhile the editor shows another text than the page has:
+ * The browser composes in a text node of the line. An edit that changes this node ends the composition, but
+ * the keyboard continues, and writes the word a second time. So such edits wait. Meanwhile the editor shows
+ * another text than the page has:
  *
  *   text shown ── held changes ──▶ text of the page
  *
- * Our own edits are made in the shown text. For the page, they are mapped over the held changes,
- * and the held changes over them, as in operational transformation with one sequence on each side.
- * If both insert at one place, the composed word stays together, and the others' words follow it.
- * Meanwhile, every place that goes from the editor to the page or back is mapped by `pagePlace` or
- * `shownPlace`.
+ * Our own edits are made in the shown text. For the page, they are mapped over the held changes, and the held
+ * changes over them, as in operational transformation with one sequence on each side. If both insert at one
+ * position, the composed word stays together, and the others' text follows it. Meanwhile, every position that
+ * goes from the editor to the page or back is mapped by `pagePosition` or `shownPosition`.
  */
 import {
   ChangeSet,
@@ -67,8 +66,8 @@ export function changesForPage(transaction: Transaction): TextChange[] {
 }
 
 /**
- * Splits `changes` into two sets that apply one after the other: those that leave that stretch of
- * the text alone, and the rest.
+ * Splits `changes` into two sets that apply one after the other: those that leave that range of the text
+ * alone, and the rest.
  */
 export function splitAt(
   changes: ChangeSet,
@@ -83,15 +82,15 @@ export function splitAt(
   return [first, ChangeSet.of(here, changes.length).map(first)];
 }
 
-/** Where a place of the shown text is in the page's text. */
+/** Maps a position in the shown text to the page's text. */
 export function pagePosition(state: EditorState, position: number): number {
   return heldOf(state)?.changes.mapPos(position, -1) ?? position;
 }
-/** Where a place of the page's text is in the shown text. */
+/** Maps a position in the page's text to the shown text. */
 export function shownPosition(held: HeldChanges | undefined, position: number): number {
   return held?.changes.invertedDesc.mapPos(position, -1) ?? position;
 }
-/** The same for anything that has a stretch of the text. */
+/** The same for anything that has a range of the text. */
 export function shownRange<Position extends TextSpan>(state: EditorState, position: Position): Position {
   const held = heldOf(state);
   if (held === undefined) return position;

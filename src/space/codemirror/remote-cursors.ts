@@ -1,8 +1,8 @@
 /**
- * Where the others are: a coloured caret, a tinted selection, and a name. The name appears when the
- * caret moves, and goes after two seconds, so it never covers what people read. All this is drawn
- * in layers above and below the text, not in it. So another person's caret never breaks a ligature,
- * a line or a composition of ours.
+ * Draws other people's cursors: a coloured caret, a tinted selection, and a name. The name appears when the
+ * caret moves, and goes after two seconds, so it never covers what people read. All this is drawn in layers
+ * above and below the text, not in it. So another person's caret never breaks a ligature, a line or a
+ * composition of ours.
  */
 import {
   EditorSelection,
@@ -61,7 +61,7 @@ const cursorField = StateField.define<readonly Shown[]>({
   },
 });
 
-/** Whether another person's caret is in this stretch, or at one of its ends. */
+/** Whether another person's caret is in this range, or at one of its ends. */
 export const hasRemoteCaret = (state: EditorState, from: number, to: number): boolean =>
   state.field(cursorField, false)?.some(({ head }) => from <= head && head <= to) === true;
 
@@ -227,7 +227,7 @@ const cursorTheme = EditorView.baseTheme({
   '.cm-peer-name': {
     position: 'absolute',
     left: '0',
-    // Between the two lines: it covers neither the words above nor those beside the caret.
+    // Between the two lines: it covers neither the text above nor those beside the caret.
     bottom: 'calc(100% - 5px)',
     maxWidth: `${String(tagWidthMax)}px`,
     padding: '0 5px',

@@ -1,14 +1,14 @@
 /**
- * Changes of a text in the two forms that the editor and a page use. CodeMirror gives all changes
- * of a transaction at places of the old text. A page wants each change in the text after the ones
- * before it, and gives its own in that form, too.
+ * Changes of a text in the two forms that the editor and a page use. CodeMirror gives all changes of a
+ * transaction at positions of the old text. A page wants each change in the text after the ones before it,
+ * and gives its own in that form, too.
  */
 import { ChangeSet, type Text } from '@codemirror/state';
 import type { TextChange } from '../../crdt/text/messages.ts';
 
 const lineBreak = '\n';
 
-/** Whether `place` lies between the two halves of a character beyond the basic plane. */
+/** Whether `position` lies between the two halves of a surrogate pair. */
 function splitsPair(text: Text, position: number): boolean {
   if (position === 0 || position === text.length) return false;
   return /^[\ud800-\udbff][\udc00-\udfff]$/.test(text.sliceString(position - 1, position + 1, lineBreak));

@@ -1,7 +1,7 @@
 /**
- * Undo and redo by the page, which knows who wrote each character (src/crdt/undo). CodeMirror's own
- * undo would write deleted words again, and anything attached to them, a comment or somebody's
- * caret, would have lost its place.
+ * Undo and redo by the page, which knows who wrote each character (src/crdt/undo). CodeMirror's own undo
+ * would write deleted text again, and anything attached to them, a comment or somebody's caret, would have
+ * lost its position.
  */
 import type { Extension } from '@codemirror/state';
 import { EditorView, keymap, type Command } from '@codemirror/view';

@@ -1,7 +1,7 @@
 /**
  * Overwrites deleted content inside stored Yjs updates (format v1; `../yjs/update-log.ts`). Yjs could drop it
- * by merging them, but the app and the always-on copy move a space too, and neither has Yjs. Every length
- * stays, so the updates keep their structure and their places in the lists.
+ * by merging them, but the app and the always-on copy move a space to a new generation too, and neither has
+ * Yjs. Every length stays, so the updates keep their structure and their positions in the lists.
  */
 import { concatBytes, utf8 } from '../../base/bytes.ts';
 import { decode, type Reader } from '../../base/codec.ts';

@@ -1,6 +1,6 @@
 /**
- * Takes what is deleted out of operations, and leaves their ids and places (ERASE4). So whatever refers to
- * them still applies: a comment's anchor, a vote, or an edit by somebody who was away.
+ * Blanks the deleted content of operations, and leaves their ids and positions (ERASE4). So whatever refers
+ * to them still applies: a comment's anchor, a vote, or an edit by somebody who was offline.
  */
 import { compareOpIds, opKey, type OpId } from '../../crdt/context.ts';
 import type { Container } from '../../crdt/document/container.ts';
@@ -26,7 +26,10 @@ import { hashOf, noteHashesOf } from './tidy.ts';
 /** A surrogate pair stays one, so that the same operations are valid around it. */
 const blankCharacter = (character: string): string => (character.length === 1 ? ' ' : '\u{e0020}');
 
-/** For one id, which names a text and a document. Both have applied every change. */
+/**
+ * Blanks the operations of one document id, which names a text and a document. Both have applied every
+ * change.
+ */
 export class Blanker {
   readonly #text: Text;
   readonly #document: Document;
@@ -99,7 +102,7 @@ export class Blanker {
           ? op
           : { ...op, value: null },
       );
-    // A hash of each earlier state of a note would give its text away, a few keys at a time.
+    // A hash of each earlier state of a note would give its text away, a few keystrokes at a time.
     if (leaf instanceof GSet && container.parent?.key === 'notes')
       return (ops as readonly GSetOp[]).map(op =>
         typeof op.value === 'string' &&

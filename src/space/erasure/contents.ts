@@ -1,4 +1,4 @@
-/** What documents show at present. */
+/** Reads the current contents of documents, to check that an erasure preserves them. */
 import type { DocumentId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
@@ -20,7 +20,7 @@ export function isShown({ tree }: Text, { replicaId, counter }: OpId): boolean |
   return run < 0 ? undefined : tree.runs.visible[run] !== 0;
 }
 
-/** Those at the top, where the app has its trees. */
+/** The top-level trees, which is where the app has them. */
 export const treesOf = (document: Document): [name: string, tree: DocumentTree][] =>
   document
     .keys()

@@ -1,4 +1,7 @@
-/** Works out what a carrier holds, from the batches of a disk. It reads and writes nothing. */
+/**
+ * Computes a carrier from a disk's batches: the log that brings their operations, with deleted content
+ * blanked, into a new generation (SPEC.md). It does no I/O.
+ */
 import { equalBytes } from '../../base/bytes.ts';
 import { catalogueIdOf, deviceIdOf, type DocumentId, type ReplicaId, type SpaceId } from '../../base/ids.ts';
 import { compareHybridTime, HybridLogicalClock } from '../../clocks/hybrid-logical-clock.ts';
@@ -22,7 +25,7 @@ export interface ConversionContext {
   readonly spaceId: SpaceId;
   readonly generation: number;
   readonly deviceKey: Uint8Array;
-  /** Of the carrier. */
+  /** The carrier's replica id. */
   readonly replicaId: ReplicaId;
   readonly wallMs: number;
   /** Own edits may rest on a false checkpoint, so those that every replica refuses are kept too (START3). */

@@ -1,7 +1,9 @@
 /**
- * The app copies text without anybody typing it: a comment quotes its line, a note is stored a second time, a vote records
- * its answer's title. The admin deletes the copies that it knows (`tidy.ts`). An absent member has made others, which must
- * go before they are carried (ERASE20). They go by edits, since two devices may carry the same operation.
+ * Deletes automatic copies of erased text. The app copies text without anybody typing it: a comment quotes
+ * its line, a note is stored a second time, a vote records its answer's title. The admin deletes the copies
+ * that it knows (`tidy.ts`). An absent member has made others, which must be deleted before they are carried
+ * into the new generation (ERASE20). They are deleted by edits, since two devices may carry the same
+ * operation.
  */
 import type { DocumentId, ReplicaId } from '../../base/ids.ts';
 import { type OpId, opKey } from '../../crdt/context.ts';
@@ -18,7 +20,7 @@ import { parseOpId } from '../../crdt/parse-op-id.ts';
 import { fieldsOf } from '../recovery/same-person.ts';
 import { tidyGuestEntry } from './tidy-guests.ts';
 
-/** As `Note` accepts. */
+/** The longest copy that `Note` accepts. */
 const copyUnitsMax = 40_000;
 
 /** By document. */
@@ -78,7 +80,9 @@ const carries = (changes: readonly Change[] = [], { replicaId, counter }: OpId):
     ({ carried, end }) => carried.author === replicaId && carried.firstCounter <= counter && counter < end,
   );
 
-/** Whether an entry of Review quotes nothing that the admin has erased. It may be the only copy of its words. */
+/**
+ * Whether an entry of Review quotes nothing that the admin has erased. It may be the only copy of its text.
+ */
 function isNewEntry(
   merged: Documents,
   catalogue: Document,
@@ -94,7 +98,8 @@ function isNewEntry(
   if (first === undefined) return false;
   if (type === 'cell') return carries(edits, first);
 
-  // Versions also quote the letters that they have left alone. Those are not erased while their place is intact.
+  // Versions also quote the letters that they have left alone. Those are not erased while their range is
+  // intact.
   const texts = fieldsOf(versions)
     .map(version => fieldsOf(version)[1])
     .filter(one => typeof one === 'string');

@@ -1,6 +1,7 @@
 /**
- * Streams the old part of a long log into the form that a conversion needs: its operations, with consecutive keys
- * joined. A million keys are then some ten thousand operations, and the batches themselves are never all in memory.
+ * Streams the old part of a long log into the form that a conversion needs: its operations, with consecutive
+ * keystrokes joined. A million keystrokes are then some ten thousand operations, and the batches themselves
+ * are never all in memory.
  */
 import type { DocumentId, ReplicaId } from '../../base/ids.ts';
 import { HybridLogicalClock, type HybridTime } from '../../clocks/hybrid-logical-clock.ts';
@@ -17,7 +18,9 @@ import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { type DiskLog, readLog } from './disk-log.ts';
 import { apply, changesIn, joined, streamOf, type Change } from './operations.ts';
 
-/** The first `shelf.size` batches of a replica's log. All of them count, are stored, and will be erased. */
+/**
+ * The first `storedIndex.size` batches of a replica's log. All of them count, are stored, and will be erased.
+ */
 export interface Digest {
   readonly storedIndex: StoredIndex;
   readonly logs: ReadonlyMap<ReplicaId, { readonly places: Numbers; tail: LogTail }>;
@@ -62,7 +65,7 @@ export async function readDigest(
   const counts = new Map<string | undefined, number>();
   let done = 0;
   for await (const some of reader.stream(0, size)) {
-    // Single keys take much memory, so none are kept beyond one read.
+    // Single keystrokes take much memory, so none are kept beyond one read.
     const unjoined = new Map<DocumentId, Change[]>();
     for (const { batch, logIndex: place } of some) {
       const { places = new Numbers(), tail } = logs.get(batch.replicaId) ?? {};
@@ -88,7 +91,8 @@ export async function readDigest(
   }
   if (done < size || log.forked.size > 0) return undefined;
 
-  // Numbers do not prove what a pack holds: another tab may have stored a branch that this one has not met.
+  // Sequence numbers do not prove what a pack holds: another tab may have stored a branch that this one has
+  // not seen.
   const isDigested = (key: string): boolean =>
     isWithin(key) && counts.get(key) === rangesOf(key).reduce((sum, { count }) => sum + count, 0);
   const rest = await readLog(platform, keys, isDigested);

@@ -55,7 +55,7 @@ test('[ERASE3] [ERASE6] [ERASE10] through the mailbox alone, all move, and what 
     for (const member of [bo, ...guests, ana]) await visit(world, member);
     expect(unmoved(ana)).toEqual([idOf(eli)]);
 
-    // A member who has not moved keeps her name, and stays through a later lock.
+    // A member who has not moved keeps her name, and stays through a later key rotation.
     await ana.visit();
     const names = new NamesService(ana.runtime);
     await world.sleep(5000);

@@ -16,7 +16,10 @@ import type * as Mover from './move.ts';
 import { ignoreExpected } from '../runtime/failures.ts';
 import { retryDelayMs } from '../runtime/jobs.ts';
 
-/** Of several admins whose requests are open, each gives those before it this long. It exceeds a mailbox's poll. */
+/**
+ * If several admins have open requests, each waits this long for each one before it. It exceeds a mailbox's
+ * poll interval.
+ */
 const turnMs = 20_000;
 /** After this long, `erase` returns `unfinished`. */
 const patienceMs = 60_000;

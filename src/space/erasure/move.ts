@@ -40,17 +40,17 @@ export { repairStranded } from './stranded.ts';
 
 /** Sections are gathered up to this size. One alone may be larger, as it was in its old batch. */
 const bodyBytesTarget = 128 * 1024;
-/** In the catalogue, by device: its latest request. */
+/** In the catalogue, by device: its latest request to erase. */
 const requestsMap = 'erasures';
 
 type Body = Certificate | Operations | RecordBody;
 type Disk = Awaited<ReturnType<typeof judge>>;
 type Progress = (share: number) => void;
 
-/** Reads the disk, and works out the carrier into `generation`. */
+/** Reads the disk, and computes the carrier into `generation`. */
 async function convertDisk(runtime: SpaceRuntime, generation: number, progress: Progress) {
   const streamed = await readDigest(runtime, generation, progress);
-  // A digest leaves out refused edits, which a guest of a false checkpoint must keep.
+  // A digest leaves out refused edits, which a joiner of a false checkpoint must keep.
   if (streamed !== undefined && streamed.rest.stored.packs?.includes(unverifiedKey) !== true) {
     const disk = await judge(runtime, streamed.rest, streamed.digest);
     const converted = await convert(runtime, disk, generation);
@@ -159,7 +159,7 @@ export async function move(runtime: SpaceRuntime, progress: Progress): Promise<R
   if (!hasBase && !gate.owesBase) throw new TransientFailure('the disk has no base yet');
 
   const bodies: Body[] = recordsOf(gate, counting);
-  // The base's signer has signed a lock, so its record counts (PACK9).
+  // The base's signer has signed an access list, so its record counts (PACK9).
   if (!hasBase && wasCompacted(runtime, gate, counting))
     bodies.push({ type: 'record', kind: recordKinds.compaction, bytes: new Uint8Array() });
   for (const ofDocument of conversion.carried)
@@ -183,7 +183,7 @@ export async function move(runtime: SpaceRuntime, progress: Progress): Promise<R
       ),
     );
 
-  // Naming all that stays makes it count under any later lock.
+  // Depending on every batch that stays makes it count under any later access list.
   const staying = counting.filter(batch => !gate.isErased(batch) && log.has(batch.id));
   const frontier = new Set(staying.map(({ id }) => id));
   for (const batch of staying)
@@ -236,7 +236,7 @@ function wasCompacted(
   });
 }
 
-/** The locks and the latest names that the new generation lacks. */
+/** The access lists and the latest names that the new generation lacks. */
 function recordsOf(gate: Gate, counting: readonly Batch[]): RecordBody[] {
   const latest = new Map<string, Batch>();
   for (const batch of counting.flatMap(one => [one, ...gate.namesIn(one)])) {
@@ -320,8 +320,8 @@ async function deleteErasedFiles({ platform, spaceId }: SpaceRuntime, documents:
 }
 
 /**
- * Edits continue while a disk moves. The new replica takes those over as they are, before anybody looks at
- * its documents.
+ * Edits continue while a disk moves. The new replica adopts those as they are, before anybody reads its
+ * documents.
  */
 export function carryLate(port: ErasurePort, batches: readonly Batch[]): void {
   for (const batch of batches)

@@ -11,7 +11,7 @@ import { documentSection, textSection, type Batch, type Operations, type Section
 import { carriedBy, carriedSection, type Carried } from '../../sync/access/carried.ts';
 import type { Reading } from '../../sync/pasts.ts';
 
-/** What one author did to one document. `end`: the first counter after it. */
+/** One author's operations on one document. `end`: the first counter after it. */
 export type Change = { readonly carried: Carried; readonly end: number } & (
   | { readonly type: 'text'; readonly ops: readonly TextOp[] }
   | { readonly type: 'document'; readonly batch: DocumentBatch }
@@ -85,7 +85,7 @@ export function changesOfSection(
   return change === undefined ? [] : [change];
 }
 
-/** Of edits that are in no batch yet. */
+/** The changes of local edits that are in no batch yet. */
 export function ownChangesIn(
   body: Operations,
   author: ReplicaId,

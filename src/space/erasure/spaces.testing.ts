@@ -16,7 +16,7 @@ export async function eraseAndMeet(network: TestNetwork, admin: Space, other: Sp
   expect([await hasSecret(admin), await hasSecret(other)]).toEqual([true, true]);
   expect(await admin.locks.eraseHistory('Ana')).toEqual({ ok: true });
   network.heal();
-  // A test network has no old rooms to hand the lock out in.
+  // A test network has no old rooms to hand the access list out in.
   (await other.runtime.locks.load()).receive(
     admin.runtime.replica.gate?.records.map(({ batch }) => batch.bytes) ?? [],
   );

@@ -54,7 +54,7 @@ export async function repairStranded(
   const stranded = strandedAmong(all, isOld);
   const own = writtenHere(disk, stranded, platform.device.deviceKey);
   const isStale = all.some(batch => isOld(batch) && (checkpoint?.get(batch.replicaId) ?? 0) > 1);
-  // A later lock has replaced the checkpoint, or an open tab of that version has written on.
+  // A later access list has replaced the checkpoint, or an open tab of that version has written on.
   const isUnacknowledged = ({ replicaId, sequence }: Batch): boolean =>
     stored.outbox.some(row => row.replicaId === replicaId && row.sequence <= Math.max(1, sequence));
   const edits = [...own].filter(({ sequence }) => sequence > 0);
@@ -141,7 +141,7 @@ function rewrite(stranded: Iterable<Batch>, sound: readonly Batch[]): Map<BatchI
 
 function bodyOf({ body, bytes }: Batch, renamed: (id: BatchId | undefined) => BatchId | undefined) {
   assert(body.type !== 'unknown', 'only known kinds of batches are rewritten');
-  // Keyrings name a lock by the id of its batch.
+  // Keyrings name an access list by the id of its batch.
   if (body.type === 'record' && body.kind === recordKinds.lock) return encodeList('carried', [bytes]);
   if (body.type !== 'certificate') return body;
   const { closes, ...certificate } = body;

@@ -1,4 +1,4 @@
-/** For an erasure: ends guest links, and deletes what guests have taken back (GUEST12). */
+/** For an erasure: ends guest links, and deletes what guests have withdrawn (GUEST12). */
 import { isGuestId, isId, type DeviceId, type DocumentId } from '../../base/ids.ts';
 import { isAnswerableKind } from '../../base/document-kinds.ts';
 import { deleteSecrets, guestLinksMap, readGuestLinks } from '../../services/guest-links/links.ts';

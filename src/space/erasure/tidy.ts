@@ -20,7 +20,7 @@ import { fileListIdOf } from '../files/list-id.ts';
 import { contentsOf, isSame, treesOf } from './contents.ts';
 import { tidyGuests } from './tidy-guests.ts';
 
-/** `lock`: a note for older versions. The first page has no stored kind. */
+/** `lock`: the entry that warns older versions of a key rotation. The first page has no stored kind. */
 const erasableKinds: readonly unknown[] = [...knownKinds, 'lock', undefined];
 /** Without these, a card that has moved to another board could be there twice, and a seat be used again. */
 const keptInTrash = new Set(['movedTo', 'wasMoved', 'isPool', 'pool', 'seat']);
@@ -74,7 +74,7 @@ export function tidy(editor: Editor, spaceId: SpaceId): void {
   }
   emptyMap(editor, catalogueId, documents.document(catalogueId).map('review'));
   tidyFiles(editor, fileListIdOf(spaceId));
-  // A recovery code's pointer has the name that the space had then. It is written anew under the lock.
+  // A recovery code's pointer has the name that the space had then. It is written anew under the access list.
   const pointers = documents.document(catalogueId).map('recoveryPointers');
   for (const code of pointers.keys()) editor.transact(catalogueId, () => void pointers.set(code, []));
   tidyGuests(editor, catalogueId);

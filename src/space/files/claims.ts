@@ -1,4 +1,4 @@
-/** What a device writes of itself into the list of files. */
+/** Writes a device's own entries in the list of files: that it stores files, and which. */
 import type { DeviceId } from '../../base/ids.ts';
 import type { Claim, ListedDevice } from '../../services/files/placement.ts';
 import type { Document } from '../../crdt/document/document.ts';

@@ -2,7 +2,7 @@
 export type FileFailureReason =
   /** It does not fit on this device; `neededBytes` and `freeBytes` say by how much. */
   | 'no-room'
-  /** It is larger than any space takes. */
+  /** It is larger than any space accepts. */
   | 'too-large'
   /** The source could not be read, or changed while it was read. */
   | 'unreadable'

@@ -21,7 +21,7 @@ import type { Jobs } from '../runtime/jobs.ts';
 export interface FileHost {
   readonly driver: ReplicaDriver;
   readonly system: System;
-  /** Of the driver's current replica. */
+  /** The jobs of the driver's current replica. */
   readonly jobs: () => Jobs;
   readonly mesh: Pick<Transport, 'send' | 'dial' | 'subscribe'> & {
     routeOf(link: LinkId): string | undefined;
@@ -45,7 +45,9 @@ export interface FileEngine {
   readonly openStore: () => Promise<FileStore<Blob>>;
 }
 
-/** After the last event, ticks go on at full rate for this long: new links and stand-ins take a moment. */
+/**
+ * After the last event, ticks go on at full rate for this long: new links and hinted handoff take a moment.
+ */
 const awakeMs = 6000;
 /** Then only retries and expiry are left, which are in no hurry. */
 const idleTickMs = 10_000;

@@ -1,6 +1,6 @@
 /**
- * The list of files as a document of named values (docs/protocols/files.md). Any writer can put
- * anything there, so reading takes what has the right form and skips the rest.
+ * The list of files as a document of named values (docs/protocols/files.md). Any writer can put anything
+ * there, so reading accepts what has the right form and skips the rest.
  */
 import { isBatchId as isHash, isId, type DeviceId } from '../../base/ids.ts';
 import { plainLine } from '../../base/plain-line.ts';

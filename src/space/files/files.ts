@@ -1,4 +1,4 @@
-/** `space.files`: files of any kind, kept on several devices. See docs/library-files.md. */
+/** `space.files`: files of any kind, stored on several devices. See docs/library-files.md. */
 import { fileBytesMax } from '../../services/files/layout.ts';
 import type { FilePolicy } from '../../services/files/placement.ts';
 import { fileIdIn } from './address.ts';
@@ -91,7 +91,7 @@ export class Files {
     await this.driver.start();
   }
   /**
-   * Some files that this device should keep do not fit.
+   * Some files that this device should store do not fit.
    * @internal
    */
   get lacksRoom(): boolean {

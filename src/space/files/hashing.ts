@@ -8,7 +8,7 @@ import type { FileId } from '../../storage/file-store.ts';
 export const sha256 = async (bytes: Uint8Array): Promise<Uint8Array> =>
   new Uint8Array(await crypto.subtle.digest('SHA-256', bytes as Uint8Array<ArrayBuffer>));
 
-/** Calls `take` for each data piece, a few at a time. */
+/** Calls the callback for each data piece, a few at a time. */
 export async function eachPiece(
   blob: Blob,
   take: (index: number, bytes: Uint8Array) => Promise<void>,

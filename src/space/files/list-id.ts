@@ -1,4 +1,7 @@
-/** Where the list of files is. Apart from the rest, which loads only in a space that has files. */
+/**
+ * The id of the document that lists a space's files. It is separate from the other code, which loads only in
+ * a space that has files.
+ */
 import { fromHex, toHex } from '../../base/bytes.ts';
 import { idBytes, type DocumentId, type SpaceId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';

@@ -95,7 +95,7 @@ export class Running {
     if (this.#files.nowMs - this.#measuredMs > measureEveryMs) void this.measure();
     const { peers } = this.#files.host.driver.replica.status();
     const links = this.#links(peers);
-    // Only in company, so that it never shows as a change that is still to be sent.
+    // Only while a peer is linked, so that it never shows as an unsent change.
     if (links.length > 0 && this.#files.list.files.size > 0) this.announce();
     node.setDevice(this.#files.device);
     if (this.#given !== this.#files.list) node.setList((this.#given = this.#files.list));
@@ -108,7 +108,7 @@ export class Running {
     node.tick();
   }
 
-  /** Lists this device as one that keeps files, once a day. */
+  /** Lists this device as one that stores files, once a day. */
   announce(): void {
     const { device } = this.#files;
     const seenDay = Math.floor(this.#files.wallMs / dayMs);

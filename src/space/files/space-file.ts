@@ -28,15 +28,15 @@ export interface FileStatus {
   readonly isRelayed: boolean;
   /** A piece of the local copy failed its hash, and is being fetched again. */
   readonly isRepairing: boolean;
-  /** The devices that have promised to keep it, and were heard of in the last 30 days. Readers never count. */
+  /** The devices that have promised to store it, and were seen in the last 30 days. Readers never count. */
   readonly holders: readonly {
     readonly deviceId: string;
     readonly isSelf: boolean;
     readonly isReachable: boolean;
   }[];
-  /** Those that have promised it, and were not heard of for longer. */
+  /** The devices that have promised to store it, and were not seen for longer. */
   readonly silentHolders: readonly string[];
-  /** If the local copy is a stand-in's: the absent device that it is kept for. */
+  /** If this device holds its copy in place of an absent device (hinted handoff): that device. */
   readonly keptFor: string | undefined;
   /** How many copies the space aims at, and how many make the file safe. */
   readonly wanted: number;
@@ -180,7 +180,7 @@ export class SpaceFile {
     return running.transfers.read(driver, running, this, options);
   }
 
-  /** Resolves once `copies` devices have promised to keep the file; by default, once it is safe. */
+  /** Resolves once `copies` devices have promised to store the file; by default, once it is safe. */
   async kept(copies?: number, { signal }: FileOptions = {}): Promise<void> {
     if (copies !== undefined && !(Number.isInteger(copies) && copies >= 1))
       throw new RangeError(`kept() takes a whole number of copies from 1 on; got ${String(copies)}`);

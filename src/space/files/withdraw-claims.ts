@@ -1,4 +1,4 @@
-/** For a device that is about to delete its copy of a space. */
+/** Withdraws the claims to store files of a device that is about to delete its copy of a space. */
 import type { FileId } from '../../storage/file-store.ts';
 import { within } from '../until.ts';
 import { writeClaims } from './claims.ts';
@@ -7,7 +7,10 @@ import type { Files } from './files.ts';
 const sentWithinMs = 5000;
 const claimsPerBatch = 200;
 
-/** Stops keeping files, and tells whoever can be reached. The others stop counting it when its claims have aged. */
+/**
+ * Stops storing files, and notifies the reachable peers. The others stop counting this device when its claims
+ * expire.
+ */
 export async function withdrawClaims(
   files: Files,
   mailbox: { catchUp(): Promise<void> } | undefined,

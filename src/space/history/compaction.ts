@@ -11,7 +11,10 @@ import { TransientFailure } from '../runtime/failures.ts';
 export const isRecordOf = ({ body }: Batch, kind: keyof typeof recordKinds): boolean =>
   body.type === 'record' && body.kind === recordKinds[kind];
 
-/** A device that has signed a lock that counts or, without a lock, the one that made the secret. */
+/**
+ * A device that has signed an access list that counts or, without an access list, the one that made the
+ * secret.
+ */
 export function isFounder({ runtime, state }: Context, deviceKey: Uint8Array | undefined): boolean {
   const { gate, crypto } = state.port.config;
   const { secret } = runtime.credentials;
@@ -22,8 +25,8 @@ export function isFounder({ runtime, state }: Context, deviceKey: Uint8Array | u
 }
 
 /**
- * A lock has replaced a founder who had compacted. The signatures are gone, so the successor must compact
- * again. `records`: in the order of delivery.
+ * A key rotation has replaced a founder who had compacted. The signatures are gone, so the successor must
+ * compact again. `records`: in delivery order.
  */
 export function hasFormerFounderCompacted({ runtime, state }: Context, records: readonly Batch[]): boolean {
   const { config, devices } = state.port;
@@ -59,7 +62,7 @@ export async function compact(context: Context): Promise<void> {
   if (!state.isCompacted)
     throw new TransientFailure('the decision to compact is not stored yet', { cause: driver.failure?.cause });
   await dropSignatures(context).catch((error: unknown) => {
-    // After a fork or a lock, the replica that replaces this one drops them.
+    // After a fork or a key rotation, the replica that replaces this one drops them.
     if (context.isOpen || driver.isClosed) throw error;
   });
 }

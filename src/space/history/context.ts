@@ -19,7 +19,7 @@ export interface SharedState extends Pick<
 > {
   readonly port: HistoryPort;
   unverified: UnverifiedHistory | undefined;
-  /** A piece of a shared checkpoint has come. */
+  /** Handles a piece of a checkpoint that a peer has shared. */
   ingestPiece(piece: Uint8Array, from: ReplicaId): Promise<void>;
   readonly log: StoredLog;
   readonly summary: Summary;
@@ -32,7 +32,7 @@ export interface SharedState extends Pick<
 export class Context {
   readonly state: SharedState;
   readonly runtime: SpaceRuntime;
-  /** Those of the replica that has this log. */
+  /** The jobs of the replica that has this log. */
   readonly jobs: Jobs;
 
   constructor(state: SharedState, runtime: SpaceRuntime) {

@@ -1,7 +1,7 @@
 /**
- * Prepares a fork in a long log. It renames operations from its place on, so the documents must be rebuilt. The
- * batches before that place keep their meaning, and are replayed here, a pack at a time. Only the later ones
- * are needed in memory.
+ * Prepares a fork in a long log. A fork renames operations from its log index on, so the documents must be
+ * rebuilt. The earlier batches keep their meaning, and are replayed here, a pack at a time. Only the later
+ * ones are needed in memory.
  */
 import type { Prefix } from '../../replica/history/history.ts';
 import type { Batch } from '../../sync/batch.ts';
@@ -27,7 +27,10 @@ export async function replayPrefix(context: Context, count: number): Promise<Pre
   return { count, documents: documents.save() };
 }
 
-/** The batches before `place` in its log, back to the last edit. They say with which counter a branch begins. */
+/**
+ * The batches that precede the fork in its log, back to the last edit. They determine the counter with which
+ * a branch begins.
+ */
 export async function readPredecessors(
   { state: { port, log } }: Context,
   logIndex: number,

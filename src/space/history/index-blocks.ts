@@ -1,6 +1,7 @@
 /**
  * Stores the older fingerprints of the index in blocks beside the packs, and loads them after the space has
- * opened (PACK11). Inside the checkpoint, they would be read at every opening and rewritten every few hundred keys.
+ * opened (PACK11). Inside the checkpoint, they would be read at every opening and rewritten every few hundred
+ * keystrokes.
  */
 import { blockKeyOf, isBlockKey, type BatchIndex } from '../../replica/history/batch-index.ts';
 import { span } from '../../sync/numbers.ts';

@@ -14,7 +14,7 @@ const certificateWithinMs = 1000;
 /** A full disk only slows the intake. */
 const diskWithinMs = 200;
 
-/** Takes the oldest pack of the inbox. False if there is none. */
+/** Ingests the oldest pack of the inbox. False if there is none. */
 export async function ingestNextPack(context: Context): Promise<boolean> {
   const { port } = context.state;
   const [next] = port.inbox.packs;
@@ -24,7 +24,7 @@ export async function ingestNextPack(context: Context): Promise<boolean> {
   return true;
 }
 
-/** Undefined if it is refused, or belongs to a guest's checkpoint. */
+/** Undefined if it is refused, or belongs to a joiner's checkpoint. */
 export async function ingestPack(
   context: Context,
   bytes: Uint8Array,

@@ -1,6 +1,9 @@
 import type { TextChange } from '../../crdt/text/messages.ts';
 
-/** Joins each change with the one before if they touch. An editor then gets a pack's words, not its keys. */
+/**
+ * Joins each change with the one before if they touch. An editor then gets a pack's text in runs, not
+ * keystroke by keystroke.
+ */
 export function joinChanges(changes: readonly TextChange[]): TextChange[] {
   const joined: TextChange[] = [];
   for (const change of changes) {

@@ -43,7 +43,10 @@ import { TransientFailure } from '../runtime/failures.ts';
 
 /** Work that nobody waits for begins this long after opening, and after the last pack has come. */
 const backgroundAfterMs = 1500;
-/** Old batches stay in memory this long after the last request, since people who look back click around. */
+/**
+ * Old batches stay in memory this long after the last request, since people who browse the history click
+ * around.
+ */
 const recalledForMs = 60_000;
 /** Memory holds at most this many of the latest batches for a search, which is about 80 MB. */
 const recalledBatchesMax = 131_072;
@@ -82,9 +85,9 @@ export class LongHistory implements History {
   /** Undefined until it has started, which a replica that is only read never does. */
   #jobs: ReturnType<typeof jobsOf> | undefined;
   #compaction: { records: number; access: unknown; isCompacted: boolean } | undefined;
-  /** From which place on somebody wants the log in memory, and when they last asked. */
+  /** The log index from which somebody wants the log in memory, and when they last asked. */
   #wanted = { from: Infinity, atMs: -Infinity };
-  /** The places at which batches wait to fork a log. While there are any, memory drops nothing. */
+  /** The log indexes at which batches wait to fork a log. While there are any, memory drops nothing. */
   readonly #forkIndexes = new Set<number>();
   #hasForkFailed = false;
   /** Set only while the waiting batches are released. */
@@ -137,7 +140,7 @@ export class LongHistory implements History {
     this.#length = delivered.length;
     const hasNewRecords = this.records.length !== this.#recordCount;
     this.#recordCount = this.records.length;
-    // At once, since a lock's signer may not stay for long.
+    // At once, since an access list's signer may not stay for long.
     if (
       hasNewRecords &&
       !this.isCompacted &&
@@ -156,7 +159,7 @@ export class LongHistory implements History {
   }
 
   tick(isClosing = false): void {
-    // While history is promised, the disk keeps the shared checkpoint, and nothing can be read back.
+    // While history is unverified, the disk keeps the shared checkpoint, and nothing can be read back.
     if (this.#jobs === undefined || this.unverified !== undefined || this.#isAdopting) return;
     const { context, packer, scrubber, signatures, blocks } = this.#jobs;
     const { port, log, summary } = this;
@@ -192,7 +195,10 @@ export class LongHistory implements History {
     } else if (unsigned.size > 0) context.run('fetching signatures', () => signatures.fetchNext(), 500);
   }
 
-  /** A fork that is set aside, or an earlier version's snapshot that is not yet proven, needs the batches where they are. */
+  /**
+   * A fork that is set aside unresolved, or an earlier version's snapshot that is not yet proven, needs the
+   * batches where they are.
+   */
   get #isPlain(): boolean {
     return this.port.isVerified && !this.port.hasForkAside;
   }
@@ -207,7 +213,7 @@ export class LongHistory implements History {
     const { log, summary } = this;
     if (batch.pack !== undefined) {
       log.directory.add(batch.pack.key, false);
-      // A lock may have cut it off when the pack's signatures were fetched.
+      // An access list may have cut it off when the pack's signatures were fetched.
       if (!isSigned(batch)) log.directory.setSigned(batch.pack.key, false);
     }
     if (isRepair && this.unverified !== undefined) {
@@ -271,7 +277,7 @@ export class LongHistory implements History {
     if (!this.#isPlain || this.#forkIndexes.size > 0) return;
     const proofs = this.port.log.proofsOfForks().flat();
     this.port.log.pasts.update();
-    // A guest's certificate comes before all history, which uploading it would otherwise read back.
+    // A joiner's certificate comes before all history, which uploading it would otherwise read back.
     delivered.letGo(
       count,
       batch => (batch.body.type !== 'operations' && !batch.pack) || proofs.includes(batch),
@@ -280,7 +286,8 @@ export class LongHistory implements History {
 
   readFurther(): boolean {
     if (this.unverified !== undefined) return true;
-    // A new generation builds on nothing, so a search for where it parted would read all that is about to be erased.
+    // A new generation builds on nothing, so a search for where it forked would read all that is about to be
+    // erased.
     if (this.port.config.gate?.isBehind === true) return false;
     const { heldFrom, length } = this.port.log.delivered;
     const limit = Math.max(0, length - recalledBatchesMax);
@@ -340,7 +347,7 @@ export class LongHistory implements History {
     }
   }
 
-  /** Resolves once all promised history that has come is stored and verified. */
+  /** Resolves once all unverified history that has arrived is stored and verified. */
   async verifyStored(): Promise<void> {
     const context = this.#context;
     const { driver, platform } = context.runtime;
@@ -364,7 +371,7 @@ export class LongHistory implements History {
       log.branchesOf(replicaId).some(({ base, logIndexes }) => from + count <= base + logIndexes.length);
     const hasBranch = ({ replicaId, from, count }: Range): boolean =>
       from + count > (log.clock.get(replicaId) ?? 0);
-    // A number does not say in which branch a batch is that waits.
+    // A sequence number does not identify the branch of a waiting batch.
     if (log.waitingCount > 0) return [];
     return [...this.log.directory.packs].flatMap(([key, ranges]) =>
       ranges.every(isCounted) && ranges.some(hasBranch) ? signaturesKeyOf(key) : [],

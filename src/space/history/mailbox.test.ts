@@ -8,7 +8,10 @@ import { reopen, Scene } from './scene.testing.ts';
 
 const typed = 'a'.repeat(600);
 
-/** Ana and Bo have 600 keys, and Ana has just switched the mailbox on. Nobody meets anybody after that. */
+/**
+ * Ana and Bo have 600 keystrokes, and Ana has just switched the mailbox on. Nobody connects to anybody after
+ * that.
+ */
 function story(
   name: string,
   tags: string[],

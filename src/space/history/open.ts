@@ -20,7 +20,7 @@ import { readPack } from './stored-log.ts';
 
 type Config = Omit<ReplicaConfig, 'replicaId' | 'incarnation'>;
 
-/** Leaves a replica's constructor. It never leaves this module. */
+/** Thrown out of a replica's constructor, and always caught in this module. */
 class UnusableCheckpoint extends Error {}
 
 /** Like `openReplica`. Undefined if the whole log must be read instead. */
@@ -100,7 +100,10 @@ export class HistoryEngine {
     };
   }
 
-  /** Reads all packs of `read`. The result also takes those that `journal` has by the time of its call. */
+  /**
+   * Reads all packs of `read`. The returned function also uses those that `journal` has by the time of its
+   * call.
+   */
   async opener(
     platform: Platform,
     read: StoredSpace,

@@ -12,7 +12,7 @@ const quietMs = 3000;
 
 export class Packer {
   readonly #context: Context;
-  /** The places before `#next` that no pack holds. */
+  /** The log indexes before `#next` that no pack holds. */
   #loose: number[] = [];
   #next: number;
   #grownMs = 0;
@@ -103,7 +103,10 @@ export class Packer {
     return log.directory.keyAt(port.log.at(logIndex)) === undefined;
   }
 
-  /** A person who writes alone has an outbox row for every batch. The first of each log says as much. */
+  /**
+   * A person who writes alone has an outbox row for every batch. The first of each log carries the same
+   * information.
+   */
   #thinOutbox(batches: readonly Batch[]): Pick<StoreTransaction, 'outbox' | 'settled'> {
     const { devices, log } = this.#context.state.port;
     const own = new Set(devices.ownReplicas);

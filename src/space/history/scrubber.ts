@@ -10,7 +10,7 @@ import type { Context } from './context.ts';
 export class Scrubber {
   dueMs: number;
   readonly #context: Context;
-  /** Visits are shorter than a pass, so each begins somewhere else. */
+  /** A session is shorter than a pass, so each begins somewhere else. */
   #next: number;
   #readInPass = 0;
   #repairs = 0;

@@ -1,6 +1,7 @@
 /**
- * Moves inner signatures between peers, after the history itself has arrived (PACK5). Only versions
- * without packs need them. Peers cut their packs differently, so a request names a run of one log.
+ * Transfers the signatures of the batches inside packs between peers, after the history itself has arrived
+ * (PACK5). Only versions without packs need them. Peers cut their packs differently, so a request names a run
+ * of one log.
  */
 import { concatBytes } from '../../base/bytes.ts';
 import { decode, Writer } from '../../base/codec.ts';
@@ -121,7 +122,7 @@ export class Signatures {
     const batches = await log.unpack(key);
     if (batches.length === 0) return true;
     if (this.#searched.has(key)) await log.fillSignatures(batches);
-    // What a lock has cut off is only proof, and is never sent alone.
+    // Batches that an access list has cut off serve only as proof, and are never sent alone.
     const isCutOff = (batch: Batch): boolean =>
       port.config.gate !== undefined && !port.log.has(batch.id, batch) && !port.log.isWaiting(batch.id);
     for (const run of runsIn(batches.filter(batch => !isCutOff(batch))))
@@ -161,7 +162,7 @@ export class Signatures {
     return answer;
   }
 
-  /** Fills in those of the run's signatures that hold. */
+  /** Fills in those of the run's signatures that are valid. */
   async #fetch(run: readonly [Batch, ...Batch[]], source: Source): Promise<boolean> {
     const context = this.#context;
     const { port } = context.state;

@@ -1,4 +1,4 @@
-/** Reads batches by their places in the order of delivery, from memory, packs or single records. */
+/** Reads batches by log index (their order of delivery), from memory, packs or single records. */
 import type { BatchId } from '../../base/ids.ts';
 import type { Crypto } from '../../base/ports.ts';
 import { decodeStored } from '../../replica/disk/stored-batches.ts';
@@ -20,7 +20,7 @@ const sliceBytesMax = 4 * 1024 * 1024;
 export const signatureAt = (signatures: Uint8Array, at: number): Uint8Array =>
   signatures.subarray(at * signatureBytes, (at + 1) * signatureBytes);
 
-/** With inner signatures if the disk has them. Empty if it is damaged, which `directory` is told. */
+/** With inner signatures if the disk has them. Empty if it is damaged, which is reported to `directory`. */
 export async function readPack(
   crypto: Crypto,
   disk: PackReader,
@@ -44,7 +44,7 @@ export async function readPack(
 export class StoredLog {
   readonly disk: HistoryDisk;
   readonly directory: PackDirectory;
-  /** The places of batches that neither disk nor memory has. */
+  /** The log indexes of batches that neither disk nor memory has. */
   readonly lost = new Set<number>();
   readonly #port: HistoryPort;
   /** Consecutive reads share the pack at their boundary. */
@@ -66,7 +66,7 @@ export class StoredLog {
   async unpack(key: string): Promise<Batch[]> {
     const batches =
       this.#cache.get(key) ?? (await readPack(this.#port.config.crypto, this.disk, this.directory, key));
-    // A checkpoint does not say that a batch has come to count since the pack's signatures were stored.
+    // A checkpoint does not record that a batch has come to count since the pack's signatures were stored.
     const lacksSignature = (batch: Batch): boolean => !isSigned(batch) && this.#port.log.has(batch.id, batch);
     if (!this.directory.unsigned.has(key) && batches.some(lacksSignature))
       this.directory.setSigned(key, false);
@@ -75,7 +75,7 @@ export class StoredLog {
     return batches;
   }
 
-  /** As many of the first `places` as one read should take. */
+  /** As many of the first `logIndexes` as one read should cover. */
   slice(logIndexes: readonly number[]): number[] {
     let bytes = 0;
     return logIndexes.filter(
@@ -83,7 +83,7 @@ export class StoredLog {
     );
   }
 
-  /** The places of those batches that the log has, in all branches. */
+  /** The log indexes of those batches that the log has, in all branches. */
   logIndexesOf({ replicaId, from, count }: Range): number[] {
     return this.#port.log
       .branchesOf(replicaId)
@@ -92,7 +92,7 @@ export class StoredLog {
       );
   }
 
-  /** In the order of `places`, without those that are lost. */
+  /** In the order of `logIndexes`, without those that are lost. */
   async read(logIndexes: readonly number[]): Promise<Batch[]> {
     return (await this.readEach(logIndexes)).filter(batch => batch !== undefined);
   }
@@ -110,7 +110,7 @@ export class StoredLog {
     await this.#readPacks(logIndexes, found);
     await this.#readRecords(missing(), found);
     if (missing().length > 0) {
-      // The records may have been packed since we last looked.
+      // The records may have been packed since the last refresh.
       await this.refresh();
       await this.#readPacks(missing(), found);
     }

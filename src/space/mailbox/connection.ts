@@ -1,4 +1,6 @@
-/** Which server has the space's mailboxes, and what it has said about itself. It outlives keys. */
+/**
+ * Which server hosts the space's mailboxes, and the settings that it has reported. It survives key rotations.
+ */
 import { RoundTripEstimate } from '../../base/deadlines.ts';
 import { HostClient } from '../../services/mailbox/host-client.ts';
 import type { Request } from '../../services/mailbox/messages.ts';
@@ -17,7 +19,10 @@ export class MailboxConnection {
   fetchedFrom: string | undefined;
   /** Undefined until a server has answered. */
   isOffered: boolean | undefined;
-  /** For how long the host keeps a mailbox that nobody visits. The default is that of hosts which do not say. */
+  /**
+   * For how long the host keeps a mailbox that nobody visits. The default is that of hosts which do not
+   * report it.
+   */
   keptDays = 60;
   readonly roundTrip = new RoundTripEstimate();
   readonly #runtime: SpaceRuntime;
@@ -53,7 +58,7 @@ export class MailboxConnection {
     const { clock } = this.#runtime.platform;
     const sentMs = clock.monotonicMs();
     const reply = await run(client.request(request, send));
-    // With parts in it, a reply would measure the bandwidth.
+    // A reply with parts would measure the bandwidth, not the latency.
     if (reply.type === 'parts' && reply.parts.every(({ bytes }) => bytes === undefined))
       this.roundTrip.sample(clock.monotonicMs() - sentMs);
     if ('keptDays' in reply) this.keptDays = reply.keptDays ?? this.keptDays;

@@ -1,3 +1,4 @@
+/** The options of a space's mailbox, and the state that its modules share. */
 import type { GuestEndings } from '../../services/guest-links/endings.ts';
 import type { Replica } from '../../replica/replica.ts';
 import type { Jobs } from '../runtime/jobs.ts';

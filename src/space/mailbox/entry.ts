@@ -1,3 +1,4 @@
+/** The catalogue entry that switches a space's mailbox on or off. */
 import type { Document } from '../../crdt/document/document.ts';
 import type { ReplicaId } from '../../base/ids.ts';
 import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';

@@ -1,6 +1,7 @@
 /**
- * The rounds with the mailbox of one key. `src/services/mailbox/exchange.ts` decides which parts move. A round ends at its next
- * request once the key is replaced, so nothing that it has learned is ever applied to another key's mailbox.
+ * Runs the rounds of fetching and uploading with the mailbox of one key. `src/services/mailbox/exchange.ts`
+ * decides which parts move. A round ends at its next request once the key is replaced, so nothing that it has
+ * learned is ever applied to another key's mailbox.
  */
 import { errorMessage } from '../../base/errors.ts';
 import type { Announcement } from '../../services/mailbox/announcements.ts';
@@ -24,7 +25,7 @@ const storedWithinMs = 2000;
 type Outcome =
   | { readonly type: 'none-yet' | 'done' }
   | { readonly type: 'refused'; readonly reason: MailboxFailure }
-  /** It has thrown, so the cause is on this device. */
+  /** The round threw, so the cause is on this device. */
   | { readonly type: 'failed-here'; readonly message: string };
 
 interface Opened {
@@ -106,7 +107,7 @@ export class KeyExchange {
     return failure === undefined && !this.#isInDoubt;
   }
 
-  /** False if it has failed. The host refuses it if it has a lock that this device has not seen. */
+  /** False if it has failed. The host refuses it if it has an access list that this device has not seen. */
   async uploadWithoutFetching(): Promise<boolean> {
     const { changed, replica, setting } = this.#context;
     if (this.opened === undefined || this.outcome.type !== 'done' || !replica.isOnline || !setting.uploads)
@@ -236,7 +237,8 @@ export class KeyExchange {
     uploading();
     const clock = new Map(replica.clock);
     const isComplete = !replica.isBatching || handover.wasFilled;
-    // Merging comes first, since it makes room. A line that breaks it off may still carry the new changes.
+    // Merging comes first, since it makes room. A connection that interrupts it may still carry the new
+    // changes.
     const mergeFailure = await this.#run(exchange.compact());
     let failure = (await this.#run(exchange.upload())) ?? mergeFailure;
     if (failure === 'unseen-lock')

@@ -1,8 +1,8 @@
 /**
- * Moves a space from the mailboxes of earlier keys to that of the present one. The order keeps the whole space
- * reachable at every moment, also for a recovery code (MAIL20):
+ * Moves a space from the mailboxes of earlier keys to that of the present one. The order keeps the whole
+ * space reachable at every moment, also for a recovery code (MAIL20):
  *
- *     leave the lock ─▶ fill the new mailbox ─▶ move the codes' pointers ─▶ withdraw from the earlier ones
+ *     upload the access list ─▶ fill the new mailbox ─▶ move the codes' pointers ─▶ empty the earlier ones
  */
 import { equalBytes } from '../../base/bytes.ts';
 import { Exchange } from '../../services/mailbox/exchange.ts';
@@ -19,7 +19,7 @@ const earlierReadMax = 3;
 
 type Phase =
   | { readonly type: 'filling' }
-  /** The lock erases history, and waits for its base (MAIL21). */
+  /** The access list erases history, and waits for the new generation's base (MAIL21). */
   | { readonly type: 'withholding-lock' }
   /** The new mailbox has held this device's whole log, and with it the links in `pointers`. */
   | { readonly type: 'filled'; readonly pointers: ReadonlySet<string> };
@@ -58,7 +58,7 @@ export class KeyHandover {
     return this.#visitEarlier(isInDoubt, undefined);
   }
 
-  /** The lock's signer may have been lost before it had filled the new mailbox (MAIL22). */
+  /** The access list's signer may have been lost before it had filled the new mailbox (MAIL22). */
   async readEarlier(): Promise<void> {
     const { replica } = this.#context;
     const { gate } = replica;
@@ -72,7 +72,7 @@ export class KeyHandover {
     this.#hasReadEarlier = true;
   }
 
-  /** Takes what a mailbox holds, although a lock has ended its key. */
+  /** Ingests what a mailbox holds, although a key rotation has retired its key. */
   readEnded(keys: MailboxKeys): Promise<MailboxFailure | undefined> {
     const { jobs, replica } = this.#context;
     const ports = { ...this.#ports, isKeyCurrent: () => true, receiveAccessRecords: () => undefined };
@@ -120,7 +120,9 @@ export class KeyHandover {
     if (!this.wasFilled) this.#phase = { type: withheld === undefined ? 'filling' : 'withholding-lock' };
   }
 
-  /** The lock in force, if it erases history and the mailbox has no base yet. Nobody could follow it. */
+  /**
+   * The access list in force, if it erases history and the mailbox has no base yet. Nobody could follow it.
+   */
   get #erasingLock(): AccessList | undefined {
     const { gate } = this.#context.replica;
     if (gate?.access.accessLists.length !== 1) return undefined;

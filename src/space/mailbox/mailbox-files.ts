@@ -33,23 +33,26 @@ type Ports = MailboxPorts & Pick<MailboxAdapter, 'cipher'>;
 type ListedFile = FileEntry & { readonly uploads: readonly string[][] };
 
 interface Owner {
-  /** Of this key. Transfers end with them. */
+  /** The jobs of this key. Transfers are cancelled with them. */
   readonly jobs: Jobs;
   readonly source: FilesSource;
   /** The mailbox is on, and the device is online. */
   isOn(): boolean;
   changed(): void;
-  /** Of the mailboxes of earlier keys, the latest first. */
+  /** The keys of earlier mailboxes, the latest first. */
   earlier(): readonly MailboxKeys[];
 }
 
 /** In the list of files, under `file/device`: the ids of the parts, in the order of the pieces. */
 const uploadsMap = 'mailbox';
-/** Holders that are online together leave a file to one of them, until the listing has stood still for this long. */
+/**
+ * Holders that are online together leave a file to one of them, until the listing has not changed for this
+ * long.
+ */
 const leftToOtherMs = 20_000;
 /** After a file did not fit, or did not decrypt. */
 const retryMs = 600_000;
-/** What is fetched is stored after this many, so a slow line makes progress. */
+/** What is fetched is stored after this many, so a slow connection makes progress. */
 const piecesAtOnce = 4;
 
 export class MailboxFiles {
@@ -103,7 +106,10 @@ export class MailboxFiles {
       return this.#partsOf(file) === undefined ? { id, name, reason: this.#reasonFor(file) } : [];
     }));
   }
-  /** This device's parts of the files that this mailbox lacks and could take. An earlier mailbox may have them. */
+  /**
+   * This device's parts of the files that this mailbox lacks and could accept. An earlier mailbox may have
+   * them.
+   */
   get unmoved(): Set<string> {
     const map = this.#list.document.map(uploadsMap);
     const uploads = this.leftOut.map(
@@ -165,7 +171,7 @@ export class MailboxFiles {
     return running;
   }
 
-  /** Takes this device's files off the server. False if that fails. */
+  /** Deletes this device's files from the server. False if that fails. */
   async withdraw(): Promise<boolean> {
     if (!hasFiles(this.#list.document)) return true;
     this.#isStopped = true;

@@ -16,7 +16,7 @@ export interface MailboxStatus {
   readonly isOn: boolean;
   /** It is on, or was once: the server may hold changes of this space. */
   readonly wasEverOn: boolean;
-  /** One of the space's servers keeps mailboxes; undefined until one has answered. */
+  /** One of the space's servers hosts mailboxes; undefined until one has answered. */
   readonly isOffered: boolean | undefined;
   /** The mailbox has acknowledged all changes that are here, and no file is being sent. */
   readonly isCurrent: boolean;
@@ -28,19 +28,25 @@ export interface MailboxStatus {
   readonly hasLooked: boolean;
   /** The last fetch has brought everything that the mailbox held. */
   readonly isFetched: boolean;
-  /** Changes of another device are known to be missing: the mailbox had no room, or a lock builds on them. */
+  /**
+   * Changes of another device are known to be missing: the mailbox had no room, or an access list builds on
+   * them.
+   */
   readonly isIncomplete: boolean;
   /** Why the last exchange did not finish. It is tried again. */
   readonly failure: MailboxFailure | undefined;
   /** Set if the cause is on this device and not at the host: the error's message. `failure` is then `unreachable`. */
   readonly localError?: string;
-  /** The mailbox of an earlier key has refused the lock that replaced it. */
+  /** The mailbox of an earlier key has refused the access list that replaced it. */
   readonly isLockRefused: boolean;
-  /** The mailboxes of earlier keys are not known to have the latest lock. */
+  /** The mailboxes of earlier keys are not known to have the latest access list. */
   readonly isLockPending: boolean;
   /** The mailbox of an earlier key holds changes that only their uploaders can withdraw. */
   readonly hasLeftovers: boolean;
-  /** It still holds changes or files of this device, which earlier links open, until the new mailbox has them. */
+  /**
+   * An earlier mailbox still holds changes or files of this device, which earlier links can open, until the
+   * new mailbox has them.
+   */
   readonly keepsEarlier: boolean;
 }
 
@@ -49,7 +55,7 @@ export interface Mailbox {
   /** The same object until something in it changes. */
   readonly status: MailboxStatus;
   subscribe(notify: () => void): () => void;
-  /** Does nothing on a device that came by a reading link. */
+  /** Does nothing on a device that joined by a reading link. */
   setOn(isOn: boolean): void;
   /** Fetches and uploads now. Resolves with the status after that, and never rejects. */
   sync(): Promise<MailboxStatus>;

@@ -40,7 +40,7 @@ function notesOf(text: string | undefined): Notes {
     const isSound = (version as number) === 1 && parts.every(([, { runs }]) => runs.every(run => run.to > 0));
     if (isSound) return { version, keys: { ...keys }, name, parts, earlier: earlier.filter(Array.isArray) };
   } catch {
-    // Notes that cannot be read are none.
+    // Unreadable notes count as none.
   }
   return { version: 1, keys: {}, name: '', parts: [] };
 }

@@ -16,7 +16,7 @@ export interface MailboxAdapter extends NotesAdapter, Pick<MailboxPorts, 'verify
   request(server: string, request: Request, signal: AbortSignal): Promise<Reply>;
 }
 
-/** For the runtime's current replica. */
+/** The ports for the runtime's current replica. */
 export function portsOf(
   runtime: SpaceRuntime,
   outside: Pick<MailboxPorts, 'verify' | 'encrypt' | 'open' | 'request' | 'uploadKey'>,

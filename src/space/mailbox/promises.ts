@@ -1,13 +1,22 @@
-/** What a screen may promise, given the mailbox's status. The `year` scenario tests each against the world. */
+/**
+ * The guarantees that a screen may show, given the mailbox's status. The `year` scenario checks each against
+ * the simulated world.
+ */
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import type { MailboxStatus } from './mailbox.ts';
 
 export interface Promises {
-  /** A guest gets all documents and files from the mailbox alone, and it is not known to lack anybody's changes. */
+  /**
+   * A joiner gets all documents and files from the mailbox alone, and it is not known to lack anybody's
+   * changes.
+   */
   readonly canClose: boolean;
-  /** Absent members find the latest lock in their mailbox, and a link that it has ended opens nothing there. */
+  /**
+   * Absent members find the latest access list in their mailbox, and a link that it has invalidated opens
+   * nothing there.
+   */
   readonly isAccessListHandedOver: boolean;
-  /** Everybody who has joined through the mailbox is known here, so a lock can list them. */
+  /** Everybody who has joined through the mailbox is known here, so an access list can list them. */
   readonly areGuestsKnown: boolean;
 }
 
@@ -21,7 +30,10 @@ export function promisesOf(status: MailboxStatus): Promises {
   };
 }
 
-/** This device has signed the lock in force, and those who need it could not get it if the device closed now. */
+/**
+ * This device has signed the access list in force, and those who need it could not get it if the device
+ * closed now.
+ */
 export function isAccessListUnsent(
   { locks, replica }: SpaceRuntime,
   status: MailboxStatus | undefined,

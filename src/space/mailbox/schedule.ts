@@ -10,16 +10,16 @@ import { MailboxWatch } from './watch.ts';
 const quietMs = 2000;
 /** A phone closes a page without asking, and may give it no time to upload then. */
 const mobileQuietMs = 400;
-/** Every member of a large room has this many links. */
+/** Every member of a large room has at least this many links. */
 const crowdLinksMin = 5;
-/** Others upload their changes themselves. After one to two times this long, anybody does. */
+/** Authors upload their own changes. After one to two times this long, any member does. */
 const leftToAuthorMs = 6000;
 /** Somebody who never pauses uploads this often. */
 const delayMaxMs = 20_000;
 const pollMs = { quick: 15_000, slow: 60_000 };
 /** Announcements within this time share one fetch. It also lets the answer to our own upload arrive first. */
 const announcedMs = 500;
-/** Between two steps of archiving, so that the page and the line get a pause. */
+/** Between two steps of archiving, so that the page and the connection get a pause. */
 const archiveRestMs = 500;
 /** A longer gap between two ticks means that the device has slept. */
 const sleptMs = 30_000;
@@ -32,7 +32,7 @@ export class MailboxSchedule {
   readonly #context: MailboxContext;
   readonly #exchange: KeyExchange;
   readonly #quietMs: number;
-  /** Since the last look at them. */
+  /** The announcements since they were last handled. */
   readonly #announced: Announcement[] = [];
   #pending: Pending = { type: 'none' };
   #watch: MailboxWatch | undefined;
@@ -108,7 +108,8 @@ export class MailboxSchedule {
 
   #pauseMs({ type, sinceMs }: Exclude<Pending, { type: 'none' }>): number {
     const { jobs, replica, runtime } = this.#context;
-    // In a class, phones would use up their address's rate. There, others have each key, and upload it if need be.
+    // In a classroom, phones would use up their shared address's rate limit. There, peers have each
+    // keystroke, and upload it if need be.
     const ownMs = [...replica.links].length >= crowdLinksMin ? quietMs : this.#quietMs;
     const pauseMs = type === 'own' ? ownMs : leftToAuthorMs + runtime.platform.random.below(leftToAuthorMs);
     return Math.min(pauseMs, sinceMs + delayMaxMs - jobs.nowMs);

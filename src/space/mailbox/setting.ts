@@ -1,4 +1,7 @@
-/** Whether the space uses a mailbox, and whether this device may upload to it (MAIL12). It outlives keys. */
+/**
+ * Whether the space uses a mailbox, and whether this device may upload to it (MAIL12). It survives key
+ * rotations.
+ */
 import { catalogueIdOf, type DocumentId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
@@ -34,10 +37,13 @@ export class MailboxSetting {
   get uploads(): boolean {
     return (this.isOn || this.isSigningOff) && this.mayPut;
   }
-  /** A device that has yet to move neither uploads nor withdraws anything (ERASE3, ERASE5). */
+  /**
+   * A device that has yet to move to a new generation neither uploads nor withdraws anything (ERASE3,
+   * ERASE5).
+   */
   get mayPut(): boolean {
     const { isReader, gate, history } = this.#runtime.replica;
-    // What builds on promised history could be useless to everybody else (MAIL18).
+    // What builds on unverified history could be useless to everybody else (MAIL18).
     return !isReader && history?.unverified === undefined && gate?.isBehind !== true;
   }
 

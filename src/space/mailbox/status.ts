@@ -3,7 +3,7 @@ import type { MailboxContext } from './context.ts';
 import type { KeyExchange } from './key-exchange.ts';
 import type { MailboxStatus } from './mailbox.ts';
 
-/** `hasLookedBefore`: under an earlier key. */
+/** `hasLookedBefore`: a fetch has ended under an earlier key. */
 export function statusOf(
   context: MailboxContext,
   rounds: KeyExchange,
@@ -42,7 +42,9 @@ export function statusOf(
   };
 }
 
-/** Records can arrive ahead of the log, or never. A guest who lacks them ignores the changes that they admit. */
+/**
+ * Records can arrive ahead of the log, or never. A joiner who lacks them ignores the changes that they admit.
+ */
 function lacksAccessList({ replica, runtime }: MailboxContext): boolean {
   const { gate } = replica;
   if (gate === undefined) return false;

@@ -26,10 +26,10 @@ export interface ConflictVersion {
 
 export interface Conflict {
   readonly key: string;
-  /** Of all entries for this place. */
+  /** The keys of all entries for this conflict. */
   readonly keys: readonly string[];
   readonly documentId: DocumentId;
-  /** A character of the place, which may be deleted. */
+  /** A character inside the conflict, which may be deleted. */
   readonly anchor: OpId;
   readonly from: number;
   readonly to: number;
@@ -42,7 +42,7 @@ export interface Conflict {
 }
 
 export const conflictType = 'versions';
-/** Written by version 1.0, which closes its entries upon any deletion in their place. */
+/** Written by version 1.0, which closes its entries upon any deletion in their range. */
 const spliceType = 'replacement';
 
 /** As they are drawn, which is within the line that the text has. */
@@ -151,7 +151,7 @@ export function storedConflicts(
     });
 }
 
-/** A place has several entries if devices found it with different knowledge. Every version counts. */
+/** A conflict has several entries if devices found it with different knowledge. Every version counts. */
 function joined(session: ConflictSession, first: Conflict, entries: readonly Conflict[]): Conflict {
   const to = Math.max(...entries.map(entry => entry.to));
   const isSplice = entries.every(entry => entry.isSplice);
@@ -202,6 +202,8 @@ export function openConflicts(session: ConflictSession, only?: DocumentId): Conf
   return places.map(place => joined(session, place[0], place)).filter(one => versionTexts(one).length > 1);
 }
 
-/** Once its text is deleted, a place may lie in a table's or a line's syntax. Then only Review shows it. */
+/**
+ * Once its text is deleted, a conflict may lie in a table's or a line's syntax. Then only Review shows it.
+ */
 export const isDrawable = (text: Pick<Text, 'slice'>, { from, to }: Conflict): boolean =>
   from < to || /^ [^|]?$/.test(text.slice(from - 1, to + 1));

@@ -1,6 +1,6 @@
-/** The way from shown text to stored text: backslashes, wherever Markdown would read a character as syntax. */
+/** Escapes shown text for storing: adds backslashes wherever Markdown would read a character as syntax. */
 
 const signs = /[\\`*~[\]<|]|(?<![\p{L}\p{N}])_|_(?![\p{L}\p{N}])|&(?=#?\w+;)/gu;
 
-/** For words inside a line, a link or a cell. */
+/** For text inside a line, a link or a cell. */
 export const escapeWords = (text: string): string => text.replace(signs, '\\$&');

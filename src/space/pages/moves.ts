@@ -1,7 +1,8 @@
 /**
- * The record of a move (docs/protocols/app-documents.md). Released versions draw the stored order, so a move has to
- * delete its lines and write copies. A mark says which character each copy stands for, so that the repair after a merge
- * can repeat other people's edits there (MERGE8 of src/app/merge/text/SPEC.md).
+ * The record of lines moved within a page (docs/protocols/app-documents.md). Older versions draw the stored
+ * order, so a move has to delete its lines and write copies. A mark says which character each copy stands
+ * for, so that the repair after a merge can repeat other people's edits there (MERGE8 of
+ * src/app/merge/text/SPEC.md).
  */
 import type { ReplicaId } from '../../base/ids.ts';
 import { opId, type OpId } from '../../crdt/context.ts';
@@ -24,7 +25,7 @@ export interface Extent {
 export interface MovedLine {
   readonly from: Extent;
   readonly to: Extent;
-  /** In text order. Markup that only the new place needs has no `source`. */
+  /** In text order. Markup that only the new position needs has no `source`. */
   readonly chars: readonly { readonly source: OpId | undefined; readonly copy: OpId }[];
 }
 
@@ -136,7 +137,7 @@ export const compareMoves = (a: Move, b: Move): number =>
 
 export const hasMoves = (text: Text): boolean => (text.extras?.marks.ops() ?? []).some(op => timeOf(op) > 0);
 
-/** Undo looks no further back. */
+/** Undo searches no further back. */
 const recentMovesMax = 200;
 
 /** Oldest first. */

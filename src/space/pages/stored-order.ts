@@ -1,4 +1,4 @@
-/** The way back from an edited export, whose tables are in their drawn order, to the stored order. */
+/** Converts an edited export, whose tables are in their drawn order, back to the stored order. */
 import { ordered, type TableOrder } from '../tables/order.ts';
 import { pipesIn, tableLines } from '../tables/syntax.ts';
 import { diffText } from '../text-diff.ts';

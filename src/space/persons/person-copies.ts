@@ -1,7 +1,7 @@
 /**
- * Which devices belong to one person, from the signed statements in the catalogue. Released versions
- * write them only into the group's store, so members copy those. A statement counts only if its
- * signatures hold.
+ * Which devices belong to one person, from the signed statements in the catalogue. Older versions write them
+ * only into the Raft group's store, so members copy those. A statement counts only if its signatures are
+ * valid.
  */
 import { fromHex } from '../../base/bytes.ts';
 import { deviceIdOf, type DeviceId, type SpaceId } from '../../base/ids.ts';
@@ -16,7 +16,7 @@ type Values = Pick<ValuesSession, 'document' | 'transact'>;
 type Verify = Parameters<typeof checked>[1];
 type Statement = ConstructorParameters<typeof Persons>[0][number];
 
-/** A question has one signature, and is replaced when it is answered. */
+/** A request to be one person has one signature, and is replaced when it is answered. */
 function isFinal(value: Uint8Array): boolean {
   const record = decodePersonRecord(value);
   return record.ok && (record.value.statement.type !== 'same' || record.value.signatures.length > 1);
@@ -60,7 +60,7 @@ export class PersonCopies {
     return this.#persons?.pairedWith(deviceId) ?? [];
   }
 
-  /** Copies the statements of the group's store that the catalogue lacks. */
+  /** Copies the statements of the Raft group's store that the catalogue lacks. */
   copy(statements: readonly Statement[]): void {
     const copies = this.#catalogue.document.map('persons');
     for (const { key, value, createdRevision } of statements)

@@ -12,7 +12,7 @@ export const verifierOf =
       platform.verify({ type: 'verify', token: 0, deviceKey, message, signature }, resolve),
     );
 
-/** Reads twice: to learn which signatures there are, and then knowing which of them hold. */
+/** Reads twice: to learn which signatures there are, and then knowing which of them are valid. */
 export async function checked<T>(read: (holds: Readable['holds']) => T, verify = verifyEd25519): Promise<T> {
   const found = new Map<string, Signed>();
   const nameOf = ({ deviceKey, message, signature }: Signed): string =>

@@ -40,12 +40,12 @@ export async function openDevice(folder: string, reach: Reach = nobodyThere): Pr
   return deviceOf(await readFile(file, 'utf8'), file);
 }
 
-/** A device that is stored nowhere. */
+/** A device whose keys are not stored. */
 export async function newDevice(): Promise<WebDeviceKeys> {
   return deviceOf(JSON.stringify(await newDeviceFile()), 'memory');
 }
 
-/** Whole or not at all. */
+/** Writes the file atomically. */
 export function storeFile(file: string, text: string): Promise<void> {
   return writeDurably(file, `${file}.new`, text);
 }

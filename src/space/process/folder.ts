@@ -29,9 +29,9 @@ export interface FolderOptions extends Pick<NetworkConfig, 'signalingUrls' | 'co
   readonly secret: Uint8Array | undefined;
   readonly locked?: RestrictedLink | undefined;
   readonly dataDir: string;
-  /** Meets nobody: for working only with the local copy. */
+  /** Connects to nobody: for working only with the local copy. */
   readonly offline?: boolean;
-  /** The folder was moved here, and its original never runs again. So it keeps its vote in the group. */
+  /** The folder was moved here, and its original never runs again. So it keeps its vote in the Raft group. */
   readonly moved?: boolean | undefined;
 }
 
@@ -59,7 +59,7 @@ export async function openFolder(
   try {
     const keyring = await KeyringFile.open(dataDir, spaceId);
     if (locked) await keyring.persist(held => locks.keyringWith({ spaceId, keyring: held }, secret, locked));
-    // Nobody hears a member that is offline, so it need not have a seat of its own.
+    // An offline Raft member sends nothing, so it need not have a member state of its own.
     const { stored, isCopy, isOriginal } = offline
       ? { stored: await store.resume(), isCopy: false, isOriginal: false }
       : await loadOwn(store, folder, { tabIndex: 0, moved });

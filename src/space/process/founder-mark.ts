@@ -1,6 +1,6 @@
 /**
- * A file in a space's folder that says: this device made the space, and its group is not founded
- * yet. Without it, a folder that has lost its member could found a second group (AGREE2).
+ * A marker file in a space's folder: this device made the space, and its Raft group is not founded yet.
+ * Without it, a folder that has lost its member state could found a second group (AGREE2).
  */
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -24,7 +24,7 @@ export class FounderMark {
     try {
       rmSync(this.#file, { force: true });
     } catch {
-      // A member that has rows does not found, and the next opening clears the mark again.
+      // A member with stored rows does not found a group, and the next opening clears the marker again.
     }
   }
 }

@@ -1,6 +1,6 @@
 /**
- * The keyring of one space in a data folder: `keyrings/SPACE.json`, readable only by its user. It is
- * there from the first lock on, and from then on it says more than the link that a process is given.
+ * The keyring of one space in a data folder: `keyrings/SPACE.json`, readable only by its user. It exists from
+ * the first access list on, and from then on it overrides the link that a process is given.
  */
 import { mkdir, readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
@@ -65,7 +65,7 @@ function keyringOf(text: string, file: string): Keyring {
     if ((version as number) === 1 && [records, rooms, declined].every(list => Array.isArray(list)))
       return keyring;
   } catch {
-    // Told below.
+    // Reported below.
   }
   throw new KeyringUnreadable(`${file} is damaged, or holds no keyring of this version`);
 }

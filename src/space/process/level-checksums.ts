@@ -1,6 +1,6 @@
 /**
- * Verifies the checksums in LevelDB's own files, which classic-level does not do. They are all that
- * protects the cluster folders of version 1.0, and a migration must not seal damaged data as sound.
+ * Verifies the checksums in LevelDB's own files, which classic-level does not do. They are all that protects
+ * the cluster folders of version 1.0, and a migration must not give damaged data a valid checksum.
  */
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -69,7 +69,7 @@ function isSoundTable(file: Buffer): boolean {
   }).ok;
 }
 
-/** Of bytes that have passed their checksum. */
+/** Decodes bytes that have passed their checksum. */
 function decodeSnappy(bytes: Uint8Array): Buffer {
   const reader = new Reader(bytes);
   const littleEndian = (length: number) => Buffer.from(reader.bytes(length)).readUIntLE(0, length);

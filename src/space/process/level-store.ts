@@ -51,7 +51,7 @@ import { TransientFailure } from '../runtime/failures.ts';
 
 type Database = ClassicLevel<Uint8Array, Uint8Array>;
 
-/** One letter before each key says what kind of key it is. */
+/** One letter before each key gives its kind. */
 const prefixes: Readonly<Record<AnyRecordKind, number>> = {
   batch: 0x62,
   head: 0x68,
@@ -105,7 +105,10 @@ export class LevelStore implements Store, PackReader {
   /** Of agreement rows written since they were compacted. Unknown at first, so the first deletion compacts. */
   #uncompactedBytes = Infinity;
   #compactions = 0;
-  /** Since an erasure. The group drops its earlier values some time after the move (ERASE9), and they must go too. */
+  /**
+   * Since an erasure. The Raft group drops its earlier values some time after the move (ERASE9), and they
+   * must go too.
+   */
   #purgesLeft = 0;
   readonly #onDamage: OnDamage;
 
@@ -497,7 +500,7 @@ async function rescued(folder: string, cause: unknown): Promise<Database> {
   }
 }
 
-/** What LevelDB's own checks find, and what the system says about a missing or empty file. */
+/** What LevelDB's own checks find, and what the system reports for a missing or empty file. */
 function isDamage(error: unknown): boolean {
   if (!(error instanceof Error)) return false;
   if (codeOf(error) === 'LEVEL_CORRUPTION') return true;
@@ -520,7 +523,7 @@ function codeOf(error: unknown): string {
   return error instanceof Error && 'code' in error ? String(error.code) : '';
 }
 
-/** LevelDB only passes on the system's message, in words. */
+/** LevelDB only passes on the system's message, as text. */
 function isFull(error: unknown): boolean {
   if (!(error instanceof Error)) return false;
   return /No space left on device|Disk quota exceeded|ENOSPC|EDQUOT/.test(

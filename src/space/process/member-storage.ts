@@ -14,7 +14,7 @@ import { verifyLevelFiles } from './level-checksums.ts';
 import type { LevelStore } from './level-store.ts';
 
 const witnessName = 'COMMITS';
-/** Everything but the sealed rows, whose keys begin with `g`. */
+/** Everything but the checksummed rows, whose keys begin with `g`. */
 const legacyRanges = [
   { gte: utf8('a'), lt: utf8('g') },
   { gte: utf8('h'), lt: utf8('z') },

@@ -1,15 +1,15 @@
 /**
- * Tells whether a store is where it was made, or is a copy: its folder may have been copied,
- * restored from a backup or brought from another computer.
+ * Detects whether a store is where it was made, or is a copy: its folder may have been copied, restored from
+ * a backup or brought from another computer.
  *
- * In the group that decides, a copy must not speak as the member that it was copied from. That
- * member may be running elsewhere, or have promised more since, and then one vote would count on
- * two sides. Others can only notice this once they meet both, which is too late. But a copy of a
- * file is a new file. So the store holds a note that says when the note itself was made
- * (`birthtime`), and in a copied note this no longer matches.
+ * In the Raft group, a copy must not act as the member that it was copied from. That member may be running
+ * elsewhere, or have promised more since, and then one vote would count on two sides. Others can only notice
+ * this once they have connected to both, which is too late. But a copy of a file is a new file. So the store
+ * holds a marker file that records its own creation time (`birthtime`), and in a copied marker this no longer
+ * matches.
  *
- * This does not work if a disk was copied as a whole, below its files, or if the system has no such
- * time. Then the two notice when they meet (AGREE18).
+ * This does not work if a disk was copied as a whole, below its files, or if the system has no such time.
+ * Then the two notice when they connect (AGREE18).
  */
 import { open, readFile, rm, stat } from 'node:fs/promises';
 import { hostname } from 'node:os';
@@ -25,7 +25,7 @@ const noteName = 'MADE-HERE';
 export type Origin =
   | 'original'
   | 'copy'
-  /** There is no note, or it comes from a computer with another name. */
+  /** There is no marker, or it comes from a computer with another name. */
   | 'unknown';
 
 export async function originOf(folder: string): Promise<Origin> {
@@ -64,8 +64,8 @@ export interface OwnStored {
 }
 
 /**
- * What is stored, with a member in `seat` that belongs to nobody else. `moved`: a person promises
- * that the original never runs again.
+ * Loads what is stored, with a Raft member state for this tab that no other copy shares. `moved`: a person
+ * promises that the original never runs again.
  */
 export async function loadOwn(
   store: LevelStore,

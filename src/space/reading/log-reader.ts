@@ -1,6 +1,7 @@
 /**
- * Reads old batches, by place or as a stream. A batch takes about 600 bytes of memory and a space may have
- * millions, so nothing here holds more than a few packs, and no caller should collect what it is given (READ1).
+ * Reads old batches, by log index or as a stream. A batch takes about 600 bytes of memory and a space may
+ * have millions, so nothing here holds more than a few packs, and no caller should collect what it is given
+ * (READ1).
  */
 import type { DocumentId, ReplicaId } from '../../base/ids.ts';
 import { packBatchesMax } from '../../base/limits.ts';
@@ -15,7 +16,7 @@ import { span } from '../../sync/numbers.ts';
 import { countersOf } from '../../sync/spot.ts';
 import { type Watched, until } from '../until.ts';
 
-/** The disk does not give it back. */
+/** The log could not be read from the disk. */
 export class UnreadableLog extends Error {
   override readonly name = 'UnreadableLog';
 }
@@ -35,10 +36,10 @@ export interface Placed {
 export class LogReader {
   readonly replica: Replica;
   readonly log: BatchLog;
-  /** By place: the counter after that batch. Binary searches begin with the same probes. */
+  /** By log index: the counter after that batch. Binary searches begin with the same probes. */
   readonly #ends = new Map<number, number | undefined>();
 
-  /** Waits for the log behind a snapshot, and for promised history as long as that is coming. */
+  /** Waits for the log behind a snapshot, and for unverified history as long as that is arriving. */
   static async open(driver: Watched & { readonly replica?: Replica }, replica: Replica): Promise<LogReader> {
     const isComing = ({ verification }: Replica): boolean =>
       verification.type === 'reading' || (verification.type === 'promised' && !verification.isStalled);
@@ -60,7 +61,7 @@ export class LogReader {
     return this.replica.history?.segments.size ?? longLogBatches;
   }
 
-  /** The batches at these places, some at a time. */
+  /** The batches at these log indexes, some at a time. */
   async *read(logIndexes: readonly number[]): AsyncGenerator<Placed[]> {
     const { history, delivered } = this.replica;
     for (let done = 0; done < logIndexes.length;) {
@@ -75,7 +76,10 @@ export class LogReader {
     }
   }
 
-  /** The same for `from <= place < to`. With `documentId`, it skips segments that are known not to change it. */
+  /**
+   * The same for `from <= logIndex < to`. With `documentId`, it skips segments that are known not to change
+   * it.
+   */
   async *stream(from: number, to: number, documentId?: DocumentId): AsyncGenerator<Placed[]> {
     const segments = this.replica.history?.segments;
     const size = this.#segmentSize;
@@ -175,7 +179,7 @@ export class LogReader {
   }
 }
 
-/** A copy to keep. The batch itself holds on to the buffer of its whole pack. */
+/** A copy that is safe to retain. The batch itself holds on to the buffer of its whole pack. */
 export function detached(batch: Batch): Batch {
   const copy = batch.pack && decodeBatch(nobleCrypto, batch.bytes.slice());
   return copy?.ok === true ? copy.value : batch;

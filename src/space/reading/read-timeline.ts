@@ -5,7 +5,7 @@ import type { TextVersion } from '../../crdt/text/history.ts';
 import { TextTimeline } from '../../replica/documents/text-timeline.ts';
 import { type LogReader, UnreadableLog } from './log-reader.ts';
 
-/** The timeline from place `from` on. `keysFrom`: as in `TextTimeline`. */
+/** The timeline from log index `from` on. `keysFrom`: as in `TextTimeline`. */
 export async function readTimeline(
   reader: LogReader,
   documentId: DocumentId,

@@ -1,5 +1,6 @@
 /**
- * An empty device trusts nothing but its code. So the code signs for its devices, and they sign for each space (LOCK34).
+ * Anchors: the statements that tie a space to a recovery code. An empty device trusts nothing but its code.
+ * So the code signs for its devices, and they sign for each space (LOCK34).
  *
  *     code ──mine──▶ laptop ──mine──▶ phone ──anchor──▶ space, root, founder
  */
@@ -15,7 +16,7 @@ import {
 } from '../access/statements.ts';
 import { type RecoveryKey, codeIdOf, isKey, isRecoveryKey } from './code.ts';
 
-/** Of the statements that belong to no space. */
+/** The scope of the statements that belong to no space. */
 export const personScope = 'person';
 const chainMax = 16;
 
@@ -28,7 +29,7 @@ export interface OwnCode extends RecoveryKey {
 export interface Anchor {
   readonly text: string;
   readonly device: PublicKey;
-  /** With this space's place. */
+  /** Its `place` is that of this space's pointer mailbox. */
   readonly key: RecoveryKey;
   /** The code itself has signed for the device. */
   readonly isDirect: boolean;
@@ -37,7 +38,7 @@ export interface Anchor {
   readonly room: string;
   /** The signed request that lists this space in the code's index, in base64url. */
   readonly listing: string;
-  /** Empty before the first lock. */
+  /** Empty before the first access list. */
   readonly root: string;
   readonly founder: string;
   /** How many keys the space had before that root. */

@@ -1,4 +1,7 @@
-/** Mailboxes that hold sealed boxes instead of a space's changes: places, indexes, and the inboxes of a person's devices. */
+/**
+ * Mailboxes that hold encrypted boxes instead of a space's changes: a recovery code's pointer mailboxes and
+ * index, and the inboxes of a person's devices.
+ */
 
 import { fromHex, toBase64Url, toHex } from '../../base/bytes.ts';
 import type { SpaceId } from '../../base/ids.ts';
@@ -33,7 +36,7 @@ export const visitOf = (token: Uint8Array): Fetch => ({
   known: [],
 });
 
-/** `secret`: of the upload key. */
+/** `secret`: that of the upload key. */
 export function putOf(
   { crypto, curves }: Ciphers,
   secret: Uint8Array,
@@ -49,7 +52,7 @@ export function putOf(
   return { ...put, signature: curves.sign(secret, signedPut(put, partIdOf(crypto, put.owner, put.bytes))) };
 }
 
-/** Lock parts mean nothing in these mailboxes, and must not block a put. */
+/** Access parts mean nothing in these mailboxes, and must not block a put. */
 export const despiteRotations = (put: Put, parts: readonly Part[]): Put => ({
   ...put,
   seenLocks: parts.flatMap(({ id, isLock }) => (isLock ? id : [])),

@@ -12,7 +12,10 @@ export const codeBytes = 16;
 export interface RecoveryKey {
   readonly signingKey: string;
   readonly sealingKey: string;
-  /** The secret of its mailbox and its room. In version 2 those derive from it, and members learn only one space's. */
+  /**
+   * The secret of its pointer mailbox and its room. In version 2 those derive from it, and members learn only
+   * one space's. The name is stored.
+   */
   readonly place: string;
 }
 
@@ -26,7 +29,7 @@ export interface RecoveryCode extends Device {
 const labelOf = (use: string, version: CodeVersion): string =>
   `peerloom/recovery-${use}${version === 1 ? '' : '/v2'}`;
 
-/** It also tells the versions apart. */
+/** The check value also distinguishes the versions. */
 const checkOf = (secret: Uint8Array, version: CodeVersion): Uint8Array =>
   nobleCrypto.hashParts(labelOf('check', version), [secret]).subarray(0, 2);
 
@@ -45,7 +48,7 @@ export const codeIdOf = ({ signingKey, sealingKey }: RecoveryKey): string =>
 /** Public. It is printed beside the code, so that its owner can tell it from a thief's. */
 export const fingerprintOf = (key: RecoveryKey): string => inGroups(codeIdOf(key).slice(0, 16), ' ');
 
-/** Version 2: the secret of the room, of the index, or of one space's place. */
+/** Version 2: the secret of the room, of the index, or of one space's pointer mailbox. */
 export const placeOf = ({ place }: RecoveryKey, use: 'room' | 'index' | SpaceId): string =>
   toHex(nobleCrypto.hashParts('peerloom/recovery-place', [fromHex(place), utf8(use)]));
 

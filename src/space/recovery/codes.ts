@@ -1,7 +1,7 @@
 /**
- * The recovery codes of a space's members (LOCK30, LOCK31). A lock changes the key and the mailbox, so a
- * printed code can hold neither. It has a fixed place on the server instead, where members keep a
- * *pointer*: a current editing link, sealed to the code.
+ * The recovery codes of a space's members (LOCK30, LOCK31). A key rotation changes the key and the mailbox,
+ * so a printed code can hold neither. It has a fixed mailbox of its own on the server instead, where members
+ * store a *pointer*: a current editing link, encrypted to the code.
  */
 import { fromHex, toBase64Url, toHex } from '../../base/bytes.ts';
 import { isWeakKey } from '../../base/weak-keys.ts';
@@ -76,7 +76,7 @@ export class Codes {
   /** The same, with those of ended codes. */
   registered(): Registration[] {
     const anchored = this.#anchored();
-    // Codes of version 2 are in the map only for released versions. Any writer can write there.
+    // Codes of version 2 are in the map only for older versions. Any writer can write there.
     const mapped = this.#mapped(new Set(anchored.map(({ key }) => key.signingKey)));
     return [...anchored, ...mapped].filter(({ key, device }) => this.mayWrite(device) || this.#isKept(key));
   }
@@ -180,7 +180,7 @@ export class Codes {
     return this.#locks.admins.catalogue.root.gSet(endedSet).has(key.signingKey) && !this.#isAnchored(key);
   }
 
-  /** In base64url. Undefined unless it is for the locks in force. */
+  /** In base64url. Undefined unless it is for the access lists in force. */
   pointerOf(key: RecoveryKey): string | undefined {
     const [under, box, anchored] = this.#entryOf(key);
     // Version 1.0 writes pointers of version 1 for every code.
@@ -257,7 +257,7 @@ export class Codes {
     return statementIdOf(this.#statementOf(key, device).message);
   }
 
-  /** On a recovered device: becomes the code's person, and takes its admin rights. */
+  /** On a recovered device: becomes the code's person, and receives its admin rights. */
   async claim(code: RecoveryCode): Promise<void> {
     const { admins } = this.#locks;
     await this.register({
@@ -312,7 +312,7 @@ export class Codes {
     const { driver } = this.#context;
     const { admins, statements } = this.#locks;
     const { replica } = driver;
-    // Behind a lock there may be news that a code has ended.
+    // The history behind an access list that is not in the log yet may show that a code has ended.
     const isDue = (): boolean =>
       this.isActive &&
       driver.replica === replica &&

@@ -20,7 +20,7 @@ export async function encryptBox(
   return concatBytes(ephemeral, await tools.cipher('encrypt', key, utf8(JSON.stringify(value))));
 }
 
-/** Empty unless it opens. */
+/** Empty unless it decrypts. */
 export async function openBox(
   tools: BoxCipher,
   { agree, sealingKey }: Device,

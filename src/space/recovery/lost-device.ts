@@ -1,4 +1,4 @@
-/** "I lost a device": takes it out of one of the person's spaces, and says how far that has come (LOCK40). */
+/** "I lost a device": removes it from one of the person's spaces, and reports the progress (LOCK40). */
 import { toHex } from '../../base/bytes.ts';
 import type { PublicKey } from '../../sync/access/records.ts';
 import { deviceOf } from '../access/access-state.ts';
@@ -14,9 +14,10 @@ import type { Person } from './person.ts';
 import { personsIn, tiedTo } from './same-person.ts';
 
 /**
- * `absent`: it was never in. `unsent`: the lock or the report is only on this device. `asked`: the admins have yet to act.
- * `spreading`: some members lack the lock, or have not accepted it. `unable`: this device may not write.
- * `offered`: another admin's offer already leaves it out, and waits for an answer here.
+ * `absent`: it was never in the space. `unsent`: the access list or the report is only on this device.
+ * `asked`: the admins have yet to act. `spreading`: some members lack the access list, or have not accepted
+ * it. `unable`: this device may not write. `offered`: another admin's offer already leaves it out, and waits
+ * for an answer here.
  */
 export type LossState = 'absent' | 'in' | 'offered' | 'unable' | 'unsent' | 'asked' | 'spreading' | 'out';
 
@@ -29,7 +30,7 @@ export function ownDevicesIn(access: SpaceAccess): PublicKey[] {
   );
 }
 
-/** Those of `lost` that have the space's present key. */
+/** Those of `lost` that have the space's current key. */
 export function stillIn({ replica, locks }: SpaceRuntime, lost: readonly PublicKey[]): PublicKey[] {
   const { gate } = replica;
   if (gate !== undefined) return lost.filter(key => gate.access.writers.has(key));
@@ -40,11 +41,11 @@ export function stillIn({ replica, locks }: SpaceRuntime, lost: readonly PublicK
 export interface Loss {
   /** The devices that the person has lost. */
   readonly lost: readonly PublicKey[];
-  /** Those that go with them, since a thief may have let them in. */
+  /** The devices that are removed with them, since a thief may have admitted them. */
   readonly strangers: readonly PublicKey[];
   /** Those that only a lost device has vouched for, and that the person says are theirs. */
   readonly recognized: readonly PublicKey[];
-  /** Of the code on the person's printout. */
+  /** The fingerprint of the code on the person's printout. */
   readonly fingerprint: string | undefined;
   /** As in `NewLock`. */
   readonly name: string;
@@ -58,7 +59,7 @@ export const devicesOf = ({ record }: Person, spaces: readonly SpaceAccess[]): P
 /** What to ask the person, since it may be a thief's work. */
 export interface Doubts {
   readonly devices: readonly PublicKey[];
-  /** Of the codes that may be on the printout. Empty if the current one is beyond doubt. */
+  /** The fingerprints of the codes that may be on the printout. Empty if the current one is beyond doubt. */
   readonly fingerprints: readonly string[];
 }
 

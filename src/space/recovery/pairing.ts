@@ -1,14 +1,15 @@
 /**
- * Adds a device to a person (LOCK29, docs/protocols/recovery.md). The two meet in a signaling room whose
- * secret is in a link. Anybody who sees the link could come first, so both screens show a number.
+ * Pairing adds a device to a person (LOCK29, docs/protocols/recovery.md). The two devices connect in a
+ * signaling room whose secret is in a link. Anybody who sees the link could come first, so both screens show
+ * a number.
  *
  *     new  ── hello: its keys ──────────────────────▶  first
  *          ◀─ offer: nonce, key, ids of the spaces ──        both people confirm the number
  *          ── consent: a signature for each space ──▶
- *          ◀─ welcome: links, sealed and signed ─────
+ *          ◀─ welcome: links, encrypted and signed ─────
  *
- * The secret is a hash of the nonce and the first device's key, and the nonce is revealed only after the
- * new device's keys are fixed. So nobody can search for keys that give the same number.
+ * The secret is a hash of the nonce and the first device's key, and the nonce is revealed only after the new
+ * device's keys are fixed. So nobody can search for keys that give the same number.
  */
 import { equalBytes, fromHex, toHex } from '../../base/bytes.ts';
 import { isId, type SpaceId } from '../../base/ids.ts';
@@ -27,7 +28,7 @@ import { openBox, encryptBox } from './encrypted-box.ts';
 /** A message must fit into one signal. */
 export const pairedSpacesMax = 64;
 
-/** `declined`: somebody said no. `invalid`: the other device broke the protocol. */
+/** `declined`: a user refused. `invalid`: the other device broke the protocol. */
 export class PairingFailure extends Error {
   override readonly name = 'PairingFailure';
   readonly reason: 'declined' | 'invalid' | 'aborted';

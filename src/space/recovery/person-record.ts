@@ -1,8 +1,8 @@
 /**
  * A person's record (LOCK32): signed statements about their devices, spaces and codes. Pure.
  *
- * Merging plain values would let a stolen phone speak through a tablet that has not heard of the theft. So each statement
- * is signed, and a loss lists those of the lost device that stay.
+ * Merging plain values would let a stolen phone act through a tablet that does not know of the theft. So each
+ * statement is signed, and a loss lists those of the lost device that stay.
  */
 import { toHex, utf8 } from '../../base/bytes.ts';
 import { type SpaceId, isId } from '../../base/ids.ts';
@@ -103,7 +103,10 @@ export class PersonRecord {
     return this.#members.has(statement.signer) && this.#isKept(statement);
   }
 
-  /** Of two devices that report each other, the one that is heard first is believed. No device believes that it is lost. */
+  /**
+   * Of two devices that report each other, the one whose report arrives first is believed. No device believes
+   * that it is lost.
+   */
   with(statements: readonly SignedStatement[]): PersonRecord {
     const known = new Set(this.statements.map(({ text }) => text));
     const news = statements.filter(({ text }) => !known.has(text) && known.add(text));

@@ -1,7 +1,8 @@
 /**
- * Carries a person's record between their devices, and applies it to a space (LOCK32, LOCK33). A copy is sealed to one
- * device, so there is no shared key that a thief could keep. It travels through that device's inbox on the server and,
- * since a server need not have mailboxes, through the spaces that both devices have.
+ * Carries a person's record between their devices, and applies it to a space (LOCK32, LOCK33). A copy is
+ * encrypted to one device, so there is no shared key that a thief could keep. It travels through that
+ * device's inbox on the server and, since a server need not have mailboxes, through the spaces that both
+ * devices have.
  */
 import { fromHex, toBase64Url, toHex, utf8 } from '../../base/bytes.ts';
 import { catalogueIdOf, firstPageIdOf } from '../../base/ids.ts';
@@ -22,7 +23,7 @@ import type { Person } from './person.ts';
 import { fieldsOf, personsIn } from './same-person.ts';
 import { openBox, encryptBox } from './encrypted-box.ts';
 
-/** In the catalogue, by `recipient/sender`: a digest of the record, and the sealed copy. */
+/** In the catalogue, by `recipient/sender`: a digest of the record, and the encrypted copy. */
 const copiesMap = 'personRecords';
 const checkEveryMs = 1000;
 
@@ -44,7 +45,7 @@ async function ingestCopy(person: Person, box: Uint8Array): Promise<void> {
     await person.merge(copy.body.statements);
 }
 
-/** Reads the copies that a space has for this device, except those in `taken`, to which it adds them. */
+/** Reads the copies that a space has for this device, except those already read, and marks them as read. */
 export async function ingestCopies(
   person: Person,
   { admins }: SpaceAccess,
@@ -73,7 +74,7 @@ export async function fetchRecord(person: Person, signal: AbortSignal): Promise<
     );
 }
 
-/** Leaves the record in the other devices' inboxes. False if that is worth another try. */
+/** Uploads the record to the other devices' inboxes. False if that is worth another try. */
 export async function sendRecord(person: Person, signal: AbortSignal): Promise<boolean> {
   const { tools, device, record } = person;
   let isSent = true;

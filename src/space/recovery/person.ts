@@ -130,7 +130,7 @@ export class Person {
     ]);
   }
 
-  /** Takes statements from another device of the person. */
+  /** Merges statements from another device of the person. */
   async merge(texts: unknown): Promise<void> {
     const known = new Set(this.record.statements.map(({ text }) => text));
     const news = stringsIn(texts)

@@ -1,4 +1,7 @@
-/** Keeps the pointers of a space's recovery codes where an empty device finds them: on the server, and in their rooms (LOCK31). */
+/**
+ * Publishes the pointers of a space's recovery codes where an empty device finds them: on the server, and in
+ * their rooms (LOCK31).
+ */
 import { fromHex } from '../../base/bytes.ts';
 import { spaceKeysOf } from '../../base/space-keys.ts';
 import { mailboxKeysOf } from '../../services/mailbox/keys.ts';
@@ -16,7 +19,7 @@ import type { Codes, Registration } from './codes.ts';
 
 /** One socket visits the codes' rooms in turn. */
 const visitMs = 10_000;
-/** A place expires like any mailbox, so a device that stays open visits it this often. */
+/** A pointer mailbox expires like any mailbox, so a device that stays open visits it this often. */
 const refreshMs = 3_600_000;
 
 /** The note with which a recovering device asks in its code's room. */
@@ -27,7 +30,10 @@ type Context = AccessContext & { readonly enterOldRoom: EnterOldRoom };
 export type Reach = 'server' | 'members' | 'nowhere';
 
 export class PointerHosts {
-  /** For how long the host keeps a mailbox that nobody visits. The default is that of released hosts, which do not say. */
+  /**
+   * For how long the host keeps a mailbox that nobody visits. The default is that of older hosts, which do
+   * not report it.
+   */
   keptDays = 60;
   readonly #context: Context;
   readonly #codes: Codes;
@@ -47,24 +53,30 @@ export class PointerHosts {
     return pointers.length > 0 && this.#codes.isActive ? pointers : [];
   }
 
-  /** Where the code finds the way to this space now. */
+  /** Where the code can find this space's pointer now. */
   reachOf({ signingKey }: RecoveryKey): Reach {
     const [pointer] = this.#pointers.find(([, { key }]) => key.signingKey === signingKey) ?? [];
     return pointer === undefined ? 'nowhere' : this.#depositedMs.has(pointer) ? 'server' : 'members';
   }
 
-  /** When the code's place expires, unless a member opens the space before. Undefined if the server lacks the pointer. */
+  /**
+   * When the code's pointer mailbox expires, unless a member opens the space before. Undefined if the server
+   * lacks the pointer.
+   */
   expiryMsOf(key: RecoveryKey): number | undefined {
     const depositedMs = this.#depositedMs.get(this.#codes.pointerOf(key) ?? '');
     return depositedMs && depositedMs + this.keptDays * 24 * 3_600_000;
   }
 
-  /** The host may have lost its folder, so the next deposit checks every place. */
+  /** The host may have lost its folder, so the next deposit checks every pointer mailbox. */
   doubt(): void {
     this.#isInDoubt = true;
   }
 
-  /** `ready`: the pointers whose links work. Returns a failure that is worth another try; a full place is none. */
+  /**
+   * `ready`: the pointers whose links work. Returns a failure that is worth another try; a full mailbox is
+   * not one.
+   */
   async deposit(
     ports: MailboxPorts,
     ready: ReadonlySet<string>,
@@ -124,7 +136,8 @@ async function putPointer(
   const own = outdated.length > 0 ? await ports.uploadKey(keys.name) : undefined;
   if (outdated.length < reply.parts.length && !outdated.some(({ owner }) => owner === own?.owner))
     return undefined;
-  // As a lock part it has reserved room, replaces this device's earlier one, and no other part can block it.
+  // As an access part it has reserved room, replaces this device's earlier one, and no other part can block
+  // it.
   const put = await run(putBytes(ports, keys, box, { isLock: true, replaces: [], seenLocks: [] }));
   return typeof put === 'string' ? put : undefined;
 }

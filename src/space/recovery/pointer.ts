@@ -1,4 +1,7 @@
-/** A pointer is an editing link that is sealed to a recovery code. In version 2 it proves where it leads (LOCK34). */
+/**
+ * A pointer is an editing link that is encrypted to a recovery code. In version 2 it proves where it leads
+ * (LOCK34).
+ */
 
 import { type SpaceId, firstPageIdOf } from '../../base/ids.ts';
 import { olderKeysMax } from '../../base/limits.ts';
@@ -33,17 +36,23 @@ export interface Pointer {
   readonly name: string;
   /** Only in version 2. */
   readonly anchor?: Anchor;
-  /** Only in version 2, in a space with a lock: the first lock of the link's root. */
+  /** Only in version 2, in a space with an access list: the first access list of the link's root. */
   readonly first?: AccessList | undefined;
 }
 
-/** From the root to `lock`: each lists the admin behind the next. The whole line would not fit into a part. */
+/**
+ * The access lists from the root to `accessList`: each names the admin behind the next. The whole chain would
+ * not fit into a part.
+ */
 export function proofOf(line: AccessChain, accessList: AccessList): AccessList[] {
   const earlier = upTo(line, accessList.before).find(one => adminsIn(one).includes(authorityOf(accessList)));
   return earlier === undefined ? [accessList] : [...proofOf(line, earlier), accessList];
 }
 
-/** Under one root an admin stays one (LOCK26). A lock of an earlier root has fewer keys before it, so it cannot be spliced in. */
+/**
+ * Under one root an admin stays one (LOCK26). An access list of an earlier root has fewer keys before it, so
+ * it cannot be spliced in.
+ */
 function isProof(
   { crypto, curves }: Ciphers,
   accessLists: readonly AccessList[],
@@ -82,7 +91,7 @@ export async function openPointer(
   const statement = verifyStatement(tools, spaceId, fields.anchor);
   const anchor = statement && readAnchor(tools, statement);
   if (anchor === undefined || codeIdOf(anchor.key) !== codeIdOf(code.key)) return undefined;
-  // Without a lock, the secret determines the space's id.
+  // Without an access list, the secret determines the space's id.
   if (read.locked === undefined) return { spaceId, link, name, anchor, generation: 0 };
   const accessLists = stringsIn(fields.locks)
     .map(text => decodeRecord(tools.crypto, spaceId, bytesIn(text)))

@@ -1,4 +1,4 @@
-/** What an empty device does with a recovery code. */
+/** Recovers a person's spaces on an empty device, from a recovery code. */
 import { fromHex } from '../../base/bytes.ts';
 import { type SpaceId, catalogueIdOf, isId } from '../../base/ids.ts';
 import { spaceKeysOf } from '../../base/space-keys.ts';
@@ -44,7 +44,7 @@ export async function rendezvousOf({ platform, locks, spaceId }: SpaceRuntime): 
   };
 }
 
-/** `answered`: every server that keeps mailboxes has been read. */
+/** `answered`: every server that hosts mailboxes has been read. */
 export type ServerState = 'answered' | 'unreachable' | 'not-offered';
 
 const searchAgainMs = { unreachable: 3000, answered: 15_000, 'not-offered': 60_000 };
@@ -142,7 +142,7 @@ export async function claimSpace(
   return registrations;
 }
 
-/** Seals to this device the publishing keys that were sealed to its code (GUEST3). */
+/** Encrypts to this device the publishing keys that were encrypted to its code (GUEST3). */
 async function inheritGuestLinks(runtime: SpaceRuntime, code: RecoveryCode): Promise<void> {
   const { documents, platform, replica, spaceId } = runtime;
   const tools = await rendezvousOf(runtime);
@@ -155,7 +155,7 @@ async function inheritGuestLinks(runtime: SpaceRuntime, code: RecoveryCode): Pro
   }
 }
 
-/** With the connected peers or, once all have left, with what they had. */
+/** Caught up with the connected peers or, once all have left, with what they had. */
 export function isCaughtUp(replica: Replica): boolean {
   if (replica.held.verifyingBytes > 0) return false;
   const { peers } = replica.status();

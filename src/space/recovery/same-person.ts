@@ -1,3 +1,7 @@
+/**
+ * Reads and writes the signed statements that two devices, or a device and a recovery code, belong to one
+ * person.
+ */
 import { toHex } from '../../base/bytes.ts';
 import type { Value } from '../../crdt/value.ts';
 import { personKeyOf } from '../../replica/raft-group/person-keys.ts';
@@ -33,7 +37,10 @@ export interface Tie {
   readonly code: PublicKey | undefined;
 }
 
-/** Who is whose, by the statements of the catalogue that count. Checks every signature, so it is for rare tasks. */
+/**
+ * Which devices belong to which person, by the statements of the catalogue that count. Checks every
+ * signature, so it is for rare tasks.
+ */
 export function personsIn({ admins, terms }: Pick<RemovalContext, 'admins' | 'terms'>): {
   persons: Persons;
   ties: Tie[];

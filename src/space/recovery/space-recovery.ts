@@ -1,4 +1,4 @@
-/** Brings back one space, from the best of the pointers that are found for it (LOCK34). */
+/** Recovers one space, from the best of the pointers that are found for it (LOCK34). */
 import { toBase64Url } from '../../base/bytes.ts';
 import type { SpaceId } from '../../base/ids.ts';
 import { type Root, rootOf } from '../../sync/access/access.ts';
@@ -21,7 +21,10 @@ export interface Joined {
 }
 
 export type Recovered<Space> =
-  /** `copy`: as it was before a lock whose mailbox was never filled (MAIL22). `earlier`: the code's devices there. */
+  /**
+   * `copy`: as it was before a key rotation whose mailbox was never filled (MAIL22). `earlier`: the code's
+   * devices there.
+   */
   | { readonly type: 'here' | 'copy'; readonly space: Space; readonly earlier: readonly Registration[] }
   | { readonly type: 'arriving' | 'ended' | 'declined' }
   | { readonly type: 'failed'; readonly cause: unknown };
@@ -37,7 +40,7 @@ export interface RecoveryHost<Space extends Joined> {
   report(pointer: Pointer, state: Recovered<Space>): Promise<void>;
 }
 
-/** Returns the function that takes the pointers of all spaces. */
+/** Returns the function that receives the pointers of all spaces. */
 export function recoverSpaces<Space extends Joined>(
   host: RecoveryHost<Space>,
 ): (pointers: readonly Pointer[]) => void {

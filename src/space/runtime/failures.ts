@@ -1,3 +1,4 @@
+/** The errors of an open space, and how expected failures are distinguished from bugs. */
 import type { NotKept } from '../../replica/status.ts';
 import { errorMessage, isImportFailure } from '../../base/errors.ts';
 
@@ -40,7 +41,7 @@ export class TransientFailure extends Error {
   override readonly name = 'TransientFailure';
 }
 
-/** A background job has met a bug, which is the `cause`. */
+/** A background job has hit a bug, which is the `cause`. */
 export class JobFailure extends Error {
   override readonly name = 'JobFailure';
   constructor(job: string, cause: unknown) {
@@ -66,7 +67,7 @@ export function isExpected(error: unknown): boolean {
   return expectedNames.includes(error.name) || isImportFailure(error);
 }
 
-/** For `catch`, where the caller can do without the result. A bug is thrown on. */
+/** For `catch`, where the caller can do without the result. A bug is rethrown. */
 export function ignoreExpected(error: unknown): undefined {
   if (!isExpected(error)) throw error;
 }

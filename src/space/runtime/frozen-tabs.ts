@@ -1,4 +1,7 @@
-/** Takes a lock from a frozen tab, which would otherwise keep it for days (AGREE35 in src/replica/raft-group/SPEC.md). */
+/**
+ * Steals a Web Lock from a frozen tab, which would otherwise hold it for days (AGREE35 in
+ * src/replica/raft-group/SPEC.md).
+ */
 import { RecurringJob, Jobs, type JobSystem } from './jobs.ts';
 import type { TabLock, TabLocks } from './tab-locks.ts';
 
@@ -6,7 +9,7 @@ import type { TabLock, TabLocks } from './tab-locks.ts';
 const pingsMax = 3;
 const probeEveryMs = 2000;
 
-/** `unfenced`: silent, and of a released version, which never answers. */
+/** `unfenced`: silent, and of an older version, which never answers. */
 export type Holder = 'none' | 'running' | 'frozen' | 'unfenced';
 
 export async function holderOf(locks: TabLocks, name: string): Promise<Holder> {

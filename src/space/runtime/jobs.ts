@@ -1,6 +1,6 @@
 /**
- * The one way to run work that nobody awaits (ADR 89). A bare `.catch()` treats a bug like a bad line, and a
- * bare promise outlives the replica and the key that it began under. A job does neither:
+ * The one way to run work that nobody awaits (ADR 89). A bare `.catch()` treats a bug like a bad connection,
+ * and a bare promise outlives the replica and the key that it began under. A job does neither:
  *
  * - It is cancelled with its `Jobs`. The runtime has one for each replica, and a replica has one key.
  * - An expected failure (`failures.ts`) is retried with exponential backoff.

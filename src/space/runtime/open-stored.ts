@@ -34,7 +34,7 @@ export async function openStored(
   const checkpoint = initial.stored.snapshot?.clock;
   if (generation === 0 || replica.undeliveredCount + replica.lacks(checkpoint ?? new Map()) === 0)
     return opened;
-  // What a guest wrote on a shared checkpoint waits for its history, and is not stranded.
+  // What a joiner wrote on a shared checkpoint waits for its history, and is not stranded.
   if (initial.stored.packs?.includes(unverifiedKey) === true) return opened;
   // The log behind a snapshot is not read yet, so it lacks everything.
   if (replica.verification.type === 'reading') return opened;
@@ -68,7 +68,7 @@ async function openAsItIs(
   const { snapshot, packs } = stored;
   const history =
     packs || (snapshot?.state[0] ?? 0) >= checkpointVersion ? await disk.loadHistory() : undefined;
-  // Without that code, the log will do.
+  // If that code does not load, the log is replayed instead.
   const resume = !history && resumes && snapshot ? await disk.loadResume().catch(ignoreExpected) : undefined;
   const resumed = history
     ? await history.resume(platform, config, stored, incarnationMin)

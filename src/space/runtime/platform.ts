@@ -35,7 +35,7 @@ export interface System {
   readonly randomBytes: (length: number) => Uint8Array;
   /** Returns a function that cancels the timer. */
   readonly after: (ms: number, run: () => void) => () => void;
-  /** Gets the bugs that background jobs meet. It must not throw. */
+  /** Receives the bugs that background jobs hit. It must not throw. */
   readonly reportError: (error: Error) => void;
 }
 
@@ -44,21 +44,21 @@ export interface Device {
   readonly deviceKey: Uint8Array;
   readonly sealingKey: Uint8Array;
   readonly sign: (message: Uint8Array) => Promise<Uint8Array>;
-  /** X25519 with the sealing key. Empty if the other key is invalid. */
+  /** X25519 with the device's encryption key. Empty if the other key is invalid. */
   readonly agree: (theirs: Uint8Array) => Promise<Uint8Array>;
 }
 
-/** Where this replica's member of the group is stored. The tabs of a device have one seat each. */
+/** Where this replica's member of the Raft group is stored. Each tab of a device has its own member state. */
 export type MemberStorage = Pick<RaftGroupConfig, 'stored' | 'tabIndex' | 'isTakenOver'>;
 
-/** For the tabs of one disk to agree on who has the first seat (AGREE35 to AGREE39). */
+/** Lets the tabs of one disk agree on the primary tab, which has the device's vote (AGREE35 to AGREE39). */
 export interface SharedDisk {
   readonly locks: TabLocks;
-  /** Of the slot that this tab opened in. */
+  /** The lock of the tab index that this tab opened with. */
   readonly memberLock: TabLock;
   readToken(): Promise<number>;
   readMemberStates(): Promise<MemberStorage['stored']>;
-  /** Raises the fencing token and reads the seats, in one transaction. */
+  /** Raises the fencing token and reads the member states, in one transaction. */
   raiseToken(): Promise<{ readonly token: number; readonly stored: MemberStorage['stored'] }>;
 }
 
@@ -79,7 +79,7 @@ export interface Disk extends Pick<Store, 'load' | 'resume' | 'scrub'> {
   readKeyring(): Promise<Keyring | undefined>;
   /** Atomic. Resolves with the result once it is stored. */
   updateKeyring(change: (keyring: Keyring | undefined) => Keyring): Promise<Keyring>;
-  /** A group is known, so this device must never found one (AGREE2). */
+  /** A Raft group is known, so this device must never found one (AGREE2). */
   markFounded(): void;
   /** Calls `replaced` before a batch leaves, if another tab has stored a key other than `secret`. */
   guardKey?(secret: string | undefined, replaced: () => void): void;
@@ -95,21 +95,21 @@ export interface InitialState {
   readonly stored: StoredSpace;
   /** The last run ended in order, at the batch at which the stored log ends. */
   readonly wasClosedCleanly: boolean;
-  /** Above 0 if the disk is known to have lost earlier logs of this slot. */
+  /** Above 0 if the disk is known to have lost earlier logs of this tab index. */
   readonly incarnationMin: number;
-  /** This device made the space, and its group is not founded yet. */
+  /** This device made the space, and its Raft group is not founded yet. */
   readonly isFounder: boolean;
   /** A copy of this disk would notice that it is one. */
   readonly isOriginal?: boolean;
 }
 
-/** One replica's stay in the room of one key. */
+/** One replica's connection to the signaling room of one key. */
 export interface Room {
   readonly keys: SpaceKeys;
   readonly session: LinkId;
   readonly replicaId: ReplicaId;
   readonly identity: Omit<LinkIdentity, 'verify'>;
-  /** A session in the room announces locks, or asks for them. */
+  /** A session in the room announces access lists, or asks for them. */
   readonly onNote: (from: LinkId, text: string) => void;
   /** Must be called before the first event of a link. The app loads this code late. */
   readonly onNetworkReady: (Peers: typeof PeerNetwork) => void;
@@ -120,7 +120,7 @@ export interface Network {
   /** False if no peer can ever be reached. */
   readonly canMeet: boolean;
   readonly servers: Servers;
-  /** Fixed if the platform joins the room before the space is open. Otherwise each stay gets its own. */
+  /** Fixed if the platform joins the room before the space is open. Otherwise each `Room` gets its own. */
   readonly session?: LinkId;
   /** Points `mesh` at this room. */
   enter(room: Room): void;
@@ -146,7 +146,7 @@ export type HostEvent = 'connectivity' | 'visibility' | 'freeze' | 'keyring' | '
 export interface Host {
   isOnline(): boolean;
   isVisible(): boolean;
-  /** What the group's leader weighs when it chooses voters. */
+  /** What the Raft group's leader weighs when it chooses voters. */
   traits(): Omit<RaftGroupConfig['traits'], 'isVisible' | 'isPersisted'>;
   watch?(notify: (event: HostEvent) => void, signal: AbortSignal): void;
 }
@@ -157,7 +157,7 @@ export interface LazyAdapters {
   readonly files: (spaceId: SpaceId) => Promise<FileEngine>;
   /** Without it, the history behind a shared checkpoint is verified in this thread. */
   readonly verifier?: (setup: VerifierSetup) => Promise<VerifierPort>;
-  /** HTTP, sealing and notes. */
+  /** HTTP, encryption and stored notes. */
   readonly mailbox: (spaceId: SpaceId) => Promise<MailboxAdapter>;
 }
 

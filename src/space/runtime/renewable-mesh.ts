@@ -82,7 +82,7 @@ export class RenewableMesh<Inner extends RoomMesh = RoomMesh> implements Transpo
     this.isOnline = online;
     this.inner?.setOnline(online);
     if (!online || stay === undefined) return;
-    // Back online is a good moment to try, whatever the backoff says.
+    // Back online is a good moment to try, regardless of the backoff.
     if (stay.isRetrying) void stay.jobs.attempt('loading the links', () => this.created());
     else void stay.jobs.retry('loading the links', () => this.created());
     stay.isRetrying = true;

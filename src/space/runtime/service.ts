@@ -1,3 +1,4 @@
+/** The interface through which services follow the lifecycle of a `SpaceRuntime`. */
 import type { Shown } from '../../replica/replica-driver.ts';
 import type { Replica } from '../../replica/replica.ts';
 import type { HostEvent } from './platform.ts';

@@ -1,12 +1,12 @@
 /**
- * The life of an open space. The app, both libraries, the always-on copy and the background mailbox
+ * The lifecycle of an open space. The app, both libraries, the always-on copy and the background mailbox
  * visit each give it a platform and choose its services (README.md).
  *
  *     opening ──▶ recovering ──▶ running ──▶ closed
  *                      ╰──▶ rekeying ◀─╯
  *
- * A replica never changes its key or its name. So for a new one, another replica is opened from the
- * disk and takes its place behind the same driver, documents and mesh.
+ * A replica never changes its key or its id. So for a new one, another replica is opened from the disk and
+ * takes its place behind the same driver, documents and mesh.
  */
 import type { SpaceId } from '../../base/ids.ts';
 import type { SpaceKeys } from '../../base/space-keys.ts';
@@ -48,11 +48,13 @@ export interface RuntimeOptions {
   readonly accepts?: (next: Replica, previous: Replica) => boolean;
   /** Uses the snapshot even after a crash, although peers cannot be asked before the log is read. */
   readonly prefersSnapshot?: boolean;
-  /** A guest of a long history takes a writer's word for its state, and verifies that afterwards (START1). */
+  /**
+   * A joiner of a long history starts from a writer's signed checkpoint, and verifies it afterwards (START1).
+   */
   readonly startsFromCheckpoint?: boolean;
-  /** Nobody can be asked, so a link that the device was given is followed to any founder. */
+  /** There is no user to ask, so a link that the device was given is followed to any founder. */
   readonly trustsLinks?: boolean;
-  /** Goes on if news of a lock has come and the code of locks does not load. */
+  /** Continues if an access list has arrived and the access control code does not load. */
   readonly retriesLocks?: boolean;
 }
 
@@ -171,7 +173,7 @@ export class SpaceRuntime {
   get state(): RuntimeState {
     return this.#state;
   }
-  /** Replaced when the space reopens in place, like `keys`, `credentials` and `seat`. */
+  /** Replaced when the space reopens in place, like `keys`, `credentials` and `memberStorage`. */
   get replica(): Replica {
     return this.driver.replica;
   }
@@ -185,7 +187,7 @@ export class SpaceRuntime {
   get credentials(): SpaceCredentials {
     return this.#credentials;
   }
-  /** The group's rows as they were when the replica opened. */
+  /** The Raft group's rows as they were when the replica opened. */
   get memberStorage(): MemberStorage {
     return this.#memberStorage;
   }
@@ -312,7 +314,7 @@ export class SpaceRuntime {
 
   reopen(reason: ReopenReason): void {
     if (this.#state === 'closed' || this.#mustReopen) return;
-    // The successor that is on its way solves everything but a newer key.
+    // The pending reopening covers every reason but a newer key.
     if (this.#reopening !== undefined && reason !== 'key-changed') return;
     const isErasing = reason === 'history-erased' || this.locks.erasure?.isAwaited === true;
     if (!isErasing && !this.#options.reopensInPlace(reason, this.#state)) {
@@ -401,7 +403,9 @@ export class SpaceRuntime {
     }
   }
 
-  /** A second replica that shows everything on the disk, including what locks exclude. It is only read. */
+  /**
+   * A second replica that shows everything on the disk, including what access lists exclude. It is only read.
+   */
   async replayWithoutAccessLists(): Promise<Replica> {
     const stored = await this.platform.disk.load();
     return (await openerOf(this.platform, stored))(
@@ -465,7 +469,7 @@ export class SpaceRuntime {
     return (this.#stopping = Promise.all(closing));
   }
 
-  /** Says goodbye, so that peers need not wait for missing heartbeats. */
+  /** Sends a goodbye, so that peers need not wait for missing heartbeats. */
   #disconnect(): void {
     if (!this.driver.isClosed) this.driver.leave();
     this.platform.network.mesh.leave();

@@ -2,7 +2,7 @@
 import type { SpaceId } from '../../base/ids.ts';
 
 export interface TabLock {
-  /** Aborts if another tab steals it. A frozen tab hears of that only some time after it has thawed. */
+  /** Aborts if another tab steals it. A frozen tab learns of that only some time after it has thawed. */
   readonly stolen: AbortSignal;
   release(): void;
 }
@@ -18,7 +18,7 @@ export interface LockRequest {
 export interface TabLocks {
   /** Undefined if it is not available, or the wait was aborted. */
   request(name: string, options: LockRequest): Promise<TabLock | undefined>;
-  /** Whether a holder answers within a second. Released versions never do. */
+  /** Whether a holder answers within a second. Older versions never do. */
   ping(name: string): Promise<boolean>;
   /** `tabs` hold it or wait for it. `isStealable`: all of them survive a theft. */
   inspect(name: string): Promise<{ readonly tabs: number; readonly isStealable: boolean }>;
@@ -28,7 +28,7 @@ const tabsMax = 64;
 
 export interface TabClaim {
   readonly number: number;
-  /** Guards the slot's seat in the group. For released versions it guards the log too. */
+  /** Guards the Raft member state of this tab index. For older versions it guards the log too. */
   readonly memberLock: TabLock;
   release(): void;
 }
@@ -37,8 +37,8 @@ export const tabLockOf = (spaceId: SpaceId, number: number): string =>
   `peerloom/${spaceId}/${String(number)}`;
 
 /**
- * A tab claims the lowest free slot, and holds it while it lives. So reopening gives the same replica, and
- * two tabs never write one log. Undefined if every slot is taken.
+ * A tab claims the lowest free tab index, and holds it while it lives. So reopening gives the same replica,
+ * and two tabs never write one log. Undefined if every index is taken.
  */
 export async function claimTabIndex(locks: TabLocks, spaceId: SpaceId): Promise<TabClaim | undefined> {
   for (let number = 0; number < tabsMax; number++) {
@@ -48,7 +48,7 @@ export async function claimTabIndex(locks: TabLocks, spaceId: SpaceId): Promise<
   return undefined;
 }
 
-/** Undefined if this slot is taken. */
+/** Undefined if this tab index is taken. */
 export async function tryClaimTabIndex(
   locks: TabLocks,
   spaceId: SpaceId,

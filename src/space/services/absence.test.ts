@@ -1,4 +1,4 @@
-/** Bookings, files, persons and locks among members who are never online together. */
+/** Bookings, files, persons and key rotations among members who are never online together. */
 import { expect, test } from 'vitest';
 import type { DocumentId } from '../../base/ids.ts';
 import { addSlotNode, addRequest, readShownSlots } from '../../services/bookings/booking-sheet.ts';

@@ -1,6 +1,7 @@
 /**
- * The locks of an open space. Only a space with a lock needs their code, so it is loaded with the first
- * lock or note that comes, or on first use. Until then this answers for a space without a lock.
+ * `space.locks`: access control for an open space. Only a space with an access list needs that code, so it is
+ * loaded when the first access list or signaling note arrives, or on first use. Until then this class answers
+ * for an unrestricted space.
  */
 import { encodeLinkFragment } from '../../base/space-keys.ts';
 import type { Shown } from '../../replica/replica-driver.ts';
@@ -18,19 +19,19 @@ export class AccessService implements Locks, Service {
   /** Undefined until the code is loaded. */
   loaded: SpaceAccess | undefined;
   erasure: Erasure | undefined;
-  /** Fetches what waits in the mailbox, before a lock is made. */
+  /** Fetches what waits in the mailbox, before a key rotation. */
   catchUp: (() => Promise<unknown>) | undefined;
   readonly #runtime: SpaceRuntime;
   readonly #options: RuntimeOptions;
   readonly #subscribers = new Set<() => void>();
   #isOnline = false;
-  /** Settles once all news so far has been handed over. */
+  /** Settles once all events so far have been handed to the loaded code. */
   #news: Promise<unknown> | undefined;
-  /** News that came while the code did not load, in order. It concerns the next replica too. */
+  /** Events that arrived while the code failed to load, in order. They concern the next replica too. */
   readonly #missed: ((locks: SpaceAccess) => void)[] = [];
   #linksHeld: Promise<unknown> | undefined;
   #state: LockState | undefined;
-  /** What `#state` was derived from: the loaded locks' state, or the number of logs. */
+  /** What `#state` was derived from: the state of `loaded`, or the number of logs. */
   #input: LockState | number | undefined;
 
   /** `chunk` is needed if the device has a keyring. */
@@ -74,7 +75,7 @@ export class AccessService implements Locks, Service {
 
   // ── For screens and programs ──────────────────────────────────────────────────────────────────────────────
 
-  /** A later lock does not list this device. */
+  /** A later access list omits this device. */
   get isRemoved(): boolean {
     return this.loaded?.state.leftOut !== undefined;
   }
@@ -148,12 +149,15 @@ export class AccessService implements Locks, Service {
 
   // ── For the runtime and other services ────────────────────────────────────────────────────────────────────
 
-  /** Once it resolves, `loaded` knows every lock that this replica has heard of or another tab has stored. */
+  /**
+   * Once it resolves, `loaded` knows every access list that this replica has received or another tab has
+   * stored.
+   */
   async current(): Promise<void> {
     await this.#news;
     await this.reread();
   }
-  /** As `SpaceLocks.settled`. No link is proven before it resolves. */
+  /** As `SpaceAccess.settled`. No link's handshake completes before it resolves. */
   async settled(): Promise<void> {
     await this.#linksHeld;
     await this.current();
@@ -175,11 +179,11 @@ export class AccessService implements Locks, Service {
     this.loaded?.tick();
     this.erasure?.tick();
   }
-  /** For something that may bring news of a lock. */
+  /** Delays links for something that may bring an access list. */
   holdLinksUntil(done: Promise<unknown>): void {
     this.#linksHeld = done;
   }
-  /** As `SpaceLocks.reread`. Another tab may have stored the first keyring. */
+  /** As `SpaceAccess.reread`. Another tab may have stored the first keyring. */
   async reread(): Promise<void> {
     if (this.loaded === undefined && (await this.#runtime.platform.disk.readKeyring()) === undefined) return;
     const locks = await this.load().catch((error: unknown) => {

@@ -4,7 +4,7 @@ import { VirtualWorld } from '../../sim/year/world.ts';
 
 export const dayMs = 24 * 3_600_000;
 
-/** Ana, Bo and Eli have met, and the mailbox is on. Only Ana, the founder, is open. */
+/** Ana, Bo and Eli have synced, and the mailbox is on. Only Ana, the founder, is open. */
 export function inClub(
   story: (club: Record<'ana' | 'bo' | 'eli', Member>, world: VirtualWorld) => Promise<void>,
 ) {

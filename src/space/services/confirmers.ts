@@ -1,4 +1,7 @@
-/** Turns the setting for who confirms into the leader's rule for voters, and reports whether it is in effect. */
+/**
+ * Turns the setting for who confirms bookings into the Raft leader's rule for voters, and reports whether it
+ * is in effect.
+ */
 import { catalogueIdOf, type DeviceId } from '../../base/ids.ts';
 import {
   choiceIn,
@@ -40,7 +43,7 @@ export class ConfirmerService implements Service {
   choose(choice: ConfirmerChoice): void {
     this.#catalogue.transact(catalogue => setChoice(catalogue, choice));
   }
-  /** After a takeover. Otherwise deciding would return to the person who was given up. */
+  /** Called after a takeover. Otherwise deciding would return to the person who was replaced. */
   replaceChosenPerson(): void {
     if ((choiceIn(this.#catalogue.document) ?? 'majority') !== 'majority')
       this.choose(this.#runtime.replica.deviceId);
@@ -86,7 +89,7 @@ export class ConfirmerService implements Service {
       });
   }
 
-  /** Undefined also if the chosen person was removed. Then whoever decides now goes on. */
+  /** Undefined also if the chosen person was removed. Then whoever decides now continues. */
   get #choice(): ConfirmerChoice | undefined {
     const choice = choiceIn(this.#catalogue.document);
     return choice === 'majority' || (choice && this.#devicesOf(choice).length > 0) ? choice : undefined;

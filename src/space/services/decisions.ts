@@ -1,5 +1,5 @@
 /**
- * Keeps the decision record up to date with the group's state, and stops a member whose epoch has ended
+ * Keeps the decision record up to date with the Raft group's state, and stops a member whose epoch has ended
  * by that record (AGREE31 and AGREE33 in src/replica/raft-group/SPEC.md).
  */
 import { DecisionRecord } from '../../replica/raft-group/decision-record.ts';
@@ -13,7 +13,7 @@ export class DecisionService implements Service {
   readonly record: DecisionRecord;
   readonly #runtime: SpaceRuntime;
   #isQueued = false;
-  /** When a follower writes what the leader has not. */
+  /** When a follower writes the decisions that the leader has not written. */
   #dueMs = Infinity;
 
   constructor(runtime: SpaceRuntime) {
@@ -43,7 +43,7 @@ export class DecisionService implements Service {
   }
 }
 
-/** By the record, for a runtime without a member. */
+/** The deciders according to the record, for a runtime without a Raft member. */
 export function decidersOf({ driver, locks, spaceId }: SpaceRuntime): readonly (DeviceId | undefined)[] {
   return new DecisionRecord(nobleCrypto, spaceId, driver).deciders() ?? [locks.state.founder];
 }

@@ -29,7 +29,7 @@ export async function whenDelivered(
   let target: { readonly own: ReadonlyVectorClock; readonly all: ReadonlyVectorClock } | undefined;
   const isDelivered = (): boolean => {
     const { replica } = runtime;
-    // A fork renames logs, and a lock may shorten them.
+    // A fork renames logs, and an access list may shorten them.
     if (target === undefined || !covers(replica.clock, target.all)) {
       if (replica.isBatching) return false;
       target = { own: ownPartOf(replica), all: new Map(replica.clock) };

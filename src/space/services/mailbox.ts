@@ -1,9 +1,9 @@
 /**
- * The mailbox of an open space. Each key gets its own schedule, exchange and handover (`../mailbox`), which are
- * cancelled with it. This class starts them, and answers screens and programs.
+ * The mailbox of an open space. Each key gets its own schedule, exchange and handover (`../mailbox`), which
+ * are cancelled with it. This class starts them, and answers screens and programs.
  *
- * A device looks into the mailbox even if its copy of the space has none: the news that somebody has
- * switched it on may be waiting there. It uploads only while the space says so.
+ * A device polls the mailbox even if its copy of the space has none: the news that somebody has switched it
+ * on may be waiting there. It uploads only while the space has it switched on.
  */
 import { deadlineMs, type Deadline } from '../../base/deadlines.ts';
 import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
@@ -23,9 +23,9 @@ import type { Service } from '../runtime/service.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { endsWithin, within } from '../until.ts';
 
-/** Closing lets a step of archiving go on this long. A script may never stay for longer. */
+/** Closing lets a step of archiving run this long. A script may never stay for longer. */
 const archivedWithinMs = 2000;
-/** How long making a lock, or closing, waits for the mailbox: a slow host must prevent neither. */
+/** How long a key rotation, or closing, waits for the mailbox: a slow host must prevent neither. */
 const catchUpDeadline: Deadline = { minMs: 10_000, roundTrips: 12, maxMs: 60_000 };
 
 /** Everything that belongs to one replica and its key. */
@@ -130,13 +130,16 @@ export class MailboxService implements Mailbox, Service {
     if (handover !== undefined) handover.withdrawsAtOnce = true;
     return this.sync();
   }
-  /** Takes what the mailbox holds although a lock has ended its key (MAIL22). */
+  /** Ingests what the mailbox holds although a key rotation has retired its key (MAIL22). */
   async salvage(): Promise<void> {
     const { exchange, schedule } = this.#session;
     await schedule.job.between('reading an ended mailbox', () => exchange.salvage());
   }
 
-  /** Whether the host has acknowledged all batches that `clock` counts, and any lock that led to this key. */
+  /**
+   * Whether the host has acknowledged all batches that `clock` counts, and any access list that led to this
+   * key.
+   */
   holds(clock: ReadonlyVectorClock): boolean {
     const { opened, failure } = this.#session.exchange;
     if (opened === undefined || opened.handover.earlier.state === 'pending') return false;
@@ -172,8 +175,8 @@ export class MailboxService implements Mailbox, Service {
   }
 
   /**
-   * For the last device of a space: takes its changes off the server, and closes. Resolves to false,
-   * and stays open, if the server still has some.
+   * For the last device of a space: deletes its changes from the server, and closes. Resolves to false, and
+   * stays open, if the server still has some.
    */
   async withdraw(): Promise<boolean> {
     if (!this.#status.wasEverOn) return true;
@@ -209,7 +212,7 @@ export class MailboxService implements Mailbox, Service {
     const { options, runtime, setting } = this.#shared;
     const { driver, platform } = runtime;
     if (this.#isClosed) return;
-    // Only the next replica can leave a new lock in the old mailbox.
+    // Only the next replica can upload a new access list to the old mailbox.
     await within(platform, this.catchUpMs, driver, () => runtime.mustReopen || !runtime.locks.state.isMoving);
     const { isCurrent, isLockPending, keepsEarlier } = this.#status;
     if (isLockPending || keepsEarlier || (!isCurrent && (setting.uploads || options.isOnByDefault)))
@@ -232,7 +235,9 @@ export class MailboxService implements Mailbox, Service {
     return this.#closing.signal.aborted || this.#runtime.driver.isClosed;
   }
 
-  /** Of the runtime's current replica. Others may ask about a new one before `attach` is called. */
+  /**
+   * The session of the runtime's current replica. Others may ask about a new one before `attach` is called.
+   */
   get #session(): KeySession {
     if (this.#latest.context.replica !== this.#runtime.replica) this.#latest = this.#startSession();
     return this.#latest;

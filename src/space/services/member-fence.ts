@@ -1,6 +1,7 @@
 /**
- * Stands between the first seat's member and the world (AGREE36, AGREE37). A lock alone is not enough: a tab that
- * thaws runs before it hears that its lock was stolen. See Kleppmann, "How to do distributed locking" (2016).
+ * Fences the primary tab's Raft member, which has the device's vote (AGREE36, AGREE37). A lock alone is not
+ * enough: a tab that thaws runs before it learns that its lock was stolen. See Kleppmann, "How to do
+ * distributed locking" (2016).
  */
 import type { Effect } from '../../replica/effects.ts';
 import type { RaftGroupHost } from '../../replica/raft-group/config.ts';
@@ -18,7 +19,7 @@ const heldMax = 256;
 export class MemberFence {
   readonly #runtime: SpaceRuntime;
   readonly #shared: SharedDisk;
-  /** Cancelled once the seat is lost. */
+  /** Cancelled once this tab is no longer the primary tab. */
   readonly #tenure: Jobs;
   /** `checking`: there is no token yet, or it has not been read since the last stall. */
   #state: 'checking' | 'open' | 'closed' = 'checking';
@@ -104,7 +105,7 @@ export class MemberFence {
       const stalls = this.#stalls;
       if ((await this.#shared.readToken()) !== this.#token) this.#tenure.cancel();
       this.#noticeStall();
-      // An answer from before a stall says nothing. The next tick asks again.
+      // An answer from before a stall proves nothing. The next tick asks again.
       if (signal.aborted || stalls !== this.#stalls) return;
       this.#checkedMs = this.#tenure.nowMs;
       this.#state = 'open';

@@ -5,7 +5,7 @@ import type { Mailbox } from '../mailbox/mailbox.ts';
 import type { Service } from '../runtime/service.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 
-/** A changed name goes into the log once it has stood for this long, and not letter by letter. */
+/** A changed name goes into the log once it has been unchanged for this long, and not letter by letter. */
 const renameDebounceMs = 1000;
 
 export class NamesService extends DeviceNames implements Service {

@@ -1,8 +1,8 @@
 /**
- * Chooses this tab's seat in the group. The first seat has the device's vote, so some running tab must always
- * have it (AGREE17, and AGREE35 to AGREE39).
+ * Chooses which member of the Raft group this tab runs. The primary tab (tab index 0) has the device's vote,
+ * so some running tab must always be it (AGREE17, and AGREE35 to AGREE39).
  *
- *     own seat ──▶ slot 0's lock, given or stolen ──▶ token raised ──▶ first seat ──▶ lock or token lost ──▶ own seat
+ *     own member ──▶ index 0's lock, given or stolen ──▶ token raised ──▶ primary ──▶ lock or token lost ──▶ own member
  */
 import { equalBytes } from '../../base/bytes.ts';
 import { rowsOfTab } from '../../replica/raft-group/rows.ts';
@@ -18,7 +18,7 @@ import { MemberFence, stallMs } from './member-fence.ts';
 const theftGraceMs = stallMs + 500;
 /** A transaction of a few rows that takes longer is waiting for another tab's. */
 const blockedAfterMs = 8000;
-/** A link to a released tab takes a moment to open. */
+/** A link to a tab of an older version takes a moment to open. */
 const unlinkedProbesMax = 3;
 
 /** Another tab that only a person can get out of the way. */
@@ -30,7 +30,7 @@ export class PrimaryTabChooser {
   readonly #shared: SharedDisk;
   readonly #lockName: string;
   readonly #join: (memberStorage: MemberStorage, fence?: MemberFence) => void;
-  /** Slot 0's lock, if the tab opened with it and has not lost it. It outlasts a change of key. */
+  /** The lock of tab index 0, if the tab opened with it and has not lost it. It outlasts a change of key. */
   #openedWith: TabLock | undefined;
   #unlinkedProbes = 0;
 
@@ -46,7 +46,7 @@ export class PrimaryTabChooser {
     this.#openedWith = runtime.platform.disk.tabIndex === 0 ? shared.memberLock : undefined;
   }
 
-  /** Runs until `jobs` are cancelled. A tab that has not lost its seat joins before this returns. */
+  /** Runs until `jobs` are cancelled. A tab that has not lost its member state joins before this returns. */
   start(jobs: Jobs): void {
     const { platform, memberStorage } = this.#runtime;
     let isOwnTab = memberStorage.tabIndex !== 0;
@@ -94,7 +94,7 @@ export class PrimaryTabChooser {
     if (tabIndex === 0) {
       const free = await claimTabIndex(this.#shared.locks, spaceId);
       if (free === undefined) throw new TransientFailure('every slot is taken');
-      // The seat's writes have ended by the time that the first seat is lost again.
+      // That member's writes have ended by the time that this tab stops being primary again.
       void aborted(signal).then(() => free.release());
       tabIndex = free.number;
     }
@@ -105,7 +105,7 @@ export class PrimaryTabChooser {
     this.#join({ tabIndex, stored });
   }
 
-  /** Resolves when the first seat has been taken and lost again. */
+  /** Resolves when this tab has become the primary tab, and has lost that role again. */
   async #takeOver(tenure: Jobs): Promise<void> {
     const { locks, platform } = this.#runtime;
     const contender = {
@@ -119,7 +119,7 @@ export class PrimaryTabChooser {
     void aborted(lock.stolen).then(() => tenure.cancel());
     const take = async (signal: AbortSignal): Promise<void> => {
       const { token, stored } = await this.#shared.raiseToken();
-      // The tab that had the seat may have left rows from under a later lock (LOCK19).
+      // The previous primary tab may have left rows from under a later access list (LOCK19).
       await locks.settled();
       signal.throwIfAborted();
       const fence = new MemberFence(this.#runtime, this.#shared, tenure);

@@ -1,5 +1,5 @@
 /**
- * Lets this device take over deciding, from its member's log or from the decision record. A person asks
+ * Lets this device take over the Raft group, from its member's log or from the decision record. A person asks
  * for that, by a button or by removing the deciders from the space (AGREE32 and AGREE34 in
  * src/replica/raft-group/SPEC.md).
  */
@@ -9,11 +9,14 @@ import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import type { BookingService } from './bookings.ts';
 import type { RaftGroupService } from './raft-group.ts';
 
-/** How long a device listens first. Charters are sent every 2 s, and a renewal after a lock takes up to 8 s. */
+/**
+ * How long a device listens first. Epoch records are sent every 2 s, and a renewal after a key rotation takes
+ * up to 8 s.
+ */
 const listenMs = 10_000;
 const checkEveryMs = 1000;
 
-/** Set while this device has the space from a backup, and has not been a member of its group since. */
+/** Set while this device has the space from a backup, and has not been a member of its Raft group since. */
 export interface RestoreMark {
   /** When it was restored. */
   wallMs(): number | undefined;
@@ -58,7 +61,10 @@ export class Takeover implements Service {
     const { record } = this.#group.decisions;
     return this.#bookings.submitter?.isAwaited(requestId => record.decisionOf(requestId)) === true;
   }
-  /** A member with current state renews the group by itself (AGREE28). This is for a lock's signer without it. */
+  /**
+   * A member with current state renews the Raft group by itself (AGREE28). This is for the signer of an
+   * access list that lacks such state.
+   */
   #replacesRemoved(): boolean {
     const { locks, replica } = this.#runtime;
     if (locks.loaded?.state.lock?.deviceId !== replica.deviceId || replica.removedDevices.length === 0)
@@ -80,7 +86,7 @@ export class Takeover implements Service {
   recover(): RecoveryRefusal | undefined {
     let refusal = { reason: 'under-way' } as RecoveryRefusal | undefined;
     const { decisions, epochBefore } = this.#group.decisions.record.inheritance();
-    // A ticket without a wish was in the hand of a lost device, and is free again.
+    // A ticket without a booking request was held by a lost device, and is free again.
     const requested = new Set(this.#bookings.submitter?.requests().map(({ name }) => name));
     const inherited = decisions.filter(({ wish: requestId }) => requested.has(requestId));
     this.#runtime.driver.withRaftGroup(group => {

@@ -1,4 +1,4 @@
-/** A space's place in its group, and the bridge from the store's callbacks to promises and signals. */
+/** Connects a space to its Raft group, and bridges the store's callbacks to promises and signals. */
 import { groupBackend } from '../../replica/store/backend.ts';
 import { failed, type Cancel, type Done, type StoreOutcome } from '../../replica/store/outcome.ts';
 import { StoreSession } from '../../replica/store/session.ts';
@@ -14,7 +14,9 @@ import { StoreFailure } from './failure.ts';
 
 /** The options of a call that waits. */
 export interface WaitOptions {
-  /** Ends the wait. Without one, a call waits for the decider as long as the space is open. */
+  /**
+   * Ends the wait. Without one, a call waits for the decider (the Raft leader) as long as the space is open.
+   */
   readonly signal?: AbortSignal;
 }
 

@@ -1,3 +1,4 @@
+/** The errors of the store and of saga steps. */
 import type { StoreFailureReason } from '../../replica/store/outcome.ts';
 
 const messages: Readonly<Record<StoreFailureReason, string>> = {
@@ -20,7 +21,7 @@ export class StoreFailure extends Error {
   }
 }
 
-/** A step throws this to say a definite no. Any other error leaves its outcome unknown, and it is retried. */
+/** A step throws this to refuse definitely. Any other error leaves its outcome unknown, and it is retried. */
 export class StepRefused extends Error {
   override readonly name = 'StepRefused';
 }

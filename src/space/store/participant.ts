@@ -1,3 +1,4 @@
+/** Participants of try-confirm-cancel sagas. */
 import type { Value } from '../../crdt/value.ts';
 import type { BarrierPhase } from '../../replica/store/barrier.ts';
 import { checkedId } from '../../replica/store/keys.ts';

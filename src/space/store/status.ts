@@ -1,24 +1,25 @@
+/** The status of a space's store, derived from its Raft group. */
 import type { Replica } from '../../replica/replica.ts';
 
 /** Whether the store can decide now, and which devices that takes. */
 export interface StoreStatus {
   /**
-   * `ready`: a commit can be decided now. `waiting`: the decider, or a majority of the voters, is
-   * not reachable. `joining`: this copy has no state yet. `none`: no group is known.
+   * `ready`: a commit can be decided now. `waiting`: the decider, or a majority of the voters, is not
+   * reachable. `joining`: this copy has no state yet. `none`: no Raft group is known.
    */
   readonly state: 'ready' | 'waiting' | 'joining' | 'none';
-  /** The group's leader, or its only voter. Undefined during an election. */
+  /** The Raft group's leader, or its only voter. Undefined during an election. */
   readonly decider: Decider | undefined;
   /** The devices that vote. A majority of them must be reachable. */
   readonly voters: { readonly reachable: number; readonly total: number };
-  /** Names the present epoch. It changes with a takeover and with a new lock. */
+  /** Names the present epoch. It changes with a takeover and with a new key rotation. */
   readonly epoch: string | undefined;
 }
 
 /** The device that orders the store's writes. */
 export interface Decider {
   readonly deviceId: string | undefined;
-  /** The name in its presence, if it has been met since this space was opened. */
+  /** The name in its presence, if it has been seen since this space was opened. */
   readonly name: string | undefined;
   readonly isThisDevice: boolean;
   readonly isReachable: boolean;

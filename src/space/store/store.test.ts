@@ -130,7 +130,7 @@ test(
     expect(await bo.store.get('kept')).toBe(true);
     expect((await bo.store.lock('printer')).fencingToken > before.fencingToken).toBe(true);
 
-    // The maker founds too when it first uses the store, and must not replace the guest's group.
+    // The maker founds too when it first uses the store, and must not replace the joiner's Raft group.
     await guest.store.transact(claim('guest'));
     const { link } = maker;
     await maker.close();

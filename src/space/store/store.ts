@@ -158,7 +158,7 @@ export class Store {
     return this.#connection.subscribe(() => watchChanges(this.#connection.session, range, watcher), signal);
   }
 
-  /** Waits for the lock `name`, and takes it. Waiters are served in the order of their arrival. */
+  /** Waits for the lock `name`, and acquires it. Waiters are served in the order of their arrival. */
   async lock(name: string, { ttlMs, signal }: LockOptions = {}): Promise<StoreLock> {
     const stored = appPrefix + checkedName(name, 'the name of a lock');
     const leaseMs = leaseMsOf(ttlMs);
@@ -249,7 +249,7 @@ export class Store {
   }
 
   /**
-   * Continues on this device without a decider that is lost, or founds the group if none is known.
+   * Continues on this device without a decider that is lost, or founds the Raft group if none is known.
    * Commits that this device has not received are undone, so let a person decide it.
    */
   takeOver({ signal }: WaitOptions = {}): Promise<TakeOverResult> {

@@ -1,4 +1,4 @@
-/** Begins the next epoch of the group on this device (AGREE9, AGREE10). */
+/** Begins the next epoch of the Raft group on this device (AGREE9, AGREE10). */
 import type { RecoveryRefusal } from '../../replica/raft-group/view.ts';
 import { failed, succeeded, type Cancel, type Done } from '../../replica/store/outcome.ts';
 import type { StoreConnection } from './connection.ts';
@@ -14,7 +14,7 @@ export type TakeOverResult =
    */
   | { readonly ok: false; readonly reason: 'not-needed' | 'behind' | 'knows-nothing' | 'outranked' };
 
-/** A space that has just opened has met nobody yet. Charters are announced every 2 s. */
+/** A space that has just opened has not connected to anybody yet. Epoch records are announced every 2 s. */
 const listenMs = 5000;
 
 /** @internal */
@@ -35,7 +35,7 @@ export function takeOver(connection: StoreConnection, done: Done<TakeOverResult>
     const { epochId } = group;
     const refusal: RecoveryRefusal | undefined = driver.withRaftGroup(() => {
       if (view.state !== 'none') return group.recover();
-      // Bookings that the app has confirmed under a lost group stay confirmed.
+      // Bookings that the app has confirmed under a lost Raft group stay confirmed.
       const { decisions, epochBefore } = connection.group.decisions.record.inheritance();
       return group.restore(decisions, epochBefore);
     });

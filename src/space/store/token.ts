@@ -1,8 +1,8 @@
 /**
- * Session tokens as text. A token says what a session has read and written, in the documents and in
- * the store, so that another copy can wait until it has all of that (Terry et al. 1994).
+ * Session tokens as text. A token says what a session has read and written, in the documents and in the
+ * store, so that another copy can wait until it has all of that (Terry et al. 1994).
  *
- *     version, space, documents (sync/session-token.ts), [charter id, revision, rank]
+ *     version, space, documents (sync/session-token.ts), [epoch id, revision, rank]
  */
 import { fromBase64Url, toBase64Url } from '../../base/bytes.ts';
 import { decode, Writer } from '../../base/codec.ts';

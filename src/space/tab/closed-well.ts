@@ -1,8 +1,8 @@
 /**
- * Whether the last page in this slot was closed in order, and its log ended where the disk says.
- * Only then is it certain that the disk has not lost the end of the log
- * (`src/replica/disk/recovery.ts`). This is written while a page goes away, when nothing else can
- * still be written.
+ * Records whether the last page with this tab index was closed cleanly, and its log ended where the stored
+ * log does. Only then is it certain that the disk has not lost the end of the log
+ * (`src/replica/disk/recovery.ts`). This is written while a page unloads, when nothing else can still be
+ * written.
  */
 import type { BatchId, SpaceId } from '../../base/ids.ts';
 
@@ -10,8 +10,8 @@ const keyOf = (spaceId: SpaceId, tabIndex: number): string =>
   `peerloom/closed/${spaceId}/${String(tabIndex)}`;
 
 /**
- * Ask only once: if the page is killed after that, it leaves no note. `ends`: the ends of this
- * device's logs.
+ * Call it only once: if the page is killed after that, it leaves no marker. `ends`: the ends of this device's
+ * logs.
  */
 export function wasClosedWell(spaceId: SpaceId, tabIndex: number, ends: readonly BatchId[]): boolean {
   try {

@@ -45,7 +45,7 @@ test(
     await says(anas, 'The Minutes of May');
     expect(ana.document('notes').text('body').toString()).toBe('The Minutes of May');
 
-    // What the program writes is shown as well, and undo takes back only the editor's own edits.
+    // What the program writes is shown as well, and undo reverts only the editor's own edits.
     ana.document('notes').text('body').insert(0, '# ');
     await says(anas, '# The Minutes of May');
     bo.document('notes').text('body').undo();

@@ -4,7 +4,7 @@
  */
 import type { Space } from '../space.ts';
 
-/** By name, the latest opening. Undefined if it failed, which its own caller was told. */
+/** By name, the latest opening. Undefined if it failed, which was reported to its own caller. */
 const named = new Map<string, Promise<Space | undefined>>();
 const unnamed = new Set<Space>();
 

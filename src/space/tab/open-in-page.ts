@@ -37,7 +37,7 @@ export async function openInPage(
       new MissingInBrowser('a secure context'),
       'serve this page over https, or from localhost. Over plain http, browsers withhold WebCrypto and Web Locks',
     );
-  // If the browser cannot say, it has promised nothing.
+  // If the browser does not answer, storage counts as not persistent.
   const persisted = storageManager()
     .persisted()
     .catch(() => false);

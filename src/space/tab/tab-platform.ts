@@ -95,7 +95,7 @@ async function incarnationMinOf(storage: TabStorage): Promise<number> {
   return first;
 }
 
-/** On a connection of its own: the courier's is in its Worker. */
+/** Uses a database connection of its own: the other one is in the commit Worker. */
 export async function readSpace(spaceId: SpaceId, how: 'load' | 'resume'): Promise<StoredSpace> {
   const store = await IndexedDbStore.open(spaceId);
   return store[how]().finally(() => store.close());

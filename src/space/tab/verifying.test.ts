@@ -3,9 +3,7 @@ import { signEd25519, Ed25519Verifier } from '../../net/webrtc/ed25519.ts';
 import type { Signed } from './commit-messages.ts';
 import { Verifying } from './verifying.ts';
 
-/**
- * `count` messages of one device, as views of one long stretch of bytes. The second one is forged.
- */
+/** `count` messages of one device, as views of one long buffer. The second one is forged. */
 async function signedOnes(count: number): Promise<Signed[]> {
   const pair = await crypto.subtle.generateKey('Ed25519', true, ['sign', 'verify']);
   const deviceKey = new Uint8Array(await crypto.subtle.exportKey('raw', pair.publicKey));
@@ -20,7 +18,7 @@ async function signedOnes(count: number): Promise<Signed[]> {
   return signed;
 }
 
-/** `asked`: how many signatures the courier was asked about, each time. */
+/** `asked`: how many signatures the commit Worker was asked about, each time. */
 function verifyingWith(isThere: boolean): { verifying: Verifying; asked: number[] } {
   const asked: number[] = [];
   const verify = async (signed: readonly Signed[]): Promise<boolean[] | undefined> => {

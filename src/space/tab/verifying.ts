@@ -1,13 +1,13 @@
 /**
- * The signatures of batches. Asking WebCrypto about one costs the page's thread an eighth of a
- * millisecond. That is nothing for a letter that somebody types, but a third of all work when a
- * history comes in. So if there are many, the courier asks, outside that thread.
+ * Verifies the signatures of batches in a tab. Each call of WebCrypto costs the page's thread an eighth of a
+ * millisecond. That is nothing for a keystroke, but a third of all work when a history arrives. So if there
+ * are many, the commit Worker verifies them, outside that thread.
  */
 import { Ed25519Verifier } from '../../net/webrtc/ed25519.ts';
 import type { Signed } from './commit-messages.ts';
 import type { CommitWorkerClient } from './commit-worker-client.ts';
 
-/** Fewer than this are known sooner if we ask here. */
+/** Fewer signatures than this are verified sooner in this thread. */
 const manyMin = 16;
 
 interface Due {

@@ -3,7 +3,7 @@ import type { TabLocks } from '../runtime/tab-locks.ts';
 
 const pingMs = 1000;
 
-/** A shared lock that a tab has for as long as it holds or waits for `name`. Released versions take none. */
+/** A shared lock that a tab has for as long as it holds or waits for `name`. Older versions take none. */
 const markerOf = (name: string): string => `stealable ${name}`;
 const channelOf = (name: string): BroadcastChannel => new BroadcastChannel(markerOf(name));
 

@@ -2,8 +2,8 @@
  * The identity of a table's rows and columns, stored as CRDT marks beside its Markdown (SPEC.md).
  *
  * Positions cannot identify a cell once two people change the table at once, so each pipe is labelled with
- * its table, row and column. A label stays on its pipe's tombstone, which is how words that arrive after a
- * deletion are recognized. All data is in the marks' names, because erasing history keeps those.
+ * its table, row and column. A label stays on its pipe's tombstone, which is how text that arrives after a
+ * deletion is recognized. All data is in the marks' names, because erasing history keeps those.
  */
 import { opKey, type OpId } from '../../crdt/context.ts';
 import type { MarkOp } from '../../crdt/text/messages.ts';
@@ -151,7 +151,7 @@ export class LabelWriter {
     this.#transaction.tag(id, this.#name(`loose ${table}`));
   }
 
-  /** The only label that undo takes back. */
+  /** The only label that undo reverts. */
   move({ axis, table, item, side, target }: Move): void {
     this.#transaction.flag(this.#name(`${axis} ${table} ${item} ${side} ${target}`), true);
     this.#time++;

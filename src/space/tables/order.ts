@@ -1,5 +1,5 @@
 /**
- * The order in which rows and columns are drawn. A move changes no character, so that concurrent keys,
+ * The order in which rows and columns are drawn. A move changes no character, so that concurrent keystrokes,
  * carets, comments and undo keep their place. The moves are replayed over the stored order (TABLE2).
  */
 import type { Text } from '../../crdt/text/text.ts';
@@ -47,7 +47,7 @@ function replay(
   return items.map(({ index }) => index).filter(index => index >= 0);
 }
 
-/** Of the tables in which something was moved, in text order. */
+/** The orders of the tables in which something was moved, in text order. */
 export function tableOrders(text: Text): TableOrder[] {
   const moves = [...labelsOf(text).moves.values()];
   return moves.length === 0 ? [] : ordersAfter(moves, text.toString(), pipesOf(text));

@@ -13,7 +13,7 @@ import { messagesPerSecond, receivedBurst, TokenBucket } from './rates.ts';
 import { decodeEnvelope, encodeEnvelope, signedPartOf } from './envelope.ts';
 import type { Envelope } from './wire.ts';
 
-/** Of the envelopes of one neighbour that wait to be verified. */
+/** Limits the envelopes of one neighbour that wait to be verified. */
 const verifyingBytesMax = 4 * 1024 * 1024;
 /** A sender's messages, and its states. */
 const envelopesPerSecond = messagesPerSecond + 10;
@@ -27,7 +27,7 @@ export interface ForwardingHost {
 
 interface Sender {
   readonly session: string;
-  /** Of its last envelope that was accepted. */
+  /** The sequence number of its last accepted envelope. */
   sequence: number;
   readonly allowance: TokenBucket;
   /** By sequence, with those who are known to have it. */

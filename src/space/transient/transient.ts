@@ -1,7 +1,7 @@
 /**
- * What members tell each other without storing it: messages, which are delivered at most once, and
- * states, of which only the latest counts. On a direct link the handshake has proven who sent them.
- * Members without one get them through `Forwarding`. See docs/protocols/transient.md.
+ * What members send each other without storing it: messages, which are delivered at most once, and states, of
+ * which only the latest counts. On a direct link the handshake has proven who sent them. Members without one
+ * get them through `Forwarding`. See docs/protocols/transient.md.
  */
 import { backoffMs } from '../../base/backoff.ts';
 import { equalBytes, utf8 } from '../../base/bytes.ts';

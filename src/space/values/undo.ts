@@ -17,9 +17,9 @@ type Direction = 'undo' | 'redo';
 export class UndoStacks {
   readonly #stacks: Record<Direction, Step[][]> = { undo: [], redo: [] };
   readonly #successors = new Map<string, OpId>();
-  /** Of the open entry, in the order of the edits. */
+  /** The steps of the open entry, in the order of the edits. */
   #steps: Step[] = [];
-  /** Of the same: the first change of each value's presence. */
+  /** For the open entry: the first change of each value's presence. */
   readonly #presence = new Map<
     string,
     { readonly depth: number; readonly present: boolean; readonly step: Step }

@@ -1,4 +1,7 @@
-/** Lists and fetches a vault's files, as every device with its key can. */
+/**
+ * Lists and fetches the backup files of a vault (an always-on host of encrypted backups), as every device
+ * with its key can.
+ */
 import type { ReplicaId } from '../../base/ids.ts';
 import type { Taken } from '../backup/ingest-backup.ts';
 import type { ListedFile } from '../../services/vault/messages.ts';
@@ -6,19 +9,19 @@ import { chainsOf } from '../../services/vault/plan.ts';
 import { nobody, type Network } from './room.ts';
 import { Visit, VisitFailed } from './visit.ts';
 
-/** Opens a sealed file and hands its batches to the replica. */
+/** Decrypts a file and hands its batches to the replica. */
 export type Take = (encrypted: Uint8Array<ArrayBuffer>) => Promise<Taken>;
 
 export interface Fetched {
   /** How many batches were new here. */
   readonly added: number;
-  /** Why the newest chain was not taken to its end. `empty`: the vault has none. */
+  /** Why the newest chain was not ingested to its end. `empty`: the vault has none. */
   readonly refused: Extract<Taken, { ok: false }>['reason'] | 'empty' | undefined;
-  /** The age of the newest file that was taken. */
+  /** The age of the newest file that was ingested. */
   readonly ageMs: number | undefined;
 }
 
-/** A keep link, or a space's entry. */
+/** How to reach a vault: from a vault link (a "keep link"), or from a space's entry. */
 export interface Whereabouts {
   readonly key: Uint8Array;
   readonly former?: readonly Uint8Array[];
@@ -44,8 +47,8 @@ export async function asVisitor<T>(
 }
 
 /**
- * Takes the newest chain up to its first file that is refused, and only then an older one. A file
- * that the vault calls damaged is tried too: the seal decides.
+ * Ingests the newest chain up to its first file that is refused, and only then an older one. A file that the
+ * vault calls damaged is tried too: decryption decides.
  */
 export async function fetchFiles(visit: Visit, files: readonly ListedFile[], take: Take): Promise<Fetched> {
   const chains = chainsOf(files);
@@ -57,10 +60,10 @@ export async function fetchFiles(visit: Visit, files: readonly ListedFile[], tak
       const taken = await take(await visit.get(file));
       added += taken.added;
       if (!taken.ok) refused ??= taken.reason;
-      // The second file may be a lock file, which leads this device to the key of the first (VAULT13).
+      // The second file may be an access file, which leads this device to the key of the first (VAULT13).
       if (!taken.ok && taken.reason === 'another-space' && file.isWhole && chain[1] !== undefined)
         await take(await visit.get(chain[1]));
-      // Such a file opened, and only some of it does not count. The next one may well.
+      // Such a file decrypted, and only some of it does not count. The next one may well.
       if (!taken.ok && taken.reason !== 'incomplete') break;
       ageMs = file.ageMs;
     }

@@ -1,7 +1,7 @@
 /**
- * What the device that set a vault up does on each visit: it gives the vault a new key after a
- * lock that ends links, and a file with what the vault lacks. Each step is noted before the next one depends on it,
- * so the device or the vault may stop anywhere (src/services/vault/SPEC.md).
+ * The keeper, the device that set a vault up. On each visit it gives the vault a new key after a key rotation
+ * that invalidates links, and a file with the changes that the vault lacks. Each step is stored before the
+ * next one depends on it, so the device or the vault may stop anywhere (src/services/vault/SPEC.md).
  */
 import { concatBytes, equalBytes, toHex } from '../../base/bytes.ts';
 import { vaultFileBytesMax } from '../../base/limits.ts';
@@ -39,7 +39,7 @@ export interface Notes {
    * member can answer in the vault's place.
    */
   readonly pending?: Uint8Array | undefined;
-  /** The key that was drawn after a lock, so that two tabs do not draw two. */
+  /** The key that was generated after a key rotation, so that two tabs do not generate two. */
   readonly drawn?: { readonly mark: string; readonly key: Uint8Array } | undefined;
   readonly receipt?: Receipt | undefined;
 }
@@ -50,7 +50,7 @@ export interface StoredSpace {
   readonly replica: Replica;
   readonly driver: Watched;
   readonly take: Take;
-  /** Whether another tab has given the device a new key since this one last looked (LOCK19). */
+  /** Whether another tab has given the device a new key since this one last checked (LOCK19). */
   readonly isKeyReplaced?: () => Promise<boolean>;
   /** The value `vault` in the root of the catalogue. */
   readonly entry: { get(): unknown; set(value: Uint8Array): void };
@@ -75,8 +75,8 @@ export function holdingOf({ keys, replica }: StoredSpace): Holding {
 }
 
 /**
- * While the lock in force keeps the link from before it: that lock, and the storage key of that link.
- * Such a lock removes nobody, so the links that people have saved must go on working (VAULT13).
+ * While the access list in force leaves the earlier link valid: that list, and the storage key of that link.
+ * Such a list removes nobody, so the links that people have saved must keep working (VAULT13).
  */
 function keptLinkOf({ replica: { gate } }: StoredSpace): { lock: Uint8Array; key: Uint8Array } | undefined {
   const [accessList, another] = gate?.access.accessLists ?? [];
@@ -90,7 +90,7 @@ export function needsNewKey(space: StoredSpace, { mark }: Entry): boolean {
   return !good.some(key => key !== undefined && markOf(nobleCrypto, key) === mark);
 }
 
-/** Whether the chain that was put last is a whole file that still lacks its lock file. */
+/** Whether the chain that was put last is a whole file that still lacks its access file. */
 export function needsAccessFile(space: StoredSpace): boolean {
   const { receipt } = space.notes.get();
   const isOurs = receipt?.mark === markOf(nobleCrypto, space.keys.storage);
@@ -107,8 +107,8 @@ export async function entryOf({ keys, entry: value }: StoredSpace): Promise<Entr
 }
 
 /**
- * Resolves with what the vault holds afterwards, or with undefined if this device keeps none. Only
- * one tab may be in here at a time. Rejects with `VisitFailed`, `KeeperStopped` or `UnreadableLog`.
+ * Resolves with what the vault holds afterwards, or with undefined if this device is not the keeper of one.
+ * Only one tab may be in here at a time. Rejects with `VisitFailed`, `KeeperStopped` or `UnreadableLog`.
  */
 export async function bringUpToDate(
   space: StoredSpace,
@@ -146,7 +146,7 @@ export async function bringUpToDate(
   const marked = found.mark === mark ? found : { ...found, mark };
   const entry = needsNewKey(space, found) ? rekeyed(found, keyUnder(mark, notes), mark) : marked;
   if (entry !== found) await storeEntry(space, entry);
-  // The vault hears of a key only when this disk has it, also if an earlier try wrote it.
+  // The vault is sent a key only once this disk has it, also if an earlier try wrote it.
   else if (entry.former.length > 0) await kept(space);
   const isExpected = await handOver(entry, space, network, signal);
   return Visit.during(network, { ...entry, isExpected }, device, signal, async visit => {
@@ -224,12 +224,15 @@ async function fill(space: StoredSpace, visit: Visit): Promise<Listing> {
     plan.type === 'whole',
     own,
   );
-  // Before the older chain goes, which the kept link opens by itself.
+  // Before the older chain is deleted, which the still valid link opens by itself.
   if (needsAccessFile(space)) await putAccessFile(space, visit);
   return tidied(visit);
 }
 
-/** The lock alone, sealed for the link that it keeps. With it, that link gets the key of the chain. */
+/**
+ * The access list alone, encrypted for the link that it leaves valid. With it, that link gets the key of the
+ * chain.
+ */
 async function putAccessFile(space: StoredSpace, visit: Visit): Promise<void> {
   const kept = keptLinkOf(space);
   const { files } = await visit.list();

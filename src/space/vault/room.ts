@@ -40,7 +40,7 @@ const random = { below: (below: number) => (crypto.getRandomValues(new Uint32Arr
 const publicHalf = async ({ publicKey }: CryptoKeyPair) =>
   new Uint8Array(await crypto.subtle.exportKey('raw', publicKey));
 
-/** A key for one visit. A device that only lists or fetches need not tell the vault which it is. */
+/** A key for one visit. A device that only lists or fetches need not identify itself to the vault. */
 export async function nobody(): Promise<Signer> {
   const pair = await crypto.subtle.generateKey('Ed25519', false, ['sign', 'verify']);
   return { deviceKey: await publicHalf(pair), sign: message => signEd25519(pair.privateKey, message) };
@@ -53,7 +53,7 @@ export async function openRoom(
   role: 'vault' | 'device',
 ): Promise<Room> {
   const { topic, signaling, authentication } = roomKeysOf(nobleCrypto, key);
-  // A hello must name one. Nothing is ever sealed to it.
+  // A hello must name an encryption key. Nothing is ever encrypted to it.
   const sealing = await crypto.subtle.generateKey('X25519', false, ['deriveBits']);
   const drawn = toHex(crypto.getRandomValues(new Uint8Array(12)));
   const mesh = new Mesh({

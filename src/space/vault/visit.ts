@@ -20,12 +20,12 @@ import { mayBeVault, openRoom, type Network, type Room, type Signer } from './ro
 const reachDeadline: Deadline = { minMs: 25_000, roundTrips: 24, maxMs: 120_000 };
 /** A second server, or a vault that is changing rooms, may be this much later than the first. */
 const emptyForMs = 1500;
-/** For one piece on a slow line, or for a slow disk to take a large file. */
+/** For one piece on a slow connection, or for a slow disk to store a large file. */
 const answeredWithinMs = 60_000;
 
 /**
- * `away`: no vault answers in the room. `cut`: it stopped answering. `nonsense`: its answer is
- * none, or not one to that request.
+ * `away`: no vault answers in the room. `cut`: it stopped answering. `nonsense`: its answer is malformed, or
+ * does not match the request.
  */
 export type VisitFault = Refusal | 'no-server' | 'away' | 'cut' | 'nonsense';
 
@@ -95,7 +95,7 @@ export class Visit {
     return concatBytes(...pieces);
   }
 
-  /** Resolves once the vault says that its disk has the file. */
+  /** Resolves once the vault confirms that its disk has the file. */
   async put(file: VaultFile, encrypted: Uint8Array): Promise<void> {
     for (let offset = 0; offset < encrypted.length; offset += vaultPieceBytesMax) {
       const piece = encrypted.subarray(offset, offset + vaultPieceBytesMax);

@@ -1,4 +1,7 @@
-/** AES-GCM with a nonce of zeros, for a key that seals one plaintext only. Decrypting rejects if a byte has changed. */
+/**
+ * AES-GCM with a nonce of zeros, for a key that encrypts one plaintext only. Decrypting rejects if a byte has
+ * changed.
+ */
 export async function aesGcm(
   operation: 'encrypt' | 'decrypt',
   key: Uint8Array,

@@ -4,7 +4,7 @@ import type { Device } from '../runtime/platform.ts';
 
 export interface WebDeviceKeys extends Pick<Device, 'deviceKey' | 'sealingKey'> {
   readonly signingKey: CryptoKey;
-  /** The private half of the sealing key. */
+  /** The private half of the X25519 encryption key. */
   readonly unsealingKey: CryptoKey;
 }
 

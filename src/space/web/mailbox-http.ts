@@ -13,12 +13,12 @@ import type { MailboxFailure, Reply } from '../../services/mailbox/ports.ts';
 
 export type Fetch = (url: URL, init: RequestInit) => Promise<Response>;
 
-/** A request ends if nothing arrives for this long. A page of parts takes minutes on a slow line. */
+/** A request ends if nothing arrives for this long. A page of parts takes minutes on a slow connection. */
 const stallMs = 60_000;
 /** A browser lets a request outlive its page only if it is shorter than 64 KiB. */
 const keepaliveBytesMax = 60_000;
 
-/** What a proxy, or a server of an older version, may say instead of an answer. */
+/** What a proxy, or a server of an older version, may return instead of an answer. */
 function failureOf({ status }: Response): MailboxFailure {
   if (status === 413) return 'too-large';
   if (status === 429) return 'rate';

@@ -1,4 +1,4 @@
-/** The code of locks with its adapter for old rooms. In a page, this is one chunk. */
+/** The access control code with its adapter for old rooms. In a page, this is one chunk. */
 import { OldRoom } from '../../net/webrtc/old-room.ts';
 import type { EnterOldRoom } from '../access/old-rooms.ts';
 

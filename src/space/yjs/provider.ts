@@ -120,7 +120,7 @@ export class PeerloomProvider {
     this.#ends.push(
       space.beforeClose(this.destroy),
       shareAwareness(space, name, this.awareness, this),
-      // Deferred, so that listeners that are added right after the constructor hear the first events.
+      // Deferred, so that listeners that are added right after the constructor receive the first events.
       space.onStatus(() => queueMicrotask(() => this.#follow(space.status))),
     );
     if (awareness === undefined) this.#ends.push(() => this.awareness.destroy());

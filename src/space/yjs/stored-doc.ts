@@ -1,4 +1,4 @@
-/** Keeps one `Y.Doc` in a document of the space, and each of its subdocuments in another. */
+/** Stores one `Y.Doc` in a document of the space, and each of its subdocuments in another. */
 import { applyUpdate, Doc, encodeStateAsUpdate, mergeUpdates, transact } from 'yjs';
 import type { ChangeEvent, SpaceDocument } from '../space-document.ts';
 import { UpdateLog, writersIn } from './update-log.ts';
@@ -20,12 +20,12 @@ function merge(updates: Uint8Array[]): Uint8Array {
 
 /** @internal */
 export interface StoredDocHost {
-  /** Of the Yjs transactions that apply stored updates. */
+  /** The origin of the Yjs transactions that apply stored updates. */
   readonly origin: unknown;
   /** Whether `origin` is any provider of this space. */
   isProvider(origin: unknown): boolean;
   subdocument(guid: string): SpaceDocument;
-  /** Bytes that this device keeps beside a document. Undefined while the space's log is short. */
+  /** Bytes that this device stores beside a document. Undefined while the space's log is short. */
   cacheOf(
     document: SpaceDocument,
   ): { readonly bytes: Uint8Array | undefined; set(bytes: Uint8Array): void } | undefined;

@@ -9,7 +9,7 @@ export interface BrowserStore {
   /** What its names or keys begin with. In a space's or a document's scope, the id follows. */
   readonly prefix: string;
   readonly table?: string;
-  /** What it lives and goes with. */
+  /** The owner with which it is deleted. */
   readonly scope: 'device' | 'space' | 'document';
   /** Set if it can hold erased text. `log`: the erasure's own transaction deletes that. */
   readonly quotes?: 'log' | 'undo' | 'news' | 'drafts';

@@ -1,4 +1,4 @@
-/** A name and colour that the database refused wait in local storage for the next page (STORE17). */
+/** Holds a name and colour that the database refused in local storage, for the next page (STORE17). */
 import type { StoredProfile } from './profile-store.ts';
 
 const key = 'peerloom/carried/profile';

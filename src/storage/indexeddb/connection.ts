@@ -1,9 +1,9 @@
 /**
- * A connection to a database that is reopened after the browser has closed it. WebKit closes every
- * connection when its network process ends, which iOS does to a tab in the background.
+ * A connection to a database that is reopened after the browser has closed it. WebKit closes every connection
+ * when its network process ends, which iOS does to a tab in the background.
  *
- * A database is never created or upgraded on reopening. If it is gone, the site's data was cleared,
- * and an empty one would silently take the place of what the page has read.
+ * A database is never created or upgraded on reopening. If it is gone, the site's data was cleared, and an
+ * empty one would silently replace what the page has read.
  */
 import { openDB, type IDBPDatabase, type OpenDBCallbacks } from 'idb';
 

@@ -12,13 +12,13 @@ import { MissingInBrowser } from './missing-in-browser.ts';
 export interface DeviceKeys {
   /** Ed25519. Neither this app nor a script that got into it can export the private half. */
   readonly signing: CryptoKeyPair;
-  /** X25519, locks seal their keys to it. */
+  /** X25519: access lists encrypt their keys to it. The name is stored. */
   readonly sealing: CryptoKeyPair;
 }
 
 /**
- * A pair that the browser cannot read back. Its private half is sealed with a key that the browser
- * can read, and that cannot be exported.
+ * A pair that the browser cannot read back. Its private half is encrypted with a key that the browser can
+ * read, and that cannot be exported.
  */
 interface WrappedPair {
   readonly publicKey: Uint8Array<ArrayBuffer>;
@@ -34,7 +34,7 @@ export interface StoredKeys {
 
 const wrapping = 'AES-KW';
 
-/** Rejects with `MissingInBrowser` if the browser cannot make the keys, or cannot keep them. */
+/** Rejects with `MissingInBrowser` if the browser cannot make the keys, or cannot store them. */
 export async function makeDeviceKeys(): Promise<StoredKeys> {
   const [signing, sealing] = await Promise.all([
     pairOf('Ed25519', false, ['sign', 'verify']),
@@ -52,8 +52,8 @@ async function pairOf(
   try {
     return (await crypto.subtle.generateKey(algorithm, extractable, usages)) as CryptoKeyPair;
   } catch (cause) {
-    // This asks for nothing else, and for no disk. So whatever the error says, the browser lacks
-    // these keys.
+    // This call needs nothing else, not even the disk. So whatever the error is, the browser lacks these
+    // keys.
     throw new MissingInBrowser(algorithm, cause);
   }
 }

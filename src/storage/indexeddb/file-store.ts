@@ -17,7 +17,7 @@ interface Schema extends DBSchema {
 /** The quota is shared with the log: a film must leave room for a keystroke. */
 const reserveBytes = 200 * 1024 * 1024;
 
-/** Tells this tab whenever it gains or loses the lock of this name, until `signal` aborts. */
+/** Notifies this tab whenever it gains or loses the lock of this name, until `signal` aborts. */
 export type Election = (name: string, elected: (isElected: boolean) => void, signal: AbortSignal) => void;
 
 export class IndexedDbFileStore implements FileStore<Blob> {

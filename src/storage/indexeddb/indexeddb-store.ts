@@ -43,7 +43,7 @@ interface SpaceSchema extends DBSchema {
   packs: { key: string; value: Uint8Array };
 }
 const theSnapshot = 'latest';
-/** Beside the snapshot, where released versions never look. A table of its own would close their connections. */
+/** Beside the snapshot, where older versions never look. A table of its own would close their connections. */
 export const fencingTokenKey = 'fencing-token';
 const allStores = ['batches', 'heads', 'outbox', 'agreement', 'snapshots', 'packs'] as const;
 type Stores = StoreNames<SpaceSchema>[];
@@ -51,7 +51,7 @@ type Reading = IDBPTransaction<SpaceSchema, Stores>;
 type Writing = IDBPTransaction<SpaceSchema, Stores, 'readwrite'>;
 type Upgrading = IDBPTransaction<SpaceSchema, Stores, 'versionchange'>;
 
-/** Version 1 had bare values, 2 added records, 3 what the group writes, 4 snapshots, and 5 packs. */
+/** Version 1 had bare values, 2 added records, 3 the Raft group's rows, 4 snapshots, and 5 packs. */
 export const schemaVersion = 5;
 
 export function databaseNameOf(spaceId: SpaceId): string {
@@ -183,7 +183,7 @@ function continuesLog(head: Head, record: Uint8Array | undefined, doubtful: Read
   const found = new FoundRecords();
   if (record !== undefined) found.head(head.replicaId, bytesOf(record));
   const [stored] = found.heads;
-  // A damaged head says nothing, and is about to be replaced.
+  // A damaged head proves nothing, and is about to be replaced.
   if (stored === undefined) return record !== undefined || head.sequence === 0;
   return (
     stored.sequence === head.sequence - 1 || stored.batchId === head.batchId || doubtful.has(stored.batchId)

@@ -1,4 +1,7 @@
-/** The group's rows and their fencing token, for a tab that changes seats (AGREE36 in src/replica/raft-group/SPEC.md). */
+/**
+ * The Raft group's rows and their fencing token, for a tab that becomes or stops being the primary tab
+ * (AGREE36 in src/replica/raft-group/SPEC.md).
+ */
 import type { IDBPTransaction } from 'idb';
 import { fromHex } from '../../base/bytes.ts';
 import type { SpaceId } from '../../base/ids.ts';

@@ -1,7 +1,7 @@
 /**
- * Who was met in a space, under which name, and when last: for showing people who are not there.
- * This is a separate database beside the profile's, because it is written all the time, and losing
- * it costs only a few words on a screen. For the same reason its writes are relaxed.
+ * The devices that were seen in a space, under which name, and when last: for showing people who are offline.
+ * This is a separate database beside the profile's, because it is written all the time, and losing it costs
+ * only some text on a screen. For the same reason its writes are relaxed.
  */
 import type { DBSchema } from 'idb';
 import type { DeviceId, SpaceId } from '../../base/ids.ts';
@@ -12,7 +12,7 @@ export interface MetDevice {
   /** The name that it last gave. */
   readonly name: string;
   readonly colour: number;
-  /** When we last heard anything from it, in milliseconds since 1970 by our clock. */
+  /** When we last received anything from it, in milliseconds since 1970 by our clock. */
   readonly metMs: number;
 }
 
@@ -43,7 +43,7 @@ export class MetStore {
     return this.#connection.use(database => database.getAll('met', range));
   }
 
-  /** Each tab stores whom it has met; the later meeting stays. */
+  /** Each tab stores the devices that it has seen; the later time wins. */
   keep(devices: readonly MetDevice[]): Promise<void> {
     return this.#connection.use(async database => {
       const transaction = database.transaction('met', 'readwrite', { durability: 'relaxed' });

@@ -6,7 +6,7 @@ import type { PackReader } from '../store.ts';
 import { Connection } from './connection.ts';
 import { databaseNameOf, schemaVersion } from './indexeddb-store.ts';
 
-/** Serving a guest reads one pack after another, and connecting costs more than a read. */
+/** Serving a joiner reads one pack after another, and connecting costs more than a read. */
 const lingerMs = 250;
 
 export function packReaderOf(spaceId: SpaceId): PackReader {

@@ -15,27 +15,27 @@ import { MissingInBrowser, storageForKeys } from './missing-in-browser.ts';
 export interface SpaceRecord {
   readonly spaceId: SpaceId;
   /**
-   * From before the first lock; a device that came later has none. Readable, since an invitation must
-   * carry it. It never changes: a tab of the first release derives the space's id from it.
+   * The secret from before the first access list; a device that joined later has none. Readable, since an
+   * invitation must carry it. It never changes: a tab of the first release derives the space's id from it.
    */
   readonly secret?: Uint8Array<ArrayBuffer>;
-  /** Missing until a lock is heard of. */
+  /** Missing until an access list is received. */
   readonly keyring?: Keyring;
   /** Milliseconds since 1970. */
   readonly openedMs: number;
   /**
-   * The space was made here, and we do not know yet that its group is founded. A device that finds
-   * this on its own space may found the group, once.
+   * The space was made here, and we do not know yet that its Raft group is founded. A device that finds this
+   * on its own space may found the group, once.
    */
   readonly founds?: boolean;
   /**
-   * What was last shown of it, for a list of spaces and for opening it again. Missing until
-   * something was shown.
+   * The last position: what was last shown of the space, for the space list and for reopening it. Missing
+   * until something was shown. The name is stored.
    */
   readonly place?: LastPositionRecord;
   /**
-   * The incarnation with which this device's logs begin. It rises each time that the browser has
-   * lost what it had kept of the space.
+   * The incarnation with which this device's logs begin. It rises each time that the browser has lost what it
+   * had stored of the space.
    */
   readonly losses?: number;
   /** The servers that the last invitation has named in its query, if any has. */
@@ -74,7 +74,7 @@ interface ProfileSchema extends DBSchema {
 
 export class ProfileStore {
   readonly #connection: Connection<ProfileSchema>;
-  /** At most one for each space: a newer place cancels the write of an older one. */
+  /** At most one for each space: a newer position cancels the write of an older one. */
   readonly #placeWrites = new Map<SpaceId, AbortController>();
 
   private constructor(connection: Connection<ProfileSchema>) {
@@ -161,7 +161,7 @@ export class ProfileStore {
       return keptAside().find(space => space.spaceId === spaceId)?.keyring;
     }
   }
-  /** The space is opened now. What was last shown of it stays. */
+  /** Records that the space is opened now. Its last position stays. */
   async keepSpace(space: SpaceRecord): Promise<SpaceRecord> {
     const before = await this.space(space.spaceId);
     const kept = before === undefined ? space : { ...before, ...space };
@@ -189,10 +189,7 @@ export class ProfileStore {
   async beginAt(spaceId: SpaceId, incarnation: number): Promise<void> {
     await this.#change(spaceId, before => before && { ...before, losses: incarnation }, 'relaxed');
   }
-  /**
-   * What was kept of the space is gone. Resolves with the incarnation with which its logs now
-   * begin.
-   */
+  /** What was stored of the space is gone. Resolves with the incarnation with which its logs now begin. */
   async countLoss(spaceId: SpaceId): Promise<number> {
     const counted = await this.#change(
       spaceId,
@@ -213,7 +210,7 @@ export class ProfileStore {
   async storePosition(spaceId: SpaceId, place: LastPositionRecord): Promise<void> {
     this.postponePosition(spaceId);
     const write = new AbortController();
-    // The first one is never postponed: without a place, a cleared space looks like a new one.
+    // The first one is never postponed: without a position, a cleared space looks like a new one.
     const signal = this.#placeWrites.has(spaceId) ? write.signal : undefined;
     this.#placeWrites.set(spaceId, write);
     try {
@@ -224,14 +221,14 @@ export class ProfileStore {
     }
   }
   /**
-   * Aborts an unfinished `keepPlace`, which retries in a later task. A transaction stays open while its
+   * Aborts an unfinished `storePosition`, which retries in a later task. A transaction stays open while its
    * page is busy, and the Worker has to read the keyring in the same record for each edit (SYNC132).
    */
   postponePosition(spaceId: SpaceId): void {
     this.#placeWrites.get(spaceId)?.abort();
   }
 
-  /** Somebody has founded its group, so nobody founds it again. */
+  /** Somebody has founded its Raft group, so nobody founds it again. */
   async founded(spaceId: SpaceId): Promise<void> {
     await this.#change(
       spaceId,

@@ -1,8 +1,7 @@
 /**
- * A second list of this device's spaces, in the place where browsers keep small things. All
- * databases of a site can be lost at once, and a person who has lost the secret of their own space
- * cannot ask the others for its contents. The secret is just as readable in the database. The
- * device's keys are not, and stay only there.
+ * A second list of this device's spaces, in local storage. All databases of a site can be lost at once, and a
+ * person who has lost the secret of their own space cannot ask the others for its contents. The secret is
+ * just as readable in the database. The device's keys are not, and stay only there.
  */
 import { fromHex, toHex } from '../../base/bytes.ts';
 import type { SpaceId } from '../../base/ids.ts';
@@ -15,8 +14,7 @@ const prefix = 'peerloom/space/';
 export const removedKeyOf = (spaceId: SpaceId): string => `peerloom/removed/${spaceId}`;
 
 /**
- * A copy must not say whether this device may found the group: the device would then found it
- * twice.
+ * A copy must not record whether this device may found the Raft group: the device would then found it twice.
  */
 export function keepAside({ spaceId, secret, founds: _, ...rest }: SpaceRecord): void {
   try {

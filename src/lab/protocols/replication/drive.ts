@@ -32,7 +32,7 @@ export interface Wiring<Change, Outcome> {
   show(): Shown;
   /** Absent at the master. */
   readonly client?: {
-    /** Of the core's process. */
+    /** The incarnation of the core's process. */
     readonly incarnation: number;
     /** Without a value, a read. */
     ask(request: number, value: Uint8Array | undefined): readonly Effect<Change, Outcome>[];

@@ -50,7 +50,7 @@ export function groupRun(setup: Setup, ledger: Ledger, mode: Mode): Run<Uint8Arr
   const delayMs = numberSetting(setup, 'latency', 0, 300);
   const group = { replicas, master: names.length };
   const disks = replicas.map(() => new MemoryReplicaStorage());
-  /** Of each replica's process: what it knows to be committed reaches its disk late. */
+  /** The core of each replica's process: what it knows to be committed reaches its disk late. */
   const cores = new Map<number, PrimaryBackup>();
   let stored: StoredView | undefined;
   let lost: string | undefined;

@@ -1,4 +1,6 @@
-/** What the clients asked and were told. It judges staleness by time alone, the same way for every mode. */
+/**
+ * Records the clients' requests and answers. It judges staleness by time alone, the same way for every mode.
+ */
 import type { DeviceIndex } from '../../../recording/experiment.ts';
 import type { TableBlock } from '../../../recording/picture.ts';
 import type { Setup } from '../../world/protocol.ts';

@@ -10,7 +10,7 @@ import type { NameOf, Said } from './member.ts';
 import { entryText, type LogKind } from './on-a-log.ts';
 
 const noKey = new Uint8Array(0);
-/** Of a world in which nobody looks for collisions. */
+/** A weak hash: no simulated member searches for collisions. */
 export const hash = (bytes: Uint8Array): Uint8Array => signatureOf(noKey, bytes).subarray(0, 32);
 const keyOf = (member: MemberId): Uint8Array => utf8(`key of ${member}`);
 

@@ -1,6 +1,6 @@
 /**
- * Members of CASPaxos, in its own words: a register for each place, and ballots in which the
- * device that asks does the work. A ballot is said as its round and whose it is: `2.Ana`.
+ * CASPaxos members for the Lab: a register for each place, and ballots in which the requesting device does
+ * the work. A ballot is shown as its round and its owner: `2.Ana`.
  */
 import { assertNever } from '../../../base/assert.ts';
 import { utf8 } from '../../../base/bytes.ts';
@@ -26,7 +26,7 @@ import { unread } from './on-a-log.ts';
 const ballotText = ({ round, proposer }: Ballot, nameOf: NameOf): string =>
   proposer === nobody ? 'none' : `${round}.${nameOf(proposer)}`;
 const decoder = new TextDecoder();
-/** Nobody's name: what a register has when its place was given back. */
+/** The value of a register whose place was given back. */
 const free = '';
 
 function ownerIn(value: Uint8Array | undefined): string {

@@ -1,4 +1,4 @@
-/** The engines whose groups are played. */
+/** The consensus engines that the Lab can run. */
 import type { EngineName } from '../../../recording/engine-rules.ts';
 import { caspaxos } from './caspaxos.ts';
 import type { PlayedEngine } from './member.ts';

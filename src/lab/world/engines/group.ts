@@ -1,6 +1,6 @@
 /**
- * A group alone: a member on each device, a disk under it, and the simulator's network between
- * them, in virtual time. It knows no engine; what runs is `member.ts`.
+ * A bare consensus group, without replicas: a member on each device, a disk under it, and the simulator's
+ * network between them, in virtual time. It knows no engine; `member.ts` defines what runs.
  */
 import type { Random } from '../../../base/ports.ts';
 import { SeededRandom } from '../../../base/random.ts';
@@ -14,9 +14,9 @@ import type { Mark, Member, MemberHost, NameOf, PlayedEngine, Store } from './me
 const latencyMs = [20, 60] as const;
 const diskMs = [3, 7] as const;
 const signMs = [1, 3] as const;
-/** A store that was lost makes another member: its numbers are so far apart. */
+/** A lost store makes a new member. The member ids of one device are this far apart. */
 export const membersOfDevice = 1000;
-/** Below it chance draws a time, above it a name that must be nobody else's. */
+/** A random number below this bound is a timeout; above it, an id that must be unique. */
 const timesBelow = 2 ** 20;
 
 export interface GroupOptions {
@@ -27,7 +27,7 @@ export interface GroupOptions {
   readonly withoutChance: boolean;
 }
 export interface GroupWatch {
-  /** What it returns is told when the message arrives, or that nobody is there. */
+  /** The returned function is called when the message arrives, or finds nobody there. */
   sent(from: DeviceIndex, to: DeviceIndex, bytes: Uint8Array, isLost: boolean): (isHeard: boolean) => void;
   wrote(device: DeviceIndex): void;
   marked(device: DeviceIndex, mark: Mark): void;
@@ -38,17 +38,17 @@ export interface GroupWatch {
 export interface GroupDevice {
   readonly index: DeviceIndex;
   id: MemberId;
-  /** Undefined: its store is gone, and the engine takes nobody in. */
+  /** Undefined: its store is gone, and the engine admits no new member. */
   store: Store | undefined;
   member: Member | undefined;
-  /** Counts starts and ends, so that what was meant for an earlier member is known. */
+  /** Counts starts and ends, so that what was meant for an earlier member is recognized. */
   life: number;
   lostStores: number;
   isFrozen: boolean;
   isDiskFull: boolean;
   /** How far its wall clock is off. */
   clockOffMs: number;
-  /** What has come since it was frozen, and what waits for room on its disk. */
+  /** What has arrived since it was frozen, and what waits for room on its disk. */
   readonly waiting: (() => void)[];
   readonly unwritten: (() => void)[];
   dueMs: number;
@@ -66,7 +66,7 @@ export class Group implements Schedule {
   readonly #heap = new EventHeap();
   readonly #random: SeededRandom;
   readonly #weather: SeededRandom;
-  /** By way, when what was sent last arrives: nothing overtakes it. */
+  /** By direction of a link: when the last message arrives. Nothing overtakes it. */
   readonly #arrivesMs = new Map<string, number>();
 
   constructor(engine: PlayedEngine, options: GroupOptions, watch: GroupWatch) {
@@ -98,7 +98,7 @@ export class Group implements Schedule {
       dueMs: Infinity,
     }));
   }
-  /** Of twins the first. */
+  /** Of twins, it returns the first. */
   deviceOf(member: MemberId): DeviceIndex | undefined {
     return this.devices.find(({ id }) => id === member)?.index;
   }
@@ -117,7 +117,7 @@ export class Group implements Schedule {
     }
     this.nowMs = untilMs;
   }
-  /** In this life of the device; while it is frozen, as soon as it wakes. */
+  /** Runs in this life of the device; if it is frozen, as soon as it wakes. */
   later(device: GroupDevice, ms: number, run: () => void): void {
     const { life } = device;
     this.at(this.nowMs + ms, () => {
@@ -157,7 +157,7 @@ export class Group implements Schedule {
     device.isDiskFull = false;
     for (const run of device.unwritten.splice(0)) run();
   }
-  /** All that was stored is gone, and the member with it: what comes back is another. */
+  /** Loses the store, and the member with it: the device returns as another member. */
   wipe(device: GroupDevice): void {
     device.id = 1 + device.index + membersOfDevice * ++device.lostStores;
     device.store = this.#engine.store(device.id, [], this.nameOf);
@@ -260,7 +260,7 @@ export class Group implements Schedule {
   }
 }
 
-/** All wait equally long: half of what chance could have drawn. */
+/** Makes all wait equally long: half of the random range. */
 const evenly = (random: Random): Random => ({
   below: below => (below < timesBelow ? Math.floor(below / 2) : random.below(below)),
 });

@@ -1,4 +1,4 @@
-/** What engines with a leader have in common: who leads, in the words of each. */
+/** Describes who leads, for the engines with a leader, in the terms of each. */
 import { nobody, type MemberId } from '../../../consensus/member.ts';
 import type { NameOf, MemberState } from './member.ts';
 

@@ -1,12 +1,13 @@
 /**
- * What runs on a device of a group, whichever engine it is: a member that is asked for things, and
- * what can be seen of it. An engine brings a `PlayedEngine`, and says all of it in its own words.
+ * The interface of what runs on a device of a consensus group, whatever the engine: a member that takes
+ * requests, and its visible state. An engine provides a `PlayedEngine`, and describes everything in its own
+ * terms.
  */
 import type { Random } from '../../../base/ports.ts';
 import type { MemberId } from '../../../consensus/member.ts';
 import type { Knot, Knowledge, MessageKind } from '../../../recording/recording.ts';
 
-/** To take a place is to write a name where none stands. */
+/** A request. Taking a place writes a name into an empty key. */
 export interface Ask {
   readonly type: 'take' | 'leave';
   readonly place: string;
@@ -15,17 +16,17 @@ export interface Ask {
 export type MemberReply =
   /** Who has the place now, if anybody does. */
   | { readonly ok: true; readonly owner: string | undefined }
-  /** It may have been done or not, or may yet be. */
+  /** The outcome is unknown: it may have been done, or may yet be. */
   | { readonly ok: false };
 
-/** What a member says in one message. */
+/** The description of one message. */
 export interface Said {
   readonly kind: MessageKind;
   readonly words: string;
-  /** To lead, or to decide by itself: a knot on the sender's thread. */
+  /** The sender campaigns to lead, or to decide by itself: an event on its row of the diagram. */
   readonly stands?: Mark;
 }
-/** Worth a knot on the thread of its device. `label`: the few words beside it. */
+/** An event for the device's row of the diagram. `label`: the short text beside it. */
 export type Mark = Pick<Knot, 'kind' | 'words' | 'label'> & { readonly whom?: MemberId };
 
 /** What a member knows. Members are named by their numbers here. */
@@ -33,12 +34,12 @@ export interface MemberState extends Pick<
   Knowledge,
   'role' | 'term' | 'firstIndex' | 'entries' | 'committed' | 'owners'
 > {
-  /** Could do what it is asked for, as far as it knows. */
+  /** It could serve a request, as far as it knows. */
   readonly isReady: boolean;
   readonly leader: MemberId;
   readonly voters: readonly MemberId[];
   readonly own: NonNullable<Knowledge['own']>;
-  /** The last thing that it came to. */
+  /** Its latest notable event. */
   readonly mark: Mark | undefined;
 }
 
@@ -68,13 +69,13 @@ export interface Member {
   see(): MemberState;
 }
 
-/** What a device keeps, and starts its member with. */
+/** A device's stored state, from which it starts its member. */
 export type Store = (host: MemberHost, random: Random) => Member;
 
 export type NameOf = (member: MemberId) => string;
 
 export interface PlayedEngine {
-  /** `voters`: the group's first. Undefined: only they can take part. */
+  /** `voters`: the group's first voters. Undefined if only they can take part. */
   store(id: MemberId, voters: readonly MemberId[], nameOf: NameOf): Store | undefined;
   saidIn(bytes: Uint8Array, nameOf: NameOf): Said;
   /** Called after every step, and after every input of a member. */

@@ -1,6 +1,6 @@
 /**
- * Members of Multi-Paxos, in its own words: ballots, promises, and slots in which holes may be. A
- * ballot is said as its round and its owner: `3.Ana`.
+ * Multi-Paxos members for the Lab: ballots, promises, and slots that may have holes. A ballot is shown as its
+ * round and its owner: `3.Ana`.
  */
 import { nobody } from '../../../consensus/member.ts';
 import type { Ballot } from '../../../consensus/multi-paxos/ballot.ts';
@@ -19,7 +19,7 @@ const valueText = (value: Value): string =>
   value.type === 'command' ? entryText(value.data) : 'who is a member';
 const slotsText = (from: number, to: number): string => (from === to ? `${from}` : `${from}–${to}`);
 
-/** By their slots, from the first after the snapshot on: where nothing was accepted, is a hole. */
+/** By slot, from the first after the snapshot on. A slot where nothing was accepted is a hole. */
 function inSlots(accepted: readonly Accepted[], first: number): (Accepted | undefined)[] {
   const slots: (Accepted | undefined)[] = [];
   for (const one of accepted) {

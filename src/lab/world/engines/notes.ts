@@ -1,4 +1,4 @@
-/** Notes what can be seen of a group: messages, knots, and what each member knows. */
+/** Records what can be seen of a consensus group: messages, events, and what each member knows. */
 import { nobody } from '../../../consensus/member.ts';
 import type { DeviceIndex } from '../../../recording/experiment.ts';
 import type { Knot, Knowledge, Message, Work } from '../../../recording/recording.ts';
@@ -106,7 +106,7 @@ export class Notes implements GroupWatch {
       leader: leader === nobody ? undefined : group.deviceOf(leader),
       term,
       firstIndex,
-      // The same list as long as it says the same: a recording has it once.
+      // The same list as long as its content is the same, so that a recording has it once.
       entries: isSame(before, entries) ? before : entries,
       committed,
       voters: voters.flatMap(voter => group.deviceOf(voter) ?? []),
@@ -117,7 +117,7 @@ export class Notes implements GroupWatch {
   #know(device: DeviceIndex, seen: string, known: Known): void {
     const now = { ...known, device, atMs: this.#nowMs };
     this.#known.set(device, { known: now, seen });
-    // Of one moment the last counts.
+    // Of several states at one moment, the last counts.
     const last = this.knowledge.at(-1);
     if (last?.device === device && last.atMs === now.atMs) this.knowledge.pop();
     this.knowledge.push(now);

@@ -1,6 +1,6 @@
 /**
- * Members whose engine puts entries in one order: above it is the driver that all of them share,
- * and a store in which a place is a key.
+ * Members whose engine orders a log. Above the engine is the driver that all of them share, and a store in
+ * which each place is a key.
  */
 import { assertNever } from '../../../base/assert.ts';
 import { utf8 } from '../../../base/bytes.ts';
@@ -32,7 +32,7 @@ function answerTo({ type, who }: Ask, result: Result): MemberReply {
   return { ok: true, owner: result.succeeded ? who : found && decoder.decode(found) };
 }
 
-/** What an entry of the group's log says. */
+/** Describes an entry of the group's log. */
 export function entryText(data: Uint8Array): string {
   if (data.length === 0) return 'nothing';
   const decoded = decodeEntry(data);
@@ -48,18 +48,18 @@ export function entryText(data: Uint8Array): string {
     : `${operation.key} is free again`;
 }
 
-/** A message of the engine, without what the driver puts before it; undefined: of a snapshot. */
+/** The engine's message without the driver's prefix; undefined for a piece of a snapshot. */
 export const messageIn = (frame: Uint8Array): Uint8Array | undefined =>
   // After the epoch, which is 0 here: 0 is a message, anything else a piece of a snapshot.
   frame[1] === 0 ? frame.subarray(2) : undefined;
 export const snapshotText: Said = { kind: 'log', words: 'snapshot' };
 export const unread: Said = { kind: 'members', words: 'unknown' };
 
-/** How an engine's members are run and looked at. */
+/** How an engine's members are run and inspected. */
 export interface LogKind<Change, Disk, Driver> {
   readonly kind: EngineKind<Change, Disk, Driver>;
   see(driver: Driver, disk: Disk): MemberState;
-  /** What the engine asks of the world besides; what follows is done by `does`. */
+  /** The engine's further requests to the world; `does` carries out the resulting effects. */
   sign?(
     effect: Signing,
     driver: Driver,
@@ -68,7 +68,7 @@ export interface LogKind<Change, Disk, Driver> {
   ): void;
 }
 
-/** `voters`: nobody, where it is none of the first. */
+/** `voters` is empty for a member that is none of the first voters. */
 export function storeOnALog<Change, Disk, Driver extends AnyDriver<Change>>(
   engine: LogKind<Change, Disk, Driver>,
   id: MemberId,

@@ -1,4 +1,4 @@
-/** Members of PBFT, in its own words: views, sequence numbers and three phases. */
+/** PBFT members for the Lab: views, sequence numbers and three phases. */
 import type { MemberId } from '../../../consensus/member.ts';
 import { foundingPbftLog, pbft as kindOf, type PbftDriver } from '../../../consensus/pbft/driver.ts';
 import { PbftLog } from '../../../consensus/pbft/log.ts';

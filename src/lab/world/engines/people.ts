@@ -1,6 +1,6 @@
 /**
- * Who sits at each device: takes places, gives them back, and goes on asking until the group has
- * answered. What they want outlives their page.
+ * The user of each device: takes places, gives them back, and retries until the group has answered. Their
+ * requests outlive their page.
  */
 import type { Action, DeviceIndex } from '../../../recording/experiment.ts';
 import type { Booking, Request } from '../../../recording/recording.ts';
@@ -25,7 +25,7 @@ export class People implements Clients {
   readonly #group: Group;
   readonly #names: readonly string[];
   readonly #bookings = new Bookings();
-  /** By device, by place: the last that was wanted counts. */
+  /** By device and place: the latest request counts. */
   readonly #requests: readonly Map<string, BookingRequest>[];
 
   constructor(group: Group, names: readonly string[]) {
@@ -42,7 +42,7 @@ export class People implements Clients {
     const who = this.#names[device.index] ?? '';
     const own = this.#requests[device.index];
     const before = own?.get(place);
-    // Nobody gives back what they have not.
+    // Only a place that was taken can be given back.
     const hasIt = before?.ask.type === 'take' && before.told.state !== 'refused';
     if (own === undefined || (type === 'leave' && !hasIt)) return;
     const words = type === 'take' ? `takes ${place}` : `gives ${place} back`;
@@ -83,7 +83,7 @@ export class People implements Clients {
     const { ask, request } = bookingRequest;
     if (!answer.ok) {
       request.isInDoubt = true;
-      // The same again does no harm: a name that stands there already is one's own.
+      // A retry does no harm: if the name is there already, it is the user's own.
       this.#group.later(device, againMs, () => {
         this.#ask(device, bookingRequest);
       });

@@ -16,12 +16,12 @@ export function playGroup(experiment: Experiment): Recording {
   const { engine: name, earlyCheckpoints } = rules.group;
   const engine = name === 'pbft' && earlyCheckpoints ? pbftWithEarlyCheckpoints : engines[name];
   const played = runGroup(experiment, engine, group => new People(group, devices));
-  // What a liar's users are told is worth nothing.
+  // The answers that a liar's users get are ignored.
   const honest = played.bookings.filter(({ device }) => !twins.includes(device));
   return { ...played, verdicts: withEvidence(judgeBookings({ ...played, bookings: honest }), played, twins) };
 }
 
-/** From the moment at which an honest member can prove the lie, the verdict says so. */
+/** From the moment at which an honest member can prove the lie, the verdict reports it. */
 function withEvidence(
   verdicts: readonly Verdict[],
   { knots, experiment: { devices } }: Played,

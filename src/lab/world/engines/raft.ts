@@ -1,4 +1,4 @@
-/** Members of Raft, in its own words: terms, votes and one log. */
+/** Raft members for the Lab: terms, votes and one log. */
 import { nobody } from '../../../consensus/member.ts';
 import { decodeMessage } from '../../../consensus/raft/codec.ts';
 import { raft as kind } from '../../../consensus/raft/driver.ts';

@@ -1,6 +1,6 @@
 /**
- * Runs an experiment without whole replicas: one small member on each device, and whatever the steps
- * do to devices and links. What the members are and what is asked of them is the caller's.
+ * Runs an experiment without whole replicas: one small member on each device, and whatever the steps do to
+ * devices and links. The caller provides the members and their requests.
  */
 import type { Action, DeviceIndex, Experiment } from '../../../recording/experiment.ts';
 import type { Booking, Request } from '../../../recording/recording.ts';
@@ -11,7 +11,7 @@ import { Group, type GroupDevice } from './group.ts';
 import type { PlayedEngine } from './member.ts';
 import { Notes } from './notes.ts';
 
-/** By then each member could do what it is asked for, or none can. */
+/** By then each member can serve requests, or none can. */
 const readyWithinMs = 10_000;
 const lookEveryMs = 50;
 
@@ -40,7 +40,7 @@ export function runGroup(
   const stage = { group, notes, wires, clients: clientsOf(group), faults: new Faults(names, group) };
   for (const device of group.devices) open(stage, device);
 
-  // Nobody speaks to a twin of theirs, who may wait for a leader for good.
+  // Nobody is linked to a twin, which may wait for a leader for ever.
   const isReady = (): boolean =>
     voters.every(device => device === twins[1] || group.devices[device]?.member?.see().isReady !== false);
   while (!isReady() && group.nowMs < readyWithinMs) group.run(group.nowMs + lookEveryMs);
@@ -92,7 +92,7 @@ function close(stage: Stage, device: GroupDevice): void {
   stage.clients.stopped(device);
   link(stage, device, 'link-down');
 }
-/** With all who are there, both ways. */
+/** Links the device with all running ones, in both directions. */
 function link({ group, wires }: Stage, { index }: GroupDevice, type: 'link-up' | 'link-down'): void {
   for (const other of group.devices) {
     if (other.member === undefined || other.index === index) continue;

@@ -1,6 +1,6 @@
 /**
- * Members of Tendermint, in its own words: heights, rounds, and votes for a value by the beginning
- * of its hash. Two devices with one number have one key, and sign whatever each of them says.
+ * Tendermint members for the Lab: heights, rounds, and votes for a value by the beginning of its hash. Two
+ * devices with one number have one key, and sign whatever each of them sends.
  */
 import { toHex } from '../../../base/bytes.ts';
 import { decodeMessage } from '../../../consensus/tendermint/codec.ts';

@@ -1,6 +1,6 @@
 /**
- * Fischer, Lynch and Paterson, 1985, on the production code: a network that delays messages, loses
- * none and sees what is said keeps two who want one thing undecided.
+ * Fischer, Lynch and Paterson, 1985, on the production code: a network that delays messages, loses none and
+ * sees what is sent keeps two who want one thing undecided.
  */
 import { expect, test } from 'vitest';
 import { caspaxos } from './caspaxos.ts';

@@ -1,6 +1,6 @@
 /**
- * Members of Zab, in its own words: epochs, and the phases that a leader goes through with its
- * followers before anything new is proposed. An entry is said as its epoch and its counter: `2.1`.
+ * Zab members for the Lab: epochs, and the phases that a leader goes through with its followers before
+ * anything new is proposed. An entry is shown as its epoch and its counter: `2.1`.
  */
 import { nobody } from '../../../consensus/member.ts';
 import { decodeDatagram } from '../../../consensus/zab/codec.ts';
@@ -11,7 +11,7 @@ import { ledBy } from './led.ts';
 import type { NameOf, PlayedEngine, Said } from './member.ts';
 import { entryText, messageIn, snapshotText, storeOnALog, unread } from './on-a-log.ts';
 
-/** Of what comes in one frame. */
+/** How many of the messages in one frame are shown. */
 const shownMax = 2;
 const zxidText = ({ epoch, counter }: Zxid): string => `${epoch}.${counter}`;
 

@@ -1,6 +1,5 @@
 /**
- * What a network costs those who talk over it: how long words and a booking took, or what silence
- * did.
+ * The verdict on what a network costs its users: how long an edit and a booking took, or what silence caused.
  */
 import type { Recording, Verdict } from '../../../recording/recording.ts';
 import { judgeBookings } from './bookings.ts';
@@ -43,7 +42,7 @@ export function judgeBelief(played: Played): readonly Verdict[] {
   ];
 }
 
-/** When all who are there have read it. */
+/** When all devices that are present have the edit. */
 function everywhereMs({ knowledge, experiment }: Played, words: string): number | undefined {
   const readers = new Set<number>();
   for (const { device, text, atMs } of knowledge) {

@@ -1,13 +1,10 @@
-/**
- * That nobody was told a thing is theirs while somebody else was told the same, nor is told later
- * that it is not.
- */
+/** Checks that no place is confirmed to two users at once, and that no confirmation is revoked later. */
 import type { DeviceIndex } from '../../../recording/experiment.ts';
 import type { Booking, Verdict } from '../../../recording/recording.ts';
 import { secondsOf } from './seconds.ts';
 import type { Played } from './verdicts.ts';
 
-/** Who reads *confirmed*, without a break, whatever else the words say. */
+/** A user who is shown *confirmed* without a break, whatever else the text says. */
 interface Owner {
   readonly device: DeviceIndex;
   readonly place: string;
@@ -28,7 +25,7 @@ function ownersOf(bookings: readonly Booking[]): readonly Owner[] {
   return owners.toSorted((a, b) => a.fromMs - b.fromMs);
 }
 
-/** Two who are told at one moment that the same is theirs. */
+/** Two users who are shown the same place as theirs at one moment. */
 function toldTwice(owners: readonly Owner[], { experiment }: Played): Verdict | undefined {
   for (const [n, owner] of owners.entries()) {
     const other = owners
@@ -48,7 +45,7 @@ function toldTwice(owners: readonly Owner[], { experiment }: Played): Verdict | 
   return undefined;
 }
 
-/** One who is told that it is somebody else's after all. */
+/** A user who is shown that the place is somebody else's after all. */
 function takenBack(owners: readonly Owner[], { bookings, experiment }: Played): Verdict | undefined {
   for (const { device, place, fromMs, untilMs } of owners) {
     const after = bookings.find(
@@ -76,7 +73,7 @@ export function judgeBookings(played: Played): readonly Verdict[] {
     const shownBy = [{ device: first.device, atMs: first.fromMs }];
     verdicts.push({ atMs: first.fromMs, holds: true, words: 'One owner at every moment.', shownBy });
   }
-  // What was promised in vain stays so, whatever is promised later.
+  // A broken confirmation stays a violation, whatever is confirmed later.
   const [wrong] = [toldTwice(owners, played), takenBack(owners, played)]
     .filter(verdict => verdict !== undefined)
     .toSorted((a, b) => a.atMs - b.atMs);

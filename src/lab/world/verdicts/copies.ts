@@ -1,11 +1,11 @@
 /**
- * That all have the same again after a disk was put back to what it once held, and what it took to
- * find out what was missing: two may have as much of a log, and not the same.
+ * Checks that all devices converge again after a disk was restored, and counts what it took to find out what
+ * was missing: two devices may have logs of the same length that differ.
  */
 import type { Verdict } from '../../../recording/recording.ts';
 import type { Played } from './verdicts.ts';
 
-/** These carry what was written; what else is said about it finds out who lacks what. */
+/** These messages carry edits; the other sync messages find out who lacks what. */
 const carries = /^(batches|push)/;
 
 export function judgeCopies(played: Played): readonly Verdict[] {

@@ -34,7 +34,7 @@ export function judgeLock(played: Played): readonly Verdict[] {
     texts.set(device, text);
     const gone = writes.find(({ insert }) => before.includes(insert) && !text.includes(insert));
     const come = writes.find(({ insert }) => !before.includes(insert) && text.includes(insert));
-    // Who takes away what they have read may do so.
+    // A writer may delete text that they have read.
     if (gone === undefined || come === undefined || come.atMs > gone.atMs) continue;
     const [author, late] = [gone, come].map(write => devices[write.device] ?? '');
     const words = `What ${author ?? ''} wrote is gone. ${late ?? ''} wrote over it after the lease had expired.`;

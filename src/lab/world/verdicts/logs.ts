@@ -1,12 +1,12 @@
 /**
- * That who follows a leader has decided what that leader has (state machine safety: Ongaro and
- * Ousterhout 2014, figure 3). All of Raft rests on one vote a term from each member. Where a device
- * that runs twice has given two, both sides keep what they have decided, and no leader can change it.
+ * Checks that each follower has decided what its leader has (state machine safety: Ongaro and Ousterhout
+ * 2014, figure 3). All of Raft rests on one vote a term from each member. If a device that runs twice has
+ * given two, both sides keep what they have decided, and no leader can change it.
  */
 import type { Knowledge, Verdict } from '../../../recording/recording.ts';
 import type { Played } from './verdicts.ts';
 
-/** The first entry that both have decided, and not alike. */
+/** The first entry that the two have decided differently. */
 function partsAt(one: Knowledge, other: Knowledge): number | undefined {
   const from = Math.max(one.firstIndex, other.firstIndex);
   for (let index = from; index <= Math.min(one.committed, other.committed); index++) {

@@ -1,6 +1,7 @@
 /**
- * That pages agree: who has the same edits shows the same words, in whatever order they came (strong
- * eventual consistency: Shapiro and others 2011). And that nobody is told of a copy which is none.
+ * Checks that pages converge: devices with the same edits show the same text, in whatever order they arrived
+ * (strong eventual consistency: Shapiro and others 2011). It also checks that no status claims a copy that
+ * does not exist.
  */
 import type { SyncChecker } from '../../../sim/checker.ts';
 import type { ReadonlyVectorClock } from '../../../clocks/vector-clock.ts';
@@ -20,14 +21,14 @@ const lastsMs = 1000;
 interface Page {
   readonly device: DeviceIndex;
   readonly clock: ReadonlyVectorClock;
-  /** Who has everything that it has, as its user reads. */
+  /** The devices that have everything that it has, according to its status. */
   readonly copies: readonly DeviceIndex[];
-  /** The same where two have the same edits. */
+  /** Equal for two devices with the same edits. */
   readonly edits: string;
   readonly text: string;
 }
 
-/** What is wrong while it lasts. */
+/** A violation, while it lasts. */
 interface Wrong {
   readonly words: string;
   readonly devices: readonly DeviceIndex[];
@@ -35,12 +36,12 @@ interface Wrong {
 
 export class Pages implements SyncChecker {
   readonly invariant = 'the pages of an experiment';
-  /** Once they disagree, whatever comes after is no news. */
+  /** Only the first disagreement is reported. */
   verdict: Verdict | undefined;
   readonly #world: World;
   readonly #cast: Cast;
   #lookedMs = 0;
-  /** What is wrong, in words, since when. */
+  /** By the description of a violation: since when it has lasted. */
   #since = new Map<string, number>();
 
   constructor(world: World, cast: Cast) {
@@ -50,7 +51,7 @@ export class Pages implements SyncChecker {
 
   after(): void {
     const { nowMs } = this.#world;
-    // Where a disk was put back or a device lies, one name stands for two edits.
+    // If a disk was restored or a device lies, one id stands for two edits.
     if (this.#world.forked || this.verdict !== undefined || nowMs - this.#lookedMs < lookEveryMs) return;
     this.#lookedMs = nowMs;
     const pages = this.#world.processes().flatMap(process => this.#pageOf(process));
@@ -64,7 +65,7 @@ export class Pages implements SyncChecker {
     this.#since = since;
   }
 
-  /** None where a disk is full: what is written there is no edit yet. */
+  /** Undefined if the disk is full: what is written there is no edit yet. */
   #pageOf({ node, replica }: ReplicaProcess): readonly Page[] {
     if (node.device.disk.failure !== undefined || replica.isRecovering) return [];
     const [page] = this.#world.documents;

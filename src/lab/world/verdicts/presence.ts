@@ -1,4 +1,4 @@
-/** Checks that no device is suspected while it runs and can be heard. */
+/** Checks that no device is suspected while it runs and is reachable. */
 import type { DeviceIndex } from '../../../recording/experiment.ts';
 import type { Knot, Verdict } from '../../../recording/recording.ts';
 import { secondsOf } from './seconds.ts';
@@ -34,7 +34,7 @@ export function judgePresence(played: Played): readonly Verdict[] {
 
 const ordinals = ['second', 'third', 'fourth', 'fifth'];
 
-/** Its page is open, and what it says is not cut off from the member that suspects it. */
+/** Its page is open, and its messages are not cut off from the member that suspects it. */
 function isThere({ knots, links }: Played, { device, atMs }: Knot, about: DeviceIndex): boolean {
   const life = knots.findLast(
     knot => knot.device === about && knot.atMs <= atMs && (knot.kind === 'opens' || knot.kind === 'stops'),

@@ -1,7 +1,4 @@
-/**
- * That nothing is lost which somebody wrote: the shared page is what the last writer's copy is held
- * against.
- */
+/** Checks that no written text is lost, by comparing the last writer's copy with the shared page. */
 import type { Knowledge, Verdict } from '../../../recording/recording.ts';
 import { wholeListOf } from '../../../ui/format.ts';
 import type { Played } from './verdicts.ts';

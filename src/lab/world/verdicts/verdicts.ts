@@ -1,6 +1,6 @@
 /**
- * The sentence that stands below an experiment at every moment: what it is about decides who
- * judges.
+ * The verdict that is shown below an experiment at every moment. The experiment's subject decides which
+ * checker gives it.
  */
 import type { Recording, Verdict } from '../../../recording/recording.ts';
 import { judgeBelief } from './belief.ts';
@@ -13,7 +13,7 @@ import { judgeTexts } from './texts.ts';
 
 export type Played = Omit<Recording, 'verdicts'>;
 
-/** `pages`: that they disagree. */
+/** `pages`: the verdict that the pages disagree, if they do. */
 export function verdictsOf(played: Played, pages: Verdict | undefined): readonly Verdict[] {
   const { rules, steps } = played.experiment;
   if (rules.leaseMs !== undefined) return judgeLock(played);

@@ -1,10 +1,10 @@
 /**
- * What the other checkers check by author and number, by the ids of batches: where a log has been
- * written by two, a number names two batches. Only in worlds that may come to that; in those the
- * others leave to this one what they cannot tell apart.
+ * Checks by batch id what the other checkers check by author and sequence number: in a forked log, one number
+ * names two batches. It runs only in worlds that can fork, where the others leave to it what they cannot
+ * distinguish.
  *
- * What a clock ought to say is counted by a plain model: a batch with a sibling begins a branch,
- * any other is where the one before it is.
+ * The expected clock comes from a plain model: a batch with a sibling begins a branch, and any other is in
+ * its predecessor's branch.
  */
 import type { BatchId, ReplicaId } from '../../../base/ids.ts';
 import type { TraceEvent } from '../../../base/trace.ts';
@@ -33,14 +33,11 @@ const counted = 'a clock counts each branch of a log by its own name';
 
 /** What one process has, by id. */
 interface Known {
-  /**
-   * It opened from a snapshot and has not read its log to the end: what it has of it is looked at
-   * then.
-   */
+  /** It opened from a snapshot and has not read its log to the end: its batches are checked then. */
   proving: boolean;
   /**
-   * What was promised when it opened: what another process of its device keeps meanwhile is not on
-   * what it reads.
+   * What was confirmed as stored when it opened: it does not read what another process of its device stores
+   * meanwhile.
    */
   readonly promised: ReadonlySet<BatchId>;
   readonly ids: Set<BatchId>;
@@ -50,11 +47,11 @@ interface Known {
   readonly closed: Set<BatchId>;
   /** On its disk. */
   readonly confirmed: Set<BatchId>;
-  /** The same in the order of delivery: the replica's memory lets go of what its disk has. */
+  /** The same in the order of delivery: the replica's memory drops what its disk has. */
   readonly batches: Batch[];
   key: number;
   changed: boolean;
-  /** Of `counts`, how many batches it was made of. */
+  /** The number of batches from which `counts` was computed. */
   countedOf: number;
   branches: ReadonlyMap<ReplicaId, readonly Batch[]>;
 }
@@ -63,12 +60,9 @@ export class Branches implements SyncChecker {
   readonly invariant = counted;
   readonly #world: World;
   readonly #known = new WeakMap<ReplicaProcess, Known>();
-  /** What its author had in view, noted as it was closed. */
+  /** By batch: what its author had delivered, recorded as it was closed. */
   readonly #frontiers = new Map<BatchId, readonly BatchId[]>();
-  /**
-   * By device, the batches that its processes were told are kept. One that was wiped has other
-   * keys.
-   */
+  /** By device, the batches that were confirmed to its processes as stored. A wiped device has other keys. */
   readonly #promised = new WeakMap<Device, { readonly keys: DeviceKeys; readonly ids: Set<BatchId> }>();
   /** Devices whose disk held it at some time: one bit each. */
   readonly #everHeld = new Map<BatchId, bigint>();
@@ -187,7 +181,7 @@ export class Branches implements SyncChecker {
         transactional,
         () => `${nameOf(process)} keeps batch ${String(last.sequence)} relaxed or without its head`,
       );
-    // A liar's word settles rows.
+    // A liar's acknowledgement can remove outbox rows.
     if (this.#world.plan.strangers.length > 0) return;
     const { index } = process.node.device;
     for (const { replicaId, sequence } of settled) {
@@ -248,12 +242,12 @@ export class Branches implements SyncChecker {
     const message = decodeSyncMessage(bytes);
     if (!message.ok) return;
     const known = this.#of(process);
-    // It has on its disk what the snapshot covers, and what that is shows when the log is read.
+    // Its disk has what the snapshot covers, which is known once the log is read.
     if (known.proving) return;
     if (message.value.type === 'batches' || message.value.type === 'push') {
       for (const sent of message.value.type === 'push' ? [message.value.batch] : message.value.batches) {
         const batch = decodeBatch(this.#world.crypto, sent);
-        // What others wrote is on their disk, and in a crowd goes on at once.
+        // What others wrote is on their disk, and in a large space is relayed at once.
         const isOwn = batch.ok && batch.value.replicaId === process.replica.replicaId;
         if (message.value.type === 'push' && !isOwn) continue;
         must(
@@ -263,7 +257,7 @@ export class Branches implements SyncChecker {
         );
       }
     } else if (message.value.type === 'clock') {
-      // What is said in the step that shows a fork may have been put into words before it.
+      // A message that is sent in the step that reveals a fork may have been encoded before it.
       const before = (): ReadonlyMap<ReplicaId, readonly Batch[]> => branchesOf(this.#world, known.batches);
       for (const [name, count] of message.value.clock)
         must(

@@ -1,8 +1,8 @@
 /**
- * A batch is delivered once, in its log's order, after everything its author knew when it was
- * closed; and no sequence number of what others may have is given out twice. What the author knew
- * is noted as it happens, not read from the batch: a wrong frontier would agree with itself. Keeps
- * `seen` and the ledger up for all other checkers, so it comes first.
+ * Checks causal delivery: a batch is delivered once, in its log's order, after everything its author knew
+ * when it was closed; and no sequence number that others may have is used twice. What the author knew is
+ * recorded as it happens, not read from the batch: a wrong frontier would agree with itself. It updates
+ * `seen` and the ledger for all other checkers, so it comes first.
  */
 import type { TraceEvent } from '../../../base/trace.ts';
 import { must, type SyncChecker } from '../../checker.ts';
@@ -15,7 +15,7 @@ const once = 'a sequence number is given once';
 /** 52 bits that tell batches apart; sums of them tell sets apart. */
 function keyOf(log: Log, sequence: number): number {
   const id = log.entries[sequence]?.id;
-  // What a stranger wrote is known by its place alone; it writes no number twice.
+  // What a stranger wrote is identified by log and sequence number alone; it writes no number twice.
   return id === undefined ? log.index * 2 ** 24 + sequence : parseInt(id.slice(0, 13), 16);
 }
 const keyRange = 2 ** 52;

@@ -1,4 +1,7 @@
-/** What the checkers read that `sync` and `locks` share: one runs bare replicas, the other whole runtimes. */
+/**
+ * The view of a replica for the checkers that `sync` and `locks` share: one runs bare replicas, the other
+ * whole runtimes.
+ */
 import type { Session } from '../../network.ts';
 import type { AnyNode } from '../../node.ts';
 import type { ReplicaProcess } from '../replica-process.ts';

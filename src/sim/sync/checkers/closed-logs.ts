@@ -1,10 +1,9 @@
 /**
- * Logs that were sealed. What a whole clock leaves out goes without saying to a peer that hears it:
- * a log of which they could not know the seal would be one that nobody knows of, and its writer,
- * back with an old disk, would go on with it. And a seal is the end: nobody that has it writes on
- * there.
+ * Checks closed logs. A whole clock may leave out a closed log only if its receiver can know of the closing
+ * batch. Otherwise nobody would know of that log, and its writer, back with an old disk, would continue it.
+ * And closing is final: nobody that has the closing batch writes to that log.
  *
- * Counted by a plain model, from the batches: of which log a seal is, and who has it.
+ * A plain model works out from the batches which log each one closes, and who has it.
  */
 import type { BatchId, ReplicaId } from '../../../base/ids.ts';
 import type { TraceEvent } from '../../../base/trace.ts';
@@ -21,9 +20,9 @@ const folded = 'what a clock leaves out goes without saying';
 const over = 'nobody goes on with a log that they know to be sealed';
 
 interface Known {
-  /** How far down the order of delivery. */
+  /** The log index up to which it has been read. */
   read: number;
-  /** By author, what seals its log. */
+  /** By author, the batches that close its log. */
   readonly closers: Map<ReplicaId, Batch[]>;
   readonly byId: Map<BatchId, Batch>;
   /** What its disk counted after the last event. */
@@ -51,7 +50,7 @@ export class ClosedLogsChecker implements SyncChecker {
 
   traced(process: ReplicaProcess, event: TraceEvent): void {
     if (event.type !== 'batch-closed') return;
-    // Of a copied profile, one may have sealed what the other is writing.
+    // With a copied profile, one copy may have closed the log that the other is writing.
     if (this.#world.plan.faults.some(({ harm }) => harm.type === 'clone')) return;
     must(
       !this.#read(process).closers.has(event.replicaId),
@@ -66,18 +65,18 @@ export class ClosedLogsChecker implements SyncChecker {
     const known = this.#read(process);
     if (!message.ok || message.value.type !== 'clock' || message.value.partial) return;
     const { clock } = message.value;
-    // The one at the other end may be gone, and its node have another one by now.
+    // The process at the other end may be gone, and its node have another one by now.
     const hears = this.#world.processes().find(({ session }) => session.id === linkId);
     // Names of branches are told apart by another checker.
     if (process.replica.forkedDevices.size > 0) return;
-    // Of a copied profile, the one may have begun with this seal and the other with another: nobody
-    // can tell before the two have met.
+    // With a copied profile, each copy may have begun with a different closing batch: nobody can tell before
+    // the two have synced.
     const hasAnother = ({ id, replicaId }: Batch): boolean =>
       hears !== undefined &&
       [...this.#read(hears).byId.values()].some(
         batch => batch.sequence === 0 && batch.replicaId === replicaId && batch.id !== id,
       );
-    // What seals a log may be sealed itself, and go without saying.
+    // The log that closes another may be closed itself, and be left out too.
     const isSaid = (log: ReplicaId): boolean =>
       clock.has(log) ||
       (known.closers.get(log) ?? []).some(

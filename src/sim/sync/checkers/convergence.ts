@@ -1,7 +1,7 @@
 /**
- * Replicas that have the same batches show the same text: at every event the number of the set
- * against the number of the text, for all replicas and all times of a run; now and then byte by
- * byte.
+ * Checks that replicas with the same batches show the same text. At every event it compares the hash of the
+ * batch set with the hash of the text, across all replicas and times of a run; now and then it compares byte
+ * by byte.
  */
 import { must, type SyncChecker } from '../../checker.ts';
 import type { CheckedReplica, CheckedWorld } from './checked.ts';
@@ -10,7 +10,7 @@ import { nameOf } from './causality.ts';
 const invariant = 'the same batches give the same text';
 const remembered = 100_000;
 
-/** A number of all the texts that it shows. */
+/** A hash of all the texts that it shows. */
 export function shownBy({ mirrors }: CheckedReplica): number {
   let text = 0;
   for (const mirror of mirrors.values()) text = Math.imul(text, 31) + mirror.hash + mirror.length;

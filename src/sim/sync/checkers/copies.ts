@@ -1,7 +1,7 @@
 /**
- * The status claims no copy that there is not. It speaks of disks that the replica cannot see, and
- * of what others wrote as well as of its own; the ledger knows what each disk has had. A disk may
- * have lost it since, which nobody has heard yet: so what it ever held counts.
+ * Checks that the status claims no copy that does not exist. The status describes disks that the replica
+ * cannot see, and others' batches as well as its own; the ledger knows what each disk has had. A disk may
+ * have lost a batch without anybody knowing yet, so whatever it ever held counts.
  */
 import type { DeviceId } from '../../../base/ids.ts';
 import { must, type SyncChecker } from '../../checker.ts';
@@ -9,7 +9,7 @@ import type { CheckedReplica, CheckedWorld } from './checked.ts';
 import { nameOf } from './causality.ts';
 
 const claimed = 'no copy is claimed that there is not';
-/** A status goes over all logs: it is read at one event in so many. */
+/** A status goes over all logs, so it is read only once in this many events. */
 const readEvery = 32;
 
 export class ClaimedCopies implements SyncChecker<CheckedReplica> {
@@ -30,8 +30,8 @@ export class ClaimedCopies implements SyncChecker<CheckedReplica> {
 
   after(process: CheckedReplica): void {
     const { forked, plan } = this.#world;
-    // A liar's word counts as a copy, and of a log with branches numbers do not tell which was
-    // held.
+    // A liar's acknowledgement counts as a copy, and in a forked log sequence numbers do not identify what
+    // was held.
     if (++this.#events % readEvery > 0 || forked || plan.strangers.length > 0) return;
     const { pill, copies } = process.replica.status();
     let holding = 0;

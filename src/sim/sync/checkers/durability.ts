@@ -1,7 +1,6 @@
 /**
- * Persist before send, acknowledge after persist, and what was acknowledged is never missing. What
- * the disk holds is known from the disk itself; what is claimed is read from the messages that
- * leave.
+ * Checks durability: persist before send, acknowledge after persist, and never lose what was acknowledged.
+ * What the disk holds is read from the disk itself; what is claimed is read from the messages sent.
  */
 import type { CommitResult, StoreTransaction } from '../../../storage/store.ts';
 import { must, type SyncChecker } from '../../checker.ts';
@@ -56,8 +55,8 @@ export class Durability implements SyncChecker<CheckedReplica> {
     let last = -1;
     for (const batch of batches) {
       if (batch.replicaId !== replicaId) continue;
-      // Kept before and written again because its record was damaged (SYNC40): outbox and head are
-      // as they were.
+      // Stored before and written again because its record was damaged (SYNC40): outbox and head are as they
+      // were.
       if (batch.sequence < (process.replica.durableClock.get(replicaId) ?? 0)) continue;
       last = batch.sequence;
       const row = last === 0 || outbox.some(({ sequence }) => sequence === last);
@@ -71,7 +70,7 @@ export class Durability implements SyncChecker<CheckedReplica> {
         () => `${nameOf(process)} keeps batch ${String(last)} ${headed ? 'relaxed' : 'without its head'}`,
       );
     }
-    // A liar's word settles rows.
+    // A liar's acknowledgement can remove outbox rows.
     if (this.#world.plan.strangers.length > 0) return;
     const own = 1n << BigInt(process.node.device.index);
     for (const row of settled) {
@@ -130,7 +129,7 @@ export class Durability implements SyncChecker<CheckedReplica> {
       const log = ledger.logIn(bytes, at + replicaAt);
       const sequence = sequenceAt(peek, at);
       peek.at = at + length;
-      // What others wrote is on their disk, and in a crowd goes on at once.
+      // What others wrote is on their disk, and in a large space is relayed at once.
       const isRelayed = bytes[0] === codeOf.push && log?.replicaId !== process.replica.replicaId;
       if (log === undefined || isRelayed) continue;
       must(

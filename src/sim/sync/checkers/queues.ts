@@ -1,4 +1,4 @@
-/** Whatever peers send, what waits for something has an end. */
+/** Checks that every queue stays bounded, whatever peers send. */
 import {
   messageBytesMax,
   openReassembliesMax,
@@ -30,7 +30,7 @@ function isBounded(held: InboxUsage, { batches, bytes }: Brought): boolean {
 
 export class Queues implements SyncChecker<CheckedReplica> {
   readonly invariant = invariant;
-  /** What the disk brought waits beyond the limits. */
+  /** Batches read from the disk may exceed the limits. */
   readonly #atOpen = new WeakMap<CheckedReplica, Brought>();
 
   opened(process: CheckedReplica): void {

@@ -1,9 +1,8 @@
 /**
- * Session guarantees (Terry et al. 1994) of who sits at a replica. Read your writes: an edit is in
- * the document where it was made, at once. Monotonic reads: what was read stays read, within a
- * session and, as far as the disk had it, across a restart; what the editor shows is the document.
- * Monotonic writes and writes follow reads hold between replicas, and are what `causality.ts`
- * checks.
+ * Checks the session guarantees (Terry et al. 1994) for the user of a replica. Read your writes: an edit is
+ * in the document where it was made, at once. Monotonic reads: what was read stays read, within a session
+ * and, as far as the disk had it, across a restart; what the editor shows is the document. Monotonic writes
+ * and writes follow reads hold between replicas, and are what `causality.ts` checks.
  */
 import type { DocumentId } from '../../../base/ids.ts';
 import type { TextChange } from '../../../crdt/text/messages.ts';

@@ -1,7 +1,7 @@
 /**
- * Hybrid logical clocks: a batch's stamp is later than every stamp its author had seen, and no
- * stamp from far in the future drags an honest clock along. Where a wall clock was tampered with
- * the first holds only for an author's own.
+ * Checks the hybrid logical clocks: a batch's stamp is later than every stamp its author had seen, and no
+ * stamp from far in the future drags an honest clock along. Where a wall clock was tampered with the first
+ * holds only for an author's own.
  */
 import { clockDriftMaxMs } from '../../../base/limits.ts';
 import type { StoreTransaction } from '../../../storage/store.ts';

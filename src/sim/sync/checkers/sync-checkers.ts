@@ -1,4 +1,4 @@
-/** All that is checked of replicas, in the order in which it is told. */
+/** All checkers of replicas, in the order in which they are notified. */
 import type { SyncChecker } from '../../checker.ts';
 import type { HarmType } from '../plan.ts';
 import type { World } from '../world.ts';

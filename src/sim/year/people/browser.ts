@@ -140,7 +140,7 @@ export class Browser {
     await this.#world.sleep(2000);
   }
 
-  /** For how many days Settings says that the mailbox brings the space back. */
+  /** For how many days Settings shows that the mailbox brings the space back. */
   safeDays({ runtime, mailbox }: Member): number | undefined {
     const { current } = this.#person.record;
     const untilMs = current && recoverableUntilMs(runtime, mailbox.status, current.key);
@@ -257,7 +257,7 @@ export class Browser {
       : deviceOf(current.by);
   }
 
-  /** Says yes to what the open spaces ask, except to what `isStolen` devices have signed. */
+  /** Accepts what the open spaces ask, except to what `isStolen` devices have signed. */
   async agree(printout: Printout, isStolen: (device: DeviceId) => boolean): Promise<void> {
     if (this.#person.record.current?.key.signingKey === printout.key.signingKey) this.#person.confirmCode();
     await Promise.all(

@@ -320,7 +320,7 @@ class Neighbours {
     await browser.close();
   }
 
-  /** The thief is online meanwhile. Returns the words. */
+  /** The thief is online meanwhile. Returns the text. */
   async #writeBeforeAnswering(browser: Browser, stolen: Browser): Promise<string[]> {
     if (this.#maybe()) return [];
     const asked = (await browser.openAll()).filter(({ runtime }) => runtime.locks.state.offer !== undefined);
@@ -340,7 +340,7 @@ class Neighbours {
     must(read === undefined, invariant, () => `${name} reads ${String(read)}`);
   }
 
-  /** The line fails after some uploads, and the only device is lost. */
+  /** The connection fails after some uploads, and the only device is lost. */
   async #lossWhileLocking(): Promise<void> {
     const { host } = this.#world;
     const person = await this.#newPerson('Cy');

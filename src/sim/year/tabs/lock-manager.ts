@@ -1,4 +1,4 @@
-/** A browser's exclusive Web Locks. It also grants them to frozen tabs, which hear of it when they thaw. */
+/** A browser's exclusive Web Locks. It also grants them to frozen tabs, which learn of it when they thaw. */
 import type { LockRequest, TabLock, TabLocks } from '../../../space/runtime/tab-locks.ts';
 import type { VirtualWorld } from '../world.ts';
 import type { Freezer } from './freezer.ts';

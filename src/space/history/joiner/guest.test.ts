@@ -1,4 +1,4 @@
-/** A guest's start from a checkpoint. `year` runs these arrivals in every combination. */
+/** A joiner's start from a checkpoint. `year` runs these arrivals in every combination. */
 import { expect, test, vi } from 'vitest';
 import { addPiece, decodeShared } from '../../../replica/history/shared-checkpoint.ts';
 import { interruptions, lies, runArrival, type Arrival } from '../../../sim/year/checkpoints.ts';

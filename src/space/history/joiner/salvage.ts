@@ -1,6 +1,7 @@
 /**
- * After a guest has given up its checkpoint (START3). Most of its edits apply to the true state as they are, on
- * every device alike. This finds the rest, and puts their words on a new page that names the checkpoint's signer.
+ * Rescues a joiner's edits after it has abandoned its checkpoint (START3). Most of them apply to the true
+ * state as they are, on every device alike. This finds the rest, and puts their text on a new page that names
+ * the checkpoint's signer.
  */
 import { type DocumentId, type ReplicaId, catalogueIdOf } from '../../../base/ids.ts';
 import { countAhead } from '../../../clocks/vector-clock.ts';
@@ -24,9 +25,9 @@ import type { UnverifiedNote } from './unverified-note.ts';
 import { TransientFailure } from '../../runtime/failures.ts';
 
 const salvageTitle = 'Edits on a wrong copy';
-/** What has not come this long after catching up with somebody is taken never to come. */
+/** What has not arrived this long after catching up with a peer is assumed never to arrive. */
 const patienceMs = 30_000;
-/** Each further tab of a device gives the one before it this long. */
+/** Each further tab of a device waits this long for the one before it. */
 const turnMs = 5000;
 
 /** Resolves once the note is gone, or the replica has closed. */
@@ -72,7 +73,7 @@ export async function salvage(context: Context, note: UnverifiedNote): Promise<v
   if (note.isFalse || lost !== '') writePage(context, note, lost, deleted);
   await until(driver, () => replica.status().keeping.type === 'kept');
 
-  // Their words are on the page now, and must not come a second time. A reader could not write that page.
+  // Their text is on the page now, and must not come a second time. A reader could not write that page.
   const packed = replica.isReader
     ? []
     : stranded.map(({ replicaId, sequence, id }) => ({ replicaId, sequence, batchId: id }));
@@ -109,7 +110,10 @@ function lostIn(replica: Replica, batches: readonly Batch[]): string {
   return [...lost.values()].join('\n\n');
 }
 
-/** The true words of others that these batches have deleted. The checkpoint may have shown other ones in their place. */
+/**
+ * Others' real text that these batches have deleted. The checkpoint may have shown different text at those
+ * positions.
+ */
 async function deletedBy(
   reader: LogReader,
   batches: readonly Batch[],

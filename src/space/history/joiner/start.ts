@@ -1,4 +1,7 @@
-/** A writer signs a checkpoint for a guest, and the guest starts from it (START1). */
+/**
+ * Fast start: a writer signs a checkpoint for a joiner, which starts from it before it has the history
+ * (START1).
+ */
 import { concatBytes } from '../../../base/bytes.ts';
 import type { ReadonlyVectorClock } from '../../../clocks/vector-clock.ts';
 import type { CheckpointExtras } from '../../../replica/history/checkpoint.ts';
@@ -17,7 +20,7 @@ import type { Context } from '../context.ts';
 import { UnverifiedHistory } from './unverified-history.ts';
 import { noteRecordOf } from './unverified-note.ts';
 
-/** Both sides wait this long for their disks. After that the guest gets the history in the usual way. */
+/** Both sides wait this long for their disks. After that the joiner gets the history in the usual way. */
 const storedWithinMs = 2000;
 
 /** As `History.share`. */

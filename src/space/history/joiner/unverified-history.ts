@@ -1,7 +1,7 @@
 /**
- * The history behind a guest's checkpoint, until it is verified (START2). Whatever brings some of it, a peer, the
- * mailbox or a file, has its signatures checked and is stored. The verifier is fed from the disk, so after a reload
- * it begins again without downloading anything twice.
+ * The history behind a joiner's checkpoint, until it is verified (START2). Whatever arrives of it, from a
+ * peer, the mailbox or a file, is stored once its signatures are checked. The verifier is fed from the disk,
+ * so after a reload it begins again without downloading anything twice.
  */
 import { type DeviceId, deviceIdOf } from '../../../base/ids.ts';
 import { clockToldMax } from '../../../base/limits.ts';
@@ -33,13 +33,16 @@ import { ignoreExpected, TransientFailure } from '../../runtime/failures.ts';
 /** Each answer covers about 800 keystrokes, and a peer lets sixteen wait. */
 const requestsAtOnce = 8;
 const stalledAfterMs = 10_000;
-/** A peer with a long history has not had the rest for this long. Nobody can take the guest's edits without it. */
+/**
+ * Gives up if a peer with a long history has lacked the rest for this long. Nobody can accept the joiner's
+ * edits without it.
+ */
 const givenUpAfterMs = 120_000;
 
 type Needs = Extract<Verdict, { type: 'needs' }>;
 
 export class UnverifiedHistory {
-  /** For each log with promised batches, the first of them. */
+  /** For each log with unverified batches, the first of them. */
   readonly firsts: ReadonlyVectorClock;
   readonly #port: HistoryPort;
   readonly #index: BatchIndex;
@@ -100,7 +103,7 @@ export class UnverifiedHistory {
   has(logIndex = -1): boolean {
     return this.#range.from <= logIndex && logIndex < this.#range.to;
   }
-  /** The verifier has not had this promised batch. */
+  /** The verifier has not had this unverified batch. */
   lacks(batch: Batch): boolean {
     const isReplayed = batch.sequence < (this.#needs?.clock.get(batch.replicaId) ?? 0);
     return !isReplayed && this.has(this.#port.log.delivered.logIndexOf(batch.id, batch));
@@ -109,7 +112,7 @@ export class UnverifiedHistory {
     return this.#verdict?.type === 'needs' ? this.#verdict : undefined;
   }
 
-  /** The disk has more of it. */
+  /** Called when the disk has more of the history. */
   stored(): void {
     this.#isDue = true;
   }
@@ -156,7 +159,7 @@ export class UnverifiedHistory {
       : undefined;
   }
 
-  /** By a request that every version knows. */
+  /** Uses a request that every version understands. */
   #ask(context: Context): void {
     const link = this.#nextSource(context.nowMs);
     const { log } = this.#port;
@@ -247,7 +250,7 @@ export class UnverifiedHistory {
       await context.commit({ droppedPacks: [unverifiedKey] });
       this.#index.fill(this.#range, verdict.fingerprints);
       context.state.unverified = undefined;
-      // A seal may name a batch that was known only by its number.
+      // A record that closes a log may name a batch that was known only by its sequence number.
       for (const record of this.#shared.records)
         if (port.log.closedLogs.all.every(({ closing: sealing }) => sealing.id !== record.id))
           port.log.closedLogs.note(record);

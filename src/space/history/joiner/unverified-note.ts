@@ -1,6 +1,6 @@
 /**
- * The note that a disk has started from a shared checkpoint. Verifying that deletes it. If a replica finds the note
- * without the checkpoint, edits may rest on a state that never was (`salvage.ts`).
+ * A stored marker that a disk has started from a shared checkpoint. Verifying the checkpoint deletes it. If a
+ * replica finds the marker without the checkpoint, edits may rest on a state that never was (`salvage.ts`).
  */
 import { type Decoded, Writer, decode } from '../../../base/codec.ts';
 import { type DeviceId, deviceIdOf, idBytes } from '../../../base/ids.ts';

@@ -71,7 +71,7 @@ class Wire {
   }
 }
 
-function tellPromises(replica: Replica, bytes: Uint8Array): void {
+function reportPromises(replica: Replica, bytes: Uint8Array): void {
   if (isGossip(bytes)) return;
   const decoded = decodeSyncMessage(bytes);
   if (!decoded.ok) throw new Error(decoded.reason);
@@ -140,7 +140,7 @@ async function main(): Promise<void> {
     refusals: Object.fromEntries(replica.refusals.entries()),
   });
   const wire = new Wire(bytes => {
-    tellPromises(replica, bytes);
+    reportPromises(replica, bytes);
   });
   const store = plant === 'hasty' ? hasty(level) : level;
   const driver = drive(replica, wire, store, device.signingKey, reach);

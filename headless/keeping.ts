@@ -41,9 +41,9 @@ const quoted = (name: string): string => `"${plainLine(name.replaceAll(/[\p{Cc}\
  * gone, and has logged that.
  */
 export async function keepCopy(options: AlwaysOnOptions, log: Log, failed: () => void): Promise<Service> {
-  const service = await Service.open(options, news => {
-    tell(news, options, log);
-    if (news.type === 'failed') failed();
+  const service = await Service.open(options, event => {
+    report(event, options, log);
+    if (event.type === 'failed') failed();
   }).catch((error: unknown) => {
     throw new Error(openFailure(error, options.dataDir), { cause: error });
   });
@@ -69,8 +69,8 @@ export function openFailure(error: unknown, dataDir: string): string {
     : `Could not open ${dataDir}: ${errorMessage(error)}`;
 }
 
-function tell(news: News, { dataDir, signalingUrls }: AlwaysOnOptions, { say, warn }: Log): void {
-  switch (news.type) {
+function report(event: News, { dataDir, signalingUrls }: AlwaysOnOptions, { say, warn }: Log): void {
+  switch (event.type) {
     case 'copied':
       warn(
         `Another process runs with a copy of the folder ${dataDir}, as the same device. People connect to only one of the two. Stop one of them. To run both, stop the copy, delete device.json in its folder and start it again. It then is a device of its own, and keeps everything it has.`,
@@ -92,17 +92,17 @@ function tell(news: News, { dataDir, signalingUrls }: AlwaysOnOptions, { say, wa
       break;
     case 'left-out':
       warn(
-        `${quoted(news.name)} has gone on without this copy. It keeps what it has, and gets nothing new from them. To let it in again, start it with a new link from Share.`,
+        `${quoted(event.name)} has gone on without this copy. It keeps what it has, and gets nothing new from them. To let it in again, start it with a new link from Share.`,
       );
       break;
     case 'left-behind':
       warn(
-        `${quoted(news.name)} and others have gone on without this copy, so it has stopped confirming bookings. To follow them, start it with a new link from their Share. To go on without them, remove them in the app.`,
+        `${quoted(event.name)} and others have gone on without this copy, so it has stopped confirming bookings. To follow them, start it with a new link from their Share. To go on without them, remove them in the app.`,
       );
       break;
     case 'offer':
       warn(
-        `${quoted(news.name)} asks everyone to go on with them, and a copy cannot answer that. This copy needs a new link: to go along, start it with one from their Share.`,
+        `${quoted(event.name)} asks everyone to go on with them, and a copy cannot answer that. This copy needs a new link: to go along, start it with one from their Share.`,
       );
       break;
     case 'unreached':
@@ -121,7 +121,7 @@ function tell(news: News, { dataDir, signalingUrls }: AlwaysOnOptions, { say, wa
       break;
     case 'not-kept':
       warn(
-        `New changes can’t be saved in ${dataDir}: ${reasons[news.reason] ?? news.reason}. Others still have them.`,
+        `New changes can’t be saved in ${dataDir}: ${reasons[event.reason] ?? event.reason}. Others still have them.`,
       );
       break;
     case 'no-room-for-files':
@@ -133,6 +133,6 @@ function tell(news: News, { dataDir, signalingUrls }: AlwaysOnOptions, { say, wa
       say('New changes are saved again.');
       break;
     case 'failed':
-      warn(`Could not open ${dataDir} again: ${errorMessage(news.error)}`);
+      warn(`Could not open ${dataDir} again: ${errorMessage(event.error)}`);
   }
 }

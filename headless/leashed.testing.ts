@@ -30,15 +30,15 @@ export async function startLeashedPeer(
     stdio: ['pipe', 'pipe', 'inherit'],
   });
   const exit = once(child, 'exit') as Promise<[number | null]>;
-  let said = '';
+  let output = '';
   const base = await new Promise<string>((resolve, reject) => {
     child.stdout.on('data', (chunk: Buffer) => {
-      said += chunk.toString();
-      const [, found] = /(http:\/\/127\.0\.0\.1:\d+)\/healthz/.exec(said) ?? [];
+      output += chunk.toString();
+      const [, found] = /(http:\/\/127\.0\.0\.1:\d+)\/healthz/.exec(output) ?? [];
       if (found !== undefined) resolve(found);
     });
     void exit.then(([code]) => {
-      reject(new Error(`it ended with ${String(code)}: ${said}`));
+      reject(new Error(`it ended with ${String(code)}: ${output}`));
     });
   });
   const end = async (signal: 'SIGTERM' | 'SIGKILL') => {

@@ -6,7 +6,7 @@ import { readOptions, usage, version, type PeerOptions } from './options.ts';
 import { readVaultOptions, type VaultOptions } from './vault-options.ts';
 import { errorMessage } from '../src/base/errors.ts';
 
-const say = (line: string): void => {
+const print = (line: string): void => {
   process.stdout.write(`${line}\n`);
 };
 const warn = (line: string): void => {
@@ -20,8 +20,8 @@ const fail = (line: string): void => {
 async function main(): Promise<void> {
   const args = process.argv.slice(2);
   const read = (args.includes('--vault') ? readVaultOptions : readOptions)(args, process.env);
-  if (read.ok === 'help') say(usage);
-  else if (read.ok === 'version') say(version());
+  if (read.ok === 'help') print(usage);
+  else if (read.ok === 'version') print(version());
   else if (!read.ok) fail(read.reason);
   else await run(read.value);
 }
@@ -33,7 +33,8 @@ async function run(options: PeerOptions | VaultOptions): Promise<void> {
     return;
   }
   try {
-    if ('bytesMax' in options) await (await import('./vault-command.ts')).runVault(options, { say, warn });
+    if ('bytesMax' in options)
+      await (await import('./vault-command.ts')).runVault(options, { say: print, warn });
     else await (options.file === undefined ? serve(options) : withFile(options, options.file));
   } catch (error) {
     fail(errorMessage(error));
@@ -46,7 +47,7 @@ async function serve(options: PeerOptions): Promise<void> {
   const { keepCopy } = await import('./keeping.ts');
   const { serveVitals } = await import('./vitals.ts');
   const { endNodeWebRtc } = await import('../src/net/node-webrtc/node-platform.ts');
-  const service = await keepCopy(options, { say, warn }, () => process.exit(1));
+  const service = await keepCopy(options, { say: print, warn }, () => process.exit(1));
   let vitals: Awaited<ReturnType<typeof serveVitals>> | undefined;
   const close = async (): Promise<void> => {
     await vitals?.close();
@@ -65,7 +66,7 @@ async function serve(options: PeerOptions): Promise<void> {
   if (vitalsPort === undefined) return;
   try {
     vitals = await serveVitals(service, vitalsPort);
-    say(`Vitals: http://127.0.0.1:${vitals.port}/healthz and /metrics`);
+    print(`Vitals: http://127.0.0.1:${vitals.port}/healthz and /metrics`);
   } catch (error) {
     fail(`No vitals on port ${vitalsPort}: ${errorMessage(error)}`);
   }
@@ -85,13 +86,13 @@ async function withFile(options: PeerOptions, { to, path }: NonNullable<PeerOpti
 }
 async function exported({ runtime }: AlwaysOn, path: string): Promise<void> {
   const { exportTo } = await import('./backup.ts');
-  say(`Wrote ${await exportTo(path, runtime)} changes to ${path}.`);
+  print(`Wrote ${await exportTo(path, runtime)} changes to ${path}.`);
 }
 async function imported({ runtime }: AlwaysOn, path: string): Promise<void> {
   const { importFrom } = await import('./backup.ts');
-  const taken = await importFrom(path, runtime);
-  say(`Added ${taken.added} changes from ${path}.`);
-  if (!taken.ok) fail(`Not all of it could be taken: ${taken.reason}.`);
+  const imported = await importFrom(path, runtime);
+  print(`Added ${imported.added} changes from ${path}.`);
+  if (!imported.ok) fail(`Not all of it could be taken: ${imported.reason}.`);
 }
 
 await main();

@@ -40,6 +40,7 @@ export function version(): string {
 
 export interface PeerOptions {
   readonly secret: Uint8Array;
+  /** Set for a link to a restricted space: one with an access list. */
   readonly locked?: RestrictedLink;
   readonly signalingUrls: readonly string[];
   readonly dataDir: string;

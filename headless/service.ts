@@ -42,37 +42,37 @@ const reopenings = {
 
 export class Service {
   readonly peer: AlwaysOn;
-  readonly #tell: (news: News) => void;
+  readonly #notify: (event: News) => void;
   #copySeenMs: number | undefined;
   #ticksUnreached = 0;
-  #notKept = '';
+  #notStored = '';
   #lacksRoom = false;
   /** The last change of access that it has reported. */
-  #toldLock = '';
+  #reportedAccess = '';
 
-  private constructor(peer: AlwaysOn, tell: (news: News) => void) {
+  private constructor(peer: AlwaysOn, notify: (event: News) => void) {
     this.peer = peer;
-    this.#tell = tell;
+    this.#notify = notify;
     peer.runtime.use({
       tick: () => this.#check(),
       attach: (previous, reason) => {
         if (previous.gate?.isBehind === true && peer.runtime.replica.gate?.isBehind === false)
-          tell({ type: 'erased' });
+          notify({ type: 'erased' });
         if (reason === 'copy-gone') this.#copySeenMs = undefined;
       },
     });
   }
 
   /** Rejects as `AlwaysOn.open` does. */
-  static async open(options: AlwaysOnOptions, tell: (news: News) => void): Promise<Service> {
+  static async open(options: AlwaysOnOptions, notify: (event: News) => void): Promise<Service> {
     const peer = await AlwaysOn.open(options, {
       attach: (_previous, reason) => {
         const type = reopenings[reason];
-        if (type !== undefined) tell({ type });
+        if (type !== undefined) notify({ type });
       },
-      mustReopen: error => tell({ type: 'failed', error }),
+      mustReopen: error => notify({ type: 'failed', error }),
     });
-    return new Service(peer, tell);
+    return new Service(peer, notify);
   }
 
   /** A copy of the folder is running elsewhere, or was a moment ago. */
@@ -88,9 +88,9 @@ export class Service {
     const { runtime, hasCopy, replica } = this.peer;
     const nowMs = performance.now();
     this.#checkServerAndDisk();
-    this.#checkLocks();
+    this.#checkAccess();
     if (hasCopy) {
-      if (this.#copySeenMs === undefined) this.#tell({ type: 'copied' });
+      if (this.#copySeenMs === undefined) this.#notify({ type: 'copied' });
       this.#copySeenMs = nowMs;
     } else if (this.#copySeenMs !== undefined) {
       // Without a server nobody can tell that the copy has gone, and the remaining links could not
@@ -103,27 +103,27 @@ export class Service {
   #checkServerAndDisk(): void {
     const { signaling, keeping } = this.peer.replica.status();
     if (signaling !== 'connected') {
-      if (++this.#ticksUnreached === unreachedTicks) this.#tell({ type: 'unreached' });
+      if (++this.#ticksUnreached === unreachedTicks) this.#notify({ type: 'unreached' });
     } else {
-      if (this.#ticksUnreached >= unreachedTicks) this.#tell({ type: 'reached' });
+      if (this.#ticksUnreached >= unreachedTicks) this.#notify({ type: 'reached' });
       this.#ticksUnreached = 0;
     }
-    const notKept = keeping.type === 'not-kept' ? keeping.reason : '';
-    if (notKept !== this.#notKept)
-      this.#tell(notKept === '' ? { type: 'kept-again' } : { type: 'not-kept', reason: notKept });
-    this.#notKept = notKept;
+    const notStored = keeping.type === 'not-kept' ? keeping.reason : '';
+    if (notStored !== this.#notStored)
+      this.#notify(notStored === '' ? { type: 'kept-again' } : { type: 'not-kept', reason: notStored });
+    this.#notStored = notStored;
     const lacksRoom = this.peer.files?.lacksRoom === true;
-    if (lacksRoom && !this.#lacksRoom) this.#tell({ type: 'no-room-for-files' });
+    if (lacksRoom && !this.#lacksRoom) this.#notify({ type: 'no-room-for-files' });
     this.#lacksRoom = lacksRoom;
   }
 
-  #checkLocks(): void {
+  #checkAccess(): void {
     const { leftOut, leftBehind, offer } = this.peer.runtime.locks.state;
     const accepted = leftBehind?.acceptedBy && leftBehind;
-    const lock = accepted ?? leftOut ?? offer ?? leftBehind;
-    const type = accepted ? 'left-behind' : lock === offer ? 'offer' : 'left-out';
-    if (lock === undefined || this.#toldLock === `${type} ${String(lock.wallMs)}`) return;
-    this.#toldLock = `${type} ${String(lock.wallMs)}`;
-    this.#tell({ type, name: lock.name });
+    const signer = accepted ?? leftOut ?? offer ?? leftBehind;
+    const type = accepted ? 'left-behind' : signer === offer ? 'offer' : 'left-out';
+    if (signer === undefined || this.#reportedAccess === `${type} ${String(signer.wallMs)}`) return;
+    this.#reportedAccess = `${type} ${String(signer.wallMs)}`;
+    this.#notify({ type, name: signer.name });
   }
 }

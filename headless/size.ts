@@ -1,3 +1,4 @@
+/** Parses the sizes of the command line. */
 const units: Readonly<Record<string, number>> = { k: 1e3, m: 1e6, g: 1e9, t: 1e12 };
 
 /** A size such as `500MB`, in bytes. */

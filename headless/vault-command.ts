@@ -13,7 +13,7 @@ import { metric, serveReports, type Reports } from './vitals.ts';
 import { errorMessage } from '../src/base/errors.ts';
 
 /** It reports that no server answers if two polls in a row find none: one that restarts is back sooner. */
-const lookEveryMs = 15_000;
+const pollEveryMs = 15_000;
 
 /** Rejects with a readable message. */
 export async function runVault(options: VaultOptions, { say, warn }: Log): Promise<void> {
@@ -23,15 +23,16 @@ export async function runVault(options: VaultOptions, { say, warn }: Log): Promi
     if (damagedIn(vault.listing) > 0)
       warn('A file on this disk is damaged. The device that set up the vault replaces it at its next visit.');
   };
-  const tell = (news: VaultNews): void => {
-    if (news.type === 'refused') warn(`It can’t take more: ${troubleOf(news, options)}. What it has stays.`);
-    else if (news.type === 'changed') report();
+  const onEvent = (event: VaultNews): void => {
+    if (event.type === 'refused')
+      warn(`It can’t take more: ${troubleOf(event, options)}. What it has stays.`);
+    else if (event.type === 'changed') report();
     else
       say(
         `The vault has a new key. The old keep link no longer works; the new one is in ${dataDir}/vault.json.`,
       );
   };
-  const vault = await Vault.open(options, tell).catch((error: unknown) => {
+  const vault = await Vault.open(options, onEvent).catch((error: unknown) => {
     if (error instanceof VaultRefused) throw error;
     throw new Error(`Could not open ${dataDir}: ${errorMessage(error)}`, { cause: error });
   });
@@ -42,15 +43,15 @@ export async function runVault(options: VaultOptions, { say, warn }: Log): Promi
     );
   report();
 
-  let looksUnreached = 0;
+  let pollsUnreached = 0;
   setInterval(() => {
-    if (vault.signaling === 'connected' && looksUnreached >= 2) say('The server answers again.');
-    looksUnreached = vault.signaling === 'connected' ? 0 : looksUnreached + 1;
-    if (looksUnreached === 2)
+    if (vault.signaling === 'connected' && pollsUnreached >= 2) say('The server answers again.');
+    pollsUnreached = vault.signaling === 'connected' ? 0 : pollsUnreached + 1;
+    if (pollsUnreached === 2)
       warn(
         `The server at ${vault.signalingUrls.join(' or ')} doesn’t answer, so nobody finds this vault. Trying again.`,
       );
-  }, lookEveryMs);
+  }, pollEveryMs);
   let closing: Promise<void> | undefined;
   const close = async (): Promise<void> => {
     await vault.close();

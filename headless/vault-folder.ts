@@ -39,7 +39,7 @@ export interface VaultState {
   readonly first: string;
 }
 
-interface Kept extends VaultFile {
+interface StoredFile extends VaultFile {
   readonly number: number;
   readonly path: string;
   readonly keptMs: number;
@@ -52,7 +52,7 @@ export class VaultFolder {
   readonly #folder: string;
   readonly #files: string;
   readonly #reach: VaultReach;
-  #kept: Kept[] = [];
+  #stored: StoredFile[] = [];
   #upload: (Upload & { readonly handle: FileHandle; readonly hash: Hash }) | undefined;
 
   constructor(folder: string, reach: VaultReach = () => Promise.resolve()) {
@@ -77,7 +77,7 @@ export class VaultFolder {
 
   /** As of the last `scan`. */
   get files(): ListedFile[] {
-    return this.#kept.map(({ name, isWhole, bytes, isDamaged, keptMs }) => {
+    return this.#stored.map(({ name, isWhole, bytes, isDamaged, keptMs }) => {
       return { name, isWhole, bytes, isDamaged, ageMs: Math.max(0, Math.round(Date.now() - keptMs)) };
     });
   }
@@ -87,7 +87,7 @@ export class VaultFolder {
 
   /** Finds what the disk holds now. Files that are new or have changed are checked against their names. */
   async scan(): Promise<void> {
-    const found: Kept[] = [];
+    const found: StoredFile[] = [];
     const entries = ((await readdir(this.#files).catch(unlessMissing)) ?? []).filter(entry =>
       FILE.test(entry),
     );
@@ -96,7 +96,7 @@ export class VaultFolder {
       const path = join(this.#files, entry);
       const stats = await stat(path).catch(unlessMissing);
       if (stats === undefined) continue;
-      const known = this.#kept.find(one => one.path === path && one.changedMs === stats.ctimeMs);
+      const known = this.#stored.find(one => one.path === path && one.changedMs === stats.ctimeMs);
       if (known?.bytes === stats.size && performance.now() - known.checkedMs < checkEveryMs)
         found.push(known);
       else
@@ -110,12 +110,12 @@ export class VaultFolder {
           ...{ checkedMs: performance.now(), isDamaged: (await hashOf(path)) !== name },
         });
     }
-    this.#kept = found;
+    this.#stored = found;
   }
 
   /** Empty if the file is gone or ends before `offset`. */
   async read(name: string, offset: number): Promise<Uint8Array> {
-    const path = this.#kept.find(one => one.name === name)?.path;
+    const path = this.#stored.find(one => one.name === name)?.path;
     const handle = path === undefined ? undefined : await open(path, 'r').catch(unlessMissing);
     if (handle === undefined) return new Uint8Array();
     try {
@@ -154,7 +154,7 @@ export class VaultFolder {
     await handle.close();
     this.#upload = undefined;
     await this.#reach('put.synced');
-    const number = String((this.#kept.at(-1)?.number ?? 0) + 1).padStart(8, '0');
+    const number = String((this.#stored.at(-1)?.number ?? 0) + 1).padStart(8, '0');
     await rename(
       this.#incoming,
       join(this.#files, `${number}-${file.name}.${file.isWhole ? 'whole' : 'part'}`),
@@ -178,8 +178,8 @@ export class VaultFolder {
   async dropBefore(name: string): Promise<void> {
     // The whole file may be from a process that was killed before it had synced the folder.
     await syncFolder(this.#files);
-    const at = this.#kept.findIndex(one => one.name === name);
-    for (const { path } of this.#kept.slice(0, Math.max(0, at)).reverse()) {
+    const at = this.#stored.findIndex(one => one.name === name);
+    for (const { path } of this.#stored.slice(0, Math.max(0, at)).reverse()) {
       await rm(path, { force: true });
       await this.#reach('drop.removed');
     }

@@ -61,7 +61,7 @@ interface Parts {
   readonly device: Signer;
   readonly network: Network;
   readonly bytesMax: number;
-  readonly tell: (news: VaultNews) => void;
+  readonly tell: (event: VaultNews) => void;
 }
 
 interface Visitor {
@@ -293,18 +293,18 @@ function guardOf(dataDir: string): Promise<LevelStore | undefined> {
 }
 
 async function stateOf(folder: VaultFolder, { link: given = '', dataDir }: VaultOptions) {
-  const kept = await folder.readState().catch((error: unknown) => {
+  const stored = await folder.readState().catch((error: unknown) => {
     if (error instanceof SyntaxError) return null;
     throw error;
   });
   const state = (
-    kept === undefined ? { version: 1, link: given, first: firstOf(given) } : kept
+    stored === undefined ? { version: 1, link: given, first: firstOf(given) } : stored
   ) as VaultState | null;
   const link = (state?.version as unknown) === 1 ? readKeepLink(state?.link ?? '') : undefined;
   if (state === null || link === undefined)
     throw new VaultRefused(
       `${join(dataDir, 'vault.json')} is damaged, or from a newer version. Delete that file, and start the vault with the present keep link.`,
     );
-  if (kept === undefined) await folder.keepState(state);
+  if (stored === undefined) await folder.keepState(state);
   return { state, link };
 }

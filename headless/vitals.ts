@@ -76,7 +76,7 @@ function metricsOf(service: Service): string {
   const { replica } = peer;
   const { mesh } = peer.runtime.platform.network;
   const { ok, connected, unkept, signaling } = healthOf(service);
-  const kept = [...replica.durableClock.values()].reduce((sum, count) => sum + count, 0);
+  const stored = [...replica.durableClock.values()].reduce((sum, count) => sum + count, 0);
   const refusals = [...replica.refusals.entries(), ...mesh.refusals.entries()];
   return [
     ...metric('well', 'gauge', '1 while what comes is kept, and no copy takes its place.', ok ? 1 : 0),
@@ -88,7 +88,7 @@ function metricsOf(service: Service): string {
       signaling === 'connected' ? 1 : 0,
     ),
     ...metric('peers', 'gauge', 'Replicas that are connected.', connected),
-    ...metric('batches_kept', 'gauge', 'Batches on the disk.', kept),
+    ...metric('batches_kept', 'gauge', 'Batches on the disk.', stored),
     ...metric('batches_unkept', 'gauge', 'Batches delivered that are not on the disk yet.', unkept),
     ...metric('logs', 'gauge', 'Replicas whose logs are here.', replica.clock.size),
     ...metric('stores_put_aside', 'gauge', 'Stores that could not be read.', peer.store.putAside),

@@ -30,7 +30,7 @@ const distDir = join(dirname(dirname(fileURLToPath(import.meta.url))), 'dist');
 
 const keepAgainMs = 10_000;
 
-const say = (line: string): void => {
+const print = (line: string): void => {
   process.stdout.write(`${line}\n`);
 };
 const warn = (line: string): void => {
@@ -48,11 +48,11 @@ async function main(): Promise<void> {
     return;
   }
   if (read.value.help) {
-    say(usage);
+    print(usage);
     return;
   }
   if (read.value.version) {
-    say(version());
+    print(version());
     return;
   }
   if (read.value.staticDir !== undefined) {
@@ -94,13 +94,13 @@ async function main(): Promise<void> {
     fail(error instanceof OptionUnusable ? error.message : listenFailure(error, read.value));
     return;
   }
-  say(await greeting(server, read.value, lan));
+  print(await greeting(server, read.value, lan));
   followRenewals(server, read.value);
   if (lan) followLan(server, read.value, lan);
   const stopping = new AbortController();
   const keeping = keepSpaces(server, read.value, stopping.signal);
   const close = async (): Promise<void> => {
-    say('Stopping. Browsers will reconnect when the server is back.');
+    print('Stopping. Browsers will reconnect when the server is back.');
     stopping.abort();
     const household = await keeping;
     await household?.close();
@@ -122,7 +122,7 @@ async function main(): Promise<void> {
 async function clusterOf({ nats }: ServerOptions): Promise<Pick<SignalingServerOptions, 'createCluster'>> {
   if (nats === undefined) return {};
   const { natsCluster } = await import('./nats/cluster.ts');
-  return { createCluster: parts => natsCluster(nats, parts, say) };
+  return { createCluster: parts => natsCluster(nats, parts, print) };
 }
 
 class OptionUnusable extends Error {
@@ -177,9 +177,10 @@ async function writeApp(folder: string, { also }: ServerOptions): Promise<void> 
     fail(errorMessage(error));
     return;
   }
-  say(`The app is in ${folder}. Copy it to any host of plain files, under any path.`);
-  say(`Start ${also.join(' and ')} with --origin for that host.`);
-  if (also.some(address => address.startsWith('ws:'))) say('A page over https can use only wss: addresses.');
+  print(`The app is in ${folder}. Copy it to any host of plain files, under any path.`);
+  print(`Start ${also.join(' and ')} with --origin for that host.`);
+  if (also.some(address => address.startsWith('ws:')))
+    print('A page over https can use only wss: addresses.');
 }
 
 /** What `--keep` asks for. Most servers keep nothing, and load none of this code. */
@@ -196,7 +197,7 @@ async function keepSpaces(
     const { Household } = await import('../headless/household.ts');
     for (let tries = 0; ; tries++) {
       try {
-        return await Household.open({ links, dataDir, filesMax, server, log: { say, warn } });
+        return await Household.open({ links, dataDir, filesMax, server, log: { say: print, warn } });
       } catch (error) {
         if (!isDiskFull(error)) throw error;
         if (tries === 0) warn(`--keep: the disk of ${dataDir} is full. The copy starts once there is room.`);
@@ -232,7 +233,7 @@ function followLan(server: SignalingServer, options: ServerOptions, first: Lan):
     if (address === undefined) return;
     const lan = await lanOf({ ...options, host: address });
     if (options.tls === undefined) server.useCertificate(lan.tls);
-    say(['The address for phones has changed.', '', ...(await lanLines(server, lan))].join('\n'));
+    print(['The address for phones has changed.', '', ...(await lanLines(server, lan))].join('\n'));
   };
   const check = lanCheckOf(first.address, {
     addresses: lanAddresses,
@@ -247,7 +248,7 @@ function followRenewals(server: SignalingServer, { tls, tlsFiles }: ServerOption
   if (tls === undefined || tlsFiles === undefined) return;
   const use = (pair: KeyPair): void => {
     server.useCertificate(pair);
-    say('The renewed certificate is in use.');
+    print('The renewed certificate is in use.');
   };
   setInterval(renewalOf(tlsFiles, tls, { use, warn }), renewalCheckMs).unref();
 }

@@ -153,12 +153,12 @@ export class RelaySocket implements Member {
   refuse(reason: RefusedReason, retryAfterMs?: number): void {
     const { admission, nowMs } = this.#settings;
     if (limitReasons.has(reason)) admission.noteRefusal(this.address, nowMs());
-    this.#tell(reason, retryAfterMs);
+    this.#sendRefusal(reason, retryAfterMs);
     this.#left();
     this.#socket.close(reason === 'shutting-down' ? closeNormal : closePolicy, reason);
   }
 
-  #tell(reason: RefusedReason, retryAfterMs?: number): void {
+  #sendRefusal(reason: RefusedReason, retryAfterMs?: number): void {
     this.#settings.metrics.add('refused', reason);
     this.send({ type: 'refused', reason, ...(retryAfterMs === undefined ? {} : { retryAfterMs }) });
   }
@@ -308,7 +308,7 @@ export class RelaySocket implements Member {
   #fault(reason: Fault, waitMs?: number): void {
     const retryAfterMs = waitMs === undefined ? undefined : patience(waitMs);
     if (++this.#faults >= faultsMax) this.refuse(reason, retryAfterMs);
-    else this.#tell(reason, retryAfterMs);
+    else this.#sendRefusal(reason, retryAfterMs);
   }
 
   #sendIce(): void {

@@ -83,7 +83,7 @@ export class Rooms {
     this.#others?.occupants(topic, [...room.keys()]);
     // Processes that admit peers at the same instant can overfill a room.
     member.send({ type: 'welcome', peers: [...others].slice(0, roomPeersMax) });
-    this.#tellJoined(topic, peer, wasElsewhere);
+    this.#notifyJoined(topic, peer, wasElsewhere);
     return { ok: true, occupant };
   }
 
@@ -123,22 +123,22 @@ export class Rooms {
 
   /** `wasElsewhere`: another process had the peer before. */
   joinedElsewhere(topic: string, peer: string, wasElsewhere: boolean): void {
-    this.#tellJoined(topic, peer, wasElsewhere || this.#rooms.get(topic)?.has(peer) === true);
+    this.#notifyJoined(topic, peer, wasElsewhere || this.#rooms.get(topic)?.has(peer) === true);
   }
 
   /** The peer has lost a socket. It has left if that was its last one. */
   lostSocket(topic: string, peer: string): void {
-    if (!this.#peersOf(topic).has(peer)) this.#tell(topic, { type: 'left', peer });
+    if (!this.#peersOf(topic).has(peer)) this.#broadcast(topic, { type: 'left', peer });
   }
 
-  #tellJoined(topic: string, peer: string, wasThere: boolean): void {
-    if (wasThere) this.#tell(topic, { type: 'left', peer });
-    this.#tell(topic, { type: 'joined', peer });
+  #notifyJoined(topic: string, peer: string, wasThere: boolean): void {
+    if (wasThere) this.#broadcast(topic, { type: 'left', peer });
+    this.#broadcast(topic, { type: 'joined', peer });
   }
 
-  #tell(topic: string, news: Extract<ServerMessage, { readonly peer: string }>): void {
+  #broadcast(topic: string, message: Extract<ServerMessage, { readonly peer: string }>): void {
     for (const { peer, member } of this.#rooms.get(topic)?.values() ?? [])
-      if (peer !== news.peer) member.send(news);
+      if (peer !== message.peer) member.send(message);
   }
 
   #peersOf(topic: string): Set<string> {

@@ -15,12 +15,12 @@ import { answer } from './static.ts';
 
 type Kind = 'host' | 'origin' | 'upgrade' | 'path' | 'certificate' | 'forwarded';
 
-const sayAgainAfterMs = 10 * 60_000;
+const logAgainAfterMs = 10 * 60_000;
 /** Node's codes for a client that has seen the certificate, and refuses it. */
 const REFUSED_CERTIFICATE = /ALERT_(?:UNKNOWN_CA|BAD_CERTIFICATE|CERTIFICATE_(?:UNKNOWN|EXPIRED))$/;
 
-const quoted = (said: string | undefined): string =>
-  /^[\w.:/[\]-]{1,300}$/.test(said ?? '') ? (said ?? '') : '(unreadable)';
+const quoted = (claimed: string | undefined): string =>
+  /^[\w.:/[\]-]{1,300}$/.test(claimed ?? '') ? (claimed ?? '') : '(unreadable)';
 
 export interface HostingFaultsOptions {
   readonly admission: Pick<Admission, 'isWelcome' | 'isLimited'>;
@@ -36,7 +36,7 @@ export interface HostingFaultsOptions {
 export class HostingFaults {
   readonly #options: HostingFaultsOptions;
   #certificate: X509Certificate | undefined;
-  readonly #saidMs = new Map<Kind, number>();
+  readonly #loggedMs = new Map<Kind, number>();
 
   constructor(options: HostingFaultsOptions) {
     this.#options = options;
@@ -59,13 +59,13 @@ export class HostingFaults {
       !/^\/(?:healthz|readyz|metrics)$/.test(path) &&
       forwardedAddress(request, trustedHops) === undefined
     )
-      this.#say(
+      this.#log(
         'forwarded',
         `A request’s X-Forwarded-For has no address for --trusted-hops ${trustedHops}, so its callers share the proxy’s address and its limits. Each proxy has to append to that header. Behind another proxy, Caddy needs trusted_proxies.`,
       );
     if (path !== signalingPath) {
       if (/^\/(?!(?:s|lab)\/$)[^/].*\/$/.test(path) && headers['sec-fetch-mode'] === 'navigate')
-        this.#say(
+        this.#log(
           'path',
           'A browser asked for the app under a path. If a proxy serves it there, the proxy has to take that path off. With nginx, end the address of proxy_pass with a "/". With Caddy, use handle_path.',
         );
@@ -73,7 +73,7 @@ export class HostingFaults {
     }
     const plain = { 'x-content-type-options': 'nosniff' };
     if (headers['sec-websocket-key'] !== undefined) {
-      this.#say(
+      this.#log(
         'upgrade',
         'A WebSocket arrived without its Upgrade header, so people can’t find each other. The proxy in front has to pass it on. With nginx: proxy_http_version 1.1; proxy_set_header Upgrade $http_upgrade; proxy_set_header Connection upgrade;',
       );
@@ -95,7 +95,7 @@ export class HostingFaults {
     if (refusal === undefined) return;
     const refused = `A page of ${quoted(origin)} was refused`;
     const allow = `If the page is yours, start the server with --origin ${quoted(origin)}`;
-    this.#say(
+    this.#log(
       refusal,
       refusal === 'origin'
         ? `${refused}: no --origin names it. ${allow} as well.`
@@ -107,7 +107,7 @@ export class HostingFaults {
   handshakeFailed(code: string | undefined, name: unknown): void {
     if (!REFUSED_CERTIFICATE.test(code ?? '')) return;
     this.#checkCertificate(typeof name === 'string' ? name : undefined);
-    this.#say(
+    this.#log(
       'certificate',
       `A browser refused the certificate. It is for ${this.#names()}. People have to use such an address, and their devices have to trust its issuer.`,
     );
@@ -119,17 +119,17 @@ export class HostingFaults {
     const { validFrom, validTo } = certificate;
     const nowMs = this.#options.wallMs();
     if (nowMs > Date.parse(validTo))
-      this.#say(
+      this.#log(
         'certificate',
         `The certificate expired on ${validTo}. Renew it: the server then loads the new files.`,
       );
     else if (nowMs < Date.parse(validFrom))
-      this.#say(
+      this.#log(
         'certificate',
         `The certificate is not valid before ${validFrom}. Check this computer’s clock.`,
       );
     else if (quoted(name) === name && certificate.checkHost(name, { subject: 'never' }) === undefined)
-      this.#say(
+      this.#log(
         'certificate',
         `A browser refused the certificate: it came to ${name}, and the certificate is for ${this.#names()}.`,
       );
@@ -144,10 +144,10 @@ export class HostingFaults {
     return this.#options.hasOrigins ? 'origin' : 'host';
   }
 
-  #say(kind: Kind, line: string): void {
+  #log(kind: Kind, line: string): void {
     const nowMs = this.#options.wallMs();
-    if (Math.abs(nowMs - (this.#saidMs.get(kind) ?? -Infinity)) < sayAgainAfterMs) return;
-    this.#saidMs.set(kind, nowMs);
+    if (Math.abs(nowMs - (this.#loggedMs.get(kind) ?? -Infinity)) < logAgainAfterMs) return;
+    this.#loggedMs.set(kind, nowMs);
     this.#options.warn(line);
   }
 }

@@ -33,7 +33,7 @@ export class FolderCheck {
 
   constructor(options: FolderCheckOptions) {
     this.#options = options;
-    options.bus.subscribe(subject, text => void this.#heard(text));
+    options.bus.subscribe(subject, text => void this.#receive(text));
     this.#timer = setInterval(() => void this.#announce(), options.everyMs).unref();
   }
 
@@ -56,7 +56,7 @@ export class FolderCheck {
     } else if (await markers.leave(this.#id)) bus.publish(subject, `${this.#id} marked`);
   }
 
-  async #heard(text: string): Promise<void> {
+  async #receive(text: string): Promise<void> {
     const { log, markers, nowMs } = this.#options;
     const [, id, state] = /^([0-9a-f]{32}) (marked|none)$/.exec(text) ?? [];
     if (id === undefined || this.#missing.size >= processesMax) return;

@@ -15,7 +15,7 @@ export const isPushService = ({ protocol, host, username, password }: URL): bool
 export const isLocalContact = (contact: string): boolean => /[@.](?:localhost|local)$/i.test(contact);
 
 const answerWithinMs = 10_000;
-const keptSeconds = 3 * 24 * 3600;
+const ttlSeconds = 3 * 24 * 3600;
 
 export interface ServiceAnswer {
   readonly outcome: ServiceOutcome;
@@ -47,7 +47,7 @@ export async function callService(
     authorization,
     'content-encoding': 'aes128gcm',
     'content-type': 'application/octet-stream',
-    ttl: String(keptSeconds),
+    ttl: String(ttlSeconds),
     // A dozing Android phone defers anything less.
     urgency: 'high',
   };

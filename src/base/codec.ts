@@ -317,31 +317,31 @@ export function decodeTwice<T>(bytes: Uint8Array, read: (reader: Reader) => T): 
   if (pass !== 'none' || bytes.length <= readAtOnceMax) return decode(bytes, read);
   try {
     pass = 'look';
-    const looked = decode(bytes, read);
+    const validated = decode(bytes, read);
     pass = 'keep';
-    return looked.ok ? decode(bytes, read) : looked;
+    return validated.ok ? decode(bytes, read) : validated;
   } finally {
     pass = 'none';
   }
 }
 
 /**
- * Like `decodeTwice`, for a state whose parts refer to each other. `look` goes through the whole input,
+ * Like `decodeTwice`, for a state whose parts refer to each other. `validate` goes through the whole input,
  * however short, and refuses anything that `read` could not handle; it keeps only a few bytes per input byte.
  * `read` then trusts what it finds. Inside an outer validating pass, nothing is read, and the value is
  * `undefined`.
  */
 export function decodeLooked<T>(
   bytes: Uint8Array,
-  look: (reader: Reader) => void,
+  validate: (reader: Reader) => void,
   read: (reader: Reader) => T,
 ): Decoded<T> {
   if (pass === 'keep') return decode(bytes, read);
   const outside = pass;
   try {
     pass = 'look';
-    const looked = decode(bytes, look);
-    if (!looked.ok) return looked;
+    const validated = decode(bytes, validate);
+    if (!validated.ok) return validated;
     if (outside === 'look') return { ok: true, value: undefined as T };
     pass = 'keep';
     return decode(bytes, read);

@@ -57,8 +57,8 @@ export function replicaIdOf(
   tabIndex: number,
   incarnation: number,
 ): ReplicaId {
-  const place = utf8(`${String(tabIndex)}.${String(incarnation)}`);
-  return hashedId(crypto, 'peerloom/replica', [devicePublicKey, fromHex(spaceId), place]) as ReplicaId;
+  const suffix = utf8(`${String(tabIndex)}.${String(incarnation)}`);
+  return hashedId(crypto, 'peerloom/replica', [devicePublicKey, fromHex(spaceId), suffix]) as ReplicaId;
 }
 
 /**

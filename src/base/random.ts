@@ -39,8 +39,8 @@ export class SeededRandom implements Random {
     const range = wide ? 2 ** 53 : TWO_32;
     const evenUpTo = range - (range % below);
     for (;;) {
-      const drawn = wide ? (this.#next() % 2 ** 21) * TWO_32 + this.#next() : this.#next();
-      if (drawn < evenUpTo) return drawn % below;
+      const sample = wide ? (this.#next() % 2 ** 21) * TWO_32 + this.#next() : this.#next();
+      if (sample < evenUpTo) return sample % below;
     }
   }
 

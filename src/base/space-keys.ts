@@ -52,17 +52,17 @@ export function spaceKeysFrom(derived: readonly Derived[]): SpaceKeys {
 
 /**
  * A new space's secret names the device that makes it: its second half is a hash of the first and of the
- * device's key. So the others can follow that device's first access list unasked. `chance`: 16 random bytes.
+ * device's key. So the others can follow that device's first access list unasked. `randomBytes`: 16 random bytes.
  */
 export function foundedSecret(
   crypto: Crypto,
   deviceKey: Uint8Array,
-  chance: Uint8Array,
+  randomBytes: Uint8Array,
 ): Uint8Array<ArrayBuffer> {
-  return concatBytes(chance, crypto.sha256(founderMessage(deviceKey, chance)).subarray(0, 16));
+  return concatBytes(randomBytes, crypto.sha256(founderMessage(deviceKey, randomBytes)).subarray(0, 16));
 }
-export function founderMessage(deviceKey: Uint8Array, chance: Uint8Array): Uint8Array<ArrayBuffer> {
-  return concatBytes(utf8('peerloom/founder'), chance, deviceKey);
+export function founderMessage(deviceKey: Uint8Array, randomBytes: Uint8Array): Uint8Array<ArrayBuffer> {
+  return concatBytes(utf8('peerloom/founder'), randomBytes, deviceKey);
 }
 export function isFounderOf(crypto: Crypto, secret: Uint8Array, deviceKey: Uint8Array): boolean {
   return equalBytes(secret, foundedSecret(crypto, deviceKey, secret.subarray(0, 16)));
@@ -102,15 +102,16 @@ export function encodeLinkFragment(secret: Uint8Array, locked?: RestrictedLink):
  * list can end so, since only its bytes fill their last character. That character holds the seed's last six
  * bits.
  */
-export function drawLinkSeed(draw: () => Uint8Array): Uint8Array {
+export function drawLinkSeed(generate: () => Uint8Array): Uint8Array {
   for (;;) {
-    const seed = draw();
+    const seed = generate();
     if (!/[-_]$/.test(toBase64Url(seed.subarray(-3)))) return seed;
   }
 }
 
 export interface SpaceLink {
   readonly secret: Uint8Array<ArrayBuffer>;
+  /** Set for a link to a restricted space: one with an access list. */
   readonly locked?: RestrictedLink;
 }
 
@@ -129,16 +130,16 @@ export function decodeLinkFragment(text: string): LinkFragment {
   // Most words are base64url too. A link of any version has a small version number and a secret.
   if (version > linkVersionMax || bytes.length < 2 + secretBytes) return { ok: false, reason: 'malformed' };
   if (version !== 1 && version !== 2) return { ok: false, reason: 'newer-version' };
-  const isLocked = version === 2;
-  const kind = isLocked ? flagged & ~erasedFlag : flagged;
+  const isRestricted = version === 2;
+  const kind = isRestricted ? flagged & ~erasedFlag : flagged;
   const edits = kind === linkKinds.edit;
-  if (!edits && !(isLocked && kind === linkKinds.read)) return { ok: false, reason: 'unknown-kind' };
-  const from = isLocked ? 2 + idBytes : 2;
+  if (!edits && !(isRestricted && kind === linkKinds.read)) return { ok: false, reason: 'unknown-kind' };
+  const from = isRestricted ? 2 + idBytes : 2;
   const to = from + secretBytes;
-  const end = to + (isLocked && edits ? seedBytes : 0);
+  const end = to + (isRestricted && edits ? seedBytes : 0);
   if (bytes.length !== end + (kind === flagged ? 0 : 2)) return { ok: false, reason: 'malformed' };
   const secret = bytes.slice(from, to);
-  if (!isLocked) return { ok: true, secret };
+  if (!isRestricted) return { ok: true, secret };
   const spaceId = toHex(bytes.subarray(2, from)) as SpaceId;
   const generation = bytes.subarray(end).reduce((sum, byte) => 256 * sum + byte, 0);
   return {

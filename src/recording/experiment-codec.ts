@@ -73,8 +73,8 @@ export function readWritten(reader: Reader): unknown {
     atMs += reader.varUint(forMsMax);
     steps.push({ atMs, ...readAction(reader, places) });
   }
-  const told = story === '' ? {} : { story };
-  return { version: 1, seed, devices, rules, text, places, forMs, steps, ...told };
+  const withStory = story === '' ? {} : { story };
+  return { version: 1, seed, devices, rules, text, places, forMs, steps, ...withStory };
 }
 
 /** Each flag announces a further field, or is itself a rule's value. */

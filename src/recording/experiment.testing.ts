@@ -13,12 +13,12 @@ const places = ['10 o’clock', 'boat', 'Court 1'];
 function actionsOf(devices: number, isHonest: boolean): fc.Arbitrary<Action> {
   const device = fc.nat(devices - 1);
   const place = fc.constantFrom(...places);
-  const parted = fc
+  const partitioned = fc
     .array(fc.nat(2), { minLength: devices, maxLength: devices })
     .map(sides => [0, 1, 2].map(side => sides.flatMap((of, one) => (of === side ? [one] : []))))
     .map(groups => groups.filter(({ length }) => length > 0));
   return fc.oneof(
-    fc.record({ type: fc.constant('part' as const), groups: parted }),
+    fc.record({ type: fc.constant('part' as const), groups: partitioned }),
     fc.record({
       type: fc.constant('link' as const),
       from: device,

@@ -64,14 +64,14 @@ export function openLink(fragment: string): OpenedLink {
   const read = inflated && decode(inflated, readLinked);
   if (read?.ok !== true) return { type: 'damaged' };
   const { hash, atMs, written } = read.value;
-  const played = readExperiment(written);
-  if (!played.ok) return { type: 'refused', reason: played.reason };
-  return { type: 'moment', experiment: played.experiment, atMs, hash };
+  const validated = readExperiment(written);
+  if (!validated.ok) return { type: 'refused', reason: validated.reason };
+  return { type: 'moment', experiment: validated.experiment, atMs, hash };
 }
 
 /** Whether today's code gives the run that the link's maker saw. */
-export const isPlayedAlike = ({ hash }: Pick<Linked, 'hash'>, played: Pick<Recording, 'hash'>): boolean =>
-  hash === played.hash;
+export const isPlayedAlike = ({ hash }: Pick<Linked, 'hash'>, recording: Pick<Recording, 'hash'>): boolean =>
+  hash === recording.hash;
 
 function readLinked(reader: Reader) {
   return { hash: reader.id(hashBytes), atMs: reader.varUint(forMsMax), written: readWritten(reader) };

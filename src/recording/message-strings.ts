@@ -14,8 +14,11 @@ export function saidIn(bytes: Uint8Array): Said {
   const parts = unbundled(bytes);
   if (parts[0] !== bytes) {
     // What the others waited for comes last.
-    const said = parts.map(saidIn).reverse();
-    return { kind: said[0]?.kind ?? 'members', words: said.map(({ words }) => words).join(' + ') };
+    const descriptions = parts.map(saidIn).reverse();
+    return {
+      kind: descriptions[0]?.kind ?? 'members',
+      words: descriptions.map(({ words }) => words).join(' + '),
+    };
   }
   if (isRaftGroupMessage(bytes)) {
     const decoded = decodeRaftGroupMessage(bytes);
@@ -66,8 +69,8 @@ function ofGroup(message: RaftGroupMessage): Said {
     case 'charter':
       return { kind: 'members', words: message.type };
     case 'relayed': {
-      const said = saidIn(message.relayed.bytes);
-      return { kind: said.kind, words: `${said.words}, passed on` };
+      const description = saidIn(message.relayed.bytes);
+      return { kind: description.kind, words: `${description.words}, passed on` };
     }
     case 'frame': {
       // After the epoch: 0 is a message of Raft, anything else a piece of a snapshot.

@@ -31,7 +31,7 @@ interface Titled {
 
 export interface TableBlock extends Titled {
   readonly type: 'table';
-  /** Of the cells; the column of the heads has no name. */
+  /** The names of the cells' columns; the column of the heads has no name. */
   readonly columns?: readonly string[] | undefined;
   readonly rows: readonly { readonly head: Cell; readonly cells: readonly Cell[] }[];
 }

@@ -2,6 +2,8 @@
  * The recording of one run of an experiment. All that the Lab shows is read from here, at any moment, and all
  * of it was reported by the cores or measured at their ports. Lists are in the order in which things
  * happened; every time is in virtual milliseconds from the beginning.
+ *
+ * Members named `words` hold a text for display. The name is part of the recording's JSON.
  */
 import type { DeviceIndex, Experiment, LinkState } from './experiment.ts';
 import type { Badge, Frame } from './picture.ts';

@@ -22,9 +22,9 @@ interface Event {
   readonly sent?: object;
 }
 
-type Told = Pick<Recording, 'experiment' | 'messages' | 'knots' | 'bookings'>;
+type Exported = Pick<Recording, 'experiment' | 'messages' | 'knots' | 'bookings'>;
 
-export function shivizLog({ experiment, messages, knots, bookings }: Told): string {
+export function shivizLog({ experiment, messages, knots, bookings }: Exported): string {
   const hosts = experiment.devices.map(plain);
   const nameOf = (device: DeviceIndex): string => hosts[device] ?? '';
   const events: Event[] = [
@@ -36,13 +36,13 @@ export function shivizLog({ experiment, messages, knots, bookings }: Told): stri
       const { from, to, words, sentMs, arrivedMs } = message;
       const sends = { device: from, atMs: sentMs, words: `sends ${words} to ${nameOf(to)}`, sent: message };
       if (arrivedMs === undefined) return [sends];
-      const hears = {
+      const receipt = {
         device: to,
         atMs: arrivedMs,
         words: `hears ${words} of ${nameOf(from)}`,
         heard: message,
       };
-      return [sends, hears];
+      return [sends, receipt];
     }),
   ];
   const clocks = hosts.map(() => new Map<string, number>());

@@ -37,7 +37,7 @@ export interface SyncChecker<P = ReplicaProcess> extends Checker<P> {
   /** It has received something that it has not handled yet. */
   heard?(process: P, event: TransportEvent): void;
   /** Its Raft group has an event for the app. */
-  told?(process: P, told: RaftGroupEvent): void;
+  told?(process: P, event: RaftGroupEvent): void;
   /** A transaction was handed to the disk. */
   keeping?(process: P, transaction: StoreTransaction): void;
   /** The disk has stored it, and confirms that if the process is still running. */
@@ -60,10 +60,10 @@ export function must(holds: boolean, invariant: string, message: () => string): 
   if (!holds) throw new Violation(invariant, message());
 }
 
-/** Runs `play`, and returns the violation that an assertion or a checker reports, if any. */
-export function violationOf(play: () => void): Violation | undefined {
+/** Calls `run`, and returns the violation that an assertion or a checker reports, if any. */
+export function violationOf(run: () => void): Violation | undefined {
   try {
-    play();
+    run();
     return undefined;
   } catch (error) {
     if (error instanceof Violation) return error;

@@ -186,8 +186,8 @@ export class Disk {
   corrupt({ key, record }: DiskRow, at: number, flip: number): void {
     assert(flip > 0 && flip < 256, 'corruption changes something');
     const bytes = record.slice();
-    const place = at % bytes.length;
-    bytes[place] = (bytes[place] ?? 0) ^ flip;
+    const offset = at % bytes.length;
+    bytes[offset] = (bytes[offset] ?? 0) ^ flip;
     this.overwrite('batch', key, bytes);
   }
   overwrite(kind: Kind, key: Uint8Array, record: Uint8Array): void {

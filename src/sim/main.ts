@@ -25,7 +25,7 @@ const { values, positionals } = parseArgs({
   },
 });
 
-const say = (line: object): void => {
+const print = (line: object): void => {
   process.stdout.write(`${JSON.stringify(line)}\n`);
 };
 
@@ -36,10 +36,10 @@ function chosen(): Scenario | AsyncScenario {
   return scenario;
 }
 
-const playSeed = (seed: string, trace?: (line: string) => void): Outcome | Promise<Outcome> =>
+const runSeed = (seed: string, trace?: (line: string) => void): Outcome | Promise<Outcome> =>
   chosen().run(seed, Number(values.minutes), trace);
 
-function told({ seed, violation, atMs, counts, hash }: Outcome, cpuMs: number): object {
+function reportOf({ seed, violation, atMs, counts, hash }: Outcome, cpuMs: number): object {
   const broken =
     violation === undefined
       ? {}
@@ -52,32 +52,32 @@ function told({ seed, violation, atMs, counts, hash }: Outcome, cpuMs: number): 
 }
 
 /** Runs the seeds from standard input, one a line; the next arrives when this one is reported. */
-async function playSeeds(): Promise<void> {
+async function runSeeds(): Promise<void> {
   for await (const seed of createInterface({ input: process.stdin })) {
     const before = process.cpuUsage();
-    const outcome = await playSeed(seed);
+    const outcome = await runSeed(seed);
     // The CPU time of all its threads: on a busy machine, wall time mostly measures other processes.
     const { user, system } = process.cpuUsage(before);
-    say(told(outcome, (user + system) / 1000));
+    print(reportOf(outcome, (user + system) / 1000));
   }
 }
 
 async function shrink(): Promise<void> {
   const scenario = chosen();
   if (scenario.shrink === undefined) throw new Error(`--shrink does not support "${scenario.name}".`);
-  say((await scenario.shrink(values.seed, Number(values.minutes))) ?? {});
+  print((await scenario.shrink(values.seed, Number(values.minutes))) ?? {});
 }
 
 async function trace(): Promise<void> {
   const file = createWriteStream(values.file);
-  const outcome = await playSeed(values.seed, line => file.write(`${line}\n`));
+  const outcome = await runSeed(values.seed, line => file.write(`${line}\n`));
   file.end();
-  say(told(outcome, 0));
+  print(reportOf(outcome, 0));
 }
 
 switch (positionals[0]) {
   case 'play':
-    await playSeeds();
+    await runSeeds();
     break;
   case 'shrink':
     await shrink();
@@ -86,10 +86,10 @@ switch (positionals[0]) {
     await trace();
     break;
   case 'exhaust':
-    for (const result of exhaust()) say(result);
+    for (const result of exhaust()) print(result);
     break;
   case 'list':
-    for (const scenario of scenarios) say(scenario);
+    for (const scenario of scenarios) print(scenario);
     break;
   default:
     throw new Error('Say one of play, shrink, trace, exhaust, list.');

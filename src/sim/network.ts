@@ -355,14 +355,14 @@ export class Session {
 
   hearsOf(peer: LinkId): void {
     this.#dialer.present(peer, this.nowMs);
-    this.#met(peer, true);
+    this.#discovered(peer, true);
   }
   hearsNoMoreOf(peer: LinkId): void {
     this.#dialer.absent(peer);
-    this.#met(peer, false);
+    this.#discovered(peer, false);
   }
   /** Reports a discovered session later, since the cause may be an input of this very process. */
-  #met(session: LinkId, isMet: boolean): void {
+  #discovered(session: LinkId, isMet: boolean): void {
     this.#network.schedule.at(this.nowMs, () => {
       this.#events.whenAwake('data', () => {
         this.#events.event({ type: 'met', session, isMet });

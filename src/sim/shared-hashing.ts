@@ -17,11 +17,11 @@ interface Entry {
 export function sharedHashing(crypto: Crypto): Crypto {
   const table = new Array<Entry | undefined>(entriesMax).fill(undefined);
   const sha256 = (bytes: Uint8Array): Uint8Array => {
-    const slot = slotOf(bytes);
-    const known = table[slot];
+    const index = indexOf(bytes);
+    const known = table[index];
     if (known !== undefined && equalBytes(known.input, bytes)) return known.digest;
     const digest = crypto.sha256(bytes);
-    table[slot] = { input: bytes.slice(), digest };
+    table[index] = { input: bytes.slice(), digest };
     return digest;
   };
   return {
@@ -36,7 +36,7 @@ export function sharedHashing(crypto: Crypto): Crypto {
 }
 
 /** The table index: a hash of some bytes from the end, where a batch's operations are. */
-function slotOf(bytes: Uint8Array): number {
+function indexOf(bytes: Uint8Array): number {
   let hash = bytes.length;
   for (let i = bytes.length - 1; i >= 0; i -= i > 96 ? 7 : 1)
     hash = Math.imul(hash ^ (bytes[i] as number), 0x01000193);

@@ -1,3 +1,4 @@
+/** Runs the programs of `examples/` for tests. */
 import { execFile, type ChildProcess } from 'node:child_process';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';

@@ -50,6 +50,6 @@ export async function openSpace(given: NodeOptions): Promise<Space> {
     );
   checkOptions(options);
   const { secret, locked } = link === undefined ? {} : invitationOf(link);
-  const place = { secret, locked, moved, signalingUrls: signaling, dataDir: folder };
-  return Space.open(runtime => openInFolder(place, runtime), options);
+  const folderOptions = { secret, locked, moved, signalingUrls: signaling, dataDir: folder };
+  return Space.open(runtime => openInFolder(folderOptions, runtime), options);
 }

@@ -10,7 +10,7 @@
  */
 export type OpenFailureReason = 'link' | 'newer-link' | 'busy' | 'disk' | 'unsupported';
 
-const words: Readonly<Record<OpenFailureReason, string>> = {
+const messages: Readonly<Record<OpenFailureReason, string>> = {
   link: 'this is no link of a space',
   'newer-link': 'the link is of a later version',
   busy: 'it is open elsewhere',
@@ -22,7 +22,7 @@ const words: Readonly<Record<OpenFailureReason, string>> = {
 export class OpenFailure extends Error {
   override readonly name = 'OpenFailure';
   readonly reason: OpenFailureReason;
-  constructor(reason: OpenFailureReason, cause?: unknown, explanation: string = words[reason]) {
+  constructor(reason: OpenFailureReason, cause?: unknown, explanation: string = messages[reason]) {
     super(`the space cannot be opened: ${explanation}`, { cause });
     this.reason = reason;
   }

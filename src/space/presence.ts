@@ -88,14 +88,14 @@ export class Presence {
     const states = this.#transient.statesOf(topic);
     const found = new Map<ReplicaId, Profile & { readonly away?: boolean | undefined }>();
     for (const { replicaId, state } of replica.status().peers) {
-      const said = replica.presenceOf(replicaId);
-      if (said !== undefined && state !== 'gone') found.set(replicaId, said);
+      const presence = replica.presenceOf(replicaId);
+      if (presence !== undefined && state !== 'gone') found.set(replicaId, presence);
     }
     // Members that are reached only through other peers.
     for (const { replicaId, state, name, colour, visible } of found.size > 0 ? replica.members() : []) {
-      const said = replica.presenceOf(replicaId);
-      if (state === 'alive' || (state === 'suspect' && said !== undefined))
-        found.set(replicaId, said ?? { name, colour, away: !visible });
+      const presence = replica.presenceOf(replicaId);
+      if (state === 'alive' || (state === 'suspect' && presence !== undefined))
+        found.set(replicaId, presence ?? { name, colour, away: !visible });
     }
     return Array.from(found, ([id, { name, colour, away }]) => {
       const [present, state] = [{ id, name, colour, away: away === true }, states.get(id)];

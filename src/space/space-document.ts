@@ -69,7 +69,7 @@ export class SpaceDocument<Shape = unknown> {
     this.#values = edits.documents.valuesOf(documentId);
     this.#textIdOf = textIdOf;
     this.#spoilt = spoilt;
-    edits.follow(documentId, changed => this.#heard(changed));
+    edits.follow(documentId, changed => this.#receive(changed));
   }
 
   /**
@@ -141,7 +141,7 @@ export class SpaceDocument<Shape = unknown> {
     if (text === undefined) {
       text = new SpaceText(this.#edits, this.#textIdOf(name));
       this.#texts.set(name, text);
-      this.#edits.follow(text.session.documentId, changed => this.#heard(changed, name));
+      this.#edits.follow(text.session.documentId, changed => this.#receive(changed, name));
     }
     return text;
   }
@@ -205,7 +205,7 @@ export class SpaceDocument<Shape = unknown> {
   }
 
   /** `name`: that of the text, if it is one. */
-  #heard(changed: Changed, name?: string): Iterable<Subscriber> {
+  #receive(changed: Changed, name?: string): Iterable<Subscriber> {
     const { local } = changed;
     if (changed.type === 'text') {
       if (name !== undefined) this.#queue({ path: [name], kind: 'text', changes: changed.changes, local });

@@ -168,8 +168,8 @@ export class Space {
   }
 
   /**
-   * Opens the space elsewhere, including in the app. Anyone who has it can do what this device can:
-   * read, and write unless it came by a reading link. Empty while `locks` can give none.
+   * Opens the space elsewhere, including in the app. Anyone who has it can do what this device can: read, and
+   * write unless it joined by a reading link. Empty while `locks` can give none.
    */
   get link(): string {
     const link = this.runtime.locks.shareLink();

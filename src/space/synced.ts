@@ -10,14 +10,14 @@ import type { Locks } from './access/api.ts';
 /** @internal */
 export class Synced {
   readonly #driver: ReplicaDriver;
-  readonly #locks: Locks;
+  readonly #access: Locks;
   readonly #nameCounts: ReadonlyMap<string, number>;
   readonly #caughtUp = new WeakSet<Link>();
 
-  constructor(driver: ReplicaDriver, locks: Locks, nameCounts: ReadonlyMap<string, number>) {
+  constructor(driver: ReplicaDriver, access: Locks, nameCounts: ReadonlyMap<string, number>) {
     this.#nameCounts = nameCounts;
     this.#driver = driver;
-    this.#locks = locks;
+    this.#access = access;
     driver.subscribe(() => {
       for (const link of driver.replica.links) {
         if (link.resyncing || link.silent) this.#caughtUp.delete(link);
@@ -31,7 +31,7 @@ export class Synced {
     const { replica } = this.#driver;
     if (replica.verification.type === 'promised') return false;
     const links = online ? [...replica.links].filter(link => !link.resyncing && !link.silent) : [];
-    if (links.length === 0) return copies.known === 1 && this.#locks.state.isFounder;
+    if (links.length === 0) return copies.known === 1 && this.#access.state.isFounder;
     return links.every(link => this.#caughtUp.has(link));
   }
 
@@ -41,7 +41,7 @@ export class Synced {
    */
   get #hasHistory(): boolean {
     const { replica } = this.#driver;
-    const { founder, lock } = this.#locks.state;
+    const { founder, lock } = this.#access.state;
     if (founder !== undefined || lock !== undefined) return true;
     return [...replica.clock].some(
       ([name, count]) =>

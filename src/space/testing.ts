@@ -69,14 +69,14 @@ export class TestNetwork {
     const link = await given;
     const { secret, locked } = link === undefined ? {} : invitationOf(link);
     const folder = await (this.#folder ??= mkdtemp(join(tmpdir(), 'peerloom-test-')));
-    const place = {
+    const folderOptions = {
       secret,
       locked,
       signalingUrls: [],
       dataDir: join(folder, String(this.#devices.get(device))),
       connect: this.#network.connect.bind(this.#network, device),
     };
-    const space = await Space.open(runtime => openInFolder(place, runtime), options);
+    const space = await Space.open(runtime => openInFolder(folderOptions, runtime), options);
     this.#spaces.push(space);
     return space;
   }

@@ -1,3 +1,4 @@
+/** Promises that wait for a condition on a replica, with or without a deadline. */
 import type { ReplicaDriver } from '../replica/replica-driver.ts';
 
 export type Watched = Pick<ReplicaDriver, 'subscribe' | 'isClosed'>;

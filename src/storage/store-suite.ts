@@ -138,7 +138,7 @@ export function storeSuite(name: string, open: () => Promise<OpenedStores>): voi
     const snapshotOf = (mark: number, ...clock: [ReplicaId, number][]): Snapshot => {
       return { clock: new Map(clock), state: Uint8Array.of(mark, 2, 3) };
     };
-    const places = (batches: readonly StoredBatch[]) =>
+    const positions = (batches: readonly StoredBatch[]) =>
       batches.map(({ replicaId, sequence, batchId }) => [replicaId, sequence, batchId[0]]);
 
     test('[STORE15] one resumes from the last snapshot, and what batches lie beyond it', async () => {
@@ -157,14 +157,14 @@ export function storeSuite(name: string, open: () => Promise<OpenedStores>): voi
         ]),
       );
       expect([...(resumed.snapshot?.state ?? [])]).toEqual([7, 2, 3]);
-      expect(places(resumed.batches)).toEqual([
+      expect(positions(resumed.batches)).toEqual([
         [alice, 2, 'c'],
         [alice, 3, 'c'],
         [carol, 0, 'c'],
       ]);
       // Both batches of a fork are there.
       await first.commit({ batches: [batchOf(alice, 2, 'd')], durability: 'relaxed' });
-      expect(places((await first.resume()).batches).slice(0, 2)).toEqual([
+      expect(positions((await first.resume()).batches).slice(0, 2)).toEqual([
         [alice, 2, 'c'],
         [alice, 2, 'd'],
       ]);

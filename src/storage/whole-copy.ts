@@ -1,3 +1,4 @@
+/** Whether this device has every piece of a file. */
 import type { CopyRecord } from './file-store.ts';
 
 export const isWhole = (record: CopyRecord | undefined): boolean =>

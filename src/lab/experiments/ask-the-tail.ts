@@ -1,3 +1,4 @@
+/** The Lab's experiment “Chain replication and CRAQ”, with its story. */
 import type { Expectation, Story } from '../story.ts';
 import { ask } from './ask.ts';
 import { endsWith } from './expectations.ts';

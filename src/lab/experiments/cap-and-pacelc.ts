@@ -1,3 +1,4 @@
+/** The Lab's experiment “Under the partition: Cleo’s requests”, with its story. */
 import type { Settings, Step } from '../../recording/experiment.ts';
 import type { Span } from '../../recording/picture.ts';
 import type { Recording } from '../../recording/recording.ts';

@@ -1,3 +1,4 @@
+/** The Lab's experiment “Lamport, vector and hybrid clocks”, with its story. */
 import type { Story } from '../story.ts';
 import { endsReading } from './expectations.ts';
 import { byAuthor, byDevice } from './views.ts';

@@ -1,3 +1,4 @@
+/** The Lab's experiment “Consistency models: a map”, with its story. */
 import type { Step } from '../../recording/experiment.ts';
 import type { Change, Expectation, Story } from '../story.ts';
 import { ask } from './ask.ts';

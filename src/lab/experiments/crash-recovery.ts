@@ -1,3 +1,4 @@
+/** The Lab's experiment “Crash-stop against crash-recovery”, with its story. */
 import type { Story } from '../story.ts';
 import { logs } from './views.ts';
 

@@ -1,3 +1,4 @@
+/** The Lab's experiment “What it costs when this is false”, with its story. */
 import type { Belief, Rules } from '../../recording/experiment.ts';
 import type { Change, Comparison, Story } from '../story.ts';
 import { endsReading, endsTold, endsWith } from './expectations.ts';
@@ -62,9 +63,9 @@ const costs: Comparison = {
     change: without(belief),
   })),
   measure: ({ verdicts }) => {
-    const said = verdicts.map(verdict => verdict.words).join(' ');
+    const verdictText = verdicts.map(verdict => verdict.words).join(' ');
     return [/every page after ([\d.]+ s)/, /’s after ([\d.]+ s)/, /([\d.]+) MB/].map(
-      figure => figure.exec(said)?.[1] ?? 'never',
+      figure => figure.exec(verdictText)?.[1] ?? 'never',
     );
   },
 };

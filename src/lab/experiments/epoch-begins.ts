@@ -1,3 +1,4 @@
+/** The Lab's experiment “Zab: epochs and synchronization”, with its story. */
 import type { Story } from '../story.ts';
 import { confirms, endsTold, isEver, neverTold } from './expectations.ts';
 import { logs } from './views.ts';

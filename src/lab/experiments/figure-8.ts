@@ -1,3 +1,4 @@
+/** The Lab's experiment “Raft: Figure 8 and the commit rule”, with its story. */
 import type { Step } from '../../recording/experiment.ts';
 import type { Change, Story } from '../story.ts';
 import { ask } from './ask.ts';

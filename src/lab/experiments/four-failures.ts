@@ -1,3 +1,4 @@
+/** The Lab's experiment “Failure models: crash, omission, partition, Byzantine”, with its story. */
 import type { Recording } from '../../recording/recording.ts';
 import type { Story } from '../story.ts';
 import { confirms, endsWith } from './expectations.ts';

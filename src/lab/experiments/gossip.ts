@@ -1,3 +1,4 @@
+/** The Lab's experiment “Gossip: N members in O(log N) rounds”, with its story. */
 import type { Story } from '../story.ts';
 import { endsWith } from './expectations.ts';
 import { ask } from './ask.ts';

@@ -1,3 +1,4 @@
+/** The Lab's experiment “Leases and fencing tokens”, with its story. */
 import type { Cell } from '../../recording/picture.ts';
 import type { Recording } from '../../recording/recording.ts';
 import type { Story } from '../story.ts';

@@ -1,16 +1,17 @@
+/** The Lab's experiment “Interval tree clocks”, with its story. */
 import type { Step } from '../../recording/experiment.ts';
 import type { Story } from '../story.ts';
 import { ask } from './ask.ts';
 import { endsWith } from './expectations.ts';
 
-const guests = [1, 2, 3];
+const visitors = [1, 2, 3];
 const [visits, visitEveryMs] = [12, 700];
 
 /** Three visitors take turns, and their visits overlap. The last two stay. */
 const steps = Array.from({ length: visits }, (_, visit): readonly Step[] => {
-  const [guest = 0, atMs] = [guests[visit % guests.length], 1000 + visit * visitEveryMs];
-  const leaves = visit < visits - 2 ? [ask(atMs + 1750, guest, 'leave')] : [];
-  return [ask(atMs, guest, 'enter'), ask(atMs + 300, guest, 'edit'), ...leaves];
+  const [visitor = 0, atMs] = [visitors[visit % visitors.length], 1000 + visit * visitEveryMs];
+  const leaves = visit < visits - 2 ? [ask(atMs + 1750, visitor, 'leave')] : [];
+  return [ask(atMs, visitor, 'enter'), ask(atMs + 300, visitor, 'edit'), ...leaves];
 })
   .flat()
   .sort((a, b) => a.atMs - b.atMs);

@@ -1,3 +1,4 @@
+/** The Lab's experiment “Raft: leader election”, with its story. */
 import type { Story } from '../story.ts';
 import { endsTold, isEver } from './expectations.ts';
 import { byDevice } from './views.ts';

@@ -1,3 +1,4 @@
+/** The Lab's experiment “Two-phase locking and serializable snapshot isolation”, with its story. */
 import type { Change, Story } from '../story.ts';
 import { ask } from './ask.ts';
 import { endsWith } from './expectations.ts';

@@ -1,3 +1,4 @@
+/** The Lab's experiment “Raft: log replication and repair”, with its story. */
 import type { Story } from '../story.ts';
 import { ask } from './ask.ts';
 import { endsWith, isEver } from './expectations.ts';

@@ -1,3 +1,4 @@
+/** The Lab's experiment “Basic Paxos: proposer, acceptor, learner”, with its story. */
 import type { Recording } from '../../recording/recording.ts';
 import type { Story } from '../story.ts';
 import { confirms, endsTold } from './expectations.ts';

@@ -1,3 +1,4 @@
+/** The Lab's experiment “Byzantine fault tolerance: Tendermint”, with its story. */
 import type { Story } from '../story.ts';
 import { endsTold, endsWith, neverTold } from './expectations.ts';
 import { alertOf, owners } from './views.ts';

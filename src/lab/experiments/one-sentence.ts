@@ -1,3 +1,4 @@
+/** The Lab's experiment “CRDTs: RGA text against last-writer-wins”, with its story. */
 import type { Story } from '../story.ts';
 import { endsReading, endsWith } from './expectations.ts';
 import { byAuthor, byDevice } from './views.ts';

@@ -1,3 +1,4 @@
+/** The Lab's experiment “The same requests, by N/R/W”, with its story. */
 import type { Comparison, Story } from '../story.ts';
 import { ask } from './ask.ts';
 import { endsWith } from './expectations.ts';

@@ -1,3 +1,4 @@
+/** The Lab's experiment “Asynchronous and synchronous replication”, with its story. */
 import type { Step } from '../../recording/experiment.ts';
 import type { Story } from '../story.ts';
 import { ask } from './ask.ts';

@@ -1,3 +1,4 @@
+/** The Lab's experiment “Multi-Paxos, and Raft’s election restriction”, with its story. */
 import type { Change, Story } from '../story.ts';
 import { endsTold, isEver } from './expectations.ts';
 import { logs } from './views.ts';

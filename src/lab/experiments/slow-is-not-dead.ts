@@ -1,3 +1,4 @@
+/** The Lab's experiment “Failure detection: phi accrual against a timeout”, with its story. */
 import type { Story } from '../story.ts';
 import { endsWith } from './expectations.ts';
 

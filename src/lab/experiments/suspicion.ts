@@ -1,3 +1,4 @@
+/** The Lab's experiment “Gossip with suspicion: SWIM”, with its story. */
 import type { Span } from '../../recording/picture.ts';
 import type { Timeline } from '../../recording/diagram/timeline.ts';
 import type { DeviceIndex } from '../../recording/experiment.ts';

@@ -1,3 +1,4 @@
+/** The Lab's experiment “Consensus: a majority decides in a partition”, with its story. */
 import type { Story } from '../story.ts';
 import { confirms, endsTold, isEver, neverTold } from './expectations.ts';
 import { majorities } from './views.ts';

@@ -1,3 +1,4 @@
+/** The Lab's experiment “CAP: consistency costs availability”, with its story. */
 import type { Recording } from '../../recording/recording.ts';
 import type { Story } from '../story.ts';
 import { endsTold, ownersBy } from './expectations.ts';

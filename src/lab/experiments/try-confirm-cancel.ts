@@ -1,3 +1,4 @@
+/** The Lab's experiment “Try-confirm-cancel: a reservation expires”, with its story. */
 import type { Step } from '../../recording/experiment.ts';
 import type { Story } from '../story.ts';
 import { ask } from './ask.ts';

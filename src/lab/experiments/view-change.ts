@@ -1,3 +1,4 @@
+/** The Lab's experiment “PBFT: three phases and the view change”, with its story. */
 import type { Recording } from '../../recording/recording.ts';
 import type { Story } from '../story.ts';
 import { endsTold, neverTold } from './expectations.ts';

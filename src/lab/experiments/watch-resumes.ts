@@ -1,3 +1,4 @@
+/** The Lab's experiment “Key-value watch: resuming after a disconnect”, with its story. */
 import type { Story } from '../story.ts';
 import { endsWith } from './expectations.ts';
 import { ask } from './ask.ts';

@@ -1,3 +1,4 @@
+/** The Lab's experiment “Anti-entropy: version vectors and Merkle trees”, with its story. */
 import type { Step } from '../../recording/experiment.ts';
 import type { Story } from '../story.ts';
 import { endsReading } from './expectations.ts';
@@ -165,9 +166,9 @@ export const story: Story = {
     {
       words: 'the gulls are asked for by numbers, the rest by a walk down the tree',
       isSo: ({ messages }) => {
-        const said = messages.filter(({ sentMs }) => sentMs > wakeMs).map(({ words }) => words);
+        const sent = messages.filter(({ sentMs }) => sentMs > wakeMs).map(({ words }) => words);
         const [request, walk, want] = [/^request/, /^merkle: \d+ hashes/, /^want/].map(word =>
-          said.findIndex(words => word.test(words)),
+          sent.findIndex(words => word.test(words)),
         );
         return request !== -1 && walk !== -1 && (want ?? -1) > (walk ?? 0);
       },

@@ -1,3 +1,4 @@
+/** The Lab's experiment “Snapshot isolation: write skew”, with its story. */
 import type { Story } from '../story.ts';
 import { ask } from './ask.ts';
 import { endsWith } from './expectations.ts';

@@ -1,3 +1,4 @@
+/** The Lab's experiment “FLP: consensus may never end”, with its story. */
 import type { DeviceIndex, Step } from '../../recording/experiment.ts';
 import type { Change, Story } from '../story.ts';
 import { ownersBy } from './expectations.ts';

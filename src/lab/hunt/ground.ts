@@ -1,3 +1,4 @@
+/** The starting point of a hunt for a planted bug. */
 import type { Experiment } from '../../recording/experiment.ts';
 
 export const place = '10 o’clock';

@@ -32,7 +32,7 @@ export function hunt(
   seed: string,
   plant: string | undefined,
   play: (experiment: Experiment) => Recording,
-  tell: (progress: Progress) => void = () => undefined,
+  report: (progress: Progress) => void = () => undefined,
 ): Found {
   let plays = 0;
   let least: Shown | undefined;
@@ -46,12 +46,12 @@ export function hunt(
     } catch {
       shown = undefined;
     }
-    tell({ plays, steps: (shown ?? least)?.recording.experiment.steps.length });
+    report({ plays, steps: (shown ?? least)?.recording.experiment.steps.length });
     return shown;
   };
   for (let n = 0; least === undefined; n++) {
-    const drawn = scheduleOf(`${seed} ${String(n)}`);
-    least = shows(plant === undefined ? drawn : { ...drawn, rules: { ...drawn.rules, plant } });
+    const schedule = scheduleOf(`${seed} ${String(n)}`);
+    least = shows(plant === undefined ? schedule : { ...schedule, rules: { ...schedule.rules, plant } });
   }
   least = shrunk(least, shows);
   return { ...least, plays, steps: least.recording.experiment.steps.length };

@@ -15,7 +15,7 @@ const movesMost = 10;
 /** From one move to the next: now and then enough for an election. */
 const gapMs = [20, 2500] as const;
 const quietMs = 4000;
-/** The edits of one burst are this close, so that all are concurrent. */
+/** The steps of one burst happen within this time, before any device has learned of the others. */
 const spurtMs = 25;
 const words = ['bread ', 'butter ', 'cheese ', 'apples ', 'tea ', 'honey '];
 

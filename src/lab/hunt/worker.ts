@@ -15,13 +15,13 @@ export interface HuntRequest {
 }
 export type HuntNews = ({ readonly type: 'progress' } & Progress) | ({ readonly type: 'found' } & Found);
 
-const say = (news: HuntNews): void => postMessage(news);
+const post = (message: HuntNews): void => postMessage(message);
 
 addEventListener('message', event => {
   const { data } = event as MessageEvent<PlayRequest | HuntRequest>;
   if (!('huntSeed' in data)) return;
   event.stopImmediatePropagation();
-  const found = hunt(data.huntSeed, data.plant, play, progress => say({ type: 'progress', ...progress }));
-  say({ type: 'found', ...found });
+  const found = hunt(data.huntSeed, data.plant, play, progress => post({ type: 'progress', ...progress }));
+  post({ type: 'found', ...found });
 });
 answerWith(new Standby());

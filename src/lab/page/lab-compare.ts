@@ -108,8 +108,8 @@ export class LabCompare extends LitElement {
     return Math.max(1, ...all.filter(figure => figure.name === name).map(({ value }) => value));
   }
   #figure({ name, value, from }: Figure, recording: Recording): TemplateResult {
-    const words = valueText[name](value);
-    if (from === undefined) return html`<td class="none">${words}</td>`;
+    const text = valueText[name](value);
+    if (from === undefined) return html`<td class="none">${text}</td>`;
     const where = `${recording.experiment.devices[from.device] ?? ''}, ${secondsOf(from.atMs)}`;
     return html`<td>
       <button
@@ -117,7 +117,7 @@ export class LabCompare extends LitElement {
         title="${where}: ${from.words}"
         @click=${(event: Event) => this.#show(event, recording, from.atMs)}
       >
-        ${words}<span class="sr-only">, ${name}: go to ${secondsOf(from.atMs)}</span>
+        ${text}<span class="sr-only">, ${name}: go to ${secondsOf(from.atMs)}</span>
         ${
           sparing.has(name)
             ? html`<span

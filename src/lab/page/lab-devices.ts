@@ -76,14 +76,14 @@ export class LabDevices extends LitElement {
       <tbody>
         ${timeline.devices.map((name, device) => {
           const known = timeline.knowledge(device, ms);
-          const told = timeline.bookings(device, ms).map(({ place, words }) => `${place}: ${words}`);
+          const bookings = timeline.bookings(device, ms).map(({ place, words }) => `${place}: ${words}`);
           const sent = underWay.filter(({ from }) => from === device);
           return html`<tr>
             <th scope="row">
               <button type="button" @click=${() => tell(this, 'device-opened', device)}>${name}</button>
             </th>
             <td>${roleText(known, other => timeline.nameOf(other))}</td>
-            <td>${[known?.status ?? '', ...told].filter(words => words !== '').join(' · ')}</td>
+            <td>${[known?.status ?? '', ...bookings].filter(words => words !== '').join(' · ')}</td>
             <td>${this.#links(device)}</td>
             <td>${sent.map(({ to, words }) => `${words} to ${timeline.nameOf(to)}`).join('; ')}</td>
           </tr>`;

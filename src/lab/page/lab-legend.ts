@@ -66,7 +66,7 @@ export class LabLegend extends LitElement {
 
   override render(): readonly TemplateResult[] {
     return marks.map(
-      ([words, mark]) => html`<span><svg viewBox="0 0 20 14" aria-hidden="true">${mark}</svg>${words}</span>`,
+      ([label, mark]) => html`<span><svg viewBox="0 0 20 14" aria-hidden="true">${mark}</svg>${label}</span>`,
     );
   }
 }

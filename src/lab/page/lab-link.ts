@@ -114,13 +114,13 @@ export class LabLink extends LitElement {
       <h2>${a} and ${b}</h2>
       <fieldset aria-label="Direction">
         ${ways.map(
-          ([way, words]) =>
+          ([way, label]) =>
             html`<button
               type="button"
               aria-pressed=${this.way === way ? 'true' : 'false'}
               @click=${() => (this.way = way)}
             >
-              ${words}
+              ${label}
             </button>`,
         )}
       </fieldset>

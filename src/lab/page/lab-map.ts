@@ -27,7 +27,7 @@ const strokeMinPx = 12;
 /** A click this near to a link hits it. */
 const linkReachPx = 12;
 /** The offset of a message's label from its dot. */
-const wordsAt: Point = { x: 9, y: -7 };
+const labelOffset: Point = { x: 9, y: -7 };
 /** Two directions that differ are drawn this far apart. */
 const lanePx = 3.5;
 /** The two halves of a liar that runs twice are drawn this far from their common position. */
@@ -48,7 +48,7 @@ export class LabMap extends LitElement {
   @property({ type: Boolean }) bare = false;
   @state() private stroke: readonly Point[] = [];
   @query('.ground') private ground!: HTMLElement;
-  #places: readonly PlacedDevice[] = [];
+  #positions: readonly PlacedDevice[] = [];
   readonly #sized = new SizeController(this);
 
   // ── Drawing a line, clicking a link ────────────────────────────────────────────────────────────
@@ -78,19 +78,19 @@ export class LabMap extends LitElement {
     else this.#part(stroke);
   }
   #part(stroke: readonly Point[]): void {
-    const groups = partedBy(stroke, this.#places);
+    const groups = partedBy(stroke, this.#positions);
     if (groups !== undefined) tell(this, 'step-taken', { type: 'part', groups });
   }
   #click(point: Point, { clientX: x, clientY: y }: PointerEvent): void {
     const reach = (link: readonly [DeviceIndex, DeviceIndex]): number =>
-      distanceToLine(point, this.#place(link[0]), this.#place(link[1]));
+      distanceToLine(point, this.#positionOf(link[0]), this.#positionOf(link[1]));
     const [nearest] = this.#pairs().sort((a, b) => reach(a) - reach(b));
     if (nearest !== undefined && reach(nearest) < linkReachPx)
       tell(this, 'link-opened', { from: nearest[0], to: nearest[1], x, y });
   }
 
-  #place(device: DeviceIndex): PlacedDevice {
-    return this.#places[device] ?? { x: 0, y: 0, side: 'below', height: 'middle' };
+  #positionOf(device: DeviceIndex): PlacedDevice {
+    return this.#positions[device] ?? { x: 0, y: 0, side: 'below', height: 'middle' };
   }
   #pairs(): (readonly [DeviceIndex, DeviceIndex])[] {
     const { devices } = this.timeline;
@@ -113,9 +113,9 @@ export class LabMap extends LitElement {
       ${label ? svg`<text class="state" x=${middle.x} y=${middle.y - 5}>${linkText[stands]}${lane === 0 ? '' : ' one way'}</text>` : nothing}`;
   }
 
-  #link([a, b]: readonly [DeviceIndex, DeviceIndex], isParted: boolean): TemplateResult {
-    const [from, to] = [this.#place(a), this.#place(b)];
-    if (isParted) return svg`<line class="parted" x1=${from.x} y1=${from.y} x2=${to.x} y2=${to.y}/>`;
+  #link([a, b]: readonly [DeviceIndex, DeviceIndex], isPartitioned: boolean): TemplateResult {
+    const [from, to] = [this.#positionOf(a), this.#positionOf(b)];
+    if (isPartitioned) return svg`<line class="parted" x1=${from.x} y1=${from.y} x2=${to.x} y2=${to.y}/>`;
     const [there, back] = [this.timeline.link(a, b, this.ms), this.timeline.link(b, a, this.ms)];
     // Each half of a liar is drawn with the links that it has.
     const twins: readonly DeviceIndex[] = this.timeline.recording.experiment.rules.group?.twins ?? [];
@@ -126,25 +126,30 @@ export class LabMap extends LitElement {
   }
 
   #flights(): readonly TemplateResult[] {
-    if (this.highlighted.length > 0) return arrowsOf(this.highlighted, this.#places, this.#sized.size);
+    if (this.highlighted.length > 0) return arrowsOf(this.highlighted, this.#positions, this.#sized.size);
     const flights = this.timeline.underWay(this.ms, this.kinds).map(flight => {
       const { from, to, kind, words } = flight.message;
       const isQuiet = kind === 'heartbeat' || kind === 'members';
-      return { ...flight, isQuiet, ...between(this.#place(from), this.#place(to), flight.share), words };
+      return {
+        ...flight,
+        isQuiet,
+        ...between(this.#positionOf(from), this.#positionOf(to), flight.share),
+        words,
+      };
     });
-    const said = flights.filter(({ isQuiet }) => !isQuiet);
+    const labelled = flights.filter(({ isQuiet }) => !isQuiet);
     const room = haveRoom(
-      said.map(({ x, y, words }) => ({ x: x + wordsAt.x, y: y + wordsAt.y, text: words })),
-      this.#places,
+      labelled.map(({ x, y, words }) => ({ x: x + labelOffset.x, y: y + labelOffset.y, text: words })),
+      this.#positions,
       this.#sized.size,
     );
-    const shown = new Set(said.filter((_, at) => room[at]));
+    const shown = new Set(labelled.filter((_, at) => room[at]));
     return flights.map(flight => this.#flight(flight, flight.isQuiet ? 3 : 5, shown.has(flight)));
   }
-  #flight({ message, share, x, y }: Flight & Point, radius: number, hasWords: boolean): TemplateResult {
+  #flight({ message, share, x, y }: Flight & Point, radius: number, hasLabel: boolean): TemplateResult {
     return svg`<g class="flight ${hueClass(message.from + 1)} ${message.isLost ? 'lost' : ''}" transform="translate(${x.toFixed(1)} ${y.toFixed(1)})">
       ${message.isLost && share > 0.4 ? svg`<path d="M-4 -4l8 8m0 -8l-8 8"/>` : svg`<circle r=${radius}/>`}
-      ${hasWords ? svg`<text x=${wordsAt.x} y=${wordsAt.y}>${message.words}</text>` : nothing}
+      ${hasLabel ? svg`<text x=${labelOffset.x} y=${labelOffset.y}>${message.words}</text>` : nothing}
     </g>`;
   }
 
@@ -152,7 +157,7 @@ export class LabMap extends LitElement {
     const split = this.timeline.split(this.ms);
     if (split?.groups === undefined) return nothing;
     return svg`${split.groups.slice(1).map((group, index) => {
-      const line = cutBetween(group, this.#places, this.#sized.size, this.#liar);
+      const line = cutBetween(group, this.#positions, this.#sized.size, this.#liar);
       if (line === undefined) return nothing;
       const [{ x: x1, y: y1 }, { x: x2, y: y2 }] = line;
       const wave = this.#liar === undefined ? 0.06 : 0;
@@ -173,7 +178,7 @@ export class LabMap extends LitElement {
       .faults(ms)
       .filter(({ groups, devices }) => groups === undefined && devices.length === 1);
     const faults = own.filter(({ devices }) => devices[0] === device);
-    const { x, y, side, height } = this.#place(device);
+    const { x, y, side, height } = this.#positionOf(device);
     const isUp = known?.isUp === true;
     return html`<button
       type="button"
@@ -190,7 +195,7 @@ export class LabMap extends LitElement {
         ${hasRole ? html`<span class="role">${roleText(known, other => timeline.nameOf(other))}</span>` : nothing}
         ${isUp ? faults.map(fault => html`<span class="role fault">${fault.words.replace(`${name}’s `, '').replace(`${name} is `, '')}</span>`) : nothing}
         ${isUp ? badges.map(badge => this.#badge(badge)) : nothing}
-        ${this.#lastTold(device).map(
+        ${this.#lastBookings(device).map(
           ({ place, words, label, state: stands }) =>
             html`<span class="booking ${stands}"
               ><strong>${place}</strong> <span class="told">${words}</span
@@ -227,22 +232,22 @@ export class LabMap extends LitElement {
     const [one, other] = rules.group?.twins ?? [];
     if (one === undefined || other === undefined)
       return placesOf(devices.length, this.#sized.size, !this.bare);
-    const places = placesOf(devices.length - 1, this.#sized.size, !this.bare);
+    const positions = placesOf(devices.length - 1, this.#sized.size, !this.bare);
     return devices.flatMap((_, device) => {
       const at = device === other ? one : device;
-      const place = places[at > other ? at - 1 : at];
+      const position = positions[at > other ? at - 1 : at];
       const shift = device === one ? -halfPx : device === other ? halfPx : 0;
-      return place === undefined ? [] : { ...place, x: place.x + shift };
+      return position === undefined ? [] : { ...position, x: position.x + shift };
     });
   }
 
   /** Only the last bookings: there is no room for more, and the device's view has all. */
-  #lastTold(device: DeviceIndex): readonly Booking[] {
+  #lastBookings(device: DeviceIndex): readonly Booking[] {
     const { places } = this.timeline.recording.experiment;
     return this.timeline
       .bookings(device, this.ms)
       .toSorted((a, b) => places.indexOf(a.place) - places.indexOf(b.place))
-      .slice(this.#place(device).height === 'lower' || places.length > 2 ? -1 : -2);
+      .slice(this.#positionOf(device).height === 'lower' || places.length > 2 ? -1 : -2);
   }
 
   /** The picture in a sentence. */
@@ -258,13 +263,13 @@ export class LabMap extends LitElement {
   override render(): TemplateResult {
     const { timeline, ms, stroke } = this;
     const { size } = this.#sized;
-    this.#places = this.#layout();
+    this.#positions = this.#layout();
     const groups = timeline.split(ms)?.groups;
     const groupOf = (device: DeviceIndex): number | undefined => {
       const at = groups?.findIndex(group => group.includes(device)) ?? -1;
       return at === -1 ? undefined : at;
     };
-    const isParted = ([a, b]: readonly [DeviceIndex, DeviceIndex]): boolean => {
+    const isPartitioned = ([a, b]: readonly [DeviceIndex, DeviceIndex]): boolean => {
       const [one, other] = [groupOf(a), groupOf(b)];
       return one !== undefined && other !== undefined && one !== other;
     };
@@ -276,7 +281,7 @@ export class LabMap extends LitElement {
       @pointercancel=${() => (this.stroke = [])}
     >
       <svg viewBox="0 0 ${size.width} ${size.height}" role="img" aria-label=${this.#sentence}>
-        ${this.#pairs().map(pair => this.#link(pair, isParted(pair)))} ${this.#cut()} ${this.#flights()}
+        ${this.#pairs().map(pair => this.#link(pair, isPartitioned(pair)))} ${this.#cut()} ${this.#flights()}
         ${
           stroke.length < 2
             ? nothing

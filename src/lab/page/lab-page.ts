@@ -72,7 +72,7 @@ export class LabPage extends LitElement {
    * Is called with what the address should be, so that a reload shows the same: a scene of the story, or a
    * link.
    */
-  @property({ attribute: false }) locate: (place: { story: Story; scene: number } | Linked) => void = () =>
+  @property({ attribute: false }) locate: (location: { story: Story; scene: number } | Linked) => void = () =>
     undefined;
   /** For a projector. */
   @property({ type: Boolean }) isOnWall = false;
@@ -304,7 +304,7 @@ export class LabPage extends LitElement {
     </button>`;
   }
 
-  #loom(stage: Stage): TemplateResult {
+  #diagram(stage: Stage): TemplateResult {
     const { timeline, ms, seenMs, kinds, other } = stage;
     return html`<section
       class="loom"
@@ -371,7 +371,7 @@ export class LabPage extends LitElement {
           .opened=${this.opened}
         ></lab-aside>
       </aside>
-      ${this.#loom(stage)}
+      ${this.#diagram(stage)}
       <lab-link .timeline=${timeline} .ms=${ms}></lab-link>`;
   }
 

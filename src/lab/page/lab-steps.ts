@@ -67,16 +67,16 @@ export class LabSteps extends LitElement {
     const { stage, experiment } = this;
     return html`<ol aria-label="Steps">
       ${experiment.steps.map(step => {
-        const [words, isOwn] = [stepText(step, experiment.devices), this.isOwn(step)];
+        const [label, isOwn] = [stepText(step, experiment.devices), this.isOwn(step)];
         return html`<li>
           <button type="button" class="when" @click=${() => stage.goTo(step.atMs)}>
             ${secondsOf(step.atMs)}
           </button>
-          <span class=${isOwn ? 'own' : ''}>${words}${isOwn ? html` <small>added</small>` : nothing}</span>
+          <span class=${isOwn ? 'own' : ''}>${label}${isOwn ? html` <small>added</small>` : nothing}</span>
           <button
             type="button"
             class="remove"
-            aria-label="Remove: ${words}"
+            aria-label="Remove: ${label}"
             title="Remove"
             @click=${() => stage.remove(step)}
           >

@@ -15,12 +15,12 @@ const labelShares = [0.5, 0.3, 0.7];
 /** Of several messages from one device to another, the last is drawn. */
 export function arrowsOf(
   messages: readonly Message[],
-  places: readonly PlacedDevice[],
+  positions: readonly PlacedDevice[],
   size: Size,
 ): readonly TemplateResult[] {
   const last = new Map(messages.map(message => [`${String(message.from)} ${String(message.to)}`, message]));
   const arrows = [...last.values()].flatMap(message => {
-    const [a, b] = [places[message.from], places[message.to]];
+    const [a, b] = [positions[message.from], positions[message.to]];
     if (a === undefined || b === undefined || distance(a, b) < 2 * discPx) return [];
     const length = distance(a, b);
     const aside = { x: (b.y - a.y) / length, y: (a.x - b.x) / length };
@@ -52,7 +52,7 @@ export function arrowsOf(
           y: y + 4,
           text,
         }))
-        .find(one => haveRoom([...labels, one], places, size).at(-1) === true);
+        .find(one => haveRoom([...labels, one], positions, size).at(-1) === true);
       const isRepeat = isLost && labels.some(one => one.text === text);
       if (label !== undefined && !isRepeat) {
         labels.push(label);

@@ -66,17 +66,17 @@ const deviceBoxes: Readonly<Record<PlacedDevice['side'], Box>> = {
  * earlier label. Messages that travel together often have the same label.
  */
 export function haveRoom(
-  words: readonly (Point & { readonly text: string })[],
-  places: readonly PlacedDevice[],
+  texts: readonly (Point & { readonly text: string })[],
+  positions: readonly PlacedDevice[],
   { width }: Size,
 ): readonly boolean[] {
   const labels = new Labels(
-    places.map(({ x, y, side }): Box => {
+    positions.map(({ x, y, side }): Box => {
       const { left, right, top, bottom } = deviceBoxes[side];
       return { left: x + left, right: x + right, top: y + top, bottom: y + bottom };
     }),
   );
-  return words.map(({ x, y, text }) => {
+  return texts.map(({ x, y, text }) => {
     const box = { left: x, right: x + letterPx * text.length, top: y - linePx, bottom: y };
     return box.right <= width && labels.claim(box);
   });
@@ -104,21 +104,21 @@ function boundaryOf(stroke: readonly Point[]): readonly Point[] {
 /** The devices on each side of `stroke`, given their positions. Undefined if all are on one side. */
 export function partedBy(
   stroke: readonly Point[],
-  places: readonly Point[],
+  positions: readonly Point[],
 ): readonly [readonly DeviceIndex[], readonly DeviceIndex[]] | undefined {
   const line = boundaryOf(stroke);
-  const [origin] = places;
+  const [origin] = positions;
   if (origin === undefined) return undefined;
   // A device is on the other side if the way to it crosses the line an odd number of times.
-  const isBeyond = places.map(place => {
+  const isBeyond = positions.map(position => {
     const crossings = line.filter((point, at) => {
       const before = line[at - 1];
-      return before !== undefined && cross(origin, place, before, point);
+      return before !== undefined && cross(origin, position, before, point);
     });
     return crossings.length % 2 === 1;
   });
   const sideOf = (beyond: boolean): readonly DeviceIndex[] =>
-    places.flatMap((_, device) => (isBeyond[device] === beyond ? [device] : []));
+    positions.flatMap((_, device) => (isBeyond[device] === beyond ? [device] : []));
   const [here, there] = [sideOf(false), sideOf(true)];
   return there.length === 0 ? undefined : [here, there];
 }
@@ -130,15 +130,15 @@ export function partedBy(
  */
 export function cutBetween(
   group: readonly DeviceIndex[],
-  places: readonly Point[],
+  positions: readonly Point[],
   { width, height }: Size,
   astride?: DeviceIndex,
 ): readonly [Point, Point] | undefined {
-  const isIn = places.map((_, device) => group.includes(device));
-  const gaps = places.flatMap((place, device) => {
-    const next = (device + 1) % places.length;
+  const isIn = positions.map((_, device) => group.includes(device));
+  const gaps = positions.flatMap((position, device) => {
+    const next = (device + 1) % positions.length;
     const share = device === astride ? 0 : next === astride ? 1 : 0.5;
-    return isIn[device] === isIn[next] ? [] : [between(place, places[next] ?? place, share)];
+    return isIn[device] === isIn[next] ? [] : [between(position, positions[next] ?? position, share)];
   });
   const [a, b] = gaps;
   if (a === undefined || b === undefined || gaps.length !== 2) return undefined;

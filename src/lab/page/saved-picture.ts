@@ -10,7 +10,7 @@ import { svgOf } from './svg-of-element.ts';
 /** With its own background: on a white slide the colours of the dark scheme would be lost. */
 export function pictureOf(part: HTMLElement): string {
   const ground = groundOf(part);
-  const svg = isLoom(part) ? ofLoom(part, ground) : svgOf(part, ground);
+  const svg = isDiagram(part) ? ofDiagram(part, ground) : svgOf(part, ground);
   return new XMLSerializer().serializeToString(svg);
 }
 
@@ -23,12 +23,12 @@ function groundOf(part: HTMLElement): string {
   return around === undefined ? 'white' : groundOf(around);
 }
 
-const isLoom = (part: HTMLElement): part is LabLoom => part.localName === 'lab-loom';
+const isDiagram = (part: HTMLElement): part is LabLoom => part.localName === 'lab-loom';
 
-function ofLoom(loom: LabLoom, ground: string): SVGElement {
-  const { width, height } = loom.getBoundingClientRect();
+function ofDiagram(diagram: LabLoom, ground: string): SVGElement {
+  const { width, height } = diagram.getBoundingClientRect();
   const canvas = new SvgCanvas(width, height);
-  loom.drawOn(canvas as unknown as CanvasRenderingContext2D, new DiagramPicture(new EverySlant()));
+  diagram.drawOn(canvas as unknown as CanvasRenderingContext2D, new DiagramPicture(new EverySlant()));
   canvas.svg.prepend(svgElement('rect', { width, height, fill: colourOf(ground) }));
   return canvas.svg;
 }

@@ -46,14 +46,14 @@ export async function start(
   page.stand = worlds.stand;
   page.startHunt = startHunt;
   page.linkOf = moment => new URL(`#${linkTo(moment)}`, location.href).href;
-  page.locate = place => {
+  page.locate = target => {
     // Another address may be loading.
     if (!page.isConnected || !page.plays.isCurrent) return;
     const wall = page.isOnWall ? '/wall' : '';
     const fragment =
-      'scene' in place
-        ? `${wall}/${place.story.id}${place.scene === 0 ? '' : `/${String(place.scene + 1)}`}`
-        : `${wall && '/wall/link/'}${linkTo(place)}`;
+      'scene' in target
+        ? `${wall}/${target.story.id}${target.scene === 0 ? '' : `/${String(target.scene + 1)}`}`
+        : `${wall && '/wall/link/'}${linkTo(target)}`;
     if (location.hash !== `#${fragment}`) history.replaceState(history.state, '', `#${fragment}`);
   };
   root.append(page);

@@ -145,18 +145,18 @@ export class SvgCanvas {
 
   // ── Words ──────────────────────────────────────────────────────────────────────────────────────
 
-  measureText(words: string): { readonly width: number } {
+  measureText(text: string): { readonly width: number } {
     if (this.#measure === null) return { width: 0 };
     this.#measure.font = this.#pen.font;
-    return this.#measure.measureText(words);
+    return this.#measure.measureText(text);
   }
-  fillText(words: string, x: number, y: number): void {
-    this.#write(words, x, y, this.#filled());
+  fillText(text: string, x: number, y: number): void {
+    this.#write(text, x, y, this.#filled());
   }
-  strokeText(words: string, x: number, y: number): void {
-    this.#write(words, x, y, { fill: 'none', ...this.#stroked(), 'stroke-linejoin': 'round' });
+  strokeText(text: string, x: number, y: number): void {
+    this.#write(text, x, y, { fill: 'none', ...this.#stroked(), 'stroke-linejoin': 'round' });
   }
-  #write(words: string, x: number, y: number, how: Readonly<Record<string, string | number>>): void {
+  #write(text: string, x: number, y: number, how: Readonly<Record<string, string | number>>): void {
     const [, weight = '400', size = '10', family = 'sans-serif'] =
       /^(\d+) ([\d.]+)px (.+)$/.exec(this.#pen.font) ?? [];
     this.#draw('text', {
@@ -167,7 +167,7 @@ export class SvgCanvas {
       },
       ...{ 'font-family': family, 'font-size': size, 'font-weight': weight },
       ...how,
-    }).textContent = words;
+    }).textContent = text;
   }
 
   #filled(): Readonly<Record<string, string | number>> {

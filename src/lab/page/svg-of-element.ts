@@ -43,7 +43,7 @@ class Copy {
   /** `seen`: what lies outside is cut off. */
   add(node: Node, seen: Box | undefined): void {
     if (node instanceof Text) {
-      this.#words(node, seen);
+      this.#text(node, seen);
       return;
     }
     if (!(node instanceof HTMLElement || node instanceof SVGSVGElement)) return;
@@ -120,7 +120,7 @@ class Copy {
 
   // ── Words ──────────────────────────────────────────────────────────────────────────────────────
 
-  #words(text: Text, seen: Box | undefined): void {
+  #text(text: Text, seen: Box | undefined): void {
     const parent = text.parentElement ?? (text.getRootNode() as ShadowRoot).host;
     if (text.data.trim() === '') return;
     const style = getComputedStyle(parent);

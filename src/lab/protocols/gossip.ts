@@ -43,17 +43,17 @@ function neighboursOf(count: number, fanout: number, random: Random): readonly (
 function spread(links: readonly (readonly number[])[]): readonly number[] {
   const idOf = (member: number) => String(member) as ReplicaId;
   const rumour: Rumour = { type: 'dead', replicaId: idOf(-1), incarnation: 1, ageS: 0 };
-  const toldBy = new Map([[0, -1]]);
+  const informedBy = new Map([[0, -1]]);
   const counts = [1];
-  while (toldBy.size < links.length && counts.length <= roundsShown) {
-    for (const [member, from] of [...toldBy].slice(counts.at(-2) ?? 0)) {
+  while (informedBy.size < links.length && counts.length <= roundsShown) {
+    for (const [member, from] of [...informedBy].slice(counts.at(-2) ?? 0)) {
       const [outbox, neighbours] = [new Outbox(), links[member] ?? []];
       for (const to of neighbours) outbox.open(idOf(to));
       outbox.spread(rumour, { urgent: false, except: idOf(from) });
       for (const to of neighbours)
-        if (outbox.drain(idOf(to)).length > 0 && !toldBy.has(to)) toldBy.set(to, member);
+        if (outbox.drain(idOf(to)).length > 0 && !informedBy.has(to)) informedBy.set(to, member);
     }
-    counts.push(toldBy.size);
+    counts.push(informedBy.size);
   }
   return counts;
 }

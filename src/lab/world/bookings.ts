@@ -10,16 +10,16 @@ export class Bookings {
   /** By device and booking request: what its screen shows. */
   readonly #shown = new Map<DeviceIndex, Map<string, Open>>();
 
-  shows(device: DeviceIndex, nowMs: number, told: ReadonlyMap<string, Told>): void {
+  shows(device: DeviceIndex, nowMs: number, current: ReadonlyMap<string, Told>): void {
     let shown = this.#shown.get(device);
     if (shown === undefined) this.#shown.set(device, (shown = new Map<string, Open>()));
     for (const [requestId, booking] of shown) {
-      const now = told.get(requestId);
+      const now = current.get(requestId);
       if (now?.state === booking.state && now.words === booking.words) continue;
       booking.untilMs = nowMs;
       shown.delete(requestId);
     }
-    for (const [requestId, now] of told) {
+    for (const [requestId, now] of current) {
       if (shown.has(requestId)) continue;
       const booking: Open = { device, ...now, fromMs: nowMs, untilMs: Infinity };
       shown.set(requestId, booking);

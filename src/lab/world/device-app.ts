@@ -149,9 +149,9 @@ export class DeviceApp {
   }
 
   /** Handles the effect `group` after the current step, since the handler may make further requests. */
-  told(told: RaftGroupEvent): void {
+  told(event: RaftGroupEvent): void {
     this.#after(0, () => {
-      this.#client.onEvent(told);
+      this.#client.onEvent(event);
       this.#submitter?.look();
       this.#changed();
     });
@@ -295,7 +295,8 @@ export class DeviceApp {
 
 /** Clamps a range to the text, and never splits a character: no editor puts a caret there. */
 function rangeIn(text: string, at: number, remove: number): { readonly from: number; readonly to: number } {
-  const whole = (place: number): number => (/^[\udc00-\udfff]/.test(text.slice(place)) ? place - 1 : place);
+  const whole = (position: number): number =>
+    /^[\udc00-\udfff]/.test(text.slice(position)) ? position - 1 : position;
   const from = whole(Math.min(at, text.length));
   return { from, to: Math.max(from, whole(Math.min(at + remove, text.length))) };
 }

@@ -19,16 +19,16 @@ export const fixedVoters: RaftGroupTuning = {
 
 export function found(world: World, voters: readonly DeviceIndex[]): void {
   const { crypto, keys } = world;
-  const seats = voters.map(index => {
+  const members = voters.map(index => {
     const device = world.device(index);
     const random = device.random.split('nonce');
     const nonce = Uint8Array.from({ length: nonceBytes }, () => random.below(256));
     const { deviceKey } = device.keys;
     return { device, deviceKey, nonce, member: memberIdOf(crypto, deviceKey, nonce) };
   });
-  const [founder] = seats;
+  const [founder] = members;
   if (founder === undefined) return;
-  const log = foundingLog(seats.map(({ member }) => member));
+  const log = foundingLog(members.map(({ member }) => member));
   const { term: lastTerm, index: lastIndex } = log.compacted;
   const signer = toHex(founder.deviceKey);
   const record = {
@@ -42,7 +42,7 @@ export function found(world: World, voters: readonly DeviceIndex[]): void {
   };
   const signature = signatureOf(founder.deviceKey, signedBytes(crypto, keys.spaceId, { record }));
   const nothing = { agreement: [], damaged: [] };
-  for (const { device, nonce } of seats) {
+  for (const { device, nonce } of members) {
     const writer = new MemberStateWriter(primaryTab, nothing, undefined);
     device.disk.commit(writer.begin({ nonce, epochRecord: { record, signature }, log, before: [] }));
   }

@@ -16,7 +16,7 @@ const key = 'page';
 const writesForMs = 200;
 
 /** What its user is shown of the lock. */
-type Told = Pick<Booking, 'place' | 'state' | 'words' | 'token'>;
+type LockStatus = Pick<Booking, 'place' | 'state' | 'words' | 'token'>;
 
 export interface Guard {
   readonly leaseMs: number;
@@ -37,7 +37,7 @@ export class GuardedPage {
   readonly #guard: Guard;
   readonly #host: GuardedPageHost;
   #lock: HeldLock | undefined;
-  #told: Told | undefined;
+  #status: LockStatus | undefined;
 
   constructor(client: RaftGroupClient, guard: Guard, host: GuardedPageHost) {
     this.#client = client;
@@ -45,15 +45,15 @@ export class GuardedPage {
     this.#host = host;
   }
 
-  get told(): Told | undefined {
-    return this.#told;
+  get told(): LockStatus | undefined {
+    return this.#status;
   }
-  #tell(place: string, state: Booking['state'], words: string, token?: number): void {
-    this.#told = { place, state, words, ...(token === undefined ? {} : { token }) };
+  #show(place: string, state: Booking['state'], words: string, token?: number): void {
+    this.#status = { place, state, words, ...(token === undefined ? {} : { token }) };
     this.#host.changed();
   }
   #over(): void {
-    this.#lock = this.#told = undefined;
+    this.#lock = this.#status = undefined;
     this.#host.changed();
   }
 
@@ -64,14 +64,14 @@ export class GuardedPage {
   take(place: string): void {
     if (this.#lock?.holds === true) return;
     const { leaseMs } = this.#guard;
-    this.#tell(place, 'wished', 'Asking the group…');
+    this.#show(place, 'wished', 'Asking the group…');
     this.#client.lock(place, leaseMs, answer => {
-      if (!answer.ok) this.#tell(place, 'refused', 'No answer. Ask again.');
-      else if (answer.value.type !== 'acquired') this.#tell(place, 'refused', 'Held by another');
+      if (!answer.ok) this.#show(place, 'refused', 'No answer. Ask again.');
+      else if (answer.value.type !== 'acquired') this.#show(place, 'refused', 'Held by another');
       else {
         const { lock } = answer.value;
         this.#lock = lock;
-        this.#tell(place, 'held', `Held, token ${String(lock.token)}`, lock.token);
+        this.#show(place, 'held', `Held, token ${String(lock.token)}`, lock.token);
         this.#host.after(leaseMs, () => {
           if (this.#lock === lock && !lock.holds) this.#over();
         });

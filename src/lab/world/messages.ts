@@ -29,13 +29,13 @@ export class Messages implements SyncChecker {
   readonly all: Open[] = [];
   readonly #world: World;
   readonly #cast: Cast;
-  readonly #said: (from: DeviceIndex, said: Said) => void;
+  readonly #onSent: (from: DeviceIndex, said: Said) => void;
   readonly #underWay = new Map<number, UnderWay[]>();
 
   constructor(world: World, cast: Cast, said: (from: DeviceIndex, said: Said) => void) {
     this.#world = world;
     this.#cast = cast;
-    this.#said = said;
+    this.#onSent = said;
   }
 
   sending({ node }: ReplicaProcess, bytes: Uint8Array, linkId: LinkId): void {
@@ -46,13 +46,13 @@ export class Messages implements SyncChecker {
     ];
     if (to === undefined || end === undefined) return;
     const { nowMs, network } = this.#world;
-    const said = saidIn(bytes);
+    const description = saidIn(bytes);
     const isLost = network.isCut(node.index, end);
-    const { kind, words } = said;
+    const { kind, words } = description;
     const sent = { from, to, kind, words, bytes: bytes.length, sentMs: nowMs };
     const message: Open = { ...sent, arrivedMs: undefined, isLost };
     this.all.push(message);
-    this.#said(from, said);
+    this.#onSent(from, description);
     if (!isLost) this.#between(from, to).push({ message, bytes: bytes.slice() });
   }
 

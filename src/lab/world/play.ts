@@ -29,7 +29,7 @@ import { withStamps, Writings } from './writings.ts';
 
 /** By then somebody leads, or nobody can. */
 const leaderWithinMs = 10_000;
-const lookEveryMs = 50;
+const pollEveryMs = 50;
 
 const quiet = { editsPerS: 0, burst: 1, place: 'end', deletes: 0, lengthMax: 0, pastes: 0 } as const;
 
@@ -177,18 +177,18 @@ export class Playing {
     const { nowMs } = this;
     if (this.#beginsMs === undefined) {
       if (this.#isLed() || nowMs >= leaderWithinMs) this.#begin();
-      else this.#world.run(nowMs + lookEveryMs);
+      else this.#world.run(nowMs + pollEveryMs);
       return true;
     }
     const step = this.#due[this.#done];
-    if (step !== undefined && step.atMs <= Math.max(nowMs, Math.min(untilMs, nowMs + lookEveryMs))) {
+    if (step !== undefined && step.atMs <= Math.max(nowMs, Math.min(untilMs, nowMs + pollEveryMs))) {
       this.#world.run(Math.max(nowMs, step.atMs));
       this.#steps.do(step);
       this.#done++;
       return true;
     }
     if (nowMs >= untilMs) return false;
-    this.#world.run(Math.min(untilMs, nowMs + lookEveryMs));
+    this.#world.run(Math.min(untilMs, nowMs + pollEveryMs));
     return true;
   }
 

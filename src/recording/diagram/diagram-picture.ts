@@ -33,7 +33,7 @@ export class DiagramPicture {
     drawLens(context, scene, scale);
     const labels = new Labels();
     const knots = shownKnots(scene, scale);
-    for (const { atMs, device } of knots.filter(knot => wordOf(knot) !== undefined))
+    for (const { atMs, device } of knots.filter(knot => labelOf(knot) !== undefined))
       labels.reserve(around(scale.xOf(atMs), rowOf(device, scene), 5));
     drawBands(context, scene, scale, labels);
     drawAxis(context, scene, scale);
@@ -76,7 +76,7 @@ function drawBands(
       other => isWide && isOfAll(other) && other.fromMs === fromMs && other.untilMs === untilMs,
     );
     if (isWide && alike[0] !== fault) continue;
-    const words = alike.length < 2 ? fault.words : pictureStrings.andMore(fault.words, alike.length - 1);
+    const text = alike.length < 2 ? fault.words : pictureStrings.andMore(fault.words, alike.length - 1);
     const [from, to] = [
       scale.xOf(Math.max(fromMs, scale.beginsMs)),
       scale.xOf(Math.min(untilMs, scale.endsMs)),
@@ -92,7 +92,7 @@ function drawBands(
     context.textAlign = 'left';
     const next = faults.find(other => isOfAll(other) && other.fromMs > fromMs);
     const until = next === undefined ? scale.right : scale.xOf(next.fromMs);
-    const choices = fault.groups === undefined ? [words] : [`partition: ${words}`, 'partition'];
+    const choices = fault.groups === undefined ? [text] : [`partition: ${text}`, 'partition'];
     const label = isWide ? fitting(context, labels, choices, from + 8, 8, until - from - 12) : undefined;
     if (label !== undefined) context.fillText(label, from + 8, 8);
   }
@@ -101,7 +101,7 @@ function drawBands(
 /** Text with a halo, which is readable over any line. */
 function haloedText(
   context: CanvasRenderingContext2D,
-  words: string,
+  text: string,
   x: number,
   y: number,
   ground: string,
@@ -109,9 +109,9 @@ function haloedText(
   const line = context.strokeStyle;
   const width = context.lineWidth;
   [context.strokeStyle, context.lineWidth, context.lineJoin] = [ground, 4, 'round'];
-  context.strokeText(words, x, y);
+  context.strokeText(text, x, y);
   [context.strokeStyle, context.lineWidth] = [line, width];
-  context.fillText(words, x, y);
+  context.fillText(text, x, y);
 }
 
 const labelHalfPx = 6.5;
@@ -125,8 +125,8 @@ function fitting(
   y: number,
   room: number,
 ): string | undefined {
-  return choices.find(words => {
-    const { width } = context.measureText(words);
+  return choices.find(text => {
+    const { width } = context.measureText(text);
     const box = { left: x - 2, right: x + width + 2, top: y - labelHalfPx, bottom: y + labelHalfPx };
     return width <= room && labels.claim(box);
   });
@@ -135,7 +135,7 @@ function fitting(
 /** Cut off rather than squeezed. */
 function clippedText(
   context: CanvasRenderingContext2D,
-  words: string,
+  text: string,
   x: number,
   y: number,
   room: number,
@@ -145,7 +145,7 @@ function clippedText(
   context.beginPath();
   context.rect(x, y - 10, room, 20);
   context.clip();
-  context.fillText(words, x, y);
+  context.fillText(text, x, y);
   context.restore();
 }
 
@@ -162,14 +162,14 @@ function drawAxis(
   const y = height - 10;
   const { lens } = scale;
   const lensX = (lens.fromX + lens.toX) / 2;
-  const lensWordsPx = lens.toX - lens.fromX < 130 ? 0 : 68;
+  const lensLabelPx = lens.toX - lens.fromX < 130 ? 0 : 68;
   const lensMs = lens.toMs - lens.fromMs;
   const span = lensMs < 100 ? duration(lensMs) : secondsOf(lensMs);
-  if (lensWordsPx > 0) context.fillText(pictureStrings.enlarged(span), lensX, y);
+  if (lensLabelPx > 0) context.fillText(pictureStrings.enlarged(span), lensX, y);
   let freeFrom = 0;
   for (let second = Math.ceil(scale.beginsMs / 1000); second * 1000 <= scale.endsMs; second++) {
     const x = scale.xOf(second * 1000);
-    if (x < freeFrom || Math.abs(x - lensX) < lensWordsPx) continue;
+    if (x < freeFrom || Math.abs(x - lensX) < lensLabelPx) continue;
     context.fillText(String(second), x, y);
     freeFrom = x + 34;
   }
@@ -289,7 +289,7 @@ const named: Partial<Record<Knot['kind'], string>> = {
   freezes: 'paused',
 };
 
-const wordOf = ({ label, kind }: Knot): string | undefined => label ?? named[kind];
+const labelOf = ({ label, kind }: Knot): string | undefined => label ?? named[kind];
 const around = (x: number, y: number, px: number): Box => ({
   left: x - px,
   right: x + px,
@@ -311,9 +311,9 @@ function drawKnots(
   context.font = `400 11.5px ${colours.ui}`;
   context.textAlign = 'left';
   for (const knot of shownKnots(scene, scale)) {
-    const word = wordOf(knot);
+    const label = labelOf(knot);
     // Small events are drawn under the row, where no bar covers them.
-    const y = rowOf(knot.device, scene) + (word === undefined ? smallDownPx : 0);
+    const y = rowOf(knot.device, scene) + (label === undefined ? smallDownPx : 0);
     const x = scale.xOf(knot.atMs);
     context.globalAlpha = lit !== undefined && !lit.has(knot) ? 0.2 : knot.atMs > ms ? 0.4 : 1;
     context.strokeStyle = colours.of(
@@ -326,14 +326,14 @@ function drawKnots(
     context.fillStyle = colours.of('sheet');
     context.lineWidth = knot.kind === 'leads' ? 2 : 1.3;
     context.beginPath();
-    context.arc(x, y, knot.kind === 'leads' ? 5.5 : word === undefined ? 2.6 : 4, 0, 2 * Math.PI);
+    context.arc(x, y, knot.kind === 'leads' ? 5.5 : label === undefined ? 2.6 : 4, 0, 2 * Math.PI);
     context.fill();
     context.stroke();
-    if (word === undefined) continue;
-    const left = x - context.measureText(word).width / 2;
+    if (label === undefined) continue;
+    const left = x - context.measureText(label).width / 2;
     context.fillStyle = colours.of('ink-2');
-    if (fitting(context, labels, [word], left, y - 16, scene.width - left) !== undefined)
-      haloedText(context, word, left, y - 16, colours.of('shade'));
+    if (fitting(context, labels, [label], left, y - 16, scene.width - left) !== undefined)
+      haloedText(context, label, left, y - 16, colours.of('shade'));
   }
   context.globalAlpha = 1;
 }
@@ -364,9 +364,9 @@ function drawOther(
     context.moveTo(from, y - 5);
     context.lineTo(to, y - 5);
     context.stroke();
-    const words = `before: ${place} ${bookingText[state]}`;
-    if (fitting(context, labels, [words], from + 4, y + 4, to - from) !== undefined)
-      haloedText(context, words, from + 4, y + 4, colours.of('shade'));
+    const text = `before: ${place} ${bookingText[state]}`;
+    if (fitting(context, labels, [text], from + 4, y + 4, to - from) !== undefined)
+      haloedText(context, text, from + 4, y + 4, colours.of('shade'));
   }
   context.setLineDash([]);
   for (const { device, kind, atMs } of recording.knots) {
@@ -415,11 +415,11 @@ function drawMoment(
 function drawHovered(context: CanvasRenderingContext2D, scene: DiagramScene, scale: DiagramScale): void {
   const { hovered, colours, width } = scene;
   if (hovered === undefined) return;
-  const words = textOf(hovered, scene.timeline);
+  const text = textOf(hovered, scene.timeline);
   const device = deviceOf(hovered);
   context.font = `600 12px ${colours.ui}`;
   context.textAlign = 'left';
-  const room = context.measureText(words).width + 14;
+  const room = context.measureText(text).width + 14;
   const x = Math.min(width - room - 4, Math.max(4, scale.xOf(hovered.atMs) + 10));
   const y = Math.max(12, rowOf(device, scene) - 24);
   context.fillStyle = colours.of('ink');
@@ -427,5 +427,5 @@ function drawHovered(context: CanvasRenderingContext2D, scene: DiagramScene, sca
   context.roundRect(x, y - 10, room, 20, 4);
   context.fill();
   context.fillStyle = colours.of('paper');
-  context.fillText(words, x + 7, y + 0.5);
+  context.fillText(text, x + 7, y + 0.5);
 }

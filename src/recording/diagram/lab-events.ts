@@ -70,10 +70,10 @@ export class LabEvents extends LitElement {
   @property({ type: Number }) seenMs = 0;
   @property({ attribute: false }) kinds: ReadonlySet<MessageKind> = new Set();
 
-  #told: ReadonlySet<MessageKind> = new Set();
+  #listedKinds: ReadonlySet<MessageKind> = new Set();
 
   protected override willUpdate(changed: PropertyValues<this>): void {
-    if (changed.has('kinds')) this.#told = new Set([...this.kinds].filter(kind => !isQuiet(kind)));
+    if (changed.has('kinds')) this.#listedKinds = new Set([...this.kinds].filter(kind => !isQuiet(kind)));
   }
   protected override updated(): void {
     this.renderRoot.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest' });
@@ -81,7 +81,7 @@ export class LabEvents extends LitElement {
 
   override render(): TemplateResult {
     const { timeline, ms, seenMs } = this;
-    const all = timeline.happenings(this.#told);
+    const all = timeline.happenings(this.#listedKinds);
     const now = countUntil(all, ms, ({ atMs }) => atMs);
     const shown = all
       .slice(Math.max(0, now - beforeMax), now + afterMax)

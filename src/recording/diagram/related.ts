@@ -12,13 +12,13 @@ const carries = ({ kind }: Message): boolean => kind !== 'heartbeat' && kind !==
 export class Related {
   readonly #finder: CauseFinder;
   /** What a user is shown counts as an event at that device. */
-  readonly #told: ReadonlyMap<Knot, Booking>;
+  readonly #bookingEvents: ReadonlyMap<Knot, Booking>;
 
   constructor({ recording, bars }: Timeline) {
-    this.#told = new Map(
+    this.#bookingEvents = new Map(
       bars.map(bar => [{ device: bar.device, atMs: bar.fromMs, kind: 'writes', words: bar.words }, bar]),
     );
-    const knots = [...recording.knots, ...this.#told.keys()];
+    const knots = [...recording.knots, ...this.#bookingEvents.keys()];
     this.#finder = new CauseFinder({ ...recording, knots }, carries);
   }
 
@@ -29,7 +29,7 @@ export class Related {
     const lit = new Set<unknown>(Object.values(happening));
     for (const { messages, knots } of [causes.before, causes.after]) {
       for (const message of messages) lit.add(message);
-      for (const knot of knots) lit.add(this.#told.get(knot) ?? knot);
+      for (const knot of knots) lit.add(this.#bookingEvents.get(knot) ?? knot);
     }
     return lit;
   }
@@ -41,8 +41,8 @@ export class Related {
       case 'knot':
         return this.#finder.ofKnot(happening.knot);
       case 'booking': {
-        const told = [...this.#told].find(([, bar]) => bar === happening.booking);
-        return told && this.#finder.ofKnot(told[0]);
+        const bookingEvent = [...this.#bookingEvents].find(([, bar]) => bar === happening.booking);
+        return bookingEvent && this.#finder.ofKnot(bookingEvent[0]);
       }
       case 'fault':
         return undefined;

@@ -30,7 +30,7 @@ export class FileNode {
   readonly #planner: Planner;
   #links: readonly FilePeer[] = [];
   /** Links on which a message about files has arrived. */
-  readonly #heard = new Set<LinkId>();
+  readonly #receivedOn = new Set<LinkId>();
   readonly #hellos = new Map<LinkId, { readonly atMs: number; readonly repeats: number }>();
   #planDueMs = -Infinity;
 
@@ -69,12 +69,12 @@ export class FileNode {
     this.#context.distant = distant;
     this.#links = links.filter(peer => device === undefined || peer.device !== device);
     const up = new Set(this.#links.map(({ link }) => link));
-    for (const known of [this.#heard, this.#hellos])
+    for (const known of [this.#receivedOn, this.#hellos])
       for (const link of known.keys()) if (!up.has(link)) known.delete(link);
     this.#updatePeers();
   }
   #updatePeers(): void {
-    const peers = this.#links.filter(({ link }) => this.#heard.has(link));
+    const peers = this.#links.filter(({ link }) => this.#receivedOn.has(link));
     if (JSON.stringify(peers) === JSON.stringify([...this.#context.peers.values()])) return;
     this.#context.peers = new Map(peers.map(peer => [peer.link, peer]));
     this.#planSoon();
@@ -93,8 +93,8 @@ export class FileNode {
   receive(link: LinkId, bytes: Uint8Array): void {
     const decoded = decodeFileMessage(bytes);
     if (!decoded.ok) return;
-    if (!this.#heard.has(link)) {
-      this.#heard.add(link);
+    if (!this.#receivedOn.has(link)) {
+      this.#receivedOn.add(link);
       this.#updatePeers();
     }
     const message = decoded.value;
@@ -144,7 +144,8 @@ export class FileNode {
   /** Only listed devices are greeted, so a device that runs an older version receives no file messages. */
   #greet(nowMs: number): void {
     for (const { link, device } of this.#links) {
-      if (this.#heard.has(link) || device === undefined || !this.#context.list.devices.has(device)) continue;
+      if (this.#receivedOn.has(link) || device === undefined || !this.#context.list.devices.has(device))
+        continue;
       const last = this.#hellos.get(link);
       if (last !== undefined && nowMs - last.atMs < backoffMs(helloBackoff, last.repeats)) continue;
       const repeats = last === undefined ? 0 : last.repeats + 1;

@@ -143,10 +143,10 @@ export class Releases {
     const key = `${link}/${id}`;
     const isChecking = this.#checking.has(key);
     this.#checking.set(key, nonce);
-    const say = (verdict: Verdict, to: string): void =>
+    const answer = (verdict: Verdict, to: string): void =>
       this.#context.send(link, { type: 'verdict', id, nonce: to, verdict });
     if (isChecking) {
-      say('checking', nonce);
+      answer('checking', nonce);
       return;
     }
     this.#copies.verify(id, isIntact => {
@@ -156,7 +156,7 @@ export class Releases {
       this.#copies.update(id, { type: 'read' }, result => {
         const isHeld = 'record' in result && result.record?.state === 'held';
         const yes = this.#context.ports.isProtected() ? 'protected' : 'yes';
-        say(isIntact && isHeld ? yes : 'no', asked);
+        answer(isIntact && isHeld ? yes : 'no', asked);
       });
     });
   }

@@ -31,7 +31,7 @@ export const runsOf = (batches: readonly Batch[]): LinkedRun[] =>
     })),
   );
 
-/** The same for runs. */
+/** Like `runsOf`, for runs. */
 export function joinRuns(runs: readonly LinkedRun[]): LinkedRun[] {
   const byLast = new Map<BatchId | undefined, LinkedRun>();
   for (const run of runs) {
@@ -105,7 +105,7 @@ export class Coverage {
     return this.#logIndexesOf([...this.#ranges]);
   }
 
-  /** The same for the batches that `clock` counts, and that it lacks. */
+  /** The log indexes of the batches that `clock` counts, and that it lacks. */
   gaps(clock: ReadonlyVectorClock): Uint32Array {
     return this.#logIndexesOf(
       [...clock].map(([name, count]) => {

@@ -136,9 +136,9 @@ export class Exchange {
         if (partIdOf(this.#ports.crypto, part.owner, bytes) === part.id) yield* this.#read(part, bytes);
         else damaged.add(part.id);
       }
-      const locks = this.parts.filter(({ isLock }) => isLock);
-      if (!locks.some(isUnread)) yield* this.#receiveAccessRecords();
-      if (locks.length > 0 && !(yield* wait(this.#ports.isKeyCurrent()))) return 'locked';
+      const accessParts = this.parts.filter(({ isLock }) => isLock);
+      if (!accessParts.some(isUnread)) yield* this.#receiveAccessRecords();
+      if (accessParts.length > 0 && !(yield* wait(this.#ports.isKeyCurrent()))) return 'locked';
       const leading = this.parts.filter(part => (part.isLock || mayBeListing(part)) && isUnread(part));
       if (leading.some(mayBeListing)) this.#ports.expectPacks?.();
       if (leading.length === 0) yield* this.#earlyStart.run();
@@ -214,12 +214,12 @@ export class Exchange {
     );
     if (offered.size > 0) yield* wait(this.#ports.take([...offered].map(({ bytes }) => bytes)));
     for (const [id, part] of open) {
-      const places = part.batches.flatMap(
+      const logIndexes = part.batches.flatMap(
         batch => this.#inventory.batchLog.delivered.logIndexOf(batch.id, batch) ?? [],
       );
       // A peer's checkpoint has come meanwhile.
       if (this.#earlyStart.isUnverified) return false;
-      const ours = new Map((yield* this.#readAll(places)).map(batch => [batch.id, batch]));
+      const ours = new Map((yield* this.#readAll(logIndexes)).map(batch => [batch.id, batch]));
       const genuine: Batch[] = [];
       for (const batch of part.batches) if (yield* this.#isGenuine(batch, ours)) genuine.push(batch);
       const runs = joinRuns([...runsOf(genuine), ...part.packs.flatMap(pack => pack.runs)]);
@@ -278,21 +278,21 @@ export class Exchange {
 
   /** A few new batches replace this device's small parts, so that a writer leaves few parts behind (MAIL7). */
   *#putSingles(
-    places: Uint32Array,
+    logIndexes: Uint32Array,
     chosen: (batches: Batch[]) => Batch[],
   ): Steps<MailboxFailure | undefined> {
     const uploader = this.#uploader;
-    if (places.length > 0 && places.length <= absorbingBatchesMax && !this.#hasUploadFailed) {
+    if (logIndexes.length > 0 && logIndexes.length <= absorbingBatchesMax && !this.#hasUploadFailed) {
       const absorbed = fitting(yield* this.#smallParts('singles'), absorbedBytesMax);
       const earlier = yield* this.#contentsOf(absorbed, false);
-      const added = uploader.itemsOf(chosen(yield* this.#readAll([...places]))).map(contentOf);
+      const added = uploader.itemsOf(chosen(yield* this.#readAll([...logIndexes]))).map(contentOf);
       const contents = [...(earlier ?? []), ...added];
       const isSmall =
         sizeOf(contents) <= 3 * absorbedBytesMax && !contents.some(({ bytes }) => isPack(bytes));
       if (earlier !== undefined && added.length > 0 && isSmall)
         return yield* uploader.put(contents, absorbed);
     }
-    return yield* uploader.putAll(places, batches => uploader.itemsOf(chosen(batches)));
+    return yield* uploader.putAll(logIndexes, batches => uploader.itemsOf(chosen(batches)));
   }
 
   /** The note is an access part without batches, since a full mailbox still has room for that. */
@@ -346,17 +346,17 @@ export class Exchange {
   /** Every batch of these parts, from the log. Undefined if the disk lacks one. */
   *#contentsOf(parts: readonly Part[], packs: boolean): Steps<Content[] | undefined> {
     const inventory = this.#inventory;
-    const places = inventory.coverage(parts).logIndexes();
-    const isStored = (places.at(-1) ?? -1) < inventory.batchLog.firstBeyond(this.#log.durableClock);
-    const contents = this.#uploader.itemsOf(yield* this.#readAll([...places]), packs).map(contentOf);
-    return isStored && countIn(runsOfAll(contents)) === places.length ? contents : undefined;
+    const logIndexes = inventory.coverage(parts).logIndexes();
+    const isStored = (logIndexes.at(-1) ?? -1) < inventory.batchLog.firstBeyond(this.#log.durableClock);
+    const contents = this.#uploader.itemsOf(yield* this.#readAll([...logIndexes]), packs).map(contentOf);
+    return isStored && countIn(runsOfAll(contents)) === logIndexes.length ? contents : undefined;
   }
 
   /** For the batches of a few parts. Lost ones are left out. */
-  *#readAll(places: readonly number[]): Steps<Batch[]> {
+  *#readAll(logIndexes: readonly number[]): Steps<Batch[]> {
     let batches: (Batch | undefined)[] = [];
-    while (batches.length < places.length)
-      batches = batches.concat(yield* wait(this.#ports.readSome(places.slice(batches.length))));
+    while (batches.length < logIndexes.length)
+      batches = batches.concat(yield* wait(this.#ports.readSome(logIndexes.slice(batches.length))));
     return batches.filter(batch => batch !== undefined);
   }
 

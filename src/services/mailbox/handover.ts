@@ -188,11 +188,11 @@ export class Handover {
     const owner = isNeeded ? (yield* wait(ports.uploadKey(name))).owner : undefined;
     const own = reply.parts.filter(part => part.owner === owner);
     const hasChanges = own.some(({ isLock }) => !isLock);
-    const hasLock = own.some(({ isLock }) => isLock);
-    if (isNeeded && !hasLock && known !== undefined) return 'lost';
-    const isLeft = known?.lock === 'left' && hasLock;
+    const hasAccessPart = own.some(({ isLock }) => isLock);
+    if (isNeeded && !hasAccessPart && known !== undefined) return 'lost';
+    const isLeft = known?.lock === 'left' && hasAccessPart;
     // Any access list keeps a joiner out. Only a member needs the latest.
-    const needsLatest = isExpected || hasChanges || (isNeeded && !hasLock);
+    const needsLatest = isExpected || hasChanges || (isNeeded && !hasAccessPart);
     const isPutDue = (needsLatest && !isLeft) || (hasChanges && withdrawal !== undefined);
 
     let held: EarlierMailbox['own'] = hasChanges ? 'kept' : (known?.own ?? 'unchecked');

@@ -62,6 +62,7 @@ export interface Put {
   readonly type: 'put';
   readonly token: Uint8Array;
   readonly owner: string;
+  /** It is an access part. */
   readonly isLock: boolean;
   /** Parts of the same owner that are deleted once this one is stored. */
   readonly replaces: readonly string[];

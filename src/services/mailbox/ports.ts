@@ -71,7 +71,7 @@ export interface MailboxPorts {
   readonly deviceKey: Uint8Array;
   signAsDevice(message: Uint8Array): Later<Uint8Array>;
   verify(publicKey: Uint8Array, message: Uint8Array, signature: Uint8Array): Later<boolean>;
-  /** The same for a mailbox's name each time, in all tabs of the device. */
+  /** Returns the same key for a mailbox's name each time, in all tabs of the device. */
   uploadKey(name: string): Later<UploadKey>;
   encrypt(key: Uint8Array, backup: Backup): Later<Uint8Array>;
   /** Undefined unless the whole file decrypts. */
@@ -79,7 +79,7 @@ export interface MailboxPorts {
   request(request: Request): Later<Reply>;
   /** Hands batches to the replica, and waits until it has checked them all. */
   take(batches: readonly Uint8Array[]): Later<unknown>;
-  /** The same for one pack. Undefined if the replica refuses it. */
+  /** Hands one pack to the replica. Undefined if the replica refuses it. */
   ingestPack?(bytes: Uint8Array): Later<IngestedPack | undefined>;
   /** Undefined while the log is short. */
   history?(): LongLog | undefined;
@@ -92,9 +92,9 @@ export interface MailboxPorts {
   /** Waits until what has arrived of an unverified history is verified. */
   verifyStored?(): Later<unknown>;
   /** As `History.readSome`. */
-  readSome(places: readonly number[]): Later<(Batch | undefined)[]>;
+  readSome(logIndexes: readonly number[]): Later<(Batch | undefined)[]>;
   /** Untrusted bytes that claim to be access lists. */
-  receiveAccessRecords(locks: readonly Uint8Array[]): Later<unknown>;
+  receiveAccessRecords(records: readonly Uint8Array[]): Later<unknown>;
   /** False once any tab of the device has an access list that replaces this key, or that omits the device. */
   isKeyCurrent(): Later<boolean>;
 }

@@ -35,15 +35,15 @@ export class Uploader {
 
   /** Reads the batches at `logIndexes` a pack at a time, and uploads a part whenever one is full. */
   *putAll(
-    places: Uint32Array,
+    logIndexes: Uint32Array,
     itemsOf: (batches: Batch[]) => readonly (Batch | Item)[],
     kind?: PartKind,
   ): Steps<MailboxFailure | undefined> {
     const sentPacks = new Set<string>();
     let part: Content[] = [];
     let size = 0;
-    for (let done = 0; done < places.length;) {
-      const read = yield* wait(this.#ports.readSome([...places.subarray(done, done + packBatchesMax)]));
+    for (let done = 0; done < logIndexes.length;) {
+      const read = yield* wait(this.#ports.readSome([...logIndexes.subarray(done, done + packBatchesMax)]));
       done += read.length;
       for (const item of itemsOf(read.filter(batch => batch !== undefined))) {
         if (part.length > 0 && size + item.bytes.length > partBytesTarget) {

@@ -11,6 +11,7 @@ export type ServiceOutcome = 'sent' | 'busy' | 'gone' | 'refused';
 /** Public keys, in base64url. */
 export interface PushKeys {
   readonly vapidKey: string;
+  /** The key to which bells are encrypted. The name is sent. */
   readonly sealingKey: string;
 }
 

@@ -207,16 +207,16 @@ export class AccessChecker implements SyncChecker<TabView> {
     const world = this.#world;
     for (const [secret, accessLists] of world.secrets) {
       const isSame = String(accessLists.toSorted()) === String(under.toSorted());
-      const said = () =>
+      const describe = () =>
         `node ${String(node.index)} follows ${short(under)}, and another followed ${short(accessLists)}`;
-      if (isSame) must(secret === next, rules.same, () => `${said()} to another key`);
-      else must(secret !== next, rules.twoLocks, () => `${said()} to the same key`);
+      if (isSame) must(secret === next, rules.same, () => `${describe()} to another key`);
+      else must(secret !== next, rules.twoLocks, () => `${describe()} to the same key`);
     }
     if (!node.device.isHonest) return;
     for (const id of under) this.#mustBeFounders(node, id);
     const previous = before?.key?.secret ?? '';
     const left = world.secrets.get(previous) ?? [];
-    const locks = world.history.locksOf(under);
+    const followed = world.history.locksOf(under);
     const isByLink = before?.invited?.secret === next;
     if (isByLink) world.saw('movesByLink');
     else if (under.some(id => node.process?.view?.replica.has(id) === false)) world.saw('movesByNote');
@@ -226,18 +226,18 @@ export class AccessChecker implements SyncChecker<TabView> {
     if (new Set(under.map(id => this.#isEliOut([id]))).size > 1) world.saw('movesToTwoAgainstEli');
     const hasEntry = (accessList: AccessList) =>
       world.history.writers([accessList.batch.id]).size > accessList.devices.length;
-    if (under.length > 1 && locks.some(hasEntry)) world.saw('movesToTwoPastAnEntry');
+    if (under.length > 1 && followed.some(hasEntry)) world.saw('movesToTwoPastAnEntry');
     const isNext = (accessList: AccessList) =>
       accessList.before.length === 0 || String(accessList.before) === String(left);
-    if (under.length === 1 && !locks.every(isNext)) world.saw('movesOverALock');
+    if (under.length === 1 && !followed.every(isNext)) world.saw('movesOverALock');
   }
 
   #mustBeFounders(node: AccessNode, id: BatchId): void {
     const { history } = this.#world;
     const first = history.locksOf([id]).map(accessList => history.firstOf(accessList))[0];
-    const said = () => `node ${String(node.index)} goes by ${short([id])}`;
-    must(first !== undefined, rules.founder, said);
-    must(!this.#world.isHostile(fromHex(first?.signer ?? '')), rules.offer, said);
+    const describe = () => `node ${String(node.index)} goes by ${short([id])}`;
+    must(first !== undefined, rules.founder, describe);
+    must(!this.#world.isHostile(fromHex(first?.signer ?? '')), rules.offer, describe);
   }
 
   #isEliOut(under: readonly BatchId[]): boolean {

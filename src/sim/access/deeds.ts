@@ -28,7 +28,7 @@ const floodEdits = 32;
 export class Deeds {
   readonly #world: AccessWorld;
   /** Tabs that have been asked to rotate the key. */
-  readonly #locking = new WeakSet<TabView>();
+  readonly #rotating = new WeakSet<TabView>();
   /** Those of them whose runtime has yet to answer. */
   readonly #signing = new WeakSet<TabView>();
   /** The key of a founder who was given up, and comes back. */
@@ -68,7 +68,7 @@ export class Deeds {
     if (tab === undefined) return false;
     switch (deed.type) {
       case 'lock':
-        return this.#lock(tab, deed.removes, deed.keepsLink);
+        return this.#rotateKey(tab, deed.removes, deed.keepsLink);
       case 'link':
         return this.#link(tab, world.device(deed.to), deed.edits);
       case 'book':
@@ -99,10 +99,10 @@ export class Deeds {
     return this.#world.processes().some(tab => tab.node.device.isHonest && this.#signing.has(tab));
   }
 
-  #lock(tab: TabView, removes: boolean, keepsLink: boolean): boolean {
+  #rotateKey(tab: TabView, removes: boolean, keepsLink: boolean): boolean {
     const world = this.#world;
     const { replica, node, runtime } = tab;
-    if (this.#locking.has(tab) || replica.gate?.mayWrite(node.device.deviceKey) === false) return false;
+    if (this.#rotating.has(tab) || replica.gate?.mayWrite(node.device.deviceKey) === false) return false;
     if (replica.verification.type === 'reading') return false;
     // Once she is given up, she signs nothing more.
     if (tab.device === this.#absentFounder) return true;
@@ -111,13 +111,13 @@ export class Deeds {
     const stay = world.devices
       .filter(({ deviceId, isHonest }) => deviceId !== givenUp && (isHonest || !removes))
       .map(({ deviceId }) => deviceId);
-    this.#locking.add(tab);
+    this.#rotating.add(tab);
     this.#signing.add(tab);
     runtime.locks.lock({ stay, name: node.device.part, keepsLink }).then(
       ({ ok }) => {
         this.#signing.delete(tab);
         if (ok) return;
-        this.#locking.delete(tab);
+        this.#rotating.delete(tab);
         this.#try(world.nowMs + retryMs, { type: 'lock', node: node.index, removes, keepsLink });
       },
       (error: unknown) => world.fail(error),
@@ -149,16 +149,16 @@ export class Deeds {
     const link = linkOf(tab, true);
     if (link === undefined || tab.replica.verification.type === 'reading') return false;
     const batches = [...tab.replica.batchesBeyond(new Map())];
-    const take = (): void => {
+    const ingest = (): void => {
       const restored = world.tab(to);
-      if (restored === undefined) world.at(world.nowMs + retryMs, take);
+      if (restored === undefined) world.at(world.nowMs + retryMs, ingest);
       else void feed(restored, batches);
     };
     world.at(world.nowMs + afterMs, () => {
       if (!world.isTyping) return;
       world.saw('backupsRestored');
       this.#openLink(world.device(to), link, tab.under);
-      take();
+      ingest();
     });
     return true;
   }
@@ -210,7 +210,7 @@ export class Deeds {
     const last = firsts.flatMap(first => history.inForce(first));
     if (heir === undefined || String(heir.under) !== String(last)) return false;
     if (heir.replica.gate?.mayWrite(fromHex(heir.device)) === false) return false;
-    if (nodes.some(({ process }) => process?.view && this.#locking.has(process.view))) return false;
+    if (nodes.some(({ process }) => process?.view && this.#rotating.has(process.view))) return false;
     if (awayMs === undefined) {
       for (const node of nodes) world.stop(node, 'power');
       for (const device of devices) {
@@ -275,7 +275,7 @@ export class Deeds {
     const world = this.#world;
     if (to.state !== 'member') return true;
     const isAlone = tab.line[0]?.signer === tab.device;
-    if (!isAlone && !this.#lock(tab, false, false)) return false;
+    if (!isAlone && !this.#rotateKey(tab, false, false)) return false;
     const secret = bytesIn(tab.secret);
     if (!isAlone) secret.set(world.chance(16));
     world.saw('lures');

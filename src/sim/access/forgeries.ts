@@ -58,7 +58,7 @@ export function forgeriesOf(world: AccessWorld, { line, device, replica, node }:
   const under = idsOf(inForce(line));
   const own = { deviceKey: device, sealingKey: node.device.device.sealingKey };
   const devices = [own, ...writersIn({ delivered: replica.delivered, gate: undefined })];
-  const lockBy = (signer: string) =>
+  const accessListBy = (signer: string) =>
     rotateKey(
       ciphers,
       { signer, name: 'Ana', before: under, devices, older: [], keptSecret: undefined },
@@ -74,5 +74,11 @@ export function forgeriesOf(world: AccessWorld, { line, device, replica, node }:
     ...makeEntry(ciphers, spaceId, device, world.chance(16)),
     link,
   }));
-  return [lockBy(device), lockBy(first.signer), ...linkBy(device), ...linkBy(first.signer), ...entries];
+  return [
+    accessListBy(device),
+    accessListBy(first.signer),
+    ...linkBy(device),
+    ...linkBy(first.signer),
+    ...entries,
+  ];
 }

@@ -24,18 +24,18 @@ export class History {
   /** Those whose signer is their author, the oldest first. */
   readonly records = new Map<BatchId, AccessRecord>();
   /** By log and number: several where a log has forked. */
-  readonly #places = new Map<string, Written[]>();
+  readonly #byPosition = new Map<string, Written[]>();
 
   add(written: Written): void {
     const { batch, author } = written;
     if (this.batches.has(batch.id)) return;
     this.batches.set(batch.id, written);
-    this.#places.set(placeOf(batch), [...this.at(batch), written]);
+    this.#byPosition.set(positionOf(batch), [...this.at(batch), written]);
     const record = readRecord(batch);
     if (record?.signer === author) this.records.set(batch.id, record);
   }
-  at(place: Pick<Batch, 'replicaId' | 'sequence'>): readonly Written[] {
-    return this.#places.get(placeOf(place)) ?? [];
+  at(position: Pick<Batch, 'replicaId' | 'sequence'>): readonly Written[] {
+    return this.#byPosition.get(positionOf(position)) ?? [];
   }
 
   get locks(): AccessList[] {
@@ -91,6 +91,6 @@ export class History {
   }
 }
 
-function placeOf({ replicaId, sequence }: Pick<Batch, 'replicaId' | 'sequence'>): string {
+function positionOf({ replicaId, sequence }: Pick<Batch, 'replicaId' | 'sequence'>): string {
   return `${replicaId} ${String(sequence)}`;
 }

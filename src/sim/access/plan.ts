@@ -90,13 +90,13 @@ export function pickAccessPlan(seed: string, minutes: number): AccessPlan {
     if (chance(random, device === ana ? 2 : 3)) devices.push(device);
   const nodes = devices.map(device => ({ device, workload: calmed(drawWorkload(random, minutes)) }));
   const story = new Story(random.split('story'), parts, devices, safetyMs);
-  const drawn = drawFaults(random.split('faults'), nodes, safetyMs);
+  const generated = drawFaults(random.split('faults'), nodes, safetyMs);
   return {
     ...plan,
     nodes,
     strangers: [],
     core: undefined,
-    faults: [...drawn.filter(({ harm }) => !leftOut.includes(harm.type)), ...story.faults],
+    faults: [...generated.filter(({ harm }) => !leftOut.includes(harm.type)), ...story.faults],
     parts,
     isFounded: !chance(random, 5),
     longLogBatches: chance(random, 3) ? longLogBatches : oneOf(random, [8, 16, 32]),
@@ -124,7 +124,7 @@ class Story {
   readonly #devices: readonly number[];
   readonly #safetyMs: number;
   /** When Ana rotates the key. */
-  readonly #locks: readonly number[];
+  readonly #rotations: readonly number[];
   /** When she removes Eli. */
   readonly #removal: number;
 
@@ -134,11 +134,11 @@ class Story {
     this.#devices = devices;
     this.#safetyMs = safetyMs;
     const count = 1 + random.below(3);
-    this.#locks = Array.from({ length: count }, (_, n) => 0.15 + (0.6 * (n + random.fraction())) / count);
-    this.#removal = oneOf(random, this.#locks);
-    this.#lock();
+    this.#rotations = Array.from({ length: count }, (_, n) => 0.15 + (0.6 * (n + random.fraction())) / count);
+    this.#removal = oneOf(random, this.#rotations);
+    this.#rotateKey();
     this.#beAway();
-    for (const [device, part] of parts.entries()) this.#play(device, part);
+    for (const [device, part] of parts.entries()) this.#act(device, part);
     this.#sleep();
     if (chance(random, 3)) this.#loseFounder();
     else if (chance(random, 3) && !parts.includes('copy'))
@@ -146,10 +146,10 @@ class Story {
     if (chance(random, 3)) this.#at(this.#after(0.1), { type: 'compact', node: ana });
   }
 
-  #lock(): void {
+  #rotateKey(): void {
     const random = this.#random;
     const tab = this.#devices.lastIndexOf(ana);
-    for (const [n, at] of this.#locks.entries()) {
+    for (const [n, at] of this.#rotations.entries()) {
       const removes = at === this.#removal;
       this.#at(at, { type: 'lock', node: ana, removes, keepsLink: n === 0 && !removes && chance(random, 2) });
       if (tab !== ana && chance(random, n === 0 ? 6 : 2))
@@ -185,7 +185,7 @@ class Story {
     const random = this.#random;
     const removes = chance(random, 2);
     if (this.#parts.includes('copy') || chance(random, 3)) {
-      this.#at(this.#after(this.#locks[0]), { type: 'lose', removes });
+      this.#at(this.#after(this.#rotations[0]), { type: 'lose', removes });
       return;
     }
     const at = between(random, 0.1, 0.7);
@@ -199,8 +199,8 @@ class Story {
   #beAway(): void {
     const random = this.#random;
     if (chance(random, 4)) return;
-    const from = (chance(random, 2) ? this.#removal : (this.#locks[0] ?? 0)) - between(random, 0, 0.08);
-    const until = this.#after(chance(random, 2) ? this.#removal : this.#locks.at(-1));
+    const from = (chance(random, 2) ? this.#removal : (this.#rotations[0] ?? 0)) - between(random, 0, 0.08);
+    const until = this.#after(chance(random, 2) ? this.#removal : this.#rotations.at(-1));
     const nodes = [...this.#devices.keys()];
     const away = chance(random, 2) ? /^(cy|eli)/ : /^(cy|eli|copy)/;
     const isAway = (node: number) => away.test(this.#parts[this.#devices[node] ?? 0] ?? '');
@@ -216,18 +216,18 @@ class Story {
       this.#befall(until + between(random, 0, 500) / this.#safetyMs, 0.02, { type: 'signaling' });
   }
 
-  #play(device: number, part: Part): void {
+  #act(device: number, part: Part): void {
     const random = this.#random;
     const members = [ana, bo, cy];
     const giver = () => oneOf(random, this.#parts[device - 1] === 'newcomer' ? [bo, device - 1] : members);
     if (part === 'copy') {
-      const at = this.#locks.at(chance(random, 6) ? 0 : -1) ?? 0;
+      const at = this.#rotations.at(chance(random, 6) ? 0 : -1) ?? 0;
       this.#at(at - between(random, 0.005, 0.1), { type: 'copy', device: ana, to: device });
       this.#at(at + between(random, 0, 0.2), { type: 'open', device, locks: { removes: chance(random, 3) } });
     } else if (part === 'newcomer' || part === 'reader' || part === 'cheat') {
-      for (const at of this.#locks) {
+      for (const at of this.#rotations) {
         const edits = part === 'newcomer' || (part === 'reader' && chance(random, 8));
-        if (at === this.#locks.at(-1) || chance(random, 2))
+        if (at === this.#rotations.at(-1) || chance(random, 2))
           this.#at(at + between(random, 0.01, 0.15), { type: 'link', node: giver(), to: device, edits });
       }
     } else if (part === 'restored') {
@@ -250,7 +250,7 @@ class Story {
   #fight(device: number, part: Part): void {
     const random = this.#random;
     for (let left = random.below(5); left > 0; left--)
-      this.#at(this.#after(this.#locks[0]), { type: 'forge', node: device });
+      this.#at(this.#after(this.#rotations[0]), { type: 'forge', node: device });
     const cheat = this.#parts.indexOf('cheat');
     for (const node of [oneOf(random, [ana, bo, cy]), ...(cheat < 0 ? [] : [cheat])])
       if (node !== device && chance(random, 2))

@@ -24,7 +24,7 @@ import type { Situations } from './situations.ts';
 import { marksPage, type TabView } from './tab-view.ts';
 import { AccessWorld, type AccessNode } from './access-world.ts';
 
-const lookEveryMs = 500;
+const pollEveryMs = 500;
 /** Until then the founder's device may still follow the first access list that loses. */
 const greetedWithinMs = 8000;
 
@@ -42,7 +42,7 @@ export async function runAccessPlan(
     world.say(-1, () => 'heals');
     faults.heal();
     await live(world, deeds);
-    await tellOwners(world);
+    await checkOwners(world);
   });
   if (violation !== undefined) world.say(-1, () => `VIOLATION ${violation.invariant}: ${violation.message}`);
   const { counts, situations, hash, nowMs, network } = world;
@@ -69,17 +69,17 @@ async function live(world: AccessWorld, deeds: Deeds): Promise<void> {
   const others = honest.filter(node => !stayers.includes(node));
   world.situations.stayers += devicesOf(stayers).length;
   if (others.length === 0) return;
-  await tellLeftBehind(world, stayers, others);
-  const last = lastLocks(world, leader) ?? [];
+  await checkLeftBehind(world, stayers, others);
+  const last = lastAccessLists(world, leader) ?? [];
   world.situations.stranded += devicesOf(others).filter(device => isLetIn(world, device, last)).length;
   // No link is made under two concurrent access lists, and none leads back to a secret that a device has
   // left.
-  const locksAgain = last.length > 1 || world.situations.twoRoots > 0;
-  if (locksAgain) {
+  const rotatesAgain = last.length > 1 || world.situations.twoRoots > 0;
+  if (rotatesAgain) {
     await until(world, () => deeds.do({ type: 'lock', node: leader, removes: false, keepsLink: false }));
     await until(world, () => world.tab(leader) !== undefined && !isUnder(world.tab(leader), last));
   }
-  for (const { index: to } of devicesOf(locksAgain ? honest : others)) {
+  for (const { index: to } of devicesOf(rotatesAgain ? honest : others)) {
     if (to === leader) continue;
     world.saw('relinked');
     await until(world, () => deeds.do({ type: 'link', node: leader, to, edits: true }));
@@ -89,7 +89,7 @@ async function live(world: AccessWorld, deeds: Deeds): Promise<void> {
 }
 
 /** A device must stop if it shares a room with a known writer that has accepted an offer without it. */
-async function tellLeftBehind(
+async function checkLeftBehind(
   world: AccessWorld,
   stayers: readonly AccessNode[],
   others: readonly AccessNode[],
@@ -117,7 +117,7 @@ async function tellLeftBehind(
 }
 
 /** All honest devices have connected by now. */
-async function tellOwners(world: AccessWorld): Promise<void> {
+async function checkOwners(world: AccessWorld): Promise<void> {
   for (const [slot, owners] of world.owners) {
     const devices = new Set([...owners.values()].filter(device => device.state === 'member'));
     if (devices.size < 2) continue;
@@ -126,11 +126,11 @@ async function tellOwners(world: AccessWorld): Promise<void> {
       [...devices].filter(
         ({ index }) => world.nodes[index]?.process?.booker?.conflicts.includes(slot) !== true,
       );
-    const said = () =>
+    const describe = () =>
       `device ${untold()
         .map(({ index }) => index)
         .join(' and ')} shows no conflict`;
-    await until(world, () => untold().length === 0, said, rules.owners);
+    await until(world, () => untold().length === 0, describe, rules.owners);
   }
 }
 
@@ -144,13 +144,13 @@ function devicesOf(nodes: readonly AccessNode[]): AccessDevice[] {
 async function until(
   world: AccessWorld,
   holds: () => boolean,
-  said = () => 'the founder cannot act',
+  describe = () => 'the founder cannot act',
   rule = rules.same,
 ): Promise<void> {
   const untilMs = world.nowMs + convergeWithinMs;
   while (!holds()) {
-    must(world.nowMs < untilMs, rule, said);
-    await world.virtual.sleep(lookEveryMs);
+    must(world.nowMs < untilMs, rule, describe);
+    await world.virtual.sleep(pollEveryMs);
   }
 }
 
@@ -158,7 +158,7 @@ async function until(
  * The access lists in force after the leader's last first list. Of two concurrent first lists, that is the
  * one that its device follows. Undefined while it follows none that it has signed.
  */
-function lastLocks(world: AccessWorld, leader: number): readonly BatchId[] | undefined {
+function lastAccessLists(world: AccessWorld, leader: number): readonly BatchId[] | undefined {
   const { history } = world;
   const tab = world.tab(leader);
   if (tab === undefined) return undefined;
@@ -201,16 +201,16 @@ function stays(
   const gate = tab?.replica.gate;
   const isEntering = gate?.isReader === false && !gate.mayWrite(node.device.deviceKey);
   if (isEntering && world.situations.foundersLost > 0) return false;
-  if (tab !== undefined && isParted(world, idsOf(tab.line), last)) return false;
-  const told = tabsOf(world, honest).filter(one => isUnder(one, last));
-  return tab === undefined || told.some(one => one.rooms.some(room => tab.rooms.includes(room)));
+  if (tab !== undefined && isSplit(world, idsOf(tab.line), last)) return false;
+  const informed = tabsOf(world, honest).filter(one => isUnder(one, last));
+  return tab === undefined || informed.some(one => one.rooms.some(room => tab.rooms.includes(room)));
 }
 
 /**
  * The founder has signed two first access lists, and neither chain is sure to admit only a subset of the
  * other's devices. Following either could undo a removal.
  */
-function isParted({ history }: AccessWorld, one: readonly BatchId[], other: readonly BatchId[]): boolean {
+function isSplit({ history }: AccessWorld, one: readonly BatchId[], other: readonly BatchId[]): boolean {
   const [ours, theirs] = [one, other].map(
     ids => history.locksOf(ids).map(accessList => history.firstOf(accessList))[0],
   );
@@ -234,7 +234,7 @@ async function settle(
   let stayers: AccessNode[] = [];
   let last: readonly BatchId[] | undefined;
   const isSettled = (): boolean => {
-    const accessLists = (last = lastLocks(world, leader));
+    const accessLists = (last = lastAccessLists(world, leader));
     if (accessLists === undefined || !isUnder(world.tab(leader), accessLists)) return false;
     stayers = stayersOf(accessLists);
     return stayers.every(({ index }) => isUnder(world.tab(index), accessLists)) && hasConverged(stayers);

@@ -69,12 +69,12 @@ function oldRoomsOf(world: AccessWorld, { node }: TabProcess): EnterOldRoom {
   return ({ topic }, _servers, events) => {
     const session = toHex(world.chance(16));
     const present = new Set<string>();
-    const seat = { node, topic, session, present, onNote: events.note, onPresent: events.present };
+    const occupant = { node, topic, session, present, onNote: events.note, onPresent: events.present };
     return {
       present,
-      setOnline: online => world.signaling.setInRoom(seat, online),
-      send: (to, text) => world.sendNote(node, seat, to, text),
-      close: () => world.signaling.setInRoom(seat, false),
+      setOnline: online => world.signaling.setInRoom(occupant, online),
+      send: (to, text) => world.sendNote(node, occupant, to, text),
+      close: () => world.signaling.setInRoom(occupant, false),
       answerPasted: () => Promise.resolve(undefined),
     };
   };

@@ -27,7 +27,7 @@ export interface TimeSource {
 }
 
 export interface BankOptions extends WorldOptions, Pick<CommitConfig, 'phases' | 'timeoutMs' | 'commitWait'> {
-  /** The first so many members coordinate; the others are accounts. */
+  /** This many of the first members coordinate; the others are accounts. */
   readonly coordinators: number;
   /** With these, coordinators have interval clocks. */
   readonly time?: {

@@ -73,7 +73,7 @@ const variants: readonly Variant[] = [
 ];
 
 export const commitScenarios = variants.map(({ needs, ...variant }): Scenario => {
-  const draw = (seed: string, minutes: number): Plan => {
+  const pickPlan = (seed: string, minutes: number): Plan => {
     const { faults } = variant;
     const devices = coordinators + 3 + new SeededRandom(seed).below(2);
     const plan = drawPlan(seed, minutes, { devices, ...(faults && { faults }) });
@@ -83,7 +83,7 @@ export const commitScenarios = variants.map(({ needs, ...variant }): Scenario =>
     ...variant,
     needs: variant.mustBreak ? {} : fromSeeds(10, 'commits', 'aborts', 'crashes', ...needs),
     swarm: { seeds: variant.mustBreak ? 100 : 20, minutes: 2 },
-    ...planned(draw, (plan, trace) => run(plan, variant, trace)),
+    ...planned(pickPlan, (plan, trace) => run(plan, variant, trace)),
   };
 });
 
@@ -98,7 +98,7 @@ function run(plan: Plan, variant: Omit<Variant, 'needs'>, trace?: (line: string)
     phases,
     trace,
     timeoutMs,
-    ...(commitWait !== undefined && { commitWait, time: drawTime(random.split('time'), plan) }),
+    ...(commitWait !== undefined && { commitWait, time: pickTime(random.split('time'), plan) }),
     began(id, transfer) {
       audit.began(id, transfer);
     },
@@ -162,7 +162,7 @@ function startClient(bank: Bank, device: BankDevice, random: SeededRandom): void
 }
 
 /** One source is wrong, by a little or a lot. Coordinator 1 is far from all of them. */
-function drawTime(random: SeededRandom, { loss }: Plan): NonNullable<BankOptions['time']> {
+function pickTime(random: SeededRandom, { loss }: Plan): NonNullable<BankOptions['time']> {
   const wrong = random.below(3);
   const sources = [0, 1, 2].map(source => ({
     uncertaintyMs: 5,

@@ -38,17 +38,22 @@ interface Cast {
   readonly version: 1 | 2;
 }
 
-export function drawCast(drawn: GroupPlan, random: SeededRandom, lies: boolean, isLiarFirst = false): Cast {
+export function drawCast(
+  basePlan: GroupPlan,
+  random: SeededRandom,
+  lies: boolean,
+  isLiarFirst = false,
+): Cast {
   const founders = least + random.below(3);
-  const devices = Math.max(drawn.devices, founders);
+  const devices = Math.max(basePlan.devices, founders);
   const twins = lies ? [isLiarFirst ? 0 : random.below(founders), devices] : [];
   // Longer than the first timeouts.
-  const latencyMs = random.below(6) === 0 ? slowMs : drawn.latencyMs;
-  const version = Number(drawn.seed) % 4 === 0 ? 2 : 1;
+  const latencyMs = random.below(6) === 0 ? slowMs : basePlan.latencyMs;
+  const version = Number(basePlan.seed) % 4 === 0 ? 2 : 1;
   // A signature triples a typical request. A small batch should hold as many in either version.
-  const messageBytesMax = drawn.messageBytesMax && drawn.messageBytesMax * (version === 2 ? 3 : 1);
+  const messageBytesMax = basePlan.messageBytesMax && basePlan.messageBytesMax * (version === 2 ? 3 : 1);
   const plan = {
-    ...drawn,
+    ...basePlan,
     founders,
     latencyMs,
     ...(messageBytesMax && { messageBytesMax }),
@@ -74,7 +79,7 @@ export abstract class ByzantineWorld<
   readonly #signing: SeededRandom;
   readonly #liar: Liar | undefined;
   /** The time that was last proposed at one moment, and how much time had really passed by then. */
-  #told = { atMs: 0, passedMs: 0, toldMs: 0 };
+  #reported = { atMs: 0, passedMs: 0, toldMs: 0 };
 
   constructor(
     { plan, voters, twins, random }: Cast,
@@ -112,8 +117,8 @@ export abstract class ByzantineWorld<
     if (toldMs === 0) return;
     const { nowMs } = this;
     // A liar may report the time in parts.
-    const before = this.#told;
-    const { passedMs, toldMs: sumMs } = (this.#told =
+    const before = this.#reported;
+    const { passedMs, toldMs: sumMs } = (this.#reported =
       nowMs === before.atMs
         ? { ...before, toldMs: before.toldMs + toldMs }
         : { atMs: nowMs, passedMs: nowMs - before.atMs, toldMs });

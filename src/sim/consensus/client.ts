@@ -82,7 +82,7 @@ export class Client<D extends ClientDevice> {
   }
   #begin(): void {
     const turn = ++this.#turn;
-    this.#look();
+    this.#poll();
     if (turn % 64 === 1) this.#askTooMuch();
     this.#world.later(this.#device, giveUpMs, () => {
       if (turn !== this.#turn) return;
@@ -91,13 +91,13 @@ export class Client<D extends ClientDevice> {
       if (history.openInput(this.#lane) !== undefined) history.lost(this.#lane);
       this.#rest();
     });
-    const drawn = this.#random.below(21);
-    if (drawn === 20) this.#compact();
-    else if (drawn < 5) this.#write();
-    else if (drawn < 9) this.#readKey();
-    else if (drawn < 12) this.#swap();
-    else if (drawn < 14) this.#pair();
-    else if (drawn < 17) this.#lock();
+    const choice = this.#random.below(21);
+    if (choice === 20) this.#compact();
+    else if (choice < 5) this.#write();
+    else if (choice < 9) this.#readKey();
+    else if (choice < 12) this.#swap();
+    else if (choice < 14) this.#pair();
+    else if (choice < 17) this.#lock();
     else this.#request();
   }
   #askTooMuch(): void {
@@ -295,7 +295,7 @@ export class Client<D extends ClientDevice> {
     }
     const resource = `slots ${Math.floor(nowMs / keyEveryMs)}`;
     const requestId = `wish ${this.#world.unique()}`;
-    const kept: StoredRequest = {
+    const stored: StoredRequest = {
       wish: requestId,
       author: index,
       resource,
@@ -304,27 +304,27 @@ export class Client<D extends ClientDevice> {
       decidedAtMs: -1,
       cancelAsked: false,
     };
-    operations.requests.push(kept);
-    this.#ask({ type: 'offer', resource, places: 3 }, () => this.#submit(kept));
+    operations.requests.push(stored);
+    this.#ask({ type: 'offer', resource, places: 3 }, () => this.#submit(stored));
   }
-  #submit(kept: StoredRequest): void {
-    const { wish: requestId, resource, place } = kept;
+  #submit(stored: StoredRequest): void {
+    const { wish: requestId, resource, place } = stored;
     const { operations } = this.#world;
     let askedAtMs = this.#world.nowMs;
     const then = (result: Result): void => {
-      if (result.type === 'wish') operations.decided(kept, result.state, askedAtMs, this.#world.nowMs);
+      if (result.type === 'wish') operations.decided(stored, result.state, askedAtMs, this.#world.nowMs);
       else this.#world.say(this.#device, () => `${requestId}: ${told(result)}`);
     };
-    const drawn = this.#random.below(10);
-    if (drawn === 0 && kept.state?.type === 'confirmed') {
-      kept.cancelAsked = true;
+    const choice = this.#random.below(10);
+    if (choice === 0 && stored.state?.type === 'confirmed') {
+      stored.cancelAsked = true;
       this.#ask({ type: 'cancel', wish: requestId }, result => {
         then(result);
         this.#end();
       });
       return;
     }
-    if (drawn < 7) {
+    if (choice < 7) {
       this.#ask({ type: 'book', wish: requestId, resource, place }, result => {
         then(result);
         this.#end();
@@ -350,18 +350,18 @@ export class Client<D extends ClientDevice> {
   }
 
   /** Reads all changes since the last poll, in order. */
-  #look(): void {
+  #poll(): void {
     const { driver, index } = this.#device;
     if (driver === undefined) return;
-    const told = driver.machine.take(this.#watch, 1 + this.#random.below(50));
-    if (!told.ok) {
+    const events = driver.machine.take(this.#watch, 1 + this.#random.below(50));
+    if (!events.ok) {
       this.#watch = new Watch({ from: 'k' }, driver.machine.revision + 1);
       this.#watched = driver.machine.revision;
       return;
     }
     const { changes } = this.#world;
     let at = firstAfter(changes, this.#watched);
-    for (const { key, revision } of told.changes) {
+    for (const { key, revision } of events.changes) {
       while (changes[at] !== undefined && (changes[at]?.key ?? '') < 'k') at++;
       const next = changes[at++];
       must(

@@ -162,9 +162,9 @@ class DayOf implements CalmPlay {
     this.#governor.govern(leader);
   }
   #seen(device: RaftDevice): Observation {
-    const heard = this.world.nowMs - (this.#changedMs.get(device) ?? 0) >= presenceMs;
+    const isKnown = this.world.nowMs - (this.#changedMs.get(device) ?? 0) >= presenceMs;
     return {
-      isUp: device.isUp === heard,
+      isUp: device.isUp === isKnown,
       isAlwaysOn: this.#isAlwaysOn(device),
       isVisible: !this.#hidden.has(device),
       isPersisted: device.index % 2 === 0,

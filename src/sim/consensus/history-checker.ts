@@ -16,7 +16,7 @@ import { deviceOf } from './device.ts';
 import type { EngineChecker } from './world.ts';
 import type { ZabDevice } from './zab-world.ts';
 
-const told = ({ epoch, counter }: Zxid): string => `${epoch}.${counter}`;
+const zxidText = ({ epoch, counter }: Zxid): string => `${epoch}.${counter}`;
 function isSameEntry(one: Entry, other: Entry): boolean {
   if (!isSame(one.zxid, other.zxid)) return false;
   if (one.value.type === 'command')
@@ -104,7 +104,7 @@ export class HistoryChecker implements EngineChecker<ZabDevice, unknown> {
       history.lastIndex >= index &&
         (last === undefined || index <= history.compacted.index || isSame(history.zxidAt(index), last)),
       'a leader has all that is committed',
-      () => `${member} leads ${epoch} up to ${told(history.last)}, ${index} are committed`,
+      () => `${member} leads ${epoch} up to ${zxidText(history.last)}, ${index} are committed`,
     );
   }
   #onFollower({ member }: ZabDevice, history: History, leaderId: MemberId): void {
@@ -118,7 +118,7 @@ export class HistoryChecker implements EngineChecker<ZabDevice, unknown> {
       lastIndex <= server.history.lastIndex && hasSame(history, server.history, lastIndex),
       "a follower's log is the beginning of its leader's",
       () =>
-        `${member} has ${told(history.last)} at ${lastIndex}, ${leaderId} ends at ${told(server.history.last)}`,
+        `${member} has ${zxidText(history.last)} at ${lastIndex}, ${leaderId} ends at ${zxidText(server.history.last)}`,
     );
   }
   #onFirst(member: MemberId, index: number, entry: Entry): void {
@@ -126,7 +126,7 @@ export class HistoryChecker implements EngineChecker<ZabDevice, unknown> {
     must(
       before === undefined || isNext(before, entry.zxid),
       'entries come in the order of their epochs, without gaps',
-      () => `${told(entry.zxid)} after ${before === undefined ? '' : told(before)}`,
+      () => `${zxidText(entry.zxid)} after ${before === undefined ? '' : zxidText(before)}`,
     );
     const has = (voter: MemberId): boolean => {
       const disk = this.#diskOf(voter);
@@ -140,7 +140,7 @@ export class HistoryChecker implements EngineChecker<ZabDevice, unknown> {
       must(
         majorityVote(voters, has) === 'won',
         'a decision is durable on a majority of its voters',
-        () => `${member} delivered ${told(entry.zxid)} at ${index}, of which ${voters.join()} vote`,
+        () => `${member} delivered ${zxidText(entry.zxid)} at ${index}, of which ${voters.join()} vote`,
       );
     if (value.type === 'members') this.#voters = value.voters;
     this.#onDecided(index, entry);
@@ -188,7 +188,7 @@ export class HistoryChecker implements EngineChecker<ZabDevice, unknown> {
         must(
           driver.machine.index >= driver.server.history.upTo({ epoch, counter: 0 }),
           'a leader proposes when it has delivered all of earlier epochs',
-          () => `${member} proposes ${told(message.entry.zxid)} at ${driver.machine.index}`,
+          () => `${member} proposes ${zxidText(message.entry.zxid)} at ${driver.machine.index}`,
         );
         return;
       }

@@ -38,7 +38,7 @@ export class Liar {
   readonly #random: SeededRandom;
   readonly #seed: string;
   readonly #tamper: Tamper;
-  readonly #drawn = new Map<string, number>();
+  readonly #choices = new Map<string, number>();
   readonly #goes: boolean;
   /** A broadcast is tampered with alike for all recipients. */
   #last: { readonly frame: Uint8Array; readonly said: readonly Uint8Array[] } | undefined = undefined;
@@ -53,11 +53,11 @@ export class Liar {
   hears(device: number, twin: number, nowMs: number): boolean {
     const period = Math.floor(nowMs / periodMs);
     const name = `${device} ${period}`;
-    const drawn = this.#drawn.get(name) ?? new SeededRandom(`${this.#seed} ${name}`).below(8);
-    this.#drawn.set(name, drawn);
+    const choice = this.#choices.get(name) ?? new SeededRandom(`${this.#seed} ${name}`).below(8);
+    this.#choices.set(name, choice);
     // Three times in eight the first twin, as often the second, else both; now and then neither.
-    if (drawn === 7) return period % 4 > 0;
-    return drawn === 6 || drawn % 2 === twin;
+    if (choice === 7) return period % 4 > 0;
+    return choice === 6 || choice % 2 === twin;
   }
   /** What is sent in place of one twin's message. `isCalm`: nothing else fails. */
   says(frame: Uint8Array, isCalm: boolean): readonly Said[] {

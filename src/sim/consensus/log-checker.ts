@@ -328,16 +328,16 @@ export class LogChecker implements EngineChecker<RaftDevice, LogChange> {
   }
 
   /** Whether any member that may still count uses a configuration that satisfies the predicate. */
-  anyConfiguration(says: (configuration: Configuration) => boolean): boolean {
+  anyConfiguration(matches: (configuration: Configuration) => boolean): boolean {
     // Also configurations in flight, and in the log of a member that is down: they may still take effect.
     const come = (from: Configuration, entries: Iterable<Entry>): boolean => {
       let configuration = from;
-      if (says(configuration)) return true;
+      if (matches(configuration)) return true;
       for (const entry of entries) {
         const changed = entry.type === 'configuration' && changeConfiguration(configuration, entry.change);
         if (changed === false || !changed.ok) continue;
         ({ configuration } = changed);
-        if (says(configuration)) return true;
+        if (matches(configuration)) return true;
       }
       return false;
     };
@@ -348,7 +348,9 @@ export class LogChecker implements EngineChecker<RaftDevice, LogChange> {
         return come(disk.configuration, kept > last ? [] : disk.entries(kept, last + 1, Infinity));
       const { firstIndex, lastIndex } = driver.status();
       const from = Math.max(firstIndex, driver.machine.index + 1);
-      return says(disk.configuration) || come(driver.configuration, driver.logEntries(from, lastIndex + 1));
+      return (
+        matches(disk.configuration) || come(driver.configuration, driver.logEntries(from, lastIndex + 1))
+      );
     });
   }
   get isChanging(): boolean {

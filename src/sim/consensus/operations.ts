@@ -89,17 +89,17 @@ export class Operations {
   }
 
   /** A client has received this decision. */
-  decided(kept: StoredRequest, state: WishState, askedAtMs: number, nowMs: number): void {
-    const { wish: requestId, resource } = kept;
+  decided(stored: StoredRequest, state: WishState, askedAtMs: number, nowMs: number): void {
+    const { wish: requestId, resource } = stored;
     const truth = this.#oracle.machine.wish(requestId);
     if (state.type === 'confirmed') {
       const place = `${resource}/${state.place}`;
       const owner = this.#booked.get(place);
-      const isFree = owner === undefined || owner === kept || owner.cancelAsked;
+      const isFree = owner === undefined || owner === stored || owner.cancelAsked;
       must(isFree, 'a place is booked once', () => `${place}: ${owner?.wish ?? ''} and ${requestId}`);
       const isTrue = truth?.type === 'confirmed' ? truth.place === state.place : truth?.type === 'cancelled';
       must(isTrue, 'never confirmed early', () => `${requestId} is ${truth?.type ?? 'unknown'}`);
-      this.#booked.set(place, kept);
+      this.#booked.set(place, stored);
     } else
       must(
         truth !== undefined,
@@ -107,13 +107,13 @@ export class Operations {
         () => `${requestId} is unknown, and was told ${state.type}`,
       );
     // What was asked before the last answer may have been carried out before it.
-    if (askedAtMs <= kept.decidedAtMs) return;
-    kept.decidedAtMs = nowMs;
-    const before = kept.state;
+    if (askedAtMs <= stored.decidedAtMs) return;
+    stored.decidedAtMs = nowMs;
+    const before = stored.state;
     if (before?.type === 'confirmed') {
       const same = state.type === 'confirmed' && state.place === before.place;
       must(
-        same || kept.cancelAsked,
+        same || stored.cancelAsked,
         'a wish is decided once',
         () => `${requestId}: ${before.type}, then ${state.type}`,
       );
@@ -123,7 +123,7 @@ export class Operations {
         'a wish is decided once',
         () => `${requestId}: ${before.type}, then ${state.type}`,
       );
-    kept.state = state;
+    stored.state = state;
   }
 
   judge(): void {

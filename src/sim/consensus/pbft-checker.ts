@@ -101,29 +101,29 @@ export class PbftChecker implements EngineChecker<PbftDevice, PbftChange> {
   }
   #onVote({ member, disk, driver }: PbftDevice, vote: PbftVote): void {
     const { type, view, sequence, digest } = vote;
-    const say = (): string => `${member} sent a ${type} for ${sequence} in view ${view}`;
+    const describe = (): string => `${member} sent a ${type} for ${sequence} in view ${view}`;
     const name = `${member} ${type} ${view} ${sequence}`;
-    must((this.#digests.get(name) ?? digest) === digest, 'one vote for one thing', say);
+    must((this.#digests.get(name) ?? digest) === digest, 'one vote for one thing', describe);
     if (this.#digests.has(name)) return;
     this.#digests.set(name, digest);
 
     const slot = disk.slots.get(sequence);
     const stored = type === 'prepare' ? slot?.accepted : slot?.prepared;
-    must(sequence <= disk.stable.sequence || (stored?.view ?? -1) >= view, 'a vote is durable', say);
+    must(sequence <= disk.stable.sequence || (stored?.view ?? -1) >= view, 'a vote is durable', describe);
     const { low = 0, high = 0 } = driver?.watermarks ?? {};
-    must(sequence <= this.#stable + high - low, 'votes stay below the high watermark', say);
+    must(sequence <= this.#stable + high - low, 'votes stay below the high watermark', describe);
 
     const isQuorum = this.#sign(`${type} ${view} ${sequence} ${digest}`, member);
     const committable = this.#committable.get(sequence);
     if (type === 'prepare') {
       const isKept = committable === undefined || committable.view >= view || committable.digest === digest;
-      must(isKept, 'a new view keeps what may be committed', say);
+      must(isKept, 'a new view keeps what may be committed', describe);
       return;
     }
     must(
       this.#sign(`prepare ${view} ${sequence} ${digest}`),
       'a quorum prepares before anybody commits',
-      say,
+      describe,
     );
     if (isQuorum && committable === undefined) this.#committable.set(sequence, vote);
   }

@@ -45,9 +45,9 @@ class WatchedDriver extends PbftDriver {
 export class PbftWorld extends ByzantineWorld<PbftChange, PbftLog, PbftDriver, PbftDevice> {
   override readonly logs: PbftChecker;
 
-  constructor(drawn: GroupPlan, trace?: (line: string) => void) {
-    const random = new SeededRandom(`pbft ${drawn.seed}`);
-    const cast = drawCast(drawn, random, true, random.below(2) === 0);
+  constructor(basePlan: GroupPlan, trace?: (line: string) => void) {
+    const random = new SeededRandom(`pbft ${basePlan.seed}`);
+    const cast = drawCast(basePlan, random, true, random.below(2) === 0);
     const liar = memberOf(cast.twins[0] ?? 0, 0);
     super(cast, pbft(hash, cast.voters, cast), (...parts) => new Device(...parts), tamperAs(liar), trace);
     this.logs = new PbftChecker(cast.voters, liar, (index, item) => {
@@ -112,10 +112,10 @@ function tamperAs(liar: MemberId): Tamper {
     if (message.type !== 'pre-prepare') return [message];
     const forged = withForgedRequests(message.value, liar, random);
     if (forged) return [resign({ ...message, value: forged })];
-    const drawn = random.below(message.view === forgedView ? 3 : 24);
-    if (drawn === 0) return [resign({ ...message, value: withUntrueTime(message.value) })];
-    if (drawn === 1) return [resign({ ...message, value: anotherValue(random) })];
-    return drawn === 2 ? [message, resign({ ...message, sequence: message.sequence + 300 })] : [message];
+    const choice = random.below(message.view === forgedView ? 3 : 24);
+    if (choice === 0) return [resign({ ...message, value: withUntrueTime(message.value) })];
+    if (choice === 1) return [resign({ ...message, value: anotherValue(random) })];
+    return choice === 2 ? [message, resign({ ...message, sequence: message.sequence + 300 })] : [message];
   };
   return (bytes, before, random) => {
     const decoded = decodePbftMessage(bytes);

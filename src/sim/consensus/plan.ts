@@ -121,8 +121,8 @@ export function drawFault(
   devices: number,
 ): GroupFault {
   const all = kinds.reduce((sum, [, weight]) => sum + weight, 0);
-  let drawn = random.below(Math.max(1, all));
-  const type = kinds.find(([, weight]) => (drawn -= weight) < 0)?.[0] ?? 'crash';
+  let choice = random.below(Math.max(1, all));
+  const type = kinds.find(([, weight]) => (choice -= weight) < 0)?.[0] ?? 'crash';
   const device = random.below(devices);
   const pick = <T>(of: readonly T[]): T => of[random.below(of.length)] as T;
   switch (type) {

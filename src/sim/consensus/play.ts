@@ -90,8 +90,8 @@ function waitFor(world: GroupWorld, withinMs: number, invariant: string, holds: 
 }
 
 function describe(world: GroupWorld): string {
-  const told = world.devices.map(
+  const descriptions = world.devices.map(
     ({ member, driver }) => `${member} ${driver === undefined ? 'down' : world.describe(driver)}`,
   );
-  return `committed ${world.logs.committedIndex}: ${told.join('; ')}`;
+  return `committed ${world.logs.committedIndex}: ${descriptions.join('; ')}`;
 }

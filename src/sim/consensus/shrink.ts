@@ -5,7 +5,7 @@
  */
 import type { Plan } from '../generic/plan.ts';
 
-const playsMax = 300;
+const runsMax = 300;
 
 export function shrinkGroupPlan<P extends Plan>(
   plan: P,
@@ -13,8 +13,8 @@ export function shrinkGroupPlan<P extends Plan>(
 ): { readonly plan: P; readonly played: number } {
   let least = plan;
   let played = 0;
-  const take = (candidate: P): boolean => {
-    if (played >= playsMax) return false;
+  const accept = (candidate: P): boolean => {
+    if (played >= runsMax) return false;
     played++;
     if (!breaks(candidate)) return false;
     least = candidate;
@@ -22,12 +22,12 @@ export function shrinkGroupPlan<P extends Plan>(
   };
   for (let tries = 0; tries < 8; tries++) {
     const safetyMs = Math.round(least.safetyMs / 2);
-    if (!take({ ...least, safetyMs, faults: least.faults.filter(({ atMs }) => atMs < safetyMs) })) break;
+    if (!accept({ ...least, safetyMs, faults: least.faults.filter(({ atMs }) => atMs < safetyMs) })) break;
   }
   for (let size = Math.ceil(least.faults.length / 2); size > 0; size = size > 1 ? Math.ceil(size / 2) : 0)
     for (let from = 0; from < least.faults.length;)
-      if (!take({ ...least, faults: [...least.faults.slice(0, from), ...least.faults.slice(from + size)] }))
+      if (!accept({ ...least, faults: [...least.faults.slice(0, from), ...least.faults.slice(from + size)] }))
         from += size;
-  for (const calm of [{ late: 0 }, { duplicates: 0 }, { loss: 0 }]) take({ ...least, ...calm });
+  for (const calm of [{ late: 0 }, { duplicates: 0 }, { loss: 0 }]) accept({ ...least, ...calm });
   return { plan: least, played };
 }

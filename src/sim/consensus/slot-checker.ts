@@ -16,7 +16,7 @@ import { deviceOf } from './device.ts';
 import type { MultiPaxosDevice } from './multi-paxos-world.ts';
 import type { EngineChecker } from './world.ts';
 
-const told = ({ round, owner }: Ballot): string => `${round}.${owner}`;
+const ballotText = ({ round, owner }: Ballot): string => `${round}.${owner}`;
 function isSame(one: Value, other: Value): boolean {
   if (one.type === 'command') return other.type === 'command' && equalBytes(one.data, other.data);
   return other.type === 'members' && one.voters.join() === other.voters.join();
@@ -61,7 +61,7 @@ export class SlotChecker implements EngineChecker<MultiPaxosDevice, SlotChange> 
   }
   after({ member, driver }: MultiPaxosDevice): void {
     if (driver === undefined) return;
-    if (driver.isLeader) this.#led.add(told(driver.ballot));
+    if (driver.isLeader) this.#led.add(ballotText(driver.ballot));
     const { index } = driver.machine;
     const before = this.#appliedTo.get(member) ?? 0;
     must(index >= before, 'applied never falls', () => `of ${member}`);
@@ -117,7 +117,7 @@ export class SlotChecker implements EngineChecker<MultiPaxosDevice, SlotChange> 
     must(
       !isAbove(ballot, disk.promised),
       'a promise is durable',
-      () => `${member} told of ${told(ballot)}, its disk has ${told(disk.promised)}`,
+      () => `${member} told of ${ballotText(ballot)}, its disk has ${ballotText(disk.promised)}`,
     );
     if (type !== 'accept-response') return;
     for (let { slot } = message; slot <= message.upTo; slot++) {
@@ -126,20 +126,20 @@ export class SlotChecker implements EngineChecker<MultiPaxosDevice, SlotChange> 
         slot <= Math.max(disk.compactedTo, disk.decidedTo, stored === undefined ? 0 : this.committedIndex) ||
           (stored !== undefined && !isAbove(ballot, stored)),
         'what is accepted is durable',
-        () => `${member} accepted ${slot} under ${told(ballot)}, which its disk does not have`,
+        () => `${member} accepted ${slot} under ${ballotText(ballot)}, which its disk does not have`,
       );
     }
   }
   #onAccept(member: MemberId, { ballot, decidedTo, slot, values }: Accept): void {
     for (const [at, value] of values.entries()) {
       const sent = this.#sent.get(slot + at) ?? new Map<string, Value>();
-      const before = sent.get(told(ballot)) ?? value;
+      const before = sent.get(ballotText(ballot)) ?? value;
       must(
         isSame(before, value),
         'one value a ballot',
-        () => `${member} sent out two for ${slot + at} under ${told(ballot)}`,
+        () => `${member} sent out two for ${slot + at} under ${ballotText(ballot)}`,
       );
-      this.#sent.set(slot + at, sent.set(told(ballot), value));
+      this.#sent.set(slot + at, sent.set(ballotText(ballot), value));
       this.#sent.delete(slot + at - sentSlotsMax);
     }
     must(

@@ -64,13 +64,13 @@ export class TendermintWorld extends ByzantineWorld<
   override readonly logs: HeightChecker;
   #changingUntilMs = 0;
 
-  constructor(drawn: GroupPlan, trace?: (line: string) => void) {
-    const random = new SeededRandom(`tendermint ${drawn.seed}`);
-    const cast = drawCast(drawn, random, random.below(4) > 0);
+  constructor(basePlan: GroupPlan, trace?: (line: string) => void) {
+    const random = new SeededRandom(`tendermint ${basePlan.seed}`);
+    const cast = drawCast(basePlan, random, random.below(4) > 0);
     // The host that admits a newcomer tells it which voters to trust.
     const group = { voters: cast.voters };
     const kind = tendermint(hash, () => group.voters, cast);
-    const isAlwaysLate = Number(drawn.seed) % 16 === 5;
+    const isAlwaysLate = Number(basePlan.seed) % 16 === 5;
     super(
       isAlwaysLate ? { ...cast, plan: { ...cast.plan, ...alwaysLate } } : cast,
       kind,

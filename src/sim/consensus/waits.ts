@@ -29,7 +29,7 @@ const hourMs = 60 * minuteMs;
 const electionMs = 2000;
 const changeMs = 300;
 /** A leader reviews the voters this long after something happened, and this often otherwise. */
-const looksMs = [250, 2100, 10_100, 45_300] as const;
+const reviewsMs = [250, 2100, 10_100, 45_300] as const;
 
 const placesInHand = 3;
 const { bounds, hiddenMs } = raftGroupTuningDefault;
@@ -160,11 +160,11 @@ class Month {
       });
     };
     attends();
-    this.#looksSoon();
+    this.#reviewSoon();
   }
   #closes(device: Device): void {
     device.isUp = device.isVisible = false;
-    this.#looksSoon();
+    this.#reviewSoon();
   }
   #requests(by: Device): void {
     const isInHandDone = by.inHand > 0;
@@ -211,7 +211,7 @@ class Month {
       this.#leader = leader;
       this.#policy = new VoterPolicy(leader.member, bounds);
       if (isJoint(this.#configuration)) this.#leavesJoint();
-      this.#looksSoon();
+      this.#reviewSoon();
     });
   }
   #leavesJoint(): void {
@@ -219,13 +219,13 @@ class Month {
       if (!isJoint(this.#configuration) || this.#leader === undefined) return;
       const left = leaveJoint(this.#configuration);
       if (left.ok) this.#configuration = left.configuration;
-      this.#looksSoon();
+      this.#reviewSoon();
     });
   }
-  #looksSoon(): void {
-    for (const ms of looksMs) this.#at(this.#nowMs + ms, () => this.#look());
+  #reviewSoon(): void {
+    for (const ms of reviewsMs) this.#at(this.#nowMs + ms, () => this.#review());
   }
-  #look(): void {
+  #review(): void {
     const leader = this.#leader;
     if (leader === undefined) return;
     const members = membersOf(this.#configuration);
@@ -249,7 +249,7 @@ class Month {
     if (!changed.ok) return;
     this.#configuration = changed.configuration;
     if (isJoint(this.#configuration)) this.#leavesJoint();
-    else this.#at(this.#nowMs + looksMs[0], () => this.#look());
+    else this.#at(this.#nowMs + reviewsMs[0], () => this.#review());
   }
 
   // ── Answers ───────────────────────────────────────────────────────────────────────────────────────────────

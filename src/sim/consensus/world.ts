@@ -323,9 +323,9 @@ export abstract class GroupWorld<
     this.cutUntilMs.length = 0;
   }
   protected send({ index, member }: D, to: MemberId, bytes: Uint8Array): void {
-    for (const place of this.placesOf(to, index))
-      for (const delayMs of this.delaysMs(index, place?.index ?? deviceOf(to)))
-        this.schedule(delayMs, () => this.#arrive(index, member, place, to, bytes));
+    for (const target of this.placesOf(to, index))
+      for (const delayMs of this.delaysMs(index, target?.index ?? deviceOf(to)))
+        this.schedule(delayMs, () => this.#arrive(index, member, target, to, bytes));
   }
   #arrive(index: number, from: MemberId, device: D | undefined, to: MemberId, bytes: Uint8Array): void {
     if (device?.member !== to || this.isLinkCut(index, device.index)) return;

@@ -159,7 +159,8 @@ export class Crowd {
     });
     node.membership = membership;
     this.#do(node, membership.open());
-    for (const met of meets) if (met !== node) this.step(node, { type: 'met', session: met.sessionName });
+    for (const discovered of meets)
+      if (discovered !== node) this.step(node, { type: 'met', session: discovered.sessionName });
     if (this.#options.meeting === true)
       for (const other of this.up) {
         if (other === node) continue;
@@ -187,15 +188,15 @@ export class Crowd {
       if (other !== undefined && other !== node && !node.links.has(other.replicaId))
         this.#connect(node, other);
     });
-    this.#tellAll(founders);
+    this.#shareRecords(founders);
     this.run(this.nowMs + foundingMs);
     // Sends the records that list each node's links, long before they would be due.
     for (const node of founders) this.step(node, { type: 'profile', profile: profileOf(node) });
-    this.#tellAll(founders);
+    this.#shareRecords(founders);
     this.run(this.nowMs + 2 * foundingMs);
     this.#quiet = false;
   }
-  #tellAll(nodes: readonly CrowdNode[]): void {
+  #shareRecords(nodes: readonly CrowdNode[]): void {
     const rumours = nodes.flatMap(({ membership, replicaId }) => {
       const member = membership?.member(replicaId);
       return member === undefined ? [] : [recordRumour(member)];
@@ -342,9 +343,9 @@ export class Crowd {
     return latency;
   }
 
-  #transmit(node: CrowdNode, to: ReplicaId, lane: 'control' | 'data', said: Uint8Array): void {
+  #transmit(node: CrowdNode, to: ReplicaId, lane: 'control' | 'data', message: Uint8Array): void {
     const end = node.links.get(to);
-    const bytes = this.#quiet ? withoutRumours(said) : said;
+    const bytes = this.#quiet ? withoutRumours(message) : message;
     if (end === undefined || bytes === undefined) return;
     node.sentBytes += framedBytes(bytes);
     node.sentFrames++;
@@ -362,13 +363,13 @@ export class Crowd {
   }
   /** `end`: the receiver's end of the connection. What was sent before the sender hung up still arrives. */
   #arrive(peer: CrowdNode, from: CrowdNode, end: End, bytes: Uint8Array): void {
-    const take = (): void => {
+    const receive = (): void => {
       if (peer.links.get(from.replicaId) !== end) return;
       this.step(peer, { type: 'message', peer: from.replicaId, bytes });
     };
     if (!peer.isUp) return;
-    if (peer.frozen) peer.waiting.push(take);
-    else take();
+    if (peer.frozen) peer.waiting.push(receive);
+    else receive();
   }
 
   #dial(node: CrowdNode, to: string): void {

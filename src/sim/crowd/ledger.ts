@@ -51,7 +51,7 @@ export class CrowdLedger implements CrowdWatcher {
   readonly #believed = new Map<string, number>();
   readonly #signed = new Map<string, string>();
   readonly #wokeMs = new Map<CrowdNode, number>();
-  readonly #said = new Map<CrowdNode, number>();
+  readonly #sentFrames = new Map<CrowdNode, number>();
   readonly #accusers = new Map<string, Set<CrowdNode>>();
   falseDeaths = 0;
   suspicions = 0;
@@ -139,11 +139,11 @@ export class CrowdLedger implements CrowdWatcher {
   }
 
   stepped(node: CrowdNode): void {
-    const said = node.sentFrames - (this.#said.get(node) ?? node.sentFrames);
-    this.#said.set(node, node.sentFrames);
+    const sent = node.sentFrames - (this.#sentFrames.get(node) ?? node.sentFrames);
+    this.#sentFrames.set(node, node.sentFrames);
     // A member that thaws answers at once what it was asked in the meantime.
-    if (said > framesMax && node.tickMs < throttledTickMs && !this.#isHindered(node))
-      this.#fail('storm', `${String(node.index)} said ${String(said)} things`);
+    if (sent > framesMax && node.tickMs < throttledTickMs && !this.#isHindered(node))
+      this.#fail('storm', `${String(node.index)} said ${String(sent)} things`);
     const degree = node.membership?.active.size ?? 0;
     if (degree > activeMax) this.#fail('degree', `${String(node.index)} has ${String(degree)} neighbours`);
   }

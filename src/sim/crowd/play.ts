@@ -16,7 +16,7 @@ import { CrowdLedger, CrowdViolation } from './ledger.ts';
  */
 const settleMs = 180_000;
 /** Nobody who is up and well takes longer to see a crash, once nothing else happens to anybody. */
-const playedMs = [40_000, 120_000] as const;
+const runMs = [40_000, 120_000] as const;
 
 /** Then all are at rest. */
 const calmMs = 10_000;
@@ -33,10 +33,10 @@ export interface PlayedCrowd {
 }
 
 export function playCrowd(seed: number, crypto: Crypto): PlayedCrowd {
-  return new DrawnCrowd(seed, crypto).play();
+  return new RandomCrowd(seed, crypto).play();
 }
 
-class DrawnCrowd {
+class RandomCrowd {
   readonly #random: SeededRandom;
   readonly #crowd: Crowd;
   readonly #ledger: CrowdLedger;
@@ -67,7 +67,7 @@ class DrawnCrowd {
       this.#start(node);
       this.#crowd.run(this.#crowd.nowMs + this.#random.below(2000));
     }
-    const [least, most] = playedMs;
+    const [least, most] = runMs;
     const endMs = this.#crowd.nowMs + least + this.#random.below(most - least);
     const everyMs = 2000 + this.#random.below(12_000);
     while (this.#crowd.nowMs < endMs) {
@@ -80,9 +80,9 @@ class DrawnCrowd {
     const wrong = this.#disagreement();
     if (!settled && wrong !== undefined) throw new CrowdViolation('unsettled', this.#crowd.nowMs, wrong);
     // The agreement lasts, and nobody sends anything but heartbeats.
-    const said = new Map(this.#crowd.up.map(node => [node, node.sentFrames]));
+    const sentBefore = new Map(this.#crowd.up.map(node => [node, node.sentFrames]));
     this.#crowd.run(this.#crowd.nowMs + calmMs);
-    for (const [node, before] of said) {
+    for (const [node, before] of sentBefore) {
       const frames = node.sentFrames - before;
       if (frames > calmFramesMax)
         throw new CrowdViolation(

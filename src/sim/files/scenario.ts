@@ -21,7 +21,7 @@ const filesMax = 6;
 /** Long enough for the longest backoff after a run's failed writes. */
 const healingMsMax = 900_000;
 
-function drawSetup({ seed, devices }: Plan): FileSetup {
+function pickSetup({ seed, devices }: Plan): FileSetup {
   const random = new SeededRandom(`files ${seed}`);
   const some = (oneIn: number): number[] =>
     Array.from({ length: devices }, (_, at) => at).filter(() => random.below(oneIn) === 0);
@@ -59,7 +59,7 @@ class Run implements FileWatcher {
   readonly #freed = new Set<FileId>();
 
   constructor(plan: Plan, trace: ((line: string) => void) | undefined) {
-    this.#setup = drawSetup(plan);
+    this.#setup = pickSetup(plan);
     this.files = new FileWorld(plan, this.#setup, this, trace);
     this.#random = this.files.world.random.split('users');
   }
@@ -222,7 +222,7 @@ class Run implements FileWatcher {
   }
 }
 
-function playFiles(plan: Plan, trace?: (line: string) => void): Outcome {
+function runFiles(plan: Plan, trace?: (line: string) => void): Outcome {
   const run = new Run(plan, trace);
   return run.files.world.outcomeOf(() => run.play(), run.counts);
 }
@@ -250,6 +250,6 @@ export const filesScenario: Scenario = {
   swarm: { seeds: 30, minutes: 2 },
   ...planned(
     (seed, minutes) => drawPlan(seed, minutes, { devices: 3 + (Number(seed) % 4), faults }),
-    playFiles,
+    runFiles,
   ),
 };

@@ -98,12 +98,12 @@ export abstract class BaseWorld<D extends BaseDevice> {
     const random = this.#networkRandom;
     const { latencyMs, loss, duplicates, late } = this.plan;
     const chance = (share: number): boolean => !this.isCalm && random.fraction() < share;
-    const draw = (): number => {
+    const pickDelayMs = (): number => {
       const delayMs = latencyMs[0] + random.below(latencyMs[1] - latencyMs[0] + 1) + random.fraction();
       return chance(late) ? delayMs + random.below(lateMs) : delayMs;
     };
     if (this.isLinkCut(from, to) || chance(loss)) return [];
-    return chance(duplicates) ? [draw(), draw()] : [draw()];
+    return chance(duplicates) ? [pickDelayMs(), pickDelayMs()] : [pickDelayMs()];
   }
   protected countDelivery(bytes: Uint8Array): void {
     this.counts.messages++;

@@ -98,12 +98,12 @@ export const pastWriters = (writers: number) =>
   });
 
 /** The first ten seconds, a day later, while one member has missed all key rotations. */
-export const openingAfterLocks = (locks: number) =>
+export const openingAfterLocks = (rotations: number) =>
   inSpace(async (world, ana, link) => {
     const { runtime } = await new Writer(world, 'Bo', link).visit();
     await world.sleep(5000);
     await runtime.close();
-    for (let made = 0; made < locks; made++) {
+    for (let made = 0; made < rotations; made++) {
       assert(
         (await ana.runtime.locks.lock({ name: 'Ana', stay: [runtime.replica.deviceId] })).ok,
         'the founder can lock',

@@ -189,7 +189,7 @@ class Visits {
   }
 }
 
-async function playMailbox(seed: string, minutes: number, trace?: (line: string) => void): Promise<Outcome> {
+async function runMailbox(seed: string, minutes: number, trace?: (line: string) => void): Promise<Outcome> {
   const world = new VirtualWorld(`mailbox ${seed}`);
   const visits = new Visits(world, trace);
   const violation = await violationIn(world, () => visits.run(minutes));
@@ -202,5 +202,5 @@ export const mailboxScenario: AsyncScenario = {
   invariant: 'all converge',
   needs: { ...fromSeeds(30, ...counted), ...fromSeeds(0, 'visits', 'edits') },
   swarm: { seeds: 8, minutes: 3 },
-  run: playMailbox,
+  run: runMailbox,
 };

@@ -21,7 +21,7 @@ export class Tab {
   readonly name: string;
   readonly options: TabOptions;
   readonly saved: string[] = [];
-  /** Of the last `open`. */
+  /** The runtime of the last `open`. */
   runtime!: SpaceRuntime;
   isOpen = false;
   #unsaved: string[] = [];

@@ -282,10 +282,10 @@ export class Team {
     world.network.links.partition([]);
     for (const { device } of this.tabs) device.disk.isFull = false;
     for (const tab of this.tabs) await tab.close();
-    const isLocked = this.#founder.device.disk.keyring?.key !== undefined;
-    const members = this.tabs.filter(tab => !isLocked || !this.#isElis(tab));
+    const isRestricted = this.#founder.device.disk.keyring?.key !== undefined;
+    const members = this.tabs.filter(tab => !isRestricted || !this.#isElis(tab));
     const mustCompact =
-      (isLocked || 'forge' in this.counts) &&
+      (isRestricted || 'forge' in this.counts) &&
       (await this.#areSignaturesGone(members.filter(({ options }) => !options.isOld)));
     const staying = members.filter(({ options }) => !mustCompact || !options.isOld);
     if (mustCompact) await this.#compact(this.#founder);

@@ -53,10 +53,10 @@ export class RegisterClients {
   #begin(client: Client): void {
     const key = `k${Math.floor(this.#world.nowMs / keyEveryMs)}/${client.random.below(keysAtOnce)}`;
     const seen = client.seen.get(key);
-    const drawn = client.random.below(3);
+    const choice = client.random.below(3);
     const value = ++this.#values;
-    if (drawn === 0) this.#ask(client, { type: 'read', key }, { type: 'read', key });
-    else if (drawn === 1 || seen === undefined)
+    if (choice === 0) this.#ask(client, { type: 'read', key }, { type: 'read', key });
+    else if (choice === 1 || seen === undefined)
       this.#ask(client, { type: 'write', key, value: utf8(`${value}`) }, { type: 'write', key, value });
     else
       this.#ask(

@@ -153,8 +153,8 @@ class QuorumRun {
     const version = this.#versions.get(value);
     const { allHomes } = this.#placement.of(key);
     const copies = this.world.devices.filter(({ member, disk }) => {
-      const places = allHomes.includes(member) ? [disk.records] : [...disk.hints.values()];
-      return version !== undefined && places.some(place => covers(place.get(key), version));
+      const tables = allHomes.includes(member) ? [disk.records] : [...disk.hints.values()];
+      return version !== undefined && tables.some(table => covers(table.get(key), version));
     });
     must(
       copies.length >= this.#setup.w,

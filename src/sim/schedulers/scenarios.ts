@@ -81,7 +81,7 @@ function run(
   const clients = 2 + random.below(5);
   const running: { readonly id: string; readonly left: Operation[]; isWaiting: boolean }[] = [];
   let [transactions, elements] = [0, 0];
-  const draw = (): Operation => {
+  const pickOperation = (): Operation => {
     const key = keys[random.below(keys.length)] ?? '';
     return random.below(5) < 3 ? ['r', key] : ['append', key, ++elements];
   };
@@ -90,7 +90,7 @@ function run(
       while (running.length < clients && counts.events * stepMs < minutes * 60_000)
         running.push({
           id: `T${++transactions}`,
-          left: Array.from({ length: 1 + random.below(4) }, draw),
+          left: Array.from({ length: 1 + random.below(4) }, pickOperation),
           isWaiting: false,
         });
       const at = random.below(running.length);

@@ -81,7 +81,7 @@ export class ListAppendClients {
     after: StorePosition | undefined,
     next: (isCommitted: boolean) => void,
   ): void {
-    const [steps, recording] = [this.#drawSteps(), this.#begin()];
+    const [steps, recording] = [this.#pickSteps(), this.#begin()];
     const run = (tx: StoreTransaction): void => {
       recording.ops = steps.map(step => step(tx));
     };
@@ -125,7 +125,7 @@ export class ListAppendClients {
   /** Others commit between the steps of this transaction, which `transact` never lets happen. */
   #interleave(device: StoreDevice, next: () => void): void {
     const { session } = device.process ?? {};
-    const [steps, recording] = [this.#drawSteps(), this.#begin()];
+    const [steps, recording] = [this.#pickSteps(), this.#begin()];
     const end = (outcome: StoreOutcome<unknown>): void => {
       this.#end(recording, outcome);
       next();
@@ -183,7 +183,7 @@ export class ListAppendClients {
   #thinkMs(): number {
     return this.#random.below(4 * this.#world.plan.thinkMs);
   }
-  #drawSteps(): Step[] {
+  #pickSteps(): Step[] {
     return Array.from({ length: 1 + this.#random.below(4) }, () => {
       const key = this.#oldestKey + this.#random.below(activeKeys);
       const kind = this.#random.below(5);

@@ -46,7 +46,7 @@ function runStore(plan: Plan, isolation: Isolation & keyof typeof levels, trace?
   }, counts);
 }
 
-const draw = (seed: string, minutes: number): Plan =>
+const pickPlan = (seed: string, minutes: number): Plan =>
   drawPlan(seed, minutes, { devices: Number(seed) % 3 === 0 ? 5 : 3 });
 const needs = {
   ...fromSeeds(0, 'messages', 'committed'),
@@ -60,7 +60,7 @@ export const storeScenarios: readonly Scenario[] = [
     invariant: levels.serializable.invariant,
     needs,
     swarm: { seeds: 24, minutes: 2 },
-    ...planned(draw, (plan, trace) => runStore(plan, 'serializable', trace)),
+    ...planned(pickPlan, (plan, trace) => runStore(plan, 'serializable', trace)),
   },
   {
     name: 'store-snapshot',
@@ -68,6 +68,6 @@ export const storeScenarios: readonly Scenario[] = [
     invariant: levels.snapshot.invariant,
     needs: { ...needs, ...fromSeeds(5, 'writeSkews') },
     swarm: { seeds: 24, minutes: 2 },
-    ...planned(draw, (plan, trace) => runStore(plan, 'snapshot', trace)),
+    ...planned(pickPlan, (plan, trace) => runStore(plan, 'snapshot', trace)),
   },
 ];

@@ -56,21 +56,21 @@ const faultsMax = 200;
 /** The default plan; scenarios change parts of it. */
 export function drawPlan(seed: string, { minutes }: DrawOptions): Plan {
   const random = new SeededRandom(`plan ${seed}`);
-  const nodes = drawNodes(random.split('nodes'), minutes);
+  const nodes = pickNodes(random.split('nodes'), minutes);
   const safetyMs = Math.max(5000, Math.round(minutes * 60_000) - 70_000 * Math.min(1, minutes / 3));
   return {
     seed,
     nodes,
-    strangers: drawStrangers(random.split('strangers')),
-    latencyMs: drawLatency(random.split('latency')),
-    weather: drawWeather(random.split('weather')),
+    strangers: pickStrangers(random.split('strangers')),
+    latencyMs: pickLatency(random.split('latency')),
+    weather: pickWeather(random.split('weather')),
     skewMs: oneOf(random.split('skew'), [0, 30, 2000]),
-    disk: drawDisk(random.split('disk')),
+    disk: pickDisk(random.split('disk')),
     pipelines: chance(random.split('pipelines'), 2),
     documents: 1 + random.split('documents').below(2),
     safetyMs,
     faults: drawFaults(random.split('faults'), nodes, safetyMs),
-    core: drawCore(random.split('core'), nodes.length),
+    core: pickCore(random.split('core'), nodes.length),
   };
 }
 
@@ -85,7 +85,7 @@ export function oneOf<T>(random: SeededRandom, all: readonly T[]): T {
   return all[random.below(all.length)] as T;
 }
 
-function drawNodes(random: SeededRandom, minutes: number): NodePlan[] {
+function pickNodes(random: SeededRandom, minutes: number): NodePlan[] {
   const devices = 2 + random.below(4);
   const nodes = Array.from({ length: devices }, (_, device) => ({
     device,
@@ -113,12 +113,12 @@ export function drawWorkload(random: SeededRandom, minutes: number): Workload {
   };
 }
 
-function drawStrangers(random: SeededRandom): StrangerKind[] {
+function pickStrangers(random: SeededRandom): StrangerKind[] {
   if (!chance(random, 5)) return [];
   return Array.from({ length: 1 + random.below(2) }, () => oneOf(random, strangerKinds));
 }
 
-function drawLatency(random: SeededRandom): [number, number] {
+function pickLatency(random: SeededRandom): [number, number] {
   return oneOf<[number, number]>(random, [
     [0.25, 2],
     [5, 30],
@@ -127,7 +127,7 @@ function drawLatency(random: SeededRandom): [number, number] {
   ]);
 }
 
-function drawWeather(random: SeededRandom): Shape {
+function pickWeather(random: SeededRandom): Shape {
   if (chance(random, 2)) return {};
   return {
     loss: chance(random, 2) ? between(random, 0, 0.3) : 0,
@@ -139,7 +139,7 @@ function drawWeather(random: SeededRandom): Shape {
   };
 }
 
-function drawDisk(random: SeededRandom): Plan['disk'] {
+function pickDisk(random: SeededRandom): Plan['disk'] {
   return {
     strictMs: between(random, 0.7, oneOf(random, [3, 20, 120])),
     relaxedMs: between(random, 0.4, 4),
@@ -147,7 +147,7 @@ function drawDisk(random: SeededRandom): Plan['disk'] {
   };
 }
 
-function drawCore(random: SeededRandom, nodes: number): number[] | undefined {
+function pickCore(random: SeededRandom, nodes: number): number[] | undefined {
   if (nodes < 3 || !chance(random, 4)) return undefined;
   const core = subset(random, nodes).slice(0, 2 + random.below(nodes - 2));
   return core.length < 2 ? undefined : core.sort((a, b) => a - b);
@@ -200,14 +200,14 @@ export function drawFaultsOf(
     let roll = random.fraction() * total;
     const kind = [...mix].find(([, weight]) => (roll -= weight) < 0)?.[0] ?? 'crash';
     const own = random.split(`fault ${String(faults.length)}`);
-    const harm = drawHarm(own, kind, nodes);
-    const forMs = Math.round(drawLength(own, kind));
+    const harm = pickHarm(own, kind, nodes);
+    const forMs = Math.round(pickLength(own, kind));
     faults.push({ atMs: Math.round(atMs), forMs, draw: own.below(2 ** 32), harm });
   }
   return faults;
 }
 
-function drawLength(random: SeededRandom, kind: HarmType): number {
+function pickLength(random: SeededRandom, kind: HarmType): number {
   const short = between(random, 30, 3000);
   switch (kind) {
     case 'partition':
@@ -228,7 +228,7 @@ function devicesOf(nodes: readonly NodePlan[]): number {
   return Math.max(...nodes.map(({ device }) => device)) + 1;
 }
 
-function drawHarm(
+function pickHarm(
   random: SeededRandom,
   type: Exclude<HarmType, 'clone' | 'restore'>,
   nodes: readonly NodePlan[],
@@ -238,13 +238,13 @@ function drawHarm(
   const device = random.below(devicesOf(nodes));
   switch (type) {
     case 'shape':
-      return { type, from: node, to: other, shape: drawShape(random) };
+      return { type, from: node, to: other, shape: pickShape(random) };
     case 'clog':
       return { type, from: node, to: other };
     case 'swizzle':
       return { type, nodes: subset(random, nodes.length), everyMs: Math.round(between(random, 50, 2000)) };
     case 'partition':
-      return { type, groups: drawGroups(random, nodes.length), oneWay: chance(random, 3) };
+      return { type, groups: pickGroups(random, nodes.length), oneWay: chance(random, 3) };
     case 'signaling':
       return { type };
     case 'crash':
@@ -283,7 +283,7 @@ function drawHarm(
   }
 }
 
-function drawShape(random: SeededRandom): Shape {
+function pickShape(random: SeededRandom): Shape {
   switch (random.below(5)) {
     case 0:
       return { loss: between(random, 0.05, 1) };
@@ -299,7 +299,7 @@ function drawShape(random: SeededRandom): Shape {
 }
 
 /** Two sides; one node alone; two sides with a bridge; everyone alone. */
-function drawGroups(random: SeededRandom, count: number): number[][] {
+function pickGroups(random: SeededRandom, count: number): number[][] {
   const order = shuffled(random, count);
   const at = 1 + random.below(count - 1);
   switch (random.below(5)) {

@@ -24,7 +24,7 @@ export const convergeWithinMs = 60_000;
  * a peer that waits to be dialled asks 2 s later.
  */
 export const acknowledgeWithinMs = 40_000;
-const lookEveryMs = 500;
+const pollEveryMs = 500;
 
 export interface Outcome {
   readonly seed: string;
@@ -55,22 +55,22 @@ export function play(plan: Plan, options: WorldOptions = {}): Outcome {
 function live(world: World): void {
   const { plan } = world;
   world.isTyping = false;
-  const drawn = plan.core?.flatMap(index => world.nodes[index] ?? []) ?? world.nodes;
-  const core = hasOwnCopies(world, drawn) ? drawn : world.nodes;
+  const planned = plan.core?.flatMap(index => world.nodes[index] ?? []) ?? world.nodes;
+  const core = hasOwnCopies(world, planned) ? planned : world.nodes;
   world.say(-1, () => `heals ${core.map(({ index }) => index).join(' ')}`);
   heal(world, core);
   if (world.forked) takeTurns(world, core);
   const untilMs = world.nowMs + convergeWithinMs;
   while (!hasConverged(core)) {
     must(world.nowMs < untilMs, 'a healed core converges', () => describe(core));
-    world.run(world.nowMs + lookEveryMs);
+    world.run(world.nowMs + pollEveryMs);
   }
   const knownMs = world.nowMs + acknowledgeWithinMs;
   // A profile and its copy have one name until both have written, also where one of them is cut
   // off.
   while (!haveOneName(world.nodes) && !knowsOfAll(core)) {
     must(world.nowMs < knownMs, 'each comes to know what the others have', () => describeKnown(core));
-    world.run(world.nowMs + lookEveryMs);
+    world.run(world.nowMs + pollEveryMs);
   }
   world.watch.checkpoint(world.processes());
   if (world.forked) branchesAreMerged(world, core);
@@ -108,8 +108,8 @@ function isThrifty(world: World): void {
   const members = (nodes.length + counts.restarts) * others * recordsBytes;
   const alive = (nodes.length * others * aliveBytesPerS * nowMs) / 1000 + members;
   must(network.arrivedBytes <= needed + alive, 'what travels is in proportion to what is written', () => {
-    const said = [network.arrivedBytes, counts.batchBytes, alive].map(bytes => String(Math.round(bytes)));
-    return `${said[0] ?? ''} bytes travelled for ${said[1] ?? ''} bytes of batches and ${said[2] ?? ''} to keep links alive`;
+    const figures = [network.arrivedBytes, counts.batchBytes, alive].map(bytes => String(Math.round(bytes)));
+    return `${figures[0] ?? ''} bytes travelled for ${figures[1] ?? ''} bytes of batches and ${figures[2] ?? ''} to keep links alive`;
   });
 }
 

@@ -37,7 +37,7 @@ import type { World } from './world.ts';
 
 const tickEveryMs = 250;
 /** How soon a page notices that it is no longer throttled. */
-const throttleLookMs = 1000;
+const throttlePollMs = 1000;
 /** The delay of an idle callback. */
 const idleMs = 20;
 /** From a Worker to its page and back. */
@@ -233,7 +233,7 @@ export class ReplicaProcess implements Process {
       if (!this.alive) return;
       const lateMs = node.throttleMs === 0 ? world.nowMs : node.timerAt(world.nowMs);
       if (lateMs <= world.nowMs) run();
-      else this.#timer(Math.min(lateMs, world.nowMs + throttleLookMs), run);
+      else this.#timer(Math.min(lateMs, world.nowMs + throttlePollMs), run);
     });
   }
 
@@ -258,7 +258,7 @@ export class ReplicaProcess implements Process {
     // The simulated disk takes one transaction at a time.
     const commits = new CommitQueue<Asked>(
       {
-        write: ([asked], done) => this.#sign(asked, signature => this.#keep(asked, signature, done)),
+        write: ([asked], done) => this.#sign(asked, signature => this.#store(asked, signature, done)),
         refuse: ({ answer }, result) =>
           this.#answer(hopMs, () => answer({ result, signature: undefined, sent: [] })),
       },
@@ -339,7 +339,7 @@ export class ReplicaProcess implements Process {
   }
 
   /** If the process ends meanwhile, chance decides whether the write takes effect. */
-  #keep(
+  #store(
     { transaction: from, sign, linkIds, frame, answer }: Asked,
     signature: Uint8Array | undefined,
     done: (result: CommitResult) => void,

@@ -66,11 +66,11 @@ function still(
       const held = what(random.split('what'));
       const nodes = held.nodes ?? apart(4);
       const safetyMs = safetyOf(minutes);
-      const drawn =
+      const generated =
         held.mix === undefined
           ? []
           : drawFaultsOf(random.split('faults'), held.mix, nodes, safetyMs, held.everyMs ?? 4000);
-      const faults = [...drawn, ...(held.faults?.(random.split('own faults'), safetyMs) ?? [])];
+      const faults = [...generated, ...(held.faults?.(random.split('own faults'), safetyMs) ?? [])];
       return {
         seed,
         nodes,
@@ -92,7 +92,7 @@ function still(
 const mixOf = (...kinds: (readonly [Parameters<Mix['set']>[0], number])[]): Mix => new Map(kinds);
 
 const converges = 'a healed core converges';
-const kept = 'nothing acknowledged is ever missing';
+const durability = 'nothing acknowledged is ever missing';
 
 /** A fault that lasts to the end of the safety phase. */
 function lasting(harm: Fault['harm'], atMs: number, safetyMs: number, random: SeededRandom): Fault {
@@ -247,7 +247,7 @@ export const scenarios: readonly Scenario[] = [
   still(
     'crash-recovery',
     'processes killed and power cut at any moment, disks that forget what was not synced',
-    kept,
+    durability,
     () => ({
       mix: mixOf(['crash', 4], ['power', 4], ['slow', 2]),
       everyMs: 1500,
@@ -267,7 +267,7 @@ export const scenarios: readonly Scenario[] = [
       everyMs: 6000,
     }),
   ),
-  still('rotten-disks', 'records that rot, devices that are wiped, disks that refuse', kept, () => ({
+  still('rotten-disks', 'records that rot, devices that are wiped, disks that refuse', durability, () => ({
     mix: mixOf(['corrupt', 4], ['wipe', 2], ['crash', 3], ['failing', 1], ['full', 1]),
     everyMs: 2500,
   })),

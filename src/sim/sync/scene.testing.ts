@@ -74,7 +74,7 @@ export interface SceneOptions extends Pick<WorldOptions, 'coalesces' | 'pipeline
   readonly isUnwatched?: boolean;
 }
 
-const lookEveryMs = 50;
+const pollEveryMs = 50;
 
 export class Scene {
   readonly world: World;
@@ -248,7 +248,7 @@ export class Scene {
     const startMs = this.world.nowMs;
     while (!done()) {
       if (this.world.nowMs - startMs >= limitMs) return undefined;
-      this.run(lookEveryMs);
+      this.run(pollEveryMs);
     }
     return this.world.nowMs - startMs;
   }

@@ -11,17 +11,17 @@ export interface Shrunk {
   readonly played: number;
 }
 
-/** `fails`: whether a plan breaks what the first one broke. At most `playsMax` plans are run. */
-export function shrinkPlan(plan: Plan, fails: (plan: Plan) => boolean, playsMax = 300): Shrunk {
+/** `fails`: whether a plan breaks what the first one broke. At most `runsMax` plans are run. */
+export function shrinkPlan(plan: Plan, fails: (plan: Plan) => boolean, runsMax = 300): Shrunk {
   let played = 0;
-  const stillFails = (candidate: Plan): boolean => played < playsMax && (played++, fails(candidate));
+  const stillFails = (candidate: Plan): boolean => played < runsMax && (played++, fails(candidate));
   const isSame = (a: Plan, b: Plan) => JSON.stringify(a) === JSON.stringify(b);
   // What is no simpler is not run: it would fail again, and again in the next round.
   const orSame = (least: Plan, candidate: Plan): Plan =>
     !isSame(candidate, least) && stillFails(candidate) ? candidate : least;
 
   let least = plan;
-  for (let before: Plan | undefined; before !== least && played < playsMax;) {
+  for (let before: Plan | undefined; before !== least && played < runsMax;) {
     before = least;
     least = shorten(least, stillFails);
     least = fewerFaults(least, stillFails);

@@ -39,9 +39,9 @@ export class Stranger {
   readonly #author: Author;
   /** The other half of an equivocating peer: the same key, another log. */
   readonly #twin: Author;
-  readonly #hearTwin = new Set<LinkId>();
+  readonly #twinLinks = new Set<LinkId>();
   readonly #session: Session;
-  readonly #heard: Uint8Array[] = [];
+  readonly #received: Uint8Array[] = [];
   readonly #peers = new Map<LinkId, ReplicaId>();
   #theirClock: VectorClock = new Map();
 
@@ -95,13 +95,13 @@ export class Stranger {
 
   #event(event: TransportEvent): void {
     if (event.type === 'link-up') {
-      if (this.#kind === 'equivocator' && this.#random.below(2) === 0) this.#hearTwin.add(event.linkId);
-      this.#sayHello(event.linkId, false);
+      if (this.#kind === 'equivocator' && this.#random.below(2) === 0) this.#twinLinks.add(event.linkId);
+      this.#sendHello(event.linkId, false);
     } else if (event.type === 'link-down') this.#peers.delete(event.linkId);
-    else if (event.type === 'message') this.#hear(event.linkId, event.bytes);
+    else if (event.type === 'message') this.#receive(event.linkId, event.bytes);
   }
 
-  #sayHello(linkId: LinkId, heard: boolean): void {
+  #sendHello(linkId: LinkId, heard: boolean): void {
     this.#send(linkId, {
       type: 'hello',
       version: protocolVersion,
@@ -110,9 +110,9 @@ export class Stranger {
     });
   }
 
-  #hear(linkId: LinkId, bytes: Uint8Array): void {
-    this.#heard.push(bytes.slice());
-    if (this.#heard.length > remembered) this.#heard.splice(this.#random.below(remembered), 1);
+  #receive(linkId: LinkId, bytes: Uint8Array): void {
+    this.#received.push(bytes.slice());
+    if (this.#received.length > remembered) this.#received.splice(this.#random.below(remembered), 1);
     const gossip = isGossip(bytes) ? decodeGossip(bytes) : undefined;
     if (gossip?.ok === true && gossip.value.message.type === 'neighbour') {
       // It stays a neighbour as long as it can. Two of them would accept each other's acceptance
@@ -129,28 +129,28 @@ export class Stranger {
       // with one number.
       if (message.replicaId === this.#author.replicaId) return;
       this.#peers.set(linkId, message.replicaId);
-      if (!message.heard) this.#sayHello(linkId, true);
+      if (!message.heard) this.#sendHello(linkId, true);
     } else if (message.type === 'clock') {
       this.#theirClock = new Map(message.clock);
-      if (message.asks) this.#sayClock(linkId);
+      if (message.asks) this.#sendClock(linkId);
     } else if (message.type === 'request')
       this.#answer(linkId, message.clock.get(this.#author.replicaId) ?? 0);
   }
 
-  #toldOn(linkId: LinkId): Author {
-    return this.#hearTwin.has(linkId) ? this.#twin : this.#author;
+  #authorOn(linkId: LinkId): Author {
+    return this.#twinLinks.has(linkId) ? this.#twin : this.#author;
   }
 
   #answer(linkId: LinkId, from: number): void {
     if (this.#kind !== 'liar') {
-      const batches = this.#toldOn(linkId).log.slice(from, from + 20);
+      const batches = this.#authorOn(linkId).log.slice(from, from + 20);
       if (batches.length > 0) this.#send(linkId, { type: 'batches', batches });
     }
     this.#send(linkId, { type: 'end', more: this.#kind === 'liar' && this.#random.below(3) === 0 });
   }
 
-  #sayClock(linkId: LinkId): void {
-    const author = this.#toldOn(linkId);
+  #sendClock(linkId: LinkId): void {
+    const author = this.#authorOn(linkId);
     const clock: VectorClock = new Map([[author.replicaId, author.log.length]]);
     if (this.#kind === 'liar') {
       for (const [replicaId, count] of this.#theirClock) clock.set(replicaId, count + this.#random.below(50));
@@ -163,8 +163,8 @@ export class Stranger {
   #beatOn(linkId: LinkId): void {
     const nowMs = Math.floor(this.#world.nowMs);
     const stateHash = this.#world.crypto.sha256(Uint8Array.of(this.#random.below(256))).slice(0, 8);
-    const said = { sequence: nowMs, tableHash: 0, echo: this.#random.below(1 + nowMs), heldMs: 3 };
-    this.#sendBytes(linkId, encodeGossip({ type: 'heartbeat', stateHash, ...said }));
+    const heartbeat = { sequence: nowMs, tableHash: 0, echo: this.#random.below(1 + nowMs), heldMs: 3 };
+    this.#sendBytes(linkId, encodeGossip({ type: 'heartbeat', stateHash, ...heartbeat }));
   }
 
   #act(linkId: LinkId, peer: ReplicaId): void {
@@ -179,7 +179,7 @@ export class Stranger {
         this.#flood(linkId);
         break;
       case 'liar':
-        this.#sayClock(linkId);
+        this.#sendClock(linkId);
         if (this.#random.below(6) === 0)
           this.#write(linkId, this.#random.below(2) === 0 ? 2 ** 40 : -(2 ** 30));
         break;
@@ -187,8 +187,8 @@ export class Stranger {
         this.#beNewer(linkId);
         break;
       case 'equivocator':
-        if (this.#random.below(4) === 0) this.#write(linkId, 0, this.#toldOn(linkId));
-        else this.#sayClock(linkId);
+        if (this.#random.below(4) === 0) this.#write(linkId, 0, this.#authorOn(linkId));
+        else this.#sendClock(linkId);
         break;
       default:
         assertNever(this.#kind);
@@ -216,7 +216,7 @@ export class Stranger {
         break;
       case 1: {
         // One of another's batches, changed.
-        const message = this.#heard.find(bytes => bytes[0] === 5 || bytes[0] === 10)?.slice();
+        const message = this.#received.find(bytes => bytes[0] === 5 || bytes[0] === 10)?.slice();
         if (message === undefined) break;
         const at = 8 + this.#random.below(message.length - 8);
         message[at] = (message[at] ?? 0) ^ (1 + this.#random.below(255));
@@ -261,7 +261,7 @@ export class Stranger {
 
   #replay(linkId: LinkId): void {
     for (let n = 0; n < 5; n++) {
-      const message = this.#heard[this.#random.below(Math.max(1, this.#heard.length))];
+      const message = this.#received[this.#random.below(Math.max(1, this.#received.length))];
       // Another peer's hello would rename the link, which ends it, so it is replayed only now and then.
       if (message !== undefined && (message[0] !== 1 || this.#random.below(40) === 0))
         this.#sendBytes(linkId, message);
@@ -318,7 +318,7 @@ export class Stranger {
         this.#send(linkId, { type: 'request', goesOn: random.below(2) === 0, clock: new Map() });
         break;
       default:
-        for (let n = 0; n < 5; n++) this.#sayHello(linkId, false);
+        for (let n = 0; n < 5; n++) this.#sendHello(linkId, false);
     }
   }
 
@@ -337,7 +337,7 @@ export class Stranger {
         linkId,
         this.#author.add(this.#author.header(wallMs), this.#author.operations([section, text])),
       );
-    } else this.#sayClock(linkId);
+    } else this.#sendClock(linkId);
   }
 
   #push(linkId: LinkId, batch: Uint8Array): void {

@@ -83,14 +83,14 @@ export class Typist {
     if (documentId === undefined || mirror === undefined || process.replica.isRecovering) return;
     const roll = what.below(200);
     if (roll === 0) process.setProfile(`Name ${String(what.below(9))}`, 1 + what.below(12));
-    else if (roll < 8) process.select(documentId, this.#place(mirror), this.#place(mirror));
+    else if (roll < 8) process.select(documentId, this.#position(mirror), this.#position(mirror));
     else {
       this.#world.counts.edits++;
       process.edit(documentId, [this.#change(mirror)]);
     }
   }
 
-  #place(mirror: Mirror): number {
+  #position(mirror: Mirror): number {
     const { place } = this.#workload;
     let at = Math.min(this.#caret, mirror.length);
     if (place === 'end') at = mirror.length;
@@ -101,7 +101,7 @@ export class Typist {
   #change(mirror: Mirror): TextChange {
     const { deletes, lengthMax, pastes } = this.#workload;
     const what = this.#what;
-    const from = this.#place(mirror);
+    const from = this.#position(mirror);
     const [share, kind] = [what.fraction(), what.fraction()];
     const tooLong = mirror.length > lengthMax;
     let to = from;

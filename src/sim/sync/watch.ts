@@ -59,8 +59,8 @@ export class Watch<P = ReplicaProcess> {
   heard(process: P, event: TransportEvent): void {
     for (const checker of this.#by.heard) checker.heard?.(process, event);
   }
-  told(process: P, told: RaftGroupEvent): void {
-    for (const checker of this.#by.told) checker.told?.(process, told);
+  told(process: P, event: RaftGroupEvent): void {
+    for (const checker of this.#by.told) checker.told?.(process, event);
   }
   keeping(process: P, transaction: StoreTransaction): void {
     for (const checker of this.#by.keeping) checker.keeping?.(process, transaction);

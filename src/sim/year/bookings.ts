@@ -22,7 +22,7 @@ const visitMs = 20_000;
 const roundsMax = 4;
 
 const sheetOf = ({ runtime }: Member) => runtime.documents.valuesOf(sheetId);
-const hallOf = (member: Member) => readShownSlots(sheetOf(member).document, sheetId)[0];
+const slotOf = (member: Member) => readShownSlots(sheetOf(member).document, sheetId)[0];
 
 interface Booking {
   readonly member: Member;
@@ -61,7 +61,7 @@ export class Bookings {
   }
 
   static hasSheet(member: Member): boolean {
-    return hallOf(member) !== undefined;
+    return slotOf(member) !== undefined;
   }
   async addSheet(founder: Member): Promise<void> {
     founder.catalogue.transact(document => addDocument(document, sheetId, 'bookings', 'Concert'));
@@ -74,13 +74,13 @@ export class Bookings {
   /** One of the first two seats that look free. */
   async book(member: Member, choice: number): Promise<void> {
     await member.visit();
-    const owners = member.decisions.owners(hallOf(member)?.resource ?? '');
+    const owners = member.decisions.owners(slotOf(member)?.resource ?? '');
     let place = 1 + (choice % 2);
     while (owners.has(place)) place += 2;
     this.#request(member, place);
   }
   #request(member: Member, place: number): void {
-    const [slot, { clock, randomBytes }] = [hallOf(member), this.#world.system];
+    const [slot, { clock, randomBytes }] = [slotOf(member), this.#world.system];
     const author = { deviceId: member.runtime.replica.deviceId, who: member.name, colour: 1 };
     if (slot !== undefined)
       sheetOf(member).transact(document => {
@@ -221,7 +221,7 @@ export class Bookings {
     const isLeaderless =
       this.#lostVoters.size > 0 && !staying.some(({ runtime }) => runtime.replica.group?.view().decides);
     if (isLeaderless && ++this.#leaderlessChecks === 5) staying.some(member => this.takeOver(member));
-    const resource = (first && hallOf(first)?.resource) ?? '';
+    const resource = (first && slotOf(first)?.resource) ?? '';
     const ownersOn = (member: Member | undefined): string =>
       String([...(member?.decisions.owners(resource) ?? [])].sort(([a], [b]) => a - b));
     for (const member of staying)

@@ -38,9 +38,9 @@ export class Checkers {
 
   /** What a new device gets by this link from the host alone. It leaves no trace. */
   async #wordsBy(link: string, fileIds: readonly string[] = []): Promise<string[]> {
-    const guest = Object.assign(new VirtualDevice(this.#world, 'Guest', link), { isProbe: true });
-    const files = useFiles(await guest.open());
-    const mailbox = new MailboxService(guest.runtime, { isUnattended: true, files: () => files });
+    const joiner = Object.assign(new VirtualDevice(this.#world, 'Guest', link), { isProbe: true });
+    const files = useFiles(await joiner.open());
+    const mailbox = new MailboxService(joiner.runtime, { isUnattended: true, files: () => files });
     await mailbox.sync();
     const patience = new AbortController();
     const cancel = this.#world.system.after(20_000, () => patience.abort());
@@ -55,19 +55,19 @@ export class Checkers {
     cancel();
     if (blobs.length > 0) this.#count('fileChecks');
     must(!blobs.includes(undefined), 'a guest gets everything', () => 'a guest cannot get an attached file');
-    await guest.runtime.stop();
-    return wordsOf(guest);
+    await joiner.runtime.stop();
+    return wordsOf(joiner);
   }
 
   /** The mailbox has just refused an upload. A joiner that lacks some of `saved` must be able to tell. */
   async #overflowShows(link: string, saved: readonly string[]): Promise<void> {
-    const guest = Object.assign(new VirtualDevice(this.#world, 'Guest', link), { isProbe: true });
-    const { isIncomplete, isFetched } = await new MailboxService(await guest.open(), {
+    const joiner = Object.assign(new VirtualDevice(this.#world, 'Guest', link), { isProbe: true });
+    const { isIncomplete, isFetched } = await new MailboxService(await joiner.open(), {
       isUnattended: true,
     }).sync();
-    await guest.runtime.stop();
+    await joiner.runtime.stop();
     this.#count('overflowChecks');
-    const lacked = saved.find(word => !wordsOf(guest).includes(word));
+    const lacked = saved.find(word => !wordsOf(joiner).includes(word));
     must(
       lacked === undefined || isIncomplete || !isFetched,
       'a full mailbox does not look complete',
@@ -133,11 +133,11 @@ export class Checkers {
   /** The founder is shown `listed` as everybody who can stay. */
   unseenGuests(founder: Member, listed: readonly DeviceId[]): void {
     if (!founder.promises.areGuestsKnown) return;
-    for (const guest of this.#uploadsTo(founder).members)
+    for (const joiner of this.#uploadsTo(founder).members)
       must(
-        guest === founder || listed.includes(guest.runtime.replica.deviceId),
+        joiner === founder || listed.includes(joiner.runtime.replica.deviceId),
         'no guest is shut out unannounced',
-        () => `${guest.name} came through the mailbox, and is not listed`,
+        () => `${joiner.name} came through the mailbox, and is not listed`,
       );
   }
 

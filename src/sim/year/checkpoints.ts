@@ -82,7 +82,7 @@ export async function runArrival(plan: Arrival): Promise<Story> {
 }
 
 const truth = 'TRUTH';
-const guestWords = ['<1>', '<2>'] as const;
+const joinerWords = ['<1>', '<2>'] as const;
 
 async function arrive(world: VirtualWorld, plan: Arrival): Promise<void> {
   const { byMailbox, past, lie, interruption } = plan;
@@ -91,12 +91,12 @@ async function arrive(world: VirtualWorld, plan: Arrival): Promise<void> {
   await ana.visit();
   const eli = new Member(world, 'Eli', ana.runtime.locks.shareLink());
   await eli.visit();
-  const lock = (...stay: Member[]) =>
+  const rotateKey = (...stay: Member[]) =>
     ana.runtime.locks.lock({ stay: stay.map(({ runtime }) => runtime.replica.deviceId), name: 'Ana' });
   await world.sleep(2000);
   eli.append(truth);
   await world.sleep(1000);
-  if (past === 'lock') await lock(eli);
+  if (past === 'lock') await rotateKey(eli);
   if (past === 'erasure') await ana.runtime.locks.eraseHistory('Ana');
   await world.sleep(5000);
   const link = ana.runtime.locks.shareLink();
@@ -117,16 +117,16 @@ async function arrive(world: VirtualWorld, plan: Arrival): Promise<void> {
     await world.sleep(8000);
     partition('Eli');
   }
-  const guest = new Member(world, 'Gil', link);
-  await guest.visit();
-  slowDownVerifier(world, guest);
-  const { platform, driver, replica } = guest.runtime;
+  const joiner = new Member(world, 'Gil', link);
+  await joiner.visit();
+  slowDownVerifier(world, joiner);
+  const { platform, driver, replica } = joiner.runtime;
   const hasStarted = await within(platform, 10_000, driver, () => replica.verification.type === 'promised');
   must(hasStarted, 'a guest starts from a checkpoint', () => [...replica.refusals.entries()].join());
-  guest.page.write([{ from: 0, to: truth.length, insert: '' }]);
-  for (const word of guestWords) {
+  joiner.page.write([{ from: 0, to: truth.length, insert: '' }]);
+  for (const word of joinerWords) {
     await world.sleep(200);
-    guest.append(word);
+    joiner.append(word);
   }
   await world.sleep(600);
   const isCounted = eli.runtime.replica
@@ -138,36 +138,36 @@ async function arrive(world: VirtualWorld, plan: Arrival): Promise<void> {
     () => replica.verification.type,
   );
   if (lie === 'none' && !byMailbox)
-    must(eli.page.text().endsWith(guestWords.join('')), 'a guest writes at once', () => eli.page.text());
+    must(eli.page.text().endsWith(joinerWords.join('')), 'a guest writes at once', () => eli.page.text());
 
   if (interruption === 'leaving') {
     await eli.runtime.close();
     world.host.isDown = true;
     await world.sleep(15_000);
   }
-  if (interruption === 'reload' || interruption === 'leaving') await guest.runtime.close();
-  if (interruption === 'crash') await guest.crash();
-  await guest.visit();
+  if (interruption === 'reload' || interruption === 'leaving') await joiner.runtime.close();
+  if (interruption === 'crash') await joiner.crash();
+  await joiner.visit();
   if (lie === 'none')
     must(
-      guest.page.text().endsWith(guestWords.join('')) && guest.runtime.replica.status().lost === 0,
+      joiner.page.text().endsWith(joinerWords.join('')) && joiner.runtime.replica.status().lost === 0,
       'what was saved stays',
-      () => guest.page.text(),
+      () => joiner.page.text(),
     );
   world.host.isDown = false;
   partition();
   await ana.visit();
   await world.sleep(2000);
-  if (interruption === 'lock') await lock(eli, guest);
-  if (interruption === 'removal') await lock(guest);
+  if (interruption === 'lock') await rotateKey(eli, joiner);
+  if (interruption === 'removal') await rotateKey(joiner);
   if (interruption === 'erasure') await ana.runtime.locks.eraseHistory('Ana');
   if (interruption === 'fork') await fork(world, eli);
   await eli.visit();
 
-  const staying = interruption === 'removal' ? [ana, guest] : [ana, eli, guest];
+  const staying = interruption === 'removal' ? [ana, joiner] : [ana, eli, joiner];
   await eventually(world, 300_000, () => {
     const all = pagesOf(ana);
-    const { verification, undeliveredCount } = guest.runtime.replica;
+    const { verification, undeliveredCount } = joiner.runtime.replica;
     must(verification.type === 'verified' && undeliveredCount === 0, 'a guest gets everything', () =>
       JSON.stringify([verification, undeliveredCount]),
     );
@@ -177,7 +177,7 @@ async function arrive(world: VirtualWorld, plan: Arrival): Promise<void> {
         'those who stay have the same',
         () => `${one.name}: ${pagesOf(one)}; Ana: ${all}`,
       );
-    for (const word of guestWords)
+    for (const word of joinerWords)
       must(all.split(word).length === 2, 'a guest’s words appear once', () => all);
     must(!/FALSE|INVENTED/.test(all), 'nothing of a false checkpoint stays', () => all);
     // Erasing destroys the evidence.

@@ -157,13 +157,13 @@ export class Club {
         return;
       case 'invite': {
         if (this.#joined >= this.#plan.peopleMax) return;
-        const guestName = people[this.#joined++] ?? '';
-        announce(`${name} invites ${guestName}`);
+        const joinerName = people[this.#joined++] ?? '';
+        announce(`${name} invites ${joinerName}`);
         const link = await this.#share(member, choice);
         // Under two concurrent access lists, Share shows that there is no link. A device may have missed
         // their merge.
         if (link === '' && member.runtime.locks.state.lock?.isSeveral === true) return;
-        await this.#join(guestName, link);
+        await this.#join(joinerName, link);
         return;
       }
       case 'leave':
@@ -179,7 +179,7 @@ export class Club {
       case 'renew': {
         const removed = kind === 'remove' && member !== this.founder ? member : undefined;
         announce(`${this.founder.name} ${removed ? `removes ${name}` : 'makes a new link'}`);
-        return this.#lock(removed, choice);
+        return this.#rotateKey(removed, choice);
       }
       case 'switchMailbox':
         await member.visit();
@@ -285,7 +285,7 @@ export class Club {
         if (link !== undefined) this.#endedLinks.push(link);
         this.#handOver(choice % 2 === 0 ? founder : member);
         // Two concurrent access lists allow no link.
-        return this.#lock(undefined, choice);
+        return this.#rotateKey(undefined, choice);
       }
       case 'erase':
       case 'twoErase': {
@@ -314,7 +314,7 @@ export class Club {
         announce(`${founder.name} makes a new link on a slow line, and the recovery code is tried`);
         return this.#rights.codeOutlasts(founder, async () => {
           founder.line = slowLineOf(choice);
-          await this.#lock(undefined, 1, () => void founder.mailbox.sync());
+          await this.#rotateKey(undefined, 1, () => void founder.mailbox.sync());
           await this.#world.sleep(30 * founder.line.delayMs);
         });
       }
@@ -392,7 +392,7 @@ export class Club {
     const former = this.founder;
     await this.#lose(former);
     this.#handOver(successor);
-    await this.#lock(former, choice);
+    await this.#rotateKey(former, choice);
   }
   #handOver(successor: Member): void {
     this.founder = successor;
@@ -433,7 +433,7 @@ export class Club {
   }
 
   /** `meanwhile`: called between signing and the change of key. */
-  async #lock(removed: Member | undefined, choice: number, meanwhile?: () => void): Promise<void> {
+  async #rotateKey(removed: Member | undefined, choice: number, meanwhile?: () => void): Promise<void> {
     const { founder } = this;
     founder.disk.isFull = false;
     await founder.visit();

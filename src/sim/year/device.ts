@@ -124,16 +124,16 @@ export class VirtualDevice {
   }
 
   /** The platform for one runtime. Each tab of a device has its own tab index. */
-  async openPlatform(slot = 0, system = this.world.system): Promise<OpenedPlatform> {
+  async openPlatform(tabIndex = 0, system = this.world.system): Promise<OpenedPlatform> {
     const stored = await this.store.resume();
     const initial = {
       credentials: this.credentials,
       stored,
-      wasClosedCleanly: stored.heads.some(({ batchId }) => batchId === this.disk.cleanEnds.get(slot)),
+      wasClosedCleanly: stored.heads.some(({ batchId }) => batchId === this.disk.cleanEnds.get(tabIndex)),
       incarnationMin: 0,
       isFounder: this.disk.isFounder,
     };
-    return { platform: this.#platform(slot, system), initial };
+    return { platform: this.#platform(tabIndex, system), initial };
   }
   async open(): Promise<SpaceRuntime> {
     const { system } = this.world;
@@ -158,7 +158,7 @@ export class VirtualDevice {
     this.disk.cleanEnds.clear();
   }
 
-  #platform(slot: number, system: System): Platform {
+  #platform(tabIndex: number, system: System): Platform {
     const { world } = this;
     const mesh = new RenewableMesh(system);
     let tickMs = 250;
@@ -167,7 +167,7 @@ export class VirtualDevice {
       device: this.device,
       verify: ({ deviceKey, message, signature }, answer) =>
         void system.after(1, () => answer(isSignedBy(deviceKey, message, signature))),
-      disk: this.disk.open(this.device, slot),
+      disk: this.disk.open(this.device, tabIndex),
       commits: { coalesces: true, pipelines: true },
       network: {
         mesh,

@@ -46,7 +46,7 @@ export class VirtualDisk {
   }
 
   /** The disk as one runtime sees it. Nothing is written through it once it is closed. */
-  open(device: Device, slot = 0): Disk {
+  open(device: Device, tabIndex = 0): Disk {
     let isClosed = false;
     const disk = storeDisk(
       this.#connect(() => isClosed),
@@ -65,7 +65,7 @@ export class VirtualDisk {
     );
     return {
       ...disk,
-      tabIndex: slot,
+      tabIndex,
       longLogBatches: this.#world.longLogBatches,
       commit: commit =>
         commit.follows === undefined
@@ -83,7 +83,7 @@ export class VirtualDisk {
       markFounded: () => (this.isFounder = false),
       close: cleanEnd => {
         isClosed = true;
-        this.cleanEnds.set(slot, cleanEnd);
+        this.cleanEnds.set(tabIndex, cleanEnd);
         return Promise.resolve();
       },
     };
@@ -123,7 +123,7 @@ export class VirtualDisk {
     this.keyring = other.keyring;
     this.mailboxNotes = other.mailboxNotes;
     this.isFounder = other.isFounder;
-    for (const [slot, end] of other.cleanEnds) this.cleanEnds.set(slot, end);
+    for (const [tabIndex, end] of other.cleanEnds) this.cleanEnds.set(tabIndex, end);
   }
 
   #connect(isClosed: () => boolean): Store & PackReader {

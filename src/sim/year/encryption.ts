@@ -1,3 +1,4 @@
+/** The simulator's stand-in for the encryption of mailbox parts. */
 import { concatBytes } from '../../base/bytes.ts';
 import { decodeBackup, encodeBackup, type Backup } from '../../sync/backup.ts';
 import { signatureBytes } from '../../sync/batch.ts';

@@ -36,7 +36,7 @@ export class VirtualNetwork {
   connect(device: string, room: Room): RoomMesh {
     const mesh = this.links.connect(device, room);
     const subscribers: ((event: TransportEvent) => void)[] = [];
-    const met = (session: LinkId, isMet: boolean): void => {
+    const discovered = (session: LinkId, isMet: boolean): void => {
       for (const notify of subscribers) notify({ type: 'met', session, isMet });
     };
     // A device has links for as long as it is willing to sign a handshake.
@@ -51,9 +51,9 @@ export class VirtualNetwork {
       topic: room.keys.topic,
       session: room.session,
       note: room.onNote,
-      absent: session => met(session, false),
+      absent: session => discovered(session, false),
       present: session => {
-        met(session, true);
+        discovered(session, true);
         prove();
       },
     };

@@ -60,7 +60,7 @@ interface YearSettings {
   readonly erases: boolean;
   readonly hasGuests?: boolean;
   readonly hasSlowLines?: boolean;
-  /** Of the mailbox protocol. */
+  /** The host's version of the mailbox protocol. */
   readonly hostVersion?: number;
   readonly diskStallMs: number;
   /** How long an admin who erases takes to read the log. An old space takes seconds. */

@@ -1,3 +1,4 @@
+/** Catches and awaits invariants in scenarios that use promises. */
 import { violationOf, Violation } from '../checker.ts';
 import type { VirtualWorld } from './world.ts';
 

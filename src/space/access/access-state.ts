@@ -44,8 +44,8 @@ export function accessStateOf(
   const founder = founderOf(replica, holder, next);
   // If the founder is known, somebody else's access list matters only to a joiner that has not connected to
   // anybody.
-  const isNews = founder === undefined || replica.status().devices.length === 0;
-  const leftOut = next.leftOut ?? (isNews && next.offer === undefined ? next.elsewhere : undefined);
+  const isRelevant = founder === undefined || replica.status().devices.length === 0;
+  const leftOut = next.leftOut ?? (isRelevant && next.offer === undefined ? next.elsewhere : undefined);
   const writes = gate === undefined || gate.access.writers.has(holder.device);
   return {
     role: replica.isReader ? 'reader' : writes ? 'writer' : 'entering',

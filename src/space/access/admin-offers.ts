@@ -24,7 +24,7 @@ import type { KnownTerms } from './terms.ts';
 export function rootsByAdmins(
   admins: Admins,
   terms: KnownTerms,
-  heard: readonly AccessList[],
+  received: readonly AccessList[],
   own: AccessChain,
   under: readonly BatchId[],
 ): Set<Root> {
@@ -56,7 +56,7 @@ export function rootsByAdmins(
   };
   const roots = new Set<Root>();
   // A root with fewer earlier keys is from a time that the device has left, and its admins may be removed.
-  const firsts = heard
+  const firsts = received
     .filter(
       accessList =>
         accessList.before.length === 0 &&
@@ -69,7 +69,7 @@ export function rootsByAdmins(
     if (!isAdmins(first)) continue;
     roots.add(rootOf(first));
     // A rival of our own root may list admins whom ours has removed.
-    if (first.older.length > (own[0]?.older.length ?? 0)) later.push(...lineOf(heard, rootOf(first)));
+    if (first.older.length > (own[0]?.older.length ?? 0)) later.push(...lineOf(received, rootOf(first)));
   }
   return roots;
 }

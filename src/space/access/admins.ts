@@ -79,11 +79,11 @@ export class Admins {
    * until that changes.
    */
   get all(): ReadonlyMap<PublicKey, readonly Grant[]> {
-    const [line, map] = [this.context.line(), this.catalogue.map(grantsMap)];
-    const inputs = [line, ...map.keys().map(key => map.get(key))];
+    const [chain, map] = [this.context.line(), this.catalogue.map(grantsMap)];
+    const inputs = [chain, ...map.keys().map(key => map.get(key))];
     if (inputs.length === this.#inputs.length && inputs.every((one, at) => one === this.#inputs[at]))
       return this.#all;
-    const accessLists = inForce(line);
+    const accessLists = inForce(chain);
     const chains = this.#chains().filter(({ before }) => isUnder(before, accessLists));
     const listed = [this.#device, ...chains.map(authorityOf), ...accessLists.flatMap(adminsIn)]
       .map((signer): Chain => ({ signer, before: idsOf(accessLists), grants: [] }))
@@ -121,10 +121,11 @@ export class Admins {
   }
 
   #isAuthorized(chain: Chain): boolean {
-    const [{ ciphers, driver, firstSecret }, line] = [this.context, this.context.line()];
+    const [{ ciphers, driver, firstSecret }, accessChain] = [this.context, this.context.line()];
     if (chain.before.length > 0)
-      return chain.before.every(id => idsOf(line).includes(id)) && isByAdmin(chain, line);
-    if (line.length > 0 || driver.replica.gate !== undefined || firstSecret === undefined) return false;
+      return chain.before.every(id => idsOf(accessChain).includes(id)) && isByAdmin(chain, accessChain);
+    if (accessChain.length > 0 || driver.replica.gate !== undefined || firstSecret === undefined)
+      return false;
     return isFounderOf(ciphers.crypto, firstSecret, fromHex(authorityOf(chain)));
   }
   #chains(): Chain[] {

@@ -19,14 +19,14 @@ import { recentRooms } from './old-rooms.ts';
 export function earlierKeysOf(
   context: AccessContext,
   keyring: Keyring,
-  lock: LockInForce | undefined,
+  inForce: LockInForce | undefined,
   evidence: readonly Evidence[],
 ): EarlierKey[] {
-  const [{ driver, platform }, line] = [context, context.line()];
-  const mayHaveRivals = line.some(one => adminsIn(one).length > 1);
-  if (lock === undefined) return [];
-  const isAnyMissing = lock.devices.some(({ hasLock }) => !hasLock);
-  const recent = recentRooms(keyring, lock.keepsLink, platform.clock.wallMs());
+  const [{ driver, platform }, chain] = [context, context.line()];
+  const mayHaveRivals = chain.some(one => adminsIn(one).length > 1);
+  if (inForce === undefined) return [];
+  const isAnyMissing = inForce.devices.some(({ hasLock }) => !hasLock);
+  const recent = recentRooms(keyring, inForce.keepsLink, platform.clock.wallMs());
   const rooms = new Map(
     keyring.rooms.map(room => [toHex(spaceKeysOf(nobleCrypto, bytesIn(room.secret)).storage), room]),
   );
@@ -34,8 +34,8 @@ export function earlierKeysOf(
   return [...keys].reverse().map(([hex, storageKey]) => {
     const room = rooms.get(hex);
     // The later access lists come first, in case not all fit.
-    const next = line.findIndex(one => room && isKeyOf(nobleCrypto, one, bytesIn(room.secret))) + 1;
-    const records = [...line.slice(next), ...line.slice(0, next), ...evidence].map(
+    const next = chain.findIndex(one => room && isKeyOf(nobleCrypto, one, bytesIn(room.secret))) + 1;
+    const records = [...chain.slice(next), ...chain.slice(0, next), ...evidence].map(
       ({ batch }) => batch.bytes,
     );
     return {

@@ -51,11 +51,11 @@ export async function lateEditsOf(
   const batches: Batch[] = [];
   let firstLate = Infinity;
   for await (const some of reader.stream(0, replica.delivered.length))
-    for (const { batch, logIndex: place } of some) {
+    for (const { batch, logIndex } of some) {
       const { id, replicaId, sequence } = batch;
       if (sectionsOf(batch).some(({ kind }) => kind === documentSection)) batches.push(detached(batch));
       if (replica.deviceOf(replicaId) !== device || sequence < (known.get(replicaId) ?? 0)) continue;
-      firstLate = Math.min(firstLate, place);
+      firstLate = Math.min(firstLate, logIndex);
       lateIds.add(id);
       for (const { documentId } of sectionsOf(batch)) documentIds.add(documentId);
     }
@@ -66,14 +66,14 @@ export async function lateEditsOf(
   return [...texts].flatMap(([documentId, { inserted, deleted }]) => {
     const values = valueChanges(replica, documentId, batches, lateIds);
     if (inserted.length + deleted.length + values.length === 0) return [];
-    const words = (texts: typeof inserted, side: 'before' | 'after'): string[] =>
+    const textOf = (texts: typeof inserted, side: 'before' | 'after'): string[] =>
       [texts.map(({ text }) => text).join(''), ...values.map(one => one.cell.wordsOf(one[side]))].filter(
         one => one.trim() !== '',
       );
     return {
       documentId,
-      added: words(inserted, 'after'),
-      removed: words(deleted, 'before'),
+      added: textOf(inserted, 'after'),
+      removed: textOf(deleted, 'before'),
       text: {
         inserted: inserted.map(({ id, text }) => ({ target: id, length: text.length })),
         deleted,

@@ -22,14 +22,16 @@ export async function readLogEnds(
   const wanted = (): number[] => {
     const devices = new Map<DeviceId | undefined, { first: number[]; last: number[] }>();
     for (const name of log.clock.keys()) {
-      const { author, logIndexes: places } = log.branchNamed(name) as Branch;
+      const { author, logIndexes } = log.branchNamed(name) as Branch;
       const key = replica.keyOf(author);
       if (key === undefined || replica.gate?.mayWrite(key) === false) continue;
       const ends = devices.get(replica.deviceOf(name)) ?? { first: [], last: [] };
       devices.set(replica.deviceOf(name), ends);
-      ends.first.push(places.at(0) as number);
+      ends.first.push(logIndexes.at(0) as number);
       ends.last.push(
-        ...span(Math.max(0, places.length - lastBatches), places.length).map(at => places.at(at) as number),
+        ...span(Math.max(0, logIndexes.length - lastBatches), logIndexes.length).map(
+          at => logIndexes.at(at) as number,
+        ),
       );
     }
     const all = [...devices.values()].flatMap(({ first, last }) => [
@@ -39,8 +41,8 @@ export async function readLogEnds(
     return [...new Set(all)].sort(ascending);
   };
   for await (const some of reader.read(wanted()))
-    for (const { logIndex: place, batch } of some) found.set(place, detached(batch));
-  return () => wanted().flatMap(place => found.get(place) ?? log.delivered.at(place) ?? []);
+    for (const { logIndex, batch } of some) found.set(logIndex, detached(batch));
+  return () => wanted().flatMap(logIndex => found.get(logIndex) ?? log.delivered.at(logIndex) ?? []);
 }
 
 const ascending = (a: number, b: number): number => a - b;

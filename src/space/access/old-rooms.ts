@@ -15,7 +15,7 @@ import type { Evidence } from '../../sync/access/records.ts';
 import type { System } from '../runtime/platform.ts';
 
 /** How long the device stays in an old room, to tell users of an old link what has happened. */
-const sitsForMs = 90 * 24 * 3_600_000;
+const stayForMs = 90 * 24 * 3_600_000;
 /** Each room takes a socket. */
 const roomsMax = 3;
 /** While a listed device lacks the access list, one more socket visits the older rooms in turn. */
@@ -37,14 +37,14 @@ export interface OldRoomsContext {
   readonly line: () => AccessChain;
   readonly acceptances: () => readonly Evidence[];
   readonly isHeard: (id: BatchId) => boolean;
-  readonly heard: (locks: readonly Uint8Array[]) => void;
+  readonly heard: (records: readonly Uint8Array[]) => void;
   /** Sends a note in the device's own room. */
   readonly send: (to: string, text: string) => void;
 }
 
 /** The rooms in which users of an old link are still told what has happened. */
 export function recentRooms({ rooms }: Keyring, keepsLink: boolean, wallMs: number): Keyring['rooms'] {
-  return rooms.filter(({ leftMs }) => keepsLink || wallMs - leftMs < sitsForMs).slice(-roomsMax);
+  return rooms.filter(({ leftMs }) => keepsLink || wallMs - leftMs < stayForMs).slice(-roomsMax);
 }
 
 export class OldRooms {
@@ -115,8 +115,8 @@ export class OldRooms {
     const note = noteOf(text);
     if (note === undefined) return;
     const atMs = this.#context.system.clock.monotonicMs();
-    const isNews = !note.have.every(this.#context.isHeard);
-    if (isNews && atMs - this.#announced.atMs > doubt.everyMs) this.#announced = { ids: note.have, atMs };
+    const isNew = !note.have.every(this.#context.isHeard);
+    if (isNew && atMs - this.#announced.atMs > doubt.everyMs) this.#announced = { ids: note.have, atMs };
     for (const answer of this.#answers(this.#ownNotes, from, note)) this.#context.send(from, answer);
   }
 

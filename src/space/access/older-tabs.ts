@@ -24,11 +24,11 @@ export async function notifyOlderTabs(
     entry.set('kind', 'lock');
     entry.set('title', 'Reload: access to this space has changed');
   });
-  const isTold = (): boolean => {
+  const isDelivered = (): boolean => {
     const { keeping, peers } = driver.replica.status();
     return (
       keeping.type !== 'keeping' && peers.every(({ state, behind }) => state !== 'connected' || behind === 0)
     );
   };
-  await within(system, patienceMs, driver, isTold);
+  await within(system, patienceMs, driver, isDelivered);
 }

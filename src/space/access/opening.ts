@@ -40,6 +40,7 @@ export function spaceIdOf({
   locked,
 }: {
   secret: Uint8Array;
+  /** Set for a link to a restricted space: one with an access list. */
   locked?: RestrictedLink | undefined;
 }): SpaceId {
   return locked?.spaceId ?? spaceKeysOf(nobleCrypto, secret).spaceId;

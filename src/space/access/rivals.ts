@@ -24,14 +24,14 @@ import type { Merged } from './sign-access-list.ts';
 export function readmits(
   { gate, removedDevices }: Replica,
   { keyring, writers }: Holder,
-  way: AccessTransition,
+  transition: AccessTransition,
 ): boolean {
   // Opening a link is a person's decision to join that side.
-  if (gate === undefined || way.key !== undefined) return false;
-  if (rootOf(firstOf(way.line)) === rootIn(bytesIn(keyring.key?.secret ?? ''))) return false;
-  const listed = accessOf([], way.accessLists).writers;
+  if (gate === undefined || transition.key !== undefined) return false;
+  if (rootOf(firstOf(transition.line)) === rootIn(bytesIn(keyring.key?.secret ?? ''))) return false;
+  const listed = accessOf([], transition.accessLists).writers;
   // A root that leaves out the remover disputes the removal, unless the person has already sided with it (LOCK39).
-  const wasDeclined = keyring.declined.includes(rootOf(firstOf(way.line)));
+  const wasDeclined = keyring.declined.includes(rootOf(firstOf(transition.line)));
   if (!wasDeclined && !gate.access.accessLists.some(({ signer }) => listed.has(signer))) return false;
   return [...listed].some(key => writers?.has(key) === false && removedDevices.includes(deviceOf(key)));
 }
@@ -42,12 +42,14 @@ export function readmits(
 export function successionWithoutRivals(
   replica: Replica,
   holder: Holder,
-  heard: readonly AccessList[],
+  received: readonly AccessList[],
 ): Succession {
-  const next = successionOf(holder, heard);
-  const rival = [next.follow, next.offer].find(way => way !== undefined && readmits(replica, holder, way));
+  const next = successionOf(holder, received);
+  const rival = [next.follow, next.offer].find(
+    transition => transition !== undefined && readmits(replica, holder, transition),
+  );
   if (rival === undefined) return next;
-  const rest = heard.filter(({ batch }) => batch.id !== firstOf(rival.line).batch.id);
+  const rest = received.filter(({ batch }) => batch.id !== firstOf(rival.line).batch.id);
   return successionWithoutRivals(replica, holder, rest);
 }
 
@@ -55,21 +57,21 @@ export function successionWithoutRivals(
 export async function mergedWith(
   device: Device,
   holder: Holder,
-  way: AccessTransition,
+  transition: AccessTransition,
 ): Promise<Merged | undefined> {
   const move = moveOf(
     holder,
-    way,
-    await Promise.all(way.accessLists.map(accessList => device.agree(accessList.ephemeral))),
+    transition,
+    await Promise.all(transition.accessLists.map(accessList => device.agree(accessList.ephemeral))),
   );
   if (move === undefined) return undefined;
   const [{ crypto }, secret] = [holder, bytesIn(move.key.secret)];
-  const older = way.accessLists.flatMap(accessList =>
+  const older = transition.accessLists.flatMap(accessList =>
     isKeyOf(crypto, accessList, secret) ? olderKeysOf(crypto, accessList, secret) : [],
   );
   return {
-    stay: [...accessOf([], way.accessLists).writers],
-    generation: generationUnder(way.accessLists),
+    stay: [...accessOf([], transition.accessLists).writers],
+    generation: generationUnder(transition.accessLists),
     storageKeys: [...older, spaceKeysOf(crypto, secret).storage],
   };
 }

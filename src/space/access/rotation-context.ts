@@ -16,10 +16,10 @@ const lineageMap = 'lineage';
 export const cutsMap = 'removedAt';
 
 /** An absent member ignores an offer unless it can verify that its signer may write (LOCK23). */
-export function writeLineage(driver: ReplicaDriver, spaceId: SpaceId, line: AccessChain): void {
+export function writeLineage(driver: ReplicaDriver, spaceId: SpaceId, chain: AccessChain): void {
   const { entries = [], links } = driver.replica.gate?.access ?? {};
   for (const { batch } of new Set([
-    ...line,
+    ...chain,
     ...entries.flatMap(entry => [links?.get(entry.link) ?? entry, entry]),
   ]))
     driver.transact(catalogueIdOf(nobleCrypto, spaceId), document =>

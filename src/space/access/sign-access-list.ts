@@ -33,10 +33,10 @@ interface Request extends NewLock {
 }
 
 export async function signAccessList(
-  locks: RemovalContext & { readonly state: LockState; isListedLater(deviceId: DeviceId): boolean },
+  access: RemovalContext & { readonly state: LockState; isListedLater(deviceId: DeviceId): boolean },
   request: Request,
 ): Promise<LockRefusal | 'unconfirmed' | undefined> {
-  const { admins, codes, state, statements } = locks;
+  const { admins, codes, state, statements } = access;
   const { stay, leave, name, keepsLink = false, held, hasMoved, merged, erases } = request;
   const { ciphers, driver, platform, spaceId } = admins.context;
   const [{ replica }, signer] = [driver, toHex(platform.device.deviceKey)];
@@ -55,7 +55,7 @@ export async function signAccessList(
     await notifyOlderTabs(platform, driver, spaceId, adminNote);
   else if (replica.gate === undefined) await notifyOlderTabs(platform, driver, spaceId);
   const chance = platform.randomBytes(rotationRandomBytes);
-  const terms = termsFor(locks, request);
+  const terms = termsFor(access, request);
   const signedTerms =
     terms &&
     (await statements.sign({ type: 'terms', lock: toHex(keyHashOf(ciphers.crypto, chance)), ...terms }));
@@ -69,16 +69,16 @@ export async function signAccessList(
   const gone = allWriters()
     .map(({ deviceKey }) => deviceOf(deviceKey))
     .filter(id => id !== replica.deviceId && !stay.includes(id));
-  if (leave && gone.some(id => !leave.includes(id) && locks.isListedLater(id))) return 'new-device';
+  if (leave && gone.some(id => !leave.includes(id) && access.isListedLater(id))) return 'new-device';
 
   const staying = new Set([signer, ...writers.map(({ deviceKey }) => deviceKey)]);
   for (const { key } of codes.all().filter(({ device }) => staying.has(device))) staying.add(key.signingKey);
   const grants =
     merged === undefined && admins.ever.every(key => staying.has(key)) ? admins.all.get(signer) : undefined;
-  const line = admins.context.line();
+  const chain = admins.context.line();
   if (signedTerms !== undefined) statements.add(signedTerms);
   writeCuts(driver, spaceId, gone);
-  if (grants === undefined) writeLineage(driver, spaceId, line);
+  if (grants === undefined) writeLineage(driver, spaceId, chain);
   const rotation = {
     own: platform.device,
     name,
@@ -86,7 +86,7 @@ export async function signAccessList(
     grants,
     generation: Math.max(replica.gate?.generation ?? 0, merged?.generation ?? 0) + Number(erases),
     admins: admins.isOwn ? [...admins.all.keys()] : [],
-    line: grants === undefined ? [] : line,
+    line: grants === undefined ? [] : chain,
     storageKeys: [...(merged?.storageKeys ?? []), ...(replica.gate?.olderKeys() ?? []), keysOf(held).storage],
     keptSecret: keepsLink && replica.gate === undefined ? held.secret : undefined,
   };

@@ -95,7 +95,7 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
   readonly #host: AccessHost;
   readonly ciphers: typeof ciphers;
   readonly #rooms: OldRooms;
-  readonly #heard: ReceivedRecords;
+  readonly #received: ReceivedRecords;
   readonly #subscribers = new Set<() => void>();
   #held: SpaceCredentials;
   #keyring: Keyring;
@@ -122,15 +122,15 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
     this.#host = host;
     this.#held = held;
     this.#keyring = held.keyring ?? emptyKeyring;
-    this.#heard = new ReceivedRecords(this.ciphers, held.spaceId);
+    this.#received = new ReceivedRecords(this.ciphers, held.spaceId);
     this.#rooms = new OldRooms({
       system: host.platform,
       enter: host.enterOldRoom,
       servers: network.servers,
       line: () => this.#next.line,
       acceptances: () => this.#evidence,
-      isHeard: id => this.#heard.has(id),
-      heard: locks => this.receive(locks),
+      isHeard: id => this.#received.has(id),
+      heard: records => this.receive(records),
       send: (to, text) => network.mesh.sendNote(to, text),
     });
     const context = {
@@ -154,9 +154,9 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
     this.#keyring = held.keyring ?? emptyKeyring;
     this.#isMoving = this.#hasWrittenLink = false;
     for (const record of recordsIn(nobleCrypto, held.spaceId, this.#keyring))
-      if (record.type === 'lock') this.#heard.add(record);
-    for (const record of newsIn(nobleCrypto, held.spaceId, this.#keyring)) this.#heard.add(record);
-    this.terms.receive(this.#keyring.news?.map(bytesIn) ?? [], this.#heard.accessLists);
+      if (record.type === 'lock') this.#received.add(record);
+    for (const record of newsIn(nobleCrypto, held.spaceId, this.#keyring)) this.#received.add(record);
+    this.terms.receive(this.#keyring.news?.map(bytesIn) ?? [], this.#received.accessLists);
     this.#accessChanged();
   }
 
@@ -179,7 +179,8 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
     if (this.#state !== undefined && inputs.every((input, at) => input === this.#inputs[at]))
       return this.#state;
     this.#inputs = inputs;
-    const describe = (way: AccessTransition) => offerOf(way, this.#holder, this.terms, this.statements);
+    const describe = (transition: AccessTransition) =>
+      offerOf(transition, this.#holder, this.terms, this.statements);
     const offer = this.#next.offer && describe(this.#next.offer);
     const own = {
       isMoving: this.#isMoving,
@@ -278,7 +279,7 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
     const key = log && replica.keyOf(log);
     const isAdded =
       key !== undefined && replica.gate?.mayWrite(key) !== false && (await this.admins.grant(toHex(key)));
-    this.#tell();
+    this.#notify();
     return isAdded;
   }
 
@@ -291,25 +292,25 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
   }
 
   /** Only an admin can merge a root that lists a removed device (LOCK27). */
-  #canAccept(way: AccessTransition): boolean {
-    return this.admins.isOwn || !readmits(this.#host.driver.replica, this.#holder, way);
+  #canAccept(transition: AccessTransition): boolean {
+    return this.admins.isOwn || !readmits(this.#host.driver.replica, this.#holder, transition);
   }
 
   goOnSeparately(): void {
-    const line = this.#leftBehind?.line;
-    if (line === undefined) return;
-    this.#change(keyring => withDeclined(keyring, rootOf(firstOf(line))));
+    const chain = this.#leftBehind?.line;
+    if (chain === undefined) return;
+    this.#change(keyring => withDeclined(keyring, rootOf(firstOf(chain))));
     this.#decide();
   }
 
   // ── What the space hands in ───────────────────────────────────────────────────────────────────────────────
 
   /** The bytes are untrusted. */
-  receive(locks: readonly Uint8Array[]): void {
+  receive(records: readonly Uint8Array[]): void {
     const isKnown = (signer: string): boolean =>
       this.#host.driver.replica.status().devices.some(({ deviceId }) => deviceId === deviceOf(signer));
-    const isNews = this.#heard.receive(locks, isKnown);
-    if (this.terms.receive(locks, this.#heard.accessLists) || isNews) this.#decide();
+    const isNew = this.#received.receive(records, isKnown);
+    if (this.terms.receive(records, this.#received.accessLists) || isNew) this.#decide();
   }
   /** Handles the effects that concern access lists, and ignores the others. */
   onEffect(effect: Shown): void {
@@ -318,7 +319,7 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
   }
   #accessChanged(): void {
     const { gate } = this.#host.driver.replica;
-    for (const record of gate?.records ?? []) if (record.type === 'lock') this.#heard.add(record);
+    for (const record of gate?.records ?? []) if (record.type === 'lock') this.#received.add(record);
     this.#decide();
   }
   noteCame(from: string, text: string): void {
@@ -425,7 +426,7 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
 
   get #holder(): Holder {
     const { platform, driver } = this.#host;
-    const [{ gate }, { admissions }] = [driver.replica, this.#heard];
+    const [{ gate }, { admissions }] = [driver.replica, this.#received];
     const access =
       gate && admissions.length > 0
         ? accessOf([...gate.records, ...admissions], gate.access.accessLists)
@@ -452,7 +453,7 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
   /** An admin's open or declined offer, with the access lists that show that its signer is an admin. */
   get #offered(): AccessList[] {
     if (!this.isPaused && this.#declined === undefined) return [];
-    const others = [...this.#adminRoots].flatMap(root => lineOf(this.#heard.accessLists, root));
+    const others = [...this.#adminRoots].flatMap(root => lineOf(this.#received.accessLists, root));
     return [...new Set([...this.#next.line, ...others, ...(this.#declined?.line ?? [])])];
   }
   #isOpen(): boolean {
@@ -462,8 +463,8 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
   #decide(): void {
     if (this.#isMoving || this.#isClosed) return;
     const { driver, trustsLinks } = this.#host;
-    this.#keepRecords();
-    const { accessLists, receipts } = this.#heard;
+    this.#storeRecords();
+    const { accessLists, receipts } = this.#received;
     const wasPaused = this.isPaused;
     this.#adminRoots = rootsByAdmins(
       this.admins,
@@ -480,7 +481,7 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
     this.#split = splitOf(driver.replica, this.#held.spaceId, this.#holder, next.line, accessLists);
     const needed = [...new Set([...newsOf(next, leftBehind), ...this.#offered].concat(this.#split ?? []))];
     const news = this.#withTerms(needed);
-    this.#heard.trim([...next.line, ...needed]);
+    this.#received.trim([...next.line, ...needed]);
     if (this.isPaused !== wasPaused) queueMicrotask(() => this.#pauseChanged());
     // Deferred until after the replica's current step.
     queueMicrotask(() => driver.pauseRaftGroup(this.#leftBehind?.acceptance !== undefined));
@@ -489,20 +490,20 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
       next.offer !== undefined &&
       !predatesErasure(driver.replica, next.offer) &&
       (next.offer.key !== undefined || this.isPaused);
-    const way = next.follow ?? (trustsLinks === true && isTrusted ? next.offer : undefined);
-    if (way !== undefined) this.#startFollowing(way);
+    const transition = next.follow ?? (trustsLinks === true && isTrusted ? next.offer : undefined);
+    if (transition !== undefined) this.#startFollowing(transition);
     else {
-      this.#keepRecords();
+      this.#storeRecords();
       if (withNews(this.#keyring, news) !== this.#keyring) this.#change(keyring => withNews(keyring, news));
-      this.#sit();
+      this.#updateOldRooms();
       // A joiner with an old link reaches no member, and learns here which access list its key belongs to.
       if (driver.replica.gate?.access.accessLists.length === 0)
         queueMicrotask(() => driver.ingestRecords(next.line.map(({ batch }) => batch.bytes)));
     }
-    this.#tell();
+    this.#notify();
   }
 
-  #sit(): void {
+  #updateOldRooms(): void {
     const { keepsLink = false, devices = [] } = this.state.lock ?? {};
     this.#rooms.sit(
       this.#keyring,
@@ -515,7 +516,7 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
     if (this.#acceptances.length > before) this.#rooms.greetAgain();
   }
 
-  #keepRecords(): void {
+  #storeRecords(): void {
     const { gate } = this.#host.driver.replica;
     const [records, under] = [gate?.records ?? this.#next.line, idsOf(gate?.access.accessLists ?? [])];
     const changed = (keyring: Keyring) => withRecords(keyring, this.#secret, under, records);
@@ -542,36 +543,40 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
     });
   }
 
-  #startFollowing(way: AccessTransition): void {
-    void this.#host.jobs().attempt('following a lock', () => this.#follow(way));
+  #startFollowing(transition: AccessTransition): void {
+    void this.#host.jobs().attempt('following a lock', () => this.#follow(transition));
   }
-  async #follow(way: AccessTransition): Promise<void> {
+  async #follow(transition: AccessTransition): Promise<void> {
     if (this.#isMoving) return;
     const { replica } = this.#host.driver;
-    if (readmits(replica, this.#holder, way) || predatesErasure(replica, way)) return this.#merge(way);
+    if (readmits(replica, this.#holder, transition) || predatesErasure(replica, transition))
+      return this.#merge(transition);
     this.#isMoving = true;
     const holder = this.#holder;
     const { clock, device } = this.#host.platform;
-    const agreed = await Promise.all(way.accessLists.map(accessList => device.agree(accessList.ephemeral)));
-    const move = moveOf(holder, way, agreed);
+    const agreed = await Promise.all(
+      transition.accessLists.map(accessList => device.agree(accessList.ephemeral)),
+    );
+    const move = moveOf(holder, transition, agreed);
     if (move === undefined) {
       // The access list names this device but holds no key for it, which is the same as omitting it.
       this.#isMoving = false;
-      this.#next = { line: this.#next.line, leftOut: firstOf(way.accessLists) };
-      this.#tell();
+      this.#next = { line: this.#next.line, leftOut: firstOf(transition.accessLists) };
+      this.#notify();
       return;
     }
-    if (way.accessLists.some(({ signer }) => signer === holder.device)) await this.#pause(pushedWithinMs);
+    if (transition.accessLists.some(({ signer }) => signer === holder.device))
+      await this.#pause(pushedWithinMs);
     await this.#leave((keyring = emptyKeyring) =>
       withMove(keyring, move, holder.firstSecret, clock.wallMs()),
     );
   }
 
-  async #merge(way: AccessTransition): Promise<void> {
+  async #merge(transition: AccessTransition): Promise<void> {
     if (this.#isMerging) return;
     this.#isMerging = true;
     try {
-      const merged = await mergedWith(this.#host.platform.device, this.#holder, way);
+      const merged = await mergedWith(this.#host.platform.device, this.#holder, transition);
       if (merged !== undefined)
         await this.lock({ stay: merged.stay.map(deviceOf), name: this.state.lock?.name ?? '' }, merged);
     } finally {
@@ -585,7 +590,7 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
     const { disk, network } = this.#host.platform;
     const { replica } = driver;
     this.#isMoving = true;
-    this.#tell();
+    this.#notify();
     this.#rooms.close();
     if (this.#isOpen()) driver.leave();
     network.mesh.leave();
@@ -600,7 +605,7 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
     return new Promise(resolve => void this.#host.platform.after(ms, resolve));
   }
 
-  #tell(): void {
+  #notify(): void {
     for (const notify of [...this.#subscribers]) notify();
   }
 }

@@ -12,18 +12,18 @@ import { lineageIn } from './rotation-context.ts';
 import { deviceOf } from './access-state.ts';
 
 /** This device has started a root that does not go back to the founder. */
-export const hasGoneOnAlone = (holder: Holder, line: AccessChain): boolean =>
-  line[0]?.signer === holder.device && !isFounders(holder, line);
+export const hasGoneOnAlone = (holder: Holder, chain: AccessChain): boolean =>
+  chain[0]?.signer === holder.device && !isFounders(holder, chain);
 
 /** The first access list of the other copy. Anybody with an old link could sign one, so it is only shown. */
 export function splitOf(
   replica: Replica,
   spaceId: SpaceId,
   holder: Holder,
-  line: AccessChain,
-  heard: readonly AccessList[],
+  chain: AccessChain,
+  received: readonly AccessList[],
 ): AccessList | undefined {
-  if (!hasGoneOnAlone(holder, line)) return undefined;
+  if (!hasGoneOnAlone(holder, chain)) return undefined;
   const members = new Set(replica.status().devices.map(({ deviceId }) => deviceId));
   const isStranger = ({ signer }: AccessList): boolean =>
     holder.writers?.has(signer) === false &&
@@ -31,7 +31,7 @@ export function splitOf(
     !replica.removedDevices.includes(deviceOf(signer));
   const isEarlierRoot = ({ batch }: AccessList): boolean =>
     lineageIn(replica, spaceId).some(one => one.batch.id === batch.id);
-  return heard.findLast(
+  return received.findLast(
     accessList => accessList.before.length === 0 && isStranger(accessList) && !isEarlierRoot(accessList),
   );
 }

@@ -67,9 +67,9 @@ export class KnownTerms {
       if (accessList && verifyStatement(ciphers, spaceId, statement.text))
         this.#known.set(accessList.batch.id, statement);
     }
-    const isNews = this.#known.size > size;
+    const isNew = this.#known.size > size;
     for (const id of this.#known.keys()) if (this.#known.size > accessRecordsMax) this.#known.delete(id);
-    return isNews;
+    return isNew;
   }
 
   of(accessList: AccessList): Terms | undefined {

@@ -13,9 +13,9 @@ export interface TextSpan {
   readonly to: number;
 }
 
-const lookEveryMs = 25;
+const pollEveryMs = 25;
 /** Phones deliver the last letters up to a frame after the end. */
-const looksAfterEnd = 2;
+const pollsAfterEnd = 2;
 /** Choosing among characters takes time. A word that was left alone for this long is finished. */
 const patienceMs = 10_000;
 /** On Android, a word was mostly finished with its last letter. */
@@ -68,18 +68,18 @@ export const composition: ViewPlugin<Composing> = ViewPlugin.fromClass(
     wait(matters: (range: TextSpan) => boolean, over: () => void): void {
       if (this.#timer !== undefined) return;
       const patience = this.#isBeside ? patienceOnAndroidMs : patienceMs;
-      let looks = 0;
-      const look = (): void => {
+      let polls = 0;
+      const poll = (): void => {
         const { range } = this;
         const isFinished = performance.now() - this.#typedMs > patience;
-        looks = range !== undefined && matters(range) && !isFinished ? 0 : looks + 1;
-        if (looks < looksAfterEnd) return;
+        polls = range !== undefined && matters(range) && !isFinished ? 0 : polls + 1;
+        if (polls < pollsAfterEnd) return;
         window.clearInterval(this.#timer);
         this.#timer = undefined;
         if (range !== undefined) this.#finish();
         over();
       };
-      this.#timer = window.setInterval(look, lookEveryMs);
+      this.#timer = window.setInterval(poll, pollEveryMs);
     }
 
     /** A field that loses the focus keeps what was composed, and the keyboard begins a new word. */

@@ -101,19 +101,19 @@ function placed(
 class CaretMarker implements LayerMarker {
   readonly #shown: Shown;
   readonly #name: string;
-  readonly #place: RectangleMarker;
+  readonly #rectangle: RectangleMarker;
   readonly #leftwards: boolean;
 
   constructor(shown: Shown, name: string, position: RectangleMarker, leftwards: boolean) {
     this.#shown = shown;
     this.#name = name;
-    this.#place = position;
+    this.#rectangle = position;
     this.#leftwards = leftwards;
   }
   eq(other: LayerMarker): boolean {
     return (
       other instanceof CaretMarker &&
-      other.#place.eq(this.#place) &&
+      other.#rectangle.eq(this.#rectangle) &&
       other.#shown.cursor.replicaId === this.#shown.cursor.replicaId &&
       other.#label() === this.#label() &&
       other.#shown.moves === this.#shown.moves &&
@@ -148,8 +148,8 @@ class CaretMarker implements LayerMarker {
     if (tag.className === '') tag.className = 'cm-peer-name';
     if (tag.textContent !== this.#name) tag.textContent = this.#name;
     // Moved by a transform, so the layer is not laid out again just because a caret moved.
-    caret.style.transform = `translate(${String(this.#place.left)}px, ${String(this.#place.top)}px)`;
-    const height = `${String(this.#place.height)}px`;
+    caret.style.transform = `translate(${String(this.#rectangle.left)}px, ${String(this.#rectangle.top)}px)`;
+    const height = `${String(this.#rectangle.height)}px`;
     if (caret.style.height !== height) caret.style.height = height;
   }
 }

@@ -105,7 +105,7 @@ function isNewEntry(
     .filter(one => typeof one === 'string');
   const shown = merged.text(page as DocumentId);
   if (isOverwritten(shown, key)) return false;
-  const place = shown.slice(
+  const excerpt = shown.slice(
     shown.indexOf({ id: first, assoc: 1 }) ?? 0,
     shown.indexOf({ id: parseOpId(end) ?? first, assoc: -1 }) ?? 0,
   );
@@ -113,7 +113,7 @@ function isNewEntry(
     .flatMap(change => (change.type === 'text' ? change.ops : []))
     .map(op => (op.type === 'insert' ? op.text : ''))
     .join('');
-  return place === texts[0] || texts.every(one => typed.includes(one));
+  return excerpt === texts[0] || texts.every(one => typed.includes(one));
 }
 
 /** Opening an imported note copies its stored value into a text. That copy loses what the erasure took from the value. */

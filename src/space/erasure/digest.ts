@@ -46,8 +46,8 @@ export async function readDigest(
   const { log } = reader;
   const size = [...log.clock.keys()]
     .map(name => log.logIndexIn(name, 0))
-    .filter(place => generationOf(log.at(place)) >= generation)
-    .reduce((least, place) => Math.min(least, place), replica.history.summary.count);
+    .filter(logIndex => generationOf(log.at(logIndex)) >= generation)
+    .reduce((least, logIndex) => Math.min(least, logIndex), replica.history.summary.count);
   const isWithin = (key: string): boolean =>
     rangesOf(key).every(
       ({ replicaId, from, count }) => from > 0 && log.logIndexIn(replicaId, from + count - 1) < size,
@@ -67,9 +67,9 @@ export async function readDigest(
   for await (const some of reader.stream(0, size)) {
     // Single keystrokes take much memory, so none are kept beyond one read.
     const unjoined = new Map<DocumentId, Change[]>();
-    for (const { batch, logIndex: place } of some) {
+    for (const { batch, logIndex } of some) {
       const { places = new Numbers(), tail } = logs.get(batch.replicaId) ?? {};
-      places.push(place);
+      places.push(logIndex);
       logs.set(batch.replicaId, {
         places,
         tail: { id: batch.id, nextCounter: (tail?.nextCounter ?? 0) + countersOf(batch) },
@@ -99,8 +99,9 @@ export async function readDigest(
   if (boundariesIn(rest, generation, replica)?.size !== boundaries.size) return undefined;
   const storedIndex: StoredIndex = {
     size,
-    at: place => log.at(place),
-    logIndexOf: (id, batch) => [log.delivered.logIndexOf(id, batch)].find((place = size) => place < size),
+    at: logIndex => log.at(logIndex),
+    logIndexOf: (id, batch) =>
+      [log.delivered.logIndexOf(id, batch)].find((logIndex = size) => logIndex < size),
   };
   return { digest: { storedIndex, logs, changes, records, stamp: stamps.last }, rest };
 }

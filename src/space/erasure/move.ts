@@ -231,8 +231,10 @@ function wasCompacted(
     const key =
       body.type === 'record' && body.kind === recordKinds.compaction ? gate.keyOf(replicaId) : undefined;
     if (key === undefined) return false;
-    const hasLocked = gate.records.some(({ type, signer }) => type === 'lock' && signer === toHex(key));
-    return hasLocked || (secret !== undefined && isFounderOf(nobleCrypto, secret, key));
+    const hasSignedAccessList = gate.records.some(
+      ({ type, signer }) => type === 'lock' && signer === toHex(key),
+    );
+    return hasSignedAccessList || (secret !== undefined && isFounderOf(nobleCrypto, secret, key));
   });
 }
 

@@ -1,3 +1,4 @@
+/** Helpers for tests that erase the history of real spaces. */
 import { expect } from 'vitest';
 import type { Space } from '../space.ts';
 import { soon } from '../spaces.testing.ts';

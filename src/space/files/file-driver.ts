@@ -127,11 +127,11 @@ export class FileDriver {
     });
   }
   /** Resolves with the first result that is not undefined. */
-  async until<Value>(look: () => Value | undefined, signal: AbortSignal | undefined): Promise<Value> {
+  async until<Value>(poll: () => Value | undefined, signal: AbortSignal | undefined): Promise<Value> {
     for (;;) {
       signal?.throwIfAborted();
       if (this.isClosed) throw new SpaceClosed();
-      const value = look();
+      const value = poll();
       if (value !== undefined) return value;
       await new Promise<void>(resolve => {
         const wake = (): void => {

@@ -11,7 +11,7 @@ export const sha256 = async (bytes: Uint8Array): Promise<Uint8Array> =>
 /** Calls the callback for each data piece, a few at a time. */
 export async function eachPiece(
   blob: Blob,
-  take: (index: number, bytes: Uint8Array) => Promise<void>,
+  visit: (index: number, bytes: Uint8Array) => Promise<void>,
   signal?: AbortSignal,
 ): Promise<void> {
   const pieces = layout.piecesOf(blob.size);
@@ -21,7 +21,7 @@ export async function eachPiece(
       signal?.throwIfAborted();
       const index = next++;
       const offset = layout.offsetOf(index);
-      await take(index, new Uint8Array(await blob.slice(offset, offset + layout.pieceBytes).arrayBuffer()));
+      await visit(index, new Uint8Array(await blob.slice(offset, offset + layout.pieceBytes).arrayBuffer()));
     }
   };
   await Promise.all([work(), work(), work()]).finally(() => (next = pieces));

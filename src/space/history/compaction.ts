@@ -31,10 +31,10 @@ export function isFounder({ runtime, state }: Context, deviceKey: Uint8Array | u
 export function hasFormerFounderCompacted({ runtime, state }: Context, records: readonly Batch[]): boolean {
   const { config, devices } = state.port;
   const { secret } = runtime.credentials;
-  const lastLock = records.findLastIndex(record => isRecordOf(record, 'lock'));
+  const lastAccessList = records.findLastIndex(record => isRecordOf(record, 'lock'));
   const signersOf = (kind: keyof typeof recordKinds): Uint8Array[] =>
     records
-      .filter((record, at) => at < lastLock && isRecordOf(record, kind))
+      .filter((record, at) => at < lastAccessList && isRecordOf(record, kind))
       .flatMap(({ replicaId }) => devices.keyOf(replicaId) ?? []);
   const wasFounder = (key: Uint8Array): boolean =>
     (secret !== undefined && isFounderOf(config.crypto, secret, key)) ||

@@ -32,13 +32,13 @@ export async function ingestPack(
 ): Promise<IngestedPack | undefined> {
   if (bytes[0] === checkpointMessage) return context.state.ingestPiece(bytes, from).then(() => undefined);
   if ((await context.state.unverified?.ingestPack(context, bytes)) === true) return undefined;
-  const taken = await take(context, bytes, from);
-  if (typeof taken !== 'string') return taken;
-  context.state.port.refuse(`pack: ${taken}`, from);
+  const ingested = await ingest(context, bytes, from);
+  if (typeof ingested !== 'string') return ingested;
+  context.state.port.refuse(`pack: ${ingested}`, from);
   return undefined;
 }
 
-async function take(context: Context, bytes: Uint8Array, from: ReplicaId): Promise<IngestedPack | string> {
+async function ingest(context: Context, bytes: Uint8Array, from: ReplicaId): Promise<IngestedPack | string> {
   const { port } = context.state;
   const { config, log, devices, writeQueue, inbox } = port;
   const { crypto, keys, gate } = config;
@@ -73,9 +73,9 @@ async function take(context: Context, bytes: Uint8Array, from: ReplicaId): Promi
 
   const proven = new Set(checked.map(({ replicaId }) => replicaId));
   const isLost = (batch: Batch): boolean => context.state.isLost(batch);
-  const isNews = (batch: Batch): boolean =>
+  const isNew = (batch: Batch): boolean =>
     proven.has(batch.replicaId) && (!log.has(batch.id, batch) || isLost(batch));
-  const batches = suffixesFrom(all, isNews);
+  const batches = suffixesFrom(all, isNew);
   // What is stored is trusted at the next opening, so it must hold nothing unproven.
   const pack = batches.length > 0 && batches.length < all.length ? encodePack(crypto, batches) : undefined;
   // As for any file: who may write is known before their batches are judged.

@@ -181,7 +181,7 @@ export class LongHistory implements History {
 
     summary.tick(nowMs);
     log.dropCache();
-    if (delivered.heldFrom > this.#keptFrom && log.lost.size === 0)
+    if (delivered.heldFrom > this.#retainedFrom && log.lost.size === 0)
       context.run('reading', () => this.#recall());
     if ((summary.building?.count ?? Infinity) < summary.count)
       context.run('building the tree', () => this.#buildTree());
@@ -267,13 +267,13 @@ export class LongHistory implements History {
 
   // ── Memory ────────────────────────────────────────────────────────────────────────────────────────────────
 
-  get #keptFrom(): number {
+  get #retainedFrom(): number {
     return Math.max(0, Math.min(this.#wanted.from, this.port.log.delivered.length - 4 * this.unit));
   }
 
   trimMemory(): void {
     const { delivered } = this.port.log;
-    const count = Math.min(this.summary.count, this.#keptFrom, delivered.heldFrom + 32 * this.unit);
+    const count = Math.min(this.summary.count, this.#retainedFrom, delivered.heldFrom + 32 * this.unit);
     if (!this.#isPlain || this.#forkIndexes.size > 0) return;
     const proofs = this.port.log.proofsOfForks().flat();
     this.port.log.pasts.update();
@@ -299,7 +299,7 @@ export class LongHistory implements History {
     return true;
   }
 
-  async #recall(from = this.#keptFrom): Promise<boolean> {
+  async #recall(from = this.#retainedFrom): Promise<boolean> {
     const { delivered } = this.port.log;
     // Without its fingerprint, a batch could be mistaken for another branch's that a stored pack holds.
     await this.loadIndex();

@@ -72,8 +72,8 @@ export class KeyExchange {
   get isAtRest(): boolean {
     const { replica, runtime } = this.#context;
     if (this.opened === undefined || !this.holdsAll || !this.opened.files.isAtRest) return false;
-    const isLockAwaited = runtime.locks.state.lock?.devices.some(({ hasLock }) => !hasLock) === true;
-    return replica.isReader || (this.opened.handover.earlier.isFinished && !isLockAwaited);
+    const isAccessListAwaited = runtime.locks.state.lock?.devices.some(({ hasLock }) => !hasLock) === true;
+    return replica.isReader || (this.opened.handover.earlier.isFinished && !isAccessListAwaited);
   }
 
   /** The host may have lost something, so the next round also checks what this device has left in other mailboxes. */

@@ -106,7 +106,7 @@ export class KeyHandover {
       this.withdrawsAtOnce ||
       locks.loaded?.terms.inForce.some(terms => terms?.withdraws) === true;
     const withdrawal = isAtOnce ? { keptFiles: new Set<string>() } : wanted;
-    const withheld = withdrawal === undefined && !this.wasFilled ? this.#erasingLock : undefined;
+    const withheld = withdrawal === undefined && !this.wasFilled ? this.#erasingAccessList : undefined;
     const earlier = (locks.loaded?.earlierKeys() ?? []).map(key => ({
       ...key,
       isExpected: key.isExpected && setting.wasEverOn,
@@ -123,7 +123,7 @@ export class KeyHandover {
   /**
    * The access list in force, if it erases history and the mailbox has no base yet. Nobody could follow it.
    */
-  get #erasingLock(): AccessList | undefined {
+  get #erasingAccessList(): AccessList | undefined {
     const { gate } = this.#context.replica;
     if (gate?.access.accessLists.length !== 1) return undefined;
     const hasBase = gate.bases.some(({ replicaId, sequence }) =>

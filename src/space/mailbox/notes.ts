@@ -48,7 +48,7 @@ function notesOf(text: string | undefined): Notes {
 export class MailboxNotes {
   readonly #adapter: NotesAdapter;
   readonly #keys = new Map<string, UploadKey>();
-  #kept = '';
+  #stored = '';
   /** As last read or stored, in JSON. */
   #earlier: string | undefined;
 
@@ -63,8 +63,8 @@ export class MailboxNotes {
 
   async storeSummaries(name: string, parts: [string, Summary][]): Promise<void> {
     const ids = parts.map(([id]) => id).join();
-    if (ids === this.#kept) return;
-    this.#kept = ids;
+    if (ids === this.#stored) return;
+    this.#stored = ids;
     await this.#adapter.notes
       .update(text => JSON.stringify({ ...notesOf(text), name, parts }))
       .catch(ignoreExpected);

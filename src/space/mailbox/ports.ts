@@ -46,10 +46,10 @@ export function portsOf(
     },
     ingestPack: async bytes => {
       const history = await runtime.history();
-      const taken = isOpen() ? await history.ingestPack(bytes) : undefined;
+      const ingested = isOpen() ? await history.ingestPack(bytes) : undefined;
       await forksDelivered();
       if (!isOpen()) throw new TransientFailure('the replica is closed');
-      return taken;
+      return ingested;
     },
     history: () => replica.history,
     wantsCheckpoint: () => runtime.wantsCheckpoint,
@@ -61,7 +61,8 @@ export function portsOf(
       return isComing && [...links].some(({ clock }) => 2 * clock.behind < delivered.length);
     },
     verifyStored: async () => (await runtime.history()).verifyStored(),
-    readSome: places => replica.history?.readSome(places) ?? places.map(place => replica.delivered.at(place)),
+    readSome: logIndexes =>
+      replica.history?.readSome(logIndexes) ?? logIndexes.map(logIndex => replica.delivered.at(logIndex)),
     receiveAccessRecords: async records => (await locks.load()).receive(records),
     isKeyCurrent: async () => {
       await locks.current();

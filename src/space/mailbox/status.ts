@@ -3,11 +3,11 @@ import type { MailboxContext } from './context.ts';
 import type { KeyExchange } from './key-exchange.ts';
 import type { MailboxStatus } from './mailbox.ts';
 
-/** `hasLookedBefore`: a fetch has ended under an earlier key. */
+/** `hasFetchedBefore`: a fetch has ended under an earlier key. */
 export function statusOf(
   context: MailboxContext,
   rounds: KeyExchange,
-  hasLookedBefore: boolean,
+  hasFetchedBefore: boolean,
 ): MailboxStatus {
   const { replica, setting } = context;
   const { isOffered } = context.connection;
@@ -19,7 +19,7 @@ export function statusOf(
   const isHandedOver = (handover?.earlier.state ?? 'pending') !== 'pending' || replica.isReader;
   const filesLeftOut = (isOn ? files?.leftOut : undefined) ?? [];
   const isSent = rounds.holdsAll && !filesLeftOut.some(({ reason }) => reason === 'sending');
-  const isFirstFetchDone = hasLookedBefore || outcome.type !== 'none-yet';
+  const isFirstFetchDone = hasFetchedBefore || outcome.type !== 'none-yet';
   return {
     isOn,
     filesLeftOut,

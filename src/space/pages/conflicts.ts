@@ -134,14 +134,14 @@ export function storedConflicts(
       const isEdited =
         isSplice && (to <= from || !isSubsequence(held.replace(/[*_~]/g, ''), crdt.slice(from, to)));
       const isSettled = isEdited || document.root.gSet('reviewed').has(key);
-      const place = isSplice ? { from, to } : wordsAround(crdt, from, Math.max(from, to));
+      const range = isSplice ? { from, to } : wordsAround(crdt, from, Math.max(from, to));
       return [
         {
           key,
           keys: [key],
           documentId,
           anchor,
-          ...place,
+          ...range,
           versions,
           typed: listOf(typed).map(decodeCharacters),
           isSplice,
@@ -184,7 +184,7 @@ function joined(session: ConflictSession, first: Conflict, entries: readonly Con
 
 /** In text order, without overlaps. */
 export function openConflicts(session: ConflictSession, only?: DocumentId): Conflict[] {
-  const places: [Conflict, ...Conflict[]][] = [];
+  const clusters: [Conflict, ...Conflict[]][] = [];
   const entries = storedConflicts(session, only)
     .filter(
       ({ isSettled, documentId, key }) =>
@@ -192,14 +192,16 @@ export function openConflicts(session: ConflictSession, only?: DocumentId): Conf
     )
     .sort((a, b) => a.documentId.localeCompare(b.documentId) || a.from - b.from);
   for (const entry of entries) {
-    const place = places.at(-1);
-    const overlaps = place?.some(
+    const cluster = clusters.at(-1);
+    const overlaps = cluster?.some(
       one => one.documentId === entry.documentId && (entry.from < one.to || entry.from === one.from),
     );
-    if (overlaps === true) place?.push(entry);
-    else places.push([entry]);
+    if (overlaps === true) cluster?.push(entry);
+    else clusters.push([entry]);
   }
-  return places.map(place => joined(session, place[0], place)).filter(one => versionTexts(one).length > 1);
+  return clusters
+    .map(cluster => joined(session, cluster[0], cluster))
+    .filter(one => versionTexts(one).length > 1);
 }
 
 /**

@@ -20,6 +20,7 @@ export class DeviceUnreadable extends Error {
 interface DeviceFile {
   readonly version: 1;
   readonly signing: KeyPair;
+  /** The X25519 encryption keys. The name is stored. */
   readonly sealing: KeyPair;
 }
 interface KeyPair {
@@ -32,8 +33,8 @@ export async function openDevice(folder: string, reach: Reach = nobodyThere): Pr
   await mkdir(folder, { recursive: true, mode: 0o700 });
   const file = join(folder, 'device.json');
   await reach('device.read');
-  const kept = await readFile(file, 'utf8').catch(unlessMissing);
-  if (kept !== undefined) return deviceOf(kept, file);
+  const stored = await readFile(file, 'utf8').catch(unlessMissing);
+  if (stored !== undefined) return deviceOf(stored, file);
   const text = checksummedJson(JSON.stringify(await newDeviceFile()));
   await reach('device.made');
   await createDurably(file, text, point => reach(`device.${point}`));

@@ -79,12 +79,12 @@ export class FolderFileStore implements FileStore<Blob> {
     this.#records.set(id, record);
     return { type: 'done', record };
   }
-  #placeOf(id: FileId, index: number): [path: string, offset: number] {
+  #locationOf(id: FileId, index: number): [path: string, offset: number] {
     const name = index === 0 ? 'manifest' : 'data';
     return [join(this.#folder, id, name), index === 0 ? 0 : standardLayout.offsetOf(index)];
   }
   async #write(id: FileId, index: number, bytes: Uint8Array): Promise<void> {
-    const [path, offset] = this.#placeOf(id, index);
+    const [path, offset] = this.#locationOf(id, index);
     const file = await open(path, constants.O_WRONLY | constants.O_CREAT, 0o600);
     try {
       for (let at = 0; at < bytes.length;)
@@ -98,7 +98,7 @@ export class FolderFileStore implements FileStore<Blob> {
   async read(id: FileId, index: number): Promise<Uint8Array | undefined> {
     const record = this.#records.get(id);
     if (record === undefined) return undefined;
-    const [path, offset] = this.#placeOf(id, index);
+    const [path, offset] = this.#locationOf(id, index);
     const bytes = new Uint8Array(standardLayout.lengthOf(record.size, index));
     let file;
     try {
@@ -116,7 +116,7 @@ export class FolderFileStore implements FileStore<Blob> {
   async blob(id: FileId): Promise<Blob> {
     const size = this.#records.get(id)?.size ?? 0;
     if (size === 0) return new Blob([]);
-    const [path] = this.#placeOf(id, 1);
+    const [path] = this.#locationOf(id, 1);
     const blob = await openAsBlob(path);
     if (blob.size < size) throw new RangeError(`this version of Node has no Blob of this size; read ${path}`);
     return blob.slice(0, size);

@@ -27,6 +27,7 @@ import { loadWebRtc } from './webrtc.ts';
 export interface FolderOptions extends Pick<NetworkConfig, 'signalingUrls' | 'connect'> {
   /** From the space's link; without one a new space begins. A stored keyring overrides it. */
   readonly secret: Uint8Array | undefined;
+  /** Set for a link to a restricted space: one with an access list. */
   readonly locked?: RestrictedLink | undefined;
   readonly dataDir: string;
   /** Connects to nobody: for working only with the local copy. */

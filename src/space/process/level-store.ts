@@ -102,7 +102,10 @@ export class LevelStore implements Store, PackReader {
   #closed = false;
   /** About how much has been deleted or replaced since opening. */
   #deletedBytes = 0;
-  /** Of agreement rows written since they were compacted. Unknown at first, so the first deletion compacts. */
+  /**
+   * The bytes of agreement rows written since they were compacted. Unknown at first, so the first deletion
+   * compacts.
+   */
   #uncompactedBytes = Infinity;
   #compactions = 0;
   /**

@@ -48,17 +48,18 @@ export async function openMemberStorage(dataDir: string, name: string): Promise<
 
 async function openWitness(path: string) {
   const key = utf8(witnessName);
-  const seal = (commits: number) => checksumRecord('agreement', key, utf8(String(commits).padStart(16, '0')));
+  const checksummed = (commits: number) =>
+    checksumRecord('agreement', key, utf8(String(commits).padStart(16, '0')));
   const stored = await readFile(path).catch(unlessMissing);
-  if (stored === undefined) await writeDurably(path, `${path}.new`, seal(0));
-  const record = openRecord('agreement', key, stored ?? seal(0));
+  if (stored === undefined) await writeDurably(path, `${path}.new`, checksummed(0));
+  const record = openRecord('agreement', key, stored ?? checksummed(0));
   if (!record.ok) throw new Error(`${path} is damaged: it fails its checksum`);
   const file = await open(path, 'r+');
   return {
     commits: Number(new TextDecoder().decode(record.value)),
     // In place and within one sector. It needs no sync: a power cut can only leave a lower count.
     async write(commits: number): Promise<void> {
-      const bytes = seal(commits);
+      const bytes = checksummed(commits);
       await file.write(bytes, 0, bytes.length, 0);
     },
     close: () => file.close(),

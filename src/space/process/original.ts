@@ -30,8 +30,8 @@ export type Origin =
 
 export async function originOf(folder: string): Promise<Origin> {
   const note = join(folder, noteName);
-  const said = await readFile(note, 'utf8').catch(() => '');
-  const [madeNs, host] = said.trimEnd().split(' ');
+  const content = await readFile(note, 'utf8').catch(() => '');
+  const [madeNs, host] = content.trimEnd().split(' ');
   if (host === undefined) return 'unknown';
   const { birthtimeNs } = await stat(note, { bigint: true });
   if (String(birthtimeNs) !== madeNs) return 'copy';
@@ -80,8 +80,9 @@ export async function loadOwn(
   const nonce = crypto.getRandomValues(new Uint8Array(nonceBytes));
   const renewal = isCopy ? renewMemberState(stored, tabIndex, nonce) : undefined;
   if (renewal !== undefined) {
-    const kept = await store.commit(renewal);
-    if (!kept.ok) throw new Error(`this copy cannot be made a member of its own: the disk is ${kept.reason}`);
+    const result = await store.commit(renewal);
+    if (!result.ok)
+      throw new Error(`this copy cannot be made a member of its own: the disk is ${result.reason}`);
     stored = await store.resume();
   }
   if (found !== 'original') await noteOrigin(folder);

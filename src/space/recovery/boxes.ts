@@ -63,7 +63,7 @@ export async function readBoxes(
   send: Send,
   token: Uint8Array,
   known: Set<string>,
-  take: (box: Uint8Array) => Promise<unknown>,
+  receive: (box: Uint8Array) => Promise<unknown>,
 ): Promise<MailboxFailure | undefined> {
   for (;;) {
     const reply = await send({
@@ -75,7 +75,7 @@ export async function readBoxes(
     const { size } = known;
     for (const { id, bytes } of reply.parts) {
       if (bytes === undefined || known.has(id)) continue;
-      await take(bytes);
+      await receive(bytes);
       known.add(id);
     }
     if (known.size === size || reply.parts.every(({ id }) => known.has(id))) return undefined;

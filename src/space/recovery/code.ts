@@ -11,6 +11,7 @@ export const codeBytes = 16;
 /** What devices store of a code, in hex. It opens nothing. */
 export interface RecoveryKey {
   readonly signingKey: string;
+  /** The X25519 public key to which pointers are encrypted. The name is stored. */
   readonly sealingKey: string;
   /**
    * The secret of its pointer mailbox and its room. In version 2 those derive from it, and members learn only

@@ -46,7 +46,7 @@ type Owner = Pick<Locks, 'link' | 'state'> & Omit<RemovalContext, 'codes'>;
 
 export class Codes {
   readonly #context: AccessContext;
-  readonly #locks: Owner;
+  readonly #access: Owner;
   readonly #device: PublicKey;
   readonly #verified = new Map<string, boolean>();
   readonly #anchors = new WeakMap<SignedStatement, Anchor | undefined>();
@@ -58,9 +58,9 @@ export class Codes {
   };
   #renewing: Promise<void> | undefined;
 
-  constructor(context: AccessContext, locks: Owner) {
+  constructor(context: AccessContext, access: Owner) {
     this.#context = context;
-    this.#locks = locks;
+    this.#access = access;
     this.#device = toHex(context.platform.device.deviceKey);
   }
 
@@ -73,7 +73,7 @@ export class Codes {
     return this.registered().filter(({ key }) => !this.isEnded(key));
   }
 
-  /** The same, with those of ended codes. */
+  /** Like `all`, with the registrations of ended codes. */
   registered(): Registration[] {
     const anchored = this.#anchored();
     // Codes of version 2 are in the map only for older versions. Any writer can write there.
@@ -82,13 +82,13 @@ export class Codes {
   }
 
   #isKept(key: RecoveryKey): boolean {
-    const { inForce } = this.#locks.terms;
+    const { inForce } = this.#access.terms;
     return inForce.length > 0 && inForce.every(terms => terms?.codes.includes(codeIdOf(key)) === true);
   }
 
   /** One for each code and device. Writers come first, and among them the anchors of the present root. */
   #anchored(): readonly Registration[] {
-    const statements = this.#locks.statements.find({ type: 'anchor' });
+    const statements = this.#access.statements.find({ type: 'anchor' });
     const { gate, clock } = this.#context.driver.replica;
     // A new log may be the founder's.
     const inputs = [statements, gate?.access, this.#context.line(), clock.size];
@@ -115,23 +115,23 @@ export class Codes {
   }
 
   /** What this device would sign in an anchor. */
-  get #standing(): Pick<Anchor, 'root' | 'founder' | 'depth'> {
+  get #anchorFields(): Pick<Anchor, 'root' | 'founder' | 'depth'> {
     const first = this.#context.driver.replica.gate && this.#context.line()[0];
     return {
       root: first ? rootOf(first) : '',
-      founder: this.#locks.state.founder ?? '',
+      founder: this.#access.state.founder ?? '',
       depth: first?.older.length ?? 0,
     };
   }
 
   #isCurrent(anchor: Anchor): boolean {
-    const { root, founder } = this.#standing;
+    const { root, founder } = this.#anchorFields;
     return anchor.root === root && anchor.founder === founder;
   }
 
   #mapped(except: ReadonlySet<string>): Registration[] {
     const { ciphers } = this.#context;
-    const map = this.#locks.admins.catalogue.map(registrationsMap);
+    const map = this.#access.admins.catalogue.map(registrationsMap);
     return map.keys().flatMap(name => {
       if (except.has(name.slice(0, name.indexOf('/')))) return [];
       const [[signingKey, device], [sealingKey, place, signature]] = [
@@ -156,11 +156,11 @@ export class Codes {
     });
   }
   isCode(key: PublicKey): boolean {
-    return this.#locks.admins.catalogue.map(pointersMap).has(key);
+    return this.#access.admins.catalogue.map(pointersMap).has(key);
   }
   /** The devices that have signed its end. */
   endersOf(key: RecoveryKey): PublicKey[] {
-    return this.#locks.statements
+    return this.#access.statements
       .find({ type: 'ended', code: key.signingKey })
       .flatMap(({ text, signer, body }) => {
         if (!this.#isAnchored(key)) return signer;
@@ -177,7 +177,7 @@ export class Codes {
   isEnded(key: RecoveryKey): boolean {
     const enders = this.endersOf(key);
     if (enders.length > 0) return enders.some(one => this.mayWrite(one)) || !this.#isKept(key);
-    return this.#locks.admins.catalogue.root.gSet(endedSet).has(key.signingKey) && !this.#isAnchored(key);
+    return this.#access.admins.catalogue.root.gSet(endedSet).has(key.signingKey) && !this.#isAnchored(key);
   }
 
   /** In base64url. Undefined unless it is for the access lists in force. */
@@ -189,7 +189,7 @@ export class Codes {
   }
 
   #entryOf({ signingKey }: RecoveryKey): readonly Value[] {
-    return fieldsOf(this.#locks.admins.catalogue.map(pointersMap).get(signingKey));
+    return fieldsOf(this.#access.admins.catalogue.map(pointersMap).get(signingKey));
   }
 
   /** The pointers of the codes that count, each with its code's first registration. */
@@ -207,7 +207,7 @@ export class Codes {
   /** Makes `code` this person's, and ends those that it replaces. May be repeated. */
   async register(code: OwnCode | undefined, replaced: readonly OwnCode[] = []): Promise<void> {
     const { driver } = this.#context;
-    const { admins, statements } = this.#locks;
+    const { admins, statements } = this.#access;
     if (driver.replica.isReader) return;
     for (const old of replaced.filter(one => !this.isEnded(one))) {
       statements.add(await statements.sign({ type: 'ended', code: old.signingKey, chain: old.chain }));
@@ -220,7 +220,7 @@ export class Codes {
 
   async #register(code: OwnCode): Promise<void> {
     const { driver, platform, spaceId } = this.#context;
-    const { admins, statements } = this.#locks;
+    const { admins, statements } = this.#access;
     const { signingKey, sealingKey, chain } = code;
     const key = { signingKey, sealingKey, place: chain ? placeOf(code, spaceId) : code.place };
     const signature = await platform.device.sign(this.#statementOf(key, this.#device).message);
@@ -236,7 +236,7 @@ export class Codes {
           same,
           room: placeOf(code, 'room'),
           listing,
-          ...this.#standing,
+          ...this.#anchorFields,
         }),
       );
     }
@@ -252,14 +252,14 @@ export class Codes {
     return { ...ciphers, ...platform, ...(await platform.load.mailbox(spaceId)) };
   }
 
-  /** Of the statement that its device and its code are one person. */
+  /** The id of the statement that its device and its code are one person. */
   tieIdOf({ key, device }: Registration): string {
     return statementIdOf(this.#statementOf(key, device).message);
   }
 
   /** On a recovered device: becomes the code's person, and receives its admin rights. */
   async claim(code: RecoveryCode): Promise<void> {
-    const { admins } = this.#locks;
+    const { admins } = this.#access;
     await this.register({
       ...code.key,
       ...(code.version === 2 && { chain: [await signMine(code, code.key, this.#device)] }),
@@ -277,7 +277,7 @@ export class Codes {
   }
 
   tick(): void {
-    if (this.#locks.admins.catalogue.root.has(registrationsMap))
+    if (this.#access.admins.catalogue.root.has(registrationsMap))
       this.#context.jobs().poll(renewing, () => this.#renew(), renewEveryMs);
   }
 
@@ -292,7 +292,7 @@ export class Codes {
   }
   /** Whether this device may write and hand out pointers. */
   get isActive(): boolean {
-    const [{ role, isMoving, leftOut, offer }, { driver }] = [this.#locks.state, this.#context];
+    const [{ role, isMoving, leftOut, offer }, { driver }] = [this.#access.state, this.#context];
     return (
       role === 'writer' &&
       !isMoving &&
@@ -310,7 +310,7 @@ export class Codes {
   }
   async #writePointers(): Promise<void> {
     const { driver } = this.#context;
-    const { admins, statements } = this.#locks;
+    const { admins, statements } = this.#access;
     const { replica } = driver;
     // The history behind an access list that is not in the log yet may show that a code has ended.
     const isDue = (): boolean =>
@@ -321,7 +321,9 @@ export class Codes {
       ) !== false;
     for (const { device, anchor } of this.all())
       if (device === this.#device && anchor && !this.#isCurrent(anchor) && isDue())
-        statements.add(await statements.sign({ ...parseStatement(anchor.text)?.body, ...this.#standing }));
+        statements.add(
+          await statements.sign({ ...parseStatement(anchor.text)?.body, ...this.#anchorFields }),
+        );
     const all = this.all();
     for (const registration of all) {
       const { key, device, anchor } = registration;
@@ -355,7 +357,7 @@ export class Codes {
 
   /** Undefined while the space has no editing link. */
   async #newEntry({ key, anchor }: Registration): Promise<Value | undefined> {
-    const link = this.#locks.link('edit');
+    const link = this.#access.link('edit');
     if (link === undefined) return undefined;
     const accessList = this.#context.driver.replica.gate?.access.accessLists[0];
     const proof = accessList
@@ -365,7 +367,7 @@ export class Codes {
       link: link.slice(link.indexOf('#') + 1),
 
       ...(anchor
-        ? { version: 2, name: spaceNameOf(this.#locks.admins), anchor: anchor.text, locks: proof }
+        ? { version: 2, name: spaceNameOf(this.#access.admins), anchor: anchor.text, locks: proof }
         : { version: 1, generation: accessList?.older.length ?? 0 }),
     };
     const box = await encryptBox(await this.#tools(), fromHex(key.sealingKey), pointer);

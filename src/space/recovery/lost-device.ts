@@ -104,7 +104,7 @@ export async function recordLoss(
   { lost, strangers, recognized, fingerprint }: Loss,
 ): Promise<void> {
   const own = devicesOf(person, spaces);
-  const hasUnheard = lost.some(
+  const hasUnseen = lost.some(
     key => !person.record.lost.includes(key) && person.record.of('device', key).length === 0,
   );
   await person.lose([...lost, ...strangers.filter(key => own.includes(key))]);
@@ -117,7 +117,7 @@ export async function recordLoss(
   const code = printed();
   const isConfirmed = code?.key.signingKey === record.current?.key.signingKey && withheld.length === 0;
   // The loss drops the choices that this device has not seen. On other devices, an older code would take their place.
-  const dropsChoices = hasUnheard && code?.version === 2;
+  const dropsChoices = hasUnseen && code?.version === 2;
   // A printout that matches no code here may be of one that has yet to arrive.
   if (!isConfirmed || dropsChoices) await person.choose(code, code === undefined ? 'known' : 'earlier');
 }

@@ -12,9 +12,9 @@ export function recoverableUntilMs(
   mailbox: MailboxStatus | undefined,
   key: RecoveryKey,
 ): number | undefined {
-  const places = locks.loaded?.pointerHosts;
-  if (mailbox?.isCurrent !== true || mailbox.isIncomplete || places?.reachOf(key) !== 'server')
+  const pointerHosts = locks.loaded?.pointerHosts;
+  if (mailbox?.isCurrent !== true || mailbox.isIncomplete || pointerHosts?.reachOf(key) !== 'server')
     return undefined;
-  const untilMs = (places.expiryMsOf(key) ?? 0) - marginMs;
+  const untilMs = (pointerHosts.expiryMsOf(key) ?? 0) - marginMs;
   return untilMs > platform.clock.wallMs() ? untilMs : undefined;
 }

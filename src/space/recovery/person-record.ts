@@ -109,10 +109,10 @@ export class PersonRecord {
    */
   with(statements: readonly SignedStatement[]): PersonRecord {
     const known = new Set(this.statements.map(({ text }) => text));
-    const news = statements.filter(({ text }) => !known.has(text) && known.add(text));
+    const added = statements.filter(({ text }) => !known.has(text) && known.add(text));
     const isVerdict = ({ body }: SignedStatement): boolean => body.type === 'lost' || body.type === 'found';
-    const all = [...this.statements, ...news.filter(one => !isVerdict(one))];
-    for (const verdict of news.filter(isVerdict))
+    const all = [...this.statements, ...added.filter(one => !isVerdict(one))];
+    for (const verdict of added.filter(isVerdict))
       if (verdict.body.device !== this.#self && new PersonRecord(this.#self, all).#counts(verdict))
         all.push(verdict);
     return new PersonRecord(this.#self, all);

@@ -49,14 +49,14 @@ async function ingestCopy(person: Person, box: Uint8Array): Promise<void> {
 export async function ingestCopies(
   person: Person,
   { admins }: SpaceAccess,
-  taken = new Set<Value>(),
+  ingested = new Set<Value>(),
 ): Promise<void> {
   const copies = admins.catalogue.map(copiesMap);
   for (const { key, isLost } of person.record.devices) {
     const [, box] = fieldsOf(copies.get(`${person.key}/${key}`));
-    if (isLost || typeof box !== 'string' || taken.has(box)) continue;
+    if (isLost || typeof box !== 'string' || ingested.has(box)) continue;
     await ingestCopy(person, bytesIn(box));
-    taken.add(box);
+    ingested.add(box);
   }
 }
 
@@ -107,7 +107,7 @@ export async function sendRecord(person: Person, signal: AbortSignal): Promise<b
 export class PersonService implements Service {
   readonly #runtime: SpaceRuntime;
   readonly #person: Person;
-  readonly #taken = new Set<Value>();
+  readonly #ingested = new Set<Value>();
   #inputs: readonly unknown[] = [];
   #running: Promise<unknown> = Promise.resolve();
 
@@ -152,7 +152,7 @@ export class PersonService implements Service {
     // The start page's empty space would show in every later recovery.
     if (this.#runtime.replica.isReader || isBlank(this.#runtime)) return;
     await person.addDevices(this.#partners(access));
-    await ingestCopies(person, access, this.#taken);
+    await ingestCopies(person, access, this.#ingested);
     await person.noteSpaces([spaceId]);
     if (!statements.find({ type: 'device' }).some(({ signer }) => signer === person.key))
       statements.add(

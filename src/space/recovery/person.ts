@@ -116,7 +116,7 @@ export class Person {
     });
   }
 
-  async #say(bodies: readonly object[], signed: readonly string[] = []): Promise<void> {
+  async #signAndAdd(bodies: readonly object[], signed: readonly string[] = []): Promise<void> {
     const own = {
       type: 'device',
       kind: this.#kind,
@@ -133,11 +133,11 @@ export class Person {
   /** Merges statements from another device of the person. */
   async merge(texts: unknown): Promise<void> {
     const known = new Set(this.record.statements.map(({ text }) => text));
-    const news = stringsIn(texts)
+    const added = stringsIn(texts)
       .filter(text => !known.has(text))
       .flatMap(text => verifyStatement(this.tools, personScope, text) ?? [])
       .filter(statement => numberOf(statement) < this.#clock.wallMs() + aheadMaxMs);
-    this.#add(news.map(({ text }) => text));
+    this.#add(added.map(({ text }) => text));
     await this.#extendChains();
   }
 
@@ -162,7 +162,7 @@ export class Person {
   async noteSpaces(spaceIds: readonly SpaceId[]): Promise<void> {
     const known = this.record.spacesOf(this.key);
     if (spaceIds.some(id => !known.includes(id)))
-      await this.#say([
+      await this.#signAndAdd([
         {
           type: 'spaces',
           ids: [...new Set([...known, ...spaceIds])],
@@ -179,7 +179,7 @@ export class Person {
   ): Promise<void> {
     const next = this.record.nextNumber('code');
     const number = outranks === 'known' ? next : Math.max(next, Math.floor(this.#clock.wallMs()));
-    await this.#say([{ type: 'code', key: code?.key, version: code?.version, number }], signed);
+    await this.#signAndAdd([{ type: 'code', key: code?.key, version: code?.version, number }], signed);
   }
 
   /** For a code that was just made, or entered. Only now can it sign. */
@@ -208,14 +208,17 @@ export class Person {
     const { record } = this;
     const added = keys.filter(key => !record.isTrusted(key) && record.lossesOf(key).length === 0);
     if (added.length === 0) return;
-    await this.#say(added.map(device => ({ type: 'add', device })));
+    await this.#signAndAdd(added.map(device => ({ type: 'add', device })));
     await this.#extendChains();
   }
 
   /** Both devices call this once their people have confirmed the number. Returns what the other needs at once. */
   async pairWith(device: PublicKey): Promise<string[]> {
     const losses = this.record.lossesOf(device).map(shortIdOf);
-    await this.#say([...(losses.length > 0 ? [{ type: 'found', losses }] : []), { type: 'add', device }]);
+    await this.#signAndAdd([
+      ...(losses.length > 0 ? [{ type: 'found', losses }] : []),
+      { type: 'add', device },
+    ]);
     await this.#extendChains();
     const { record } = this;
     const { current, choices } = record;
@@ -228,7 +231,7 @@ export class Person {
     const { record } = this;
     const keptOf = (device: PublicKey): string[] =>
       record.statements.filter(({ signer }) => signer === device).map(shortIdOf);
-    await this.#say(
+    await this.#signAndAdd(
       keys
         .filter(key => record.lossesOf(key).length === 0)
         .map(device => ({ type: 'lost', device, keeps: keptOf(device), number: record.nextNumber('lost') })),

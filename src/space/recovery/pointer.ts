@@ -44,9 +44,9 @@ export interface Pointer {
  * The access lists from the root to `accessList`: each names the admin behind the next. The whole chain would
  * not fit into a part.
  */
-export function proofOf(line: AccessChain, accessList: AccessList): AccessList[] {
-  const earlier = upTo(line, accessList.before).find(one => adminsIn(one).includes(authorityOf(accessList)));
-  return earlier === undefined ? [accessList] : [...proofOf(line, earlier), accessList];
+export function proofOf(chain: AccessChain, accessList: AccessList): AccessList[] {
+  const earlier = upTo(chain, accessList.before).find(one => adminsIn(one).includes(authorityOf(accessList)));
+  return earlier === undefined ? [accessList] : [...proofOf(chain, earlier), accessList];
 }
 
 /**

@@ -61,24 +61,26 @@ export async function findSpaces(
 ): Promise<void> {
   const { key, version } = code;
   const known = new Set<string>();
-  const places = new Set(version === 1 ? [key.place] : []);
+  const mailboxSecrets = new Set(version === 1 ? [key.place] : []);
   let state: ServerState = 'unreachable';
   const readServer = async (server: string, pointers: Pointer[]): Promise<MailboxFailure | undefined> => {
     const send: Send = request => tools.request(server, request, signal);
     const list = async (box: Uint8Array): Promise<void> => {
       const { spaceId } = await openBox(tools, code, box);
-      if (typeof spaceId === 'string' && isId(spaceId)) places.add(placeOf(key, spaceId as SpaceId));
+      if (typeof spaceId === 'string' && isId(spaceId)) mailboxSecrets.add(placeOf(key, spaceId as SpaceId));
     };
-    const take = async (box: Uint8Array): Promise<void> => {
+    const ingest = async (box: Uint8Array): Promise<void> => {
       const pointer = await openPointer(tools, code, box);
       if (pointer !== undefined) pointers.unshift(pointer);
     };
     const unlisted = version === 1 ? undefined : await readBoxes(send, indexTokenOf(tools, key), known, list);
     return (
       unlisted ??
-      (await Promise.all([...places].map(place => readBoxes(send, tokenOf(place), known, take)))).find(
-        Boolean,
-      )
+      (
+        await Promise.all(
+          [...mailboxSecrets].map(mailboxSecret => readBoxes(send, tokenOf(mailboxSecret), known, ingest)),
+        )
+      ).find(Boolean)
     );
   };
   const search = async (): Promise<void> => {
@@ -94,21 +96,21 @@ export async function findSpaces(
   signal.addEventListener('abort', () => cancel());
   await search();
   if (signal.aborted) return;
-  const hear = async (text: string): Promise<void> => {
-    if (heard.has(text)) return;
+  const receive = async (text: string): Promise<void> => {
+    if (received.has(text)) return;
     const pointer = await openPointer(tools, code, bytesIn(text));
     if (pointer === undefined || signal.aborted) return;
-    heard.add(text);
+    received.add(text);
     found([pointer], state);
   };
-  const heard = new Set<string>();
+  const received = new Set<string>();
   const secret = fromHex(version === 1 ? key.place : placeOf(key, 'room'));
   const room: ReturnType<EnterOldRoom> = tools.enterOldRoom(
     spaceKeysOf(tools.crypto, secret),
     tools.servers,
     {
       present: session => room.send(session, pointerWanted),
-      note: (_from, text) => void hear(text),
+      note: (_from, text) => void receive(text),
     },
   );
   room.setOnline(true);
@@ -124,11 +126,11 @@ export async function claimSpace(
   code: RecoveryCode,
   signal: AbortSignal,
 ): Promise<readonly Registration[] | 'ended' | 'aborted'> {
-  const { admins, codes, pointerHosts: places } = await runtime.locks.load();
+  const { admins, codes, pointerHosts } = await runtime.locks.load();
   const earlier = () => codes.all().filter(({ key }) => key.signingKey === code.key.signingKey);
   const isEnded = (): boolean => runtime.locks.isRemoved || codes.isEnded(code.key);
   const isHere = (): boolean => {
-    if (places.reachOf(code.key) === 'nowhere' || earlier().length === 0) return false;
+    if (pointerHosts.reachOf(code.key) === 'nowhere' || earlier().length === 0) return false;
     return (
       isCaughtUp(runtime.replica) &&
       (admins.all.has(code.key.signingKey) || !earlier().some(({ device }) => admins.all.has(device)))

@@ -42,6 +42,7 @@ export interface System {
 /** The public keys of this device, and the operations of its private ones. */
 export interface Device {
   readonly deviceKey: Uint8Array;
+  /** The X25519 public key, for encryption. */
   readonly sealingKey: Uint8Array;
   readonly sign: (message: Uint8Array) => Promise<Uint8Array>;
   /** X25519 with the device's encryption key. Empty if the other key is invalid. */
@@ -153,6 +154,7 @@ export interface Host {
 
 /** Adapters that only some spaces need. In a page each is a chunk, which may fail to load. */
 export interface LazyAdapters {
+  /** The access control code. */
   readonly locks: () => Promise<AccessChunk>;
   readonly files: (spaceId: SpaceId) => Promise<FileEngine>;
   /** Without it, the history behind a shared checkpoint is verified in this thread. */

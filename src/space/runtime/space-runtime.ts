@@ -66,6 +66,7 @@ export class SpaceRuntime {
   readonly spaceId: SpaceId;
   readonly driver: PlatformDriver;
   readonly documents: SpaceDocuments;
+  /** Access control, which programs see as `space.locks`. */
   readonly locks: AccessService;
   readonly origin: Pick<InitialState, 'isFounder' | 'isOriginal'>;
   readonly #options: RuntimeOptions;

@@ -26,9 +26,9 @@ export class AccessService implements Locks, Service {
   readonly #subscribers = new Set<() => void>();
   #isOnline = false;
   /** Settles once all events so far have been handed to the loaded code. */
-  #news: Promise<unknown> | undefined;
+  #handedOver: Promise<unknown> | undefined;
   /** Events that arrived while the code failed to load, in order. They concern the next replica too. */
-  readonly #missed: ((locks: SpaceAccess) => void)[] = [];
+  readonly #missed: ((access: SpaceAccess) => void)[] = [];
   #linksHeld: Promise<unknown> | undefined;
   #state: LockState | undefined;
   /** What `#state` was derived from: the state of `loaded`, or the number of logs. */
@@ -51,7 +51,7 @@ export class AccessService implements Locks, Service {
     const notifyAll = (): void => {
       for (const notify of [...this.#subscribers]) notify();
     };
-    const locks = (this.loaded = new SpaceAccessClass(credentials, {
+    const access = (this.loaded = new SpaceAccessClass(credentials, {
       driver,
       platform,
       jobs: () => runtime.jobs,
@@ -65,12 +65,12 @@ export class AccessService implements Locks, Service {
       catchUp: () => this.catchUp?.(),
       reopen: () => runtime.reopen('key-changed'),
     }));
-    this.erasure = new Erasure(runtime, locks, loadMover);
-    locks.subscribe(notifyAll);
-    if (driver.isClosed) locks.close();
-    else locks.setOnline(this.#isOnline);
+    this.erasure = new Erasure(runtime, access, loadMover);
+    access.subscribe(notifyAll);
+    if (driver.isClosed) access.close();
+    else access.setOnline(this.#isOnline);
     notifyAll();
-    return locks;
+    return access;
   }
 
   // ── For screens and programs ──────────────────────────────────────────────────────────────────────────────
@@ -88,12 +88,12 @@ export class AccessService implements Locks, Service {
     const input = this.loaded?.state ?? this.#runtime.replica.clock.size;
     if (this.#state !== undefined && input === this.#input) return this.#state;
     this.#input = input;
-    const state = typeof input === 'number' ? this.#stateWithoutLock() : input;
+    const state = typeof input === 'number' ? this.#unrestrictedState() : input;
     if (this.#state === undefined || JSON.stringify(state) !== JSON.stringify(this.#state))
       this.#state = state;
     return this.#state;
   }
-  #stateWithoutLock(): LockState {
+  #unrestrictedState(): LockState {
     const { replica, credentials, platform } = this.#runtime;
     const founder =
       credentials.secret && founderBySecret(replica, credentials.secret, platform.device.deviceKey);
@@ -154,7 +154,7 @@ export class AccessService implements Locks, Service {
    * stored.
    */
   async current(): Promise<void> {
-    await this.#news;
+    await this.#handedOver;
     await this.reread();
   }
   /** As `SpaceAccess.settled`. No link's handshake completes before it resolves. */
@@ -173,8 +173,8 @@ export class AccessService implements Locks, Service {
   tick(): void {
     if (this.#missed.length > 0)
       this.#runtime.jobs.poll('loading the code for locks', async () => {
-        const locks = await this.load();
-        for (const news of this.#missed.splice(0)) news(locks);
+        const access = await this.load();
+        for (const event of this.#missed.splice(0)) event(access);
       });
     this.loaded?.tick();
     this.erasure?.tick();
@@ -186,19 +186,19 @@ export class AccessService implements Locks, Service {
   /** As `SpaceAccess.reread`. Another tab may have stored the first keyring. */
   async reread(): Promise<void> {
     if (this.loaded === undefined && (await this.#runtime.platform.disk.readKeyring()) === undefined) return;
-    const locks = await this.load().catch((error: unknown) => {
+    const access = await this.load().catch((error: unknown) => {
       this.#failedToLoad(error, () => this.#rereadInBackground());
       throw error;
     });
-    await locks.reread();
+    await access.reread();
   }
 
   onEffect(effect: Shown): void {
     if (effect.type === 'lock-came' || effect.type === 'access-changed')
-      this.#handOver(locks => locks.onEffect(effect));
+      this.#handOver(access => access.onEffect(effect));
   }
   onNote(from: string, text: string): void {
-    this.#handOver(locks => locks.noteCame(from, text));
+    this.#handOver(access => access.noteCame(from, text));
   }
   onHostEvent(event: HostEvent): void {
     if (event === 'keyring') this.#rereadInBackground();
@@ -207,14 +207,14 @@ export class AccessService implements Locks, Service {
   #rereadInBackground(): void {
     void this.#runtime.jobs.attempt('reading the keyring', () => this.reread());
   }
-  #handOver(news: (locks: SpaceAccess) => void): void {
-    this.#news = this.#runtime.jobs.attempt('reading a lock', () =>
-      this.load().then(news, (error: unknown) => this.#failedToLoad(error, news)),
+  #handOver(event: (access: SpaceAccess) => void): void {
+    this.#handedOver = this.#runtime.jobs.attempt('reading a lock', () =>
+      this.load().then(event, (error: unknown) => this.#failedToLoad(error, event)),
     );
   }
-  #failedToLoad(error: unknown, news: (locks: SpaceAccess) => void): void {
+  #failedToLoad(error: unknown, event: (access: SpaceAccess) => void): void {
     const runtime = this.#runtime;
-    if (this.#options.retriesLocks === true) this.#missed.push(news);
+    if (this.#options.retriesLocks === true) this.#missed.push(event);
     else {
       // The key may be an old one by now.
       runtime.platform.network.mesh.leave();

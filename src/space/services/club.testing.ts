@@ -1,3 +1,4 @@
+/** The setup and steps that tests of a space's services share, in virtual time. */
 import { expect } from 'vitest';
 import { Member } from '../../sim/year/member.ts';
 import { VirtualWorld } from '../../sim/year/world.ts';

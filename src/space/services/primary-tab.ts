@@ -52,7 +52,7 @@ export class PrimaryTabChooser {
     let isOwnTab = memberStorage.tabIndex !== 0;
     if (isOwnTab) this.#join(memberStorage);
     void jobs.retry('taking the first seat', async signal => {
-      if (this.#openedWith !== undefined) await this.#keep(this.#openedWith, memberStorage, jobs);
+      if (this.#openedWith !== undefined) await this.#resumePrimary(this.#openedWith, memberStorage, jobs);
       while (!signal.aborted) {
         const tenure = new Jobs(platform, signal);
         try {
@@ -67,7 +67,7 @@ export class PrimaryTabChooser {
   }
 
   /** Starts from the rows that the tab opened with, so that screens need not wait for a write. */
-  async #keep(lock: TabLock, memberStorage: MemberStorage, jobs: Jobs): Promise<void> {
+  async #resumePrimary(lock: TabLock, memberStorage: MemberStorage, jobs: Jobs): Promise<void> {
     const tenure = new Jobs(this.#runtime.platform, jobs.signal);
     let fence = new MemberFence(this.#runtime, this.#shared, tenure);
     this.#join(memberStorage, fence);
@@ -117,7 +117,7 @@ export class PrimaryTabChooser {
     const lock = await acquire(contender, this.#lockName, tenure.signal);
     this.inTheWay = undefined;
     void aborted(lock.stolen).then(() => tenure.cancel());
-    const take = async (signal: AbortSignal): Promise<void> => {
+    const becomePrimary = async (signal: AbortSignal): Promise<void> => {
       const { token, stored } = await this.#shared.raiseToken();
       // The previous primary tab may have left rows from under a later access list (LOCK19).
       await locks.settled();
@@ -126,7 +126,10 @@ export class PrimaryTabChooser {
       this.#join({ tabIndex: 0, stored, isTakenOver: true }, fence);
       fence.begin(token);
     };
-    tenure.after(lock.isTheft ? theftGraceMs : 0, () => void tenure.retry('raising the fencing token', take));
+    tenure.after(
+      lock.isTheft ? theftGraceMs : 0,
+      () => void tenure.retry('raising the fencing token', becomePrimary),
+    );
     await aborted(tenure.signal);
   }
 

@@ -1,3 +1,4 @@
+/** `StoreLock`: a lease-based lock of `space.store`, as programs hold it. */
 import type { LockLease } from '../../replica/store/lock.ts';
 import { succeeded } from '../../replica/store/outcome.ts';
 import type { StoreConnection } from './connection.ts';

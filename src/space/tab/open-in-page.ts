@@ -64,9 +64,9 @@ export async function openInPage(
 
 /** Records that the disk has something of the space. If a later opening finds nothing, it was lost. */
 async function markShown({ driver, spaceId }: SpaceRuntime, profiles: ProfileStore): Promise<void> {
-  const place = { lastDocument: firstPageIdOf(nobleCrypto, spaceId), name: '', documents: 0 };
+  const position = { lastDocument: firstPageIdOf(nobleCrypto, spaceId), name: '', documents: 0 };
   if (await until(driver, () => driver.replica.durableClock.size > 0))
-    await profiles.storePosition(spaceId, place);
+    await profiles.storePosition(spaceId, position);
 }
 
 async function openStorage(invitation: SpaceLink | undefined): Promise<TabStorage> {

@@ -105,7 +105,7 @@ function diskOf(
   { profiles, tabClaim, record: { spaceId } }: TabStorage,
   commitWorker: CommitWorkerClient,
 ): Disk {
-  const seats = new MemberStateStore(spaceId);
+  const memberStates = new MemberStateStore(spaceId);
   return {
     tabIndex: tabClaim.number,
     loadResume: () => import('../../replica/resume-replica.ts'),
@@ -125,14 +125,14 @@ function diskOf(
     shared: {
       locks: webLocks,
       memberLock: tabClaim.memberLock,
-      readToken: () => seats.readToken(),
-      readMemberStates: () => seats.readMemberStates(),
-      raiseToken: () => seats.raiseToken(),
+      readToken: () => memberStates.readToken(),
+      readMemberStates: () => memberStates.readMemberStates(),
+      raiseToken: () => memberStates.raiseToken(),
     },
     close: cleanEnd => {
       closedWell(spaceId, tabClaim.number, cleanEnd);
       commitWorker.close();
-      seats.close();
+      memberStates.close();
       tabClaim.release();
       return Promise.resolve();
     },

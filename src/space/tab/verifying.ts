@@ -43,8 +43,8 @@ export class Verifying {
         ? undefined
         : await this.#commitWorker.verify(due.map(({ signed }) => this.#alone(signed)));
     for (const [at, { signed, answer }] of due.entries()) {
-      const told = holds?.[at];
-      if (told !== undefined) answer(told);
+      const isValid = holds?.[at];
+      if (isValid !== undefined) answer(isValid);
       else void this.#verifier.verify(signed.deviceKey, signed.message, signed.signature).then(answer);
     }
   }

@@ -26,8 +26,8 @@ export class Messages {
   // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the program names what it sends
   subscribe<T = Value>(topic: string, notify: (value: T, from: ReplicaId) => void): () => void {
     checkTopic(topic);
-    return this.#transient.listen((heard, value, from) => {
-      if (heard === topic) notify(value as T, from);
+    return this.#transient.listen((received, value, from) => {
+      if (received === topic) notify(value as T, from);
     });
   }
 }

@@ -166,12 +166,12 @@ export class Transient {
   /** The states of the members that are present. Each keeps its identity until it changes. */
   statesOf(topic: string): Map<ReplicaId, Value> {
     const found = new Map<ReplicaId, Value>();
-    const take = (id: ReplicaId, states: States | undefined): void => {
+    const collect = (id: ReplicaId, states: States | undefined): void => {
       const state = states?.get(topic);
       if (state !== undefined) found.set(id, state.value);
     };
-    if (this.#isConnected) for (const [id, { states }] of this.#forwarded) take(id, states);
-    for (const { id, isReady, states } of this.#neighbours.values()) if (isReady) take(id, states);
+    if (this.#isConnected) for (const [id, { states }] of this.#forwarded) collect(id, states);
+    for (const { id, isReady, states } of this.#neighbours.values()) if (isReady) collect(id, states);
     return found;
   }
   /** Called after the states of peers have changed. */

@@ -7,7 +7,7 @@ import { immutable, readValue, writeValue, type Value } from '../../crdt/value.t
 export const tag = 0xef;
 const kinds = ['message', 'states', 'ask'] as const;
 
-/** Of an encoded message, and of all states of one peer together. It fits into one frame. */
+/** The limit on an encoded message, and on all states of one peer together. It fits into one frame. */
 export const transientBytesMax = 16_000;
 export const topicBytesMax = 256;
 

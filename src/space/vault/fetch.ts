@@ -50,21 +50,21 @@ export async function asVisitor<T>(
  * Ingests the newest chain up to its first file that is refused, and only then an older one. A file that the
  * vault calls damaged is tried too: decryption decides.
  */
-export async function fetchFiles(visit: Visit, files: readonly ListedFile[], take: Take): Promise<Fetched> {
+export async function fetchFiles(visit: Visit, files: readonly ListedFile[], ingest: Take): Promise<Fetched> {
   const chains = chainsOf(files);
   let refused: Fetched['refused'] = chains.length === 0 ? 'empty' : undefined;
   let ageMs: number | undefined;
   let added = 0;
   for (const chain of chains) {
     for (const file of chain) {
-      const taken = await take(await visit.get(file));
-      added += taken.added;
-      if (!taken.ok) refused ??= taken.reason;
+      const ingested = await ingest(await visit.get(file));
+      added += ingested.added;
+      if (!ingested.ok) refused ??= ingested.reason;
       // The second file may be an access file, which leads this device to the key of the first (VAULT13).
-      if (!taken.ok && taken.reason === 'another-space' && file.isWhole && chain[1] !== undefined)
-        await take(await visit.get(chain[1]));
+      if (!ingested.ok && ingested.reason === 'another-space' && file.isWhole && chain[1] !== undefined)
+        await ingest(await visit.get(chain[1]));
       // Such a file decrypted, and only some of it does not count. The next one may well.
-      if (!taken.ok && taken.reason !== 'incomplete') break;
+      if (!ingested.ok && ingested.reason !== 'incomplete') break;
       ageMs = file.ageMs;
     }
     if (ageMs !== undefined) break;

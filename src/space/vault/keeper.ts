@@ -30,7 +30,7 @@ import { Visit, VisitFailed } from './visit.ts';
 import { until, type Watched } from '../until.ts';
 
 /** How long the device's own disk may take for an entry. */
-const keptWithinMs = 30_000;
+const storedWithinMs = 30_000;
 
 /** What only this device knows. All its tabs share it, and losing it loses nothing in the vault. */
 export interface Notes {
@@ -147,7 +147,7 @@ export async function bringUpToDate(
   const entry = needsNewKey(space, found) ? rekeyed(found, keyUnder(mark, notes), mark) : marked;
   if (entry !== found) await storeEntry(space, entry);
   // The vault is sent a key only once this disk has it, also if an earlier try wrote it.
-  else if (entry.former.length > 0) await kept(space);
+  else if (entry.former.length > 0) await whenStored(space);
   const isExpected = await handOver(entry, space, network, signal);
   return Visit.during(network, { ...entry, isExpected }, device, signal, async visit => {
     // The space may have stopped using it meanwhile.
@@ -191,12 +191,12 @@ async function handOver(
 async function storeEntry(space: StoredSpace, entry: Entry): Promise<void> {
   const signature = await space.device.sign(signedPartOf(space.keys.spaceId, entry));
   space.entry.set(concatBytes(encodeEntry(entry), signature));
-  await kept(space);
+  await whenStored(space);
 }
 
 /** Resolves once the disk has everything that was written here until now. */
-async function kept({ driver, replica }: StoredSpace): Promise<void> {
-  const signal = AbortSignal.timeout(keptWithinMs);
+async function whenStored({ driver, replica }: StoredSpace): Promise<void> {
+  const signal = AbortSignal.timeout(storedWithinMs);
   const isBatched = await until(driver, () => !replica.isBatching, signal);
   const written = replica.clock.get(replica.replicaId) ?? 0;
   const isStored = (): boolean => (replica.durableClock.get(replica.replicaId) ?? 0) >= written;
@@ -205,7 +205,7 @@ async function kept({ driver, replica }: StoredSpace): Promise<void> {
 
 async function fill(space: StoredSpace, visit: Visit): Promise<Listing> {
   // What was written a moment ago goes along. If this disk refuses it, the rest is needed all the more.
-  await kept(space).catch(() => undefined);
+  await whenStored(space).catch(() => undefined);
   if (needsAccessFile(space)) await putAccessFile(space, visit);
   const listing = await tidied(visit);
   const plan = planOf(listing, space.notes.get().receipt, holdingOf(space));
@@ -234,12 +234,17 @@ async function fill(space: StoredSpace, visit: Visit): Promise<Listing> {
  * chain.
  */
 async function putAccessFile(space: StoredSpace, visit: Visit): Promise<void> {
-  const kept = keptLinkOf(space);
+  const keptLink = keptLinkOf(space);
   const { files } = await visit.list();
-  if (kept === undefined || files.at(-1)?.name !== space.notes.get().receipt?.names[0]) return;
-  const backup = { spaceId: space.keys.spaceId, since: new Map(), clock: new Map(), batches: [kept.lock] };
+  if (keptLink === undefined || files.at(-1)?.name !== space.notes.get().receipt?.names[0]) return;
+  const backup = {
+    spaceId: space.keys.spaceId,
+    since: new Map(),
+    clock: new Map(),
+    batches: [keptLink.lock],
+  };
   const own = { ...holdingOf(space), clock: backup.clock };
-  await put(space, visit, await encryptBackup(nobleCrypto, kept.key, backup), false, own);
+  await put(space, visit, await encryptBackup(nobleCrypto, keptLink.key, backup), false, own);
 }
 
 async function put(

@@ -54,18 +54,18 @@ export async function openRoom(
 ): Promise<Room> {
   const { topic, signaling, authentication } = roomKeysOf(nobleCrypto, key);
   // A hello must name an encryption key. Nothing is ever encrypted to it.
-  const sealing = await crypto.subtle.generateKey('X25519', false, ['deriveBits']);
-  const drawn = toHex(crypto.getRandomValues(new Uint8Array(12)));
+  const encryption = await crypto.subtle.generateKey('X25519', false, ['deriveBits']);
+  const randomHex = toHex(crypto.getRandomValues(new Uint8Array(12)));
   const mesh = new Mesh({
     ...{ platform, relay, signalingUrls, topic, random },
     signals: await EncryptedSignals.create(signaling, topic),
     identity: {
       ...{ crypto: nobleCrypto, spaceId: noSpace, topic, authentication, tabIndex: 0, incarnation: 0 },
-      ...{ deviceKey, sealingKey: await publicHalf(sealing), sign, verify: verifyEd25519 },
+      ...{ deviceKey, sealingKey: await publicHalf(encryption), sign, verify: verifyEd25519 },
     },
     seed: random.below(2 ** 32),
     outbox: { adopt: () => undefined, recall: () => undefined },
-    self: (role === 'vault' ? vaultPrefix : 'ffffffff') + drawn,
+    self: (role === 'vault' ? vaultPrefix : 'ffffffff') + randomHex,
   });
   const ticking = setInterval(() => {
     mesh.tick();

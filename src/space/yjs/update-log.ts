@@ -15,7 +15,7 @@ const timeMax = 2 ** 40;
 
 interface Position {
   count: number;
-  /** Of an update whose last part has not come. */
+  /** The parts so far of an update whose last part has not arrived. */
   parts: Uint8Array[];
 }
 

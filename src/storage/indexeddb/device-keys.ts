@@ -96,6 +96,7 @@ export async function readDeviceKeys({ signing, sealing }: StoredKeys): Promise<
 
 export interface PublicKeys {
   readonly deviceKey: Uint8Array;
+  /** The X25519 public key, for encryption. */
   readonly sealingKey: Uint8Array;
 }
 

@@ -112,7 +112,7 @@ export class IndexedDbStore implements Store {
     return this.#read(async transaction => {
       const found = await findAll(transaction, firstRows);
       if (found.snapshot === undefined) return findLog(transaction);
-      take(found, await findBeyond(transaction, found.snapshot));
+      collect(found, await findBeyond(transaction, found.snapshot));
       return found;
     });
   }
@@ -125,7 +125,7 @@ export class IndexedDbStore implements Store {
         after === undefined ? findRest(transaction, allRows) : new FoundRecords(),
         findBatches(transaction, range, recordsMax),
       ]);
-      take(found, batches);
+      collect(found, batches);
       const last = batches.keys.length < recordsMax ? undefined : batches.keys.at(-1);
       return { ok: true, whole: found.batches, damaged: found.damaged, next: last && keyOf(last) };
     }).catch(() => ({ ok: false, reason: this.#connection.ended ? 'closed' : 'failed' }));
@@ -299,7 +299,7 @@ async function findAll(transaction: Reading, rowsOf: typeof allRows): Promise<Fo
 
 async function findLog(transaction: Reading): Promise<StoredSpace> {
   const [found, batches] = await Promise.all([findAll(transaction, allRows), findBatches(transaction)]);
-  take(found, batches);
+  collect(found, batches);
   return found.log;
 }
 
@@ -332,7 +332,7 @@ async function findBeyond(transaction: Reading, { clock }: Snapshot): Promise<Ba
   return found;
 }
 
-function take(found: FoundRecords, { keys, records }: Batches): void {
+function collect(found: FoundRecords, { keys, records }: Batches): void {
   for (const [i, key] of keys.entries()) found.batch(keyOf(key), bytesOf(records[i]));
 }
 

@@ -75,7 +75,7 @@ interface ProfileSchema extends DBSchema {
 export class ProfileStore {
   readonly #connection: Connection<ProfileSchema>;
   /** At most one for each space: a newer position cancels the write of an older one. */
-  readonly #placeWrites = new Map<SpaceId, AbortController>();
+  readonly #positionWrites = new Map<SpaceId, AbortController>();
 
   private constructor(connection: Connection<ProfileSchema>) {
     this.#connection = connection;
@@ -99,8 +99,8 @@ export class ProfileStore {
    * both end with the same pairs. Rejects with `MissingInBrowser` if the browser cannot hold any.
    */
   async deviceKeys(made?: Promise<StoredKeys>): Promise<DeviceKeys> {
-    const kept = await this.#connection.use(database => database.get('device', 'keys'));
-    if (kept) return readDeviceKeys(kept);
+    const stored = await this.#connection.use(database => database.get('device', 'keys'));
+    if (stored) return readDeviceKeys(stored);
     const fresh = await (made ?? makeDeviceKeys());
     return this.#connection.use(async database => {
       const transaction = database.transaction('device', 'readwrite', { durability: 'strict' });
@@ -164,14 +164,14 @@ export class ProfileStore {
   /** Records that the space is opened now. Its last position stays. */
   async keepSpace(space: SpaceRecord): Promise<SpaceRecord> {
     const before = await this.space(space.spaceId);
-    const kept = before === undefined ? space : { ...before, ...space };
-    const writing = this.#keep(space, before === undefined ? 'strict' : 'relaxed');
+    const stored = before === undefined ? space : { ...before, ...space };
+    const writing = this.#store(space, before === undefined ? 'strict' : 'relaxed');
     // If the space is known, only the time is new, and nobody waits for that.
     if (before === undefined) await writing;
     else writing.catch(() => undefined);
-    return kept;
+    return stored;
   }
-  async #keep(space: SpaceRecord, durability: 'strict' | 'relaxed'): Promise<void> {
+  async #store(space: SpaceRecord, durability: 'strict' | 'relaxed'): Promise<void> {
     await this.#change(space.spaceId, before => ({ ...before, ...space }), durability);
   }
   /** From now on the device knows the space, if it did not. Resolves with its record. */
@@ -207,17 +207,17 @@ export class ProfileStore {
     const losses = 2 ** 40 + (high % 2 ** 8) * 2 ** 32 + low;
     await this.#change(spaceId, before => before && { ...before, losses }, 'strict');
   }
-  async storePosition(spaceId: SpaceId, place: LastPositionRecord): Promise<void> {
+  async storePosition(spaceId: SpaceId, position: LastPositionRecord): Promise<void> {
     this.postponePosition(spaceId);
     const write = new AbortController();
     // The first one is never postponed: without a position, a cleared space looks like a new one.
-    const signal = this.#placeWrites.has(spaceId) ? write.signal : undefined;
-    this.#placeWrites.set(spaceId, write);
+    const signal = this.#positionWrites.has(spaceId) ? write.signal : undefined;
+    this.#positionWrites.set(spaceId, write);
     try {
-      await this.#change(spaceId, before => before && { ...before, place }, 'relaxed', signal);
+      await this.#change(spaceId, before => before && { ...before, place: position }, 'relaxed', signal);
     } catch (error) {
       if (signal?.aborted !== true) throw error;
-      if (this.#placeWrites.get(spaceId) === write) await this.storePosition(spaceId, place);
+      if (this.#positionWrites.get(spaceId) === write) await this.storePosition(spaceId, position);
     }
   }
   /**
@@ -225,7 +225,7 @@ export class ProfileStore {
    * page is busy, and the Worker has to read the keyring in the same record for each edit (SYNC132).
    */
   postponePosition(spaceId: SpaceId): void {
-    this.#placeWrites.get(spaceId)?.abort();
+    this.#positionWrites.get(spaceId)?.abort();
   }
 
   /** Somebody has founded its Raft group, so nobody founds it again. */

@@ -109,7 +109,7 @@ export function groupRun(setup: Setup, ledger: Ledger, mode: Mode): Run<Uint8Arr
 
   const viewNow = (): View => stored?.view ?? { number: 0, chain: [] };
   function disksPicture(): Block[] {
-    const toldOf = (state: string, written: string | undefined): Span => {
+    const answerOf = (state: string, written: string | undefined): Span => {
       if (state !== 'ok') return { text: state === 'waiting' ? 'no answer' : 'in doubt', tone: 'waiting' };
       return written === lost ? { text: 'saved, but lost', tone: 'broken' } : { text: 'saved', tone: 'safe' };
     };
@@ -120,11 +120,11 @@ export function groupRun(setup: Setup, ledger: Ledger, mode: Mode): Run<Uint8Arr
         { text: shown(valuesAt(id)), tone: ledger.missed(valuesAt(id)) ? ('waiting' as const) : undefined },
       ],
     }));
-    const told = ledger.writes
+    const answers = ledger.writes
       .slice(-4)
-      .map(({ written, state }) => ({ head: `write ${written ?? ''}`, cells: [toldOf(state, written)] }));
+      .map(({ written, state }) => ({ head: `write ${written ?? ''}`, cells: [answerOf(state, written)] }));
     return [
-      { type: 'table', title: 'What the clients were told', rows: told },
+      { type: 'table', title: 'What the clients were told', rows: answers },
       { type: 'table', title: 'What the disks hold', columns: ['role', 'value'], rows },
     ];
   }

@@ -108,19 +108,22 @@ function ring(scene: QuorumScene): Block[] {
   const { setup, disks, homes, ledger } = scene;
   const nodes = setup.names.map((name, device) => {
     const angle = (2 * Math.PI * device) / setup.names.length;
-    const place = { x: Math.round(150 + 105 * Math.sin(angle)), y: Math.round(110 - 90 * Math.cos(angle)) };
+    const position = {
+      x: Math.round(150 + 105 * Math.sin(angle)),
+      y: Math.round(110 - 90 * Math.cos(angle)),
+    };
     const values = valuesOf(disks[device]?.records.get(key));
     const [hint] = hintsAt(scene, device);
-    if (!setup.isUp(device)) return { ...place, text: `${name}: down`, tone: 'broken' as const };
+    if (!setup.isUp(device)) return { ...position, text: `${name}: down`, tone: 'broken' as const };
     if (homes.includes(device))
       return {
-        ...place,
+        ...position,
         text: `${name}: ${values.join(', ') || '–'}`,
         tone: ledger.missed(values) ? ('waiting' as const) : ('safe' as const),
       };
     return hint === undefined
-      ? { ...place, text: name, tone: 'muted' as const }
-      : { ...place, text: `${name}: ${shown(hint.values)}`, tone: 'lit' as const };
+      ? { ...position, text: name, tone: 'muted' as const }
+      : { ...position, text: `${name}: ${shown(hint.values)}`, tone: 'lit' as const };
   });
   const around = nodes.map((_, from) => ({ from, to: (from + 1) % nodes.length, tone: 'muted' as const }));
   const hints = nodes.flatMap((_, from) =>

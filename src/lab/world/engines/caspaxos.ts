@@ -87,32 +87,32 @@ class RegisterMember implements Member {
     this.#do(this.#registers.receive(from, bytes));
   }
 
-  ask(ask: Ask, told: (answer: MemberReply) => void): void {
-    if (ask.type === 'take') this.#take(ask, 0, told);
+  ask(ask: Ask, reply: (answer: MemberReply) => void): void {
+    if (ask.type === 'take') this.#take(ask, 0, reply);
     else
       this.#request({ type: 'read', key: ask.place }, read => {
-        if (!read.ok) told({ ok: false });
-        else this.#write(ask, free, read.version, () => told({ ok: true, owner: undefined }), told);
+        if (!read.ok) reply({ ok: false });
+        else this.#write(ask, free, read.version, () => reply({ ok: true, owner: undefined }), reply);
       });
   }
   /** Where the register was emptied again, its version is no longer 0. */
-  #take(ask: Ask, ifVersion: number, told: (answer: MemberReply) => void): void {
+  #take(ask: Ask, ifVersion: number, reply: (answer: MemberReply) => void): void {
     const refused = (owner: string, version: number): void => {
-      if (owner === free) this.#take(ask, version, told);
-      else told({ ok: true, owner });
+      if (owner === free) this.#take(ask, version, reply);
+      else reply({ ok: true, owner });
     };
-    this.#write(ask, ask.who, ifVersion, refused, told);
+    this.#write(ask, ask.who, ifVersion, refused, reply);
   }
   #write(
     { place, who }: Ask,
     value: string,
     ifVersion: number,
     refused: (owner: string, version: number) => void,
-    told: (answer: MemberReply) => void,
+    reply: (answer: MemberReply) => void,
   ): void {
     this.#request({ type: 'write', key: place, value: utf8(value), ifVersion }, outcome => {
-      if (!outcome.ok) told({ ok: false });
-      else if (outcome.written) told({ ok: true, owner: value === free ? undefined : who });
+      if (!outcome.ok) reply({ ok: false });
+      else if (outcome.written) reply({ ok: true, owner: value === free ? undefined : who });
       else refused(outcome.value === undefined ? free : decoder.decode(outcome.value), outcome.version);
     });
   }

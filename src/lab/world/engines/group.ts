@@ -28,7 +28,12 @@ export interface GroupOptions {
 }
 export interface GroupWatch {
   /** The returned function is called when the message arrives, or finds nobody there. */
-  sent(from: DeviceIndex, to: DeviceIndex, bytes: Uint8Array, isLost: boolean): (isHeard: boolean) => void;
+  sent(
+    from: DeviceIndex,
+    to: DeviceIndex,
+    bytes: Uint8Array,
+    isLost: boolean,
+  ): (isDelivered: boolean) => void;
   wrote(device: DeviceIndex): void;
   marked(device: DeviceIndex, mark: Mark): void;
   /** Something has happened at its member. */
@@ -128,7 +133,7 @@ export class Group implements Schedule {
     if (device.isFrozen) device.waiting.push(run);
     else run();
   }
-  #drawn([least, most]: readonly [number, number]): number {
+  #pickMs([least, most]: readonly [number, number]): number {
     return least + this.#weather.fraction() * (most - least);
   }
 
@@ -203,7 +208,7 @@ export class Group implements Schedule {
       },
       write: (change, done) => {
         const write = (): void => {
-          this.later(device, this.#drawn(diskMs), () => {
+          this.later(device, this.#pickMs(diskMs), () => {
             change();
             this.#watch.wrote(device.index);
             this.input(device, done);
@@ -213,7 +218,7 @@ export class Group implements Schedule {
         else write();
       },
       soon: run => {
-        this.later(device, this.#drawn(signMs), () => {
+        this.later(device, this.#pickMs(signMs), () => {
           this.input(device, run);
         });
       },

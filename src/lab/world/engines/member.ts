@@ -65,7 +65,7 @@ export interface Member {
   pass(): void;
   receive(from: MemberId, bytes: Uint8Array): void;
   /** Only the consensus engines take bookings. */
-  ask?(ask: Ask, told: (answer: MemberReply) => void): void;
+  ask?(ask: Ask, reply: (answer: MemberReply) => void): void;
   see(): MemberState;
 }
 

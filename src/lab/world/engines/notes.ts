@@ -46,7 +46,12 @@ export class Notes implements GroupWatch {
     });
   }
 
-  sent(from: DeviceIndex, to: DeviceIndex, bytes: Uint8Array, isLost: boolean): (isHeard: boolean) => void {
+  sent(
+    from: DeviceIndex,
+    to: DeviceIndex,
+    bytes: Uint8Array,
+    isLost: boolean,
+  ): (isDelivered: boolean) => void {
     const { kind, words, stands } = this.#engine.saidIn(bytes, this.#groupOf().nameOf);
     const sentMs = this.#nowMs;
     const message: Open = {
@@ -64,8 +69,8 @@ export class Notes implements GroupWatch {
       this.#stands.set(from, stands.words);
       this.marked(from, stands);
     }
-    return isHeard => {
-      if (isHeard) message.arrivedMs = this.#nowMs;
+    return isDelivered => {
+      if (isDelivered) message.arrivedMs = this.#nowMs;
       else message.isLost = true;
     };
   }

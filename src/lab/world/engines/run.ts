@@ -13,7 +13,7 @@ import { Notes } from './notes.ts';
 
 /** By then each member can serve requests, or none can. */
 const readyWithinMs = 10_000;
-const lookEveryMs = 50;
+const pollEveryMs = 50;
 
 /** The users at the devices: they make the requests that steps name, and see the answers. */
 export interface Clients {
@@ -43,7 +43,7 @@ export function runGroup(
   // Nobody is linked to a twin, which may wait for a leader for ever.
   const isReady = (): boolean =>
     voters.every(device => device === twins[1] || group.devices[device]?.member?.see().isReady !== false);
-  while (!isReady() && group.nowMs < readyWithinMs) group.run(group.nowMs + lookEveryMs);
+  while (!isReady() && group.nowMs < readyWithinMs) group.run(group.nowMs + pollEveryMs);
   const beginsMs = group.nowMs;
 
   for (const step of steps) {

@@ -26,7 +26,7 @@ function ownersOf(bookings: readonly Booking[]): readonly Owner[] {
 }
 
 /** Two users who are shown the same place as theirs at one moment. */
-function toldTwice(owners: readonly Owner[], { experiment }: Played): Verdict | undefined {
+function confirmedTwice(owners: readonly Owner[], { experiment }: Played): Verdict | undefined {
   for (const [n, owner] of owners.entries()) {
     const other = owners
       .slice(0, n)
@@ -36,17 +36,17 @@ function toldTwice(owners: readonly Owner[], { experiment }: Played): Verdict | 
       );
     if (other === undefined) continue;
     const shownBy = [other, owner].map(({ device, fromMs }) => ({ device, atMs: fromMs }));
-    const told = shownBy.map(
+    const confirmations = shownBy.map(
       ({ device, atMs }) => `${experiment.devices[device] ?? ''} at ${secondsOf(atMs)}`,
     );
-    const words = `Two were told *confirmed*: ${told.join(', ')}.`;
+    const words = `Two were told *confirmed*: ${confirmations.join(', ')}.`;
     return { atMs: owner.fromMs, holds: false, words, shownBy };
   }
   return undefined;
 }
 
 /** A user who is shown that the place is somebody else's after all. */
-function takenBack(owners: readonly Owner[], { bookings, experiment }: Played): Verdict | undefined {
+function revoked(owners: readonly Owner[], { bookings, experiment }: Played): Verdict | undefined {
   for (const { device, place, fromMs, untilMs } of owners) {
     const after = bookings.find(
       booking =>
@@ -74,7 +74,7 @@ export function judgeBookings(played: Played): readonly Verdict[] {
     verdicts.push({ atMs: first.fromMs, holds: true, words: 'One owner at every moment.', shownBy });
   }
   // A broken confirmation stays a violation, whatever is confirmed later.
-  const [wrong] = [toldTwice(owners, played), takenBack(owners, played)]
+  const [wrong] = [confirmedTwice(owners, played), revoked(owners, played)]
     .filter(verdict => verdict !== undefined)
     .toSorted((a, b) => a.atMs - b.atMs);
   return wrong === undefined ? verdicts : [...verdicts, wrong];

@@ -31,11 +31,11 @@ export function judgeCopies(played: Played): readonly Verdict[] {
   }
   if (sameMs === undefined) return verdicts;
   const untilMs = sameMs;
-  const said = messages.filter(
+  const sent = messages.filter(
     ({ kind, sentMs, arrivedMs = Infinity }) => kind === 'text' && sentMs > atMs && arrivedMs <= untilMs,
   );
   const bytesOf = (isCarrying: boolean): string =>
-    said
+    sent
       .filter(({ words }) => carries.test(words) === isCarrying)
       .reduce((sum, { bytes }) => sum + bytes, 0)
       .toLocaleString('en');

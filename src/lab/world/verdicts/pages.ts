@@ -11,7 +11,7 @@ import type { DeviceIndex } from '../../../recording/experiment.ts';
 import type { Verdict } from '../../../recording/recording.ts';
 import type { Cast } from '../cast.ts';
 
-const lookEveryMs = 250;
+const pollEveryMs = 250;
 /**
  * An edit is on the screen a moment before it counts as one, and a page that opens reads its disk
  * first.
@@ -40,7 +40,7 @@ export class Pages implements SyncChecker {
   verdict: Verdict | undefined;
   readonly #world: World;
   readonly #cast: Cast;
-  #lookedMs = 0;
+  #polledMs = 0;
   /** By the description of a violation: since when it has lasted. */
   #since = new Map<string, number>();
 
@@ -52,8 +52,8 @@ export class Pages implements SyncChecker {
   after(): void {
     const { nowMs } = this.#world;
     // If a disk was restored or a device lies, one id stands for two edits.
-    if (this.#world.forked || this.verdict !== undefined || nowMs - this.#lookedMs < lookEveryMs) return;
-    this.#lookedMs = nowMs;
+    if (this.#world.forked || this.verdict !== undefined || nowMs - this.#polledMs < pollEveryMs) return;
+    this.#polledMs = nowMs;
     const pages = this.#world.processes().flatMap(process => this.#pageOf(process));
     const since = new Map<string, number>();
     for (const { words, devices } of [...this.#different(pages), ...this.#short(pages)]) {

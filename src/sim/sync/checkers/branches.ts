@@ -261,8 +261,8 @@ export class Branches implements SyncChecker {
       const before = (): ReadonlyMap<ReplicaId, readonly Batch[]> => branchesOf(this.#world, known.batches);
       for (const [name, count] of message.value.clock)
         must(
-          isKept(this.#branchesOf(process, known), name, count, known) ||
-            isKept(before(), name, count, known),
+          isStored(this.#branchesOf(process, known), name, count, known) ||
+            isStored(before(), name, count, known),
           acknowledge,
           () => `${nameOf(process)} acknowledges ${String(count)} batches of ${name.slice(0, 8)}`,
         );
@@ -325,7 +325,7 @@ export class Branches implements SyncChecker {
 }
 
 /** Whether the disk has all batches of a branch up to number `count`. */
-function isKept(
+function isStored(
   branches: ReadonlyMap<ReplicaId, readonly Batch[]>,
   name: ReplicaId,
   count: number,

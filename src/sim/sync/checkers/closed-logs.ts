@@ -66,26 +66,27 @@ export class ClosedLogsChecker implements SyncChecker {
     if (!message.ok || message.value.type !== 'clock' || message.value.partial) return;
     const { clock } = message.value;
     // The process at the other end may be gone, and its node have another one by now.
-    const hears = this.#world.processes().find(({ session }) => session.id === linkId);
+    const receiver = this.#world.processes().find(({ session }) => session.id === linkId);
     // Names of branches are told apart by another checker.
     if (process.replica.forkedDevices.size > 0) return;
     // With a copied profile, each copy may have begun with a different closing batch: nobody can tell before
     // the two have synced.
     const hasAnother = ({ id, replicaId }: Batch): boolean =>
-      hears !== undefined &&
-      [...this.#read(hears).byId.values()].some(
+      receiver !== undefined &&
+      [...this.#read(receiver).byId.values()].some(
         batch => batch.sequence === 0 && batch.replicaId === replicaId && batch.id !== id,
       );
     // The log that closes another may be closed itself, and be left out too.
-    const isSaid = (log: ReplicaId): boolean =>
+    const isImplied = (log: ReplicaId): boolean =>
       clock.has(log) ||
       (known.closers.get(log) ?? []).some(
-        seal =>
-          isSaid(seal.replicaId) && (hears === undefined || hears.replica.has(seal.id) || hasAnother(seal)),
+        closer =>
+          isImplied(closer.replicaId) &&
+          (receiver === undefined || receiver.replica.has(closer.id) || hasAnother(closer)),
       );
     for (const log of known.logs)
       must(
-        isSaid(log),
+        isImplied(log),
         folded,
         () => `${nameOf(process)} says nothing of ${log.slice(0, 8)} to one who may not know its seal`,
       );
@@ -99,11 +100,11 @@ export class ClosedLogsChecker implements SyncChecker {
       const batch = delivered.at(known.read) as Batch;
       known.byId.set(batch.id, batch);
       const { body } = batch;
-      const sealed = body.type === 'certificate' ? known.byId.get(body.closes ?? batch.id) : undefined;
-      if (sealed === undefined || sealed === batch) continue;
-      const seals = known.closers.get(sealed.replicaId);
-      if (seals === undefined) known.closers.set(sealed.replicaId, [batch]);
-      else seals.push(batch);
+      const closed = body.type === 'certificate' ? known.byId.get(body.closes ?? batch.id) : undefined;
+      if (closed === undefined || closed === batch) continue;
+      const closers = known.closers.get(closed.replicaId);
+      if (closers === undefined) known.closers.set(closed.replicaId, [batch]);
+      else closers.push(batch);
     }
     return known;
   }

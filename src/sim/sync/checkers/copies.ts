@@ -36,12 +36,12 @@ export class ClaimedCopies implements SyncChecker<CheckedReplica> {
     const { pill, copies } = process.replica.status();
     let holding = 0;
     for (const device of this.#devices.values()) if (this.#hasHeldAll(device, process)) holding++;
-    const said = pill.type === 'together' ? Math.max(pill.holding, copies.holding) : copies.holding;
+    const shownCount = pill.type === 'together' ? Math.max(pill.holding, copies.holding) : copies.holding;
     must(
-      said <= holding,
+      shownCount <= holding,
       claimed,
       () =>
-        `${nameOf(process)} says ${String(said)} devices have all that it shows, and ${String(holding)} do`,
+        `${nameOf(process)} says ${String(shownCount)} devices have all that it shows, and ${String(holding)} do`,
     );
   }
 

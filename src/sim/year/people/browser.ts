@@ -180,7 +180,7 @@ export class Browser {
     for (const file of backups)
       for (const pointer of await Promise.all(file.pointers.map(box => openPointer(tools, code, box))))
         if (pointer !== undefined) files.set(pointer, file);
-    const take = recoverSpaces({
+    const accept = recoverSpaces({
       tools,
       code,
       signal: done.signal,
@@ -199,8 +199,8 @@ export class Browser {
         if ('earlier' in state) await this.#person.recovered(code, state.space.runtime);
       },
     });
-    take([...files.keys()]);
-    await findSpaces(tools, code, take, done.signal);
+    accept([...files.keys()]);
+    await findSpaces(tools, code, accept, done.signal);
     await this.#world.sleep(ms);
     done.abort();
     return [...states.values()];
@@ -208,10 +208,10 @@ export class Browser {
 
   /** Does nothing unless this device is an admin. */
   async remove({ runtime }: Member, gone: readonly DeviceId[]): Promise<void> {
-    const locks = await runtime.locks.load();
-    if (!locks.admins.isOwn) return;
-    const stay = (await locks.candidates()).map(({ deviceId }) => deviceId).filter(id => !gone.includes(id));
-    await locks.lock({ stay, name: this.name });
+    const access = await runtime.locks.load();
+    if (!access.admins.isOwn) return;
+    const stay = (await access.candidates()).map(({ deviceId }) => deviceId).filter(id => !gone.includes(id));
+    await access.lock({ stay, name: this.name });
     await this.#world.sleep(3000);
   }
 

@@ -82,7 +82,7 @@ class Neighbours {
       case 'theft':
         return this.#theft(person, browser, other);
       case 'lossWhileLocking':
-        return this.#lossWhileLocking();
+        return this.#lossWhileRotating();
       default:
         assertNever(kind);
     }
@@ -116,14 +116,14 @@ class Neighbours {
     return word;
   }
 
-  async #share(host: Browser, guest?: Browser): Promise<Member> {
+  async #share(host: Browser, joiner?: Browser): Promise<Member> {
     const founder = await host.join();
     this.#write(founder);
     pollOf(founder).transact(poll => ['Red', 'Blue'].map(title => addAnswer(poll, title)));
     founder.mailbox.setOn(true);
-    await guest?.join(founder.runtime.locks.shareLink());
+    await joiner?.join(founder.runtime.locks.shareLink());
     await this.#world.sleep(3000);
-    await guest?.close();
+    await joiner?.close();
     await host.close();
     return founder;
   }
@@ -274,10 +274,10 @@ class Neighbours {
     for (const thief of thieves) this.#stolen.set(thief.deviceId, thief);
     const isCovered = await owner.reportLost(stolen, person.browsers, person.printouts[0] as Printout);
     // The app advises a new code, since a stolen admin's device can sign anchors for the old one.
-    const thiefLocks = this.#maybe();
-    if (!isCovered || thiefLocks) person.printouts.unshift(await owner.makeCode());
+    const thiefRotatesKey = this.#maybe();
+    if (!isCovered || thiefRotatesKey) person.printouts.unshift(await owner.makeCode());
     await owner.close();
-    if (thiefLocks) {
+    if (thiefRotatesKey) {
       this.#note('thiefLocks');
       for (const member of await stolen.openAll()) await stolen.remove(member, [owner.deviceId]);
       await stolen.close();
@@ -341,7 +341,7 @@ class Neighbours {
   }
 
   /** The connection fails after some uploads, and the only device is lost. */
-  async #lossWhileLocking(): Promise<void> {
+  async #lossWhileRotating(): Promise<void> {
     const { host } = this.#world;
     const person = await this.#newPerson('Cy');
     const browser = this.#browserOf(person);

@@ -149,7 +149,7 @@ class Mischief {
       case 'undoBoth':
         return this.#undo(this.#culprits);
       case 'takeBack':
-        return this.#takeBack();
+        return this.#revertUndo();
       default:
         assertNever(kind);
     }
@@ -253,7 +253,7 @@ class Mischief {
     must(again.length === 0, 'a second undo changes nothing', () => again.map(({ effect }) => effect).join());
   }
 
-  async #takeBack(): Promise<void> {
+  async #revertUndo(): Promise<void> {
     const undone = this.#undone.pop();
     if (undone === undefined) return;
     this.story.push('Ana takes the last undo back');

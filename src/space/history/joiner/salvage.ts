@@ -90,22 +90,22 @@ const targetsIn = (ops: readonly TextOp[]): OpId[] =>
 /** What these batches write, and the documents do not have. */
 function lostIn(replica: Replica, batches: readonly Batch[]): string {
   const changes = batches.flatMap(batch => [...changesIn(batch, replica)]);
-  const takenBack = new Set(
+  const reverted = new Set(
     targetsIn(changes.flatMap(change => (change.type === 'text' ? change.ops : []))).map(opKey),
   );
   const lost = new Map<DocumentId, string>();
   for (const change of changes) {
     const { documentId, author } = change.carried;
     const isLost = (id: OpId): boolean =>
-      isShown(replica.text(documentId), id) === undefined && !takenBack.has(opKey(id));
-    let words = '';
-    if (change.type === 'text') words = lettersIn(change.ops, isLost);
+      isShown(replica.text(documentId), id) === undefined && !reverted.has(opKey(id));
+    let lostText = '';
+    if (change.type === 'text') lostText = lettersIn(change.ops, isLost);
     else if (
       change.type === 'document' &&
       (replica.document(documentId).version.get(author) ?? 0) < change.end
     )
-      words = stringsIn(change.batch.entries.filter(entry => entry.type === 'edit'));
-    if (words !== '') lost.set(documentId, (lost.get(documentId) ?? '') + words);
+      lostText = stringsIn(change.batch.entries.filter(entry => entry.type === 'edit'));
+    if (lostText !== '') lost.set(documentId, (lost.get(documentId) ?? '') + lostText);
   }
   return [...lost.values()].join('\n\n');
 }
@@ -128,18 +128,18 @@ async function deletedBy(
       ),
     );
   const left = new Set(targets.map(opKey));
-  let words = '';
-  const take = (some: readonly Placed[]): void => {
+  let lostText = '';
+  const collect = (some: readonly Placed[]): void => {
     for (const change of some.flatMap(({ batch }) => [...changesIn(batch, replica)]))
-      if (change.type === 'text') words += lettersIn(change.ops, id => left.delete(opKey(id)));
+      if (change.type === 'text') lostText += lettersIn(change.ops, id => left.delete(opKey(id)));
   };
-  for await (const some of reader.around(targets)) take(some);
+  for await (const some of reader.around(targets)) collect(some);
   // The rest is from before an erasure, in a carrier.
   for await (const some of reader.stream(0, replica.delivered.length)) {
     if (left.size === 0) break;
-    take(some);
+    collect(some);
   }
-  return words;
+  return lostText;
 }
 
 function lettersIn(ops: readonly TextOp[], isWanted: (id: OpId) => boolean): string {

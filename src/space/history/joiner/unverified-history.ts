@@ -252,7 +252,7 @@ export class UnverifiedHistory {
       context.state.unverified = undefined;
       // A record that closes a log may name a batch that was known only by its sequence number.
       for (const record of this.#shared.records)
-        if (port.log.closedLogs.all.every(({ closing: sealing }) => sealing.id !== record.id))
+        if (port.log.closedLogs.all.every(({ closing }) => closing.id !== record.id))
           port.log.closedLogs.note(record);
       port.renewCheckpoint();
       port.releaseWaiting();

@@ -390,7 +390,7 @@ export const probesForOthersMax = 64;
  */
 export const incarnationsAheadMax = 1000;
 
-// ── Locks ───────────────────────────────────────────────────────────────────────────────────────────────────
+// ── Access lists ────────────────────────────────────────────────────────────────────────────────────────────
 
 /** Devices on an access list. With the two limits below, a whole list fits into one signaling note. */
 export const accessListDevicesMax = 512;

@@ -146,7 +146,7 @@ export class Network {
     for (const session of this.#room.values()) if (session.node === from) session.condition(to);
   }
 
-  // ── Meeting ───────────────────────────────────────────────────────────────────────────────────────────────
+  // ── Discovery ─────────────────────────────────────────────────────────────────────────────────────────────
 
   join(session: Session): void {
     for (const other of this.#room.values()) {
@@ -181,7 +181,7 @@ export class Network {
     });
   }
 
-  // ── Carrying ──────────────────────────────────────────────────────────────────────────────────────────────
+  // ── Delivery ──────────────────────────────────────────────────────────────────────────────────────────────
 
   transmit(channel: Channel, side: Side, lane: Lane, frames: readonly Uint8Array[]): void {
     const [from, to] = [channel.ends[side], channel.ends[(1 - side) as Side]];
@@ -351,7 +351,7 @@ export class Session {
     });
   }
 
-  // ── What the network tells ────────────────────────────────────────────────────────────────────────────────
+  // ── Events from the network ───────────────────────────────────────────────────────────────────────────────
 
   hearsOf(peer: LinkId): void {
     this.#dialer.present(peer, this.nowMs);

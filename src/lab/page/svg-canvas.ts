@@ -143,7 +143,7 @@ export class SvgCanvas {
     });
   }
 
-  // ── Words ──────────────────────────────────────────────────────────────────────────────────────
+  // ── Text ───────────────────────────────────────────────────────────────────────────────────────
 
   measureText(text: string): { readonly width: number } {
     if (this.#measure === null) return { width: 0 };

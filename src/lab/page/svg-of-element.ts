@@ -67,7 +67,7 @@ class Copy {
     for (const child of children) this.add(child, inside);
   }
 
-  // ── Grounds and borders ────────────────────────────────────────────────────────────────────────
+  // ── Backgrounds and borders ────────────────────────────────────────────────────────────────────
 
   #box({ left, top, width, height }: DOMRect, style: CSSStyleDeclaration): void {
     const radius = style.borderTopLeftRadius.endsWith('%')
@@ -118,7 +118,7 @@ class Copy {
     }
   }
 
-  // ── Words ──────────────────────────────────────────────────────────────────────────────────────
+  // ── Text ───────────────────────────────────────────────────────────────────────────────────────
 
   #text(text: Text, seen: Box | undefined): void {
     const parent = text.parentElement ?? (text.getRootNode() as ShadowRoot).host;

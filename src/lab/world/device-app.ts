@@ -241,7 +241,7 @@ export class DeviceApp {
     });
   }
 
-  // ── What a person is told ─────────────────────────────────────────────────────────────────────────────────
+  // ── What a person is shown ────────────────────────────────────────────────────────────────────────────────
 
   bookings(): ReadonlyMap<string, Told> {
     const lock = this.#guarded?.told;

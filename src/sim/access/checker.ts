@@ -201,7 +201,7 @@ export class AccessChecker implements SyncChecker<TabView> {
     }
   }
 
-  // ── Locks and keys ────────────────────────────────────────────────────────────────────────────────────────
+  // ── Access lists and keys ─────────────────────────────────────────────────────────────────────────────────
 
   moved(node: AccessNode, before: Keyring | undefined, next: string, under: readonly BatchId[]): void {
     const world = this.#world;

@@ -144,7 +144,7 @@ class Visits implements CalmPlay {
     world.schedule(governsEveryMs, again);
   }
 
-  // ── Wishes ────────────────────────────────────────────────────────────────────────────────────────────────
+  // ── Booking requests ──────────────────────────────────────────────────────────────────────────────────────
 
   #request(device: RaftDevice): void {
     const request = { name: `wish ${++this.#requests}`, askedMs: this.world.nowMs };

@@ -110,7 +110,7 @@ export abstract class GroupWorld<
     this.#ofNextLeader = { ask };
   }
 
-  // ── What each engine has its own way for ──────────────────────────────────────────────────────────────────
+  // ── Hooks for each engine ─────────────────────────────────────────────────────────────────────────────────
 
   /** Injects a fault that engines handle differently, or not at all. */
   abstract inflict(fault: GroupFault, device: D): void;
@@ -343,7 +343,7 @@ export abstract class GroupWorld<
     this.did(device, driver.receive(from, bytes));
   }
 
-  // ── Now and then ──────────────────────────────────────────────────────────────────────────────────────────
+  // ── Periodic checks ───────────────────────────────────────────────────────────────────────────────────────
 
   #compare(turn: number): void {
     this.oracle.compare(this.devices[turn % this.devices.length] as D);

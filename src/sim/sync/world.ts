@@ -242,7 +242,7 @@ export class World implements Schedule {
     if (process instanceof ReplicaProcess) this.watch.stopped(process, ending);
   }
 
-  // ── Being watched ─────────────────────────────────────────────────────────────────────────────────────────
+  // ── Checking ──────────────────────────────────────────────────────────────────────────────────────────────
 
   /** An event at `process` is over. */
   handled(process: ReplicaProcess): void {

@@ -303,7 +303,7 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
     this.#decide();
   }
 
-  // ── What the space hands in ───────────────────────────────────────────────────────────────────────────────
+  // ── Inputs from the space ─────────────────────────────────────────────────────────────────────────────────
 
   /** The bytes are untrusted. */
   receive(records: readonly Uint8Array[]): void {
@@ -422,7 +422,7 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
     this.#rooms.close();
   }
 
-  // ── What follows from it ──────────────────────────────────────────────────────────────────────────────────
+  // ── Deciding and following ────────────────────────────────────────────────────────────────────────────────
 
   get #holder(): Holder {
     const { platform, driver } = this.#host;

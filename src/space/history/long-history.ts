@@ -320,7 +320,7 @@ export class LongHistory implements History {
     return this.log.readEach(some);
   }
 
-  // ── Guests ────────────────────────────────────────────────────────────────────────────────────────────────
+  // ── Joiners ───────────────────────────────────────────────────────────────────────────────────────────────
 
   share(accepts?: (clock: ReadonlyVectorClock) => boolean): Promise<Uint8Array[]> {
     return signCheckpoint(this.#context, this, accepts);

@@ -1,6 +1,6 @@
 /**
- * Keeps one copy, and tells the person who runs it what happens: each line says what is the case
- * and what to do.
+ * Runs one always-on copy, and logs what happens for its operator: each line gives the situation and what to
+ * do.
  */
 import { questionDeadlineMs } from '../src/net/webrtc/server-round-trips.ts';
 import type { AlwaysOnOptions } from './always-on.ts';
@@ -16,14 +16,14 @@ export interface Log {
   readonly warn: (line: string) => void;
 }
 
-/** The reasons behind the words of a status. */
+/** Explanations of the values of a status. */
 const reasons: Readonly<Record<string, string>> = {
   full: 'the disk is full',
   failed: 'the disk doesn’t accept them',
   crowded: 'this space has reached its limit of devices',
 };
 
-/** Why a server takes no socket, where that is more than silence. */
+/** Why a server accepts no socket, if more is known than that it is silent. */
 const faults: Readonly<Partial<Record<ServerFault, string>>> = {
   certificate:
     'has a certificate that doesn’t fit: it has expired, is for another name, or its issuer is unknown here. NODE_EXTRA_CA_CERTS=FILE names an issuer of your own.',
@@ -37,13 +37,13 @@ const faults: Readonly<Partial<Record<ServerFault, string>>> = {
 const quoted = (name: string): string => `"${plainLine(name.replaceAll(/[\p{Cc}\p{Zl}\p{Zp}]/gu, ' '))}"`;
 
 /**
- * Rejects with a sentence. `failed`: it could not go on after a copy of it had gone, and has said
- * so.
+ * Rejects with a readable message. `failed` is called if it could not restart after a duplicate of it had
+ * gone, and has logged that.
  */
 export async function keepCopy(options: AlwaysOnOptions, log: Log, failed: () => void): Promise<Service> {
-  const service = await Service.open(options, news => {
-    tell(news, options, log);
-    if (news.type === 'failed') failed();
+  const service = await Service.open(options, event => {
+    report(event, options, log);
+    if (event.type === 'failed') failed();
   }).catch((error: unknown) => {
     throw new Error(openFailure(error, options.dataDir), { cause: error });
   });
@@ -69,8 +69,8 @@ export function openFailure(error: unknown, dataDir: string): string {
     : `Could not open ${dataDir}: ${errorMessage(error)}`;
 }
 
-function tell(news: News, { dataDir, signalingUrls }: AlwaysOnOptions, { say, warn }: Log): void {
-  switch (news.type) {
+function report(event: News, { dataDir, signalingUrls }: AlwaysOnOptions, { say, warn }: Log): void {
+  switch (event.type) {
     case 'copied':
       warn(
         `Another process runs with a copy of the folder ${dataDir}, as the same device. People connect to only one of the two. Stop one of them. To run both, stop the copy, delete device.json in its folder and start it again. It then is a device of its own, and keeps everything it has.`,
@@ -92,17 +92,17 @@ function tell(news: News, { dataDir, signalingUrls }: AlwaysOnOptions, { say, wa
       break;
     case 'left-out':
       warn(
-        `${quoted(news.name)} has gone on without this copy. It keeps what it has, and gets nothing new from them. To let it in again, start it with a new link from Share.`,
+        `${quoted(event.name)} has gone on without this copy. It keeps what it has, and gets nothing new from them. To let it in again, start it with a new link from Share.`,
       );
       break;
     case 'left-behind':
       warn(
-        `${quoted(news.name)} and others have gone on without this copy, so it has stopped confirming bookings. To follow them, start it with a new link from their Share. To go on without them, remove them in the app.`,
+        `${quoted(event.name)} and others have gone on without this copy, so it has stopped confirming bookings. To follow them, start it with a new link from their Share. To go on without them, remove them in the app.`,
       );
       break;
     case 'offer':
       warn(
-        `${quoted(news.name)} asks everyone to go on with them, and a copy cannot answer that. This copy needs a new link: to go along, start it with one from their Share.`,
+        `${quoted(event.name)} asks everyone to go on with them, and a copy cannot answer that. This copy needs a new link: to go along, start it with one from their Share.`,
       );
       break;
     case 'unreached':
@@ -121,7 +121,7 @@ function tell(news: News, { dataDir, signalingUrls }: AlwaysOnOptions, { say, wa
       break;
     case 'not-kept':
       warn(
-        `New changes can’t be saved in ${dataDir}: ${reasons[news.reason] ?? news.reason}. Others still have them.`,
+        `New changes can’t be saved in ${dataDir}: ${reasons[event.reason] ?? event.reason}. Others still have them.`,
       );
       break;
     case 'no-room-for-files':
@@ -133,6 +133,6 @@ function tell(news: News, { dataDir, signalingUrls }: AlwaysOnOptions, { say, wa
       say('New changes are saved again.');
       break;
     case 'failed':
-      warn(`Could not open ${dataDir} again: ${errorMessage(news.error)}`);
+      warn(`Could not open ${dataDir} again: ${errorMessage(event.error)}`);
   }
 }

@@ -40,6 +40,7 @@ export function version(): string {
 
 export interface PeerOptions {
   readonly secret: Uint8Array;
+  /** Set for a link to a restricted space: one with an access list. */
   readonly locked?: RestrictedLink;
   readonly signalingUrls: readonly string[];
   readonly dataDir: string;
@@ -54,7 +55,7 @@ export type ReadLink =
   | ({ readonly ok: true; readonly signalingUrls: readonly string[] } & SpaceLink)
   | { readonly ok: false; readonly reason: string };
 
-/** A space's link, and the places where people with that link meet. */
+/** A space's link, and the signaling servers at which people with that link connect. */
 export function readLink(link: string): ReadLink {
   if (!URL.canParse(link))
     return { ok: false, reason: 'Use the whole link, beginning with https:// or http://.' };

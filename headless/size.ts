@@ -1,3 +1,4 @@
+/** Parses the sizes of the command line. */
 const units: Readonly<Record<string, number>> = { k: 1e3, m: 1e6, g: 1e9, t: 1e12 };
 
 /** A size such as `500MB`, in bytes. */
@@ -7,6 +8,6 @@ export function readSize(text: string): number | undefined {
   return bytes > 0 && Number.isSafeInteger(bytes) ? bytes : undefined;
 }
 
-/** With 0, a copy keeps no attached files. */
+/** With 0, a copy stores no attached files. */
 export const readFilesMax = (text: string): number | undefined => (text === '0' ? 0 : readSize(text));
 export const filesMaxHint = '--files-max needs a size such as 500MB or 2GB, or 0.';

@@ -1,8 +1,8 @@
 /**
- * One WebSocket's life on the relay. It must join within seconds, and may then send signals,
- * frames and pings. The relay tells it what it did wrong, and drops it if it keeps doing so, falls
- * silent, or does not read. Nothing that arrives here may throw: a relay that one malformed frame
- * can stop is a relay that anybody can stop.
+ * The lifecycle of one WebSocket on the relay. It must join within seconds, and may then send signals, frames
+ * and pings. The relay tells it what it did wrong, and drops it if it keeps doing so, falls silent, or does
+ * not read. Nothing that arrives here may throw: a relay that one malformed frame can stop is a relay that
+ * anybody can stop.
  */
 import type { RawData, WebSocket } from 'ws';
 import { assertNever } from '../src/base/assert.ts';
@@ -149,16 +149,16 @@ export class RelaySocket implements Member {
     });
   }
 
-  /** Says why, and when to come back if that is known, and closes the socket. */
+  /** Sends the reason, and when to come back if that is known, and closes the socket. */
   refuse(reason: RefusedReason, retryAfterMs?: number): void {
     const { admission, nowMs } = this.#settings;
     if (limitReasons.has(reason)) admission.noteRefusal(this.address, nowMs());
-    this.#tell(reason, retryAfterMs);
+    this.#sendRefusal(reason, retryAfterMs);
     this.#left();
     this.#socket.close(reason === 'shutting-down' ? closeNormal : closePolicy, reason);
   }
 
-  #tell(reason: RefusedReason, retryAfterMs?: number): void {
+  #sendRefusal(reason: RefusedReason, retryAfterMs?: number): void {
     this.#settings.metrics.add('refused', reason);
     this.send({ type: 'refused', reason, ...(retryAfterMs === undefined ? {} : { retryAfterMs }) });
   }
@@ -308,7 +308,7 @@ export class RelaySocket implements Member {
   #fault(reason: Fault, waitMs?: number): void {
     const retryAfterMs = waitMs === undefined ? undefined : patience(waitMs);
     if (++this.#faults >= faultsMax) this.refuse(reason, retryAfterMs);
-    else this.#tell(reason, retryAfterMs);
+    else this.#sendRefusal(reason, retryAfterMs);
   }
 
   #sendIce(): void {

@@ -1,10 +1,10 @@
 /**
- * Tells the operator what is wrong in front of the server: a proxy, an origin, a certificate. A page
- * learns nothing from a WebSocket that does not open, not even the status, so it may ask here too
+ * Tells the operator what is wrong in front of the server: a proxy, an origin, a certificate. A page learns
+ * nothing from a WebSocket that does not open, not even the status, so it may ask here too
  * (src/net/webrtc/server-check.ts).
  *
- * Anybody can provoke these lines. So each kind is said seldom, and of a request it quotes only a
- * host's name, in letters that are harmless in a terminal.
+ * Anybody can provoke these lines. So each kind is logged seldom, and of a request it quotes only a host's
+ * name, in letters that are harmless in a terminal.
  */
 import { X509Certificate } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
@@ -15,12 +15,12 @@ import { answer } from './static.ts';
 
 type Kind = 'host' | 'origin' | 'upgrade' | 'path' | 'certificate' | 'forwarded';
 
-const sayAgainAfterMs = 10 * 60_000;
-/** Node's codes for a client that has seen the certificate, and will not go on. */
+const logAgainAfterMs = 10 * 60_000;
+/** Node's codes for a client that has seen the certificate, and refuses it. */
 const REFUSED_CERTIFICATE = /ALERT_(?:UNKNOWN_CA|BAD_CERTIFICATE|CERTIFICATE_(?:UNKNOWN|EXPIRED))$/;
 
-const quoted = (said: string | undefined): string =>
-  /^[\w.:/[\]-]{1,300}$/.test(said ?? '') ? (said ?? '') : '(unreadable)';
+const quoted = (claimed: string | undefined): string =>
+  /^[\w.:/[\]-]{1,300}$/.test(claimed ?? '') ? (claimed ?? '') : '(unreadable)';
 
 export interface HostingFaultsOptions {
   readonly admission: Pick<Admission, 'isWelcome' | 'isLimited'>;
@@ -36,7 +36,7 @@ export interface HostingFaultsOptions {
 export class HostingFaults {
   readonly #options: HostingFaultsOptions;
   #certificate: X509Certificate | undefined;
-  readonly #saidMs = new Map<Kind, number>();
+  readonly #loggedMs = new Map<Kind, number>();
 
   constructor(options: HostingFaultsOptions) {
     this.#options = options;
@@ -48,7 +48,7 @@ export class HostingFaults {
     this.#checkCertificate(undefined);
   }
 
-  /** Looks at a request that is no upgrade. True if it was for `/signal`, and is answered. */
+  /** Inspects a request that is no upgrade. True if it was for `/signal`, and is answered. */
   request(request: IncomingMessage, response: ServerResponse, address: string, nowMs: number): boolean {
     const [path = '', query] = (request.url ?? '').split('?', 2);
     const { headers } = request;
@@ -59,13 +59,13 @@ export class HostingFaults {
       !/^\/(?:healthz|readyz|metrics)$/.test(path) &&
       forwardedAddress(request, trustedHops) === undefined
     )
-      this.#say(
+      this.#log(
         'forwarded',
         `A request’s X-Forwarded-For has no address for --trusted-hops ${trustedHops}, so its callers share the proxy’s address and its limits. Each proxy has to append to that header. Behind another proxy, Caddy needs trusted_proxies.`,
       );
     if (path !== signalingPath) {
       if (/^\/(?!(?:s|lab)\/$)[^/].*\/$/.test(path) && headers['sec-fetch-mode'] === 'navigate')
-        this.#say(
+        this.#log(
           'path',
           'A browser asked for the app under a path. If a proxy serves it there, the proxy has to take that path off. With nginx, end the address of proxy_pass with a "/". With Caddy, use handle_path.',
         );
@@ -73,7 +73,7 @@ export class HostingFaults {
     }
     const plain = { 'x-content-type-options': 'nosniff' };
     if (headers['sec-websocket-key'] !== undefined) {
-      this.#say(
+      this.#log(
         'upgrade',
         'A WebSocket arrived without its Upgrade header, so people can’t find each other. The proxy in front has to pass it on. With nginx: proxy_http_version 1.1; proxy_set_header Upgrade $http_upgrade; proxy_set_header Connection upgrade;',
       );
@@ -89,13 +89,13 @@ export class HostingFaults {
     return true;
   }
 
-  /** Says why, if the page that asks for a socket is not welcome. */
+  /** Logs why, if the page that asks for a socket is not admitted. */
   socketAsked({ headers: { origin, host } }: IncomingMessage): void {
     const refusal = this.#refusalOf(origin, host);
     if (refusal === undefined) return;
     const refused = `A page of ${quoted(origin)} was refused`;
     const allow = `If the page is yours, start the server with --origin ${quoted(origin)}`;
-    this.#say(
+    this.#log(
       refusal,
       refusal === 'origin'
         ? `${refused}: no --origin names it. ${allow} as well.`
@@ -103,11 +103,11 @@ export class HostingFaults {
     );
   }
 
-  /** `name`: the host that the client asked for, if it said so. */
+  /** `name`: the host that the client asked for, if it named one. */
   handshakeFailed(code: string | undefined, name: unknown): void {
     if (!REFUSED_CERTIFICATE.test(code ?? '')) return;
     this.#checkCertificate(typeof name === 'string' ? name : undefined);
-    this.#say(
+    this.#log(
       'certificate',
       `A browser refused the certificate. It is for ${this.#names()}. People have to use such an address, and their devices have to trust its issuer.`,
     );
@@ -119,17 +119,17 @@ export class HostingFaults {
     const { validFrom, validTo } = certificate;
     const nowMs = this.#options.wallMs();
     if (nowMs > Date.parse(validTo))
-      this.#say(
+      this.#log(
         'certificate',
         `The certificate expired on ${validTo}. Renew it: the server then loads the new files.`,
       );
     else if (nowMs < Date.parse(validFrom))
-      this.#say(
+      this.#log(
         'certificate',
         `The certificate is not valid before ${validFrom}. Check this computer’s clock.`,
       );
     else if (quoted(name) === name && certificate.checkHost(name, { subject: 'never' }) === undefined)
-      this.#say(
+      this.#log(
         'certificate',
         `A browser refused the certificate: it came to ${name}, and the certificate is for ${this.#names()}.`,
       );
@@ -144,10 +144,10 @@ export class HostingFaults {
     return this.#options.hasOrigins ? 'origin' : 'host';
   }
 
-  #say(kind: Kind, line: string): void {
+  #log(kind: Kind, line: string): void {
     const nowMs = this.#options.wallMs();
-    if (Math.abs(nowMs - (this.#saidMs.get(kind) ?? -Infinity)) < sayAgainAfterMs) return;
-    this.#saidMs.set(kind, nowMs);
+    if (Math.abs(nowMs - (this.#loggedMs.get(kind) ?? -Infinity)) < logAgainAfterMs) return;
+    this.#loggedMs.set(kind, nowMs);
     this.#options.warn(line);
   }
 }

@@ -1,4 +1,7 @@
-/** Any experiment that the Worker takes; or, of those, any in which nobody lies or forgets. */
+/**
+ * Generators of any experiment that the Worker accepts, or only of those in which no device lies or loses
+ * data.
+ */
 import * as fc from 'fast-check';
 import { engineNames, type GroupRules } from './engine-rules.ts';
 import { beliefs, type Action, type Experiment } from './experiment.ts';
@@ -10,12 +13,12 @@ const places = ['10 o’clock', 'boat', 'Court 1'];
 function actionsOf(devices: number, isHonest: boolean): fc.Arbitrary<Action> {
   const device = fc.nat(devices - 1);
   const place = fc.constantFrom(...places);
-  const parted = fc
+  const partitioned = fc
     .array(fc.nat(2), { minLength: devices, maxLength: devices })
     .map(sides => [0, 1, 2].map(side => sides.flatMap((of, one) => (of === side ? [one] : []))))
     .map(groups => groups.filter(({ length }) => length > 0));
   return fc.oneof(
-    fc.record({ type: fc.constant('part' as const), groups: parted }),
+    fc.record({ type: fc.constant('part' as const), groups: partitioned }),
     fc.record({
       type: fc.constant('link' as const),
       from: device,
@@ -87,7 +90,7 @@ export const experiments = ({
           },
     );
 
-/** The same with a group alone. `hasTwins`: one member of it may lie. */
+/** The same with a bare consensus group. `hasTwins`: one member of it may lie. */
 export const groupExperiments = ({
   hasTwins = true,
   ...options

@@ -4,7 +4,7 @@
  */
 import type { DeviceIndex } from './experiment.ts';
 
-/** `lit` marks what the reader should look at. A tone never stands alone: the text says it too. */
+/** `lit` marks what the reader should look at. A tone is never the only cue: the text says it too. */
 export type Tone = 'safe' | 'waiting' | 'broken' | 'lit' | 'muted';
 
 export interface Span {
@@ -31,7 +31,7 @@ interface Titled {
 
 export interface TableBlock extends Titled {
   readonly type: 'table';
-  /** Of the cells; the column of the heads has no name. */
+  /** The names of the cells' columns; the column of the heads has no name. */
   readonly columns?: readonly string[] | undefined;
   readonly rows: readonly { readonly head: Cell; readonly cells: readonly Cell[] }[];
 }

@@ -1,11 +1,11 @@
 /**
- * A recording as a log that ShiViz reads (Beschastnikh et al., "Visualizing Distributed System
- * Executions", 2020): an event a line, as JSON, each with its vector clock.
+ * A recording as a log that ShiViz reads (Beschastnikh et al., "Visualizing Distributed System Executions",
+ * 2020): an event a line, as JSON, each with its vector clock.
  *
  *     {"event":"hears append 8 of Ana","host":"Bo","clock":{"Ana":7,"Bo":4}}
  *
- * ShiViz takes the first line of a file for the regular expression that reads the others, and the
- * second for what stands between several logs, which is nothing here.
+ * ShiViz takes the first line of a file for the regular expression that reads the others, and the second for
+ * the separator between several logs, which is empty here.
  */
 import type { DeviceIndex } from './experiment.ts';
 import type { Recording } from './recording.ts';
@@ -22,9 +22,9 @@ interface Event {
   readonly sent?: object;
 }
 
-type Told = Pick<Recording, 'experiment' | 'messages' | 'knots' | 'bookings'>;
+type Exported = Pick<Recording, 'experiment' | 'messages' | 'knots' | 'bookings'>;
 
-export function shivizLog({ experiment, messages, knots, bookings }: Told): string {
+export function shivizLog({ experiment, messages, knots, bookings }: Exported): string {
   const hosts = experiment.devices.map(plain);
   const nameOf = (device: DeviceIndex): string => hosts[device] ?? '';
   const events: Event[] = [
@@ -36,13 +36,13 @@ export function shivizLog({ experiment, messages, knots, bookings }: Told): stri
       const { from, to, words, sentMs, arrivedMs } = message;
       const sends = { device: from, atMs: sentMs, words: `sends ${words} to ${nameOf(to)}`, sent: message };
       if (arrivedMs === undefined) return [sends];
-      const hears = {
+      const receipt = {
         device: to,
         atMs: arrivedMs,
         words: `hears ${words} of ${nameOf(from)}`,
         heard: message,
       };
-      return [sends, hears];
+      return [sends, receipt];
     }),
   ];
   const clocks = hosts.map(() => new Map<string, number>());
@@ -60,5 +60,5 @@ export function shivizLog({ experiment, messages, knots, bookings }: Told): stri
   return [shivizPattern, '', ...lines, ''].join('\n');
 }
 
-/** The pattern takes a text as it stands in the line, where JSON would write these otherwise. */
+/** The pattern reads the text as it is in the line, where JSON would escape these characters. */
 const plain = (text: string): string => text.replaceAll(/["\\\p{Cc}]/gu, '’');

@@ -1,6 +1,6 @@
 /**
- * Who is there, and what they say about themselves. It is never stored, and is gone when they
- * leave.
+ * Presence: who has the space open, and what they share about themselves. It is never stored, and is gone
+ * when they leave.
  */
 import { checkType } from '../base/arguments.ts';
 import type { ReplicaId } from '../base/ids.ts';
@@ -82,20 +82,20 @@ export class Presence {
     this.changed();
   }
 
-  /** Everybody who is there, except this tab or process, as far as they have said who they are. */
+  /** Everybody present, except this tab or process and those who have not sent their profile. */
   others(): Present[] {
     const { replica } = this.#runtime;
     const states = this.#transient.statesOf(topic);
     const found = new Map<ReplicaId, Profile & { readonly away?: boolean | undefined }>();
     for (const { replicaId, state } of replica.status().peers) {
-      const said = replica.presenceOf(replicaId);
-      if (said !== undefined && state !== 'gone') found.set(replicaId, said);
+      const presence = replica.presenceOf(replicaId);
+      if (presence !== undefined && state !== 'gone') found.set(replicaId, presence);
     }
-    // Those that are reached through these.
+    // Members that are reached only through other peers.
     for (const { replicaId, state, name, colour, visible } of found.size > 0 ? replica.members() : []) {
-      const said = replica.presenceOf(replicaId);
-      if (state === 'alive' || (state === 'suspect' && said !== undefined))
-        found.set(replicaId, said ?? { name, colour, away: !visible });
+      const presence = replica.presenceOf(replicaId);
+      if (state === 'alive' || (state === 'suspect' && presence !== undefined))
+        found.set(replicaId, presence ?? { name, colour, away: !visible });
     }
     return Array.from(found, ([id, { name, colour, away }]) => {
       const [present, state] = [{ id, name, colour, away: away === true }, states.get(id)];

@@ -1,10 +1,11 @@
+/** The Lab's experiment “CRDTs: G-Counter and PN-Counter”, with its story. */
 import type { Story } from '../story.ts';
 import { endsWith } from './expectations.ts';
 import { ask } from './ask.ts';
 
 const [ana, bo] = [0, 1];
 
-/** Counting at two doors that cannot hear each other. */
+/** Counting at two doors that cannot reach each other. */
 export const story: Story = {
   id: 'counters',
   title: 'CRDTs: G-Counter and PN-Counter',

@@ -1,3 +1,4 @@
+/** The Lab's experiment “Raft: Figure 8 and the commit rule”, with its story. */
 import type { Step } from '../../recording/experiment.ts';
 import type { Change, Story } from '../story.ts';
 import { ask } from './ask.ts';
@@ -116,7 +117,7 @@ export const story: Story = {
       { atMs: 3400, type: 'start', device: ana },
       ...links(3400, 'whole', ana, cleo),
       ...links(3400, 'whole', eli, bo, cleo, dov),
-      // A server that returns first stands in a term whose votes are taken.
+      // A server that returns first campaigns in a term whose votes are taken.
       ask(4200, ana, 'stand'),
       ask(5000, ana, 'stand'),
       ...links(betweenAppendsMs, 'cut', ana, cleo),

@@ -1,3 +1,4 @@
+/** The Lab's experiment “FLP: consensus may never end”, with its story. */
 import type { DeviceIndex, Step } from '../../recording/experiment.ts';
 import type { Change, Story } from '../story.ts';
 import { ownersBy } from './expectations.ts';
@@ -8,7 +9,10 @@ const place = 'boat';
 const healedMs = 13_200;
 const withChance: Change = { rules: { group: { engine: 'caspaxos' } } };
 
-/** At these moments one of the two is about to be through: she is held back, and the other let go. */
+/**
+ * At these moments one of the two proposers is about to succeed: her messages are held back, and the other's
+ * released.
+ */
 const turns: readonly (readonly [atMs: number, held: DeviceIndex])[] = [
   [5086, cleo],
   [5261, ana],

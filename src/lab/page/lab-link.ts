@@ -1,6 +1,4 @@
-/**
- * What one does to a link: slow, lossy or cut, both ways or one. Opens where the link was clicked.
- */
+/** The menu of a link: slow, lossy or cut, in both directions or one. It opens where the link was clicked. */
 import { LitElement, css, html, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
 import { base } from '../../ui/base.styles.ts';
@@ -116,13 +114,13 @@ export class LabLink extends LitElement {
       <h2>${a} and ${b}</h2>
       <fieldset aria-label="Direction">
         ${ways.map(
-          ([way, words]) =>
+          ([way, label]) =>
             html`<button
               type="button"
               aria-pressed=${this.way === way ? 'true' : 'false'}
               @click=${() => (this.way = way)}
             >
-              ${words}
+              ${label}
             </button>`,
         )}
       </fieldset>

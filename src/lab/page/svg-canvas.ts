@@ -1,6 +1,6 @@
 /**
- * A canvas that writes SVG: so much of `CanvasRenderingContext2D` as the Loom is drawn with. What is
- * missing throws at once, and a test draws a whole Loom.
+ * A canvas that writes SVG: the part of `CanvasRenderingContext2D` that the space-time diagram uses. What is
+ * missing throws at once, and a test draws a whole diagram.
  */
 import { colourOf, svgElement } from './svg-elements.ts';
 
@@ -81,7 +81,7 @@ export class SvgCanvas {
   restore(): void {
     this.#pen = this.#saved.pop() ?? this.#pen;
   }
-  /** One pixel is one, and nothing is there yet. */
+  /** Nothing to do: the scale is 1, and the canvas is empty. */
   setTransform(): void {
     this.#path = '';
   }
@@ -100,7 +100,7 @@ export class SvgCanvas {
   lineTo(x: number, y: number): void {
     this.#path += `L${near(x)} ${near(y)}`;
   }
-  /** Whole circles. */
+  /** Only whole circles. */
   arc(x: number, y: number, radius: number): void {
     const [r, d] = [near(radius), near(2 * radius)];
     this.#path += `M${near(x - radius)} ${near(y)}a${r} ${r} 0 1 0 ${d} 0a${r} ${r} 0 1 0 -${d} 0`;
@@ -143,20 +143,20 @@ export class SvgCanvas {
     });
   }
 
-  // ── Words ──────────────────────────────────────────────────────────────────────────────────────
+  // ── Text ───────────────────────────────────────────────────────────────────────────────────────
 
-  measureText(words: string): { readonly width: number } {
+  measureText(text: string): { readonly width: number } {
     if (this.#measure === null) return { width: 0 };
     this.#measure.font = this.#pen.font;
-    return this.#measure.measureText(words);
+    return this.#measure.measureText(text);
   }
-  fillText(words: string, x: number, y: number): void {
-    this.#write(words, x, y, this.#filled());
+  fillText(text: string, x: number, y: number): void {
+    this.#write(text, x, y, this.#filled());
   }
-  strokeText(words: string, x: number, y: number): void {
-    this.#write(words, x, y, { fill: 'none', ...this.#stroked(), 'stroke-linejoin': 'round' });
+  strokeText(text: string, x: number, y: number): void {
+    this.#write(text, x, y, { fill: 'none', ...this.#stroked(), 'stroke-linejoin': 'round' });
   }
-  #write(words: string, x: number, y: number, how: Readonly<Record<string, string | number>>): void {
+  #write(text: string, x: number, y: number, how: Readonly<Record<string, string | number>>): void {
     const [, weight = '400', size = '10', family = 'sans-serif'] =
       /^(\d+) ([\d.]+)px (.+)$/.exec(this.#pen.font) ?? [];
     this.#draw('text', {
@@ -167,7 +167,7 @@ export class SvgCanvas {
       },
       ...{ 'font-family': family, 'font-size': size, 'font-weight': weight },
       ...how,
-    }).textContent = words;
+    }).textContent = text;
   }
 
   #filled(): Readonly<Record<string, string | number>> {

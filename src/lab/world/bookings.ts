@@ -1,4 +1,4 @@
-/** What each user is told of each booking, and for how long. */
+/** Records what each user is shown of each booking, and for how long. */
 import type { DeviceIndex } from '../../recording/experiment.ts';
 import type { Booking } from '../../recording/recording.ts';
 import type { Told } from './device-app.ts';
@@ -7,19 +7,19 @@ type Open = { -readonly [Field in keyof Booking]: Booking[Field] };
 
 export class Bookings {
   readonly all: Open[] = [];
-  /** By device, what stands on its screen, by wish. */
+  /** By device and booking request: what its screen shows. */
   readonly #shown = new Map<DeviceIndex, Map<string, Open>>();
 
-  shows(device: DeviceIndex, nowMs: number, told: ReadonlyMap<string, Told>): void {
+  shows(device: DeviceIndex, nowMs: number, current: ReadonlyMap<string, Told>): void {
     let shown = this.#shown.get(device);
     if (shown === undefined) this.#shown.set(device, (shown = new Map<string, Open>()));
     for (const [requestId, booking] of shown) {
-      const now = told.get(requestId);
+      const now = current.get(requestId);
       if (now?.state === booking.state && now.words === booking.words) continue;
       booking.untilMs = nowMs;
       shown.delete(requestId);
     }
-    for (const [requestId, now] of told) {
+    for (const [requestId, now] of current) {
       if (shown.has(requestId)) continue;
       const booking: Open = { device, ...now, fromMs: nowMs, untilMs: Infinity };
       shown.set(requestId, booking);

@@ -1,7 +1,6 @@
 /**
- * A group that is there before anything opens: on the disks of those who vote lies what founding
- * and many days would have left. Who votes stays so, since an experiment is about those and no
- * others.
+ * Prepares a Raft group before anything opens: it writes to the voters' disks what founding and many days
+ * would have left. The voters never change, since an experiment is about those and no others.
  */
 import { toHex } from '../../base/bytes.ts';
 import { foundingLog } from '../../consensus/raft/driver.ts';
@@ -20,16 +19,16 @@ export const fixedVoters: RaftGroupTuning = {
 
 export function found(world: World, voters: readonly DeviceIndex[]): void {
   const { crypto, keys } = world;
-  const seats = voters.map(index => {
+  const members = voters.map(index => {
     const device = world.device(index);
     const random = device.random.split('nonce');
     const nonce = Uint8Array.from({ length: nonceBytes }, () => random.below(256));
     const { deviceKey } = device.keys;
     return { device, deviceKey, nonce, member: memberIdOf(crypto, deviceKey, nonce) };
   });
-  const [founder] = seats;
+  const [founder] = members;
   if (founder === undefined) return;
-  const log = foundingLog(seats.map(({ member }) => member));
+  const log = foundingLog(members.map(({ member }) => member));
   const { term: lastTerm, index: lastIndex } = log.compacted;
   const signer = toHex(founder.deviceKey);
   const record = {
@@ -43,7 +42,7 @@ export function found(world: World, voters: readonly DeviceIndex[]): void {
   };
   const signature = signatureOf(founder.deviceKey, signedBytes(crypto, keys.spaceId, { record }));
   const nothing = { agreement: [], damaged: [] };
-  for (const { device, nonce } of seats) {
+  for (const { device, nonce } of members) {
     const writer = new MemberStateWriter(primaryTab, nothing, undefined);
     device.disk.commit(writer.begin({ nonce, epochRecord: { record, signature }, log, before: [] }));
   }

@@ -1,6 +1,6 @@
 /**
- * Draws the Loom: a thread a device, messages as slants, faults as bands, bookings as bars,
- * elections and merges as knots.
+ * Draws the space-time diagram: a row ("thread") for each device, messages as slanted lines, faults as bands,
+ * bookings as bars, and events such as elections and merges as dots ("knots").
  */
 import type { Booking, Fault, Knot } from '../recording.ts';
 import { axisPx, isKnotShown, rowOf, scaleOf, type DiagramScene } from './scene.ts';
@@ -12,7 +12,7 @@ import { pictureStrings } from './picture-strings.ts';
 import { duration } from '../../ui/format.ts';
 
 const barPx = 17;
-/** Of a protocol's request. A booking, in contrast, is a state that lasts. */
+/** Whether the bar is the answer to a protocol's request. A booking, in contrast, is a state that lasts. */
 const isAnswer = ({ label, state }: Booking): boolean => label !== undefined && state !== 'wished';
 export const smallDownPx = 13;
 
@@ -33,7 +33,7 @@ export class DiagramPicture {
     drawLens(context, scene, scale);
     const labels = new Labels();
     const knots = shownKnots(scene, scale);
-    for (const { atMs, device } of knots.filter(knot => wordOf(knot) !== undefined))
+    for (const { atMs, device } of knots.filter(knot => labelOf(knot) !== undefined))
       labels.reserve(around(scale.xOf(atMs), rowOf(device, scene), 5));
     drawBands(context, scene, scale, labels);
     drawAxis(context, scene, scale);
@@ -71,18 +71,18 @@ function drawBands(
   for (const fault of faults) {
     const { fromMs, untilMs, devices } = fault;
     const isWide = isOfAll(fault);
-    // What begins and ends together is one band.
+    // Faults that begin and end together share one band.
     const alike = faults.filter(
       other => isWide && isOfAll(other) && other.fromMs === fromMs && other.untilMs === untilMs,
     );
     if (isWide && alike[0] !== fault) continue;
-    const words = alike.length < 2 ? fault.words : pictureStrings.andMore(fault.words, alike.length - 1);
+    const text = alike.length < 2 ? fault.words : pictureStrings.andMore(fault.words, alike.length - 1);
     const [from, to] = [
       scale.xOf(Math.max(fromMs, scale.beginsMs)),
       scale.xOf(Math.min(untilMs, scale.endsMs)),
     ];
     const [first = 0] = devices;
-    // One link's is on the thread of the device that is not heard, and seen behind its bookings.
+    // A link's fault is on the row of the device whose messages are lost, and shows behind its bookings.
     const halfPx = devices.length === 2 ? 15 : 11;
     const [top, tall] = isWide ? [0, height - axisPx + 6] : [rowOf(first, scene) - halfPx, 2 * halfPx];
     context.globalAlpha = isWide || devices.length === 2 ? 0.07 : 0.14;
@@ -92,16 +92,16 @@ function drawBands(
     context.textAlign = 'left';
     const next = faults.find(other => isOfAll(other) && other.fromMs > fromMs);
     const until = next === undefined ? scale.right : scale.xOf(next.fromMs);
-    const choices = fault.groups === undefined ? [words] : [`partition: ${words}`, 'partition'];
+    const choices = fault.groups === undefined ? [text] : [`partition: ${text}`, 'partition'];
     const label = isWide ? fitting(context, labels, choices, from + 8, 8, until - from - 12) : undefined;
     if (label !== undefined) context.fillText(label, from + 8, 8);
   }
 }
 
-/** Readable on whatever runs behind it. */
+/** Text with a halo, which is readable over any line. */
 function haloedText(
   context: CanvasRenderingContext2D,
-  words: string,
+  text: string,
   x: number,
   y: number,
   ground: string,
@@ -109,14 +109,14 @@ function haloedText(
   const line = context.strokeStyle;
   const width = context.lineWidth;
   [context.strokeStyle, context.lineWidth, context.lineJoin] = [ground, 4, 'round'];
-  context.strokeText(words, x, y);
+  context.strokeText(text, x, y);
   [context.strokeStyle, context.lineWidth] = [line, width];
-  context.fillText(words, x, y);
+  context.fillText(text, x, y);
 }
 
 const labelHalfPx = 6.5;
 
-/** The first of `choices` that has room from `x` on. It takes that room. */
+/** The first of `choices` that has room from `x` on. It reserves that room. */
 function fitting(
   context: CanvasRenderingContext2D,
   labels: Labels,
@@ -125,8 +125,8 @@ function fitting(
   y: number,
   room: number,
 ): string | undefined {
-  return choices.find(words => {
-    const { width } = context.measureText(words);
+  return choices.find(text => {
+    const { width } = context.measureText(text);
     const box = { left: x - 2, right: x + width + 2, top: y - labelHalfPx, bottom: y + labelHalfPx };
     return width <= room && labels.claim(box);
   });
@@ -135,7 +135,7 @@ function fitting(
 /** Cut off rather than squeezed. */
 function clippedText(
   context: CanvasRenderingContext2D,
-  words: string,
+  text: string,
   x: number,
   y: number,
   room: number,
@@ -145,7 +145,7 @@ function clippedText(
   context.beginPath();
   context.rect(x, y - 10, room, 20);
   context.clip();
-  context.fillText(words, x, y);
+  context.fillText(text, x, y);
   context.restore();
 }
 
@@ -162,18 +162,18 @@ function drawAxis(
   const y = height - 10;
   const { lens } = scale;
   const lensX = (lens.fromX + lens.toX) / 2;
-  const lensWordsPx = lens.toX - lens.fromX < 130 ? 0 : 68;
+  const lensLabelPx = lens.toX - lens.fromX < 130 ? 0 : 68;
   const lensMs = lens.toMs - lens.fromMs;
   const span = lensMs < 100 ? duration(lensMs) : secondsOf(lensMs);
-  if (lensWordsPx > 0) context.fillText(pictureStrings.enlarged(span), lensX, y);
+  if (lensLabelPx > 0) context.fillText(pictureStrings.enlarged(span), lensX, y);
   let freeFrom = 0;
   for (let second = Math.ceil(scale.beginsMs / 1000); second * 1000 <= scale.endsMs; second++) {
     const x = scale.xOf(second * 1000);
-    if (x < freeFrom || Math.abs(x - lensX) < lensWordsPx) continue;
+    if (x < freeFrom || Math.abs(x - lensX) < lensLabelPx) continue;
     context.fillText(String(second), x, y);
     freeFrom = x + 34;
   }
-  // In the lens a line each 50 ms says how far it enlarges.
+  // In the lens, a grid line every 50 ms shows the magnification.
   const { fromMs, toMs } = scale.lens;
   context.beginPath();
   for (let ms = Math.ceil(fromMs / 50) * 50; ms <= toMs; ms += 50) {
@@ -280,7 +280,7 @@ function drawBookings(
   context.globalAlpha = 1;
 }
 
-/** Those with a name beside them; others are small. */
+/** The events with a label beside them; others are drawn small. */
 const named: Partial<Record<Knot['kind'], string>> = {
   leads: pictureStrings.leader,
   'asks-for-votes': pictureStrings.candidate,
@@ -289,7 +289,7 @@ const named: Partial<Record<Knot['kind'], string>> = {
   freezes: 'paused',
 };
 
-const wordOf = ({ label, kind }: Knot): string | undefined => label ?? named[kind];
+const labelOf = ({ label, kind }: Knot): string | undefined => label ?? named[kind];
 const around = (x: number, y: number, px: number): Box => ({
   left: x - px,
   right: x + px,
@@ -311,9 +311,9 @@ function drawKnots(
   context.font = `400 11.5px ${colours.ui}`;
   context.textAlign = 'left';
   for (const knot of shownKnots(scene, scale)) {
-    const word = wordOf(knot);
-    // The small ones stand under the thread, where no bar covers them.
-    const y = rowOf(knot.device, scene) + (word === undefined ? smallDownPx : 0);
+    const label = labelOf(knot);
+    // Small events are drawn under the row, where no bar covers them.
+    const y = rowOf(knot.device, scene) + (label === undefined ? smallDownPx : 0);
     const x = scale.xOf(knot.atMs);
     context.globalAlpha = lit !== undefined && !lit.has(knot) ? 0.2 : knot.atMs > ms ? 0.4 : 1;
     context.strokeStyle = colours.of(
@@ -326,19 +326,19 @@ function drawKnots(
     context.fillStyle = colours.of('sheet');
     context.lineWidth = knot.kind === 'leads' ? 2 : 1.3;
     context.beginPath();
-    context.arc(x, y, knot.kind === 'leads' ? 5.5 : word === undefined ? 2.6 : 4, 0, 2 * Math.PI);
+    context.arc(x, y, knot.kind === 'leads' ? 5.5 : label === undefined ? 2.6 : 4, 0, 2 * Math.PI);
     context.fill();
     context.stroke();
-    if (word === undefined) continue;
-    const left = x - context.measureText(word).width / 2;
+    if (label === undefined) continue;
+    const left = x - context.measureText(label).width / 2;
     context.fillStyle = colours.of('ink-2');
-    if (fitting(context, labels, [word], left, y - 16, scene.width - left) !== undefined)
-      haloedText(context, word, left, y - 16, colours.of('shade'));
+    if (fitting(context, labels, [label], left, y - 16, scene.width - left) !== undefined)
+      haloedText(context, label, left, y - 16, colours.of('shade'));
   }
   context.globalAlpha = 1;
 }
 
-/** The other future, under the threads: who led, and what was told of bookings. */
+/** Draws the run from before a branch, under the rows: who led, and the bookings shown. */
 function drawOther(
   context: CanvasRenderingContext2D,
   scene: DiagramScene,
@@ -364,9 +364,9 @@ function drawOther(
     context.moveTo(from, y - 5);
     context.lineTo(to, y - 5);
     context.stroke();
-    const words = `before: ${place} ${bookingText[state]}`;
-    if (fitting(context, labels, [words], from + 4, y + 4, to - from) !== undefined)
-      haloedText(context, words, from + 4, y + 4, colours.of('shade'));
+    const text = `before: ${place} ${bookingText[state]}`;
+    if (fitting(context, labels, [text], from + 4, y + 4, to - from) !== undefined)
+      haloedText(context, text, from + 4, y + 4, colours.of('shade'));
   }
   context.setLineDash([]);
   for (const { device, kind, atMs } of recording.knots) {
@@ -381,7 +381,7 @@ function drawOther(
   context.globalAlpha = 1;
 }
 
-/** The steps that are still to come, as small triangles above their device's thread. */
+/** The steps that are still to come, as small triangles above their device's row. */
 function drawPlanned(context: CanvasRenderingContext2D, scene: DiagramScene, scale: DiagramScale): void {
   context.fillStyle = scene.colours.of('ink-3');
   context.beginPath();
@@ -415,11 +415,11 @@ function drawMoment(
 function drawHovered(context: CanvasRenderingContext2D, scene: DiagramScene, scale: DiagramScale): void {
   const { hovered, colours, width } = scene;
   if (hovered === undefined) return;
-  const words = textOf(hovered, scene.timeline);
+  const text = textOf(hovered, scene.timeline);
   const device = deviceOf(hovered);
   context.font = `600 12px ${colours.ui}`;
   context.textAlign = 'left';
-  const room = context.measureText(words).width + 14;
+  const room = context.measureText(text).width + 14;
   const x = Math.min(width - room - 4, Math.max(4, scale.xOf(hovered.atMs) + 10));
   const y = Math.max(12, rowOf(device, scene) - 24);
   context.fillStyle = colours.of('ink');
@@ -427,5 +427,5 @@ function drawHovered(context: CanvasRenderingContext2D, scene: DiagramScene, sca
   context.roundRect(x, y - 10, room, 20, 4);
   context.fill();
   context.fillStyle = colours.of('paper');
-  context.fillText(words, x + 7, y + 0.5);
+  context.fillText(text, x + 7, y + 0.5);
 }

@@ -1,34 +1,35 @@
 /**
- * What led to an event and what it led to, as the Loom lights it: messages, knots and bars. Pure.
+ * The causes and effects of an event, as the space-time diagram highlights them: messages, events and bars.
+ * Pure.
  */
 import { CauseFinder } from '../causes.ts';
 import type { Booking, Knot, Message } from '../recording.ts';
 import type { Happening, Timeline } from './timeline.ts';
 
-/** Everybody hears heartbeats, so that through them everything has led to everything. */
+/** Everybody receives heartbeats, so through them everything would have caused everything. */
 const carries = ({ kind }: Message): boolean => kind !== 'heartbeat' && kind !== 'members';
 
 export class Related {
   readonly #finder: CauseFinder;
-  /** What a user is told happens at a device like all else. */
-  readonly #told: ReadonlyMap<Knot, Booking>;
+  /** What a user is shown counts as an event at that device. */
+  readonly #bookingEvents: ReadonlyMap<Knot, Booking>;
 
   constructor({ recording, bars }: Timeline) {
-    this.#told = new Map(
+    this.#bookingEvents = new Map(
       bars.map(bar => [{ device: bar.device, atMs: bar.fromMs, kind: 'writes', words: bar.words }, bar]),
     );
-    const knots = [...recording.knots, ...this.#told.keys()];
+    const knots = [...recording.knots, ...this.#bookingEvents.keys()];
     this.#finder = new CauseFinder({ ...recording, knots }, carries);
   }
 
-  /** The event itself among them. Undefined for a fault: it comes from outside. */
+  /** Includes the event itself. Undefined for a fault, which comes from outside. */
   of(happening: Happening): ReadonlySet<unknown> | undefined {
     const causes = this.#causesOf(happening);
     if (causes === undefined) return undefined;
     const lit = new Set<unknown>(Object.values(happening));
     for (const { messages, knots } of [causes.before, causes.after]) {
       for (const message of messages) lit.add(message);
-      for (const knot of knots) lit.add(this.#told.get(knot) ?? knot);
+      for (const knot of knots) lit.add(this.#bookingEvents.get(knot) ?? knot);
     }
     return lit;
   }
@@ -40,8 +41,8 @@ export class Related {
       case 'knot':
         return this.#finder.ofKnot(happening.knot);
       case 'booking': {
-        const told = [...this.#told].find(([, bar]) => bar === happening.booking);
-        return told && this.#finder.ofKnot(told[0]);
+        const bookingEvent = [...this.#bookingEvents].find(([, bar]) => bar === happening.booking);
+        return bookingEvent && this.#finder.ofKnot(bookingEvent[0]);
       }
       case 'fault':
         return undefined;

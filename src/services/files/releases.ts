@@ -1,11 +1,11 @@
 /**
  * Dropping a copy safely: withdraw first, then ask.
  *
- * The obvious rule, "drop if k others have it", loses the file when two devices count on each
- * other. Here a device first writes `leaving` and a fresh nonce to its disk, and only then asks. A
- * witness says yes only if its copy verifies and is not leaving. Of all devices that drop a file,
- * take the last to withdraw: its k witnesses answered after that, so none of them has dropped its
- * copy. No clocks, locks or consensus are needed.
+ * The obvious rule, "drop if k others have it", loses the file when two devices count on each other. Here a
+ * device first writes `leaving` and a fresh nonce to its disk, and only then asks. A witness answers yes only
+ * if its copy verifies and is not leaving. Of all devices that drop a file, take the last to withdraw: its k
+ * witnesses answered after that, so none of them has dropped its copy. No clocks, locks or consensus are
+ * needed.
  */
 import { toHex } from '../../base/bytes.ts';
 import type { DeviceId } from '../../base/ids.ts';
@@ -31,7 +31,7 @@ interface Release {
   readonly needed: number;
   readonly declines: boolean;
   readonly done: (outcome: ReleaseOutcome) => void;
-  /** Devices that said yes, and whether their storage is protected. */
+  /** Devices that answered yes, and whether their storage is protected. */
   readonly witnesses: Map<DeviceId, boolean>;
   readonly answered: Set<LinkId>;
   phase: 'withdrawing' | 'asking' | 'ending';
@@ -143,10 +143,10 @@ export class Releases {
     const key = `${link}/${id}`;
     const isChecking = this.#checking.has(key);
     this.#checking.set(key, nonce);
-    const say = (verdict: Verdict, to: string): void =>
+    const answer = (verdict: Verdict, to: string): void =>
       this.#context.send(link, { type: 'verdict', id, nonce: to, verdict });
     if (isChecking) {
-      say('checking', nonce);
+      answer('checking', nonce);
       return;
     }
     this.#copies.verify(id, isIntact => {
@@ -156,7 +156,7 @@ export class Releases {
       this.#copies.update(id, { type: 'read' }, result => {
         const isHeld = 'record' in result && result.record?.state === 'held';
         const yes = this.#context.ports.isProtected() ? 'protected' : 'yes';
-        say(isIntact && isHeld ? yes : 'no', asked);
+        answer(isIntact && isHeld ? yes : 'no', asked);
       });
     });
   }

@@ -1,4 +1,6 @@
-/** Does what people do in a plan. A deed that cannot be done yet is tried again twice a second. */
+/**
+ * Carries out the user actions ("deeds") of a plan. One that cannot be done yet is retried twice a second.
+ */
 import { assertNever } from '../../base/assert.ts';
 import { fromHex, toBase64Url, toHex } from '../../base/bytes.ts';
 import { encodeLinkFragment } from '../../base/space-keys.ts';
@@ -25,8 +27,8 @@ const floodEdits = 32;
 
 export class Deeds {
   readonly #world: AccessWorld;
-  /** Tabs that have been asked for a lock. */
-  readonly #locking = new WeakSet<TabView>();
+  /** Tabs that have been asked to rotate the key. */
+  readonly #rotating = new WeakSet<TabView>();
   /** Those of them whose runtime has yet to answer. */
   readonly #signing = new WeakSet<TabView>();
   /** The key of a founder who was given up, and comes back. */
@@ -66,7 +68,7 @@ export class Deeds {
     if (tab === undefined) return false;
     switch (deed.type) {
       case 'lock':
-        return this.#lock(tab, deed.removes, deed.keepsLink);
+        return this.#rotateKey(tab, deed.removes, deed.keepsLink);
       case 'link':
         return this.#link(tab, world.device(deed.to), deed.edits);
       case 'book':
@@ -92,15 +94,15 @@ export class Deeds {
     }
   }
 
-  /** Somebody has asked for a lock, and the tab has yet to follow it. */
+  /** Somebody has asked for a key rotation, and the tab has yet to follow it. */
   get isLocking(): boolean {
     return this.#world.processes().some(tab => tab.node.device.isHonest && this.#signing.has(tab));
   }
 
-  #lock(tab: TabView, removes: boolean, keepsLink: boolean): boolean {
+  #rotateKey(tab: TabView, removes: boolean, keepsLink: boolean): boolean {
     const world = this.#world;
     const { replica, node, runtime } = tab;
-    if (this.#locking.has(tab) || replica.gate?.mayWrite(node.device.deviceKey) === false) return false;
+    if (this.#rotating.has(tab) || replica.gate?.mayWrite(node.device.deviceKey) === false) return false;
     if (replica.verification.type === 'reading') return false;
     // Once she is given up, she signs nothing more.
     if (tab.device === this.#absentFounder) return true;
@@ -109,13 +111,13 @@ export class Deeds {
     const stay = world.devices
       .filter(({ deviceId, isHonest }) => deviceId !== givenUp && (isHonest || !removes))
       .map(({ deviceId }) => deviceId);
-    this.#locking.add(tab);
+    this.#rotating.add(tab);
     this.#signing.add(tab);
     runtime.locks.lock({ stay, name: node.device.part, keepsLink }).then(
       ({ ok }) => {
         this.#signing.delete(tab);
         if (ok) return;
-        this.#locking.delete(tab);
+        this.#rotating.delete(tab);
         this.#try(world.nowMs + retryMs, { type: 'lock', node: node.index, removes, keepsLink });
       },
       (error: unknown) => world.fail(error),
@@ -141,22 +143,22 @@ export class Deeds {
     return link !== undefined;
   }
 
-  /** A restored device is a guest who brings the backup's batches. Its link may have ended by then. */
+  /** A restored device is a joiner that brings the backup's batches. Its link may be invalid by then. */
   #backUp(tab: TabView, { to, afterMs }: Extract<Deed, { type: 'backup' }>): boolean {
     const world = this.#world;
     const link = linkOf(tab, true);
     if (link === undefined || tab.replica.verification.type === 'reading') return false;
     const batches = [...tab.replica.batchesBeyond(new Map())];
-    const take = (): void => {
+    const ingest = (): void => {
       const restored = world.tab(to);
-      if (restored === undefined) world.at(world.nowMs + retryMs, take);
+      if (restored === undefined) world.at(world.nowMs + retryMs, ingest);
       else void feed(restored, batches);
     };
     world.at(world.nowMs + afterMs, () => {
       if (!world.isTyping) return;
       world.saw('backupsRestored');
       this.#openLink(world.device(to), link, tab.under);
-      take();
+      ingest();
     });
     return true;
   }
@@ -195,7 +197,7 @@ export class Deeds {
     return true;
   }
 
-  /** It waits until Bo may write under Ana's last locks: who else would go on is not modelled. */
+  /** It waits until Bo may write under Ana's last access lists: who else would continue is not modelled. */
   #lose({ removes, awayMs }: Extract<Deed, { type: 'lose' }>): boolean {
     const world = this.#world;
     const { history } = world;
@@ -208,7 +210,7 @@ export class Deeds {
     const last = firsts.flatMap(first => history.inForce(first));
     if (heir === undefined || String(heir.under) !== String(last)) return false;
     if (heir.replica.gate?.mayWrite(fromHex(heir.device)) === false) return false;
-    if (nodes.some(({ process }) => process?.view && this.#locking.has(process.view))) return false;
+    if (nodes.some(({ process }) => process?.view && this.#rotating.has(process.view))) return false;
     if (awayMs === undefined) {
       for (const node of nodes) world.stop(node, 'power');
       for (const device of devices) {
@@ -229,7 +231,7 @@ export class Deeds {
     return true;
   }
 
-  /** What Ana has built on counts under all her locks. */
+  /** What Ana has built on counts under all her access lists. */
   #rot(device: AccessDevice, record: number | undefined): boolean {
     const world = this.#world;
     const { batch, pack } = device.store.rows;
@@ -266,12 +268,14 @@ export class Deeds {
     return forgeries.length > 0;
   }
 
-  /** First a link with the true root and a key of his own; then, once he has it, one to his own lock. */
+  /**
+   * First a link with the true root and a key of his own; then, once he has it, one to his own access list.
+   */
   #lure(tab: TabView, to: AccessDevice): boolean {
     const world = this.#world;
     if (to.state !== 'member') return true;
     const isAlone = tab.line[0]?.signer === tab.device;
-    if (!isAlone && !this.#lock(tab, false, false)) return false;
+    if (!isAlone && !this.#rotateKey(tab, false, false)) return false;
     const secret = bytesIn(tab.secret);
     if (!isAlone) secret.set(world.chance(16));
     world.saw('lures');

@@ -1,6 +1,6 @@
 /**
- * What a seed of `locks` decides: a plan of the swarm, who plays which part in it, and what people do
- * about locks. As in the swarm, each seed leaves out about half of what could happen.
+ * The plan of a seed of the scenario `locks`: a swarm plan, each device's role in it, and what people do
+ * about access. As in the swarm, each seed leaves out about half of what could happen.
  */
 import { SeededRandom } from '../../base/random.ts';
 import { longLogBatches } from '../../replica/history/history.ts';
@@ -34,23 +34,25 @@ export type Deed =
   | { readonly type: 'link'; readonly node: number; readonly to: number; readonly edits: boolean }
   /** Disk, keys and keyring go to another device, which stays closed. */
   | { readonly type: 'copy'; readonly device: number; readonly to: number }
-  /** A copy is opened. With `locks` it signs a lock before it goes online. */
+  /** A copy is opened. With `locks` it signs an access list before it goes online. */
   | { readonly type: 'open'; readonly device: number; readonly locks?: { readonly removes: boolean } }
-  /** Ana's devices are gone, for good or for `awayMs`, and Bo offers to go on. */
+  /** Ana's devices are gone, for good or for `awayMs`, and Bo offers to take over. */
   | { readonly type: 'lose'; readonly removes: boolean; readonly awayMs?: number }
   | { readonly type: 'book'; readonly node: number; readonly slot: number }
   /** The node saves a backup and its link, which device `to` opens after `afterMs`. */
   | { readonly type: 'backup'; readonly node: number; readonly to: number; readonly afterMs: number }
-  /** A stored batch or pack rots, which Ana can give back: this one in the order of writing, or any. */
+  /**
+   * A stored batch or pack is corrupted, which Ana can give back: this one in the order of writing, or any.
+   */
   | { readonly type: 'rot'; readonly device: number; readonly record?: number }
   | { readonly type: 'compact'; readonly node: number }
-  /** The node types enough for a snapshot on every device that hears it. */
+  /** The node types enough for a snapshot on every device that receives it. */
   | { readonly type: 'flood'; readonly node: number }
   /** Records that must not count: `forgeries.ts`. */
   | { readonly type: 'forge'; readonly node: number }
   /** All that a device's disk has is read on a node, as a file. */
   | { readonly type: 'file'; readonly device: number; readonly node: number }
-  /** The node goes on alone under a first lock of its own, and sends a member the link. */
+  /** The node continues alone under a first access list of its own, and sends a member the link. */
   | { readonly type: 'lure'; readonly node: number; readonly to: number };
 
 export interface AccessPlan extends Plan {
@@ -74,7 +76,7 @@ const extras: readonly (readonly [Part, oneIn: number])[] = [
   ['cheat', 2],
   ['restored', 3],
 ];
-/** Deeds say who is copied and what may rot, and a wiped device would be a newcomer. */
+/** Deeds determine who is copied and what may rot, and a wiped device would be a newcomer. */
 const leftOut: readonly HarmType[] = ['clone', 'wipe', 'corrupt'];
 
 export function pickAccessPlan(seed: string, minutes: number): AccessPlan {
@@ -88,13 +90,13 @@ export function pickAccessPlan(seed: string, minutes: number): AccessPlan {
     if (chance(random, device === ana ? 2 : 3)) devices.push(device);
   const nodes = devices.map(device => ({ device, workload: calmed(drawWorkload(random, minutes)) }));
   const story = new Story(random.split('story'), parts, devices, safetyMs);
-  const drawn = drawFaults(random.split('faults'), nodes, safetyMs);
+  const generated = drawFaults(random.split('faults'), nodes, safetyMs);
   return {
     ...plan,
     nodes,
     strangers: [],
     core: undefined,
-    faults: [...drawn.filter(({ harm }) => !leftOut.includes(harm.type)), ...story.faults],
+    faults: [...generated.filter(({ harm }) => !leftOut.includes(harm.type)), ...story.faults],
     parts,
     isFounded: !chance(random, 5),
     longLogBatches: chance(random, 3) ? longLogBatches : oneOf(random, [8, 16, 32]),
@@ -121,8 +123,8 @@ class Story {
   /** By node. */
   readonly #devices: readonly number[];
   readonly #safetyMs: number;
-  /** When Ana locks. */
-  readonly #locks: readonly number[];
+  /** When Ana rotates the key. */
+  readonly #rotations: readonly number[];
   /** When she removes Eli. */
   readonly #removal: number;
 
@@ -132,11 +134,11 @@ class Story {
     this.#devices = devices;
     this.#safetyMs = safetyMs;
     const count = 1 + random.below(3);
-    this.#locks = Array.from({ length: count }, (_, n) => 0.15 + (0.6 * (n + random.fraction())) / count);
-    this.#removal = oneOf(random, this.#locks);
-    this.#lock();
+    this.#rotations = Array.from({ length: count }, (_, n) => 0.15 + (0.6 * (n + random.fraction())) / count);
+    this.#removal = oneOf(random, this.#rotations);
+    this.#rotateKey();
     this.#beAway();
-    for (const [device, part] of parts.entries()) this.#play(device, part);
+    for (const [device, part] of parts.entries()) this.#act(device, part);
     this.#sleep();
     if (chance(random, 3)) this.#loseFounder();
     else if (chance(random, 3) && !parts.includes('copy'))
@@ -144,15 +146,15 @@ class Story {
     if (chance(random, 3)) this.#at(this.#after(0.1), { type: 'compact', node: ana });
   }
 
-  #lock(): void {
+  #rotateKey(): void {
     const random = this.#random;
     const tab = this.#devices.lastIndexOf(ana);
-    for (const [n, at] of this.#locks.entries()) {
+    for (const [n, at] of this.#rotations.entries()) {
       const removes = at === this.#removal;
       this.#at(at, { type: 'lock', node: ana, removes, keepsLink: n === 0 && !removes && chance(random, 2) });
       if (tab !== ana && chance(random, n === 0 ? 6 : 2))
         this.#at(at, { type: 'lock', node: tab, removes: chance(random, 3), keepsLink: false });
-      // Between the lock, the keyring and the next opening.
+      // Between the access list, the keyring and the next opening.
       for (const node of [ana, bo]) {
         if (!chance(random, 3)) continue;
         const harm = chance(random, 2)
@@ -163,7 +165,7 @@ class Story {
     }
   }
 
-  /** A second tab sleeps through the removal, and wakes beside Eli before anybody has told either. */
+  /** A second tab sleeps through the removal, and wakes beside Eli before anybody has notified either. */
   #sleep(): void {
     const random = this.#random;
     for (const [node, device] of this.#devices.entries()) {
@@ -183,7 +185,7 @@ class Story {
     const random = this.#random;
     const removes = chance(random, 2);
     if (this.#parts.includes('copy') || chance(random, 3)) {
-      this.#at(this.#after(this.#locks[0]), { type: 'lose', removes });
+      this.#at(this.#after(this.#rotations[0]), { type: 'lose', removes });
       return;
     }
     const at = between(random, 0.1, 0.7);
@@ -193,12 +195,12 @@ class Story {
       for (const slot of [1, 2]) this.#at(at + between(random, 0.01, 0.25), { type: 'book', node, slot });
   }
 
-  /** Cy misses a lock or all of them: offline, or cut off with Eli. */
+  /** Cy misses a key rotation or all of them: offline, or cut off with Eli. */
   #beAway(): void {
     const random = this.#random;
     if (chance(random, 4)) return;
-    const from = (chance(random, 2) ? this.#removal : (this.#locks[0] ?? 0)) - between(random, 0, 0.08);
-    const until = this.#after(chance(random, 2) ? this.#removal : this.#locks.at(-1));
+    const from = (chance(random, 2) ? this.#removal : (this.#rotations[0] ?? 0)) - between(random, 0, 0.08);
+    const until = this.#after(chance(random, 2) ? this.#removal : this.#rotations.at(-1));
     const nodes = [...this.#devices.keys()];
     const away = chance(random, 2) ? /^(cy|eli)/ : /^(cy|eli|copy)/;
     const isAway = (node: number) => away.test(this.#parts[this.#devices[node] ?? 0] ?? '');
@@ -209,23 +211,23 @@ class Story {
       chance(random, 3) ? { type: 'offline', node: cy } : { type: 'partition', groups, oneWay: false },
     );
     if (chance(random.split('flood'), 4)) this.#at(from + 0.01, { type: 'flood', node: eli });
-    // The server goes while Cy is being told.
+    // The server goes down while Cy is being notified.
     if (chance(random, 2))
       this.#befall(until + between(random, 0, 500) / this.#safetyMs, 0.02, { type: 'signaling' });
   }
 
-  #play(device: number, part: Part): void {
+  #act(device: number, part: Part): void {
     const random = this.#random;
     const members = [ana, bo, cy];
     const giver = () => oneOf(random, this.#parts[device - 1] === 'newcomer' ? [bo, device - 1] : members);
     if (part === 'copy') {
-      const at = this.#locks.at(chance(random, 6) ? 0 : -1) ?? 0;
+      const at = this.#rotations.at(chance(random, 6) ? 0 : -1) ?? 0;
       this.#at(at - between(random, 0.005, 0.1), { type: 'copy', device: ana, to: device });
       this.#at(at + between(random, 0, 0.2), { type: 'open', device, locks: { removes: chance(random, 3) } });
     } else if (part === 'newcomer' || part === 'reader' || part === 'cheat') {
-      for (const at of this.#locks) {
+      for (const at of this.#rotations) {
         const edits = part === 'newcomer' || (part === 'reader' && chance(random, 8));
-        if (at === this.#locks.at(-1) || chance(random, 2))
+        if (at === this.#rotations.at(-1) || chance(random, 2))
           this.#at(at + between(random, 0.01, 0.15), { type: 'link', node: giver(), to: device, edits });
       }
     } else if (part === 'restored') {
@@ -248,7 +250,7 @@ class Story {
   #fight(device: number, part: Part): void {
     const random = this.#random;
     for (let left = random.below(5); left > 0; left--)
-      this.#at(this.#after(this.#locks[0]), { type: 'forge', node: device });
+      this.#at(this.#after(this.#rotations[0]), { type: 'forge', node: device });
     const cheat = this.#parts.indexOf('cheat');
     for (const node of [oneOf(random, [ana, bo, cy]), ...(cheat < 0 ? [] : [cheat])])
       if (node !== device && chance(random, 2))

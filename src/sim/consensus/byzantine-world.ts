@@ -1,4 +1,7 @@
-/** What the worlds of Tendermint and PBFT share: signatures, a member that lies (`liar.ts`), and a check on time. */
+/**
+ * What the worlds of Tendermint and PBFT share: signatures, a Byzantine member (`liar.ts`), and a check on
+ * time.
+ */
 import type { SeededRandom } from '../../base/random.ts';
 import type { BftDriver } from '../../consensus/bft/driver.ts';
 import type { Signing } from '../../consensus/bft/outside.ts';
@@ -14,18 +17,15 @@ import { forgedKey, keyOf, Liar, type Tamper } from './liar.ts';
 import type { GroupPlan } from './plan.ts';
 import { GroupWorld, type AnyChange } from './world.ts';
 
-/** Four are the fewest that bear a liar. */
+/** Four members are the fewest that tolerate a liar. */
 export const least = 4;
 const slowMs = [300, 900] as const;
-/**
- * A clock that counts leases runs fast by so much at most, and a tick is told in whole
- * milliseconds.
- */
+/** A lease clock runs fast by at most this factor, and a tick reports whole milliseconds. */
 const fastest = 1.005;
 /** Signing and verifying take a moment, in which other things happen. */
 const signMs = 3;
 
-/** Of a world in which nobody looks for collisions. */
+/** A weak hash: no simulated member searches for collisions. */
 export const hash = (bytes: Uint8Array): Uint8Array => signatureOf(noKey, bytes).subarray(0, 32);
 const noKey = new Uint8Array(0);
 
@@ -38,17 +38,22 @@ interface Cast {
   readonly version: 1 | 2;
 }
 
-export function drawCast(drawn: GroupPlan, random: SeededRandom, lies: boolean, isLiarFirst = false): Cast {
+export function drawCast(
+  basePlan: GroupPlan,
+  random: SeededRandom,
+  lies: boolean,
+  isLiarFirst = false,
+): Cast {
   const founders = least + random.below(3);
-  const devices = Math.max(drawn.devices, founders);
+  const devices = Math.max(basePlan.devices, founders);
   const twins = lies ? [isLiarFirst ? 0 : random.below(founders), devices] : [];
   // Longer than the first timeouts.
-  const latencyMs = random.below(6) === 0 ? slowMs : drawn.latencyMs;
-  const version = Number(drawn.seed) % 4 === 0 ? 2 : 1;
+  const latencyMs = random.below(6) === 0 ? slowMs : basePlan.latencyMs;
+  const version = Number(basePlan.seed) % 4 === 0 ? 2 : 1;
   // A signature triples a typical request. A small batch should hold as many in either version.
-  const messageBytesMax = drawn.messageBytesMax && drawn.messageBytesMax * (version === 2 ? 3 : 1);
+  const messageBytesMax = basePlan.messageBytesMax && basePlan.messageBytesMax * (version === 2 ? 3 : 1);
   const plan = {
-    ...drawn,
+    ...basePlan,
     founders,
     latencyMs,
     ...(messageBytesMax && { messageBytesMax }),
@@ -73,8 +78,8 @@ export abstract class ByzantineWorld<
   protected readonly twins: readonly number[];
   readonly #signing: SeededRandom;
   readonly #liar: Liar | undefined;
-  /** What was told last, at one moment, and how much time had passed by then. */
-  #told = { atMs: 0, passedMs: 0, toldMs: 0 };
+  /** The time that was last proposed at one moment, and how much time had really passed by then. */
+  #reported = { atMs: 0, passedMs: 0, toldMs: 0 };
 
   constructor(
     { plan, voters, twins, random }: Cast,
@@ -97,7 +102,7 @@ export abstract class ByzantineWorld<
     this.twins = twins;
   }
 
-  /** For the first time, by anybody. */
+  /** Called when any member first decides this index. */
   protected decided(index: number, item: Item): void {
     if (item.type === 'command') this.#checkTime(toldBy(item.data));
     this.committed(
@@ -111,9 +116,9 @@ export abstract class ByzantineWorld<
   #checkTime(toldMs: number): void {
     if (toldMs === 0) return;
     const { nowMs } = this;
-    // A liar may tell it in parts.
-    const before = this.#told;
-    const { passedMs, toldMs: sumMs } = (this.#told =
+    // A liar may report the time in parts.
+    const before = this.#reported;
+    const { passedMs, toldMs: sumMs } = (this.#reported =
       nowMs === before.atMs
         ? { ...before, toldMs: before.toldMs + toldMs }
         : { atMs: nowMs, passedMs: nowMs - before.atMs, toldMs });

@@ -1,6 +1,6 @@
 /**
- * What clients were told, over the whole group: histories of registers to be judged when all is
- * over, who holds which lock, what the resource behind it took, and how each wish was decided.
+ * Records the answers that the clients of a group received: register histories to be checked at the end, who
+ * holds which lock, which writes the guarded resource accepted, and how each booking request was decided.
  */
 import { FencedResource, type HeldLease } from '../../consensus/machine/held-lease.ts';
 import type { WishState } from '../../consensus/machine/commands.ts';
@@ -14,7 +14,7 @@ import {
 import { HistoryRecorder } from '../../toolkit/consistency/linearizability/recorder.ts';
 import type { Oracle } from './oracle.ts';
 
-/** A wish as it is kept in its author's document: it outlives every tab. */
+/** A booking request as it is stored in its author's document: it outlives every tab. */
 export interface StoredRequest {
   readonly wish: string;
   readonly author: number;
@@ -68,7 +68,7 @@ export class Operations {
     }
     this.#holders.set(lock, holder);
   }
-  /** It is gone, or has let go. */
+  /** The device is gone, or has released its locks. */
   letGo(device: number): void {
     for (const [lock, holder] of this.#holders) if (holder.device === device) this.#holders.delete(lock);
   }
@@ -88,18 +88,18 @@ export class Operations {
     resource.highest = token;
   }
 
-  /** A client was told so. */
-  decided(kept: StoredRequest, state: WishState, askedAtMs: number, nowMs: number): void {
-    const { wish: requestId, resource } = kept;
+  /** A client has received this decision. */
+  decided(stored: StoredRequest, state: WishState, askedAtMs: number, nowMs: number): void {
+    const { wish: requestId, resource } = stored;
     const truth = this.#oracle.machine.wish(requestId);
     if (state.type === 'confirmed') {
       const place = `${resource}/${state.place}`;
       const owner = this.#booked.get(place);
-      const isFree = owner === undefined || owner === kept || owner.cancelAsked;
+      const isFree = owner === undefined || owner === stored || owner.cancelAsked;
       must(isFree, 'a place is booked once', () => `${place}: ${owner?.wish ?? ''} and ${requestId}`);
       const isTrue = truth?.type === 'confirmed' ? truth.place === state.place : truth?.type === 'cancelled';
       must(isTrue, 'never confirmed early', () => `${requestId} is ${truth?.type ?? 'unknown'}`);
-      this.#booked.set(place, kept);
+      this.#booked.set(place, stored);
     } else
       must(
         truth !== undefined,
@@ -107,13 +107,13 @@ export class Operations {
         () => `${requestId} is unknown, and was told ${state.type}`,
       );
     // What was asked before the last answer may have been carried out before it.
-    if (askedAtMs <= kept.decidedAtMs) return;
-    kept.decidedAtMs = nowMs;
-    const before = kept.state;
+    if (askedAtMs <= stored.decidedAtMs) return;
+    stored.decidedAtMs = nowMs;
+    const before = stored.state;
     if (before?.type === 'confirmed') {
       const same = state.type === 'confirmed' && state.place === before.place;
       must(
-        same || kept.cancelAsked,
+        same || stored.cancelAsked,
         'a wish is decided once',
         () => `${requestId}: ${before.type}, then ${state.type}`,
       );
@@ -123,7 +123,7 @@ export class Operations {
         'a wish is decided once',
         () => `${requestId}: ${before.type}, then ${state.type}`,
       );
-    kept.state = state;
+    stored.state = state;
   }
 
   judge(): void {

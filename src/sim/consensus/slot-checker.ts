@@ -1,7 +1,6 @@
 /**
- * What must hold of ballots and slots (van Renesse and Altinbuken, section 4; Lamport, *Paxos Made
- * Simple*): looked at after every event at a member and with every message that leaves, with all
- * disks in sight, as nobody in the world has them.
+ * The invariants of ballots and slots (van Renesse and Altinbuken, section 4; Lamport, *Paxos Made Simple*).
+ * They are checked after every event at a member and for every message sent, with a global view of all disks.
  */
 import { equalBytes } from '../../base/bytes.ts';
 import type { MemberId } from '../../consensus/member.ts';
@@ -17,25 +16,25 @@ import { deviceOf } from './device.ts';
 import type { MultiPaxosDevice } from './multi-paxos-world.ts';
 import type { EngineChecker } from './world.ts';
 
-const told = ({ round, owner }: Ballot): string => `${round}.${owner}`;
+const ballotText = ({ round, owner }: Ballot): string => `${round}.${owner}`;
 function isSame(one: Value, other: Value): boolean {
   if (one.type === 'command') return other.type === 'command' && equalBytes(one.data, other.data);
   return other.type === 'members' && one.voters.join() === other.voters.join();
 }
-/** Of values that were sent out, so many slots are remembered. */
+/** Sent values are remembered for this many slots. */
 const sentSlotsMax = 4096;
 
 export class SlotChecker implements EngineChecker<MultiPaxosDevice, SlotChange> {
   readonly #devices: readonly MultiPaxosDevice[];
   readonly #onDecided: (index: number, value: Value) => void;
   readonly #decided = new DecidedLog(isSame);
-  /** Reckoned here again: from which slot on who votes. */
+  /** Computed independently here: who votes from which slot on. */
   readonly #voters: Voters[];
   readonly #window: number;
   readonly #appliedTo = new Map<MemberId, number>();
   readonly #led = new Set<string>();
   readonly #durable = new Map<MemberId, { readonly promised: Ballot; readonly decidedTo: number }>();
-  /** What those had whose stores are lost: they told of it before, and will not vote again. */
+  /** The slots of members whose stores are lost: they acknowledged them before, and will not vote again. */
   readonly #lost = new Map<MemberId, MemorySlots>();
   /** By slot and ballot: a ballot has one value for a slot. */
   readonly #sent = new Map<number, Map<string, Value>>();
@@ -62,7 +61,7 @@ export class SlotChecker implements EngineChecker<MultiPaxosDevice, SlotChange> 
   }
   after({ member, driver }: MultiPaxosDevice): void {
     if (driver === undefined) return;
-    if (driver.isLeader) this.#led.add(told(driver.ballot));
+    if (driver.isLeader) this.#led.add(ballotText(driver.ballot));
     const { index } = driver.machine;
     const before = this.#appliedTo.get(member) ?? 0;
     must(index >= before, 'applied never falls', () => `of ${member}`);
@@ -118,7 +117,7 @@ export class SlotChecker implements EngineChecker<MultiPaxosDevice, SlotChange> 
     must(
       !isAbove(ballot, disk.promised),
       'a promise is durable',
-      () => `${member} told of ${told(ballot)}, its disk has ${told(disk.promised)}`,
+      () => `${member} told of ${ballotText(ballot)}, its disk has ${ballotText(disk.promised)}`,
     );
     if (type !== 'accept-response') return;
     for (let { slot } = message; slot <= message.upTo; slot++) {
@@ -127,20 +126,20 @@ export class SlotChecker implements EngineChecker<MultiPaxosDevice, SlotChange> 
         slot <= Math.max(disk.compactedTo, disk.decidedTo, stored === undefined ? 0 : this.committedIndex) ||
           (stored !== undefined && !isAbove(ballot, stored)),
         'what is accepted is durable',
-        () => `${member} accepted ${slot} under ${told(ballot)}, which its disk does not have`,
+        () => `${member} accepted ${slot} under ${ballotText(ballot)}, which its disk does not have`,
       );
     }
   }
   #onAccept(member: MemberId, { ballot, decidedTo, slot, values }: Accept): void {
     for (const [at, value] of values.entries()) {
       const sent = this.#sent.get(slot + at) ?? new Map<string, Value>();
-      const before = sent.get(told(ballot)) ?? value;
+      const before = sent.get(ballotText(ballot)) ?? value;
       must(
         isSame(before, value),
         'one value a ballot',
-        () => `${member} sent out two for ${slot + at} under ${told(ballot)}`,
+        () => `${member} sent out two for ${slot + at} under ${ballotText(ballot)}`,
       );
-      this.#sent.set(slot + at, sent.set(told(ballot), value));
+      this.#sent.set(slot + at, sent.set(ballotText(ballot), value));
       this.#sent.delete(slot + at - sentSlotsMax);
     }
     must(

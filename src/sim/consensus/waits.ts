@@ -28,21 +28,23 @@ const hourMs = 60 * minuteMs;
 /** An election, and the two rounds and writes of a joint change. */
 const electionMs = 2000;
 const changeMs = 300;
-/** A leader looks so long after something happened, and so often otherwise. */
-const looksMs = [250, 2100, 10_100, 45_300] as const;
+/** A leader reviews the voters this long after something happened, and this often otherwise. */
+const reviewsMs = [250, 2100, 10_100, 45_300] as const;
 
 const placesInHand = 3;
 const { bounds, hiddenMs } = raftGroupTuningDefault;
 
-/** How each wish was answered: after so many milliseconds, Infinity for never. */
+/** How each booking request was answered: after so many milliseconds, Infinity for never. */
 export interface Waits {
   /** Its own device submits it and learns of the answer, and nobody else. */
   readonly own: number[];
-  /** All who are there carry wishes and answers on. */
+  /** All who are present pass on requests and answers. */
   readonly carried: number[];
   /** … and of places that are alike each device has some in hand. */
   readonly inHand: number[];
-  /** Until the guests' page would say so. Guests ask once in each waking hour, and need a mailbox. */
+  /**
+   * Until the guests' page would show the answer. Guests ask once in each waking hour, and need a mailbox.
+   */
   readonly guests: number[];
 }
 
@@ -158,11 +160,11 @@ class Month {
       });
     };
     attends();
-    this.#looksSoon();
+    this.#reviewSoon();
   }
   #closes(device: Device): void {
     device.isUp = device.isVisible = false;
-    this.#looksSoon();
+    this.#reviewSoon();
   }
   #requests(by: Device): void {
     const isInHandDone = by.inHand > 0;
@@ -209,7 +211,7 @@ class Month {
       this.#leader = leader;
       this.#policy = new VoterPolicy(leader.member, bounds);
       if (isJoint(this.#configuration)) this.#leavesJoint();
-      this.#looksSoon();
+      this.#reviewSoon();
     });
   }
   #leavesJoint(): void {
@@ -217,13 +219,13 @@ class Month {
       if (!isJoint(this.#configuration) || this.#leader === undefined) return;
       const left = leaveJoint(this.#configuration);
       if (left.ok) this.#configuration = left.configuration;
-      this.#looksSoon();
+      this.#reviewSoon();
     });
   }
-  #looksSoon(): void {
-    for (const ms of looksMs) this.#at(this.#nowMs + ms, () => this.#look());
+  #reviewSoon(): void {
+    for (const ms of reviewsMs) this.#at(this.#nowMs + ms, () => this.#review());
   }
-  #look(): void {
+  #review(): void {
     const leader = this.#leader;
     if (leader === undefined) return;
     const members = membersOf(this.#configuration);
@@ -247,7 +249,7 @@ class Month {
     if (!changed.ok) return;
     this.#configuration = changed.configuration;
     if (isJoint(this.#configuration)) this.#leavesJoint();
-    else this.#at(this.#nowMs + looksMs[0], () => this.#look());
+    else this.#at(this.#nowMs + reviewsMs[0], () => this.#review());
   }
 
   // ── Answers ───────────────────────────────────────────────────────────────────────────────────────────────

@@ -12,7 +12,7 @@ type Step = (tx: StoreTransaction) => MicroOperation;
 type Recording = { -readonly [Field in keyof RecordedTransaction]: RecordedTransaction[Field] };
 
 const activeKeys = 4;
-/** After this many appends a new list takes the place of the oldest, so lists stay short. */
+/** After this many appends a new list replaces the oldest, so lists stay short. */
 const appendsPerKey = 12;
 const patienceMs = 4000;
 
@@ -81,7 +81,7 @@ export class ListAppendClients {
     after: StorePosition | undefined,
     next: (isCommitted: boolean) => void,
   ): void {
-    const [steps, recording] = [this.#drawSteps(), this.#begin()];
+    const [steps, recording] = [this.#pickSteps(), this.#begin()];
     const run = (tx: StoreTransaction): void => {
       recording.ops = steps.map(step => step(tx));
     };
@@ -125,7 +125,7 @@ export class ListAppendClients {
   /** Others commit between the steps of this transaction, which `transact` never lets happen. */
   #interleave(device: StoreDevice, next: () => void): void {
     const { session } = device.process ?? {};
-    const [steps, recording] = [this.#drawSteps(), this.#begin()];
+    const [steps, recording] = [this.#pickSteps(), this.#begin()];
     const end = (outcome: StoreOutcome<unknown>): void => {
       this.#end(recording, outcome);
       next();
@@ -183,7 +183,7 @@ export class ListAppendClients {
   #thinkMs(): number {
     return this.#random.below(4 * this.#world.plan.thinkMs);
   }
-  #drawSteps(): Step[] {
+  #pickSteps(): Step[] {
     return Array.from({ length: 1 + this.#random.below(4) }, () => {
       const key = this.#oldestKey + this.#random.below(activeKeys);
       const kind = this.#random.below(5);

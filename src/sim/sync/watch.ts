@@ -1,6 +1,4 @@
-/**
- * Tells all checkers what happens. One that has nothing to do with something is not called for it.
- */
+/** Dispatches each event to the checkers that handle it. */
 import type { DocumentId, ReplicaId } from '../../base/ids.ts';
 import type { TraceEvent } from '../../base/trace.ts';
 import type { TextChange } from '../../crdt/text/messages.ts';
@@ -61,8 +59,8 @@ export class Watch<P = ReplicaProcess> {
   heard(process: P, event: TransportEvent): void {
     for (const checker of this.#by.heard) checker.heard?.(process, event);
   }
-  told(process: P, told: RaftGroupEvent): void {
-    for (const checker of this.#by.told) checker.told?.(process, told);
+  told(process: P, event: RaftGroupEvent): void {
+    for (const checker of this.#by.told) checker.told?.(process, event);
   }
   keeping(process: P, transaction: StoreTransaction): void {
     for (const checker of this.#by.keeping) checker.keeping?.(process, transaction);

@@ -22,7 +22,7 @@ const visitMs = 20_000;
 const roundsMax = 4;
 
 const sheetOf = ({ runtime }: Member) => runtime.documents.valuesOf(sheetId);
-const hallOf = (member: Member) => readShownSlots(sheetOf(member).document, sheetId)[0];
+const slotOf = (member: Member) => readShownSlots(sheetOf(member).document, sheetId)[0];
 
 interface Booking {
   readonly member: Member;
@@ -31,7 +31,10 @@ interface Booking {
   wasConfirmed: boolean;
 }
 
-/** The signer of a lock that removes the deciders takes their place. If it is lost first, a person has to (AGREE28). */
+/**
+ * The signer of an access list that removes the deciders replaces them. If it is lost first, a person has to
+ * take over (AGREE28).
+ */
 function waitsForLostSigner({ runtime: { locks, replica }, group }: Member, all: readonly Member[]): boolean {
   return (
     group.decisions.record.areDecidersRemoved(replica.removedDevices) === true &&
@@ -58,7 +61,7 @@ export class Bookings {
   }
 
   static hasSheet(member: Member): boolean {
-    return hallOf(member) !== undefined;
+    return slotOf(member) !== undefined;
   }
   async addSheet(founder: Member): Promise<void> {
     founder.catalogue.transact(document => addDocument(document, sheetId, 'bookings', 'Concert'));
@@ -71,13 +74,13 @@ export class Bookings {
   /** One of the first two seats that look free. */
   async book(member: Member, choice: number): Promise<void> {
     await member.visit();
-    const owners = member.decisions.owners(hallOf(member)?.resource ?? '');
+    const owners = member.decisions.owners(slotOf(member)?.resource ?? '');
     let place = 1 + (choice % 2);
     while (owners.has(place)) place += 2;
     this.#request(member, place);
   }
   #request(member: Member, place: number): void {
-    const [slot, { clock, randomBytes }] = [hallOf(member), this.#world.system];
+    const [slot, { clock, randomBytes }] = [slotOf(member), this.#world.system];
     const author = { deviceId: member.runtime.replica.deviceId, who: member.name, colour: 1 };
     if (slot !== undefined)
       sheetOf(member).transact(document => {
@@ -167,7 +170,10 @@ export class Bookings {
     }
   }
 
-  /** Nobody meets. A request must get its answer, unless it takes a person to give up a lost device. */
+  /**
+   * No devices connect directly. A request must get its answer, unless it takes a person to give up a lost
+   * device.
+   */
   async throughMailbox(founder: Member, all: readonly Member[]): Promise<void> {
     await founder.visit();
     await founder.mailbox.sync();
@@ -215,7 +221,7 @@ export class Bookings {
     const isLeaderless =
       this.#lostVoters.size > 0 && !staying.some(({ runtime }) => runtime.replica.group?.view().decides);
     if (isLeaderless && ++this.#leaderlessChecks === 5) staying.some(member => this.takeOver(member));
-    const resource = (first && hallOf(first)?.resource) ?? '';
+    const resource = (first && slotOf(first)?.resource) ?? '';
     const ownersOn = (member: Member | undefined): string =>
       String([...(member?.decisions.owners(resource) ?? [])].sort(([a], [b]) => a - b));
     for (const member of staying)

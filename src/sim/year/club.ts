@@ -1,4 +1,4 @@
-/** Runs the steps of a plan on real runtimes. */
+/** Runs the steps of a plan of `year`, a club's members sharing a space, on real runtimes. */
 import { assertNever } from '../../base/assert.ts';
 import { copyLog } from '../../space/backup/copy-log.ts';
 import type { Candidate } from '../../space/access/api.ts';
@@ -34,7 +34,7 @@ export class Club {
   readonly counts: Record<string, number> = {};
   /** A sentence for each step that has begun. */
   readonly story: string[] = [];
-  /** Who makes the locks. */
+  /** The member who rotates the key. */
   founder: Member;
   readonly #world: VirtualWorld;
   readonly #plan: YearPlan;
@@ -157,12 +157,13 @@ export class Club {
         return;
       case 'invite': {
         if (this.#joined >= this.#plan.peopleMax) return;
-        const guestName = people[this.#joined++] ?? '';
-        announce(`${name} invites ${guestName}`);
+        const joinerName = people[this.#joined++] ?? '';
+        announce(`${name} invites ${joinerName}`);
         const link = await this.#share(member, choice);
-        // Under two locks at once, Share says that there is no link. A device may have missed their merge.
+        // Under two concurrent access lists, Share shows that there is no link. A device may have missed
+        // their merge.
         if (link === '' && member.runtime.locks.state.lock?.isSeveral === true) return;
-        await this.#join(guestName, link);
+        await this.#join(joinerName, link);
         return;
       }
       case 'leave':
@@ -178,7 +179,7 @@ export class Club {
       case 'renew': {
         const removed = kind === 'remove' && member !== this.founder ? member : undefined;
         announce(`${this.founder.name} ${removed ? `removes ${name}` : 'makes a new link'}`);
-        return this.#lock(removed, choice);
+        return this.#rotateKey(removed, choice);
       }
       case 'switchMailbox':
         await member.visit();
@@ -283,8 +284,8 @@ export class Club {
         if (!(await this.#rights.lockApart(founder, member, gone))) return;
         if (link !== undefined) this.#endedLinks.push(link);
         this.#handOver(choice % 2 === 0 ? founder : member);
-        // Two locks at once allow no link.
-        return this.#lock(undefined, choice);
+        // Two concurrent access lists allow no link.
+        return this.#rotateKey(undefined, choice);
       }
       case 'erase':
       case 'twoErase': {
@@ -313,7 +314,7 @@ export class Club {
         announce(`${founder.name} makes a new link on a slow line, and the recovery code is tried`);
         return this.#rights.codeOutlasts(founder, async () => {
           founder.line = slowLineOf(choice);
-          await this.#lock(undefined, 1, () => void founder.mailbox.sync());
+          await this.#rotateKey(undefined, 1, () => void founder.mailbox.sync());
           await this.#world.sleep(30 * founder.line.delayMs);
         });
       }
@@ -379,7 +380,7 @@ export class Club {
     else if (await this.#isCurrent(restored)) await this.#succeed(restored, choice);
   }
 
-  /** Whether it writes under the latest lock. */
+  /** Whether it writes under the latest access list. */
   async #isCurrent(member: Member): Promise<boolean> {
     await member.visit();
     await this.#world.sleep(2000);
@@ -391,7 +392,7 @@ export class Club {
     const former = this.founder;
     await this.#lose(former);
     this.#handOver(successor);
-    await this.#lock(former, choice);
+    await this.#rotateKey(former, choice);
   }
   #handOver(successor: Member): void {
     this.founder = successor;
@@ -414,12 +415,12 @@ export class Club {
   /** Resolves with the link that Share shows. */
   async #share(member: Member, choice: number): Promise<string> {
     await member.visit();
-    // Share shows no link while two admins' locks are being merged.
+    // Share shows no link while two admins' access lists are being merged.
     if (member.runtime.locks.shareLink() === '') await this.#world.sleep(5000);
     const [{ runtime, mailbox, mailboxName }, saved] = [member, [...member.saved]];
     const link = runtime.locks.shareLink();
     await mailbox.sync();
-    // Nothing can be promised by a device that has not heard of the latest lock.
+    // Nothing can be promised by a device that has not received the latest access list.
     const isCurrent = (): boolean =>
       [member, this.founder].every(
         one => one.mailboxName === mailboxName && !one.runtime.locks.state.isMoving,
@@ -432,7 +433,7 @@ export class Club {
   }
 
   /** `meanwhile`: called between signing and the change of key. */
-  async #lock(removed: Member | undefined, choice: number, meanwhile?: () => void): Promise<void> {
+  async #rotateKey(removed: Member | undefined, choice: number, meanwhile?: () => void): Promise<void> {
     const { founder } = this;
     founder.disk.isFull = false;
     await founder.visit();
@@ -452,7 +453,10 @@ export class Club {
     if (choice % 2 === 0) await this.#share(founder, this.#endedLinks.length - 1);
   }
 
-  /** A device that has only a checkpoint makes no lock (START1). Its person asks the others to come online. */
+  /**
+   * A device that has only a checkpoint cannot rotate the key (START1). Its person asks the others to come
+   * online.
+   */
   async #candidatesWithHistory(): Promise<readonly Candidate[]> {
     this.story.push(`${this.founder.name} waits for the history`);
     for (const member of this.#members) {

@@ -60,7 +60,7 @@ interface YearSettings {
   readonly erases: boolean;
   readonly hasGuests?: boolean;
   readonly hasSlowLines?: boolean;
-  /** Of the mailbox protocol. */
+  /** The host's version of the mailbox protocol. */
   readonly hostVersion?: number;
   readonly diskStallMs: number;
   /** How long an admin who erases takes to read the log. An old space takes seconds. */
@@ -121,7 +121,7 @@ export function planYear(seed: string, settings = settingsOf(seed)): YearPlan {
   return { ...settings, seed, peopleMax, togetherMax: 1 + random.below(4), steps: [...stretched, ...trip] };
 }
 
-/** The year ends with a trip: three members do some of the same `kinds` of steps on a slow line. */
+/** The year ends with a trip: three members do some of the same `kinds` of steps on a slow connection. */
 function tripOf(seed: string, kinds: readonly Step['kind'][]): Step[] {
   const random = new SeededRandom(seed).split('trip');
   const stepOf = (kind: Step['kind'], who: number): Step => ({

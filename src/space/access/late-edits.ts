@@ -1,6 +1,6 @@
 /**
- * The edits of a removed device that its lock did not know. They count if a member has built on them
- * (LOCK2), so they cannot be left out. They can be undone by new edits (LOCK24).
+ * The edits of a removed device that the access list which removed it did not know. They count if a member
+ * has built on them (LOCK2), so they cannot be left out. They can be undone by new edits (LOCK24).
  */
 import {
   decisionRecordIdOf,
@@ -29,7 +29,7 @@ export interface LateEdit {
   readonly documentId: DocumentId;
   readonly added: readonly string[];
   readonly removed: readonly string[];
-  /** For `takeBack` of the document's text. */
+  /** For `revertEdit` of the document's text. */
   readonly text: TextEdit;
   /** One transaction each, for the values that nobody has changed since. */
   readonly undo: readonly ((document: Document) => void)[];
@@ -47,15 +47,15 @@ export async function lateEditsOf(
   if (known === undefined) return [];
   const lateIds = new Set<BatchId>();
   const documentIds = new Set<DocumentId>();
-  /** Those that change values. Most only type. */
+  /** The batches that change values. Most change only text. */
   const batches: Batch[] = [];
   let firstLate = Infinity;
   for await (const some of reader.stream(0, replica.delivered.length))
-    for (const { batch, logIndex: place } of some) {
+    for (const { batch, logIndex } of some) {
       const { id, replicaId, sequence } = batch;
       if (sectionsOf(batch).some(({ kind }) => kind === documentSection)) batches.push(detached(batch));
       if (replica.deviceOf(replicaId) !== device || sequence < (known.get(replicaId) ?? 0)) continue;
-      firstLate = Math.min(firstLate, place);
+      firstLate = Math.min(firstLate, logIndex);
       lateIds.add(id);
       for (const { documentId } of sectionsOf(batch)) documentIds.add(documentId);
     }
@@ -66,14 +66,14 @@ export async function lateEditsOf(
   return [...texts].flatMap(([documentId, { inserted, deleted }]) => {
     const values = valueChanges(replica, documentId, batches, lateIds);
     if (inserted.length + deleted.length + values.length === 0) return [];
-    const words = (texts: typeof inserted, side: 'before' | 'after'): string[] =>
+    const textOf = (texts: typeof inserted, side: 'before' | 'after'): string[] =>
       [texts.map(({ text }) => text).join(''), ...values.map(one => one.cell.wordsOf(one[side]))].filter(
         one => one.trim() !== '',
       );
     return {
       documentId,
-      added: words(inserted, 'after'),
-      removed: words(deleted, 'before'),
+      added: textOf(inserted, 'after'),
+      removed: textOf(deleted, 'before'),
       text: {
         inserted: inserted.map(({ id, text }) => ({ target: id, length: text.length })),
         deleted,

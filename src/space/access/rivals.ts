@@ -1,6 +1,7 @@
 /**
- * A new root that was made without knowing of a removal here (LOCK27). Locks under one root intersect
- * by themselves. Two roots do not, so an admin signs their intersection as a third.
+ * Handles a rival root: a new chain of access lists that was started without knowing of a removal here
+ * (LOCK27). Concurrent access lists under one root intersect automatically. Two roots do not, so an admin
+ * signs their intersection as a third.
  */
 import { spaceKeysOf } from '../../base/space-keys.ts';
 import type { Replica } from '../../replica/replica.ts';
@@ -23,28 +24,32 @@ import type { Merged } from './sign-access-list.ts';
 export function readmits(
   { gate, removedDevices }: Replica,
   { keyring, writers }: Holder,
-  way: AccessTransition,
+  transition: AccessTransition,
 ): boolean {
   // Opening a link is a person's decision to join that side.
-  if (gate === undefined || way.key !== undefined) return false;
-  if (rootOf(firstOf(way.line)) === rootIn(bytesIn(keyring.key?.secret ?? ''))) return false;
-  const listed = accessOf([], way.accessLists).writers;
+  if (gate === undefined || transition.key !== undefined) return false;
+  if (rootOf(firstOf(transition.line)) === rootIn(bytesIn(keyring.key?.secret ?? ''))) return false;
+  const listed = accessOf([], transition.accessLists).writers;
   // A root that leaves out the remover disputes the removal, unless the person has already sided with it (LOCK39).
-  const wasDeclined = keyring.declined.includes(rootOf(firstOf(way.line)));
+  const wasDeclined = keyring.declined.includes(rootOf(firstOf(transition.line)));
   if (!wasDeclined && !gate.access.accessLists.some(({ signer }) => listed.has(signer))) return false;
   return [...listed].some(key => writers?.has(key) === false && removedDevices.includes(deviceOf(key)));
 }
 
-/** For a device that cannot merge roots. One that it must not follow would otherwise hide the merged one. */
+/**
+ * For a device that cannot merge roots. A root that it must not follow would otherwise hide the merged one.
+ */
 export function successionWithoutRivals(
   replica: Replica,
   holder: Holder,
-  heard: readonly AccessList[],
+  received: readonly AccessList[],
 ): Succession {
-  const next = successionOf(holder, heard);
-  const rival = [next.follow, next.offer].find(way => way !== undefined && readmits(replica, holder, way));
+  const next = successionOf(holder, received);
+  const rival = [next.follow, next.offer].find(
+    transition => transition !== undefined && readmits(replica, holder, transition),
+  );
   if (rival === undefined) return next;
-  const rest = heard.filter(({ batch }) => batch.id !== firstOf(rival.line).batch.id);
+  const rest = received.filter(({ batch }) => batch.id !== firstOf(rival.line).batch.id);
   return successionWithoutRivals(replica, holder, rest);
 }
 
@@ -52,21 +57,21 @@ export function successionWithoutRivals(
 export async function mergedWith(
   device: Device,
   holder: Holder,
-  way: AccessTransition,
+  transition: AccessTransition,
 ): Promise<Merged | undefined> {
   const move = moveOf(
     holder,
-    way,
-    await Promise.all(way.accessLists.map(accessList => device.agree(accessList.ephemeral))),
+    transition,
+    await Promise.all(transition.accessLists.map(accessList => device.agree(accessList.ephemeral))),
   );
   if (move === undefined) return undefined;
   const [{ crypto }, secret] = [holder, bytesIn(move.key.secret)];
-  const older = way.accessLists.flatMap(accessList =>
+  const older = transition.accessLists.flatMap(accessList =>
     isKeyOf(crypto, accessList, secret) ? olderKeysOf(crypto, accessList, secret) : [],
   );
   return {
-    stay: [...accessOf([], way.accessLists).writers],
-    generation: generationUnder(way.accessLists),
+    stay: [...accessOf([], transition.accessLists).writers],
+    generation: generationUnder(transition.accessLists),
     storageKeys: [...older, spaceKeysOf(crypto, secret).storage],
   };
 }

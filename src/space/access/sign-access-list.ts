@@ -1,4 +1,4 @@
-/** Writes a new lock into the log. The device then follows it like any other. */
+/** Rotates the key by writing a new access list into the log. The device then follows it like any other. */
 import { toHex } from '../../base/bytes.ts';
 import { adminNote, type DeviceId } from '../../base/ids.ts';
 import { accessListDevicesMax } from '../../base/limits.ts';
@@ -15,10 +15,10 @@ import { keysOf, type SpaceCredentials } from './opening.ts';
 import { type RemovalContext, termsFor } from './removal.ts';
 import { ignoreExpected } from '../runtime/failures.ts';
 
-/** A device follows its own lock once that is stored, unless another lock outranks it. */
+/** A device follows its own access list once that is stored, unless another outranks it. */
 const followedWithinMs = 30_000;
 
-/** What a lock takes over from a rival root. */
+/** What an access list takes over from a rival root. */
 export interface Merged {
   readonly stay: readonly PublicKey[];
   readonly storageKeys: readonly Uint8Array[];
@@ -33,10 +33,10 @@ interface Request extends NewLock {
 }
 
 export async function signAccessList(
-  locks: RemovalContext & { readonly state: LockState; isListedLater(deviceId: DeviceId): boolean },
+  access: RemovalContext & { readonly state: LockState; isListedLater(deviceId: DeviceId): boolean },
   request: Request,
 ): Promise<LockRefusal | 'unconfirmed' | undefined> {
-  const { admins, codes, state, statements } = locks;
+  const { admins, codes, state, statements } = access;
   const { stay, leave, name, keepsLink = false, held, hasMoved, merged, erases } = request;
   const { ciphers, driver, platform, spaceId } = admins.context;
   const [{ replica }, signer] = [driver, toHex(platform.device.deviceKey)];
@@ -45,7 +45,8 @@ export async function signAccessList(
   let ends = await readEnds();
   const allWriters = () => writersIn({ gate: replica.gate, delivered: ends?.() ?? [] });
   const listWriters = () => allWriters().filter(({ deviceKey }) => stay.includes(deviceOf(deviceKey)));
-  // A device that is not in yet may have come from a backup, with nobody left to let it in (LOCK15).
+  // A device that is not admitted yet may have been restored from a backup, with nobody left to admit it
+  // (LOCK15).
   if (replica.isReader || replica.gate?.access.accessLists.length === 0) return 'reader';
   if (hasMoved()) return 'moving';
   if (ends === undefined || isRefused()) return 'not-kept';
@@ -54,11 +55,11 @@ export async function signAccessList(
     await notifyOlderTabs(platform, driver, spaceId, adminNote);
   else if (replica.gate === undefined) await notifyOlderTabs(platform, driver, spaceId);
   const chance = platform.randomBytes(rotationRandomBytes);
-  const terms = termsFor(locks, request);
+  const terms = termsFor(access, request);
   const signedTerms =
     terms &&
     (await statements.sign({ type: 'terms', lock: toHex(keyHashOf(ciphers.crypto, chance)), ...terms }));
-  // Memory may have dropped what came during that wait.
+  // Batches that arrived during that wait may have been dropped from memory.
   if (replica.history !== undefined) ends = await readEnds();
   if (hasMoved()) return 'moving';
   if (ends === undefined) return 'not-kept';
@@ -68,16 +69,16 @@ export async function signAccessList(
   const gone = allWriters()
     .map(({ deviceKey }) => deviceOf(deviceKey))
     .filter(id => id !== replica.deviceId && !stay.includes(id));
-  if (leave && gone.some(id => !leave.includes(id) && locks.isListedLater(id))) return 'new-device';
+  if (leave && gone.some(id => !leave.includes(id) && access.isListedLater(id))) return 'new-device';
 
   const staying = new Set([signer, ...writers.map(({ deviceKey }) => deviceKey)]);
   for (const { key } of codes.all().filter(({ device }) => staying.has(device))) staying.add(key.signingKey);
   const grants =
     merged === undefined && admins.ever.every(key => staying.has(key)) ? admins.all.get(signer) : undefined;
-  const line = admins.context.line();
+  const chain = admins.context.line();
   if (signedTerms !== undefined) statements.add(signedTerms);
   writeCuts(driver, spaceId, gone);
-  if (grants === undefined) writeLineage(driver, spaceId, line);
+  if (grants === undefined) writeLineage(driver, spaceId, chain);
   const rotation = {
     own: platform.device,
     name,
@@ -85,12 +86,12 @@ export async function signAccessList(
     grants,
     generation: Math.max(replica.gate?.generation ?? 0, merged?.generation ?? 0) + Number(erases),
     admins: admins.isOwn ? [...admins.all.keys()] : [],
-    line: grants === undefined ? [] : line,
+    line: grants === undefined ? [] : chain,
     storageKeys: [...(merged?.storageKeys ?? []), ...(replica.gate?.olderKeys() ?? []), keysOf(held).storage],
     keptSecret: keepsLink && replica.gate === undefined ? held.secret : undefined,
   };
   driver.record(newAccessList(ciphers, rotation, chance));
-  // It cannot be refused any more. If the disk refuses it, the status says so and it is tried again.
+  // The rotation can no longer be refused. If the disk write fails, the status shows that and it is retried.
   const isSettled = await within(platform, followedWithinMs, driver, () => hasMoved() || isRefused());
   return isSettled ? undefined : 'unconfirmed';
 }

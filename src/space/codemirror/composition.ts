@@ -1,21 +1,21 @@
 /**
- * The word that is being composed: what nobody else may change meanwhile, and when it is finished.
+ * Tracks an IME composition: the range that remote edits must not change meanwhile, and when it ends.
  *
- * Browsers do not always say when. Safari leaves out the end after some dead keys. On Android a
- * word stays composed for as long as the caret is in it, however long ago it was typed. So while
- * something waits for the end, we check for it some tens of times a second.
+ * Browsers do not always report the end. Safari leaves out the end after some dead keys. On Android a word
+ * stays composed for as long as the caret is in it, however long ago it was typed. So while something waits
+ * for the end, we check for it some tens of times a second.
  */
 import { ViewPlugin, type EditorView, type ViewUpdate } from '@codemirror/view';
 
-/** A stretch of the shown text. */
+/** A range of the shown text. */
 export interface TextSpan {
   readonly from: number;
   readonly to: number;
 }
 
-const lookEveryMs = 25;
+const pollEveryMs = 25;
 /** Phones deliver the last letters up to a frame after the end. */
-const looksAfterEnd = 2;
+const pollsAfterEnd = 2;
 /** Choosing among characters takes time. A word that was left alone for this long is finished. */
 const patienceMs = 10_000;
 /** On Android, a word was mostly finished with its last letter. */
@@ -26,7 +26,7 @@ const wordUnitsMax = 200;
 interface Composing {
   /** The line with the word. */
   readonly range: TextSpan | undefined;
-  /** Calls `over` once no word is being composed in a stretch that `matters`. */
+  /** Calls `over` once no word is being composed in a range that `matters`. */
   wait(matters: (range: TextSpan) => boolean, over: () => void): void;
 }
 
@@ -68,18 +68,18 @@ export const composition: ViewPlugin<Composing> = ViewPlugin.fromClass(
     wait(matters: (range: TextSpan) => boolean, over: () => void): void {
       if (this.#timer !== undefined) return;
       const patience = this.#isBeside ? patienceOnAndroidMs : patienceMs;
-      let looks = 0;
-      const look = (): void => {
+      let polls = 0;
+      const poll = (): void => {
         const { range } = this;
         const isFinished = performance.now() - this.#typedMs > patience;
-        looks = range !== undefined && matters(range) && !isFinished ? 0 : looks + 1;
-        if (looks < looksAfterEnd) return;
+        polls = range !== undefined && matters(range) && !isFinished ? 0 : polls + 1;
+        if (polls < pollsAfterEnd) return;
         window.clearInterval(this.#timer);
         this.#timer = undefined;
         if (range !== undefined) this.#finish();
         over();
       };
-      this.#timer = window.setInterval(look, lookEveryMs);
+      this.#timer = window.setInterval(poll, pollEveryMs);
     }
 
     /** A field that loses the focus keeps what was composed, and the keyboard begins a new word. */

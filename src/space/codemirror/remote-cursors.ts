@@ -1,8 +1,8 @@
 /**
- * Where the others are: a coloured caret, a tinted selection, and a name. The name appears when the
- * caret moves, and goes after two seconds, so it never covers what people read. All this is drawn
- * in layers above and below the text, not in it. So another person's caret never breaks a ligature,
- * a line or a composition of ours.
+ * Draws other people's cursors: a coloured caret, a tinted selection, and a name. The name appears when the
+ * caret moves, and goes after two seconds, so it never covers what people read. All this is drawn in layers
+ * above and below the text, not in it. So another person's caret never breaks a ligature, a line or a
+ * composition of ours.
  */
 import {
   EditorSelection,
@@ -61,7 +61,7 @@ const cursorField = StateField.define<readonly Shown[]>({
   },
 });
 
-/** Whether another person's caret is in this stretch, or at one of its ends. */
+/** Whether another person's caret is in this range, or at one of its ends. */
 export const hasRemoteCaret = (state: EditorState, from: number, to: number): boolean =>
   state.field(cursorField, false)?.some(({ head }) => from <= head && head <= to) === true;
 
@@ -101,19 +101,19 @@ function placed(
 class CaretMarker implements LayerMarker {
   readonly #shown: Shown;
   readonly #name: string;
-  readonly #place: RectangleMarker;
+  readonly #rectangle: RectangleMarker;
   readonly #leftwards: boolean;
 
   constructor(shown: Shown, name: string, position: RectangleMarker, leftwards: boolean) {
     this.#shown = shown;
     this.#name = name;
-    this.#place = position;
+    this.#rectangle = position;
     this.#leftwards = leftwards;
   }
   eq(other: LayerMarker): boolean {
     return (
       other instanceof CaretMarker &&
-      other.#place.eq(this.#place) &&
+      other.#rectangle.eq(this.#rectangle) &&
       other.#shown.cursor.replicaId === this.#shown.cursor.replicaId &&
       other.#label() === this.#label() &&
       other.#shown.moves === this.#shown.moves &&
@@ -148,8 +148,8 @@ class CaretMarker implements LayerMarker {
     if (tag.className === '') tag.className = 'cm-peer-name';
     if (tag.textContent !== this.#name) tag.textContent = this.#name;
     // Moved by a transform, so the layer is not laid out again just because a caret moved.
-    caret.style.transform = `translate(${String(this.#place.left)}px, ${String(this.#place.top)}px)`;
-    const height = `${String(this.#place.height)}px`;
+    caret.style.transform = `translate(${String(this.#rectangle.left)}px, ${String(this.#rectangle.top)}px)`;
+    const height = `${String(this.#rectangle.height)}px`;
     if (caret.style.height !== height) caret.style.height = height;
   }
 }
@@ -227,7 +227,7 @@ const cursorTheme = EditorView.baseTheme({
   '.cm-peer-name': {
     position: 'absolute',
     left: '0',
-    // Between the two lines: it covers neither the words above nor those beside the caret.
+    // Between the two lines: it covers neither the text above nor those beside the caret.
     bottom: 'calc(100% - 5px)',
     maxWidth: `${String(tagWidthMax)}px`,
     padding: '0 5px',

@@ -40,7 +40,7 @@ function notesOf(text: string | undefined): Notes {
     const isSound = (version as number) === 1 && parts.every(([, { runs }]) => runs.every(run => run.to > 0));
     if (isSound) return { version, keys: { ...keys }, name, parts, earlier: earlier.filter(Array.isArray) };
   } catch {
-    // Notes that cannot be read are none.
+    // Unreadable notes count as none.
   }
   return { version: 1, keys: {}, name: '', parts: [] };
 }
@@ -48,7 +48,7 @@ function notesOf(text: string | undefined): Notes {
 export class MailboxNotes {
   readonly #adapter: NotesAdapter;
   readonly #keys = new Map<string, UploadKey>();
-  #kept = '';
+  #stored = '';
   /** As last read or stored, in JSON. */
   #earlier: string | undefined;
 
@@ -63,8 +63,8 @@ export class MailboxNotes {
 
   async storeSummaries(name: string, parts: [string, Summary][]): Promise<void> {
     const ids = parts.map(([id]) => id).join();
-    if (ids === this.#kept) return;
-    this.#kept = ids;
+    if (ids === this.#stored) return;
+    this.#stored = ids;
     await this.#adapter.notes
       .update(text => JSON.stringify({ ...notesOf(text), name, parts }))
       .catch(ignoreExpected);

@@ -3,7 +3,7 @@ import type { MailboxStatus } from '../mailbox/mailbox.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import type { RecoveryKey } from './code.ts';
 
-/** The mailbox and the code's place are not visited at the same moment. */
+/** The space's mailbox and the code's pointer mailbox are not visited at the same moment. */
 const marginMs = 3_600_000;
 
 /** Until when the server alone brings back every change, if no member opens the space again. Undefined if it does not. */
@@ -12,9 +12,9 @@ export function recoverableUntilMs(
   mailbox: MailboxStatus | undefined,
   key: RecoveryKey,
 ): number | undefined {
-  const places = locks.loaded?.pointerHosts;
-  if (mailbox?.isCurrent !== true || mailbox.isIncomplete || places?.reachOf(key) !== 'server')
+  const pointerHosts = locks.loaded?.pointerHosts;
+  if (mailbox?.isCurrent !== true || mailbox.isIncomplete || pointerHosts?.reachOf(key) !== 'server')
     return undefined;
-  const untilMs = (places.expiryMsOf(key) ?? 0) - marginMs;
+  const untilMs = (pointerHosts.expiryMsOf(key) ?? 0) - marginMs;
   return untilMs > platform.clock.wallMs() ? untilMs : undefined;
 }

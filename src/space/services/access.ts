@@ -1,6 +1,7 @@
 /**
- * The locks of an open space. Only a space with a lock needs their code, so it is loaded with the first
- * lock or note that comes, or on first use. Until then this answers for a space without a lock.
+ * `space.locks`: access control for an open space. Only a space with an access list needs that code, so it is
+ * loaded when the first access list or signaling note arrives, or on first use. Until then this class answers
+ * for an unrestricted space.
  */
 import { encodeLinkFragment } from '../../base/space-keys.ts';
 import type { Shown } from '../../replica/replica-driver.ts';
@@ -18,19 +19,19 @@ export class AccessService implements Locks, Service {
   /** Undefined until the code is loaded. */
   loaded: SpaceAccess | undefined;
   erasure: Erasure | undefined;
-  /** Fetches what waits in the mailbox, before a lock is made. */
+  /** Fetches what waits in the mailbox, before a key rotation. */
   catchUp: (() => Promise<unknown>) | undefined;
   readonly #runtime: SpaceRuntime;
   readonly #options: RuntimeOptions;
   readonly #subscribers = new Set<() => void>();
   #isOnline = false;
-  /** Settles once all news so far has been handed over. */
-  #news: Promise<unknown> | undefined;
-  /** News that came while the code did not load, in order. It concerns the next replica too. */
-  readonly #missed: ((locks: SpaceAccess) => void)[] = [];
+  /** Settles once all events so far have been handed to the loaded code. */
+  #handedOver: Promise<unknown> | undefined;
+  /** Events that arrived while the code failed to load, in order. They concern the next replica too. */
+  readonly #missed: ((access: SpaceAccess) => void)[] = [];
   #linksHeld: Promise<unknown> | undefined;
   #state: LockState | undefined;
-  /** What `#state` was derived from: the loaded locks' state, or the number of logs. */
+  /** What `#state` was derived from: the state of `loaded`, or the number of logs. */
   #input: LockState | number | undefined;
 
   /** `chunk` is needed if the device has a keyring. */
@@ -50,7 +51,7 @@ export class AccessService implements Locks, Service {
     const notifyAll = (): void => {
       for (const notify of [...this.#subscribers]) notify();
     };
-    const locks = (this.loaded = new SpaceAccessClass(credentials, {
+    const access = (this.loaded = new SpaceAccessClass(credentials, {
       driver,
       platform,
       jobs: () => runtime.jobs,
@@ -64,17 +65,17 @@ export class AccessService implements Locks, Service {
       catchUp: () => this.catchUp?.(),
       reopen: () => runtime.reopen('key-changed'),
     }));
-    this.erasure = new Erasure(runtime, locks, loadMover);
-    locks.subscribe(notifyAll);
-    if (driver.isClosed) locks.close();
-    else locks.setOnline(this.#isOnline);
+    this.erasure = new Erasure(runtime, access, loadMover);
+    access.subscribe(notifyAll);
+    if (driver.isClosed) access.close();
+    else access.setOnline(this.#isOnline);
     notifyAll();
-    return locks;
+    return access;
   }
 
   // ── For screens and programs ──────────────────────────────────────────────────────────────────────────────
 
-  /** A later lock does not list this device. */
+  /** A later access list omits this device. */
   get isRemoved(): boolean {
     return this.loaded?.state.leftOut !== undefined;
   }
@@ -87,12 +88,12 @@ export class AccessService implements Locks, Service {
     const input = this.loaded?.state ?? this.#runtime.replica.clock.size;
     if (this.#state !== undefined && input === this.#input) return this.#state;
     this.#input = input;
-    const state = typeof input === 'number' ? this.#stateWithoutLock() : input;
+    const state = typeof input === 'number' ? this.#unrestrictedState() : input;
     if (this.#state === undefined || JSON.stringify(state) !== JSON.stringify(this.#state))
       this.#state = state;
     return this.#state;
   }
-  #stateWithoutLock(): LockState {
+  #unrestrictedState(): LockState {
     const { replica, credentials, platform } = this.#runtime;
     const founder =
       credentials.secret && founderBySecret(replica, credentials.secret, platform.device.deviceKey);
@@ -148,12 +149,15 @@ export class AccessService implements Locks, Service {
 
   // ── For the runtime and other services ────────────────────────────────────────────────────────────────────
 
-  /** Once it resolves, `loaded` knows every lock that this replica has heard of or another tab has stored. */
+  /**
+   * Once it resolves, `loaded` knows every access list that this replica has received or another tab has
+   * stored.
+   */
   async current(): Promise<void> {
-    await this.#news;
+    await this.#handedOver;
     await this.reread();
   }
-  /** As `SpaceLocks.settled`. No link is proven before it resolves. */
+  /** As `SpaceAccess.settled`. No link's handshake completes before it resolves. */
   async settled(): Promise<void> {
     await this.#linksHeld;
     await this.current();
@@ -169,32 +173,32 @@ export class AccessService implements Locks, Service {
   tick(): void {
     if (this.#missed.length > 0)
       this.#runtime.jobs.poll('loading the code for locks', async () => {
-        const locks = await this.load();
-        for (const news of this.#missed.splice(0)) news(locks);
+        const access = await this.load();
+        for (const event of this.#missed.splice(0)) event(access);
       });
     this.loaded?.tick();
     this.erasure?.tick();
   }
-  /** For something that may bring news of a lock. */
+  /** Delays links for something that may bring an access list. */
   holdLinksUntil(done: Promise<unknown>): void {
     this.#linksHeld = done;
   }
-  /** As `SpaceLocks.reread`. Another tab may have stored the first keyring. */
+  /** As `SpaceAccess.reread`. Another tab may have stored the first keyring. */
   async reread(): Promise<void> {
     if (this.loaded === undefined && (await this.#runtime.platform.disk.readKeyring()) === undefined) return;
-    const locks = await this.load().catch((error: unknown) => {
+    const access = await this.load().catch((error: unknown) => {
       this.#failedToLoad(error, () => this.#rereadInBackground());
       throw error;
     });
-    await locks.reread();
+    await access.reread();
   }
 
   onEffect(effect: Shown): void {
     if (effect.type === 'lock-came' || effect.type === 'access-changed')
-      this.#handOver(locks => locks.onEffect(effect));
+      this.#handOver(access => access.onEffect(effect));
   }
   onNote(from: string, text: string): void {
-    this.#handOver(locks => locks.noteCame(from, text));
+    this.#handOver(access => access.noteCame(from, text));
   }
   onHostEvent(event: HostEvent): void {
     if (event === 'keyring') this.#rereadInBackground();
@@ -203,14 +207,14 @@ export class AccessService implements Locks, Service {
   #rereadInBackground(): void {
     void this.#runtime.jobs.attempt('reading the keyring', () => this.reread());
   }
-  #handOver(news: (locks: SpaceAccess) => void): void {
-    this.#news = this.#runtime.jobs.attempt('reading a lock', () =>
-      this.load().then(news, (error: unknown) => this.#failedToLoad(error, news)),
+  #handOver(event: (access: SpaceAccess) => void): void {
+    this.#handedOver = this.#runtime.jobs.attempt('reading a lock', () =>
+      this.load().then(event, (error: unknown) => this.#failedToLoad(error, event)),
     );
   }
-  #failedToLoad(error: unknown, news: (locks: SpaceAccess) => void): void {
+  #failedToLoad(error: unknown, event: (access: SpaceAccess) => void): void {
     const runtime = this.#runtime;
-    if (this.#options.retriesLocks === true) this.#missed.push(news);
+    if (this.#options.retriesLocks === true) this.#missed.push(event);
     else {
       // The key may be an old one by now.
       runtime.platform.network.mesh.leave();

@@ -1,10 +1,11 @@
+/** The setup and steps that tests of a space's services share, in virtual time. */
 import { expect } from 'vitest';
 import { Member } from '../../sim/year/member.ts';
 import { VirtualWorld } from '../../sim/year/world.ts';
 
 export const dayMs = 24 * 3_600_000;
 
-/** Ana, Bo and Eli have met, and the mailbox is on. Only Ana, the founder, is open. */
+/** Ana, Bo and Eli have synced, and the mailbox is on. Only Ana, the founder, is open. */
 export function inClub(
   story: (club: Record<'ana' | 'bo' | 'eli', Member>, world: VirtualWorld) => Promise<void>,
 ) {

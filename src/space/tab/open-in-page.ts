@@ -37,7 +37,7 @@ export async function openInPage(
       new MissingInBrowser('a secure context'),
       'serve this page over https, or from localhost. Over plain http, browsers withhold WebCrypto and Web Locks',
     );
-  // If the browser cannot say, it has promised nothing.
+  // If the browser does not answer, storage counts as not persistent.
   const persisted = storageManager()
     .persisted()
     .catch(() => false);
@@ -64,9 +64,9 @@ export async function openInPage(
 
 /** Records that the disk has something of the space. If a later opening finds nothing, it was lost. */
 async function markShown({ driver, spaceId }: SpaceRuntime, profiles: ProfileStore): Promise<void> {
-  const place = { lastDocument: firstPageIdOf(nobleCrypto, spaceId), name: '', documents: 0 };
+  const position = { lastDocument: firstPageIdOf(nobleCrypto, spaceId), name: '', documents: 0 };
   if (await until(driver, () => driver.replica.durableClock.size > 0))
-    await profiles.storePosition(spaceId, place);
+    await profiles.storePosition(spaceId, position);
 }
 
 async function openStorage(invitation: SpaceLink | undefined): Promise<TabStorage> {

@@ -1,7 +1,7 @@
 /**
- * What the device that set a vault up does on each visit: it gives the vault a new key after a
- * lock that ends links, and a file with what the vault lacks. Each step is noted before the next one depends on it,
- * so the device or the vault may stop anywhere (src/services/vault/SPEC.md).
+ * The keeper, the device that set a vault up. On each visit it gives the vault a new key after a key rotation
+ * that invalidates links, and a file with the changes that the vault lacks. Each step is stored before the
+ * next one depends on it, so the device or the vault may stop anywhere (src/services/vault/SPEC.md).
  */
 import { concatBytes, equalBytes, toHex } from '../../base/bytes.ts';
 import { vaultFileBytesMax } from '../../base/limits.ts';
@@ -30,7 +30,7 @@ import { Visit, VisitFailed } from './visit.ts';
 import { until, type Watched } from '../until.ts';
 
 /** How long the device's own disk may take for an entry. */
-const keptWithinMs = 30_000;
+const storedWithinMs = 30_000;
 
 /** What only this device knows. All its tabs share it, and losing it loses nothing in the vault. */
 export interface Notes {
@@ -39,7 +39,7 @@ export interface Notes {
    * member can answer in the vault's place.
    */
   readonly pending?: Uint8Array | undefined;
-  /** The key that was drawn after a lock, so that two tabs do not draw two. */
+  /** The key that was generated after a key rotation, so that two tabs do not generate two. */
   readonly drawn?: { readonly mark: string; readonly key: Uint8Array } | undefined;
   readonly receipt?: Receipt | undefined;
 }
@@ -50,7 +50,7 @@ export interface StoredSpace {
   readonly replica: Replica;
   readonly driver: Watched;
   readonly take: Take;
-  /** Whether another tab has given the device a new key since this one last looked (LOCK19). */
+  /** Whether another tab has given the device a new key since this one last checked (LOCK19). */
   readonly isKeyReplaced?: () => Promise<boolean>;
   /** The value `vault` in the root of the catalogue. */
   readonly entry: { get(): unknown; set(value: Uint8Array): void };
@@ -75,8 +75,8 @@ export function holdingOf({ keys, replica }: StoredSpace): Holding {
 }
 
 /**
- * While the lock in force keeps the link from before it: that lock, and the storage key of that link.
- * Such a lock removes nobody, so the links that people have saved must go on working (VAULT13).
+ * While the access list in force leaves the earlier link valid: that list, and the storage key of that link.
+ * Such a list removes nobody, so the links that people have saved must keep working (VAULT13).
  */
 function keptLinkOf({ replica: { gate } }: StoredSpace): { lock: Uint8Array; key: Uint8Array } | undefined {
   const [accessList, another] = gate?.access.accessLists ?? [];
@@ -90,7 +90,7 @@ export function needsNewKey(space: StoredSpace, { mark }: Entry): boolean {
   return !good.some(key => key !== undefined && markOf(nobleCrypto, key) === mark);
 }
 
-/** Whether the chain that was put last is a whole file that still lacks its lock file. */
+/** Whether the chain that was put last is a whole file that still lacks its access file. */
 export function needsAccessFile(space: StoredSpace): boolean {
   const { receipt } = space.notes.get();
   const isOurs = receipt?.mark === markOf(nobleCrypto, space.keys.storage);
@@ -107,8 +107,8 @@ export async function entryOf({ keys, entry: value }: StoredSpace): Promise<Entr
 }
 
 /**
- * Resolves with what the vault holds afterwards, or with undefined if this device keeps none. Only
- * one tab may be in here at a time. Rejects with `VisitFailed`, `KeeperStopped` or `UnreadableLog`.
+ * Resolves with what the vault holds afterwards, or with undefined if this device is not the keeper of one.
+ * Only one tab may be in here at a time. Rejects with `VisitFailed`, `KeeperStopped` or `UnreadableLog`.
  */
 export async function bringUpToDate(
   space: StoredSpace,
@@ -146,8 +146,8 @@ export async function bringUpToDate(
   const marked = found.mark === mark ? found : { ...found, mark };
   const entry = needsNewKey(space, found) ? rekeyed(found, keyUnder(mark, notes), mark) : marked;
   if (entry !== found) await storeEntry(space, entry);
-  // The vault hears of a key only when this disk has it, also if an earlier try wrote it.
-  else if (entry.former.length > 0) await kept(space);
+  // The vault is sent a key only once this disk has it, also if an earlier try wrote it.
+  else if (entry.former.length > 0) await whenStored(space);
   const isExpected = await handOver(entry, space, network, signal);
   return Visit.during(network, { ...entry, isExpected }, device, signal, async visit => {
     // The space may have stopped using it meanwhile.
@@ -191,12 +191,12 @@ async function handOver(
 async function storeEntry(space: StoredSpace, entry: Entry): Promise<void> {
   const signature = await space.device.sign(signedPartOf(space.keys.spaceId, entry));
   space.entry.set(concatBytes(encodeEntry(entry), signature));
-  await kept(space);
+  await whenStored(space);
 }
 
 /** Resolves once the disk has everything that was written here until now. */
-async function kept({ driver, replica }: StoredSpace): Promise<void> {
-  const signal = AbortSignal.timeout(keptWithinMs);
+async function whenStored({ driver, replica }: StoredSpace): Promise<void> {
+  const signal = AbortSignal.timeout(storedWithinMs);
   const isBatched = await until(driver, () => !replica.isBatching, signal);
   const written = replica.clock.get(replica.replicaId) ?? 0;
   const isStored = (): boolean => (replica.durableClock.get(replica.replicaId) ?? 0) >= written;
@@ -205,7 +205,7 @@ async function kept({ driver, replica }: StoredSpace): Promise<void> {
 
 async function fill(space: StoredSpace, visit: Visit): Promise<Listing> {
   // What was written a moment ago goes along. If this disk refuses it, the rest is needed all the more.
-  await kept(space).catch(() => undefined);
+  await whenStored(space).catch(() => undefined);
   if (needsAccessFile(space)) await putAccessFile(space, visit);
   const listing = await tidied(visit);
   const plan = planOf(listing, space.notes.get().receipt, holdingOf(space));
@@ -224,19 +224,27 @@ async function fill(space: StoredSpace, visit: Visit): Promise<Listing> {
     plan.type === 'whole',
     own,
   );
-  // Before the older chain goes, which the kept link opens by itself.
+  // Before the older chain is deleted, which the still valid link opens by itself.
   if (needsAccessFile(space)) await putAccessFile(space, visit);
   return tidied(visit);
 }
 
-/** The lock alone, sealed for the link that it keeps. With it, that link gets the key of the chain. */
+/**
+ * The access list alone, encrypted for the link that it leaves valid. With it, that link gets the key of the
+ * chain.
+ */
 async function putAccessFile(space: StoredSpace, visit: Visit): Promise<void> {
-  const kept = keptLinkOf(space);
+  const keptLink = keptLinkOf(space);
   const { files } = await visit.list();
-  if (kept === undefined || files.at(-1)?.name !== space.notes.get().receipt?.names[0]) return;
-  const backup = { spaceId: space.keys.spaceId, since: new Map(), clock: new Map(), batches: [kept.lock] };
+  if (keptLink === undefined || files.at(-1)?.name !== space.notes.get().receipt?.names[0]) return;
+  const backup = {
+    spaceId: space.keys.spaceId,
+    since: new Map(),
+    clock: new Map(),
+    batches: [keptLink.lock],
+  };
   const own = { ...holdingOf(space), clock: backup.clock };
-  await put(space, visit, await encryptBackup(nobleCrypto, kept.key, backup), false, own);
+  await put(space, visit, await encryptBackup(nobleCrypto, keptLink.key, backup), false, own);
 }
 
 async function put(

@@ -43,7 +43,7 @@ interface SpaceSchema extends DBSchema {
   packs: { key: string; value: Uint8Array };
 }
 const theSnapshot = 'latest';
-/** Beside the snapshot, where released versions never look. A table of its own would close their connections. */
+/** Beside the snapshot, where older versions never look. A table of its own would close their connections. */
 export const fencingTokenKey = 'fencing-token';
 const allStores = ['batches', 'heads', 'outbox', 'agreement', 'snapshots', 'packs'] as const;
 type Stores = StoreNames<SpaceSchema>[];
@@ -51,7 +51,7 @@ type Reading = IDBPTransaction<SpaceSchema, Stores>;
 type Writing = IDBPTransaction<SpaceSchema, Stores, 'readwrite'>;
 type Upgrading = IDBPTransaction<SpaceSchema, Stores, 'versionchange'>;
 
-/** Version 1 had bare values, 2 added records, 3 what the group writes, 4 snapshots, and 5 packs. */
+/** Version 1 had bare values, 2 added records, 3 the Raft group's rows, 4 snapshots, and 5 packs. */
 export const schemaVersion = 5;
 
 export function databaseNameOf(spaceId: SpaceId): string {
@@ -112,7 +112,7 @@ export class IndexedDbStore implements Store {
     return this.#read(async transaction => {
       const found = await findAll(transaction, firstRows);
       if (found.snapshot === undefined) return findLog(transaction);
-      take(found, await findBeyond(transaction, found.snapshot));
+      collect(found, await findBeyond(transaction, found.snapshot));
       return found;
     });
   }
@@ -125,7 +125,7 @@ export class IndexedDbStore implements Store {
         after === undefined ? findRest(transaction, allRows) : new FoundRecords(),
         findBatches(transaction, range, recordsMax),
       ]);
-      take(found, batches);
+      collect(found, batches);
       const last = batches.keys.length < recordsMax ? undefined : batches.keys.at(-1);
       return { ok: true, whole: found.batches, damaged: found.damaged, next: last && keyOf(last) };
     }).catch(() => ({ ok: false, reason: this.#connection.ended ? 'closed' : 'failed' }));
@@ -183,7 +183,7 @@ function continuesLog(head: Head, record: Uint8Array | undefined, doubtful: Read
   const found = new FoundRecords();
   if (record !== undefined) found.head(head.replicaId, bytesOf(record));
   const [stored] = found.heads;
-  // A damaged head says nothing, and is about to be replaced.
+  // A damaged head proves nothing, and is about to be replaced.
   if (stored === undefined) return record !== undefined || head.sequence === 0;
   return (
     stored.sequence === head.sequence - 1 || stored.batchId === head.batchId || doubtful.has(stored.batchId)
@@ -299,7 +299,7 @@ async function findAll(transaction: Reading, rowsOf: typeof allRows): Promise<Fo
 
 async function findLog(transaction: Reading): Promise<StoredSpace> {
   const [found, batches] = await Promise.all([findAll(transaction, allRows), findBatches(transaction)]);
-  take(found, batches);
+  collect(found, batches);
   return found.log;
 }
 
@@ -332,7 +332,7 @@ async function findBeyond(transaction: Reading, { clock }: Snapshot): Promise<Ba
   return found;
 }
 
-function take(found: FoundRecords, { keys, records }: Batches): void {
+function collect(found: FoundRecords, { keys, records }: Batches): void {
   for (const [i, key] of keys.entries()) found.batch(keyOf(key), bytesOf(records[i]));
 }
 

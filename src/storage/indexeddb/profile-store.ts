@@ -15,27 +15,27 @@ import { MissingInBrowser, storageForKeys } from './missing-in-browser.ts';
 export interface SpaceRecord {
   readonly spaceId: SpaceId;
   /**
-   * From before the first lock; a device that came later has none. Readable, since an invitation must
-   * carry it. It never changes: a tab of the first release derives the space's id from it.
+   * The secret from before the first access list; a device that joined later has none. Readable, since an
+   * invitation must carry it. It never changes: a tab of the first release derives the space's id from it.
    */
   readonly secret?: Uint8Array<ArrayBuffer>;
-  /** Missing until a lock is heard of. */
+  /** Missing until an access list is received. */
   readonly keyring?: Keyring;
   /** Milliseconds since 1970. */
   readonly openedMs: number;
   /**
-   * The space was made here, and we do not know yet that its group is founded. A device that finds
-   * this on its own space may found the group, once.
+   * The space was made here, and we do not know yet that its Raft group is founded. A device that finds this
+   * on its own space may found the group, once.
    */
   readonly founds?: boolean;
   /**
-   * What was last shown of it, for a list of spaces and for opening it again. Missing until
-   * something was shown.
+   * The last position: what was last shown of the space, for the space list and for reopening it. Missing
+   * until something was shown. The name is stored.
    */
   readonly place?: LastPositionRecord;
   /**
-   * The incarnation with which this device's logs begin. It rises each time that the browser has
-   * lost what it had kept of the space.
+   * The incarnation with which this device's logs begin. It rises each time that the browser has lost what it
+   * had stored of the space.
    */
   readonly losses?: number;
   /** The servers that the last invitation has named in its query, if any has. */
@@ -74,8 +74,8 @@ interface ProfileSchema extends DBSchema {
 
 export class ProfileStore {
   readonly #connection: Connection<ProfileSchema>;
-  /** At most one for each space: a newer place cancels the write of an older one. */
-  readonly #placeWrites = new Map<SpaceId, AbortController>();
+  /** At most one for each space: a newer position cancels the write of an older one. */
+  readonly #positionWrites = new Map<SpaceId, AbortController>();
 
   private constructor(connection: Connection<ProfileSchema>) {
     this.#connection = connection;
@@ -99,8 +99,8 @@ export class ProfileStore {
    * both end with the same pairs. Rejects with `MissingInBrowser` if the browser cannot hold any.
    */
   async deviceKeys(made?: Promise<StoredKeys>): Promise<DeviceKeys> {
-    const kept = await this.#connection.use(database => database.get('device', 'keys'));
-    if (kept) return readDeviceKeys(kept);
+    const stored = await this.#connection.use(database => database.get('device', 'keys'));
+    if (stored) return readDeviceKeys(stored);
     const fresh = await (made ?? makeDeviceKeys());
     return this.#connection.use(async database => {
       const transaction = database.transaction('device', 'readwrite', { durability: 'strict' });
@@ -161,17 +161,17 @@ export class ProfileStore {
       return keptAside().find(space => space.spaceId === spaceId)?.keyring;
     }
   }
-  /** The space is opened now. What was last shown of it stays. */
+  /** Records that the space is opened now. Its last position stays. */
   async keepSpace(space: SpaceRecord): Promise<SpaceRecord> {
     const before = await this.space(space.spaceId);
-    const kept = before === undefined ? space : { ...before, ...space };
-    const writing = this.#keep(space, before === undefined ? 'strict' : 'relaxed');
+    const stored = before === undefined ? space : { ...before, ...space };
+    const writing = this.#store(space, before === undefined ? 'strict' : 'relaxed');
     // If the space is known, only the time is new, and nobody waits for that.
     if (before === undefined) await writing;
     else writing.catch(() => undefined);
-    return kept;
+    return stored;
   }
-  async #keep(space: SpaceRecord, durability: 'strict' | 'relaxed'): Promise<void> {
+  async #store(space: SpaceRecord, durability: 'strict' | 'relaxed'): Promise<void> {
     await this.#change(space.spaceId, before => ({ ...before, ...space }), durability);
   }
   /** From now on the device knows the space, if it did not. Resolves with its record. */
@@ -189,10 +189,7 @@ export class ProfileStore {
   async beginAt(spaceId: SpaceId, incarnation: number): Promise<void> {
     await this.#change(spaceId, before => before && { ...before, losses: incarnation }, 'relaxed');
   }
-  /**
-   * What was kept of the space is gone. Resolves with the incarnation with which its logs now
-   * begin.
-   */
+  /** What was stored of the space is gone. Resolves with the incarnation with which its logs now begin. */
   async countLoss(spaceId: SpaceId): Promise<number> {
     const counted = await this.#change(
       spaceId,
@@ -210,28 +207,28 @@ export class ProfileStore {
     const losses = 2 ** 40 + (high % 2 ** 8) * 2 ** 32 + low;
     await this.#change(spaceId, before => before && { ...before, losses }, 'strict');
   }
-  async storePosition(spaceId: SpaceId, place: LastPositionRecord): Promise<void> {
+  async storePosition(spaceId: SpaceId, position: LastPositionRecord): Promise<void> {
     this.postponePosition(spaceId);
     const write = new AbortController();
-    // The first one is never postponed: without a place, a cleared space looks like a new one.
-    const signal = this.#placeWrites.has(spaceId) ? write.signal : undefined;
-    this.#placeWrites.set(spaceId, write);
+    // The first one is never postponed: without a position, a cleared space looks like a new one.
+    const signal = this.#positionWrites.has(spaceId) ? write.signal : undefined;
+    this.#positionWrites.set(spaceId, write);
     try {
-      await this.#change(spaceId, before => before && { ...before, place }, 'relaxed', signal);
+      await this.#change(spaceId, before => before && { ...before, place: position }, 'relaxed', signal);
     } catch (error) {
       if (signal?.aborted !== true) throw error;
-      if (this.#placeWrites.get(spaceId) === write) await this.storePosition(spaceId, place);
+      if (this.#positionWrites.get(spaceId) === write) await this.storePosition(spaceId, position);
     }
   }
   /**
-   * Aborts an unfinished `keepPlace`, which retries in a later task. A transaction stays open while its
+   * Aborts an unfinished `storePosition`, which retries in a later task. A transaction stays open while its
    * page is busy, and the Worker has to read the keyring in the same record for each edit (SYNC132).
    */
   postponePosition(spaceId: SpaceId): void {
-    this.#placeWrites.get(spaceId)?.abort();
+    this.#positionWrites.get(spaceId)?.abort();
   }
 
-  /** Somebody has founded its group, so nobody founds it again. */
+  /** Somebody has founded its Raft group, so nobody founds it again. */
   async founded(spaceId: SpaceId): Promise<void> {
     await this.#change(
       spaceId,

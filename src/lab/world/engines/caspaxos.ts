@@ -1,6 +1,6 @@
 /**
- * Members of CASPaxos, in its own words: a register for each place, and ballots in which the
- * device that asks does the work. A ballot is said as its round and whose it is: `2.Ana`.
+ * CASPaxos members for the Lab: a register for each place, and ballots in which the requesting device does
+ * the work. A ballot is shown as its round and its owner: `2.Ana`.
  */
 import { assertNever } from '../../../base/assert.ts';
 import { utf8 } from '../../../base/bytes.ts';
@@ -26,7 +26,7 @@ import { unread } from './on-a-log.ts';
 const ballotText = ({ round, proposer }: Ballot, nameOf: NameOf): string =>
   proposer === nobody ? 'none' : `${round}.${nameOf(proposer)}`;
 const decoder = new TextDecoder();
-/** Nobody's name: what a register has when its place was given back. */
+/** The value of a register whose place was given back. */
 const free = '';
 
 function ownerIn(value: Uint8Array | undefined): string {
@@ -87,32 +87,32 @@ class RegisterMember implements Member {
     this.#do(this.#registers.receive(from, bytes));
   }
 
-  ask(ask: Ask, told: (answer: MemberReply) => void): void {
-    if (ask.type === 'take') this.#take(ask, 0, told);
+  ask(ask: Ask, reply: (answer: MemberReply) => void): void {
+    if (ask.type === 'take') this.#take(ask, 0, reply);
     else
       this.#request({ type: 'read', key: ask.place }, read => {
-        if (!read.ok) told({ ok: false });
-        else this.#write(ask, free, read.version, () => told({ ok: true, owner: undefined }), told);
+        if (!read.ok) reply({ ok: false });
+        else this.#write(ask, free, read.version, () => reply({ ok: true, owner: undefined }), reply);
       });
   }
   /** Where the register was emptied again, its version is no longer 0. */
-  #take(ask: Ask, ifVersion: number, told: (answer: MemberReply) => void): void {
+  #take(ask: Ask, ifVersion: number, reply: (answer: MemberReply) => void): void {
     const refused = (owner: string, version: number): void => {
-      if (owner === free) this.#take(ask, version, told);
-      else told({ ok: true, owner });
+      if (owner === free) this.#take(ask, version, reply);
+      else reply({ ok: true, owner });
     };
-    this.#write(ask, ask.who, ifVersion, refused, told);
+    this.#write(ask, ask.who, ifVersion, refused, reply);
   }
   #write(
     { place, who }: Ask,
     value: string,
     ifVersion: number,
     refused: (owner: string, version: number) => void,
-    told: (answer: MemberReply) => void,
+    reply: (answer: MemberReply) => void,
   ): void {
     this.#request({ type: 'write', key: place, value: utf8(value), ifVersion }, outcome => {
-      if (!outcome.ok) told({ ok: false });
-      else if (outcome.written) told({ ok: true, owner: value === free ? undefined : who });
+      if (!outcome.ok) reply({ ok: false });
+      else if (outcome.written) reply({ ok: true, owner: value === free ? undefined : who });
       else refused(outcome.value === undefined ? free : decoder.decode(outcome.value), outcome.version);
     });
   }

@@ -1,4 +1,4 @@
-/** Notes what can be seen of a group: messages, knots, and what each member knows. */
+/** Records what can be seen of a consensus group: messages, events, and what each member knows. */
 import { nobody } from '../../../consensus/member.ts';
 import type { DeviceIndex } from '../../../recording/experiment.ts';
 import type { Knot, Knowledge, Message, Work } from '../../../recording/recording.ts';
@@ -46,7 +46,12 @@ export class Notes implements GroupWatch {
     });
   }
 
-  sent(from: DeviceIndex, to: DeviceIndex, bytes: Uint8Array, isLost: boolean): (isHeard: boolean) => void {
+  sent(
+    from: DeviceIndex,
+    to: DeviceIndex,
+    bytes: Uint8Array,
+    isLost: boolean,
+  ): (isDelivered: boolean) => void {
     const { kind, words, stands } = this.#engine.saidIn(bytes, this.#groupOf().nameOf);
     const sentMs = this.#nowMs;
     const message: Open = {
@@ -64,8 +69,8 @@ export class Notes implements GroupWatch {
       this.#stands.set(from, stands.words);
       this.marked(from, stands);
     }
-    return isHeard => {
-      if (isHeard) message.arrivedMs = this.#nowMs;
+    return isDelivered => {
+      if (isDelivered) message.arrivedMs = this.#nowMs;
       else message.isLost = true;
     };
   }
@@ -106,7 +111,7 @@ export class Notes implements GroupWatch {
       leader: leader === nobody ? undefined : group.deviceOf(leader),
       term,
       firstIndex,
-      // The same list as long as it says the same: a recording has it once.
+      // The same list as long as its content is the same, so that a recording has it once.
       entries: isSame(before, entries) ? before : entries,
       committed,
       voters: voters.flatMap(voter => group.deviceOf(voter) ?? []),
@@ -117,7 +122,7 @@ export class Notes implements GroupWatch {
   #know(device: DeviceIndex, seen: string, known: Known): void {
     const now = { ...known, device, atMs: this.#nowMs };
     this.#known.set(device, { known: now, seen });
-    // Of one moment the last counts.
+    // Of several states at one moment, the last counts.
     const last = this.knowledge.at(-1);
     if (last?.device === device && last.atMs === now.atMs) this.knowledge.pop();
     this.knowledge.push(now);

@@ -1,7 +1,7 @@
 /**
- * An act of a year: two pupils make mischief, others react, and the teacher undoes the pupils and takes that back.
- * The oracle is the screen's promise, and knows nothing of replays: each spot holds what the last person left there
- * who is not undone (WHO5, WHO12 to WHO16).
+ * An act of a year: two pupils make mischief, others react, and the teacher undoes the pupils and reverts
+ * that undo. The oracle is the screen's promise, and knows nothing of replays: each spot holds what the last
+ * person left there who is not undone (WHO5, WHO12 to WHO16).
  */
 import { assertNever } from '../../../base/assert.ts';
 import { SeededRandom } from '../../../base/random.ts';
@@ -149,7 +149,7 @@ class Mischief {
       case 'undoBoth':
         return this.#undo(this.#culprits);
       case 'takeBack':
-        return this.#takeBack();
+        return this.#revertUndo();
       default:
         assertNever(kind);
     }
@@ -253,7 +253,7 @@ class Mischief {
     must(again.length === 0, 'a second undo changes nothing', () => again.map(({ effect }) => effect).join());
   }
 
-  async #takeBack(): Promise<void> {
+  async #revertUndo(): Promise<void> {
     const undone = this.#undone.pop();
     if (undone === undefined) return;
     this.story.push('Ana takes the last undo back');

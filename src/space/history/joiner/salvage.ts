@@ -1,6 +1,7 @@
 /**
- * After a guest has given up its checkpoint (START3). Most of its edits apply to the true state as they are, on
- * every device alike. This finds the rest, and puts their words on a new page that names the checkpoint's signer.
+ * Rescues a joiner's edits after it has abandoned its checkpoint (START3). Most of them apply to the true
+ * state as they are, on every device alike. This finds the rest, and puts their text on a new page that names
+ * the checkpoint's signer.
  */
 import { type DocumentId, type ReplicaId, catalogueIdOf } from '../../../base/ids.ts';
 import { countAhead } from '../../../clocks/vector-clock.ts';
@@ -24,9 +25,9 @@ import type { UnverifiedNote } from './unverified-note.ts';
 import { TransientFailure } from '../../runtime/failures.ts';
 
 const salvageTitle = 'Edits on a wrong copy';
-/** What has not come this long after catching up with somebody is taken never to come. */
+/** What has not arrived this long after catching up with a peer is assumed never to arrive. */
 const patienceMs = 30_000;
-/** Each further tab of a device gives the one before it this long. */
+/** Each further tab of a device waits this long for the one before it. */
 const turnMs = 5000;
 
 /** Resolves once the note is gone, or the replica has closed. */
@@ -72,7 +73,7 @@ export async function salvage(context: Context, note: UnverifiedNote): Promise<v
   if (note.isFalse || lost !== '') writePage(context, note, lost, deleted);
   await until(driver, () => replica.status().keeping.type === 'kept');
 
-  // Their words are on the page now, and must not come a second time. A reader could not write that page.
+  // Their text is on the page now, and must not come a second time. A reader could not write that page.
   const packed = replica.isReader
     ? []
     : stranded.map(({ replicaId, sequence, id }) => ({ replicaId, sequence, batchId: id }));
@@ -89,27 +90,30 @@ const targetsIn = (ops: readonly TextOp[]): OpId[] =>
 /** What these batches write, and the documents do not have. */
 function lostIn(replica: Replica, batches: readonly Batch[]): string {
   const changes = batches.flatMap(batch => [...changesIn(batch, replica)]);
-  const takenBack = new Set(
+  const reverted = new Set(
     targetsIn(changes.flatMap(change => (change.type === 'text' ? change.ops : []))).map(opKey),
   );
   const lost = new Map<DocumentId, string>();
   for (const change of changes) {
     const { documentId, author } = change.carried;
     const isLost = (id: OpId): boolean =>
-      isShown(replica.text(documentId), id) === undefined && !takenBack.has(opKey(id));
-    let words = '';
-    if (change.type === 'text') words = lettersIn(change.ops, isLost);
+      isShown(replica.text(documentId), id) === undefined && !reverted.has(opKey(id));
+    let lostText = '';
+    if (change.type === 'text') lostText = lettersIn(change.ops, isLost);
     else if (
       change.type === 'document' &&
       (replica.document(documentId).version.get(author) ?? 0) < change.end
     )
-      words = stringsIn(change.batch.entries.filter(entry => entry.type === 'edit'));
-    if (words !== '') lost.set(documentId, (lost.get(documentId) ?? '') + words);
+      lostText = stringsIn(change.batch.entries.filter(entry => entry.type === 'edit'));
+    if (lostText !== '') lost.set(documentId, (lost.get(documentId) ?? '') + lostText);
   }
   return [...lost.values()].join('\n\n');
 }
 
-/** The true words of others that these batches have deleted. The checkpoint may have shown other ones in their place. */
+/**
+ * Others' real text that these batches have deleted. The checkpoint may have shown different text at those
+ * positions.
+ */
 async function deletedBy(
   reader: LogReader,
   batches: readonly Batch[],
@@ -124,18 +128,18 @@ async function deletedBy(
       ),
     );
   const left = new Set(targets.map(opKey));
-  let words = '';
-  const take = (some: readonly Placed[]): void => {
+  let lostText = '';
+  const collect = (some: readonly Placed[]): void => {
     for (const change of some.flatMap(({ batch }) => [...changesIn(batch, replica)]))
-      if (change.type === 'text') words += lettersIn(change.ops, id => left.delete(opKey(id)));
+      if (change.type === 'text') lostText += lettersIn(change.ops, id => left.delete(opKey(id)));
   };
-  for await (const some of reader.around(targets)) take(some);
+  for await (const some of reader.around(targets)) collect(some);
   // The rest is from before an erasure, in a carrier.
   for await (const some of reader.stream(0, replica.delivered.length)) {
     if (left.size === 0) break;
-    take(some);
+    collect(some);
   }
-  return words;
+  return lostText;
 }
 
 function lettersIn(ops: readonly TextOp[], isWanted: (id: OpId) => boolean): string {

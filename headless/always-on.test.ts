@@ -131,7 +131,7 @@ test(
     await expect.poll(() => memberOf(peer), poll).toBe(before);
     await expect.poll(isAlone, poll).toBe(true);
     ana.leave();
-    bo.wish('bo');
+    bo.book('bo');
     await expect.poll(() => peer.replica.group?.machine?.wish('bo')?.type, poll).toBe('confirmed');
     bo.leave();
     await peer.close();

@@ -84,7 +84,7 @@ export class AlwaysOn {
     return this.runtime.replica;
   }
   /** Batches that were delivered and are not on the disk yet. */
-  get unkept(): number {
+  get unstored(): number {
     return countAhead(this.replica.clock, this.replica.durableClock);
   }
 

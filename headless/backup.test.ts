@@ -28,7 +28,7 @@ const textOf = (peer: AlwaysOn) => peer.replica.text(pageOf(peer)).toString();
 async function write(peer: AlwaysOn, ...texts: string[]): Promise<void> {
   for (const insert of texts) {
     peer.runtime.driver.edit(pageOf(peer), [{ from: 0, to: 0, insert }]);
-    await expect.poll(() => peer.unkept === 0 && !peer.replica.isBatching, { interval: 1 }).toBe(true);
+    await expect.poll(() => peer.unstored === 0 && !peer.replica.isBatching, { interval: 1 }).toBe(true);
   }
 }
 

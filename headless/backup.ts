@@ -10,7 +10,7 @@ import type { SpaceRuntime } from '../src/space/runtime/space-runtime.ts';
 import { openBackup } from '../src/space/backup/encrypted-backup.ts';
 import { decodeBackupWithAccess } from '../src/space/backup/backup-with-access.ts';
 import { missingEntry, encryptLog } from '../src/space/backup/copy-log.ts';
-import { ingestBackup, type Taken } from '../src/space/backup/ingest-backup.ts';
+import { ingestBackup, type IngestResult } from '../src/space/backup/ingest-backup.ts';
 
 /** After this long without progress, the rest is not going to be delivered. */
 const patienceMs = 10_000;
@@ -59,7 +59,10 @@ async function replaceFile(file: string, encrypted: Uint8Array): Promise<void> {
   await rename(`${file}.new`, file);
 }
 
-export async function importFrom(file: string, { keys, replica, driver }: SpaceRuntime): Promise<Taken> {
+export async function importFrom(
+  file: string,
+  { keys, replica, driver }: SpaceRuntime,
+): Promise<IngestResult> {
   return ingestBackup(nobleCrypto, keys, await readFile(file), {
     replica,
     driver,

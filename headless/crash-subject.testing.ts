@@ -35,7 +35,7 @@ import { signEd25519 } from '../src/net/webrtc/ed25519.ts';
 import { processPlatform } from '../src/space/process/process-platform.ts';
 import { PlatformDriver } from '../src/space/runtime/platform-driver.ts';
 import { storeDisk } from '../src/space/runtime/store-disk.ts';
-import { counts, folder, plant, reach, say, seed } from './failpoints.testing.ts';
+import { counts, folder, plant, reach, report, seed } from './failpoints.testing.ts';
 
 const edits = 36;
 
@@ -50,10 +50,10 @@ class Wire {
   send(_link: string, lane: 'data' | 'control', bytes: Uint8Array) {
     this.#passes(bytes);
     const copy = bytes.slice();
-    setImmediate(() => this.other?.hear({ type: 'message', linkId: 'wire', lane, bytes: copy }));
+    setImmediate(() => this.other?.receive({ type: 'message', linkId: 'wire', lane, bytes: copy }));
     return { ok: true } as const;
   }
-  hear(event: TransportEvent): void {
+  receive(event: TransportEvent): void {
     for (const notify of this.#subscribers) notify(event);
   }
   subscribe(notify: (event: TransportEvent) => void): () => void {
@@ -76,13 +76,13 @@ function reportPromises(replica: Replica, bytes: Uint8Array): void {
   const decoded = decodeSyncMessage(bytes);
   if (!decoded.ok) throw new Error(decoded.reason);
   const message = decoded.value;
-  if (message.type === 'clock') say({ acknowledged: Object.fromEntries(message.clock) });
+  if (message.type === 'clock') report({ acknowledged: Object.fromEntries(message.clock) });
   if (message.type !== 'batches' && message.type !== 'push') return;
   for (const bytes of message.type === 'push' ? [message.batch] : message.batches) {
     const batch = decodeBatch(nobleCrypto, bytes);
     if (!batch.ok) throw new Error(batch.reason);
     const { replicaId, sequence, id } = batch.value;
-    if (replicaId === replica.replicaId) say({ sent: [replicaId, sequence, id] });
+    if (replicaId === replica.replicaId) report({ sent: [replicaId, sequence, id] });
   }
 }
 
@@ -131,7 +131,7 @@ async function main(): Promise<void> {
   const resumed = resumeReplica({ ...shared, random, session, device }, await level.resume());
   const stored = await level.load();
   const replica = resumed ?? openReplica({ ...shared, random, session, device }, stored);
-  say({
+  report({
     loaded: Object.fromEntries(replica.clock),
     ids: stored.batches.map(({ batchId }) => batchId),
     damaged: stored.damaged.length,
@@ -148,8 +148,8 @@ async function main(): Promise<void> {
   const far = await openFar(wire, random);
   driver.attachNetwork(PeerNetwork);
   driver.open({ name: 'Subject', colour: 1 });
-  wire.hear({ type: 'link-up', linkId: 'wire', replicaId: far.replica.replicaId });
-  wire.other?.hear({ type: 'link-up', linkId: 'wire', replicaId: replica.replicaId });
+  wire.receive({ type: 'link-up', linkId: 'wire', replicaId: far.replica.replicaId });
+  wire.other?.receive({ type: 'link-up', linkId: 'wire', replicaId: replica.replicaId });
   const type = (who: PlatformDriver) => {
     const at = random.below(who.replica.text(page).toString().length + 1);
     who.edit(page, [{ from: at, to: at, insert: `${String(random.below(1000))} ` }]);
@@ -177,7 +177,7 @@ async function main(): Promise<void> {
   driver.close();
   far.driver.close();
   await level.closed();
-  say({ done: counts });
+  report({ done: counts });
 }
 
 function settled(replica: Replica, far: Replica): boolean {

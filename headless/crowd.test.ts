@@ -56,7 +56,7 @@ test(
       person => person !== leader && !linked(person).includes(leader?.replica.replicaId ?? ''),
     );
     const everywhere = (isSo: (person: Person) => boolean) => () => people.every(isSo);
-    far?.wish('w');
+    far?.book('w');
     const isBooked = everywhere(({ replica }) => replica.group?.machine?.wish('w')?.type === 'confirmed');
     await expect.poll(isBooked, poll).toBe(true);
 

@@ -11,7 +11,7 @@ const [, , folder = '', action = 'none', point = '', times = '1', seed = '1', pl
 const fullFor = 3;
 
 /** Writes the whole line, even if the parent reads slowly and the pipe is full. */
-export function say(line: object): void {
+export function report(line: object): void {
   const bytes = utf8(`${JSON.stringify(line)}\n`);
   for (let at = 0; at < bytes.length;) {
     try {

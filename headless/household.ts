@@ -8,7 +8,7 @@
  */
 import { lookup } from 'node:dns/promises';
 import { networkInterfaces } from 'node:os';
-import { keepCopy, type Log } from './keeping.ts';
+import { runCopy, type Log } from './keeping.ts';
 import { readLink } from './options.ts';
 import type { Service } from './service.ts';
 import { filesMaxHint, readFilesMax } from './size.ts';
@@ -55,7 +55,7 @@ export class Household {
           name: 'Always on',
           filesBytesMax,
         };
-        copies.push(await keepCopy(options, log, () => undefined));
+        copies.push(await runCopy(options, log, () => undefined));
       }
       return household;
     } catch (error) {

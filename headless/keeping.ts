@@ -7,12 +7,12 @@ import type { AlwaysOnOptions } from './always-on.ts';
 import { StoreBusy } from '../src/space/process/level-store.ts';
 import { nodeFetch } from '../src/net/node-webrtc/node-fetch.ts';
 import { faultOf, type ServerFault } from '../src/net/webrtc/server-check.ts';
-import { Service, type News } from './service.ts';
+import { Service, type ServiceEvent } from './service.ts';
 import { plainLine } from '../src/base/plain-line.ts';
 import { errorMessage } from '../src/base/errors.ts';
 
 export interface Log {
-  readonly say: (line: string) => void;
+  readonly print: (line: string) => void;
   readonly warn: (line: string) => void;
 }
 
@@ -40,7 +40,7 @@ const quoted = (name: string): string => `"${plainLine(name.replaceAll(/[\p{Cc}\
  * Rejects with a readable message. `failed` is called if it could not restart after a duplicate of it had
  * gone, and has logged that.
  */
-export async function keepCopy(options: AlwaysOnOptions, log: Log, failed: () => void): Promise<Service> {
+export async function runCopy(options: AlwaysOnOptions, log: Log, failed: () => void): Promise<Service> {
   const service = await Service.open(options, event => {
     report(event, options, log);
     if (event.type === 'failed') failed();
@@ -49,11 +49,11 @@ export async function keepCopy(options: AlwaysOnOptions, log: Log, failed: () =>
   });
   const { replica, store, isCopy } = service.peer;
   const { dataDir } = options;
-  log.say(
+  log.print(
     `Peerloom's always-on copy ${replica.replicaId.slice(0, 8)} is running. It keeps its copy in ${dataDir}.`,
   );
   if (store.putAside > 0)
-    log.say(
+    log.print(
       'It couldn’t read some of its data, and has moved that aside. It gets everything again from others.',
     );
   if (isCopy)
@@ -69,7 +69,11 @@ export function openFailure(error: unknown, dataDir: string): string {
     : `Could not open ${dataDir}: ${errorMessage(error)}`;
 }
 
-function report(event: News, { dataDir, signalingUrls }: AlwaysOnOptions, { say, warn }: Log): void {
+function report(
+  event: ServiceEvent,
+  { dataDir, signalingUrls }: AlwaysOnOptions,
+  { print: say, warn }: Log,
+): void {
   switch (event.type) {
     case 'copied':
       warn(

@@ -33,8 +33,7 @@ async function run(options: PeerOptions | VaultOptions): Promise<void> {
     return;
   }
   try {
-    if ('bytesMax' in options)
-      await (await import('./vault-command.ts')).runVault(options, { say: print, warn });
+    if ('bytesMax' in options) await (await import('./vault-command.ts')).runVault(options, { print, warn });
     else await (options.file === undefined ? serve(options) : withFile(options, options.file));
   } catch (error) {
     fail(errorMessage(error));
@@ -44,16 +43,17 @@ async function run(options: PeerOptions | VaultOptions): Promise<void> {
 // Code that needs native packages is loaded only once they are known to be there.
 
 async function serve(options: PeerOptions): Promise<void> {
-  const { keepCopy } = await import('./keeping.ts');
+  const { runCopy } = await import('./keeping.ts');
   const { serveVitals } = await import('./vitals.ts');
   const { endNodeWebRtc } = await import('../src/net/node-webrtc/node-platform.ts');
-  const service = await keepCopy(options, { say: print, warn }, () => process.exit(1));
+  const service = await runCopy(options, { print, warn }, () => process.exit(1));
   let vitals: Awaited<ReturnType<typeof serveVitals>> | undefined;
   const close = async (): Promise<void> => {
     await vitals?.close();
     await service.close().catch((error: unknown) => fail(errorMessage(error)));
     await endNodeWebRtc();
-    if (service.peer.unkept > 0) fail(`${service.peer.unkept} batches could not be kept; others have them.`);
+    if (service.peer.unstored > 0)
+      fail(`${service.peer.unstored} batches could not be kept; others have them.`);
     process.exit();
   };
   let closing: Promise<void> | undefined;

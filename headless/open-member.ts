@@ -31,7 +31,7 @@ export interface MemberLocation {
   readonly store: Store & PackReader;
   readonly shown: (effect: Shown) => void;
   /** Whether the replica receives an event of the mesh. */
-  readonly hears?: (event: TransportEvent) => boolean;
+  readonly receives?: (event: TransportEvent) => boolean;
 }
 
 export async function openMember({
@@ -40,7 +40,7 @@ export async function openMember({
   seed,
   store,
   shown,
-  hears = () => true,
+  receives: hears = () => true,
 }: MemberLocation): Promise<OpenMember> {
   const device = webDevice(await newDevice());
   const filtered = new (class extends RenewableMesh {
@@ -55,7 +55,7 @@ export async function openMember({
     ...{ ...processPlatform(), device, network, commits: {} },
     random: new SeededRandom(`member ${String(seed)}`),
     disk: storeDisk(store, device),
-    load: { locks: () => Promise.resolve(locks), files: noFolder, mailbox: noFolder },
+    load: { access: () => Promise.resolve(locks), files: noFolder, mailbox: noFolder },
   };
   const credentials = { spaceId: spaceIdOf({ secret }), secret };
   const initial = {

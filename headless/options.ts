@@ -27,7 +27,7 @@ changes from it. Anyone who can read the link can read the space, so keep the li
 
 peerloom-peer --vault --link URL --data DIR [options]
 
-Keeps sealed files of a space that it can't read. Take the keep link from Settings, Advanced, Vault; it counts the first time only.
+Keeps encrypted files of a space that it can't read. Take the keep link from Settings, Advanced, Vault; it counts the first time only.
 
   --vault-max SIZE  keep at most this much, such as 500MB; 2GB by default
   --signaling URL, --vitals PORT   as above`;

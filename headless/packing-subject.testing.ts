@@ -19,7 +19,7 @@ import { until } from '../src/space/until.ts';
 import { webDevice } from '../src/space/web/device.ts';
 import { isSigned } from '../src/sync/batch.ts';
 import { nobleCrypto } from '../src/base/crypto.ts';
-import { counts, folder, point, reach, say } from './failpoints.testing.ts';
+import { counts, folder, point, reach, report } from './failpoints.testing.ts';
 
 const unused = (): never => {
   throw new Error('this device is alone');
@@ -35,10 +35,10 @@ const platform: Platform = {
   clock: { monotonicMs: () => 50 * performance.now(), wallMs: () => Date.now() },
   device,
   disk: { ...storeDisk(store, device), longLogBatches: 4 },
-  load: { locks: unused, files: unused, mailbox: unused },
+  load: { access: unused, files: unused, mailbox: unused },
   network: {
     mesh: new RenewableMesh(system),
-    canMeet: false,
+    canConnect: false,
     servers: { urls: [], random: system.random, openSocket: unused },
     linkOf: fragment => fragment,
     enter: () => undefined,
@@ -62,7 +62,7 @@ const history = await runtime.history();
 const ids = (await storedBatches({ driver, replica }))
   .filter(batch => history.isCompacted || isSigned(batch))
   .map(({ id }) => id);
-say({
+report({
   loaded,
   ids,
   damaged: stored.damaged.length + history.lostCount,
@@ -73,10 +73,10 @@ say({
 for (let key = 0; key < 36; key++) {
   driver.edit(firstPageIdOf(nobleCrypto, runtime.spaceId), [{ from: 0, to: 0, insert: 'a' }]);
   await until(driver, () => replica.status().whole);
-  say({ sent: [replica.replicaId, replica.delivered.length - 1, replica.ownEnd] });
+  report({ sent: [replica.replicaId, replica.delivered.length - 1, replica.ownEnd] });
 }
 await until(driver, () => replica.delivered.length - history.log.directory.firstLoose(replica.replicaId) < 4);
 if (point.startsWith('commit.compact')) await history.compact();
 await runtime.close();
 await store.closed();
-say({ done: counts });
+report({ done: counts });

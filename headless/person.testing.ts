@@ -71,7 +71,7 @@ export class Person {
     );
   }
   /** Offers a boat, and books it once the Raft group has agreed on that. */
-  wish(requestId: string): void {
+  book(requestId: string): void {
     const command = { type: 'book', wish: requestId, resource: 'boat', place: 1 } as const;
     this.#answered.set(1, () => this.#runtime.driver.withRaftGroup(group => group.request(command, 2)));
     this.#runtime.driver.withRaftGroup(group =>

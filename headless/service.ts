@@ -18,7 +18,7 @@ const goneForMs = 3000;
  */
 const unreachedTicks = 120;
 
-export type News =
+export type ServiceEvent =
   | { readonly type: 'copied' | 'alone-again' | 'renamed' | 'new-lock' | 'erased' }
   /** An access list omits this device, or is an offer that nobody here can answer. */
   | { readonly type: 'left-out' | 'left-behind' | 'offer'; readonly name: string }
@@ -42,7 +42,7 @@ const reopenings = {
 
 export class Service {
   readonly peer: AlwaysOn;
-  readonly #notify: (event: News) => void;
+  readonly #notify: (event: ServiceEvent) => void;
   #copySeenMs: number | undefined;
   #ticksUnreached = 0;
   #notStored = '';
@@ -50,7 +50,7 @@ export class Service {
   /** The last change of access that it has reported. */
   #reportedAccess = '';
 
-  private constructor(peer: AlwaysOn, notify: (event: News) => void) {
+  private constructor(peer: AlwaysOn, notify: (event: ServiceEvent) => void) {
     this.peer = peer;
     this.#notify = notify;
     peer.runtime.use({
@@ -64,7 +64,7 @@ export class Service {
   }
 
   /** Rejects as `AlwaysOn.open` does. */
-  static async open(options: AlwaysOnOptions, notify: (event: News) => void): Promise<Service> {
+  static async open(options: AlwaysOnOptions, notify: (event: ServiceEvent) => void): Promise<Service> {
     const peer = await AlwaysOn.open(options, {
       attach: (_previous, reason) => {
         const type = reopenings[reason];

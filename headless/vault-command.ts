@@ -8,7 +8,7 @@ import type { Listing } from '../src/services/vault/messages.ts';
 import { bytesIn } from '../src/services/vault/plan.ts';
 import type { Log } from './keeping.ts';
 import type { VaultOptions } from './vault-options.ts';
-import { Vault, VaultRefused, type VaultNews } from './vault.ts';
+import { Vault, VaultRefused, type VaultEvent } from './vault.ts';
 import { metric, serveReports, type Reports } from './vitals.ts';
 import { errorMessage } from '../src/base/errors.ts';
 
@@ -16,14 +16,14 @@ import { errorMessage } from '../src/base/errors.ts';
 const pollEveryMs = 15_000;
 
 /** Rejects with a readable message. */
-export async function runVault(options: VaultOptions, { say, warn }: Log): Promise<void> {
+export async function runVault(options: VaultOptions, { print: say, warn }: Log): Promise<void> {
   const { dataDir, vitalsPort } = options;
   const report = (): void => {
     say(holdingSentence(vault.listing));
     if (damagedIn(vault.listing) > 0)
       warn('A file on this disk is damaged. The device that set up the vault replaces it at its next visit.');
   };
-  const onEvent = (event: VaultNews): void => {
+  const onEvent = (event: VaultEvent): void => {
     if (event.type === 'refused')
       warn(`It can’t take more: ${troubleOf(event, options)}. What it has stays.`);
     else if (event.type === 'changed') report();

@@ -42,7 +42,7 @@ export interface VaultState {
 interface StoredFile extends VaultFile {
   readonly number: number;
   readonly path: string;
-  readonly keptMs: number;
+  readonly storedMs: number;
   readonly changedMs: number;
   readonly checkedMs: number;
   readonly isDamaged: boolean;
@@ -66,7 +66,7 @@ export class VaultFolder {
     const text = await readFile(join(this.#folder, 'vault.json'), 'utf8').catch(unlessMissing);
     return text === undefined ? undefined : parseChecksummedJson(text);
   }
-  async keepState(state: VaultState): Promise<void> {
+  async storeState(state: VaultState): Promise<void> {
     const file = join(this.#folder, 'vault.json');
     await mkdir(this.#files, { recursive: true, mode: 0o700 });
     const text = checksummedJson(JSON.stringify(state, undefined, 2));
@@ -77,7 +77,7 @@ export class VaultFolder {
 
   /** As of the last `scan`. */
   get files(): ListedFile[] {
-    return this.#stored.map(({ name, isWhole, bytes, isDamaged, keptMs }) => {
+    return this.#stored.map(({ name, isWhole, bytes, isDamaged, storedMs: keptMs }) => {
       return { name, isWhole, bytes, isDamaged, ageMs: Math.max(0, Math.round(Date.now() - keptMs)) };
     });
   }
@@ -104,7 +104,7 @@ export class VaultFolder {
           ...{ name, path, number: Number(number), isWhole: kind === 'whole' },
           ...{
             bytes: Math.min(stats.size, vaultFileBytesMax),
-            keptMs: stats.mtimeMs,
+            storedMs: stats.mtimeMs,
             changedMs: stats.ctimeMs,
           },
           ...{ checkedMs: performance.now(), isDamaged: (await hashOf(path)) !== name },

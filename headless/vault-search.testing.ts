@@ -14,7 +14,7 @@ export interface Known {
 }
 
 /** Twelve letters each, which occur nowhere by chance. */
-export const drawWords = (count: number): string[] =>
+export const randomWords = (count: number): string[] =>
   Array.from({ length: count }, () => String.fromCharCode(...randomBytes(12).map(byte => 97 + (byte % 26))));
 
 const signatureBytes = 64;

@@ -20,7 +20,7 @@ import { encodeLinkFragment } from '../src/base/space-keys.ts';
 import { endNodeWebRtc } from '../src/net/node-webrtc/node-platform.ts';
 import { Mesh } from '../src/net/webrtc/mesh.ts';
 import { asVisitor } from '../src/space/vault/fetch.ts';
-import { bringUpToDate, drawKey, entryOf } from '../src/space/vault/keeper.ts';
+import { bringUpToDate, generateKey, entryOf } from '../src/space/vault/keeper.ts';
 import { nobody } from '../src/space/vault/room.ts';
 import { Visit } from '../src/space/vault/visit.ts';
 import { encodeEntry, signedPartOf } from '../src/services/vault/entry.ts';
@@ -176,7 +176,7 @@ test.concurrent(
     await asVisitor(ana.network, { key: ana.firstKey }, never, async visit => {
       await expect(visit.put(file, bytes)).rejects.toMatchObject(failure('not-owner'));
       await expect(visit.drop(vault.listing.files[0]!.name)).rejects.toMatchObject(failure('not-owner'));
-      await expect(visit.rekey(drawKey())).rejects.toMatchObject(failure('not-owner'));
+      await expect(visit.rekey(generateKey())).rejects.toMatchObject(failure('not-owner'));
     });
     await Visit.during(ana.network, { key: ana.firstKey }, ana.device, never, visit =>
       expect(visit.put(file, randomBytes(100))).rejects.toMatchObject(failure('wrong-name')),
@@ -218,7 +218,7 @@ test.concurrent(
     for (const isLocked of [false, true]) {
       acknowledged = ana.text;
       await ana.write('More. ');
-      if (isLocked) ana.lock();
+      if (isLocked) ana.rotateKey();
       await ana.bringUpToDate();
     }
     keys.push(ana.keys);
@@ -292,7 +292,7 @@ test.concurrent(
     expect(ana.entry).toBeUndefined();
     closedAfterwards(await ana.startVault(newFolder()));
     await ana.bringUpToDate();
-    const entry = { ...(await entryOf(ana.space))!, key: drawKey() };
+    const entry = { ...(await entryOf(ana.space))!, key: generateKey() };
     const signature = await (await nobody()).sign(signedPartOf(ana.keys.spaceId, entry));
     ana.entry = concatBytes(encodeEntry(entry), signature);
     expect(await entryOf(ana.space)).toBeUndefined();
@@ -306,12 +306,12 @@ test.concurrent(
   async () => {
     const { ana, vault, dataDir } = await filled();
     await vault.close();
-    ana.lock();
+    ana.rotateKey();
     await expect(ana.bringUpToDate()).rejects.toMatchObject(failure('away'));
     const elis = newFolder();
     const impostor = closedAfterwards(await ana.startVault(elis));
     const again = closedAfterwards(await ana.startVault(dataDir));
-    ana.lock();
+    ana.rotateKey();
     await ana.bringUpToDate();
     const { key, former } = (await entryOf(ana.space))!;
     expect([keyIn(dataDir), former, keyIn(elis)]).toEqual([key, [], ana.firstKey]);
@@ -338,7 +338,7 @@ test.concurrent(
       point === 'link.written' && isFull ? diskFull() : Promise.resolve(),
     );
     const first = ana.entry;
-    ana.lock();
+    ana.rotateKey();
     // The space has the new key, and the vault has not.
     isFull = true;
     await expect(ana.bringUpToDate()).rejects.toMatchObject(failure('disk-full'));
@@ -376,9 +376,9 @@ test.concurrent(
 );
 
 test.concurrent('[PEER7] each kind of link is refused where the other belongs, and no refusal repeats it', async () => {
-  const fragment = encodeLinkFragment(drawKey());
+  const fragment = encodeLinkFragment(generateKey());
   const space = `https://x/s#${fragment}`;
-  const keep = `https://x/s#${encodeKeepFragment({ key: drawKey(), owner: (await nobody()).deviceKey })}`;
+  const keep = `https://x/s#${encodeKeepFragment({ key: generateKey(), owner: (await nobody()).deviceKey })}`;
   const read = (...args: string[]) => readVaultOptions(['--vault', '--data', 'here', ...args], {});
   expect(read('--link', keep, '--vault-max', '1.5GB')).toMatchObject({
     value: { link: keep, bytesMax: 1.5e9 },

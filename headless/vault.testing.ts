@@ -7,7 +7,7 @@ import { spaceKeysOf, type SpaceKeys } from '../src/base/space-keys.ts';
 import { covers } from '../src/clocks/vector-clock.ts';
 import { ingestBackup } from '../src/space/backup/ingest-backup.ts';
 import { asVisitor, fetchFiles, type Fetched } from '../src/space/vault/fetch.ts';
-import { bringUpToDate, drawKey, type StoredSpace, type Notes } from '../src/space/vault/keeper.ts';
+import { bringUpToDate, generateKey, type StoredSpace, type Notes } from '../src/space/vault/keeper.ts';
 import { nobody, type Network, type Signer } from '../src/space/vault/room.ts';
 import { MemoryStore } from '../src/storage/memory-store.ts';
 import { nobleCrypto } from '../src/base/crypto.ts';
@@ -15,8 +15,8 @@ import { encodeKeepFragment } from '../src/services/vault/link.ts';
 import type { Listing } from '../src/services/vault/messages.ts';
 import { openMember, type OpenMember } from './open-member.ts';
 import type { VaultReach } from './vault-folder.ts';
-import { diskOf, drawWords, Search } from './vault-search.testing.ts';
-import { nodeNetwork, Vault, type VaultNews } from './vault.ts';
+import { diskOf, randomWords, Search } from './vault-search.testing.ts';
+import { nodeNetwork, Vault, type VaultEvent } from './vault.ts';
 
 export const never = new AbortController().signal;
 
@@ -25,7 +25,7 @@ export class Laptop {
   readonly secret: Uint8Array;
   readonly network: Network;
   /** The key with which it sets up a vault. */
-  readonly firstKey = drawKey();
+  readonly firstKey = generateKey();
   device: Signer;
   keys: SpaceKeys;
   entry: Uint8Array | undefined;
@@ -40,7 +40,7 @@ export class Laptop {
     this.#member = member;
   }
 
-  static async open(signalingUrl: string, secret = drawKey()): Promise<Laptop> {
+  static async open(signalingUrl: string, secret = generateKey()): Promise<Laptop> {
     const member = await openMember({
       secret,
       signalingUrl,
@@ -75,8 +75,8 @@ export class Laptop {
       await new Promise(resolve => setTimeout(resolve, 5));
   }
   /** To a vault, a key rotation is only another storage key. */
-  lock(): void {
-    this.keys = { ...this.keys, storage: drawKey() };
+  rotateKey(): void {
+    this.keys = { ...this.keys, storage: generateKey() };
   }
 
   /** Resolves once the server has the vault in its room. */
@@ -84,7 +84,7 @@ export class Laptop {
     dataDir: string,
     bytesMax = 1e9,
     reach?: VaultReach,
-  ): Promise<Vault & { news: VaultNews[] }> {
+  ): Promise<Vault & { news: VaultEvent[] }> {
     const link = `http://localhost/s#${encodeKeepFragment({ key: this.firstKey, owner: this.device.deviceKey })}`;
     const options = {
       link,
@@ -93,7 +93,7 @@ export class Laptop {
       signalingUrls: this.network.signalingUrls,
       vitalsPort: undefined,
     };
-    const news: VaultNews[] = [];
+    const news: VaultEvent[] = [];
     const vault = await Vault.open(options, one => news.push(one), reach);
     while (vault.signaling !== 'connected') await new Promise(resolve => setTimeout(resolve, 5));
     return Object.assign(vault, { news });
@@ -116,7 +116,7 @@ export class Laptop {
 export async function leaksOnDisk(signalingUrl: string, dataDir: string) {
   const ana = await Laptop.open(signalingUrl);
   const vault = await ana.startVault(dataDir);
-  const words = drawWords(1000);
+  const words = randomWords(1000);
   try {
     for (const half of [words.slice(0, 500), words.slice(500)]) {
       await ana.write(half.join(' '));

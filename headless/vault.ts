@@ -35,7 +35,7 @@ const silentForMs = 5 * 60_000;
 /** The last answer in a room has this long to leave. */
 const farewellMs = 1000;
 
-export type VaultNews =
+export type VaultEvent =
   | { readonly type: 'changed' | 'rekeyed' }
   /** A file or a key was refused. */
   | {
@@ -61,7 +61,7 @@ interface Parts {
   readonly device: Signer;
   readonly network: Network;
   readonly bytesMax: number;
-  readonly tell: (event: VaultNews) => void;
+  readonly notify: (event: VaultEvent) => void;
 }
 
 interface Visitor {
@@ -75,7 +75,7 @@ export class Vault {
   readonly ignoresLink: boolean;
   signaling: SignalingState = 'connecting';
   /** Why the last file or key was refused; undefined once one was accepted. */
-  trouble: Extract<VaultNews, { type: 'refused' }> | undefined;
+  trouble: Extract<VaultEvent, { type: 'refused' }> | undefined;
   readonly #parts: Parts;
   readonly #rooms = new Set<Room>();
   #state: VaultState;
@@ -92,7 +92,7 @@ export class Vault {
   }
 
   /** Rejects with `VaultRefused`, or with the system's error if the folder cannot be used. */
-  static async open(options: VaultOptions, tell: Parts['tell'], reach?: VaultReach): Promise<Vault> {
+  static async open(options: VaultOptions, tell: Parts['notify'], reach?: VaultReach): Promise<Vault> {
     const { dataDir, bytesMax, link: given } = options;
     const folder = new VaultFolder(dataDir, reach);
     if (existsSync(join(dataDir, 'spaces')))
@@ -112,7 +112,7 @@ export class Vault {
       const device = { deviceKey, sign: (message: Uint8Array) => signEd25519(signingKey, message) };
       await folder.abandon();
       await folder.scan();
-      const parts = { folder, guard, device, network, bytesMax, tell };
+      const parts = { folder, guard, device, network, bytesMax, notify: tell };
       const vault = new Vault(parts, state, link, given !== undefined && !isOwn);
       await vault.#enter();
       return vault;
@@ -203,7 +203,7 @@ export class Vault {
   }
 
   async #carryOut(request: Request, visitor: Visitor): Promise<Answer> {
-    const { folder, tell } = this.#parts;
+    const { folder, notify: tell } = this.#parts;
     switch (request.type) {
       case 'list':
         return { type: 'listing', ...this.listing };
@@ -235,7 +235,7 @@ export class Vault {
 
   /** Reports it if the disk's contents have changed. */
   async #scan(): Promise<void> {
-    const { folder, tell } = this.#parts;
+    const { folder, notify: tell } = this.#parts;
     const seen = (): string =>
       folder.files.map(({ name, isDamaged }) => `${name} ${String(isDamaged)}`).join();
     const before = seen();
@@ -248,14 +248,14 @@ export class Vault {
     const address = new URL(this.#state.link);
     address.hash = encodeKeepFragment(link);
     const state = { ...this.#state, link: address.href };
-    await this.#parts.folder.keepState(state);
+    await this.#parts.folder.storeState(state);
     [this.#state, this.#link, this.trouble] = [state, link, undefined];
     for (const room of this.#rooms)
       setTimeout(() => {
         if (this.#rooms.delete(room)) room.close();
       }, farewellMs).unref();
     await this.#enter();
-    this.#parts.tell({ type: 'rekeyed' });
+    this.#parts.notify({ type: 'rekeyed' });
   }
 
   #failed(error: unknown): 'disk-full' | 'disk-failed' {
@@ -269,7 +269,7 @@ export class Vault {
     return reason;
   }
   #troubled(trouble: NonNullable<Vault['trouble']>): void {
-    if (this.trouble?.reason !== trouble.reason) this.#parts.tell(trouble);
+    if (this.trouble?.reason !== trouble.reason) this.#parts.notify(trouble);
     this.trouble = trouble;
   }
 }
@@ -305,6 +305,6 @@ async function stateOf(folder: VaultFolder, { link: given = '', dataDir }: Vault
     throw new VaultRefused(
       `${join(dataDir, 'vault.json')} is damaged, or from a newer version. Delete that file, and start the vault with the present keep link.`,
     );
-  if (stored === undefined) await folder.keepState(state);
+  if (stored === undefined) await folder.storeState(state);
   return { state, link };
 }

@@ -67,7 +67,7 @@ function healthOf({ peer, isCopied }: Service) {
     keeping: keeping.type === 'not-kept' ? keeping.reason : keeping.type,
     signaling,
     connected,
-    unkept: peer.unkept,
+    unkept: peer.unstored,
   };
 }
 

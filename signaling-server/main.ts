@@ -197,7 +197,7 @@ async function keepSpaces(
     const { Household } = await import('../headless/household.ts');
     for (let tries = 0; ; tries++) {
       try {
-        return await Household.open({ links, dataDir, filesMax, server, log: { say: print, warn } });
+        return await Household.open({ links, dataDir, filesMax, server, log: { print, warn } });
       } catch (error) {
         if (!isDiskFull(error)) throw error;
         if (tries === 0) warn(`--keep: the disk of ${dataDir} is full. The copy starts once there is room.`);

@@ -158,5 +158,5 @@ export function generate(
     if (due.length >= packBatchesMax) cut();
   }
   while (due.length > 0) cut();
-  return { packs, text: typists[0]?.documents.said(page) ?? '' };
+  return { packs, text: typists[0]?.documents.contentsOf(page) ?? '' };
 }

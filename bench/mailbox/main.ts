@@ -28,7 +28,7 @@ import { timeGuests } from './guests.ts';
 import {
   idleHour,
   linkedMembers,
-  openingAfterLocks,
+  openingAfterRotations,
   pastWriters,
   waitingMs,
 } from '../../src/sim/mailbox/costs.ts';
@@ -97,7 +97,7 @@ addCost('an idle tab after 300 writers', 'requests an hour', 'count', idle.reque
 const past = await pastWriters(2000);
 addCost('2,000 past writers', 'who did not fit', 'count', 2000 - past.stored, 0);
 addCost('2,000 past writers', 'parts', 'count', past.parts);
-const opening = await openingAfterLocks(30);
+const opening = await openingAfterRotations(30);
 addCost('opening after 30 locks', 'requests', 'count', opening.requests, 12);
 addCost('opening after 30 locks', 'traffic', 'bytes', opening.bytes);
 addCost('8 linked members', 'edits downloaded again', 'bytes', (await linkedMembers(8)).partBytes, 0);

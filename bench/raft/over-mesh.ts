@@ -75,7 +75,8 @@ async function openVoter(
     shown: effect => {
       if (effect.type === 'group') voter.told?.(effect.told);
     },
-    hears: event => event.type !== 'message' || (event.bytes[0] !== askCode && event.bytes[0] !== echoCode),
+    receives: event =>
+      event.type !== 'message' || (event.bytes[0] !== askCode && event.bytes[0] !== echoCode),
   });
   const voter: Voter = { ...member, linkIds, told: undefined, echoed: undefined };
   const { mesh } = member;

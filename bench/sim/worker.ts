@@ -3,7 +3,7 @@
  * says what that took; then what that world's batches take by themselves (floor.ts).
  */
 import process from 'node:process';
-import { play } from '../../src/sim/sync/play.ts';
+import { runPlan } from '../../src/sim/sync/play.ts';
 import { scenarioOf } from '../../src/sim/sync/scenarios.ts';
 import { batchesOf, takenInMs } from './floor.ts';
 import { errorMessage } from '../../src/base/errors.ts';
@@ -20,7 +20,7 @@ function played(seed: string, forSeconds: number) {
   const healing = () => {
     used = process.cpuUsage(before);
   };
-  const outcome = play(plan, { healing });
+  const outcome = runPlan(plan, { healing });
   return { plan, outcome, cpuMs: (used.user + used.system) / 1000 };
 }
 

@@ -329,7 +329,7 @@ test('Import attaches what it cannot read, Export includes it, and a backup hold
 
   const bo = await open(browser, link, 'Bo');
   await bo.page.evaluate(
-    bytes => globalThis.peerloom?.session.storage.take(new Blob([new Uint8Array(bytes)])),
+    bytes => globalThis.peerloom?.session.storage.importFile(new Blob([new Uint8Array(bytes)])),
     [...backup],
   );
   await bo.loaded();

@@ -46,7 +46,7 @@ export class Phone {
     setInterval(() => {
       const { asks } = lecture;
       if (asks !== undefined) lecture.sit(asks, row);
-      lecture.look();
+      lecture.update();
     }, lookEveryMs);
   }
 
@@ -62,7 +62,7 @@ export class Phone {
       signalingUrl: `ws://127.0.0.1:${String(port)}${signalingPath}`,
       store: new MemoryStore(),
       shown: () => undefined,
-      hears: event => {
+      receives: event => {
         for (const notify of listeners) notify(event);
         return true;
       },
@@ -92,8 +92,8 @@ export class Phone {
     const lecture = new Lecture({
       nowMs: () => performance.now(),
       states: () => readLectureStates(lectureFieldsOf(replica)),
-      say: word => driver.setPresenceField(lectureField, word),
-      keepTo: company => {
+      announce: word => driver.setPresenceField(lectureField, word),
+      restrictTo: company => {
         for (const switched of levers.keepTo(company)) driver.step({ type: 'link-switched', ...switched });
       },
     });

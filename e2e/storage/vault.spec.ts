@@ -13,7 +13,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser, BrowserContext, Locator } from '@playwright/test';
-import { diskOf, drawWords, memoryOf, Search } from '../../headless/vault-search.testing.ts';
+import { diskOf, randomWords, memoryOf, Search } from '../../headless/vault-search.testing.ts';
 import type { AppServer } from '../support/server.ts';
 import { expect, test } from '../support/test.ts';
 import { PeerProcess } from './vault-process.ts';
@@ -163,7 +163,7 @@ test(
   { tag: '@slow' },
   async ({ browser, server }) => {
     test.skip(process.platform !== 'linux', 'only Linux shows the memory of a process');
-    const words = drawWords(1000);
+    const words = randomWords(1000);
     const { ana, vault, peer, spaceLink } = await setUp(server, browser, words.slice(0, 500).join(' '));
     const copyDir = join(root, 'copy');
     const copy = start('--link', spaceLink, '--data', copyDir);
@@ -270,7 +270,7 @@ test(
       const { ana, vault, peer, keepLink } = await setUp(server, browser);
       const { bfree, bsize } = statfsSync(root);
       writeFileSync(join(root, 'filler'), new Uint8Array(bfree * bsize));
-      await write(ana, ` ${drawWords(2000).join(' ')}`);
+      await write(ana, ` ${randomWords(2000).join(' ')}`);
       await press(vault, 'Bring up to date');
       await expect(vault).toContainText('The vault’s disk is full.');
       await peer.says('It can’t take more: the disk is full.');

@@ -32,7 +32,7 @@ interface Session {
   readonly connection: NatsConnection;
   readonly subscriptions: Map<string, { unsubscribe(): void }>;
   /** Any message counts: in a busy process the answer to a round trip waits behind thousands. */
-  isHeard: boolean;
+  hasReceived: boolean;
   sentBytes: number;
   /** Up to where a round trip was begun, and up to where one has ended. */
   askedBytes: number;
@@ -136,7 +136,7 @@ export class Bus {
     const session = {
       connection,
       subscriptions: new Map(),
-      isHeard: true,
+      hasReceived: true,
       sentBytes: 0,
       askedBytes: 0,
       confirmedBytes: 0,
@@ -155,8 +155,8 @@ export class Bus {
   #watch(session: Session): Promise<string> {
     return new Promise(resolve => {
       const timer = setInterval(() => {
-        if (!session.isHeard) end('no answer');
-        session.isHeard = false;
+        if (!session.hasReceived) end('no answer');
+        session.hasReceived = false;
         void confirm(session);
       }, this.#options.limits.busSilenceMs).unref();
       const end = (reason: string): void => {
@@ -187,7 +187,7 @@ export class Bus {
     const subscription = session.connection.subscribe(subject, {
       callback: (error, message) => {
         if (error !== null || this.#session !== session) return;
-        session.isHeard = true;
+        session.hasReceived = true;
         this.#options.metrics.add('natsReceived');
         listener(message.string());
       },
@@ -210,7 +210,7 @@ async function confirm(session: Session): Promise<boolean> {
   } catch {
     return false;
   }
-  session.isHeard = true;
+  session.hasReceived = true;
   session.confirmedBytes = upTo;
   return true;
 }

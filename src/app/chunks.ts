@@ -113,7 +113,7 @@ export const load = {
 
 /** Each is in the chunk of the feature that uses it. */
 export const adapters: LazyAdapters = {
-  locks: load.spaceAccess,
+  access: load.spaceAccess,
   files: async spaceId => (await load.attachments()).tabFileEngine(spaceId),
   mailbox: async spaceId => (await load.mailbox()).tabMailbox(spaceId),
 };

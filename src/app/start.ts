@@ -3,7 +3,7 @@
  * cannot. Once the first page shows, the session joins the space's Raft group (runtime/local-raft-group.ts).
  */
 import { MissingInBrowser, storageForKeys } from '../storage/indexeddb/missing-in-browser.ts';
-import { keptAside } from '../storage/indexeddb/spaces-aside.ts';
+import { storedAside } from '../storage/indexeddb/spaces-aside.ts';
 import type { Arrival } from './runtime/arrival.ts';
 import { afterOpening, lineIsFree, load, postponeExtras, whenLoaded } from './chunks.ts';
 import { invitationHere, stayHere } from './sharing/invitation.ts';
@@ -25,7 +25,7 @@ let logLength = (): number => 0;
 
 /** Goes to the person's own spaces, away from what this tab was opened with. */
 const own = () => ({
-  label: keptAside().length > 0 ? shell.failureStrings.ownSpace : shell.failureStrings.newSpace,
+  label: storedAside().length > 0 ? shell.failureStrings.ownSpace : shell.failureStrings.newSpace,
   run: () => {
     history.replaceState(null, '', appRoot);
     location.reload();

@@ -331,7 +331,7 @@ export function decodeTwice<T>(bytes: Uint8Array, read: (reader: Reader) => T): 
  * `read` then trusts what it finds. Inside an outer validating pass, nothing is read, and the value is
  * `undefined`.
  */
-export function decodeLooked<T>(
+export function decodeValidated<T>(
   bytes: Uint8Array,
   validate: (reader: Reader) => void,
   read: (reader: Reader) => T,

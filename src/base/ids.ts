@@ -88,7 +88,7 @@ export function decisionRecordIdOf(crypto: Crypto, spaceId: SpaceId): DocumentId
  * A catalogue entry that only versions without access lists show: it tells their tabs to reload
  * (src/space/access/older-tabs.ts).
  */
-export const lockNote = '10c'.padEnd(32, '0') as DocumentId;
+export const accessListNote = '10c'.padEnd(32, '0') as DocumentId;
 /** The same, for versions that know access lists but no admins. */
 export const adminNote = '10d'.padEnd(32, '0') as DocumentId;
 /** The same for versions without packs, in a compacted space. */

@@ -103,12 +103,12 @@ export const logsWrittenMax = 60_000;
  * How many entries are sent at once. With more logs, heads and changes replace whole clocks
  * (`acknowledgements.ts`).
  */
-export const clockToldMax = 1024;
+export const clockSentMax = 1024;
 /**
  * How many heads may be sent in place of a whole clock: as many as write at once in a large room. They take
  * two kilobytes.
  */
-export const headsToldMax = 64;
+export const headsSentMax = 64;
 /**
  * Branches of one replica's log. A copied profile has two, and a room full of machines made from one image
  * has one per machine. Anyone who makes more of them is malicious. Each branch costs everybody an entry in
@@ -176,7 +176,7 @@ export const merkleAnswerBytesMax = 512 * 1024;
 /**
  * Bytes of a text that is shown to a newcomer, in UTF-8; of a longer text, its beginning is shown.
  */
-export const lookBytesMax = 512 * 1024;
+export const previewBytesMax = 512 * 1024;
 
 /**
  * Notices that are kept to be passed on, that wait for a record, or whose signatures are being

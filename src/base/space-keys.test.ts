@@ -6,7 +6,7 @@ import { concatBytes, fromHex, toBase64Url, toHex } from './bytes.ts';
 import { deviceIdOf, firstPageIdOf, replicaIdOf } from './ids.ts';
 import {
   decodeLinkFragment,
-  drawLinkSeed,
+  generateLinkSeed,
   encodeLinkFragment,
   secretBytes,
   spaceKeysOf,
@@ -135,7 +135,7 @@ test('no link of a space ends in a character that chat apps cut off', () => {
   const { spaceId } = spaceKeysOf(nobleCrypto, secret);
   fc.assert(
     fc.property(bytes(secretBytes), fc.infiniteStream(bytes(16)), fc.nat(300), (key, draws, generation) => {
-      const seed = drawLinkSeed(() => draws.next().value as Uint8Array);
+      const seed = generateLinkSeed(() => draws.next().value as Uint8Array);
       const locks = [
         undefined,
         { spaceId, seed: undefined },

@@ -102,7 +102,7 @@ export function encodeLinkFragment(secret: Uint8Array, locked?: RestrictedLink):
  * list can end so, since only its bytes fill their last character. That character holds the seed's last six
  * bits.
  */
-export function drawLinkSeed(generate: () => Uint8Array): Uint8Array {
+export function generateLinkSeed(generate: () => Uint8Array): Uint8Array {
   for (;;) {
     const seed = generate();
     if (!/[-_]$/.test(toBase64Url(seed.subarray(-3)))) return seed;

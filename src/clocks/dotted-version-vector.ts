@@ -84,7 +84,7 @@ export class DottedVersionVectorSet<T> {
 
   /** The last write of `replicaId`, if none overwrote it. */
   siblingOf(replicaId: ReplicaId): Sibling<T> | undefined {
-    const sibling = this.#siblings[this.#placeOf(replicaId)];
+    const sibling = this.#siblings[this.#indexOf(replicaId)];
     return sibling?.dot.replicaId === replicaId ? sibling : undefined;
   }
 
@@ -100,7 +100,7 @@ export class DottedVersionVectorSet<T> {
     if (contains(this.#context, dot)) return false;
     for (const { replicaId, counter } of overwritten)
       if (this.siblingOf(replicaId)?.dot.counter === counter)
-        this.#siblings.splice(this.#placeOf(replicaId), 1);
+        this.#siblings.splice(this.#indexOf(replicaId), 1);
     this.#put({ dot, value });
     this.#context.set(dot.replicaId, dot.counter + 1);
     return true;
@@ -113,7 +113,7 @@ export class DottedVersionVectorSet<T> {
   join(other: DottedVersionVectorSet<T>): void {
     for (const { dot } of [...this.#siblings]) {
       const held = other.siblingOf(dot.replicaId)?.dot.counter === dot.counter;
-      if (!held && contains(other.#context, dot)) this.#siblings.splice(this.#placeOf(dot.replicaId), 1);
+      if (!held && contains(other.#context, dot)) this.#siblings.splice(this.#indexOf(dot.replicaId), 1);
     }
     for (const sibling of other.#siblings) if (!contains(this.#context, sibling.dot)) this.#put(sibling);
     mergeInto(this.#context, other.#context);
@@ -121,14 +121,14 @@ export class DottedVersionVectorSet<T> {
 
   /** Replaces the last one of its replica, if that is here. */
   #put(sibling: Sibling<T>): void {
-    const place = this.#placeOf(sibling.dot.replicaId);
-    const replaces = this.#siblings[place]?.dot.replicaId === sibling.dot.replicaId;
-    if (replaces) this.#siblings[place] = sibling;
-    else this.#siblings.splice(place, 0, sibling);
+    const index = this.#indexOf(sibling.dot.replicaId);
+    const replaces = this.#siblings[index]?.dot.replicaId === sibling.dot.replicaId;
+    if (replaces) this.#siblings[index] = sibling;
+    else this.#siblings.splice(index, 0, sibling);
   }
 
   /** The index of that replica's sibling, or where it would be inserted. */
-  #placeOf(replicaId: ReplicaId): number {
+  #indexOf(replicaId: ReplicaId): number {
     let low = 0;
     let high = this.#siblings.length;
     while (low < high) {

@@ -59,8 +59,8 @@ export class Suspicion {
   }
 
   /** Negative once the time is over. `multiplier`: the factor from our own health. */
-  remainingMs(nowMs: number, stretch = 1): number {
-    return suspicionTimeoutMs(this.confirmations, this.#config) * stretch - (nowMs - this.#sinceMs);
+  remainingMs(nowMs: number, multiplier = 1): number {
+    return suspicionTimeoutMs(this.confirmations, this.#config) * multiplier - (nowMs - this.#sinceMs);
   }
 
   /** We slept, so the accused had no time to answer us. */

@@ -64,7 +64,7 @@ export class Introductions {
   }
 
   /** The peers that this neighbour last reported it has links with. It need not name us. */
-  messageOf(linkId: LinkId): ReadonlySet<LinkId> {
+  neighboursOf(linkId: LinkId): ReadonlySet<LinkId> {
     return this.#neighbours.get(linkId)?.peers ?? new Set();
   }
 

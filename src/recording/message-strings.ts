@@ -2,19 +2,19 @@
 import { decodeMessage } from '../consensus/raft/codec.ts';
 import { decodeGossip, isGossip } from '../membership/codec.ts';
 import { decodeRaftGroupMessage, type RaftGroupMessage } from '../replica/raft-group/messages.ts';
-import { isRaftGroupMessage } from '../replica/joined-raft-group.ts';
+import { isRaftGroupMessage } from '../replica/effects.ts';
 import { unbundled } from '../sync/bundle.ts';
 import type { MerkleItem } from '../sync/merkle-messages.ts';
 import { decodeSyncMessage, type SyncMessage } from '../sync/messages.ts';
-import { raftStrings, type Said } from './raft-strings.ts';
+import { raftStrings, type MessageDescription } from './raft-strings.ts';
 
-const unread: Said = { kind: 'members', words: 'unknown' };
+const unread: MessageDescription = { kind: 'members', words: 'unknown' };
 
-export function saidIn(bytes: Uint8Array): Said {
+export function describeMessage(bytes: Uint8Array): MessageDescription {
   const parts = unbundled(bytes);
   if (parts[0] !== bytes) {
     // What the others waited for comes last.
-    const descriptions = parts.map(saidIn).reverse();
+    const descriptions = parts.map(describeMessage).reverse();
     return {
       kind: descriptions[0]?.kind ?? 'members',
       words: descriptions.map(({ words }) => words).join(' + '),
@@ -63,13 +63,13 @@ function itemText(item: MerkleItem): string {
   }
 }
 
-function ofGroup(message: RaftGroupMessage): Said {
+function ofGroup(message: RaftGroupMessage): MessageDescription {
   switch (message.type) {
     case 'standing':
     case 'charter':
       return { kind: 'members', words: message.type };
     case 'relayed': {
-      const description = saidIn(message.relayed.bytes);
+      const description = describeMessage(message.relayed.bytes);
       return { kind: description.kind, words: `${description.words}, passed on` };
     }
     case 'frame': {

@@ -2,14 +2,14 @@
 import type { Message } from '../consensus/raft/messages.ts';
 import type { MessageKind } from './recording.ts';
 
-export interface Said {
+export interface MessageDescription {
   readonly kind: MessageKind;
   readonly words: string;
   /** Asks for votes in this term. */
   readonly candidateTerm?: number;
 }
 
-export function raftStrings(message: Message): Said {
+export function raftStrings(message: Message): MessageDescription {
   const { type, term } = message;
   switch (type) {
     case 'heartbeat':

@@ -158,3 +158,8 @@ export type Effect =
   | { readonly type: 'status-changed' }
   /** Built only while the replica is traced. */
   | { readonly type: 'trace'; readonly event: TraceEvent };
+
+/** First bytes of the Raft group's messages. `raft-group/messages.ts` defines them, but is loaded lazily. */
+const raftGroupCodes = { first: 0xd1, last: 0xd4 };
+export const isRaftGroupMessage = ([code = 0]: Uint8Array): boolean =>
+  code >= raftGroupCodes.first && code <= raftGroupCodes.last;

@@ -7,7 +7,7 @@ import type { Carried } from '../sync/access/carried.ts';
 
 export interface ErasurePort {
   /** For reading. Edits go through the replica's commands. */
-  readonly documents: Pick<Documents, 'document' | 'documentIds' | 'text' | 'textIds' | 'said'>;
+  readonly documents: Pick<Documents, 'document' | 'documentIds' | 'text' | 'textIds' | 'contentsOf'>;
   isStored(id: BatchId): boolean;
   /**
    * Applies operations of an earlier generation, and adds their encoding to our next batch unless they are

@@ -5,7 +5,7 @@ import { releasedPath } from '../../e2e/released/unpack.ts';
 import { assert } from '../base/assert.ts';
 import { toHex } from '../base/bytes.ts';
 import { decode } from '../base/codec.ts';
-import { batchDependenciesMax, clockToldMax, messageBytesMax } from '../base/limits.ts';
+import { batchDependenciesMax, clockSentMax, messageBytesMax } from '../base/limits.ts';
 import { Scene } from '../sim/sync/scene.testing.ts';
 import { decodeBatch, type Batch } from '../sync/batch.ts';
 import { decodeSyncMessage } from '../sync/messages.ts';
@@ -107,7 +107,7 @@ describe('[SYNC111] with more logs than a clock says at once', () => {
     scene.heal();
     expect(scene.converge()).toBeDefined();
     expect([scene.textOf(0), scene.textOf(1)]).toEqual(['Bo Ana alone', 'Bo Ana alone']);
-    expect(largest).toBeLessThanOrEqual(clockToldMax);
+    expect(largest).toBeLessThanOrEqual(clockSentMax);
     expect(new Set(prints()).size).toBe(1);
     scene.run(5000);
     for (const { replica } of scene.peers)

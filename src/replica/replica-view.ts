@@ -146,7 +146,7 @@ export class ReplicaView {
   }
   /** Our member of the space's Raft group, once it has joined. Change it through `withRaftGroup` only. */
   get group(): RaftGroup | undefined {
-    return this.#wiring.joinedRaftGroup.group;
+    return this.#wiring.raftGroup;
   }
   get clock(): ReadonlyMap<ReplicaId, number> {
     return this.#wiring.loader.ends.clock;
@@ -187,7 +187,7 @@ export class ReplicaView {
   }
   /** Not maintained for a long log. */
   get durableTree(): Subtree {
-    return this.#wiring.writeQueue.held.root;
+    return this.#wiring.writeQueue.merkleTree.root;
   }
 
   /**

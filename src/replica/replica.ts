@@ -235,19 +235,19 @@ export class Replica extends ReplicaView {
 
   /** Attaches the lazily loaded network code. Call it once, before the first link. */
   attachNetwork(Network: typeof PeerNetwork): readonly Effect[] {
-    this.#wiring.attachNetwork(Network, (peer, bytes) => this.#wiring.joinedRaftGroup.message(peer, bytes));
+    this.#wiring.attachNetwork(Network);
     return this.#wiring.output.drain();
   }
 
   /** Joins the space's Raft group. An earlier member is replaced, and its pending requests end as unknown. */
   join(begin: (host: RaftGroupHost) => RaftGroup): readonly Effect[] {
-    const group = this.#wiring.joinedRaftGroup.join(begin);
-    if (this.hasCopy) group?.copied();
+    this.#wiring.joinRaftGroup(begin);
+    if (this.hasCopy) this.#wiring.raftGroup?.copied();
     return this.#wiring.output.drain();
   }
   /** As `RaftGroup.setPaused`. */
   pauseRaftGroup(isPaused: boolean): readonly Effect[] {
-    this.#wiring.joinedRaftGroup.setPaused(isPaused);
+    this.#wiring.pauseRaftGroup(isPaused);
     return this.#wiring.output.drain();
   }
   withRaftGroup(run: (group: RaftGroup) => void): readonly Effect[] {

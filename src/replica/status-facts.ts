@@ -21,7 +21,7 @@ export function statusFactsOf(
     areFresh: (lacks, clock) => fresh.areAll(lacks, clock),
     ahead: clock => loader.ends.countLacked(clock),
     durable: writeQueue.durable,
-    isHeld: writeQueue.unkeptCount === 0,
+    isHeld: writeQueue.unstoredCount === 0,
     settled: devices.settled,
     lost: commits.scrubber.lost.length + (wiring.history?.lostCount ?? 0),
     takenBack: config.takenBack ?? 0,

@@ -18,13 +18,14 @@ import { BatchLog } from '../sync/batch-log.ts';
 import { MerkleTree } from '../sync/merkle-tree.ts';
 import { Carets } from './peers/carets.ts';
 import { Commits } from './disk/commits.ts';
-import type { PeerNetwork, PeerNetworkHost } from './peers/peer-network.ts';
+import type { PeerNetwork } from './peers/peer-network.ts';
 import type { ReplicaConfig } from './config.ts';
 import { Delivery } from './log/delivery.ts';
 import { Devices } from './peers/devices.ts';
-import type { Input, Token } from './effects.ts';
+import { isRaftGroupMessage, type Input, type Token } from './effects.ts';
 import { FreshBatches } from './full-copies.ts';
-import { JoinedRaftGroup } from './joined-raft-group.ts';
+import type { RaftGroupHost } from './raft-group/config.ts';
+import type { RaftGroup } from './raft-group/raft-group.ts';
 import { WriteQueue } from './disk/write-queue.ts';
 import { Loader } from './disk/loader.ts';
 import { outputOf, type Output } from './output.ts';
@@ -50,6 +51,7 @@ export class Wiring {
   readonly output: Output;
   readonly log: BatchLog;
   readonly devices: Devices;
+  readonly merkleTree: MerkleTree;
   readonly writeQueue: WriteQueue;
   readonly hybridClock = new HybridLogicalClock();
   readonly carets: Carets;
@@ -61,12 +63,14 @@ export class Wiring {
   readonly loader: Loader;
   readonly freshBatches: FreshBatches;
   readonly historyPort: HistoryPort;
-  readonly joinedRaftGroup: JoinedRaftGroup = new JoinedRaftGroup(this);
   readonly connection: Connection = { isOnline: true, signaling: 'connecting', copies: new Set() };
   /** Once the log is long. It replaces the scrub and the Merkle tree of the write queue. */
   history: History | undefined;
   /** Attached before the first link, or never. */
   #peerNetwork: PeerNetwork | undefined;
+  /** Joins after the replica opens, and is replaced when another member joins. A reader has none. */
+  #raftGroup: RaftGroup | undefined;
+  #isRaftGroupPaused = false;
   #isOpen = false;
   #askedToReopen = false;
   /**
@@ -96,7 +100,8 @@ export class Wiring {
       name => this.ownLog.isWrittenHere(name),
       deviceKey => gate?.mayWrite(deviceKey) !== false,
     );
-    this.writeQueue = new WriteQueue(replicaId, new MerkleTree(crypto), {
+    this.merkleTree = new MerkleTree(crypto);
+    this.writeQueue = new WriteQueue(replicaId, this.merkleTree, {
       isOwn: batch => this.ownLog.has(batch),
       nameOf: batch => this.log.nameOf(batch),
       history: () => this.history,
@@ -163,8 +168,8 @@ export class Wiring {
   get peerNetwork(): PeerNetwork | undefined {
     return this.#peerNetwork;
   }
-  /** Called once. `agreed`: as `ExchangeContext` has it. */
-  attachNetwork(Network: typeof PeerNetwork, agreed: PeerNetworkHost['agreed']): void {
+  /** Called once. */
+  attachNetwork(Network: typeof PeerNetwork): void {
     assert(this.#peerNetwork === undefined, 'the peer network is attached only once');
     this.#peerNetwork = new Network({
       config: this.config,
@@ -174,12 +179,17 @@ export class Wiring {
       records: () => this.config.gate?.records ?? [],
       recordsCame: batches => this.ingestRecords(batches),
       acknowledged: (peer, clock) => this.delivery.acknowledged(peer, clock),
-      agreed,
+      agreed: (peer, bytes) => {
+        if (!isRaftGroupMessage(bytes)) return false;
+        // Dropped if no member has joined yet: Raft resends.
+        this.#raftGroup?.message(peer, bytes);
+        return true;
+      },
       history: () => this.history,
       isUnpacking: peer => this.inbox.packs.some(({ from }) => from === peer),
       verifyingBytes: () => this.inbox.verifyingBytes,
       // A restricted space serves no unsigned previews: a reader could forge them.
-      textOf: documentId => (this.config.gate ? undefined : this.delivery.documents.said(documentId)),
+      textOf: documentId => (this.config.gate ? undefined : this.delivery.documents.contentsOf(documentId)),
       ...this.output,
     });
     if (this.#isOpen) this.#announcePresence();
@@ -188,6 +198,36 @@ export class Wiring {
     if (this.#peerNetwork === undefined) return;
     this.carets.shareOn(this.#peerNetwork.presence);
     this.#peerNetwork.open(this.carets.own);
+  }
+
+  get raftGroup(): RaftGroup | undefined {
+    return this.#raftGroup;
+  }
+  joinRaftGroup(begin: (host: RaftGroupHost) => RaftGroup): void {
+    const { config, connection, devices, output } = this;
+    if (config.gate?.isReader === true) return;
+    this.#raftGroup?.close();
+    this.#raftGroup = undefined;
+    this.#raftGroup = begin({
+      clock: config.clock,
+      crypto: config.crypto,
+      spaceId: config.keys.spaceId,
+      replicaId: config.replicaId,
+      deviceKey: config.device.deviceKey,
+      deviceId: devices.ownId,
+      gate: config.gate,
+      coalesces: config.coalesces,
+      deviceOf: peer => devices.owners.get(peer),
+      keyOf: peer => devices.keyOf(peer),
+      reached: () => (connection.isOnline ? (this.#peerNetwork?.reached() ?? []) : []),
+      ...output,
+    });
+    if (this.#isRaftGroupPaused) this.#raftGroup.setPaused(true);
+  }
+  /** Also applies to a member that joins later. */
+  pauseRaftGroup(isPaused: boolean): void {
+    if (isPaused !== this.#isRaftGroupPaused) this.#raftGroup?.setPaused(isPaused);
+    this.#isRaftGroupPaused = isPaused;
   }
 
   // ── What is written here ──────────────────────────────────────────────────────────────────────────────────

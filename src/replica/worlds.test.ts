@@ -138,7 +138,7 @@ test(
         }
         expect(scene.converge(convergeWithinMs), 'converged').toBeDefined();
         expect(new Set(scene.peers.map(peer => scene.textOf(peer.index))).size).toBe(1);
-        const promised = new Map(scene.world.ledger.logs.map(log => [log.replicaId, log.promised]));
+        const promised = new Map(scene.world.ledger.logs.map(log => [log.replicaId, log.confirmed]));
         for (const { replica } of scene.peers) expect(covers(replica.clock, promised)).toBe(true);
         // Every replica knows of it, too.
         scene.run(acknowledgeWithinMs);

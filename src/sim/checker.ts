@@ -35,13 +35,13 @@ export interface SyncChecker<P = ReplicaProcess> extends Checker<P> {
   shown?(process: P, documentId: DocumentId, changes: readonly TextChange[], author: ReplicaId): void;
   traced?(process: P, event: TraceEvent): void;
   /** It has received something that it has not handled yet. */
-  heard?(process: P, event: TransportEvent): void;
+  received?(process: P, event: TransportEvent): void;
   /** Its Raft group has an event for the app. */
-  told?(process: P, event: RaftGroupEvent): void;
+  raftGroupEvent?(process: P, event: RaftGroupEvent): void;
   /** A transaction was handed to the disk. */
-  keeping?(process: P, transaction: StoreTransaction): void;
+  storing?(process: P, transaction: StoreTransaction): void;
   /** The disk has stored it, and confirms that if the process is still running. */
-  kept?(process: P, transaction: StoreTransaction, result: CommitResult): void;
+  stored?(process: P, transaction: StoreTransaction, result: CommitResult): void;
   /** The process has received the confirmation. */
   confirmed?(process: P, transaction: StoreTransaction): void;
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { goldenHash, goldenPlan, goldenRuns } from './golden.testing.ts';
-import { play } from './sync/play.ts';
+import { runPlan } from './sync/play.ts';
 
 test.each(goldenRuns)(
   'seed of %s %s gives the same trace in Node',
@@ -13,6 +13,6 @@ test.each(goldenRuns)(
 test('a plan that went through JSON gives the same trace, and another seed another', { tags: 'rest' }, () => {
   const plan = goldenPlan('sync', '9');
   const again = JSON.parse(JSON.stringify(plan)) as typeof plan;
-  expect(play({ ...again, core: plan.core }).hash).toBe(play(plan).hash);
-  expect(play(goldenPlan('sync', '10')).hash).not.toBe(play(plan).hash);
+  expect(runPlan({ ...again, core: plan.core }).hash).toBe(runPlan(plan).hash);
+  expect(runPlan(goldenPlan('sync', '10')).hash).not.toBe(runPlan(plan).hash);
 });

@@ -3,7 +3,7 @@
  * things, they change.
  */
 import type { Plan } from './sync/plan.ts';
-import { play } from './sync/play.ts';
+import { runPlan } from './sync/play.ts';
 import { scenarioOf } from './sync/scenarios.ts';
 
 export const goldenRuns: readonly (readonly [scenario: string, seed: string, hash: string])[] = [
@@ -24,7 +24,7 @@ export function goldenPlan(scenario: string, seed: string): Plan {
 }
 
 export function goldenHash(scenario: string, seed: string): string {
-  const { violation, counts, hash } = play(goldenPlan(scenario, seed));
+  const { violation, counts, hash } = runPlan(goldenPlan(scenario, seed));
   if (violation !== undefined) throw violation;
   if (counts.merges === 0) throw new Error('nothing happened');
   return hash;

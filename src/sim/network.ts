@@ -151,8 +151,8 @@ export class Network {
   join(session: Session): void {
     for (const other of this.#room.values()) {
       if (other === session || other.topic !== session.topic) continue;
-      session.hearsOf(other.id);
-      other.hearsOf(session.id);
+      session.discover(other.id);
+      other.discover(session.id);
     }
     this.#room.set(session.id, session);
     // Applies what was cut or restored while it was away.
@@ -160,8 +160,7 @@ export class Network {
   }
   leave(session: Session): void {
     if (!this.#room.delete(session.id)) return;
-    for (const other of this.#room.values())
-      if (other.topic === session.topic) other.hearsNoMoreOf(session.id);
+    for (const other of this.#room.values()) if (other.topic === session.topic) other.forget(session.id);
   }
   find(id: LinkId): Session | undefined {
     return this.#room.get(id);
@@ -192,7 +191,7 @@ export class Network {
     const arrive = () => {
       // What is sent after a clog began waits, and what follows stays in order behind it.
       if (way.clogs > 0 || (way.held.length > 0 && lane === 'data')) way.held.push(arrive);
-      else if (channel.up[(1 - side) as Side]) to.take(from.id, lane, frames);
+      else if (channel.up[(1 - side) as Side]) to.receive(from.id, lane, frames);
     };
     this.#schedule.at(atMs, arrive);
   }
@@ -353,11 +352,11 @@ export class Session {
 
   // ── Events from the network ───────────────────────────────────────────────────────────────────────────────
 
-  hearsOf(peer: LinkId): void {
+  discover(peer: LinkId): void {
     this.#dialer.present(peer, this.nowMs);
     this.#discovered(peer, true);
   }
-  hearsNoMoreOf(peer: LinkId): void {
+  forget(peer: LinkId): void {
     this.#dialer.absent(peer);
     this.#discovered(peer, false);
   }
@@ -395,7 +394,7 @@ export class Session {
     if (this.#channels.get(linkId)?.channel === channel) this.#closed(linkId, 'goodbye');
   }
 
-  take(linkId: LinkId, lane: Lane, frames: readonly Uint8Array[]): void {
+  receive(linkId: LinkId, lane: Lane, frames: readonly Uint8Array[]): void {
     this.#events.whenAwake(lane, () => {
       if (!this.#channels.has(linkId)) return;
       for (const frame of frames) {

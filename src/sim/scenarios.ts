@@ -1,11 +1,11 @@
 /** The scenarios of `npm run sim` that need no runtime. main.ts, scripts/sim.mjs and the swarm test read this table. */
 import { commitScenarios } from './commit/scenarios.ts';
-import { days, playDay } from './consensus/day.ts';
-import { playedEngines } from './consensus/engines.ts';
+import { days, runDay } from './consensus/day.ts';
+import { simulatedEngines } from './consensus/engines.ts';
 import { habits } from './consensus/habits.ts';
-import { drawGroup } from './consensus/plan.ts';
-import { playGroup } from './consensus/play.ts';
-import { playVisits } from './consensus/visits.ts';
+import { pickGroupPlan } from './consensus/plan.ts';
+import { runGroup } from './consensus/play.ts';
+import { runVisits } from './consensus/visits.ts';
 import { filesScenario } from './files/scenario.ts';
 import { caspaxosScenario } from './registers/play.ts';
 import { replicationScenarios } from './replication/scenarios.ts';
@@ -14,7 +14,7 @@ import { sagaScenarios } from './store/sagas.ts';
 import { choreographyScenario } from './store/choreography.ts';
 import { storeScenarios } from './store/scenarios.ts';
 import { schedulerScenarios } from './schedulers/scenarios.ts';
-import { play } from './sync/play.ts';
+import { runPlan } from './sync/play.ts';
 import { scenarios as syncScenarios } from './sync/scenarios.ts';
 import { asTest, shrinkPlan } from './sync/shrink.ts';
 
@@ -30,10 +30,11 @@ const sync = syncScenarios.map((scenario): Scenario => {
     invariant,
     needs: { ...syncCounts, ...(isSwarm ? fromSeeds(20, 'faults', 'crashes', 'restarts') : {}) },
     ...(isSwarm ? { swarm: { seeds: 20, minutes: 10 } } : {}),
-    run: (seed, minutes, trace) => play(scenario.plan(seed, minutes), trace === undefined ? {} : { trace }),
+    run: (seed, minutes, trace) =>
+      runPlan(scenario.plan(seed, minutes), trace === undefined ? {} : { trace }),
     shrink: shrinker({
       draw: (seed, minutes) => scenario.plan(seed, minutes),
-      run: plan => play(plan),
+      run: plan => runPlan(plan),
       shrink: shrinkPlan,
       nodes: plan => plan.nodes.length,
       asTest: (plan, broken, seed) => asTest(plan, `${broken} (${name}, seed ${seed})`),
@@ -41,7 +42,7 @@ const sync = syncScenarios.map((scenario): Scenario => {
   };
 });
 
-const groups = playedEngines.map((engine): Scenario => ({
+const groups = simulatedEngines.map((engine): Scenario => ({
   name: engine.name,
   plays: engine.plays,
   invariant: 'histories are linearizable',
@@ -56,7 +57,7 @@ const groups = playedEngines.map((engine): Scenario => ({
     engine.name === 'raft'
       ? { seeds: 30, minutes: 10 }
       : { seeds: 16, minutes: engine.name === 'pbft' ? 2 : 5 },
-  ...planned(drawGroup, (plan, trace) => playGroup(plan, trace, engine)),
+  ...planned(pickGroupPlan, (plan, trace) => runGroup(plan, trace, engine)),
 }));
 
 export const scenarios: readonly Scenario[] = [
@@ -75,13 +76,13 @@ export const scenarios: readonly Scenario[] = [
     plays: day.plays,
     invariant: 'locks can be had',
     needs: logCounts,
-    run: (seed, minutes, trace) => playDay(seed, day, minutes, trace),
+    run: (seed, minutes, trace) => runDay(seed, day, minutes, trace),
   })),
   ...habits.map((habit): Scenario => ({
     name: habit.name,
     plays: habit.plays,
     invariant: 'it goes on when all meet',
     needs: logCounts,
-    run: (seed, minutes, trace) => playVisits(seed, habit, minutes, trace),
+    run: (seed, minutes, trace) => runVisits(seed, habit, minutes, trace),
   })),
 ];

@@ -34,7 +34,7 @@ class Listeners<Change> {
     this.#listeners.add(notify);
     return () => this.#listeners.delete(notify);
   }
-  tell(changes: readonly Change[], author: Profile | undefined): void {
+  notify(changes: readonly Change[], author: Profile | undefined): void {
     for (const notify of this.#listeners) notify(changes, author);
   }
 }
@@ -104,7 +104,7 @@ export class TextSession {
   write(changes: readonly TextChange[], isUntracked?: boolean): void {
     if (this.isReadOnly) return;
     this.#driver.edit(this.documentId, changes, false, isUntracked);
-    this.tell(changes, undefined);
+    this.notify(changes, undefined);
     this.#wrote(changes);
   }
   /** The same for text that nobody typed here, which undo therefore leaves alone. */
@@ -129,7 +129,7 @@ export class TextSession {
   revertEdit(edit: TextEdit, isUndoable: boolean): TextEdit | undefined {
     const reverted = this.#driver.revertEdit(this.documentId, edit, isUndoable);
     if (reverted === undefined) return undefined;
-    this.tell(reverted.changes, undefined);
+    this.notify(reverted.changes, undefined);
     this.#wrote(reverted.changes);
     return reverted.back;
   }
@@ -137,7 +137,7 @@ export class TextSession {
   transact(edits: (transaction: TextTransaction) => void, isShown = false): readonly TextChange[] {
     const changes = this.#driver.transactText(this.documentId, edits);
     if (changes === undefined) return [];
-    if (!isShown) this.tell(changes, undefined);
+    if (!isShown) this.notify(changes, undefined);
     this.#wrote(changes);
     return changes;
   }
@@ -169,8 +169,8 @@ export class TextSession {
     return this.#listeners.subscribe(notify);
   }
   /** For the documents of the space only: the changes are already in the text. */
-  tell(changes: readonly TextChange[], author: Profile | undefined): void {
-    this.#listeners.tell(changes, author);
+  notify(changes: readonly TextChange[], author: Profile | undefined): void {
+    this.#listeners.notify(changes, author);
   }
 
   /** Where our caret is; undefined if the editor has no focus. */
@@ -224,15 +224,15 @@ export class ValuesSession {
   /** Atomic: if `edits` throws or writes too much, nothing has changed. */
   transact(edits: (document: Document) => void): void {
     if (!this.#documents.driver.transact(this.documentId, edits)) return;
-    this.tell([], undefined);
+    this.notify([], undefined);
     this.#documents.changed(this.documentId, { type: 'values', local: true, changes: [] });
   }
   /** Something was changed, by others or, if there is no author, by this replica. */
   subscribe(notify: Notify<DocumentChange>): () => void {
     return this.#listeners.subscribe(notify);
   }
-  tell(changes: readonly DocumentChange[], author: Profile | undefined): void {
-    this.#listeners.tell(changes, author);
+  notify(changes: readonly DocumentChange[], author: Profile | undefined): void {
+    this.#listeners.notify(changes, author);
   }
 }
 
@@ -306,11 +306,11 @@ export class SpaceDocuments {
     }
   }
   #textChanged(documentId: DocumentId, changes: readonly TextChange[], author?: Profile): void {
-    this.#texts.get(documentId)?.tell(changes, author);
+    this.#texts.get(documentId)?.notify(changes, author);
     this.changed(documentId, { type: 'text', local: false, changes });
   }
   #valuesChanged(documentId: DocumentId, changes: readonly DocumentChange[], author?: Profile): void {
-    this.#values.get(documentId)?.tell(changes, author);
+    this.#values.get(documentId)?.notify(changes, author);
     this.changed(documentId, { type: 'values', local: false, changes });
   }
 
@@ -351,7 +351,7 @@ export class SpaceDocuments {
       const { documentId, at, insert } = seam;
       this.driver.closeSeam(seam);
       const changes = [{ from: at, to: at, insert }];
-      this.#texts.get(documentId)?.tell(changes, undefined);
+      this.#texts.get(documentId)?.notify(changes, undefined);
       this.changed(documentId, { type: 'text', local: true, changes });
     }
   }

@@ -5,7 +5,7 @@ import { mkdtempSync, readdirSync, readFileSync, renameSync, rmSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
-import { diskOf, drawWords, Search } from '../../headless/vault-search.testing.ts';
+import { diskOf, randomWords, Search } from '../../headless/vault-search.testing.ts';
 import { Uploader } from '../../signaling-server/mailboxes/uploader.testing.ts';
 import { concatBytes, fromHex } from '../base/bytes.ts';
 import { deviceIdOf } from '../base/ids.ts';
@@ -71,7 +71,7 @@ async function contentsOf(link: string) {
   const parts = await client.fetch();
   const batches: Uint8Array[] = [];
   for (const { bytes = new Uint8Array() } of parts) {
-    const opened = await openBackup(nobleCrypto, keys.sealing, bytes.subarray(voucherBytes));
+    const opened = await openBackup(nobleCrypto, keys.encryption, bytes.subarray(voucherBytes));
     if (opened.ok) batches.push(...opened.backup.batches);
   }
   return { keys, client, parts, batches, text: Buffer.concat(batches).toString('latin1') };
@@ -85,7 +85,7 @@ test(
   '[MAIL11] the host’s disk and logs hold none of a thousand words, and no space, batch or device id',
   { tags: 'rest', timeout: 120_000 },
   async () => {
-    const words = drawWords(1000);
+    const words = randomWords(1000);
     const ana = await visit('ana');
     const { link } = ana;
     append(ana, words.slice(0, 500).join(' '));
@@ -154,7 +154,7 @@ test(
   { tags: 'slow', timeout: 120_000 },
   async () => {
     const ana = await visit('ana');
-    const text = drawWords(20_000).join(' ');
+    const text = randomWords(20_000).join(' ');
     for (let count = 0; count < 12; count++) {
       ana.document(String(count)).text('text').insert(0, text);
       await ana.token();

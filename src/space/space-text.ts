@@ -130,7 +130,7 @@ export class SpaceText {
     if (this.session.isReadOnly) return false;
     return this.edits.run(() => {
       const changes = this.session.revert(which);
-      this.session.tell(changes, undefined);
+      this.session.notify(changes, undefined);
       return changes.length > 0;
     });
   }

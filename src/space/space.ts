@@ -210,7 +210,7 @@ export class Space {
 
   /** Access control: who may read and write, links of each kind, and key rotation. */
   get locks(): Locks {
-    this.#preload('locks');
+    this.#preload('access');
     return this.runtime.locks;
   }
 
@@ -221,7 +221,7 @@ export class Space {
   }
 
   /** Starts to load a part's code, so that it is there if the network fails later. */
-  #preload(part: 'files' | 'locks'): void {
+  #preload(part: 'files' | 'access'): void {
     if (this.#preloaded.has(part)) return;
     this.#preloaded.add(part);
     // The call that needs the code reports a failure.

@@ -122,7 +122,7 @@ export class HeldClock implements ReadonlyVectorClock {
     }
   }
 
-  // ── What it says ──────────────────────────────────────────────────────────────────────────────────────────
+  // ── Queries ───────────────────────────────────────────────────────────────────────────────────────────────
 
   /** It has what `clock` counts. */
   merge(clock: ReadonlyVectorClock): void {

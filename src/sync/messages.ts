@@ -10,10 +10,10 @@ import { assertNever } from '../base/assert.ts';
 import { decode, readSome, Writer, type Decoded, type Reader } from '../base/codec.ts';
 import { batchIdBytes, idBytes, type BatchId, type DocumentId, type ReplicaId } from '../base/ids.ts';
 import {
-  clockToldMax,
+  clockSentMax,
   counterMax,
-  headsToldMax,
-  lookBytesMax,
+  headsSentMax,
+  previewBytesMax,
   merkleKeysMax,
   messageBytesMax,
   presenceBytesMax,
@@ -248,12 +248,12 @@ function readMessage(reader: Reader): SyncMessage {
     case codes.heads: {
       const asks = readFlags(reader, 1) === 1;
       const [count, yours, root] = [reader.varUint(), reader.varUint(counterMax), reader.bytes(rootBytes)];
-      const heads = readSome(reader, headsToldMax, () => reader.id(batchIdBytes) as BatchId);
+      const heads = readSome(reader, headsSentMax, () => reader.id(batchIdBytes) as BatchId);
       return { type: 'heads', asks, count, yours, root, heads };
     }
     case codes.lacking: {
       const goesOn = readFlags(reader, 1) === 1;
-      const from = readSome(reader, clockToldMax, (): [ReplicaId, number] => [
+      const from = readSome(reader, clockSentMax, (): [ReplicaId, number] => [
         reader.id(idBytes) as ReplicaId,
         reader.varUint(counterMax),
       ]);
@@ -294,7 +294,7 @@ function readMessage(reader: Reader): SyncMessage {
       return { type: 'look', documentId: reader.id(idBytes) as DocumentId };
     case codes.shown: {
       const documentId = reader.id(idBytes) as DocumentId;
-      return { type: 'shown', documentId, text: reader.varString(lookBytesMax) };
+      return { type: 'shown', documentId, text: reader.varString(previewBytesMax) };
     }
     default:
       return reader.fail('unknown message');

@@ -1,7 +1,7 @@
 /** Stores this browser's display preferences in local storage: one string per key. */
 
 /** Undefined if nothing was chosen yet, or the browser denies storage. */
-export function keptChoice(key: string): string | undefined {
+export function storedPreference(key: string): string | undefined {
   try {
     return localStorage.getItem(key) ?? undefined;
   } catch {

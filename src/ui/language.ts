@@ -6,7 +6,7 @@
  * evaluated after that. The guests' page calls it again, and the Lab never does.
  */
 import type { MessageFormatElement } from '@formatjs/icu-messageformat-parser';
-import { keptChoice } from './kept-choice.ts';
+import { storedPreference } from './kept-choice.ts';
 
 /** Plain text, or a parsed ICU message. */
 export type CompiledMessage = string | MessageFormatElement[];
@@ -35,7 +35,7 @@ export function pickLanguage(wanted: readonly string[], available = availableLan
 }
 
 export const wantedLanguage = (): string =>
-  pickLanguage([keptChoice(languageKey) ?? '', ...navigator.languages]);
+  pickLanguage([storedPreference(languageKey) ?? '', ...navigator.languages]);
 
 /** Only the browser's first language gives the region: most browsers list `en-US` after any other. */
 export function pickLocale(language: string, browserTag: string): string {

@@ -2,7 +2,7 @@
  * The colour theme: light, dark, or the system's. The choice is for this browser, and is read before anything
  * is drawn.
  */
-import { keepChoice, keptChoice } from './kept-choice.ts';
+import { keepChoice, storedPreference } from './kept-choice.ts';
 
 export const themes = ['system', 'light', 'dark'] as const;
 export type Theme = (typeof themes)[number];
@@ -10,7 +10,7 @@ export type Theme = (typeof themes)[number];
 const key = 'peerloom-look';
 
 export function chosenTheme(): Theme {
-  const stored = keptChoice(key);
+  const stored = storedPreference(key);
   return themes.find(theme => theme === stored) ?? 'system';
 }
 

@@ -11,7 +11,7 @@ import { knownKinds } from '../base/document-kinds.ts';
 import { openWorkspace } from './index.ts';
 import type { cardFields } from './model/fields.ts';
 import { readReview } from './model/review.ts';
-import { eraseAndMeet, hasSecret, options, secret } from '../space/erasure/spaces.testing.ts';
+import { eraseAndSync, hasSecret, options, secret } from '../space/erasure/spaces.testing.ts';
 
 let network: TestNetwork;
 beforeEach(() => void (network = new TestNetwork()));
@@ -54,7 +54,7 @@ test(
     poll.renameAnswer(answer, 'Friday');
     page.delete();
     const before = [board, poll, sheet].map(one => one.toJSON());
-    await eraseAndMeet(network, anas, bos);
+    await eraseAndSync(network, anas, bos);
 
     expect([board, poll, sheet].map(one => one.toJSON())).toEqual(before);
     expect(bo.open('bookings', 'Boats').toJSON().slots[0]?.bookings).toMatchObject([
@@ -124,7 +124,7 @@ test(
     await trips.start('saturday', {});
     await expect.poll(() => steps, soon).toEqual(['boat', 'pay']);
     await expect.poll(() => hasSecret(bo), soon).toBe(true);
-    await eraseAndMeet(network, ana, bo);
+    await eraseAndSync(network, ana, bo);
     payment.dispatchEvent(new Event('paid'));
     expect(await trips.result('saturday')).toMatchObject({ status: 'completed' });
     expect(steps.filter(step => step !== 'pay')).toEqual(['boat']);
@@ -206,7 +206,7 @@ test(
     page.delete();
     file.delete();
     anas.page.set('');
-    await eraseAndMeet(network, anas, bos);
+    await eraseAndSync(network, anas, bos);
 
     const reader = await network.open('Reader', { link: anas.locks.link('read')! });
     await network.sync(anas, reader);
@@ -256,7 +256,7 @@ test(
       documents.valuesOf(catalogue).transact(document => document.map('review').set(key, entry));
     await bo.token();
     ana.page.set('120');
-    await eraseAndMeet(network, ana, bo);
+    await eraseAndSync(network, ana, bo);
     expect(ana.runtime.replica.document(catalogue).map('review').keys()).toEqual(Object.keys(kept));
   },
 );

@@ -9,7 +9,7 @@ import {
   type CellAddress,
   type Control,
   type Device,
-  type Look,
+  type Snapshot,
   type OpenDriver,
   type PasteSource,
   type Views,
@@ -76,11 +76,11 @@ class RealPeer implements Device {
     });
   }
 
-  async look(): Promise<Look> {
+  async snapshot(): Promise<Snapshot> {
     return (await this.#editor()).evaluate(async view => {
       await new Promise(resolve => requestAnimationFrame(resolve));
       if (peerloom === undefined) throw new Error('no session');
-      return probe.lookAt(view, peerloom.session);
+      return probe.snapshotOf(view, peerloom.session);
     });
   }
 
@@ -89,7 +89,7 @@ class RealPeer implements Device {
     // The editor shows the syntax around its caret.
     const at =
       /^$|(?<=\p{L})(?=\p{L})/mu.exec(
-        (await this.look()).source.replace(/^.*[|*_~`[\\].*$/gm, line => '.'.repeat(line.length)),
+        (await this.snapshot()).source.replace(/^.*[|*_~`[\\].*$/gm, line => '.'.repeat(line.length)),
       )?.index ?? 0;
     await this.select(at, at);
     await this.endTurn();
@@ -209,7 +209,7 @@ class RealPeer implements Device {
 
   /** Review stays open for the click that follows. */
   async actionIds(control: Control): Promise<string[]> {
-    const { conflicts, quoted } = await this.look();
+    const { conflicts, quoted } = await this.snapshot();
     if (control === 'review' && conflicts.length + quoted.length > 0) {
       await this.#button('Review').click();
       await this.#controls(control).first().waitFor();
@@ -220,10 +220,10 @@ class RealPeer implements Device {
   }
 
   async click(control: Control, index: number): Promise<void> {
-    const before = await this.look();
+    const before = await this.snapshot();
     await this.#controls(control).nth(index).dispatchEvent('click');
     if (control !== 'review') return;
-    await expect.poll(() => this.look()).not.toEqual(before);
+    await expect.poll(() => this.snapshot()).not.toEqual(before);
     await this.#button('Back to the page').click();
   }
 

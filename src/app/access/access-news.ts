@@ -5,7 +5,7 @@
 import { isId, type DeviceId } from '../../base/ids.ts';
 import type { LockInForce, LockState } from '../../space/access/api.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
+import { keepChoice, storedPreference } from '../../ui/kept-choice.ts';
 
 export interface AccessNews {
   /** Which access list this is about. The name is stored. */
@@ -53,7 +53,7 @@ function keptNews(session: SpaceSession): AccessNews | undefined {
   const ids = (value: unknown): DeviceId[] =>
     Array.isArray(value) ? value.filter((one): one is DeviceId => typeof one === 'string' && isId(one)) : [];
   try {
-    const { lock, out, went, isRead } = JSON.parse(keptChoice(keyOf(session)) ?? '') as Record<
+    const { lock, out, went, isRead } = JSON.parse(storedPreference(keyOf(session)) ?? '') as Record<
       string,
       unknown
     >;

@@ -53,9 +53,9 @@ function locationOf(
   session: SpaceSession,
   { documentId }: NonNullable<Candidate['lastEdit']>,
 ): EditedLocation {
-  if (documentId === catalogueIdOf(nobleCrypto, session.spaceId)) return { place: 'list', title: '' };
+  if (documentId === catalogueIdOf(nobleCrypto, session.spaceId)) return { kind: 'list', title: '' };
   const { documents, removed } = readCatalogue(session.catalogue.document, session.firstPage);
   const entry = [...documents, ...removed].find(one => one.documentId === documentId);
-  if (entry === undefined) return { place: 'unknown', title: '' };
-  return { place: 'document', title: shownTitleOf(session, entry) };
+  if (entry === undefined) return { kind: 'unknown', title: '' };
+  return { kind: 'document', title: shownTitleOf(session, entry) };
 }

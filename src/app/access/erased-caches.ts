@@ -2,7 +2,7 @@
 
 import { type DocumentId, isId } from '../../base/ids.ts';
 import { removeDrafts } from '../../ui/drafts.ts';
-import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
+import { keepChoice, storedPreference } from '../../ui/kept-choice.ts';
 import { readCatalogue } from '../../workspace/model/catalogue.ts';
 import { forgetDeletedQuote } from '../comments/comment-drafts.ts';
 import { newsOf } from '../news/news.ts';
@@ -24,7 +24,7 @@ export function forgetErased(session: SpaceSession): void {
   const gate = session.runtime?.replica.gate;
   if (gate === undefined || gate.isBehind) return;
   const doneKey = `peerloom/erased/${session.spaceId}`;
-  const isDone = keptChoice(doneKey) === String(gate.generation);
+  const isDone = storedPreference(doneKey) === String(gate.generation);
   // Each tab has its own session storage. The rest is cleaned once for all.
   for (const store of browserStores)
     if (store.quotes !== undefined && (!isDone || store.kind === 'sessionStorage'))

@@ -5,7 +5,7 @@ import { t } from '../../ui/messages.ts';
 import { dayOf } from '../../ui/format.ts';
 
 export interface EditedLocation {
-  readonly place: 'list' | 'unknown' | 'document';
+  readonly kind: 'list' | 'unknown' | 'document';
   readonly title: string;
 }
 
@@ -87,7 +87,7 @@ export const strings = {
   lastSeen: (wallMs: number, nowMs: number): string =>
     t('locks.newLock.lastSeen', 'last seen {day}', { day: dayOf(wallMs, nowMs) }),
   neverMet: t('locks.newLock.neverMet', 'never online with you'),
-  wrote: (text: string, { place, title }: EditedLocation, when: string): string =>
+  wrote: (text: string, { kind: place, title }: EditedLocation, when: string): string =>
     text === ''
       ? t(
           'locks.newLock.lastChanged',

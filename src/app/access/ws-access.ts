@@ -37,7 +37,7 @@ export class WsAccess extends LitElement {
   /** False while a guest link is chosen in Share. Choosing a kind here chooses the whole space. */
   @property({ attribute: false }) isChosen = true;
   @state() private kind: LinkKind = 'edit';
-  @state() private isLocking = false;
+  @state() private isRotating = false;
   @state() private failure: TemplateResult | string = '';
   readonly #access = new AccessController(this);
   /** Empty: there is none of this kind. */
@@ -73,8 +73,8 @@ export class WsAccess extends LitElement {
   }
 
   async #allowReading(session: SpaceSession, access: Locks): Promise<void> {
-    if (this.isLocking) return;
-    this.isLocking = true;
+    if (this.isRotating) return;
+    this.isRotating = true;
     this.failure = '';
     try {
       const stay = (await access.candidates()).map(({ deviceId }) => deviceId);
@@ -84,7 +84,7 @@ export class WsAccess extends LitElement {
       console.error(error);
       this.failure = errorText(error);
     }
-    this.isLocking = false;
+    this.isRotating = false;
   }
 
   #why(session: SpaceSession): TemplateResult | typeof nothing {
@@ -104,8 +104,8 @@ export class WsAccess extends LitElement {
       else tell(this, 'lock-asked', { type: 'reading' });
     };
     return html`${says(strings.needsLock)}
-      <button type="button" class="button" aria-disabled=${this.isLocking} @click=${allow}>
-        ${this.isLocking ? newLock.busy : mayRotate ? strings.allow : strings.allowAsOffer}
+      <button type="button" class="button" aria-disabled=${this.isRotating} @click=${allow}>
+        ${this.isRotating ? newLock.busy : mayRotate ? strings.allow : strings.allowAsOffer}
       </button>
       <p class="failure">${this.failure}</p>`;
   }

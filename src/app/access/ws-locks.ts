@@ -11,7 +11,7 @@ import { nameOf } from '../../ui/names.ts';
 import { adminsOf } from '../session/naming.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
-import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
+import { keepChoice, storedPreference } from '../../ui/kept-choice.ts';
 import type { SessionView } from '../session/session-controller.ts';
 import { lockIcon } from './icons.ts';
 import { keepNews, newsOf, type AccessNews } from './access-news.ts';
@@ -119,7 +119,10 @@ export class WsLocks extends LitElement {
     if (change?.urgency === 'urgent' && this.view?.mailbox?.isLockPending === true && !isErasing)
       return change;
     const closedKey = `peerloom-offer-${session.spaceId}`;
-    if (leftBehind !== undefined && leftBehind.wallMs !== (this.closedMs ?? Number(keptChoice(closedKey)))) {
+    if (
+      leftBehind !== undefined &&
+      leftBehind.wallMs !== (this.closedMs ?? Number(storedPreference(closedKey)))
+    ) {
       const close = (): void => keepChoice(closedKey, String((this.closedMs = leftBehind.wallMs)));
       const remove = this.#removeAsker(session, leftBehind);
       const says = remove === undefined ? notices.takenOverAlone : notices.takeoverAsked;
@@ -186,7 +189,7 @@ export class WsLocks extends LitElement {
       keepChoice(key, about);
       this.closed = new Set(this.closed).add(key + about);
     };
-    return keptChoice(key) === about || this.closed.has(key + about)
+    return storedPreference(key) === about || this.closed.has(key + about)
       ? undefined
       : this.#button(all.close, close);
   }

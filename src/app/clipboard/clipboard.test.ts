@@ -34,7 +34,7 @@ function open(text = '', imageStore = new ImageStore(new PlainSession())) {
     values: new PlainValues(),
     onComment: () => undefined,
     onTitle: () => undefined,
-    extensions: [shownPictures(imageStore), clipboard({ imageStore, say: words => said.push(words) })],
+    extensions: [shownPictures(imageStore), clipboard({ imageStore, report: words => said.push(words) })],
     preview,
   });
   const { view } = editor;

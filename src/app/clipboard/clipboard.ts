@@ -8,7 +8,7 @@ import { pictureFiles, pictureTaker } from './pictures.ts';
 import { pasteTargets } from './text-anchors.ts';
 
 export const clipboard = (taker: PictureTaker): Extension => [
-  roomOnPage(taker.say),
+  roomOnPage(taker.report),
   pictureTaker.of(taker),
   pasteTargets,
   pictureFiles,

@@ -4,7 +4,7 @@
 import { literalText } from '../../workspace/text/stored-text.ts';
 import { cleanText } from '../documents/markdown-files.ts';
 import { pictureInUrl } from '../images/data-url.ts';
-import { storePicture, wordsOf, type PictureTaker } from '../images/store-picture.ts';
+import { storePicture, altTextOf, type PictureTaker } from '../images/store-picture.ts';
 import { isBeside } from '../documents/file-names.ts';
 import { tableOf } from './cells.ts';
 import { holdsPictures, type Clip } from './clip.ts';
@@ -20,14 +20,14 @@ export async function formatted(clip: Clip, taker: PictureTaker): Promise<string
   if (clip.html === '') return tableOf(clip.text);
   if (isCode(clip)) return codeOf(clip);
   const local = localPictures(clip);
-  const take = async ({ source, words }: NamedPicture): Promise<readonly string[] | undefined> => {
+  const take = async ({ source, altText: words }: NamedPicture): Promise<readonly string[] | undefined> => {
     const picture = pictureInUrl(source) ?? (isLocal.test(source) ? local.shift() : undefined);
-    return picture && storePicture(picture, wordsOf(words), taker);
+    return picture && storePicture(picture, altTextOf(words), taker);
   };
   const { markdown, isPlain, linked, missing } = await markdownFromHtml(clip.html, take);
   const remarks = [linked > 0 && strings.linked(linked), missing > 0 && strings.missing(missing)];
   const message = remarks.filter(remark => remark !== false).join(' ');
-  if (message !== '') taker.say(message);
+  if (message !== '') taker.report(message);
   const hasText = clip.text.trim() !== '';
   return hasText && (isPlain || markdown === '') ? literalText(cleanText(clip.text)) : markdown;
 }

@@ -16,7 +16,7 @@ import { strings as pasteWords } from './strings.ts';
 /** A picture as the HTML names it: `data:`, `https:`, `file:`, or a path beside the file. */
 export interface NamedPicture {
   readonly source: string;
-  readonly words: string;
+  readonly altText: string;
 }
 
 /**
@@ -151,7 +151,7 @@ async function placed(
   count: { linked: number; missing: number },
 ): Promise<Node[]> {
   const altText = alt?.trim() ?? '';
-  const taken = await take({ source: url, words: altText });
+  const taken = await take({ source: url, altText });
   if (taken !== undefined)
     return taken.flatMap((address, n): Node[] => [
       ...(n === 0 ? [] : [{ type: 'break' } as const]),

@@ -52,7 +52,7 @@ async function insertFormatted(view: EditorView, clip: Clip): Promise<void> {
   const taker = view.state.facet(pictureTaker);
   if (taker === undefined) return;
   const target = openPasteTarget(view);
-  target.say(strings.reading);
+  target.setPlaceholder(strings.reading);
   let markdown: string | undefined;
   try {
     markdown = await (await load()).formatted(clip, taker);

@@ -4,7 +4,7 @@
  */
 import { pictureInUrl } from '../images/data-url.ts';
 import { pictureAddress } from './clip.ts';
-import { linesOf, storePicture, wordsOf, type PictureTaker } from '../images/store-picture.ts';
+import { linesOf, storePicture, altTextOf, type PictureTaker } from '../images/store-picture.ts';
 
 export async function withPictures(text: string, taker: PictureTaker): Promise<string> {
   const taken = new Map<string, readonly string[] | undefined>();
@@ -32,7 +32,7 @@ export async function withPictures(text: string, taker: PictureTaker): Promise<s
           source === undefined
             ? labelled.get((label === undefined || label === '' ? altText : label).toLowerCase())
             : taken.get(source);
-        return addresses === undefined ? all : linesOf(wordsOf(altText), addresses);
+        return addresses === undefined ? all : linesOf(altTextOf(altText), addresses);
       },
     )
     .trimEnd();

@@ -3,7 +3,7 @@ import { Facet, type Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { attachFiles } from '../editor/attaching.ts';
 import { chooseImage } from '../editor/choose-image.ts';
-import { linesOf, storePicture, wordsOf, type PictureTaker } from '../images/store-picture.ts';
+import { linesOf, storePicture, altTextOf, type PictureTaker } from '../images/store-picture.ts';
 import { picturesOf } from './clip.ts';
 import { openPasteTarget } from './text-anchors.ts';
 import { strings } from './strings.ts';
@@ -22,13 +22,13 @@ export async function insertPictures(view: EditorView, files: readonly File[]): 
   const lines: string[] = [];
   try {
     for (const [n, file] of files.entries()) {
-      target.say(strings.picture(n + 1, files.length));
+      target.setPlaceholder(strings.picture(n + 1, files.length));
       const addresses = await storePicture(file, file.name, taker, attach && (() => attach(view, [file])));
-      if (addresses !== undefined) lines.push(linesOf(wordsOf(file.name), addresses));
+      if (addresses !== undefined) lines.push(linesOf(altTextOf(file.name), addresses));
     }
   } catch (error) {
     console.error(error);
-    taker.say(strings.failed);
+    taker.report(strings.failed);
   } finally {
     target.fill(lines.length === 0 ? undefined : lines.join('\n'));
   }

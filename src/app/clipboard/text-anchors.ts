@@ -13,11 +13,11 @@ interface Range {
   readonly from: number;
   readonly to: number;
   /** The placeholder shown meanwhile. */
-  readonly words: string;
+  readonly label: string;
 }
 
 const opened = StateEffect.define<Range>();
-const setPlaceholder = StateEffect.define<Pick<Range, 'id' | 'words'>>();
+const setPlaceholder = StateEffect.define<Pick<Range, 'id' | 'label'>>();
 const closed = StateEffect.define<number>();
 const filled = Annotation.define<number>();
 
@@ -39,7 +39,7 @@ const waiting = StateField.define<readonly Range[]>({
       if (effect.is(opened)) now = [...now, effect.value];
       else if (effect.is(closed)) now = now.filter(({ id }) => id !== effect.value);
       else if (effect.is(setPlaceholder))
-        now = now.map(one => (one.id === effect.value.id ? { ...one, words: effect.value.words } : one));
+        now = now.map(one => (one.id === effect.value.id ? { ...one, label: effect.value.label } : one));
     }
     return now;
   },
@@ -69,11 +69,9 @@ class Placeholder extends WidgetType {
 }
 
 function drawn(ranges: readonly Range[]): DecorationSet {
-  const shown = ranges.filter(({ words: label }) => label !== '');
+  const shown = ranges.filter(({ label }) => label !== '');
   return Decoration.set(
-    shown.map(({ to, words: label }) =>
-      Decoration.widget({ widget: new Placeholder(label), side: 1 }).range(to),
-    ),
+    shown.map(({ to, label }) => Decoration.widget({ widget: new Placeholder(label), side: 1 }).range(to)),
     true,
   );
 }
@@ -95,7 +93,7 @@ export const pasteTargets: Extension = [waiting, theme];
 const patienceMs = 300;
 
 export interface PasteTarget {
-  say(label: string): void;
+  setPlaceholder(label: string): void;
   /** Inserts the Markdown; with undefined, the old text stays. The target is closed afterwards. */
   fill(markdown: string | undefined): void;
 }
@@ -109,12 +107,12 @@ export function openPasteTarget(view: EditorView): PasteTarget {
   const isSince = performance.now();
   let timer: number | undefined;
   view.dispatch({
-    effects: opened.of({ id, from, to, words: '' }),
+    effects: opened.of({ id, from, to, label: '' }),
     ...(from === to ? {} : { selection: { anchor: to } }),
   });
-  const show = (label: string): void => view.dispatch({ effects: setPlaceholder.of({ id, words: label }) });
+  const show = (label: string): void => view.dispatch({ effects: setPlaceholder.of({ id, label }) });
   return {
-    say: label => {
+    setPlaceholder: label => {
       window.clearTimeout(timer);
       const leftMs = isSince + patienceMs - performance.now();
       if (leftMs <= 0) show(label);

@@ -13,8 +13,8 @@ type Text = Extract<Node, { type: 'text' }>;
 
 const isAttention = (node: Node): node is Attention => /^(?:strong|emphasis|delete|link)$/.test(node.type);
 const text = (value: string): Text => ({ type: 'text', value });
-export const wordsOf = (node: Node): string =>
-  'value' in node ? node.value : 'children' in node ? node.children.map(wordsOf).join('') : '';
+export const plainTextOf = (node: Node): string =>
+  'value' in node ? node.value : 'children' in node ? node.children.map(plainTextOf).join('') : '';
 
 /** Whether a letter is right beside a mark: then the mark must not have punctuation on its inside. */
 interface Beside {
@@ -51,10 +51,10 @@ function tidy(parent: Parent, around = nothing): void {
 }
 
 function besideOf(node: Node, before: Node | undefined, after: Node | undefined, around: Beside): Beside {
-  const opens = before === undefined ? around.opens : /[^\s\p{P}\p{S}]$/u.test(wordsOf(before));
-  const closes = after === undefined ? around.closes : /^[^\s\p{P}\p{S}]/u.test(wordsOf(after));
+  const opens = before === undefined ? around.opens : /[^\s\p{P}\p{S}]$/u.test(plainTextOf(before));
+  const closes = after === undefined ? around.closes : /^[^\s\p{P}\p{S}]/u.test(plainTextOf(after));
   // Brackets and quotes stay on one side of the marks.
-  const isQuoted = /^[\p{Ps}\p{Pi}"'].*[\p{Pe}\p{Pf}"']$/su.test(wordsOf(node));
+  const isQuoted = /^[\p{Ps}\p{Pi}"'].*[\p{Pe}\p{Pf}"']$/su.test(plainTextOf(node));
   return isQuoted ? { opens: opens || closes, closes: opens || closes } : { opens, closes };
 }
 
@@ -133,7 +133,7 @@ const lineBreak: Handle = (node: Extract<Node, { type: 'break' }>, parent, state
 const addressed = (write: Handle): Handle =>
   Object.assign(
     ((node: Extract<Node, { type: 'link' | 'image' }>, parent, state, info) => {
-      if (node.type === 'link' && wordsOf(node) === node.url) return write(node, parent, state, info);
+      if (node.type === 'link' && plainTextOf(node) === node.url) return write(node, parent, state, info);
       const address = node.url.replace(/[()<>\\\s]/g, letter =>
         /[()]/.test(letter) ? `%${letter.charCodeAt(0).toString(16)}` : encodeURIComponent(letter),
       );

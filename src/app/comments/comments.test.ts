@@ -7,9 +7,9 @@ import { documentOf, syncAll } from '../../crdt/document/shared.testing.ts';
 import { Text } from '../../crdt/text/text.ts';
 import { replicaId } from '../../crdt/text/text.model.ts';
 import { TextUndo } from '../../crdt/undo/text-undo.ts';
-import { beginThread, deleteComment, readThreads, reply, setResolved, type Words } from './comments.ts';
+import { beginThread, deleteComment, readThreads, reply, setResolved, type NewComment } from './comments.ts';
 
-const words = (text: string, name = 'Ana'): Words => ({ name, colour: 2, wallMs: 1000, text });
+const words = (text: string, name = 'Ana'): NewComment => ({ name, colour: 2, wallMs: 1000, text });
 const id = (n: number) => n.toString(16).padStart(32, '0');
 const anchorIn = (text: Text, from: number, to: number) => ({
   start: text.relativePosition(from, 1),

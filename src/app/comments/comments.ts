@@ -135,12 +135,12 @@ export const quoteOf = (text: string): string =>
   text.slice(0, quoteLengthMax).replace(/[\ud800-\udbff]$/, '');
 
 /** A comment to be written. A thread's list of them has the stored name `words`. */
-export interface Words extends Profile {
+export interface NewComment extends Profile {
   readonly wallMs: number;
   readonly text: string;
 }
 
-function encodeComment({ name, colour, wallMs, text }: Words): Value {
+function encodeComment({ name, colour, wallMs, text }: NewComment): Value {
   return [cleanTitle(name), colour, wallMs, text.trim().slice(0, commentLengthMax)];
 }
 
@@ -149,7 +149,7 @@ export function beginThread(
   document: Document,
   id: string,
   { anchor, quote, context }: Pick<CommentThread, 'anchor' | 'quote' | 'context'>,
-  comment: Words,
+  comment: NewComment,
 ): void {
   const map = threads(document).map(id);
   map.set('anchor', anchorValue(anchor));
@@ -160,7 +160,7 @@ export function beginThread(
 }
 
 /** A reply reopens a resolved thread. */
-export function reply(document: Document, id: string, comment: Words): void {
+export function reply(document: Document, id: string, comment: NewComment): void {
   if (!threads(document).has(id)) return;
   const map = threads(document).map(id);
   map.list('words').push(encodeComment(comment));

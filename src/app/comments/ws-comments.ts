@@ -19,7 +19,7 @@ import {
   setResolved,
   type Comment,
   type CommentThread,
-  type Words,
+  type NewComment,
 } from './comments.ts';
 import { icons } from '../../ui/all-icons.ts';
 import type { PageSession, ValuesSession } from '../session/document-session.ts';
@@ -137,7 +137,7 @@ export class WsComments extends LitElement {
   #read(thread: string | undefined): void {
     if (thread !== this.thread) tell(this, 'thread-chosen', thread ?? null);
   }
-  #newComment(text: string): Words {
+  #newComment(text: string): NewComment {
     const { name, colour }: Profile = this.session?.profile() ?? { name: '', colour: 1 };
     return { name, colour, wallMs: Date.now(), text };
   }

@@ -42,7 +42,7 @@ describe.each(['light', 'dark'])('%s', scheme => {
       expect(await faultsInTheme(scheme)).toEqual([]);
       add();
       await expect.element(editor).toHaveTextContent('Menu');
-      expect(session.places.map(place => place.lastDocument)).toEqual([session.firstPage, menu]);
+      expect(session.positions.map(place => place.lastDocument)).toEqual([session.firstPage, menu]);
     },
   );
 

@@ -3,7 +3,7 @@ import { isAnswerableKind } from '../../base/document-kinds.ts';
 import { ownDocumentsPrefix } from '../../guests/own-documents.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
-import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
+import { keepChoice, storedPreference } from '../../ui/kept-choice.ts';
 import { documentHref } from '../session/route.ts';
 
 /**
@@ -25,7 +25,7 @@ export function listAnswerable(runtime: SpaceRuntime): void {
       .filter(id => isAnswerableKind(entries.map(id).get('kind')))
       .map(id => documentHref(spaceId, id))
       .join(' ');
-    if (routes !== (keptChoice(key) ?? '')) keepChoice(key, routes);
+    if (routes !== (storedPreference(key) ?? '')) keepChoice(key, routes);
   };
   for (const source of [catalogue, locks]) source.subscribe(() => (isDue = true));
   runtime.use({ tick: update, flush: update });

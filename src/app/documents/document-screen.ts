@@ -22,7 +22,7 @@ import { editingOf, type Editing } from './editing.ts';
 import { trashOf, deleterOf } from '../../workspace/model/edits.ts';
 import type { DocumentElement, Items } from './kind.ts';
 import { ValuesController } from './values-controller.ts';
-import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
+import { keepChoice, storedPreference } from '../../ui/kept-choice.ts';
 import { recordedTitle } from './dates/local-dates.ts';
 
 const noticeMs = 10_000;
@@ -37,7 +37,7 @@ export abstract class DocumentScreen extends LitElement implements DocumentEleme
   /** The key of the item whose title is being edited. */
   @state() protected renaming: string | undefined;
   @state() private deletedLimit = 0;
-  @state() private said = '';
+  @state() private announcement = '';
   protected abstract readonly items: Items;
   readonly #people = new DirectoryController(this);
   readonly #values = new ValuesController(this, (changes, author) => this.changed(changes, author));
@@ -90,7 +90,7 @@ export abstract class DocumentScreen extends LitElement implements DocumentEleme
     const { replica, deviceId } = this.session;
     if (replica === undefined || this.items.agreed === undefined || draftOf(`${this.documentId}/new`) !== '')
       return true;
-    if (keptChoice(this.#editKey) === 'on') return true;
+    if (storedPreference(this.#editKey) === 'on') return true;
     const authors = new Set(
       this.editing.values.document
         .tree(this.items.tree)
@@ -144,7 +144,7 @@ export abstract class DocumentScreen extends LitElement implements DocumentEleme
     this.#revert(isRedo ? 'redo' : 'undo');
   }
   #revert(which: 'undo' | 'redo'): void {
-    this.said = this.editing.revert(which) ? strings.reverted[which] : strings.nothingTo[which];
+    this.announcement = this.editing.revert(which) ? strings.reverted[which] : strings.nothingTo[which];
     this.requestUpdate();
   }
 
@@ -193,7 +193,7 @@ export abstract class DocumentScreen extends LitElement implements DocumentEleme
       <div class="undo-notice" role="status">
         ${
           lastDeleted === undefined
-            ? html`<span class="sr-only">${this.said}</span>`
+            ? html`<span class="sr-only">${this.announcement}</span>`
             : html`<p>
                 <span>${strings.justDeleted(lastDeleted.title)}</span>
                 <button type="button" class="link" @click=${() => this.#revert('undo')}>

@@ -4,7 +4,7 @@
  * one.
  */
 import type { ReactiveControllerHost } from 'lit';
-import { compactionNote, lockNote, newDocumentId, type DocumentId } from '../../base/ids.ts';
+import { compactionNote, accessListNote, newDocumentId, type DocumentId } from '../../base/ids.ts';
 import type { DocumentKind } from '../../base/document-kinds.ts';
 import {
   addDocument,
@@ -182,7 +182,9 @@ export class DocumentsController {
     if (route?.type === 'document' && session.spaceId.startsWith(route.space))
       // An older tab that was told to reload comes back with the address of that note.
       this.#currentId =
-        route.documentId === lockNote || route.documentId === compactionNote ? undefined : route.documentId;
+        route.documentId === accessListNote || route.documentId === compactionNote
+          ? undefined
+          : route.documentId;
     else if (route === undefined) this.#currentId = undefined;
     this.read();
   }

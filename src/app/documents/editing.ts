@@ -158,7 +158,7 @@ export class Editing {
       const parties = this.#others(node);
       const tree = this.values.document.tree(this.items.tree);
       if (!this.did(() => trashNode(tree, node, selfOf(this.session)))) return undefined;
-      this.tell(node, notices.deleted(this.#titleOf(node), this.items.agreed?.verb), parties);
+      this.notify(node, notices.deleted(this.#titleOf(node), this.items.agreed?.verb), parties);
       return this.#restoring(node);
     };
   }
@@ -166,7 +166,7 @@ export class Editing {
     return () => {
       const tree = this.values.document.tree(this.items.tree);
       if (!this.did(() => restoreNode(tree, node, this.items.isNested === true))) return undefined;
-      this.tell(node, notices.restored(this.#titleOf(node), this.items.agreed?.verb));
+      this.notify(node, notices.restored(this.#titleOf(node), this.items.agreed?.verb));
       return this.#deleting(node);
     };
   }
@@ -221,7 +221,7 @@ export class Editing {
       if (parties.length > 0 && agreedTo !== '') {
         const rename = { node, from: agreedTo, to, by: selfOf(this.session) };
         this.values.transact(document => recordRename(document, rename, parties, directoryOf(this.session)));
-        this.tell(
+        this.notify(
           node,
           notices[when === undefined ? 'renamed' : 'changed'](agreedTo, to, this.items.agreed?.verb),
         );
@@ -253,7 +253,7 @@ export class Editing {
   }
 
   /** Leaves a notice for each other person who agreed to the node, or to anything in the document. */
-  tell(node: OpId | undefined, notice: Notice, parties = this.#others(node)): void {
+  notify(node: OpId | undefined, notice: Notice, parties = this.#others(node)): void {
     const target = this.#target(node);
     const author = this.session.deviceId;
     this.session.catalogue.transact(catalogue =>

@@ -51,4 +51,4 @@ const byKind = {
 };
 /** Its guests' requests wait for a member's device. */
 export const hasRequests = ({ kind }: ListedDocument): boolean => kind === 'bookings';
-export const wordsFor = ({ kind }: ListedDocument) => byKind[isAnswerableKind(kind) ? kind : 'page'];
+export const stringsFor = ({ kind }: ListedDocument) => byKind[isAnswerableKind(kind) ? kind : 'page'];

@@ -11,7 +11,7 @@ export interface PictureInText {
   /** Its file's path, or its whole `data:` address. */
   readonly source: string;
   /** Its alt text, in Markdown. */
-  readonly words: string;
+  readonly label: string;
   /** The fallback text if the picture cannot be read. */
   readonly instead: string;
   /** It is no picture, and is attached as a file. */

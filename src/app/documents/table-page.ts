@@ -1,11 +1,11 @@
 /** Writes a spreadsheet's rows as a page with one table. */
-import { literalText, literalWords } from '../../workspace/text/stored-text.ts';
+import { literalText, literalInline } from '../../workspace/text/stored-text.ts';
 import type { Layout, Rows } from './table-layout.ts';
 
 const oneLine = (text: string): string => text.replace(/\s*[\r\n]\s*/g, ' ');
 
-/** A pipe ends a cell even within an address, which `literalWords` leaves as it is. */
-const cellOf = (text = ''): string => oneLine(text).split('|').map(literalWords).join('\\|');
+/** A pipe ends a cell even within an address, which `literalInline` leaves as it is. */
+const cellOf = (text = ''): string => oneLine(text).split('|').map(literalInline).join('\\|');
 
 const rowOf = (cells: readonly string[]): string => `| ${cells.join(' | ')} |\n`;
 

@@ -12,7 +12,7 @@ import { syntaxTree } from '@codemirror/language';
 import type { ChangeSpec, EditorState, Line } from '@codemirror/state';
 import type { Command, EditorView } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
-import { wordsFrom } from './block-marks.ts';
+import { textStartOf } from './block-marks.ts';
 import { nested } from './list-nesting.ts';
 import { isEmptyLine } from './markup/layout.ts';
 import { listItemAt, nextMarks } from './list-model.ts';
@@ -83,7 +83,7 @@ export const enter: Command = view => {
   const { state } = view;
   if (caret === undefined) return false;
   const { at, line } = caret;
-  const textStart = wordsFrom(state, line);
+  const textStart = textStartOf(state, line);
   if (at < textStart) return false;
   const isMarked = textStart > line.from;
   const { quotes, indent, sign, box, boxAt } = marksOf(line.text);
@@ -117,7 +117,7 @@ export const enter: Command = view => {
 /** Shift+Enter begins a further line of the same item, quote or paragraph. */
 export const lineBreak: Command = view => {
   const caret = caretIn(view, true);
-  if (caret === undefined || caret.at < wordsFrom(view.state, caret.line)) return false;
+  if (caret === undefined || caret.at < textStartOf(view.state, caret.line)) return false;
   const inner = listItemAt(view.state.doc, caret.line)?.inner ?? 0;
   const lead = marksOf(caret.line.text).quotes + ' '.repeat(inner);
   return lead !== '' && breakLine(view, `\n${lead}`);
@@ -128,7 +128,7 @@ export const backspace: Command = view => {
   const caret = caretIn(view);
   if (caret === undefined) return false;
   const { at, line } = caret;
-  if (at === line.from || at !== wordsFrom(view.state, line)) return false;
+  if (at === line.from || at !== textStartOf(view.state, line)) return false;
   const marks = line.text.slice(0, at - line.from);
   const { quotes, sign, heading } = marksOf(marks);
   if (heading === '' && sign !== '')

@@ -6,7 +6,7 @@ import { prefixOf } from '../../workspace/text/line-marks.ts';
 const names = new Set(['ListMark', 'QuoteMark', 'HeaderMark']);
 
 /** Where a line's text begins, after its marks. */
-export function wordsFrom(state: EditorState, { from, text }: Line): number {
+export function textStartOf(state: EditorState, { from, text }: Line): number {
   const prefix = prefixOf(text);
   if (prefix === '') return from;
   // Further blanks are hidden with any mark but a quote's.

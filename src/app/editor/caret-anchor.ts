@@ -24,7 +24,7 @@ import { marksOf } from '../../workspace/text/line-marks.ts';
  * tombstones meanwhile, such as over the same placeholder, then stays on that line.
  */
 function lineEndBefore(text: Text, { from, insert }: TextChange): OpId | undefined {
-  const isEnter = insert.startsWith('\n') && marksOf(insert.trimStart()).words === '';
+  const isEnter = insert.startsWith('\n') && marksOf(insert.trimStart()).content === '';
   if (!isEnter || from === 0 || !/^[^\n|]\n?$/.test(text.slice(from - 1, from + 1))) return undefined;
   const { tree } = text;
   const next = pointBefore(tree, from);

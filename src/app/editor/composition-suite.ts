@@ -228,7 +228,7 @@ export function compositionSuite(open: typeof openEditor, preview: Extension): v
     const { page, view, shown } = write('two |');
     await compose('H');
     page.receive([{ from: 0, to: 3, insert: 'three' }], ana);
-    page.place([{ replicaId: replica(1), profile: ana, anchor: 7, head: 7 }]);
+    page.setCursors([{ replicaId: replica(1), profile: ana, anchor: 7, head: 7 }]);
     await compose('He');
     expect(page.text()).toBe('three He');
     expect(page.selection).toEqual({ anchor: 8, head: 8 });

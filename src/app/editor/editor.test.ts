@@ -135,7 +135,7 @@ test('fresh text of others is underlined in their colour, and no longer after te
 
 test('another’s caret and selection are drawn in their place, with a name', async () => {
   const { page, root, view } = open('one two three');
-  page.place([{ replicaId: replica(1), profile: ana, anchor: 4, head: 7 }]);
+  page.setCursors([{ replicaId: replica(1), profile: ana, anchor: 4, head: 7 }]);
   await eventually(() => expect(root.querySelector('.cm-peer-caret')).not.toBeNull());
   expect(root.querySelector('.cm-peer-name')?.textContent).toBe('Ana');
   expect(root.querySelector('.cm-peer-selection.hue-2')).not.toBeNull();

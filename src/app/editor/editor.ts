@@ -11,7 +11,7 @@ import { EditorView } from '@codemirror/view';
 import { pageLengthMax } from '../documents/markdown-files.ts';
 import { titleOf } from '../../workspace/model/titles.ts';
 import type { PageSession, ValuesSession } from '../session/document-session.ts';
-import { wordsFrom } from './block-marks.ts';
+import { textStartOf } from './block-marks.ts';
 import { boundTo, showFrom, showHeld } from '../../space/codemirror/binding.ts';
 import { attaching } from './attaching.ts';
 import { restingCaret } from './caret.ts';
@@ -43,7 +43,7 @@ export interface PageEditor {
   /** Selects a range of the text and scrolls to it. */
   reveal(from: number, to: number): void;
   /** Where the text begins that is at the top of the window. */
-  placeAtTop(): number;
+  positionAtTop(): number;
   /** Puts this position at the top of the window, and the caret there. */
   goOnAt(position: number): void;
   /** What loads later. */
@@ -245,12 +245,12 @@ export function openEditor(options: PageEditorOptions): PageEditor {
       });
       view.focus();
     },
-    placeAtTop: () =>
+    positionAtTop: () =>
       view.lineBlockAtHeight(view.scrollDOM.getBoundingClientRect().top + topMargin - view.documentTop).from,
     goOnAt: position => {
       const line = view.state.doc.lineAt(Math.min(position, view.state.doc.length));
       view.dispatch({
-        selection: { anchor: wordsFrom(view.state, line) },
+        selection: { anchor: textStartOf(view.state, line) },
         effects: EditorView.scrollIntoView(line.from, { y: 'start', yMargin: topMargin / 2 - spaceAbove }),
       });
       view.focus();

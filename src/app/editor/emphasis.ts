@@ -10,7 +10,7 @@ import type { TextSpan } from '../../space/codemirror/composition.ts';
 import { completeEdit } from './markup/complete-edit.ts';
 import { isComplete } from './markup/filter.ts';
 import { setTyping, typing } from './markup/typing-state.ts';
-import { wordsIn } from './markup/text-in.ts';
+import { textRangesIn } from './markup/text-in.ts';
 import { letGo } from './preview/touch.ts';
 
 const kinds = {
@@ -43,7 +43,7 @@ export function isEmphasized(state: EditorState, range: TextSpan, kind: Emphasis
 function toggle(state: EditorState, range: TextSpan, kind: Emphasis): TransactionSpec {
   const { name, mark } = kinds[kind];
   const { main } = state.selection;
-  const pieces = wordsIn(state, range);
+  const pieces = textRangesIn(state, range);
   if (pieces.length === 0) return {};
   const styles = { [name]: pieces.every(piece => around(state, piece, kind)) ? '' : mark };
   const restyled = pieces.map(piece => ({ ...piece, styles }));
@@ -63,7 +63,7 @@ function atCaret(state: EditorState, at: number, kind: Emphasis): TransactionSpe
     const node = around(state, caret, kind);
     const word = state.wordAt(at);
     if (node?.lastChild?.from === at) return { selection: { anchor: node.to } };
-    if (node && wordsIn(state, { from: at, to: node.to }).length > 0) return toggle(state, node, kind);
+    if (node && textRangesIn(state, { from: at, to: node.to }).length > 0) return toggle(state, node, kind);
     const isInWord = word && word.from < at && at < word.to && !state.sliceDoc(at - 1, at + 1).includes('_');
     if (!node && isInWord) return toggle(state, word, kind);
   }

@@ -19,7 +19,7 @@ function survivorsOf(items: readonly ListItem[], edit: ChangeSet, doc: Text): Ma
   const survivors = new Map<number, ListItem>();
   edit.iterGaps((from, newFrom, length) => {
     for (const item of items) {
-      const at = Math.max(from, item.line.to - Math.max(1, item.marks.words.length));
+      const at = Math.max(from, item.line.to - Math.max(1, item.marks.content.length));
       if (at >= Math.min(from + length, item.line.to)) continue;
       const { number } = doc.lineAt(newFrom + at - from);
       if (!survivors.has(number)) survivors.set(number, item);

@@ -7,7 +7,7 @@ import {
   type Line,
   type TransactionSpec,
 } from '@codemirror/state';
-import { wordsFrom } from './block-marks.ts';
+import { textStartOf } from './block-marks.ts';
 import { letGo } from './preview/touch.ts';
 import { marksOf } from '../../workspace/text/line-marks.ts';
 import { listItemAt, listItemsAround } from './list-model.ts';
@@ -31,7 +31,7 @@ export function lineStyleOf(
   state: EditorState,
   line = state.doc.lineAt(state.selection.main.from),
 ): LineStyle {
-  const { heading, kind, quotes } = marksOf(state.sliceDoc(line.from, wordsFrom(state, line)));
+  const { heading, kind, quotes } = marksOf(state.sliceDoc(line.from, textStartOf(state, line)));
   if (heading !== '')
     return (['heading', 'subheading'] as const)[heading.trim().length - 1] ?? 'smallHeading';
   return kind ?? (quotes === '' ? 'text' : 'quote');
@@ -73,7 +73,7 @@ export function setLineStyle(state: EditorState, style: LineStyle): TransactionS
       listItemAt(doc, doc.line(number - 1)) !== undefined;
     specs.push({
       from: line.from + kept,
-      to: wordsFrom(state, line),
+      to: textStartOf(state, line),
       insert: isBelowItem ? '\n' : lineMarks[style],
     });
   }

@@ -4,10 +4,10 @@ import type { SyntaxNode } from '@lezer/common';
 import { letGo } from './preview/touch.ts';
 import type { EditorState } from '@codemirror/state';
 import type { TextSpan } from '../../space/codemirror/composition.ts';
-import { wordsFrom } from './block-marks.ts';
+import { textStartOf } from './block-marks.ts';
 import { completeEdit, nodeAround } from './markup/complete-edit.ts';
 import { isComplete } from './markup/filter.ts';
-import { wordsIn } from './markup/text-in.ts';
+import { textRangesIn } from './markup/text-in.ts';
 
 /** The link around the selection. */
 export function linkAt({ state }: Pick<EditorView, 'state'>): SyntaxNode | undefined {
@@ -18,13 +18,13 @@ export function linkAt({ state }: Pick<EditorView, 'state'>): SyntaxNode | undef
 }
 
 /** The text of the link around the selection, or else the selected text of its first line or cell. */
-export function linkWords(state: EditorState): TextSpan {
+export function linkTextRange(state: EditorState): TextSpan {
   const [open, close] = linkAt({ state })?.getChildren('LinkMark') ?? [];
   if (open && close) return { from: open.to, to: close.from };
   const { main } = state.selection;
   const line = state.doc.lineAt(main.from);
-  const from = Math.max(main.from, wordsFrom(state, line));
-  return wordsIn(state, main)[0] ?? { from, to: from };
+  const from = Math.max(main.from, textStartOf(state, line));
+  return textRangesIn(state, main)[0] ?? { from, to: from };
 }
 
 /**
@@ -38,7 +38,7 @@ export function linkTo(
   label?: string,
 ): void {
   const { state } = view;
-  const { from, to } = linkWords(state);
+  const { from, to } = linkTextRange(state);
   const link = linkAt(view);
   // A bracket in an address would end it.
   const address = href.replace(/[()]/g, one => (one === '(' ? '%28' : '%29'));
@@ -48,7 +48,7 @@ export function linkTo(
     label === undefined ? [] : { from, to, insert: label },
     link ? { from: to, to: link.to } : [],
   ]);
-  const pieces = [link ?? { from, to }, ...wordsIn(state, state.selection.main).slice(1)];
+  const pieces = [link ?? { from, to }, ...textRangesIn(state, state.selection.main).slice(1)];
   const restyled = pieces.map(piece => ({
     from: edit.mapPos(piece.from, -1),
     to: edit.mapPos(piece.to, 1),

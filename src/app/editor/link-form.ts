@@ -2,10 +2,10 @@
 import { StateEffect } from '@codemirror/state';
 import type { EditorView } from '@codemirror/view';
 import { html, nothing, type TemplateResult } from 'lit';
-import { escapeWords } from '../../space/pages/escape.ts';
+import { escapeInline } from '../../space/pages/escape.ts';
 import { safeHref } from '../../workspace/export/safe-href.ts';
 import { shownExcerpt } from '../../workspace/text/shown-text.ts';
-import { linkAt, linkTo, linkWords } from './link-edits.ts';
+import { linkAt, linkTo, linkTextRange } from './link-edits.ts';
 import { addressAround } from './links.ts';
 import { linkFormStrings } from './strings.ts';
 
@@ -20,7 +20,7 @@ export function linkForm(view: EditorView, close: () => void): TemplateResult {
   const { state } = view;
   const link = linkAt(view);
   const address = (link && addressAround(state, link.from)) ?? '';
-  const { from, to } = linkWords(state);
+  const { from, to } = linkTextRange(state);
   const label = shownExcerpt(state.doc.toString(), { from, to });
   const write = (href: string, newLabel?: string): void => {
     close();
@@ -35,7 +35,7 @@ export function linkForm(view: EditorView, close: () => void): TemplateResult {
     if (href === undefined) {
       form.querySelector('input')?.setAttribute('aria-invalid', 'true');
       form.querySelector('[role=alert]')?.replaceChildren(linkFormStrings.invalid);
-    } else write(href, text !== '' && text === label.trim() ? undefined : escapeWords(text || typed));
+    } else write(href, text !== '' && text === label.trim() ? undefined : escapeInline(text || typed));
   };
   const key = (event: KeyboardEvent): void => {
     if (event.key !== 'Escape') return;

@@ -40,7 +40,7 @@ export function widthOf(blanks: string): number {
 }
 
 /** From the sign to the text. Behind more than four blanks the text is code, and only the first one counts. */
-export const signWidthOf = ({ sign, gap, box, words }: LineMarks): number =>
+export const signWidthOf = ({ sign, gap, box, content: words }: LineMarks): number =>
   sign.length + (gap.length <= 4 && box + words !== '' ? gap.length : 1);
 
 /** Another bullet, or another sign behind the number, begins another list. */

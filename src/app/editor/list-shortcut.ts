@@ -3,7 +3,7 @@ import type { Transaction } from '@codemirror/state';
 import { changesForPage } from '../../space/codemirror/held-changes.ts';
 import { marksOf } from '../../workspace/text/line-marks.ts';
 import type { PageSession } from '../session/document-session.ts';
-import { wordsFrom } from './block-marks.ts';
+import { textStartOf } from './block-marks.ts';
 
 /** Writes the text with a backslash, and deletes that in the next step. False for any other transaction. */
 export function writeListShortcut(page: PageSession, transaction: Transaction): boolean {
@@ -12,10 +12,10 @@ export function writeListShortcut(page: PageSession, transaction: Transaction): 
   if (change?.insert !== ' ' || change.from < change.to || more.length > 0) return false;
   const { head } = transaction.newSelection.main;
   const line = transaction.newDoc.lineAt(head);
-  const { sign, gap, words } = marksOf(line.text.slice(0, head - line.from));
+  const { sign, gap, content: words } = marksOf(line.text.slice(0, head - line.from));
   const isNew =
     sign !== '' && gap === ' ' && words === '' && line.text.charAt(head - line.from - 2) === sign.at(-1);
-  if (!isNew || wordsFrom(transaction.state, line) < head) return false;
+  if (!isNew || textStartOf(transaction.state, line) < head) return false;
   const at = change.from - 1;
   page.transact(edit => {
     edit.replace(change.from, change.to, ' ');

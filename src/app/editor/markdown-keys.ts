@@ -8,7 +8,7 @@ import { EditorSelection, type EditorState, type Extension } from '@codemirror/s
 import { EditorView, keymap, type Command } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
 import { backspace, enter, lineBreak } from './block-keys.ts';
-import { wordsFrom } from './block-marks.ts';
+import { textStartOf } from './block-marks.ts';
 import { emphasize } from './emphasis.ts';
 import { linkKeys } from './links.ts';
 import { nested } from './list-nesting.ts';
@@ -83,7 +83,7 @@ function lineEdge(forward: boolean, isSelecting: boolean): Command {
     const { state } = view;
     const { main, ranges } = state.selection;
     const line = state.doc.lineAt(main.head);
-    const head = forward ? line.to : wordsFrom(state, line);
+    const head = forward ? line.to : textStartOf(state, line);
     const side = forward ? -1 : 1;
     const [row, edge] = [view.moveToLineBoundary(main, forward).head, head].map(at =>
       view.coordsAtPos(at, side),

@@ -1,6 +1,6 @@
 /** `@` at the beginning of a word suggests people. */
 import type { Extension } from '@codemirror/state';
-import { escapeWords } from '../../space/pages/escape.ts';
+import { escapeInline } from '../../space/pages/escape.ts';
 import type { MentionChoice } from '../people/mention-choices.ts';
 import { menuSource } from './caret-menu.ts';
 import { barStrings } from './strings.ts';
@@ -11,5 +11,5 @@ export const mentionMenu = (people: (typed: string) => readonly MentionChoice[])
     opensAfter: line => !/[\p{L}\p{N}]@$/u.test(line),
     name: barStrings.people,
     choices: (_state, typed) =>
-      people(typed).map(choice => ({ ...choice, insert: escapeWords(choice.insert) })),
+      people(typed).map(choice => ({ ...choice, insert: escapeInline(choice.insert) })),
   });

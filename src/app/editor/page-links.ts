@@ -7,7 +7,7 @@ import { Facet, StateEffect, StateField, type EditorState, type Extension } from
 import { Decoration, EditorView, WidgetType, type DecorationSet } from '@codemirror/view';
 import { containsWords } from '../../base/text-match.ts';
 import type { DocumentId } from '../../base/ids.ts';
-import { escapeWords } from '../../space/pages/escape.ts';
+import { escapeInline } from '../../space/pages/escape.ts';
 import { addressOf } from '../images/image-store.ts';
 import { menuSource, type Choice } from './caret-menu.ts';
 import { side } from './theme.ts';
@@ -35,7 +35,7 @@ function choices(state: EditorState, typed: string): Choice[] {
     .slice(0, choicesMax)
     .map(({ documentId, shown }) => ({
       label: shown,
-      insert: `[${escapeWords(shown)}](${addressOf(documentId)})`,
+      insert: `[${escapeInline(shown)}](${addressOf(documentId)})`,
     }));
 }
 

@@ -83,7 +83,7 @@ export const slashMenu: Extension = [
     ...insertMenu,
     opening: '/',
     opensAfter(line) {
-      const { quotes, heading, words } = marksOf(line);
+      const { quotes, heading, content: words } = marksOf(line);
       return quotes + heading + words === '/';
     },
   }),

@@ -11,20 +11,20 @@ import { contentStrings } from './content-strings.ts';
 class Box extends WidgetType {
   readonly checked: boolean;
   /** The task's Markdown. */
-  readonly words: string;
+  readonly markdown: string;
 
   constructor(checked: boolean, markdown: string) {
     super();
-    this.words = markdown;
+    this.markdown = markdown;
     this.checked = checked;
   }
   override eq(other: Box): boolean {
-    return other.checked === this.checked && other.words === this.words;
+    return other.checked === this.checked && other.markdown === this.markdown;
   }
 
   override updateDOM(box: HTMLInputElement): boolean {
     box.checked = this.checked;
-    box.ariaLabel = shownInline(this.words).text.trim() || contentStrings.emptyTask;
+    box.ariaLabel = shownInline(this.markdown).text.trim() || contentStrings.emptyTask;
     return true;
   }
   override toDOM(view: EditorView): HTMLElement {

@@ -124,7 +124,7 @@ function openWriter(number: number) {
     values: new PlainValues(),
     onComment: () => undefined,
     onTitle: () => undefined,
-    extensions: intake({ imageStore, say: () => undefined }),
+    extensions: intake({ imageStore, report: () => undefined }),
     preview,
     onPlain,
   });

@@ -8,9 +8,9 @@ import { fromHex, toHex } from '../../base/bytes.ts';
 import { isEncryptedWith } from '../../space/backup/encrypted-backup.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { linkOf } from '../session/page-servers.ts';
-import type { CarriedFile, TakenFile } from '../session/storage-session.ts';
+import type { CarriedFile, ImportResult } from '../session/storage-session.ts';
 import { carriedKey } from './carried-key.ts';
-import { takeFile, type SpaceFiles } from './space-files.ts';
+import { importFile, type SpaceFiles } from './space-files.ts';
 import { decodeBackupWithAccess } from '../../space/backup/backup-with-access.ts';
 
 const cacheName = 'peerloom-carried';
@@ -45,7 +45,7 @@ export async function carryFile(
 }
 
 /** Imports the file that was carried to this space, once. */
-export async function takeCarried(files: () => SpaceFiles): Promise<TakenFile> {
+export async function takeCarried(files: () => SpaceFiles): Promise<ImportResult> {
   if (sessionStorage.getItem(carriedKey) !== files().keys.spaceId) return { ok: true, added: 0 };
   sessionStorage.removeItem(carriedKey);
   const response = await (await caches.open(cacheName)).match(address);
@@ -53,5 +53,5 @@ export async function takeCarried(files: () => SpaceFiles): Promise<TakenFile> {
   await caches.delete(cacheName);
   return file === undefined
     ? { ok: true, added: 0 }
-    : takeFile(files, file, key === undefined ? key : fromHex(key));
+    : importFile(files, file, key === undefined ? key : fromHex(key));
 }

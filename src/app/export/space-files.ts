@@ -10,7 +10,7 @@ import type { Effect } from '../../replica/effects.ts';
 import type { Replica } from '../../replica/replica.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import type { SpaceList } from '../session/space-list-session.ts';
-import type { EncryptedCopy, TakenFile, OnProgress } from '../session/storage-session.ts';
+import type { EncryptedCopy, ImportResult, OnProgress } from '../session/storage-session.ts';
 import type { Locks } from '../../space/access/api.ts';
 import { until, type Watched } from '../../space/until.ts';
 import { fromBase64Url, toHex } from '../../base/bytes.ts';
@@ -85,11 +85,11 @@ export async function toBackup(files: SpaceFiles, progress?: OnProgress): Promis
  * `files`: called again after an access list in the file has given this device a new key. `linkKey`: the
  * storage key of a link that came with the file, and that the device may not have yet.
  */
-export async function takeFile(
+export async function importFile(
   files: () => SpaceFiles,
   file: Blob,
   linkKey?: Uint8Array,
-): Promise<TakenFile> {
+): Promise<ImportResult> {
   await until(files().driver, () => files().replica.verification.type !== 'reading');
   const { accessFiles, backup: bytes } = decodeBackupWithAccess(new Uint8Array(await file.arrayBuffer()));
   for (const accessFile of accessFiles) {
@@ -114,7 +114,7 @@ export async function takeFile(
   // Only its access lists for now: under the old key, the rest could reach a device that they remove.
   const newer = await openBackup(nobleCrypto, linkKey, bytes);
   if (!newer.ok || !(await follow(files, newer.backup))) return taken;
-  return takeFile(files, file, linkKey);
+  return importFile(files, file, linkKey);
 }
 
 /** Passes a file's access lists to the device. Resolves with whether they gave it another key. */

@@ -28,11 +28,11 @@ export class WsExport extends LitElement {
   @state() private format: Format = 'markdown';
   /** Set while a file is being made. */
   @state() private saving: AbortController | undefined;
-  @state() private said = '';
+  @state() private message = '';
   @query('dialog') private dialog!: HTMLDialogElement;
 
   show(): void {
-    this.said = '';
+    this.message = '';
     this.whole = this.#document === undefined;
     showModal(this.dialog);
     void this.updateComplete.then(() => this.renderRoot.querySelector<HTMLElement>('input:checked')?.focus());
@@ -61,7 +61,7 @@ export class WsExport extends LitElement {
     const document = this.#document;
     if (session === undefined || view === undefined || this.saving !== undefined) return;
     const { signal } = (this.saving = new AbortController());
-    this.said = strings.saving;
+    this.message = strings.saving;
     try {
       const { attachedTo, exportDocument, exportSpace, withAttachments } = await load.exportFiles();
       const name = view.name || (view.documents[0]?.shown ?? 'space');
@@ -70,14 +70,14 @@ export class WsExport extends LitElement {
           ? await exportSpace(session, name, view.documents, format)
           : await exportDocument(session, document, format);
       const attached = await attachedTo(session, this.whole ? undefined : document, format);
-      const progress = (done: number): void => void (this.said = strings.adding(done, attached.length));
+      const progress = (done: number): void => void (this.message = strings.adding(done, attached.length));
       const saved = file && (await withAttachments(file, attached, signal, progress));
       if (saved !== undefined) saveFile(saved.name, saved.blob);
-      if (saved !== undefined && saved.missing.length > 0) this.said = strings.missing(saved.missing);
+      if (saved !== undefined && saved.missing.length > 0) this.message = strings.missing(saved.missing);
       else this.dialog.close();
     } catch (error) {
       if (!signal.aborted) console.error(error);
-      this.said = signal.aborted ? '' : strings.failed;
+      this.message = signal.aborted ? '' : strings.failed;
     }
     this.saving = undefined;
   }
@@ -125,7 +125,7 @@ export class WsExport extends LitElement {
       </fieldset>
       <p class="quiet">${strings.about}</p>
       <div class="choices">
-        <p role="status">${this.said}</p>
+        <p role="status">${this.message}</p>
         <button type="button" class="button primary" @click=${() => void this.#save()}>
           ${icons.download}${strings.save}
         </button>

@@ -13,7 +13,7 @@ import { ask } from '../../ui/ask.ts';
 import { whenOf } from '../../ui/format.ts';
 import { pageLanguage } from '../../ui/language.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
-import { hasRequests, wordsFor } from '../documents/guest-strings.ts';
+import { hasRequests, stringsFor } from '../documents/guest-strings.ts';
 import '../news/ws-notify-switch.ts';
 import { hasCode } from '../people/has-code.ts';
 import { appRoot } from '../session/app-root.ts';
@@ -209,7 +209,7 @@ export class GuestLinkPanel {
   }
 
   options(): TemplateResult {
-    const { about, limits } = wordsFor(this.#document);
+    const { about, limits } = stringsFor(this.#document);
     const links = this.#links;
     const guests = this.#guests;
     const isLinked = links.length > 0;

@@ -3,7 +3,7 @@ import { guestLimits } from '../../services/guest-links/limits.ts';
 import type { LinkRefusal, LinkStatus } from '../../guests/members/service.ts';
 import { listOf, numberOf } from '../../ui/format.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
-import { wordsFor } from '../documents/guest-strings.ts';
+import { stringsFor } from '../documents/guest-strings.ts';
 import { t } from '../../ui/messages.ts';
 import { nameStrings } from '../../ui/name-strings.ts';
 import { quoted } from '../../ui/quote-strings.ts';
@@ -37,7 +37,7 @@ const statuses: Partial<Record<LinkStatus | LinkRefusal, string>> = {
 export function statusText(status: LinkStatus | LinkRefusal, document: ListedDocument): string {
   const title = document.shown;
   if (status === 'too-large')
-    return `${t('guestLink.statuses.tooLarge', '“{title}” is too large for a guest link.', { title })} ${wordsFor(document).size}`;
+    return `${t('guestLink.statuses.tooLarge', '“{title}” is too large for a guest link.', { title })} ${stringsFor(document).size}`;
   if (status === 'tally')
     return t('guestLink.statuses.tally', '“{title}” is a tally. Guests can answer only a poll with votes.', {
       title,
@@ -70,7 +70,7 @@ export const strings = {
   ),
   copyReminder: t('guestLink.copyReminder', 'Copy a reminder'),
   reminder: (document: ListedDocument, href: string) =>
-    [wordsFor(document).reminder(document.shown), href].join('\n'),
+    [stringsFor(document).reminder(document.shown), href].join('\n'),
   outdated: t('guestLink.outdated', 'Guests see an earlier version.'),
   update: t('guestLink.update', 'Publish changes'),
   end: t('guestLink.end', 'End link…'),

@@ -7,14 +7,14 @@ import { strings } from './strings.ts';
 export interface PictureTaker {
   readonly imageStore: ImageStore;
   /** Tells the person why a picture was not accepted. */
-  readonly say: (message: string) => void;
+  readonly report: (message: string) => void;
 }
 
 /** The addresses of its parts, from the top; undefined: it was not accepted. */
 export async function storePicture(
   file: Blob,
   name: string,
-  { imageStore, say }: PictureTaker,
+  { imageStore, report: say }: PictureTaker,
   tooLarge?: () => void,
 ): Promise<readonly string[] | undefined> {
   const shrunk = await shrink(file);
@@ -46,7 +46,7 @@ function problemOf(name: string, type: string, shrunk: Shrunk): string | undefin
 }
 
 /** Its alt text: the file's name, if that is meaningful. */
-export function wordsOf(name: string): string {
+export function altTextOf(name: string): string {
   const stem = name
     .replace(/\.[a-z0-9]{1,5}$/i, '')
     .replace(/[^\p{L}\p{M}\p{N}\p{Join_Control} ._-]+/gu, ' ')

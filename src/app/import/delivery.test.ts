@@ -10,7 +10,7 @@ import { titleOf } from '../../workspace/model/titles.ts';
 import { exportDocument, type Format } from '../export/exports.ts';
 import { PlainSession } from '../testing/plain-session.ts';
 import { documentHref } from '../session/route.ts';
-import { Delivery, takeBack, type ImportedDocument, type DeliveryOptions } from './delivery.ts';
+import { Delivery, revertImport, type ImportedDocument, type DeliveryOptions } from './delivery.ts';
 import { brought, greyDot, redDotData, samples, tables } from './exports-of-others.testing.ts';
 import type { Brought } from '../documents/incoming.ts';
 
@@ -43,7 +43,7 @@ test.each(samples)(
   { tags: 'rest' },
   async ({ path, text, title, bytes }) => {
     const { session, outcome } = await deliver([brought(path, bytes ?? text)]);
-    const [became] = outcome.became;
+    const [became] = outcome.documents;
     expect(outcome.leftOut).toEqual([]);
     expect(became?.title).toBe(titleOf([title]));
     expect(strFromU8(await exported(session, became!))).toBe(text);
@@ -55,9 +55,9 @@ test.each(tables)(
   { tags: 'rest' },
   async ({ path, bytes, cards, csv }) => {
     const { session, outcome } = await deliver([brought(path, bytes)]);
-    const { columns } = readBoard(session.valuesOf(outcome.became[0]!.documentId).document);
+    const { columns } = readBoard(session.valuesOf(outcome.documents[0]!.documentId).document);
     expect(columns.flatMap(column => column.cards.map(({ title }) => title))).toEqual(cards);
-    expect(strFromU8(await exported(session, outcome.became[0]!, 'csv'))).toBe(
+    expect(strFromU8(await exported(session, outcome.documents[0]!, 'csv'))).toBe(
       `Column,Card,Note,Tags,People\r\n${csv}\r\n`,
     );
   },
@@ -80,7 +80,7 @@ test(
       brought('app.html', '<div id="app"></div><script src="app.js"></script>'),
     ]);
     const [trip, packing] = ['Trip', 'Packing list'].map(name =>
-      outcome.became.find(one => one.title === name)!,
+      outcome.documents.find(one => one.title === name)!,
     );
     expect(
       session
@@ -108,11 +108,11 @@ test(
   async () => {
     const page = `# Plan\n\nA **bold** [link](https://example.org/).\n\n- [x] Boat\n- [ ] Fish\n\n![red](data:image/png;base64,${redDotData})\n`;
     const first = await deliver([brought('Plan.md', page)]);
-    const [became] = first.outcome.became;
+    const [became] = first.outcome.documents;
     const second = await deliver([
       brought('Plan.html', (await exported(first.session, became!, 'html')).slice()),
     ]);
-    expect(second.session.pageOf(second.outcome.became[0]!.documentId).text()).toBe(
+    expect(second.session.pageOf(second.outcome.documents[0]!.documentId).text()).toBe(
       first.session.pageOf(became!.documentId).text(),
     );
   },
@@ -121,11 +121,11 @@ test(
 test('a page with pictures that was exported comes back as it was', { tags: 'rest' }, async () => {
   const page = `# Photos\n\n![dot](dot.png)\n\n![red](data:image/png;base64,${redDotData})\n`;
   const first = await deliver([brought('Photos.md', page), brought('dot.png', greyDot)]);
-  const [became] = first.outcome.became;
+  const [became] = first.outcome.documents;
   const zip = await exported(first.session, became!);
   expect(Object.keys(unzipSync(zip))).toHaveLength(3);
   const second = await deliver([brought('Photos.zip', zip.slice())]);
-  const again = second.outcome.became[0]!;
+  const again = second.outcome.documents[0]!;
   expect(second.session.pageOf(again.documentId).text()).toBe(
     first.session.pageOf(became!.documentId).text(),
   );
@@ -138,8 +138,8 @@ test(
   async () => {
     const text = '# A\n\n![broken](broken.png) end\n';
     const { session, outcome } = await deliver([brought('a.md', text), brought('broken.png', 'no picture')]);
-    expect(session.pageOf(outcome.became[0]!.documentId).text()).toBe(text);
-    expect(outcome.became[0]?.flaws).toEqual([{ type: 'pictures-unreadable', count: 1 }]);
+    expect(session.pageOf(outcome.documents[0]!.documentId).text()).toBe(text);
+    expect(outcome.documents[0]?.flaws).toEqual([{ type: 'pictures-unreadable', count: 1 }]);
   },
 );
 
@@ -174,7 +174,7 @@ test('what came in can be stopped, and taken back', { tags: 'rest' }, async () =
   expect(outcome).toMatchObject({ end: 'stopped', missing: 37 });
   const listed = () => readCatalogue(session.catalogue.document, session.firstPage).documents.length;
   expect(listed()).toBe(1 + 3);
-  takeBack(session, outcome);
+  revertImport(session, outcome);
   expect(listed()).toBe(1);
 });
 
@@ -187,7 +187,7 @@ test('thousands of cards come in groups that fit into a batch', { tags: 'slow' }
     },
   });
   expect([...totals]).toEqual([3000]);
-  const { columns } = readBoard(session.valuesOf(outcome.became[0]!.documentId).document);
+  const { columns } = readBoard(session.valuesOf(outcome.documents[0]!.documentId).document);
   expect(columns[0]?.cards).toHaveLength(3000);
 });
 
@@ -203,7 +203,7 @@ test(
       rowsOf(document, readCatalogue(document, session.firstPage).documents).flatMap(row => row.folder ?? []);
     const kept = folders().find(({ title }) => title === 'c')!;
     session.catalogue.transact(catalogue => moveInto(catalogue, session.firstPage, kept.id));
-    takeBack(session, outcome);
+    revertImport(session, outcome);
     expect(folders().map(({ title }) => title)).toEqual(['a', 'c']);
   },
 );

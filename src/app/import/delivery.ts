@@ -23,7 +23,7 @@ import { shrink } from '../images/shrink.ts';
 import { FileFailure } from '../../space/files/failure.ts';
 import { scriptUrl } from '../../ui/trusted.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import type { TakenFile } from '../session/storage-session.ts';
+import type { ImportResult } from '../session/storage-session.ts';
 import { pause, writeContent, writePage } from '../documents/document-writer.ts';
 import { extensionOf } from '../documents/file-names.ts';
 import type {
@@ -63,14 +63,14 @@ export interface ImportedDocument {
 }
 
 export interface Outcome {
-  readonly became: readonly ImportedDocument[];
+  readonly documents: readonly ImportedDocument[];
   readonly leftOut: readonly LeftOut[];
   /** Files that became no document, and were attached as they are. */
   readonly attached?: readonly LeftOut[];
   /** The folders that were created, each after its parent. */
   readonly folders: readonly OpId[];
   /** The results for backup files. */
-  readonly restored: readonly TakenFile[];
+  readonly restored: readonly ImportResult[];
   /** `stopped`: by the person. `failed`: the files could not be read to the end. */
   readonly end: 'whole' | 'stopped' | 'failed';
   /** Documents that were still to come. */
@@ -186,12 +186,12 @@ export class Delivery {
   async run(): Promise<Outcome> {
     const isBackup = ({ path }: Brought): boolean => extensionOf(path) === 'peerloom';
     const { session, into } = this.#options;
-    const restored: TakenFile[] = [];
+    const restored: ImportResult[] = [];
     let leftOut: readonly LeftOut[] = [];
     let all = 0;
     try {
       for (const { file } of this.#options.files.filter(isBackup))
-        if (file !== undefined) restored.push(await session.storage.take(file));
+        if (file !== undefined) restored.push(await session.storage.importFile(file));
       const files = this.#options.files.filter(one => !isBackup(one));
       const opened = await this.#ask({
         type: 'open',
@@ -234,7 +234,7 @@ export class Delivery {
       .filter(one => !isAttached(one))
       .map(one => ({ ...one, ...this.#attached.get(one.path) }));
     return {
-      became: this.#imported,
+      documents: this.#imported,
       leftOut,
       ...(attached.length > 0 && { attached }),
       folders: [...this.#folders.values()],
@@ -347,12 +347,12 @@ export class Delivery {
       }
       if (piece.isFile === true) {
         const address = await this.#attach(piece.source);
-        parts.push(address === undefined ? piece.instead : `[${piece.words || labels.file}](${address})`);
+        parts.push(address === undefined ? piece.instead : `[${piece.label || labels.file}](${address})`);
         continue;
       }
       const addresses = await this.#picture(piece);
       if (addresses.length === 0) unreadable++;
-      parts.push(addresses.length === 0 ? piece.instead : linesOf(piece.words, addresses));
+      parts.push(addresses.length === 0 ? piece.instead : linesOf(piece.label, addresses));
     }
     const text = parts.join('');
     await writePage(session, documentId, text);
@@ -413,7 +413,7 @@ export class Delivery {
 }
 
 /** Deletes what was imported, and its folders that are then empty. The documents can be restored. */
-export function takeBack(session: SpaceSession, { became, folders }: Outcome): void {
+export function revertImport(session: SpaceSession, { documents: became, folders }: Outcome): void {
   const remover = { name: session.profile().name, wallMs: Date.now() };
   session.catalogue.transact(catalogue => {
     for (const { documentId, added } of became)

@@ -71,7 +71,7 @@ export function namesOfPage(text: string): readonly string[] {
     .slice(end, end + unitsMax)
     .split(/\r?\n/)
     .map(marksOf);
-  const first = lines.find(one => one.heading !== '' && one.words !== '' && one.quotes + one.indent === '');
-  const heading = first?.words.slice(0, 400) ?? '';
+  const first = lines.find(one => one.heading !== '' && one.content !== '' && one.quotes + one.indent === '');
+  const heading = first?.content.slice(0, 400) ?? '';
   return [title, ...aliases, heading, shownText(`# ${heading}`, { labels: 'all' }).text];
 }

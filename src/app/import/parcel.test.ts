@@ -27,7 +27,7 @@ const idOf = (documents: readonly IncomingDocument[], path: string) =>
 function textOf(documents: readonly IncomingDocument[], path: string): string {
   const content = documents.find(one => one.path.includes(path))?.content;
   if (content?.kind !== 'page') return `no page: ${content?.kind ?? 'nothing'}`;
-  return content.pieces.map(one => (typeof one === 'string' ? one : `{${one.words}|${one.source}}`)).join('');
+  return content.pieces.map(one => (typeof one === 'string' ? one : `{${one.label}|${one.source}}`)).join('');
 }
 const zip = (files: Zippable) => zipSync(files);
 

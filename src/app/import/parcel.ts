@@ -3,7 +3,7 @@
  * first page is written, because a page may link to one that comes after it.
  */
 import { newDocumentId, type DocumentId } from '../../base/ids.ts';
-import { escapeWords } from '../../space/pages/escape.ts';
+import { escapeInline } from '../../space/pages/escape.ts';
 import { cleanPath, isBeside, titleOfFile } from '../documents/file-names.ts';
 import type {
   Brought,
@@ -128,8 +128,8 @@ export class Parcel {
     const folder = first.split('/').at(-2);
     const title = paths.length === 1 || folder === undefined ? titleOfFile(first) : folder;
     const pieces = paths.sort(order.compare).flatMap(path => {
-      const label = escapeWords(titleOfFile(path));
-      return [{ source: path, words: label, instead: label }, '\n\n'];
+      const label = escapeInline(titleOfFile(path));
+      return [{ source: path, label, instead: label }, '\n\n'];
     });
     const content = { kind: 'page', pieces, start: 0 } as const;
     return { documentId: this.#newId(), title, path: first, folder: [], content, flaws: [] };

@@ -14,7 +14,7 @@ const dot = 'data:image/png;base64,iVBORw0KGgo=';
 function read(text: string): string {
   const { pieces, lost } = refer(text, 0, { linked: find, named: find });
   const shown = pieces.map(piece =>
-    typeof piece === 'string' ? piece : `{${piece.words}|${piece.source === dot ? 'dot' : piece.source}}`,
+    typeof piece === 'string' ? piece : `{${piece.label}|${piece.source === dot ? 'dot' : piece.source}}`,
   );
   return `${shown.join('')}${lost === 0 ? '' : ` (${String(lost)} lost)`}`;
 }

@@ -10,7 +10,7 @@
 import type { SyntaxNode } from '@lezer/common';
 import { parser, type MarkdownConfig } from '@lezer/markdown';
 import type { DocumentId } from '../../base/ids.ts';
-import { escapeWords } from '../../space/pages/escape.ts';
+import { escapeInline } from '../../space/pages/escape.ts';
 import { pictureAddress } from '../clipboard/clip.ts';
 import { isBeside } from '../documents/file-names.ts';
 import type { Piece } from '../documents/incoming.ts';
@@ -213,14 +213,14 @@ class References {
 
   #show({ from, to }: Pick<SyntaxNode, 'from' | 'to'>, source: string, label: string): void {
     const instead = source.startsWith('data:') ? label : this.#text.slice(from, to);
-    this.#edits.push({ from, to, insert: { source, words: label, instead } });
+    this.#edits.push({ from, to, insert: { source, label, instead } });
   }
 
   #attach({ from, to }: SyntaxNode, source: string, label: string): void {
     this.#edits.push({
       from,
       to,
-      insert: { source, words: label, instead: this.#text.slice(from, to), isFile: true },
+      insert: { source, label, instead: this.#text.slice(from, to), isFile: true },
     });
   }
 
@@ -264,21 +264,21 @@ class References {
     }
     const trimmed = label?.trim() ?? '';
     if ('file' in target) {
-      this.#attach(node, target.file, escapeWords(trimmed || file.trim()));
+      this.#attach(node, target.file, escapeInline(trimmed || file.trim()));
       return;
     }
     if ('picture' in target) {
       // After the `|` there may be a width instead of a label.
       const shown =
         trimmed === '' || /^\d+(?:x\d+)?$/.test(trimmed) ? file.replace(/^.*\/|\.\w+$/g, '') : trimmed;
-      this.#show(node, target.picture, escapeWords(shown));
+      this.#show(node, target.picture, escapeInline(shown));
       return;
     }
     const shown = trimmed || (part === undefined ? file : `${file} > ${part}`);
     this.#edits.push({
       from: node.from,
       to: node.to,
-      insert: `[${escapeWords(shown.trim())}](peerloom:${target.documentId})`,
+      insert: `[${escapeInline(shown.trim())}](peerloom:${target.documentId})`,
     });
   }
 
@@ -304,7 +304,7 @@ class References {
       const target = source === '' ? undefined : this.#linked(source, '');
       const from = node.from + match.index;
       if (target !== undefined && 'picture' in target)
-        this.#show({ from, to: from + tag.length }, target.picture, escapeWords(valueOf('alt')));
+        this.#show({ from, to: from + tag.length }, target.picture, escapeInline(valueOf('alt')));
       else if (source !== '' && isBeside(source)) this.#lost++;
     }
   }

@@ -49,7 +49,14 @@ export const strings = {
 } as const;
 
 /** What came of it, in one sentence. */
-export function outcomeSentence({ became, leftOut, attached = [], restored, end, missing }: Outcome): string {
+export function outcomeSentence({
+  documents: became,
+  leftOut,
+  attached = [],
+  restored,
+  end,
+  missing,
+}: Outcome): string {
   const added = became.filter(one => one.added !== undefined);
   const made = became.length - added.length;
   const [only] = became;

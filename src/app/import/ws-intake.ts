@@ -14,7 +14,7 @@ import type { DocumentsView } from '../documents/documents-controller.ts';
 import { documentHref } from '../session/route.ts';
 import {
   Delivery,
-  takeBack,
+  revertImport,
   type ImportedDocument,
   type OpenList,
   type Outcome,
@@ -165,7 +165,7 @@ export class WsIntake extends LitElement {
 
   /** A single document that was imported without warnings opens at once, with no summary. */
   #finish(session: SpaceSession, outcome: Outcome): void {
-    const { became, leftOut, restored, end } = outcome;
+    const { documents: became, leftOut, restored, end } = outcome;
     const [only] = became;
     const isOne = became.length === 1 && only !== undefined;
     const isWell =
@@ -248,7 +248,7 @@ export class WsIntake extends LitElement {
   }
 
   #summary(session: SpaceSession, outcome: Outcome): TemplateResult {
-    const { became, leftOut, attached, restored } = outcome;
+    const { documents: became, leftOut, attached, restored } = outcome;
     const hintFor = (reason: Reason): string =>
       reason === 'word-processor' || reason === 'spreadsheet'
         ? strings.toImport(reasons[reason])
@@ -292,7 +292,7 @@ export class WsIntake extends LitElement {
                 type="button"
                 class="button quiet"
                 @click=${() => {
-                  takeBack(session, outcome);
+                  revertImport(session, outcome);
                   this.shown = { type: 'taken-back', count: made.length };
                 }}
               >

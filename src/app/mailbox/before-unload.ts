@@ -2,7 +2,7 @@
 import { isAccessListUnsent } from '../../space/mailbox/promises.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import type { MailboxService } from '../../space/services/mailbox.ts';
-import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
+import { keepChoice, storedPreference } from '../../ui/kept-choice.ts';
 import { guardClosing } from '../../ui/close-guards.ts';
 
 export function askWhileSending(mailbox: MailboxService, runtime: SpaceRuntime): void {
@@ -12,7 +12,7 @@ export function askWhileSending(mailbox: MailboxService, runtime: SpaceRuntime):
   const sentKey = `peerloom/lock-sent/${runtime.spaceId}`;
   const isRemovalUnsent = (): boolean => {
     const { lock, isMoving } = runtime.locks.state;
-    if (isMoving || lock === undefined || keptChoice(sentKey) === String(lock.wallMs)) return isMoving;
+    if (isMoving || lock === undefined || storedPreference(sentKey) === String(lock.wallMs)) return isMoving;
     if (isAccessListUnsent(runtime, mailbox.latestStatus)) return true;
     keepChoice(sentKey, String(lock.wallMs));
     return false;

@@ -50,7 +50,7 @@ const clients = new Map<string, HostClient>();
 
 const noNetwork = (): Network => ({
   mesh: new RenewableMesh(webSystem),
-  canMeet: false,
+  canConnect: false,
   servers: { urls: [], random: webSystem.random, openSocket: url => new WebSocket(url) },
   enter: () => undefined,
   linkOf: fragment => fragment,

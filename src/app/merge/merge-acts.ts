@@ -9,7 +9,7 @@ import type { Profile } from '../../replica/peers/profile.ts';
 
 export interface MergeAct {
   /** A status line, if there is more to know than the text shows. */
-  readonly said?: string;
+  readonly status?: string;
   readonly label: string;
   /** `turn`: reverts what the side did here, or restores it. */
   readonly press:
@@ -35,7 +35,7 @@ export function actsOf(
   if (isKept)
     return [
       {
-        said: sides.size > 1 ? strings.bothKept : strings.kept,
+        status: sides.size > 1 ? strings.bothKept : strings.kept,
         label: strings.chooseAgain,
         press: { type: 'ask-again' },
       },

@@ -18,7 +18,7 @@ const apartMinMs = 4000;
 export interface WatchedMerge {
   readonly lanes: Divergence;
   /** Milliseconds since 1970. */
-  readonly partedMs: number;
+  readonly partitionedMs: number;
   readonly joinedMs: number;
 }
 
@@ -78,7 +78,7 @@ export class MergeWatch {
     this.#partition = this.#back = undefined;
     this.#wasLevel = false;
     if (lanes === undefined) return false;
-    this.merge = { lanes, partedMs, joinedMs };
+    this.merge = { lanes, partitionedMs: partedMs, joinedMs };
     return true;
   }
 

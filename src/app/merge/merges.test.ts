@@ -16,7 +16,7 @@ import type { PlainPage } from '../testing/plain-page.ts';
 
 const add = (at: number, insert: string): ApartEdit => ({ at, remove: 0, insert });
 const labels = (place: MergeSite, page: PlainPage): string[] =>
-  actsOf(place, page, 'Ana', false).map(({ said, label }) => [said, label].join(' ').trim());
+  actsOf(place, page, 'Ana', false).map(({ status: said, label }) => [said, label].join(' ').trim());
 
 /** The only merge site, the page, and functions that revert or restore one side there. */
 function onePlace(before: string, ...edits: readonly (readonly ApartEdit[])[]) {

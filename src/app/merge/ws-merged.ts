@@ -62,7 +62,7 @@ interface ShownSite extends MergeSite {
 }
 interface Page {
   readonly documentId: DocumentId;
-  readonly places: readonly ShownSite[];
+  readonly sites: readonly ShownSite[];
 }
 
 @customElement('ws-merged')
@@ -131,7 +131,7 @@ export class WsMerged extends LitElement {
     this.#contested = new Set([...storedConflicts(session), ...targets].map(({ documentId }) => documentId));
     const known = this.#inConflict.size;
     for (const { documentId, from, to } of this.#conflicts)
-      for (const { key, anchor } of this.pages.find(page => page.documentId === documentId)?.places ?? []) {
+      for (const { key, anchor } of this.pages.find(page => page.documentId === documentId)?.sites ?? []) {
         const position = session.pageOf(documentId).positionOf(anchor);
         if (position !== undefined && position.from <= to && from <= position.to) this.#inConflict.add(key);
       }
@@ -187,7 +187,7 @@ export class WsMerged extends LitElement {
     if (merge !== session.merge()) return;
     this.pages = pages.map(({ documentId, text }) => ({
       documentId,
-      places: sitesOf(text)
+      sites: sitesOf(text)
         .filter(site => !isStructural(site))
         .map((site, n) => ({
           ...site,
@@ -203,7 +203,7 @@ export class WsMerged extends LitElement {
   }
 
   get #shownSites(): readonly ShownSite[] {
-    return this.pages.find(({ documentId }) => documentId === this.shown)?.places ?? [];
+    return this.pages.find(({ documentId }) => documentId === this.shown)?.sites ?? [];
   }
   /** The sites where both sides wrote, and that nobody has reviewed yet. */
   #both(): readonly Both[] {
@@ -429,8 +429,8 @@ export class WsMerged extends LitElement {
   /** True at any time, even after someone has removed another's text. */
   #lossText({ others }: Merge): string {
     const isAllThere = this.pages
-      .filter(({ places }) => places.length > 0)
-      .every(({ documentId, places }) => {
+      .filter(({ sites: places }) => places.length > 0)
+      .every(({ documentId, sites: places }) => {
         const page = this.session?.pageOf(documentId);
         return (
           this.#titleOf(documentId) !== '' &&
@@ -444,11 +444,11 @@ export class WsMerged extends LitElement {
 
   get #pagesWritten(): readonly Page[] {
     return this.pages
-      .map(page => ({ ...page, places: page.places.filter(({ key }) => !this.#inConflict.has(key)) }))
+      .map(page => ({ ...page, places: page.sites.filter(({ key }) => !this.#inConflict.has(key)) }))
       .filter(({ places }) => places.length > 0);
   }
 
-  #page({ documentId, places }: Page): TemplateResult {
+  #page({ documentId, sites: places }: Page): TemplateResult {
     const title = this.#titleOf(documentId);
     return html`<h3>${title === '' ? strings.deletedPage : title}</h3>
       <ul>
@@ -473,7 +473,7 @@ export class WsMerged extends LitElement {
     </li>`;
   }
 
-  #act(site: ShownSite, { said, label, press }: MergeAct): TemplateResult {
+  #act(site: ShownSite, { status: said, label, press }: MergeAct): TemplateResult {
     const button = html`<button type="button" class="link" @click=${() => this.#press(site, press)}>
       ${label}
     </button>`;

@@ -8,7 +8,7 @@ test('a link is named by what stops it first: the tab, our cut, then what was he
   expect(linkStrings(silent, true)).toMatchObject({ state: 'silent', words: 'Silent 6 s' });
   expect(linkStrings({ ...silent, linkOn: false }, true)).toMatchObject({ state: 'cut' });
   expect(linkStrings({ ...silent, linkOn: false }, false)).toMatchObject({ state: 'off' });
-  expect(linkStrings(peer(1, { state: 'gone', silentMs: Infinity }), true).words).toBe('No link');
+  expect(linkStrings(peer(1, { state: 'gone', silentMs: Infinity }), true).label).toBe('No link');
 });
 
 test('a copy is compared in both directions', () => {
@@ -45,7 +45,7 @@ test('a link through the server is said to be relayed, while it is connected', (
   expect(linkStrings(peer(1), true, 'relayed')).toMatchObject({ tone: 'safe', words: 'Relayed' });
   expect(linkStrings(peer(1), true, 'slowed')).toMatchObject({ tone: 'waiting', words: 'Relayed, slowed' });
   const cut = peer(2, { linkOn: false });
-  expect(linkStrings(cut, true, 'relayed').words).toBe('Cut here');
+  expect(linkStrings(cut, true, 'relayed').label).toBe('Cut here');
   expect(meshSentence([peer(1), cut], true, () => true)).toBe(
     '1 of 2 links connected, 1 relayed by the server.',
   );

@@ -19,7 +19,7 @@ export function stateOf(peer: PeerStatus, online: boolean): LinkState {
 export interface LinkStrings {
   readonly state: LinkState;
   readonly tone: Tone;
-  readonly words: string;
+  readonly label: string;
 }
 
 export function linkStrings(peer: PeerStatus, online: boolean, relayed?: Relayed): LinkStrings {
@@ -30,12 +30,12 @@ export function linkStrings(peer: PeerStatus, online: boolean, relayed?: Relayed
         return {
           state,
           tone: 'waiting',
-          words: t('network.link.connected.relayedSlowed', 'Relayed, slowed'),
+          label: t('network.link.connected.relayedSlowed', 'Relayed, slowed'),
         };
       return {
         state,
         tone: 'safe',
-        words:
+        label:
           relayed === undefined
             ? t('network.link.connected.connected', 'Connected')
             : t('network.link.connected.relayed', 'Relayed'),
@@ -44,22 +44,22 @@ export function linkStrings(peer: PeerStatus, online: boolean, relayed?: Relayed
       return {
         state,
         tone: 'waiting',
-        words: t('network.link.silent', 'Silent {duration}', { duration: wholeDuration(peer.silentMs) }),
+        label: t('network.link.silent', 'Silent {duration}', { duration: wholeDuration(peer.silentMs) }),
       };
     case 'gone':
       if (peer.state === 'through')
-        return { state, tone: 'calm', words: t('network.link.gone.throughOthers', 'Through others') };
+        return { state, tone: 'calm', label: t('network.link.gone.throughOthers', 'Through others') };
       return {
         state,
         tone: 'broken',
-        words: Number.isFinite(peer.silentMs)
+        label: Number.isFinite(peer.silentMs)
           ? t('network.link.gone.noLink', 'No link, {duration}', { duration: wholeDuration(peer.silentMs) })
           : t('network.link.gone.noLinkLabel', 'No link'),
       };
     case 'cut':
-      return { state, tone: 'calm', words: t('network.link.cut', 'Cut here') };
+      return { state, tone: 'calm', label: t('network.link.cut', 'Cut here') };
     case 'off':
-      return { state, tone: 'calm', words: t('network.link.off', 'Tab is off') };
+      return { state, tone: 'calm', label: t('network.link.off', 'Tab is off') };
     default:
       return assertNever(state);
   }

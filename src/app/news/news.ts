@@ -8,7 +8,7 @@
 import type { DocumentId, ReplicaId } from '../../base/ids.ts';
 import { hasPersonalEdit } from '../../replica/documents/automatic-edits.ts';
 import { loggedEditsOf } from '../../replica/documents/concurrent-edits.ts';
-import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
+import { keepChoice, storedPreference } from '../../ui/kept-choice.ts';
 import { readCatalogue, type CatalogueEntry } from '../../workspace/model/catalogue.ts';
 import { noteIdPrefix } from '../../workspace/model/note-ids.ts';
 import type { SpaceSession } from '../session/space-session.ts';
@@ -285,7 +285,7 @@ export class News {
 
   /** Loads what another tab has stored. False if there is nothing. */
   #load(): boolean {
-    const json = keptChoice(this.#key) ?? this.#json;
+    const json = storedPreference(this.#key) ?? this.#json;
     if (json === this.#json) return false;
     this.#json = json;
     try {
@@ -302,7 +302,7 @@ export class News {
     this.#state = { ...before, ...change };
     const json = JSON.stringify(this.#state);
     if (json !== this.#json) keepChoice(this.#key, json);
-    this.#json = keptChoice(this.#key) ?? json;
+    this.#json = storedPreference(this.#key) ?? json;
     const shownOf = ({ changed, entries }: Stored): string =>
       [...changed, ...entries.flatMap(({ id, text }) => [id, text])].join();
     if (isLoaded || shownOf(before) !== shownOf(this.#state)) this.#notify(fresh);

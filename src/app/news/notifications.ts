@@ -1,12 +1,12 @@
 /** Browser notifications, for those who ask for them. These need an open tab; `../push` has those that do not. */
-import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
+import { keepChoice, storedPreference } from '../../ui/kept-choice.ts';
 
 const choiceKey = 'peerloom-notifications';
 
 export const canNotify = (): boolean => 'Notification' in globalThis;
 export const notifies = (): boolean =>
   // Reading the permission waits for the browser's process, so it comes last.
-  keptChoice(choiceKey) === 'on' && canNotify() && Notification.permission === 'granted';
+  storedPreference(choiceKey) === 'on' && canNotify() && Notification.permission === 'granted';
 
 export async function setNotifying(isOn: boolean): Promise<void> {
   keepChoice(choiceKey, isOn ? 'on' : 'off');

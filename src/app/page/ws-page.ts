@@ -95,7 +95,7 @@ export class WsPage extends LitElement {
     }
     const { page } = this;
     await load.reading();
-    if (page === this.page) this.reading = { from: this.#open?.placeAtTop() ?? 0 };
+    if (page === this.page) this.reading = { from: this.#open?.positionAtTop() ?? 0 };
   }
   get isRead(): boolean {
     return this.reading !== undefined;
@@ -164,7 +164,8 @@ export class WsPage extends LitElement {
         page,
         values,
         onComment: commenting => tell(this, 'comment-opened', commenting),
-        extensions: this.#imageStore === undefined ? [] : intake({ imageStore: this.#imageStore, say }),
+        extensions:
+          this.#imageStore === undefined ? [] : intake({ imageStore: this.#imageStore, report: say }),
         preview: [preview, titleLine],
         onPlain: reason => say(reason === 'long' ? pageStrings.tooLong : pageStrings.noPreview),
         onTitle: () => {

@@ -3,7 +3,7 @@ import { device, peer } from '../testing/plain-status.ts';
 import { MetBook } from './met-book.ts';
 
 const profile = { name: 'Bo', colour: 2 };
-const store = { keep: () => Promise.resolve(), close: () => undefined };
+const store = { store: () => Promise.resolve(), close: () => undefined };
 
 test('a device that is there through others is met now, and stays so when they lose it', () => {
   const book = new MetBook(store, [], () => profile);

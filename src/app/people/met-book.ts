@@ -3,7 +3,7 @@
  */
 import type { DeviceId, ReplicaId } from '../../base/ids.ts';
 import type { SyncStatus } from '../../replica/status.ts';
-import type { MetDevice, MetStore } from '../../storage/indexeddb/met-store.ts';
+import type { SeenDevice, SeenStore } from '../../storage/indexeddb/met-store.ts';
 import type { Met } from '../session/space-session.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
 
@@ -12,14 +12,14 @@ export const writtenEveryMs = 30_000;
 
 export class MetBook {
   readonly met = new Map<DeviceId, Met>();
-  readonly #store: Pick<MetStore, 'keep' | 'close'>;
+  readonly #store: Pick<SeenStore, 'store' | 'close'>;
   readonly #profileOf: (replicaId: ReplicaId) => Profile | undefined;
   #writtenMs = -Infinity;
   #written = '';
 
   constructor(
-    store: Pick<MetStore, 'keep' | 'close'>,
-    known: readonly MetDevice[],
+    store: Pick<SeenStore, 'store' | 'close'>,
+    known: readonly SeenDevice[],
     profileOf: (replicaId: ReplicaId) => Profile | undefined,
   ) {
     this.#store = store;
@@ -31,7 +31,7 @@ export class MetBook {
 
   /** Call when status has changed, and now and then. New people and names are stored at once. */
   note({ peers }: Pick<SyncStatus, 'peers'>, nowMs: number): void {
-    const seen: MetDevice[] = [];
+    const seen: SeenDevice[] = [];
     for (const { replicaId, deviceId, sameDevice, state, silentMs } of peers) {
       const profile = this.#profileOf(replicaId);
       if (deviceId === undefined || sameDevice || state === 'gone' || profile === undefined) continue;
@@ -46,7 +46,7 @@ export class MetBook {
     this.#written = who;
     this.#writtenMs = nowMs;
     // A full disk is reported elsewhere, where more is at stake than a last-seen time.
-    this.#store.keep(seen).catch(() => undefined);
+    this.#store.store(seen).catch(() => undefined);
   }
 
   close(): void {

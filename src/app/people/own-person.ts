@@ -3,7 +3,7 @@ import { type RecoveryKey, isRecoveryKey } from '../../space/recovery/code.ts';
 import { Person } from '../../space/recovery/person.ts';
 import { rendezvousOf } from '../../space/recovery/recover.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
-import { keptChoice } from '../../ui/kept-choice.ts';
+import { storedPreference } from '../../ui/kept-choice.ts';
 import { legacyCodesKey, recordKey } from './person-keys.ts';
 
 let loading: Promise<Person> | undefined;
@@ -19,7 +19,7 @@ export function ownPerson(runtime: SpaceRuntime): Promise<Person> {
 async function open(runtime: SpaceRuntime): Promise<Person> {
   // A refused write must throw: a code that is not stored would cover no later space.
   const store = {
-    read: () => keptChoice(recordKey),
+    read: () => storedPreference(recordKey),
     write: (text: string) => localStorage.setItem(recordKey, text),
   };
   const tools = await rendezvousOf(runtime);
@@ -30,7 +30,7 @@ async function open(runtime: SpaceRuntime): Promise<Person> {
 
 function legacyCodes(): unknown {
   try {
-    return JSON.parse(keptChoice(legacyCodesKey) ?? '[]');
+    return JSON.parse(storedPreference(legacyCodesKey) ?? '[]');
   } catch {
     return [];
   }

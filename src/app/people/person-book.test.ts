@@ -63,7 +63,7 @@ async function device(): Promise<Device> {
   return { id: deviceIdOf(nobleCrypto, deviceKey), key: toHex(deviceKey), book };
 }
 let [phone, laptop, founder]: Device[] = [];
-const look = () => Promise.all([phone, laptop, founder].map(one => one!.book.look(founder!.key)));
+const look = () => Promise.all([phone, laptop, founder].map(one => one!.book.refresh(founder!.key)));
 
 beforeEach(async () => {
   store.clear();
@@ -93,12 +93,12 @@ test.each(['unavailable', 'in-doubt'] as const)(
     await phone!.book.ask(laptop!.id);
     trouble = undefined;
     // In doubt, the question is there, and the phone repeats it only after the answer.
-    if (reason === 'unavailable') await phone!.book.look(founder!.key);
-    await laptop!.book.look(founder!.key);
+    if (reason === 'unavailable') await phone!.book.refresh(founder!.key);
+    await laptop!.book.refresh(founder!.key);
     trouble = reason;
     await laptop!.book.answer(true);
     trouble = undefined;
-    await laptop!.book.look(founder!.key);
+    await laptop!.book.refresh(founder!.key);
     await look();
     expect(phone!.book.ours).toEqual([phone!.id, laptop!.id]);
   },

@@ -1,7 +1,8 @@
 /** The local storage keys of this person's record, and of the recovery codes of version 1.0. */
-import { keptChoice } from '../../ui/kept-choice.ts';
+import { storedPreference } from '../../ui/kept-choice.ts';
 
 export const recordKey = 'peerloom person 1';
 export const legacyCodesKey = 'peerloom recovery 1';
 
-export const hasRecord = (): boolean => (keptChoice(recordKey) ?? keptChoice(legacyCodesKey)) !== undefined;
+export const hasRecord = (): boolean =>
+  (storedPreference(recordKey) ?? storedPreference(legacyCodesKey)) !== undefined;

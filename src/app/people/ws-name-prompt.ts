@@ -7,7 +7,7 @@ import { customElement, property, state } from 'lit/decorators.js';
 import { nameLengthMax } from '../../base/limits.ts';
 import { base } from '../../ui/base.styles.ts';
 import { Following } from '../../ui/following.ts';
-import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
+import { keepChoice, storedPreference } from '../../ui/kept-choice.ts';
 import { nameOf } from '../../ui/names.ts';
 import { tell } from '../../ui/tell.ts';
 import { isPersonalBatch } from '../../workspace/changes/personal-batch.ts';
@@ -87,7 +87,7 @@ export class WsNamePrompt extends LitElement {
   }
 
   #check(session: SpaceSession): void {
-    const isWanted = isDrawnName(session.profile().name) && keptChoice(skippedKey) === undefined;
+    const isWanted = isDrawnName(session.profile().name) && storedPreference(skippedKey) === undefined;
     this.isShown =
       isWanted && (session.isReader ? session.awaitedSince === undefined : this.#findEdit(session));
   }

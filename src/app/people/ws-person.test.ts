@@ -76,11 +76,11 @@ test(
       .element(dialog)
       .toHaveTextContent('Then you can cancel on one device what you booked on the other.');
     await userEvent.keyboard('{Escape}');
-    expect(persons.said).toEqual([]);
+    expect(persons.calls).toEqual([]);
     await choose('Ana', 'This is my other device…');
     await page.getByRole('button', { name: 'Add it to my devices' }).click();
     await expect.element(dialog.getByRole('status')).toBeVisible();
-    expect(persons.said).toEqual(['ask 1']);
+    expect(persons.calls).toEqual(['ask 1']);
     persons.ours = [device(0), device(1)];
     session.group.show(session.group.current!);
     await expect.element(dialog.getByRole('status')).toHaveTextContent('Both devices are yours now.');
@@ -96,7 +96,7 @@ test('what another device asks stands at the edge until it is answered', async (
     .toHaveTextContent('Bo (0000) asks from another device: Are you the same person?');
   await asked.getByRole('button', { name: 'Add it to my devices' }).click();
   await expect.element(asked).not.toBeInTheDocument();
-  expect(persons.said).toEqual(['yes']);
+  expect(persons.calls).toEqual(['yes']);
 });
 
 test(
@@ -111,7 +111,7 @@ test(
     expect(named('Another device').elements()).toHaveLength(2);
     await choose('Ana', 'This device is lost…');
     await page.getByRole('button', { name: 'Mark it as lost' }).click();
-    await expect.poll(() => persons.said).toEqual(['lost 1']);
+    await expect.poll(() => persons.calls).toEqual(['lost 1']);
     show();
     await expect.element(named('Ana')).toBeVisible();
   },

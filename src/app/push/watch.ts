@@ -1,7 +1,7 @@
 /** Loads the code for push notifications once this person or another member wants them. */
 import { Jobs } from '../../space/runtime/jobs.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
-import { keptChoice } from '../../ui/kept-choice.ts';
+import { storedPreference } from '../../ui/kept-choice.ts';
 import { bellsMap } from '../../workspace/model/bells.ts';
 import { bellNotesKey } from '../news/push/notes.ts';
 import { wantsPush } from '../news/push/refusal.ts';
@@ -22,7 +22,7 @@ export function watchBells(session: SpaceSession, runtime: SpaceRuntime): void {
   let sinceMs = session.opening.wallMs;
   const renew = async (): Promise<void> => {
     // Once it is loaded, it must also see the switch go off.
-    const isNeeded = own !== undefined || wantsPush() || Boolean(keptChoice(bellNotesKey));
+    const isNeeded = own !== undefined || wantsPush() || Boolean(storedPreference(bellNotesKey));
     if (!('PushManager' in globalThis) || !isNeeded) return;
     own ??= new (await import('./own-bells.ts')).OwnBells(session, runtime, server);
     await own.renew();

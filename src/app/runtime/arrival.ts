@@ -7,7 +7,7 @@
  * at which the app is served.
  */
 import { decodeLinkFragment, type LinkFragment } from '../../base/space-keys.ts';
-import { keptAside } from '../../storage/indexeddb/spaces-aside.ts';
+import { storedAside } from '../../storage/indexeddb/spaces-aside.ts';
 import { programAround, surroundings } from '../../ui/app-browser.ts';
 import { hideInvitation, invitationHere, serversInvitedTo, staysHere } from '../sharing/invitation.ts';
 import { parseRoute, type Route } from '../session/route.ts';
@@ -70,7 +70,7 @@ function arrivalOf(route: Route | undefined, invitation: string | undefined): Ar
   const link = invitation === undefined ? location.href : linkOf(invitation, named);
   const missing = missingHere();
   const program = route === undefined && !staysHere() ? programAround(surroundings()) : undefined;
-  if (program !== undefined && keptAside().length === 0)
+  if (program !== undefined && storedAside().length === 0)
     return { type: 'in-program', program, link, canStay: missing.length === 0 };
   if (missing.length > 0) return { type: 'unsupported', missing, link };
   let block: (by: TabInTheWay) => void = () => undefined;

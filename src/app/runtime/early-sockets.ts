@@ -13,7 +13,7 @@ const receivedMax = 256;
 
 interface Early {
   readonly socket: WebSocket;
-  readonly heard: MessageEvent[];
+  readonly received: MessageEvent[];
 }
 
 export class EarlySockets {
@@ -24,9 +24,9 @@ export class EarlySockets {
 
   open(urls: readonly string[]): void {
     for (const url of urls) {
-      const early: Early = { socket: new WebSocket(url), heard: [] };
+      const early: Early = { socket: new WebSocket(url), received: [] };
       early.socket.onmessage = message => {
-        if (early.heard.push(message) > receivedMax) early.socket.close();
+        if (early.received.push(message) > receivedMax) early.socket.close();
       };
       this.#early.set(url, early);
     }
@@ -53,7 +53,7 @@ export class EarlySockets {
     this.#early.delete(url);
     if (early === undefined || early.socket.readyState > WebSocket.OPEN)
       return sendingFirst(new WebSocket(url), first);
-    const { socket, heard } = early;
+    const { socket, received: heard } = early;
     socket.onmessage = null;
     // The caller listens by then.
     queueMicrotask(() => {

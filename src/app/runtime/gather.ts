@@ -8,9 +8,9 @@ import type { SpaceId } from '../../base/ids.ts';
 import { makeDeviceKeys, publicKeysOf } from '../../storage/indexeddb/device-keys.ts';
 import type { DeviceKeys, PublicKeys, StoredKeys } from '../../storage/indexeddb/device-keys.ts';
 import { IndexedDbStore } from '../../storage/indexeddb/indexeddb-store.ts';
-import { MetStore } from '../../storage/indexeddb/met-store.ts';
+import { SeenStore } from '../../storage/indexeddb/met-store.ts';
 import { ProfileStore, type SpaceRecord } from '../../storage/indexeddb/profile-store.ts';
-import { keptAside, removedKeyOf } from '../../storage/indexeddb/spaces-aside.ts';
+import { storedAside, removedKeyOf } from '../../storage/indexeddb/spaces-aside.ts';
 import type { StoredSpace } from '../../storage/store.ts';
 import { newSecret } from '../../space/new-secret.ts';
 import { claimTabIndex, type TabClaim } from '../../space/runtime/tab-locks.ts';
@@ -27,7 +27,7 @@ import { firstProfile } from '../people/first-profile.ts';
 import type { PeopleContext } from './local-people.ts';
 import { TabNetwork } from './tab-network.ts';
 import { pageServers } from '../session/page-servers.ts';
-import { keptChoice } from '../../ui/kept-choice.ts';
+import { storedPreference } from '../../ui/kept-choice.ts';
 import { spaceKeysSoon } from './space-keys-soon.ts';
 import { webLocks } from '../../space/tab/web-locks.ts';
 import type { TabInTheWay } from '../../space/services/primary-tab.ts';
@@ -111,7 +111,7 @@ async function gatherAll({ invited, named, route, blocked, underWay }: GatherOpt
     // The browser requests a module at the end of the task.
     await Promise.resolve();
   }
-  const knownIds = keptAside().map(({ spaceId }) => spaceId);
+  const knownIds = storedAside().map(({ spaceId }) => spaceId);
   const opening = ProfileStore.open();
   // If this fails before the keys are here, the code below notices.
   opening.catch(() => undefined);
@@ -173,14 +173,16 @@ async function keysFor(
   else if (known?.locked !== undefined) {
     const { secret, locked } = known;
     const [{ keyringWith }, profiles] = await Promise.all([load.spaceAccess(), opening, made]);
-    held = await profiles.keepKeyring(locked.spaceId, space => keyringWith(space, secret, locked));
+    held = await profiles.storeKeyring(locked.spaceId, space => keyringWith(space, secret, locked));
   } else {
     const secret =
       known?.secret ?? (await newSecret(await (await opening).signingKey(made ?? makeDeviceKeys())));
     const spaceKeys = await spaceKeysSoon(secret);
     // A joiner does not wait for the disk to learn that it has no keyring. The space list's copy in local
     // storage knows.
-    const isRestricted = keptAside().some(({ spaceId, keyring }) => spaceId === spaceKeys.spaceId && keyring);
+    const isRestricted = storedAside().some(
+      ({ spaceId, keyring }) => spaceId === spaceKeys.spaceId && keyring,
+    );
     const kept =
       isRestricted && (await (await opening).spaces()).find(({ spaceId }) => spaceId === spaceKeys.spaceId);
     if (!kept) return { spaceKeys, locks: undefined, secret };
@@ -217,9 +219,9 @@ async function ownSide(
   const [keys, profile, held] = await Promise.all([
     profiles.deviceKeys(made).then(async own => ({ keys: own, device: await publicKeysOf(own) })),
     profileOf(profiles),
-    profiles.keepSpace(space),
+    profiles.storeSpace(space),
   ]);
-  const { losses = Number(keptChoice(removedKeyOf(space.spaceId)) ?? 0) } = held;
+  const { losses = Number(storedPreference(removedKeyOf(space.spaceId)) ?? 0) } = held;
   return { ...keys, ...profile, profiles, record: { ...held, losses } };
 }
 async function profileOf(profiles: ProfileStore): Promise<Pick<OwnSide, 'profile' | 'isNewProfile'>> {
@@ -259,9 +261,9 @@ async function openStore(
 /** The last-seen times are useful, but a space also opens without them. */
 async function openMeetings(spaceId: SpaceId): Promise<PeopleContext['meetings']> {
   try {
-    const store = await MetStore.open(spaceId);
+    const store = await SeenStore.open(spaceId);
     return { store, known: await store.all() };
   } catch {
-    return { store: { keep: () => Promise.resolve(), close: () => undefined }, known: [] };
+    return { store: { store: () => Promise.resolve(), close: () => undefined }, known: [] };
   }
 }

@@ -43,7 +43,7 @@ export class LazyMesh extends RenewableMesh<Mesh> {
   }
   protected override notify(event: TransportEvent): void {
     if (this.#early === undefined) {
-      this.tape.heard(event);
+      this.tape.recordEvent(event);
       super.notify(event);
     } else this.#early.push(event);
   }

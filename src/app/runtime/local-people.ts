@@ -4,7 +4,7 @@ import { cleanName, type Profile } from '../../replica/peers/profile.ts';
 import { isOtherDevice, type SyncStatus } from '../../replica/status.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { NamesService } from '../../space/services/names.ts';
-import type { MetDevice, MetStore } from '../../storage/indexeddb/met-store.ts';
+import type { SeenDevice, SeenStore } from '../../storage/indexeddb/met-store.ts';
 import { clearerColour } from '../people/first-profile.ts';
 import { MetBook } from '../people/met-book.ts';
 import { latestName } from '../session/devices.ts';
@@ -19,8 +19,8 @@ const recolourWithinMs = 10_000;
 export interface PeopleContext {
   /** The devices that were seen on earlier visits. */
   readonly meetings: {
-    readonly store: Pick<MetStore, 'keep' | 'close'>;
-    readonly known: readonly MetDevice[];
+    readonly store: Pick<SeenStore, 'store' | 'close'>;
+    readonly known: readonly SeenDevice[];
   };
   /** The profile was made just now, and nobody knows it yet. */
   readonly isNewProfile: boolean;

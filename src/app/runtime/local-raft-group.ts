@@ -75,9 +75,9 @@ export class LocalRaftGroup implements RaftGroupSession {
   owners(resource: string): ReadonlyMap<number, string> {
     return this.#joined?.known.owners(resource) ?? new Map();
   }
-  take(resource: string, done: (requestId: string | undefined) => void): void {
+  takeTicket(resource: string, done: (requestId: string | undefined) => void): void {
     if (this.#joined?.client === undefined) done(undefined);
-    else this.#joined.take(resource, done);
+    else this.#joined.takeTicket(resource, done);
   }
   heldUntilMs(requestId: string): number | undefined {
     return this.#joined?.heldUntilMs(requestId);

@@ -45,7 +45,7 @@ import type { LocalMailbox } from '../mailbox/local-mailbox.ts';
 export interface SessionContext extends PeopleContext {
   readonly mesh: LazyMesh;
   /** Where the user left off in the space. */
-  readonly place: Partial<Pick<LastPosition, 'lastDocument' | 'recent'>> | undefined;
+  readonly position: Partial<Pick<LastPosition, 'lastDocument' | 'recent'>> | undefined;
   readonly storePosition: (position: LastPosition) => void;
   readonly spaceList: SpaceList;
   readonly wasCleared: boolean;
@@ -72,7 +72,7 @@ export class LocalSession implements SpaceSession {
   readonly network: NetworkLevers;
   readonly lecture: LectureSession = {
     states: () => lectureFieldsOf(this.replica),
-    say: word => this.runtime.driver.setPresenceField(lectureField, word),
+    announce: word => this.runtime.driver.setPresenceField(lectureField, word),
     keepTo: company => {
       for (const switched of this.network.keepTo(company))
         this.runtime.driver.step({ type: 'link-switched', ...switched });
@@ -104,7 +104,7 @@ export class LocalSession implements SpaceSession {
   /** `runtime` has not started yet. */
   constructor(runtime: SpaceRuntime, context: SessionContext) {
     const { driver, documents, locks, spaceId } = runtime;
-    const { mesh, place: position, spaceList } = context;
+    const { mesh, position, spaceList } = context;
     const changed = this.#updates.request;
     this.runtime = runtime;
     this.#context = context;

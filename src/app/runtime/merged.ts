@@ -7,7 +7,10 @@ import type { AuthorOf } from '../history/local-history.ts';
 import { changesIn } from '../history/written.ts';
 import type { WatchedMerge } from '../merge/merge-watch.ts';
 
-export function mergeOf({ lanes, partedMs, joinedMs }: WatchedMerge, writerOf: AuthorOf): Merge {
+export function mergeOf(
+  { lanes, partitionedMs: partedMs, joinedMs }: WatchedMerge,
+  writerOf: AuthorOf,
+): Merge {
   const all = [...lanes.mine, ...lanes.theirs];
   const others = changesIn(all.filter(({ texts }) => texts.length === 0));
   const beads = all.map(({ replicaId, wallMs }) => ({ ...writerOf(replicaId), wallMs }));

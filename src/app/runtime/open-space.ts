@@ -69,7 +69,7 @@ async function open(gathered: Gathered): Promise<LocalSession> {
   const session = new LocalSession(runtime, {
     mesh: tabNetwork.mesh,
     connectNow: () => tabNetwork.connectNow(),
-    place,
+    position: place,
     storePosition: now => void profiles.storePosition(spaceId, now).catch(ignoreExpected),
     spaceList: spaceListOf(profiles, spaceId, device.deviceKey),
     meetings: gathered.meetings,
@@ -117,7 +117,7 @@ async function openRuntime(gathered: Gathered): Promise<SpaceRuntime> {
   const network: Network = {
     mesh,
     session,
-    canMeet: true,
+    canConnect: true,
     servers: {
       urls: pageServers(named),
       random: webSystem.random,
@@ -154,7 +154,7 @@ async function openRuntime(gathered: Gathered): Promise<SpaceRuntime> {
     replica: { documents: documentEngine, traced: true },
     prefersSnapshot: true,
     startsFromCheckpoint: true,
-    retriesLocks: true,
+    retriesAccess: true,
     // Otherwise the page reloads: a reader has other screens, and a new name needs a new session.
     reopensInPlace: reason => reason === 'key-changed',
     accepts: (next, previous) => next.isReader === previous.isReader && next.replicaId === previous.replicaId,

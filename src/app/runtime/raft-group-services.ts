@@ -74,7 +74,7 @@ export class RaftGroupServices {
   get client(): RaftGroupClient | undefined {
     return this.#runtime.replica.isReader ? undefined : this.group.client;
   }
-  take(resource: string, done: (requestId: string | undefined) => void): void {
+  takeTicket(resource: string, done: (requestId: string | undefined) => void): void {
     const startedMs = performance.now();
     this.group.client.claim(resource, requestId =>
       done(performance.now() - startedMs < claimedWithinMs ? requestId : undefined),
@@ -105,7 +105,7 @@ export class RaftGroupServices {
       { ...platform.device, randomBytes: platform.randomBytes, spaceId },
       () => this.#changed(),
     );
-    await this.persons.look(
+    await this.persons.refresh(
       this.#founderKey,
       this.#runtime.replica.gate?.access.writers,
       this.#runtime.locks.storedPersons,
@@ -117,7 +117,7 @@ export class RaftGroupServices {
     const { root } = this.#catalogue.document;
     this.#founderKey = group?.view().founderKey;
     if (this.persons !== undefined)
-      void this.persons.look(this.#founderKey, gate?.access.writers, this.#runtime.locks.storedPersons);
+      void this.persons.refresh(this.#founderKey, gate?.access.writers, this.#runtime.locks.storedPersons);
     else if (
       root.has('persons') ||
       root.has('personQuestions') ||

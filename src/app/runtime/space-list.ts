@@ -27,7 +27,7 @@ export function spaceListOf(profiles: ProfileStore, open: SpaceId, deviceKey: Ui
     create: async () => {
       const secret = await newSecret(deviceKey);
       const { spaceId } = await spaceKeysSoon(secret);
-      await profiles.keepSpace({ spaceId, secret, openedMs: Date.now(), founds: true });
+      await profiles.storeSpace({ spaceId, secret, openedMs: Date.now(), founds: true });
       location.hash = hrefOf(spaceId);
     },
   };

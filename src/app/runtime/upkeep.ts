@@ -7,7 +7,7 @@ import { personKeys } from '../../replica/raft-group/person-keys.ts';
 import { personRecordsMax } from '../../replica/raft-group/persons.ts';
 import { loggedEditsOf } from '../../replica/documents/concurrent-edits.ts';
 import { heldBatches, windowOf, type Checkpoint } from '../../replica/log/concurrent-batches.ts';
-import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
+import { keepChoice, storedPreference } from '../../ui/kept-choice.ts';
 import { repairAfterMerge } from '../documents/repairs.ts';
 import { addToReview, closeEntry, readReview } from '../../workspace/model/review.ts';
 import { lossesIn, untypedKeyOf } from '../merge/losses.ts';
@@ -74,7 +74,7 @@ export class Upkeep {
     this.#changed = changed;
     this.persons = new PersonCopies(session.catalogue, session.spaceId);
     this.visitors = session.runtime && new Visitors(session, session.runtime, changed);
-    const stored = keptChoice(this.#searchedKey) ?? '[[], []]';
+    const stored = storedPreference(this.#searchedKey) ?? '[[], []]';
     const [clock, frontier] = JSON.parse(stored) as [[ReplicaId, number][], BatchId[]];
     this.#searched = { clock: new Map(clock), frontier };
     this.#typedLines = new TypedLines(session.replica);

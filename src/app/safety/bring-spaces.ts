@@ -134,7 +134,7 @@ async function arrived(
   // If the lost device confirmed the bookings, this one takes over.
   if (type === 'copy' || earlier.some(({ device }) => deciders.includes(deviceOf(device))))
     setRestored(spaceId, true, restoredMs);
-  report(spaceId, { ...(await spaces.shelve(space)), state: strings.states[type] });
+  report(spaceId, { ...(await spaces.addToSpaceList(space)), state: strings.states[type] });
 }
 
 async function restore({ tools }: TaskContext, { runtime }: OpenSpace, backup: Uint8Array): Promise<void> {

@@ -1,5 +1,5 @@
 /** Offers compacting above the documents, once for each space. Settings offer it from then on. */
-import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
+import { keepChoice, storedPreference } from '../../ui/kept-choice.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { isWorthOffering } from '../session/storage-session.ts';
 
@@ -12,7 +12,7 @@ export function watchCompaction(
 ): void {
   const answeredKey = `peerloom/compaction-offered/${spaceId}`;
   const check = async (): Promise<void> => {
-    if (keptChoice(answeredKey) !== undefined || !beside.isConnected) return;
+    if (storedPreference(answeredKey) !== undefined || !beside.isConnected) return;
     if (!isWorthOffering(storage.compaction?.()) || document.hidden) later();
     else
       (await import('./ws-compaction-offer.ts')).offerCompaction(beside, storage, () =>

@@ -80,13 +80,16 @@ export class OpenSpaces {
     const [profiles, { secret, locked }] = [await this.#profiles, invitationOf(link)];
     const spaceId = spaceIdOf({ secret, locked });
     await this.#close(spaceId);
-    if (locked) await profiles.keepKeyring(spaceId, held => keyringWith(held, secret, locked));
-    await profiles.keepSpace({ spaceId, ...(locked === undefined && { secret }), openedMs: Date.now() });
+    if (locked) await profiles.storeKeyring(spaceId, held => keyringWith(held, secret, locked));
+    await profiles.storeSpace({ spaceId, ...(locked === undefined && { secret }), openedMs: Date.now() });
     return this.open(spaceId);
   }
 
   /** Waits for the disk, and names the space in the device's list. */
-  async shelve({ runtime, mailbox }: OpenSpace): Promise<{ readonly name: string; readonly href: string }> {
+  async addToSpaceList({
+    runtime,
+    mailbox,
+  }: OpenSpace): Promise<{ readonly name: string; readonly href: string }> {
     const { driver, spaceId } = runtime;
     if (!(await until(driver, () => runtime.replica.status().whole, this.#signal)))
       throw new TaskFailure('unsaved');

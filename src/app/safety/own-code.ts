@@ -1,7 +1,7 @@
 /** Starts the work on this person's record in a browser that has one, and offers a recovery code in one that has none. */
 import { Jobs } from '../../space/runtime/jobs.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
-import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
+import { keepChoice, storedPreference } from '../../ui/kept-choice.ts';
 import { firstPageIdOf } from '../../base/ids.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { hasCode } from '../people/has-code.ts';
@@ -24,7 +24,8 @@ export function watchOwnCode(session: SpaceSession, runtime: SpaceRuntime, besid
   };
   void watch();
   const check = async (): Promise<void> => {
-    if ((await hasCode(runtime)) || keptChoice(offeredKey) !== undefined || runtime.stopped.aborted) return;
+    if ((await hasCode(runtime)) || storedPreference(offeredKey) !== undefined || runtime.stopped.aborted)
+      return;
     const { delivered, isReader } = runtime.replica;
     const { length } = runtime.replica.text(firstPageIdOf(nobleCrypto, runtime.spaceId));
     if (Math.max(length, delivered.length) < offerAtSize || isReader || document.hidden) later();

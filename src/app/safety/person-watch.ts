@@ -6,7 +6,7 @@ import { fetchRecord, sendRecord } from '../../space/recovery/person-sync.ts';
 import type { Person } from '../../space/recovery/person.ts';
 import type { PersonRecord } from '../../space/recovery/person-record.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
-import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
+import { keepChoice, storedPreference } from '../../ui/kept-choice.ts';
 import { legacyCodesOf, ownPerson } from '../people/own-person.ts';
 import { legacyCodesKey } from '../people/person-keys.ts';
 import { lostHref } from '../session/route.ts';
@@ -78,7 +78,7 @@ async function applyEverywhere(
 ): Promise<void> {
   const [choice] = record.choices;
   const mark = `${choice?.signature ?? ''} ${String(withheld.length)}`;
-  if (choice === undefined || choice.signer === key || keptChoice(appliedKey) === mark) return;
+  if (choice === undefined || choice.signer === key || storedPreference(appliedKey) === mark) return;
   await inOneTab(webLocks, spacesTaskLock, async () => {
     const done = new AbortController();
     const spaces = new OpenSpaces(session, runtime, done.signal);

@@ -163,7 +163,7 @@ export const joinWith =
           runtime.replica.status().peers.some(({ state }) => state === 'connected');
         if (!(await until(runtime.driver, isHere, signal))) return;
         await applyRecord(runtime);
-        report(runtime.spaceId, { ...(await spaces.shelve(space)), state: strings.states.here });
+        report(runtime.spaceId, { ...(await spaces.addToSpaceList(space)), state: strings.states.here });
       }),
     );
     show(strings.join.title, strings.join.done);

@@ -19,7 +19,7 @@ export class WsErase extends LitElement {
   static override styles = [base, styles];
 
   @property({ attribute: false }) session: SpaceSession | undefined;
-  @state() private said: TemplateResult | string = '';
+  @state() private message: TemplateResult | string = '';
   @state() private isBusy = false;
   @state() private progress = 0;
 
@@ -61,7 +61,7 @@ export class WsErase extends LitElement {
     // Erasing takes deleted files along, and never chooses any itself.
     const ticked = form.getAll('file') as string[];
     setDeleted(session, ticked, true);
-    this.said = strings.busy;
+    this.message = strings.busy;
     this.isBusy = true;
     const { runtime } = session;
     const unsubscribe = runtime?.driver.subscribe(
@@ -77,7 +77,7 @@ export class WsErase extends LitElement {
     const { isBusy } = this;
     const erase = async (): Promise<void> => {
       if (this.session !== undefined && !isBusy)
-        this.said = await this.#erase(this.session).catch((error: unknown) => {
+        this.message = await this.#erase(this.session).catch((error: unknown) => {
           this.isBusy = false;
           return errorText(error);
         });
@@ -87,7 +87,7 @@ export class WsErase extends LitElement {
         <button type="button" class="button" aria-disabled=${isBusy} @click=${erase}>${strings.open}</button>
       </div>
       ${isBusy ? html`<progress aria-label=${strings.busy} value=${this.progress}></progress>` : ''}
-      <p class="said" role="status">${this.said}</p>`;
+      <p class="said" role="status">${this.message}</p>`;
   }
 }
 

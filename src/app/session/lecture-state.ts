@@ -9,7 +9,7 @@ import { isId, type ReplicaId } from '../../base/ids.ts';
  * A partition: for its duration, devices in row `fromRow` or behind it receive only from each other. It is
  * sent as `parting`.
  */
-export interface Parting {
+export interface Partition {
   /** Counts up, so that the same one is not begun twice. */
   readonly number: number;
   readonly fromRow: number;
@@ -17,13 +17,13 @@ export interface Parting {
 }
 
 export type LectureState =
-  | { readonly type: 'lectures'; readonly parting?: Parting }
+  | { readonly type: 'lectures'; readonly parting?: Partition }
   /** `lecturer`: who may partition it from others. */
   | { readonly type: 'sits'; readonly row: number; readonly lecturer: ReplicaId };
 
 export const rowsMax = 60;
 /** No partition lasts longer, whatever a lecturer announces: it must end by itself. */
-export const partedSMax = 600;
+export const partitionSMax = 600;
 
 export const readLectureStates = (
   fields: ReadonlyMap<ReplicaId, unknown>,
@@ -43,10 +43,10 @@ export function readLectureState(value: unknown): LectureState | undefined {
   return read === undefined ? { type } : { type, parting: read };
 }
 
-function readPartition(value: unknown): Parting | undefined {
+function readPartition(value: unknown): Partition | undefined {
   if (typeof value !== 'object' || value === null) return undefined;
   const { number, fromRow, forS } = value as Record<string, unknown>;
-  const isRead = isWhole(number, 2 ** 31) && isWhole(fromRow, rowsMax) && isWhole(forS, partedSMax);
+  const isRead = isWhole(number, 2 ** 31) && isWhole(fromRow, rowsMax) && isWhole(forS, partitionSMax);
   return isRead ? { number, fromRow, forS } : undefined;
 }
 

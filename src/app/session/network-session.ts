@@ -73,6 +73,6 @@ export interface NetworkSession {
 export interface LectureSession {
   /** As peers have sent them: see `readLectureStates`. */
   states(): ReadonlyMap<ReplicaId, unknown>;
-  say(state: LectureState | undefined): void;
+  announce(state: LectureState | undefined): void;
   keepTo(company: ReadonlySet<ReplicaId> | undefined): void;
 }

@@ -50,7 +50,7 @@ export interface RaftGroupSession extends Decisions {
    * If this device holds a ticket, calls `done` with the id of a request that already has its place.
    * Undefined: ask the Raft group.
    */
-  take(resource: string, done: (requestId: string | undefined) => void): void;
+  takeTicket(resource: string, done: (requestId: string | undefined) => void): void;
   /** Until when, in wall time, a place is held for a request; undefined: no place is held. */
   heldUntilMs(requestId: string): number | undefined;
   /** How many voters are known to have the decision on a request. */

@@ -19,7 +19,7 @@ export interface EncryptedCopy {
 }
 
 /** The result of importing a backup. docs/protocols/backup.md explains the reasons. */
-export type TakenFile =
+export type ImportResult =
   | { readonly ok: true; readonly added: number }
   | {
       readonly ok: false;
@@ -67,9 +67,9 @@ export interface StorageSession {
   /** The part of it that `device` is not known to have. */
   changesFor(device: DeviceId, progress?: OnProgress): Promise<EncryptedCopy>;
   /** Merges what a file holds; nothing is ever overwritten. */
-  take(file: Blob): Promise<TakenFile>;
+  importFile(file: Blob): Promise<ImportResult>;
   /** Opens the space of a backup, whose link is in `text`, and imports the file there. */
   carry(file: Blob, text: string): Promise<CarriedFile>;
   /** Imports the file that was carried here; undefined: none was. */
-  takeCarried(): Promise<TakenFile> | undefined;
+  importCarried(): Promise<ImportResult> | undefined;
 }

@@ -66,7 +66,7 @@ export class Tape {
     this.note({ type: 'sent', atMs: performance.now(), linkId, bytes });
   }
   /** Records an event of the mesh. */
-  heard(event: TransportEvent): void {
+  recordEvent(event: TransportEvent): void {
     const atMs = performance.now();
     if (event.type === 'message')
       this.note({ type: 'heard', atMs, linkId: event.linkId, bytes: event.bytes });

@@ -49,13 +49,13 @@ export interface VaultSession {
   /** Undefined until the space's entry is checked. */
   view(): VaultView | undefined;
   subscribe(notify: () => void): () => void;
-  sayWith(report: (message: string) => void): void;
+  reportWith(report: (message: string) => void): void;
   /** Makes a keep link. A vault that is in use stays so until the new one answers. */
   setUp(): void;
   /** Gives up the vault that is being set up, or else the one in use. Its files stay where they are. */
   stop(): void;
   /** Asks the vault how much it has, and how fresh. */
-  look(): Promise<void>;
+  poll(): Promise<void>;
   bringUpToDate(): Promise<VaultOutcome<object>>;
   /** From the vault whose keep link is in `text`, or from the space's own. */
   fetch(text?: string): Promise<VaultOutcome<Fetched>>;

@@ -10,7 +10,7 @@ import type {
   EncryptedCopy,
   StorageReading,
   StorageSession,
-  TakenFile,
+  ImportResult,
   OnProgress,
 } from '../session/storage-session.ts';
 import { isFileCarried } from '../export/carried-key.ts';
@@ -73,14 +73,14 @@ export class LocalStorage implements StorageSession {
   async changesFor(device: DeviceId, progress?: OnProgress): Promise<EncryptedCopy> {
     return (await spaceFiles()).toFileFor(this.#files(), device, progress);
   }
-  async take(file: Blob): Promise<TakenFile> {
-    return (await spaceFiles()).takeFile(this.#files, file);
+  async importFile(file: Blob): Promise<ImportResult> {
+    return (await spaceFiles()).importFile(this.#files, file);
   }
 
   async carry(file: Blob, text: string): Promise<CarriedFile> {
     return (await carriedFile()).carryFile(this.#files(), file, text);
   }
-  takeCarried(): Promise<TakenFile> | undefined {
+  importCarried(): Promise<ImportResult> | undefined {
     return isFileCarried() ? carriedFile().then(code => code.takeCarried(this.#files)) : undefined;
   }
 }

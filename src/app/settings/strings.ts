@@ -1,5 +1,5 @@
 /** UI strings for Settings. */
-import type { TakenFile } from '../session/storage-session.ts';
+import type { ImportResult } from '../session/storage-session.ts';
 import { bytesOf } from '../../ui/format.ts';
 import { boldWarning } from '../../ui/bold.ts';
 import { rich, t } from '../../ui/messages.ts';
@@ -227,7 +227,7 @@ export const storageStrings = {
 } as const;
 
 /** The result of importing a file. */
-export function takenSentence(taken: TakenFile): string {
+export function takenSentence(taken: ImportResult): string {
   const added =
     taken.added === 0
       ? t('settings.taken.added.nothingWasAdded', 'Nothing was added.')

@@ -3,7 +3,7 @@ import { LitElement, css, html, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { live } from 'lit/directives/live.js';
 import { base } from '../../ui/base.styles.ts';
-import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
+import { keepChoice, storedPreference } from '../../ui/kept-choice.ts';
 import { availableLanguages, fetchCatalogue, languageKey, pickLanguage } from '../../ui/language.ts';
 import { tell } from '../../ui/tell.ts';
 import { strings as all } from './strings.ts';
@@ -32,7 +32,7 @@ const styles = css`
   }
 `;
 
-const storedChoice = (): string => keptChoice(languageKey) ?? '';
+const storedChoice = (): string => storedPreference(languageKey) ?? '';
 const ownNameOf = (language: string): string =>
   new Intl.DisplayNames(language, { type: 'language' }).of(language) ?? language;
 

@@ -77,7 +77,7 @@ test(
       expect.stringMatching(/^words \d{4}-\d\d-\d\d link\.txt$/),
     ]);
     const { storage } = element.session ?? new PlainSession();
-    vi.spyOn(storage, 'take').mockResolvedValue({ ok: false, reason: 'another-space', added: 0 });
+    vi.spyOn(storage, 'importFile').mockResolvedValue({ ok: false, reason: 'another-space', added: 0 });
     const carry = vi.spyOn(storage, 'carry');
     await userEvent.upload(page.getByLabelText('Restore from a file'), new File(['x'], 'other.peerloom'));
     await page.getByRole('textbox', { name: 'Link of that space' }).fill('https://example.org/s#abc');

@@ -34,7 +34,7 @@ export class WsStorage extends LitElement {
 
   @property({ attribute: false }) session: SpaceSession | undefined;
   @state() private reading: StorageReading | undefined;
-  @state() private said: TemplateResult | string = '';
+  @state() private message: TemplateResult | string = '';
   @state() private busy = false;
   /** How much of a file is written, from 0 to 1. */
   @state() private progress: number | undefined;
@@ -58,12 +58,12 @@ export class WsStorage extends LitElement {
   async #do(work: () => Promise<string>): Promise<void> {
     if (this.busy) return;
     this.busy = true;
-    this.said = '';
+    this.message = '';
     this.deleted = [];
     try {
-      this.said = await work();
+      this.message = await work();
     } catch (error) {
-      this.said = errorText(error);
+      this.message = errorText(error);
     }
     this.busy = false;
     this.progress = undefined;
@@ -105,7 +105,7 @@ export class WsStorage extends LitElement {
     this.needsLink = false;
     this.foreign = undefined;
     void this.#do(async () => {
-      const taken = await session.storage.take(file);
+      const taken = await session.storage.importFile(file);
       if (!session.isReader && (taken.ok || taken.reason === 'incomplete'))
         this.deleted = restorableDocuments(session);
       if (taken.ok && taken.added === 0 && this.deleted.length > 0) return words.nothingNew;
@@ -184,7 +184,7 @@ export class WsStorage extends LitElement {
     const restore = (entry: CatalogueEntry): void => {
       session.catalogue.transact(catalogue => restoreDocument(catalogue, entry.documentId));
       this.deleted = restorableDocuments(session);
-      this.said = words.restoredOne(shownTitleOf(session, entry));
+      this.message = words.restoredOne(shownTitleOf(session, entry));
     };
     return html`<p>${words.deleted}</p>
       <div class="actions">
@@ -244,7 +244,7 @@ export class WsStorage extends LitElement {
         </li>
       </ul>
       ${this.progress === undefined ? nothing : html`<progress aria-label=${words.writing} value=${this.progress}></progress>`}
-      <p class="said" role="status">${this.progress === undefined ? this.said : words.writing}</p>
+      <p class="said" role="status">${this.progress === undefined ? this.message : words.writing}</p>
       ${this.#deleted(session)} ${this.#linkOf(session)}
       <p class="quiet">${words.aboutBackup}</p>
       <details>
@@ -262,9 +262,9 @@ export class WsStorage extends LitElement {
 
   async #remove(session: SpaceSession): Promise<void> {
     try {
-      this.said = await (await import('./remove-space.ts')).removeSpace(session);
+      this.message = await (await import('./remove-space.ts')).removeSpace(session);
     } catch (error) {
-      this.said = errorText(error);
+      this.message = errorText(error);
     }
   }
 

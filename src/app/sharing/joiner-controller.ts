@@ -50,7 +50,7 @@ export class JoinerController {
   }
 
   /** Call it before the space is drawn. */
-  look(session: SpaceSession, changed: PropertyValues<Host>): void {
+  beforeRender(session: SpaceSession, changed: PropertyValues<Host>): void {
     const space = this.#space;
     if (changed.has('session') && session.awaitedSince !== undefined) space.joining = true;
     // Also for a joiner that finished before the page was drawn, so that the user still sees the steps.
@@ -130,7 +130,7 @@ export class JoinerController {
 
   /** The space they waited for has replaced the waiting screen. */
   #welcome(): void {
-    this.#remarks.say(frameStrings.arrived);
+    this.#remarks.show(frameStrings.arrived);
     // If they are busy elsewhere, perhaps with their name, they stay there.
     const { activeElement } = this.#space.shadowRoot ?? document;
     if (activeElement === null || activeElement.localName === 'ws-waiting')

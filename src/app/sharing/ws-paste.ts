@@ -32,7 +32,7 @@ export class WsPaste extends LitElement {
   @property() spaceId: SpaceId | '' = '';
   @state() private offer: Step = 'idle';
   @state() private answer: Step = 'idle';
-  @state() private said = '';
+  @state() private message = '';
 
   async #makeOffer(): Promise<void> {
     this.offer = 'working';
@@ -43,7 +43,7 @@ export class WsPaste extends LitElement {
   async #connect(form: HTMLFormElement): Promise<void> {
     const done = await this.texts?.accept(field(form, 'answer'));
     if (done === undefined) return;
-    this.said = done.ok ? strings.connecting : refusalStrings[done.reason];
+    this.message = done.ok ? strings.connecting : refusalStrings[done.reason];
     if (done.ok) this.offer = 'idle';
   }
 
@@ -60,9 +60,9 @@ export class WsPaste extends LitElement {
   async #copy(text: string): Promise<void> {
     try {
       await navigator.clipboard.writeText(text);
-      this.said = strings.copied;
+      this.message = strings.copied;
     } catch {
-      this.said = strings.copyRefused;
+      this.message = strings.copyRefused;
     }
   }
 
@@ -108,7 +108,7 @@ export class WsPaste extends LitElement {
               )}${this.#failure(this.answer)}`
         }
       </section>
-      <p role="status">${this.said}</p>
+      <p role="status">${this.message}</p>
     </details>`;
   }
 

@@ -4,7 +4,7 @@ import { questionDeadlineMs } from '../../net/webrtc/server-round-trips.ts';
 import { Jobs, RecurringJob } from '../../space/runtime/jobs.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { storageManager } from '../../storage/indexeddb/storage-manager.ts';
-import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
+import { keepChoice, storedPreference } from '../../ui/kept-choice.ts';
 import { strings as pushWords } from '../news/push/strings.ts';
 import { findRedirect, fromServerHref } from '../offline/redirects.ts';
 import { noticeBeside, type Notice } from '../safety/ws-notice.ts';
@@ -114,7 +114,11 @@ function watchPush({ signal }: Jobs, show: Show): void {
 }
 
 async function warnOfSafari(show: Show): Promise<void> {
-  if (!isSafariTab() || keptChoice(safariWarnedKey) !== undefined || (await storageManager().persisted()))
+  if (
+    !isSafariTab() ||
+    storedPreference(safariWarnedKey) !== undefined ||
+    (await storageManager().persisted())
+  )
     return;
   show({
     ...strings.safari,

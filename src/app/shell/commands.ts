@@ -228,11 +228,11 @@ export type CommandActions = Readonly<Partial<Record<CommandId, (() => void) | u
 
 /** Keys that work in only one part of the app and are not commands: for the list of shortcuts. */
 export const localKeys: readonly {
-  readonly place: string;
+  readonly area: string;
   readonly keys: readonly { readonly keys: string; readonly does: string }[];
 }[] = [
   {
-    place: strings.onPage,
+    area: strings.onPage,
     keys: [
       { keys: '/', does: strings.insertBlockAt },
       { keys: '[ [', does: strings.linkAnotherDocument },
@@ -256,7 +256,7 @@ export const localKeys: readonly {
     ],
   },
   {
-    place: strings.inTable,
+    area: strings.inTable,
     keys: [
       { keys: 'Tab Shift+Tab', does: strings.nextCellBack },
       { keys: 'Alt+F10', does: strings.addMoveOr },
@@ -266,14 +266,14 @@ export const localKeys: readonly {
     ],
   },
   {
-    place: strings.onBoardPoll,
+    area: strings.onBoardPoll,
     keys: [
       { keys: '$mod+Z', does: strings.undoWhatYouDid },
       { keys: isApple ? '$mod+Shift+Z' : '$mod+Shift+Z $mod+Y', does: strings.redo },
     ],
   },
   {
-    place: strings.onBoard,
+    area: strings.onBoard,
     keys: [
       { keys: 'Space', does: strings.pickUpCard },
       { keys: 'ArrowUp ArrowDown ArrowLeft ArrowRight', does: strings.moveCardYou },
@@ -282,7 +282,7 @@ export const localKeys: readonly {
     ],
   },
   {
-    place: strings.inListDocuments,
+    area: strings.inListDocuments,
     keys: [
       { keys: 'Alt+ArrowUp Alt+ArrowDown', does: strings.moveDocument },
       { keys: 'Delete', does: strings.deleteYouCan },

@@ -6,7 +6,7 @@
 import { load } from '../chunks.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
 import type { PanelTab } from './ws-panel.ts';
-import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
+import { keepChoice, storedPreference } from '../../ui/kept-choice.ts';
 import { MediaController, phone, wide } from '../../ui/media-controller.ts';
 import { tell } from '../../ui/tell.ts';
 import type { WsSpace } from './ws-space.ts';
@@ -35,9 +35,9 @@ const isWide = (): boolean => matchMedia(wide).matches;
 export class PanelsController {
   /** Whether the sidebar is open on a phone; elsewhere it is always there. */
   rail = false;
-  people = isWide() && keptChoice(peopleKey) === 'open';
+  people = isWide() && storedPreference(peopleKey) === 'open';
   /** Nobody has opened or closed People, and nobody has come. */
-  #isUntouched = keptChoice(peopleKey) === undefined;
+  #isUntouched = storedPreference(peopleKey) === undefined;
   network: 'closed' | 'loading' | 'open' | 'failed' = 'closed';
   readonly #space: WsSpace;
   readonly #phone: MediaController;

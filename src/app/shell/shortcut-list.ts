@@ -33,7 +33,7 @@ export function shortcutList(): TemplateResult {
         ),
       ),
     )}
-    ${localKeys.map(({ place, keys }) =>
+    ${localKeys.map(({ area: place, keys }) =>
       group(
         place,
         keys.map(one => row(one.keys, one.does)),

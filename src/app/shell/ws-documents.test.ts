@@ -216,7 +216,7 @@ describe('behaviour', () => {
   test('a device remembers where it was', { tags: 'rest' }, async () => {
     open(pollId);
     await expect.element(page.getByRole('textbox', { name: 'Name of the poll' })).toBeVisible();
-    expect(session.places.at(-1)).toEqual({
+    expect(session.positions.at(-1)).toEqual({
       lastDocument: pollId,
       name: 'Plan for Saturday',
       documents: 3,

@@ -169,7 +169,7 @@ export class WsSpace extends LitElement {
     if (!session.isReader && current?.kind !== 'page') preload('editor');
     if (session.isReader || session.lockState() !== undefined)
       void lineIsFree().then(() => preload('accessScreens'));
-    this.#joiner.look(session, changed);
+    this.#joiner.beforeRender(session, changed);
     if (!isCramped && (this.joining || hasCompany(this.#status.view))) this.#panels.greet();
   }
 
@@ -339,13 +339,13 @@ export class WsSpace extends LitElement {
             : nothing
         }
         ${this.#renderScreen(session)} ${this.#past.render()} ${this.#author.render()}
-        ${this.#review.render(session, view.merge, this.#remarks.said !== undefined)} ${this.#follow.render()}
-        ${this.#renderRemoved()}
+        ${this.#review.render(session, view.merge, this.#remarks.message !== undefined)}
+        ${this.#follow.render()} ${this.#renderRemoved()}
         <p
-          class="status ${this.#remarks.said === undefined ? '' : 'remark'}"
+          class="status ${this.#remarks.message === undefined ? '' : 'remark'}"
           role="status"
           aria-live="polite"
-          .textContent=${this.#remarks.said ?? view.announcement}
+          .textContent=${this.#remarks.message ?? view.announcement}
         ></p>
       </main>
       <div class="bars">

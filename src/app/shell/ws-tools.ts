@@ -77,7 +77,7 @@ export class WsTools extends LitElement {
       listAnswerable(this.session.runtime);
     }
     if (this.session !== undefined) watchVault(this.session, message => tell(this, 'remark-made', message));
-    this.session?.storage.takeCarried()?.then(
+    this.session?.storage.importCarried()?.then(
       taken => tell(this, 'remark-made', takenSentence(taken)),
       (error: unknown) => console.error(error),
     );

@@ -11,22 +11,22 @@ declare global {
 const shownMs = 8000;
 
 export class RemarkController {
-  said: string | undefined;
+  message: string | undefined;
   readonly #host: ReactiveControllerHost;
   #timer: number | undefined;
 
   constructor(host: ReactiveControllerHost & HTMLElement) {
     this.#host = host;
-    host.addEventListener('remark-made', ({ detail }) => this.say(detail));
+    host.addEventListener('remark-made', ({ detail }) => this.show(detail));
   }
 
-  say(message: string): void {
+  show(message: string): void {
     this.#show(message);
     window.clearTimeout(this.#timer);
     this.#timer = window.setTimeout(() => this.#show(undefined), shownMs);
   }
   #show(message: string | undefined): void {
-    this.said = message;
+    this.message = message;
     this.#host.requestUpdate();
   }
 }

@@ -56,10 +56,10 @@ export function displacedIn(text: Text, entries: readonly ReviewEntry[]): Displa
     known.pieces.push(piece);
     cells.set(cellKey(cell), known);
   }
-  return [...cells.values()].filter(one => wordsOf(one) !== '');
+  return [...cells.values()].filter(one => displacedTextOf(one) !== '');
 }
 
-export const wordsOf = ({ pieces }: Displaced): string =>
+export const displacedTextOf = ({ pieces }: Displaced): string =>
   pieces
     .map(({ text }) => text)
     .join('')
@@ -79,7 +79,9 @@ export function joinDisplaced(
     const first = parts.find(({ text }) => text.trim() !== '');
     const documentId = first?.target.documentId;
     const cells = documentId === undefined ? [] : displacedIn(session.pageOf(documentId).crdt(), parts);
-    return first && cells.length > 0 ? [{ ...first, text: cells.map(wordsOf).join(' · '), parts }] : [];
+    return first && cells.length > 0
+      ? [{ ...first, text: cells.map(displacedTextOf).join(' · '), parts }]
+      : [];
   });
   return [...entries.filter(({ type }) => type !== 'cell'), ...joined];
 }

@@ -38,7 +38,7 @@ export class LabelledTables {
     return start + (cellContent.exec(this.markdown)?.[0].length ?? 0);
   }
 
-  wordsOf(pipe: Pipe): string {
+  textOf(pipe: Pipe): string {
     return this.markdown.slice(pipe.at + 1, this.endOf(pipe)).trim();
   }
 

@@ -16,7 +16,7 @@ import {
 import type { ReviewEntry } from '../../workspace/model/review.ts';
 import type { PageSession } from '../session/document-session.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import { compareIds, displacedIn, reviewDisplaced, wordsOf } from './displaced-text.ts';
+import { compareIds, displacedIn, reviewDisplaced, displacedTextOf } from './displaced-text.ts';
 import { recordRestores } from './duplicates.ts';
 import { LabelledTables, isClosing } from './labelled-tables.ts';
 import { labelTables } from './labelling.ts';
@@ -69,7 +69,7 @@ function restoreText(transaction: TextTransaction, displaced: Displaced, wasShow
   const reading = new LabelledTables(text);
   const home = reading.shown(cell.table).find(pipe => cellKey(pipe) === cellKey(cell));
   if (home === undefined) {
-    transaction.replace(text.length, text.length, `\n\n${wordsOf(displaced)}`);
+    transaction.replace(text.length, text.length, `\n\n${displacedTextOf(displaced)}`);
     return;
   }
   let end = reading.endOf(home);
@@ -81,7 +81,7 @@ function restoreText(transaction: TextTransaction, displaced: Displaced, wasShow
   else {
     // Inside the padding.
     if (reading.markdown[end - 1] === ' ') end--;
-    if (reading.wordsOf(home) !== '') transaction.replace(end, end++, ' ');
+    if (reading.textOf(home) !== '') transaction.replace(end, end++, ' ');
     for (const piece of pieces) {
       transaction.restore([{ ...piece, place: transaction.idAt(end - 1) }]);
       end += piece.text.length;

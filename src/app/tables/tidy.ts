@@ -62,7 +62,7 @@ const surplusCells: Check = (reading, shown) => {
   for (const pipe of isAlive ? shown : []) {
     if (!rows.has(pipe.row) || !columns.has(pipe.column)) continue;
     const rival = kept.get(cellKey(pipe));
-    if (rival === undefined || (reading.wordsOf(rival) === '' && reading.wordsOf(pipe) !== ''))
+    if (rival === undefined || (reading.textOf(rival) === '' && reading.textOf(pipe) !== ''))
       kept.set(cellKey(pipe), pipe);
   }
   if (kept.size === shown.length) return [];

@@ -190,7 +190,7 @@ export class PlainPage implements PageSession {
     this.onChange();
     for (const notify of this.#readers) notify(changes, author);
   }
-  place(cursors: readonly RemoteCursor[]): void {
+  setCursors(cursors: readonly RemoteCursor[]): void {
     this.#cursors = cursors;
     for (const notify of this.#cursorReaders) notify();
   }

@@ -102,13 +102,13 @@ export class PlainNetwork implements NetworkSession {
 /** A test sets the others' lecture states. */
 export class PlainLecture implements LectureSession {
   readonly others = new Map<ReplicaId, LectureState | undefined>();
-  said: LectureState | undefined;
+  announced: LectureState | undefined;
   company: ReadonlySet<ReplicaId> | undefined;
   states(): ReadonlyMap<ReplicaId, LectureState | undefined> {
     return this.others;
   }
-  say(state: LectureState | undefined): void {
-    this.said = state;
+  announce(state: LectureState | undefined): void {
+    this.announced = state;
   }
   keepTo(company: ReadonlySet<ReplicaId> | undefined): void {
     this.company = company;
@@ -122,14 +122,14 @@ export class PlainPersons implements PersonSession {
   theirs: readonly (readonly DeviceId[])[] = [];
   asker: DeviceId | undefined;
   readonly releases = new Map<string, string>();
-  readonly said: string[] = [];
+  readonly calls: string[] = [];
   readonly #changed: () => void;
 
   constructor(changed: () => void) {
     this.#changed = changed;
   }
   #record(call: string): Promise<void> {
-    this.said.push(call);
+    this.calls.push(call);
     this.#changed();
     return Promise.resolve();
   }
@@ -212,7 +212,7 @@ export class PlainRaftGroup implements RaftGroupSession {
   tracesOf(requests: readonly { readonly name: string; readonly who: string }[]): readonly string[] {
     return this.persons?.tracesOf(requests) ?? [];
   }
-  take(_resource: string, done: (requestId: string | undefined) => void): void {
+  takeTicket(_resource: string, done: (requestId: string | undefined) => void): void {
     done(undefined);
   }
   quietDays(): undefined {
@@ -245,7 +245,7 @@ export class PlainSession implements SpaceSession {
   readonly recent = [];
   awaitedSince: 'now' | 'earlier' | undefined;
   readonly catalogue = new PlainValues();
-  readonly places: LastPosition[] = [];
+  readonly positions: LastPosition[] = [];
   readonly spaceList: SpaceList = {
     spaces: () =>
       Promise.resolve([
@@ -312,7 +312,7 @@ export class PlainSession implements SpaceSession {
     for (const notify of this.#documentReaders) notify(documentId);
   }
   storePosition(position: LastPosition): void {
-    this.places.push(position);
+    this.positions.push(position);
   }
   show(next: SyncStatus, names: readonly string[] = []): void {
     this.#status = next;
@@ -416,9 +416,9 @@ export class PlainSession implements SpaceSession {
     wasCleared: false,
     wholeSpace: () => Promise.resolve({ file: new Blob(['a space']), missing: 0 }),
     changesFor: () => Promise.resolve({ file: new Blob(['some changes']), missing: 0 }),
-    take: () => Promise.resolve({ ok: true, added: 0 }),
+    importFile: () => Promise.resolve({ ok: true, added: 0 }),
     carry: () => Promise.resolve('other-link'),
-    takeCarried: () => undefined,
+    importCarried: () => undefined,
   };
   readonly pasted: PastedTexts = {
     offer: () => Promise.resolve('an offer'),

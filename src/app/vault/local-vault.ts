@@ -13,7 +13,7 @@ import { UnreadableLog } from '../../space/reading/log-reader.ts';
 import { asVisitor, fetchFiles, type Fetched, type Whereabouts } from '../../space/vault/fetch.ts';
 import {
   bringUpToDate,
-  drawKey,
+  generateKey,
   entryOf,
   holdingOf,
   KeeperStopped,
@@ -96,7 +96,7 @@ class LocalVault implements VaultSession {
         if (!this.#mayWrite()) this.#leave();
         return !this.#mayWrite();
       },
-      take: encrypted => storage.take(new Blob([encrypted])),
+      take: encrypted => storage.importFile(new Blob([encrypted])),
       entry: {
         get: () => catalogue.document.root.get(entryKey),
         set: value => catalogue.transact(({ root }) => root.set(entryKey, value)),
@@ -147,14 +147,14 @@ class LocalVault implements VaultSession {
     this.#subscribers.add(notify);
     return () => this.#subscribers.delete(notify);
   }
-  sayWith(report: (message: string) => void): void {
+  reportWith(report: (message: string) => void): void {
     this.#report = report;
   }
 
   setUp(): void {
     if (this.#session.isReader) return;
     this.#forget();
-    this.#notes.set({ pending: drawKey() });
+    this.#notes.set({ pending: generateKey() });
     void this.#keepFresh();
   }
   stop(): void {
@@ -169,7 +169,7 @@ class LocalVault implements VaultSession {
     this.#notes.set({ saved: holdingOf(this.#space).mark });
   }
 
-  async look(): Promise<void> {
+  async poll(): Promise<void> {
     await this.#checking;
     const entry = this.#entry;
     if (entry === undefined || this.#notes.get().pending !== undefined) return;

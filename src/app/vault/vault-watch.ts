@@ -10,7 +10,7 @@ export function watchVault(session: SpaceSession, report: (message: string) => v
   const { catalogue, spaceId } = session;
   const begin = (): void => {
     unsubscribe();
-    session.vault?.().then(vault => vault.sayWith(report), console.error);
+    session.vault?.().then(vault => vault.reportWith(report), console.error);
   };
   const check = (): void => {
     if (catalogue.document.root.has(entryKey)) begin();

@@ -15,7 +15,7 @@ export class WsVaultFetch extends LitElement {
   static override styles = [base, styles];
 
   @property({ attribute: false }) session: SpaceSession | undefined;
-  @state() private said = '';
+  @state() private message = '';
   @state() private isBusy = false;
   @query('input') private input!: HTMLInputElement;
 
@@ -24,10 +24,10 @@ export class WsVaultFetch extends LitElement {
     this.isBusy = true;
     const space = document.querySelector('ws-space');
     const vault = await this.session?.vault?.();
-    this.said = vault === undefined ? '' : fetchedSentence(await vault.fetch(this.input.value));
+    this.message = vault === undefined ? '' : fetchedSentence(await vault.fetch(this.input.value));
     this.isBusy = false;
     // The first content that arrives removes the waiting screen.
-    if (!this.isConnected && space !== null) tell(space, 'remark-made', this.said);
+    if (!this.isConnected && space !== null) tell(space, 'remark-made', this.message);
   }
 
   override render(): TemplateResult {
@@ -49,7 +49,7 @@ export class WsVaultFetch extends LitElement {
         />
         <button class="button" aria-disabled=${this.isBusy}>${strings.fetchNow}</button>
       </form>
-      <p role="status">${this.isBusy ? strings.working : this.said}</p>
+      <p role="status">${this.isBusy ? strings.working : this.message}</p>
     </details>`;
   }
 }

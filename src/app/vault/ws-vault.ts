@@ -22,7 +22,7 @@ export class WsVault extends LitElement {
 
   @property({ attribute: false }) session: SpaceSession | undefined;
   @state() private vault: VaultSession | undefined;
-  @state() private said = '';
+  @state() private message = '';
   @state() private isBusy = false;
   @state() private isStopping = false;
   #shown = new AbortController();
@@ -61,7 +61,7 @@ export class WsVault extends LitElement {
     const view = this.vault?.view();
     if (view === undefined || view.link === this.#asked || !this.isConnected) return;
     this.#asked = view.link;
-    void this.vault?.look();
+    void this.vault?.poll();
   }
 
   /** Does one thing at a time, and shows the sentence that `work` returns, if any. */
@@ -72,7 +72,7 @@ export class WsVault extends LitElement {
       this.isBusy = true;
       const message = await work();
       this.isBusy = false;
-      this.said = typeof message === 'string' ? message : '';
+      this.message = typeof message === 'string' ? message : '';
     };
     return html`<button type="button" class="button ${className}" aria-disabled=${isBusy} @click=${press}>
       ${label}
@@ -98,7 +98,7 @@ export class WsVault extends LitElement {
             ? this.#pending(session, vault, view)
             : this.#inUse(session, vault, view)
       }
-      <p class="said" role="status">${this.isBusy ? strings.working : this.said}</p>
+      <p class="said" role="status">${this.isBusy ? strings.working : this.message}</p>
       <p class="quiet">${strings.limits}</p>
       <ws-vault-fetch .session=${session}></ws-vault-fetch>`;
   }

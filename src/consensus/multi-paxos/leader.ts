@@ -134,7 +134,7 @@ export class Leader {
     this.#pendingBytes += bytesOf(value);
   }
   /** The proposals to send now, in slot order, as many as fit into a message. */
-  take(tick: number, countMax: number, bytesMax: number): Accept | undefined {
+  drain(tick: number, countMax: number, bytesMax: number): Accept | undefined {
     const { decidedTo, members } = this.#learner;
     const slot = this.next;
     const values: Value[] = [];

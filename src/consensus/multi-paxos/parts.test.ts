@@ -62,9 +62,9 @@ test('[MPX3] a leader sends nothing out before a majority has promised', () => {
   const leader = new Leader(ballot(2), learner);
   leader.propose(command('a'));
   leader.promised(1, told(ballot(2)));
-  expect(leader.take(0, ...all)).toBeUndefined();
+  expect(leader.drain(0, ...all)).toBeUndefined();
   leader.promised(3, told(ballot(2)));
-  expect(leader.take(0, ...all)?.values).toEqual([command('a')]);
+  expect(leader.drain(0, ...all)?.values).toEqual([command('a')]);
 });
 
 test('[MPX3] of what was accepted, the value of the highest ballot is sent out again, no matter who answers last', () => {
@@ -72,7 +72,7 @@ test('[MPX3] of what was accepted, the value of the highest ballot is sent out a
   const leader = new Leader(ballot(5), learner);
   leader.promised(1, told(ballot(5), [{ slot: 2, ballot: ballot(4, 2), value: command('new') }]));
   leader.promised(3, told(ballot(5), [{ slot: 2, ballot: ballot(3, 3), value: command('old') }]));
-  expect(leader.take(0, ...all)?.values).toEqual([command('new')]);
+  expect(leader.drain(0, ...all)?.values).toEqual([command('new')]);
 });
 
 test('[MPX3] a promise that told only a part of what was accepted opens only the slots it told of', () => {
@@ -81,10 +81,10 @@ test('[MPX3] a promise that told only a part of what was accepted opens only the
   for (const text of ['x', 'y', 'z']) leader.propose(command(text));
   leader.promised(1, told(ballot(5)));
   leader.promised(2, told(ballot(5), [{ slot: 3, ballot: ballot(1), value: command('b') }], 3));
-  expect(leader.take(0, ...all)?.values).toEqual([nothing, command('b')]);
+  expect(leader.drain(0, ...all)?.values).toEqual([nothing, command('b')]);
   expect(leader.untold(2)).toBe(4);
   leader.promised(2, { ...told(ballot(5)), slot: 4 });
-  expect(leader.take(0, ...all)).toMatchObject({
+  expect(leader.drain(0, ...all)).toMatchObject({
     slot: 4,
     values: [command('x'), command('y'), command('z')],
   });
@@ -96,7 +96,7 @@ test('[MPX4] a hole below something that was found becomes nothing', () => {
   leader.propose(command('mine'));
   leader.promised(1, told(ballot(5)));
   leader.promised(2, told(ballot(5), [{ slot: 4, ballot: ballot(1), value: command('found') }]));
-  expect(leader.take(0, ...all)?.values).toEqual([nothing, nothing, command('found'), command('mine')]);
+  expect(leader.drain(0, ...all)?.values).toEqual([nothing, nothing, command('found'), command('mine')]);
 });
 
 test('[MPX2] slots are decided in any order, and told in theirs', () => {
@@ -104,7 +104,7 @@ test('[MPX2] slots are decided in any order, and told in theirs', () => {
   const leader = new Leader(ballot(2), learner);
   for (const from of [1, 2]) leader.promised(from, told(ballot(2)));
   for (const text of ['a', 'b', 'c']) leader.propose(command(text));
-  acceptor.accept(leader.take(0, ...all)!);
+  acceptor.accept(leader.drain(0, ...all)!);
   for (const from of [2, 3]) leader.accepted(from, 3, 4);
   expect(learner.decidedTo).toBe(1);
   for (const from of [2, 3]) leader.accepted(from, 2, 2);
@@ -117,7 +117,7 @@ test('[MPX6] a change of members counts w slots later, and nothing is sent out b
   for (const from of [1, 2]) leader.promised(from, told(ballot(2)));
   leader.propose({ type: 'members', voters: [4, 5] });
   for (const text of ['a', 'b', 'c']) leader.propose(command(text));
-  const accept = leader.take(0, ...all)!;
+  const accept = leader.drain(0, ...all)!;
   // Slots 2, 3 and 4: the last slot that is decided, and three more.
   expect([accept.slot, accept.values.length]).toEqual([2, 3]);
   acceptor.accept(accept);
@@ -127,9 +127,9 @@ test('[MPX6] a change of members counts w slots later, and nothing is sent out b
     [4, 5],
   ]);
   // The new voters have promised nothing.
-  expect(leader.take(0, ...all)).toBeUndefined();
+  expect(leader.drain(0, ...all)).toBeUndefined();
   for (const from of [4, 5]) leader.promised(from, { ...told(ballot(2)), slot: 5 });
-  expect(leader.take(0, ...all)).toMatchObject({ slot: 5, values: [command('c')] });
+  expect(leader.drain(0, ...all)).toMatchObject({ slot: 5, values: [command('c')] });
 });
 
 test('[MPX6] a change fills the slots until it counts', () => {
@@ -137,10 +137,10 @@ test('[MPX6] a change fills the slots until it counts', () => {
   const leader = new Leader(ballot(2), learner);
   leader.promised(1, told(ballot(2)));
   leader.propose({ type: 'members', voters: [1, 2] });
-  const first = leader.take(0, ...all)!;
+  const first = leader.drain(0, ...all)!;
   acceptor.accept(first);
   leader.accepted(1, 2, 2);
-  expect(leader.take(0, ...all)?.values).toEqual([nothing, nothing, nothing]);
+  expect(leader.drain(0, ...all)?.values).toEqual([nothing, nothing, nothing]);
   expect(changeMembers(learner.members, 3, [2]).voters.map(({ from }) => from)).toEqual([2, 6, 7]);
 });
 
@@ -159,7 +159,7 @@ test('[MPX15] what a member has not accepted is sent to it again, the same', () 
   const leader = new Leader(ballot(2), learner);
   for (const from of [1, 2]) leader.promised(from, told(ballot(2)));
   for (const text of ['a', 'b', 'c']) leader.propose(command(text));
-  leader.take(5, ...all);
+  leader.drain(5, ...all);
   leader.accepted(3, 2, 2);
   expect(leader.missing(3, 5, ...all)).toBeUndefined();
   expect(leader.missing(3, 6, ...all)).toMatchObject({ slot: 3, values: [command('b'), command('c')] });
@@ -172,7 +172,7 @@ test('a leader counts the bytes of all that is not decided', () => {
   leader.promised(2, told(ballot(2), [{ slot: 3, ballot: ballot(1), value: command('found') }]));
   leader.propose(command('mine'));
   const one = leader.pendingBytes;
-  acceptor.accept(leader.take(0, ...all)!);
+  acceptor.accept(leader.drain(0, ...all)!);
   expect(leader.pendingBytes).toBeGreaterThan(2 * one);
   for (const from of [1, 2]) leader.accepted(from, 2, 4);
   expect([learner.decidedTo, leader.pendingBytes]).toEqual([4, 0]);

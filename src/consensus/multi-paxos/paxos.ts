@@ -358,7 +358,7 @@ export class Paxos {
     if (!this.isLeader || leader === undefined) return;
     if (this.#asked !== this.learner.members) this.#askUntold();
     for (;;) {
-      const accept = leader.take(this.#ticks, raftEntriesMax, this.#config.messageBytesMax);
+      const accept = leader.drain(this.#ticks, raftEntriesMax, this.#config.messageBytesMax);
       if (accept === undefined) break;
       // An absent member asks when it returns.
       this.#send(

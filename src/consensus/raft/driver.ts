@@ -1,5 +1,5 @@
 /**
- * One member of a Raft group: the generic driver (../driver.ts), which connects an engine to the replicated
+ * One member of a Raft group: the generic driver (../driver/driver.ts), which connects an engine to the replicated
  * state machine, plus what only Raft offers, such as leader leases and leadership transfer.
  */
 import { checkType } from '../../base/arguments.ts';

@@ -8,7 +8,7 @@
  */
 import { assert } from '../../base/assert.ts';
 import { fromHex } from '../../base/bytes.ts';
-import { decodeLooked, Writer, type Decoded, type Reader } from '../../base/codec.ts';
+import { decodeValidated, Writer, type Decoded, type Reader } from '../../base/codec.ts';
 import type { ReplicaId } from '../../base/ids.ts';
 import { counterMax } from '../../base/limits.ts';
 import type { Context, OpId } from '../context.ts';
@@ -50,7 +50,7 @@ export function decodeDocumentHistory(
   options: DocumentOptions = {},
 ): Decoded<Document> {
   return leavingCounter(context, () =>
-    decodeLooked(bytes, lookAtHistory, reader => {
+    decodeValidated(bytes, lookAtHistory, reader => {
       reader.byte();
       const replicas = readReplicas(reader);
       const table = readContainerTable(reader);

@@ -6,7 +6,7 @@
  * Related things stand together, column by column, so repetition is short and a compressor finds
  * the rest. All bytes are checked (`state-look.ts`) before any are read.
  */
-import { decodeLooked, Writer, type Decoded, type Reader } from '../../base/codec.ts';
+import { decodeValidated, Writer, type Decoded, type Reader } from '../../base/codec.ts';
 import { fromHex, utf8 } from '../../base/bytes.ts';
 import type { ReplicaId } from '../../base/ids.ts';
 import { mapKeyBytesMax } from '../../base/limits.ts';
@@ -50,7 +50,7 @@ export function decodeDocument(
   options: DocumentOptions = {},
 ): Decoded<Document> {
   return leavingCounter(context, () =>
-    decodeLooked(
+    decodeValidated(
       bytes,
       reader => {
         lookAtDocument(reader, context);

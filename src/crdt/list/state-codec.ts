@@ -4,7 +4,7 @@
  * anything that a writer would not have written, and finds that out before it makes anything
  * (`state-look.ts`).
  */
-import { decodeLooked, Writer, type Decoded, type Reader } from '../../base/codec.ts';
+import { decodeValidated, Writer, type Decoded, type Reader } from '../../base/codec.ts';
 import type { ReplicaId } from '../../base/ids.ts';
 import { counterMax } from '../../base/limits.ts';
 import type { Context } from '../context.ts';
@@ -71,7 +71,7 @@ export function encodeList({ slots, cells }: List, replicas?: Replicas): Uint8Ar
 
 /** Reads any bytes: the list, to be edited as `context` says, or the reason why they are none. */
 export function decodeList(bytes: Uint8Array, context: Context, replicas?: Replicas): Decoded<List> {
-  return decodeLooked(
+  return decodeValidated(
     bytes,
     reader => {
       lookAtList(reader, replicas);

@@ -164,7 +164,7 @@ export class Blocks {
   /** The run after `run`, or -1. */
   nextOf(run: number): number {
     const block = this.#runs.block[run] as number;
-    const at = this.#placeOf(run) + 1;
+    const at = this.#indexOf(run) + 1;
     if (at < block * places + (this.#counts[block] as number)) return this.#children[at] as number;
     const next = this.#next[block] as number;
     return next < 0 ? -1 : (this.#children[next * places] as number);
@@ -207,7 +207,7 @@ export class Blocks {
 
   /** The run before `run` if both are in one block; otherwise -1. */
   previousInBlock(run: number): number {
-    const at = this.#placeOf(run);
+    const at = this.#indexOf(run);
     return at === (this.#runs.block[run] as number) * places ? -1 : (this.#children[at - 1] as number);
   }
 
@@ -218,7 +218,7 @@ export class Blocks {
   insert(anchor: number, offset: 0 | 1, run: number, uncounted: number): void {
     const { block } = this.#runs;
     const node = block[anchor] as number;
-    const at = this.#placeOf(anchor) + offset;
+    const at = this.#indexOf(anchor) + offset;
     block[run] = node;
     if (uncounted > 0) this.addVisible(run, uncounted);
     this.#found = at;
@@ -228,7 +228,7 @@ export class Blocks {
   /** Removes `run`, which shows nothing. */
   remove(run: number): void {
     const block = this.#runs.block[run] as number;
-    const at = this.#placeOf(run);
+    const at = this.#indexOf(run);
     const count = (this.#counts[block] as number) - 1;
     this.#children.copyWithin(at, at + 1, block * places + count + 1);
     this.#counts[block] = count;
@@ -277,7 +277,7 @@ export class Blocks {
   }
 
   /** The index of `run` among all children. */
-  #placeOf(run: number): number {
+  #indexOf(run: number): number {
     const children = this.#children;
     const block = this.#runs.block[run] as number;
     let at = block * places;

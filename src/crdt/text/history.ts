@@ -243,7 +243,7 @@ export class TextHistory {
       if (
         (kind & ~FLAG) === DELETE &&
         log.last === this.size - 1 &&
-        this.#placeOf(log, target.replicaId) === numbers[at + ON]
+        this.#indexOf(log, target.replicaId) === numbers[at + ON]
       ) {
         const lowest = numbers[at + ON_COUNTER] as number;
         // All of this is computed every time: V8 throws compiled code away when it meets a
@@ -302,7 +302,7 @@ export class TextHistory {
     log.last = last;
     log.numbers = numbers;
     log.at = at;
-    const place = on === undefined ? -1 : this.#placeOf(log, on);
+    const place = on === undefined ? -1 : this.#indexOf(log, on);
     numbers[at + KIND] = kind;
     numbers[at + COUNTER] = counter;
     numbers[at + LENGTH] = length;
@@ -316,7 +316,7 @@ export class TextHistory {
    * The index of the log of `replicaId`, which is mostly `log`. What an operation refers to is here, so that
    * log exists.
    */
-  #placeOf(log: ReplicaLog, replicaId: ReplicaId): number {
+  #indexOf(log: ReplicaLog, replicaId: ReplicaId): number {
     return (log.replicaId === replicaId ? log : this.logs.get(replicaId))?.place ?? -1;
   }
 

@@ -8,7 +8,7 @@
  * before it. So a tree that was read with a log is encoded again and compared.
  */
 import { equalBytes } from '../../base/bytes.ts';
-import { decodeLooked, Writer, type Decoded } from '../../base/codec.ts';
+import { decodeValidated, Writer, type Decoded } from '../../base/codec.ts';
 import type { Context } from '../context.ts';
 import { writeStamp } from '../op-bytes.ts';
 import type { Replicas } from '../replicas.ts';
@@ -33,7 +33,7 @@ export function encodeTree(tree: Tree, log = true, replicas?: Replicas): Uint8Ar
 
 /** Reads any bytes: the tree, to be edited as `context` says, or the reason why they are none. */
 export function decodeTree(bytes: Uint8Array, context: Context, replicas?: Replicas): Decoded<Tree> {
-  return decodeLooked(
+  return decodeValidated(
     bytes,
     reader => {
       lookAtTree(reader, replicas);

@@ -1,7 +1,7 @@
 /** The page's language. Unlike the app, this page changes it without a reload, since its storage may not last. */
 import { html, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
-import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
+import { keepChoice, storedPreference } from '../../ui/kept-choice.ts';
 import {
   availableLanguages,
   languageKey,
@@ -18,7 +18,7 @@ export function startingLanguage(
   [first = '', ...others]: readonly string[] = navigator.languages,
   available = availableLanguages,
 ): string {
-  const chosen = keptChoice(languageKey) ?? '';
+  const chosen = storedPreference(languageKey) ?? '';
   return pickLanguage([chosen, first, ...others.filter(tag => !/^en\b/.test(tag)), organisers], available);
 }
 

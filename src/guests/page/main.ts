@@ -2,14 +2,14 @@
 import { aesGcm } from '../../space/web/aes-gcm.ts';
 import { requestOf } from '../../space/web/mailbox-http.ts';
 import { nobleCurves } from '../../sync/access/noble-curves.ts';
-import { keepChoice, keptChoice } from '../../ui/kept-choice.ts';
+import { keepChoice, storedPreference } from '../../ui/kept-choice.ts';
 import { showAtField, watchLengthLimits } from '../../ui/length-limit.ts';
 import { GuestClient, type GuestPorts } from '../client.ts';
 import { decodeFragment } from '../../services/guest-links/keys.ts';
 import type { Host } from '../../services/guest-links/parts.ts';
 import { GuestScreen, showMessage } from './screen.ts';
 import { strings } from './strings.ts';
-import { ringUntilTaken } from '../../services/push/client.ts';
+import { ringUntilAccepted } from '../../services/push/client.ts';
 import '../../ui/tokens.css';
 import '../../ui/fonts.css';
 import './guest.css';
@@ -37,7 +37,7 @@ function pageHost(): Pick<GuestPorts, 'host' | 'ring'> {
     }
     return best;
   };
-  return { host, ring: bell => ringUntilTaken(servers[0] ?? location.href, bell) };
+  return { host, ring: bell => ringUntilAccepted(servers[0] ?? location.href, bell) };
 }
 
 /** What the browser refuses to store lasts as long as the page. */
@@ -45,10 +45,10 @@ function pageStorage(): GuestPorts['storage'] {
   const unstored = new Map<string, string>();
   const set = (key: string, value: string): void => {
     keepChoice(key, value);
-    if (keptChoice(key) === value) unstored.delete(key);
+    if (storedPreference(key) === value) unstored.delete(key);
     else unstored.set(key, value);
   };
-  return { get: key => unstored.get(key) ?? keptChoice(key), set, delete: key => set(key, '') };
+  return { get: key => unstored.get(key) ?? storedPreference(key), set, delete: key => set(key, '') };
 }
 
 function start(root: HTMLElement): void {

@@ -1,7 +1,7 @@
 /** The Lab's experiment “What it costs when this is false”, with its story. */
 import type { Belief, Rules } from '../../recording/experiment.ts';
 import type { Change, Comparison, Story } from '../story.ts';
-import { endsReading, endsTold, endsWith } from './expectations.ts';
+import { endsReading, endsShowing, endsWith } from './expectations.ts';
 import { byAuthor, byDevice } from './views.ts';
 
 const [ana, bo, cleo, dov, eli] = [0, 1, 2, 3, 4];
@@ -178,8 +178,8 @@ export const story: Story = {
     {
       words: 'one has the boat, and the other is told so',
       isSo: recording =>
-        [bo, cleo].some(device => endsTold(device, 'confirmed')(recording)) &&
-        [bo, cleo].some(device => endsTold(device, 'refused')(recording)),
+        [bo, cleo].some(device => endsShowing(device, 'confirmed')(recording)) &&
+        [bo, cleo].some(device => endsShowing(device, 'refused')(recording)),
     },
     { words: 'the verdict holds', isSo: ({ verdicts }) => verdicts.every(({ holds }) => holds) },
   ],

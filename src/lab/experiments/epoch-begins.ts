@@ -1,6 +1,6 @@
 /** The Lab's experiment “Zab: epochs and synchronization”, with its story. */
 import type { Story } from '../story.ts';
-import { confirms, endsTold, isEver, neverTold } from './expectations.ts';
+import { confirms, endsShowing, isEver, neverShows } from './expectations.ts';
 import { logs } from './views.ts';
 
 const [ana, bo, cleo] = [0, 1, 2];
@@ -83,7 +83,7 @@ export const story: Story = {
       text: 'Bo crashes while Cleo is away. Can Ana book alone?',
       atMs: 8000,
       change: { drop: ({ type }) => type === 'heal', add: [{ atMs: 8500, type: 'kill', device: bo }] },
-      expect: { words: 'Ana is not confirmed', isSo: neverTold(ana, 'confirmed') },
+      expect: { words: 'Ana is not confirmed', isSo: neverShows(ana, 'confirmed') },
     },
   ],
   questions: [
@@ -132,8 +132,8 @@ export const story: Story = {
           ({ device, place, state }) => device === cleo && place === first && state === 'confirmed',
         ),
     },
-    { words: 'Ana has the court', isSo: endsTold(ana, 'confirmed') },
-    { words: 'Cleo is told that it is taken', isSo: endsTold(cleo, 'refused') },
+    { words: 'Ana has the court', isSo: endsShowing(ana, 'confirmed') },
+    { words: 'Cleo is told that it is taken', isSo: endsShowing(cleo, 'refused') },
   ],
   hash: '20e8cebe2a2b0ffc',
 };

@@ -24,14 +24,14 @@ export const isEver =
     );
 
 /** What the device's screen shows at the end. */
-export const endsTold =
+export const endsShowing =
   (device: DeviceIndex, state: Booking['state']) =>
   ({ bookings, endsMs }: Recording): boolean =>
     bookings.some(
       booking => booking.device === device && booking.state === state && booking.untilMs === endsMs,
     );
 
-export const neverTold =
+export const neverShows =
   (device: DeviceIndex, state: Booking['state']) =>
   ({ bookings }: Recording): boolean =>
     !bookings.some(booking => booking.device === device && booking.state === state);

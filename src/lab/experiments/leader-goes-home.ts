@@ -1,6 +1,6 @@
 /** The Lab's experiment “Raft: leader election”, with its story. */
 import type { Story } from '../story.ts';
-import { endsTold, isEver } from './expectations.ts';
+import { endsShowing, isEver } from './expectations.ts';
 import { byDevice } from './views.ts';
 
 const [ana, bo, cleo] = [0, 1, 2];
@@ -157,7 +157,7 @@ export const story: Story = {
           isEver({ device, kind: 'leads', fromMs: 5000, untilMs: 10_000 })(recording),
         ),
     },
-    { words: 'Cleo has the court', isSo: endsTold(cleo, 'confirmed') },
+    { words: 'Cleo has the court', isSo: endsShowing(cleo, 'confirmed') },
     {
       words: 'Ana follows when she is back',
       isSo: isEver({ device: ana, kind: 'follows', fromMs: 12_000 }),

@@ -1,7 +1,7 @@
 /** The Lab's experiment “Basic Paxos: proposer, acceptor, learner”, with its story. */
 import type { Recording } from '../../recording/recording.ts';
 import type { Story } from '../story.ts';
-import { confirms, endsTold } from './expectations.ts';
+import { confirms, endsShowing } from './expectations.ts';
 import { acceptors } from './views.ts';
 
 const [ana, bo, cleo] = [0, 1, 2];
@@ -138,7 +138,7 @@ export const story: Story = {
       words: 'Cleo is answered within a quarter of a second, without Ana',
       isSo: recording => answeredWithin(recording, cleo, { fromMs: asksMs, ms: 250 }),
     },
-    { words: 'Cleo has the first court', isSo: endsTold(cleo, 'confirmed') },
+    { words: 'Cleo has the first court', isSo: endsShowing(cleo, 'confirmed') },
     {
       words: 'when two ask at once, Bo has to ask again',
       isSo: ({ knots }) =>

@@ -1,6 +1,6 @@
 /** The Lab's experiment “Byzantine fault tolerance: Tendermint”, with its story. */
 import type { Story } from '../story.ts';
-import { endsTold, endsWith, neverTold } from './expectations.ts';
+import { endsShowing, endsWith, neverShows } from './expectations.ts';
 import { alertOf, owners } from './views.ts';
 
 const [ana, bo, cleo, dov, twin] = [0, 1, 2, 3, 4];
@@ -92,8 +92,8 @@ export const story: Story = {
           [dov, twin].every(half =>
             recording.messages.some(({ from, words }) => from === half && words.startsWith('pre-prepare #3')),
           ) &&
-          endsTold(ana, 'confirmed')(recording) &&
-          endsTold(cleo, 'refused')(recording),
+          endsShowing(ana, 'confirmed')(recording) &&
+          endsShowing(cleo, 'refused')(recording),
       },
     },
     {
@@ -166,9 +166,9 @@ export const story: Story = {
         return says(dov, 'in round 0: boat for Ana') && says(twin, 'in round 0: boat for Cleo');
       },
     },
-    { words: 'Ana has the boat', isSo: endsTold(ana, 'confirmed') },
-    { words: 'Cleo is never told that it is hers', isSo: neverTold(cleo, 'confirmed') },
-    { words: 'Cleo is told that Ana has it', isSo: endsTold(cleo, 'refused') },
+    { words: 'Ana has the boat', isSo: endsShowing(ana, 'confirmed') },
+    { words: 'Cleo is never told that it is hers', isSo: neverShows(cleo, 'confirmed') },
+    { words: 'Cleo is told that Ana has it', isSo: endsShowing(cleo, 'refused') },
     {
       words: 'Cleo catches Dov',
       isSo: ({ knots }) =>

@@ -1,6 +1,6 @@
 /** The Lab's experiment “Multi-Paxos, and Raft’s election restriction”, with its story. */
 import type { Change, Story } from '../story.ts';
-import { endsTold, isEver } from './expectations.ts';
+import { endsShowing, isEver } from './expectations.ts';
 import { logs } from './views.ts';
 
 const [ana, bo, cleo] = [0, 1, 2];
@@ -133,8 +133,8 @@ export const story: Story = {
         );
       },
     },
-    { words: 'Bo keeps his court', isSo: endsTold(bo, 'confirmed') },
-    { words: 'Cleo is told that Ana has hers', isSo: endsTold(cleo, 'refused') },
+    { words: 'Bo keeps his court', isSo: endsShowing(bo, 'confirmed') },
+    { words: 'Cleo is told that Ana has hers', isSo: endsShowing(cleo, 'refused') },
     {
       words: 'there is one owner at every moment',
       isSo: ({ verdicts }) => verdicts.at(-1)?.words === 'One owner at every moment.',

@@ -1,6 +1,6 @@
 /** The Lab's experiment “Consensus: a majority decides in a partition”, with its story. */
 import type { Story } from '../story.ts';
-import { confirms, endsTold, isEver, neverTold } from './expectations.ts';
+import { confirms, endsShowing, isEver, neverShows } from './expectations.ts';
 import { majorities } from './views.ts';
 
 const [ana, bo, cleo, dov, eli] = [0, 1, 2, 3, 4];
@@ -165,9 +165,9 @@ export const story: Story = {
           isEver({ device, kind: 'leads', fromMs: 6000, untilMs: 11_000 })(recording),
         ),
     },
-    { words: 'Cleo has the boat', isSo: endsTold(cleo, 'confirmed') },
-    { words: 'Ana is never told that she has it', isSo: neverTold(ana, 'confirmed') },
-    { words: 'Ana is told in the end that it is taken', isSo: endsTold(ana, 'refused') },
+    { words: 'Cleo has the boat', isSo: endsShowing(cleo, 'confirmed') },
+    { words: 'Ana is never told that she has it', isSo: neverShows(ana, 'confirmed') },
+    { words: 'Ana is told in the end that it is taken', isSo: endsShowing(ana, 'refused') },
     {
       words: 'there is one owner at every moment',
       isSo: ({ verdicts }) => verdicts.at(-1)?.words === 'One owner at every moment.',

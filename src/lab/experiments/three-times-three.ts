@@ -1,7 +1,7 @@
 /** The Lab's experiment “CAP: consistency costs availability”, with its story. */
 import type { Recording } from '../../recording/recording.ts';
 import type { Story } from '../story.ts';
-import { endsTold, ownersBy } from './expectations.ts';
+import { endsShowing, ownersBy } from './expectations.ts';
 import { majorities } from './views.ts';
 
 const [ana, bo, cleo, dov, eli, fay, gus, hal, ida] = [0, 1, 2, 3, 4, 5, 6, 7, 8];
@@ -164,7 +164,7 @@ export const story: Story = {
       words: 'Ana or Dov has it before the third piece is back',
       isSo: recording => [ana, dov].includes(ownersBy(15_000)(recording)[0] ?? gus),
     },
-    { words: 'Gus is told in the end that it is taken', isSo: endsTold(gus, 'refused') },
+    { words: 'Gus is told in the end that it is taken', isSo: endsShowing(gus, 'refused') },
     {
       words: 'words are passed on by who did not write them, and who hears them twice says so',
       isSo: ({ messages }) =>

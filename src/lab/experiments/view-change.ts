@@ -1,7 +1,7 @@
 /** The Lab's experiment “PBFT: three phases and the view change”, with its story. */
 import type { Recording } from '../../recording/recording.ts';
 import type { Story } from '../story.ts';
-import { endsTold, neverTold } from './expectations.ts';
+import { endsShowing, neverShows } from './expectations.ts';
 import { byDevice } from './views.ts';
 
 const [ana, bo, cleo, dov] = [0, 1, 2, 3];
@@ -166,7 +166,7 @@ export const story: Story = {
     { words: 'the cabin keeps its number in view 1', isSo: decides('#3 in view 1: cabin for Cleo') },
     {
       words: 'Cleo has both',
-      isSo: recording => endsTold(cleo, 'confirmed')(recording) && neverTold(cleo, 'refused')(recording),
+      isSo: recording => endsShowing(cleo, 'confirmed')(recording) && neverShows(cleo, 'refused')(recording),
     },
   ],
   hash: 'e00c8f9d89f28d6a',

@@ -13,9 +13,9 @@ export interface HuntRequest {
   readonly huntSeed: string;
   readonly plant: string;
 }
-export type HuntNews = ({ readonly type: 'progress' } & Progress) | ({ readonly type: 'found' } & Found);
+export type HuntMessage = ({ readonly type: 'progress' } & Progress) | ({ readonly type: 'found' } & Found);
 
-const post = (message: HuntNews): void => postMessage(message);
+const post = (message: HuntMessage): void => postMessage(message);
 
 addEventListener('message', event => {
   const { data } = event as MessageEvent<PlayRequest | HuntRequest>;

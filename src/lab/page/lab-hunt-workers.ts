@@ -3,7 +3,7 @@
  * stops them all.
  */
 import type { Found, Progress } from '../hunt/hunt.ts';
-import type { HuntNews, HuntRequest } from '../hunt/worker.ts';
+import type { HuntMessage, HuntRequest } from '../hunt/worker.ts';
 import { workerFor } from './worlds.ts';
 
 /** More would only heat the machine. */
@@ -32,7 +32,7 @@ export const startHunt: StartHunt = (plant, round, { went, found, failed }) => {
   for (let n = 0; n < count; n++) {
     const worker = workerFor({ plant });
     workers.push(worker);
-    worker.addEventListener('message', ({ data }: MessageEvent<HuntNews>) => {
+    worker.addEventListener('message', ({ data }: MessageEvent<HuntMessage>) => {
       progress[n] = { plays: data.plays, steps: data.steps };
       if (data.type === 'progress') {
         went(sum());

@@ -10,7 +10,7 @@ import type { DeviceIndex } from '../../recording/experiment.ts';
 import type { Knowledge, OwnText } from '../../recording/recording.ts';
 import { styles } from './lab-knowledge.styles.ts';
 import type { Timeline } from '../../recording/diagram/timeline.ts';
-import { bytesOf, meanings, roleText, secondsOf, type Word } from '../../recording/diagram/label-text.ts';
+import { bytesOf, meanings, roleText, secondsOf, type Term } from '../../recording/diagram/label-text.ts';
 
 /** A device is suspected at this phi (src/membership). */
 const accusedAtPhi = 8;
@@ -26,7 +26,7 @@ export class LabKnowledge extends LitElement {
   @property({ type: Number }) device: DeviceIndex = 0;
   @state() private asked: string | undefined;
 
-  #line(word: Word, value: unknown, isWide = false): TemplateResult {
+  #line(word: Term, value: unknown, isWide = false): TemplateResult {
     return this.#lineOf(word, value, meanings[word], isWide);
   }
   #lineOf(word: string, value: unknown, meaning: string, isWide: boolean): TemplateResult {

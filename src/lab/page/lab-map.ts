@@ -15,7 +15,7 @@ import type { Badge } from '../../recording/picture.ts';
 import type { View } from '../story.ts';
 import { arrowsOf } from './map-arrows.ts';
 import type { Booking, LinkChange, Message, MessageKind } from '../../recording/recording.ts';
-import { crowdMin, cutBetween, haveRoom, partedBy, placesOf, type PlacedDevice } from './map-layout.ts';
+import { crowdMin, cutBetween, haveRoom, partitionBy, positionsOf, type PlacedDevice } from './map-layout.ts';
 import { between, distance, distanceToLine, type Point } from '../../recording/diagram/geometry.ts';
 import { styles } from './lab-map.styles.ts';
 import { SizeController } from '../../recording/diagram/size-controller.ts';
@@ -78,7 +78,7 @@ export class LabMap extends LitElement {
     else this.#part(stroke);
   }
   #part(stroke: readonly Point[]): void {
-    const groups = partedBy(stroke, this.#positions);
+    const groups = partitionBy(stroke, this.#positions);
     if (groups !== undefined) tell(this, 'step-taken', { type: 'part', groups });
   }
   #click(point: Point, { clientX: x, clientY: y }: PointerEvent): void {
@@ -231,8 +231,8 @@ export class LabMap extends LitElement {
     const { devices, rules } = this.timeline.recording.experiment;
     const [one, other] = rules.group?.twins ?? [];
     if (one === undefined || other === undefined)
-      return placesOf(devices.length, this.#sized.size, !this.bare);
-    const positions = placesOf(devices.length - 1, this.#sized.size, !this.bare);
+      return positionsOf(devices.length, this.#sized.size, !this.bare);
+    const positions = positionsOf(devices.length - 1, this.#sized.size, !this.bare);
     return devices.flatMap((_, device) => {
       const at = device === other ? one : device;
       const position = positions[at > other ? at - 1 : at];

@@ -35,7 +35,7 @@ import type { StartHunt } from './lab-hunt-workers.ts';
 import type { LabLink } from './lab-link.ts';
 import type { LabShare, ShownPicture } from './lab-share.ts';
 import { styles } from './lab-page.styles.ts';
-import { OpenedPlays } from './opened-plays.ts';
+import { OpenedRuns } from './opened-plays.ts';
 import { verdictLine } from './verdict-line.ts';
 import { Related } from '../../recording/diagram/related.ts';
 import { Stage, type Play } from './stage.ts';
@@ -88,7 +88,7 @@ export class LabPage extends LitElement {
   #stage: Stage | undefined;
   #story: Story | undefined;
   readonly #guides = new WeakMap<Stage, Guide>();
-  readonly plays = new OpenedPlays(this, (stage, isBack) => void this.#return(stage, isBack));
+  readonly plays = new OpenedRuns(this, (stage, isBack) => void this.#return(stage, isBack));
   #lit: { readonly of: unknown; readonly all: ReadonlySet<unknown> | undefined } | undefined;
   #located: Timeline | undefined;
   #frame = 0;

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { cutBetween, haveRoom, partedBy, placesOf } from './map-layout.ts';
+import { cutBetween, haveRoom, partitionBy, positionsOf } from './map-layout.ts';
 
 const size = { width: 800, height: 500 };
-const places = placesOf(5, size);
+const places = positionsOf(5, size);
 
 test('a line from above to below parts who stands on the left from the others', () => {
   const stroke = [
@@ -10,7 +10,7 @@ test('a line from above to below parts who stands on the left from the others', 
     { x: 345, y: 260 },
     { x: 335, y: 420 },
   ];
-  expect(partedBy(stroke, places)).toEqual([
+  expect(partitionBy(stroke, places)).toEqual([
     [0, 1],
     [2, 3, 4],
   ]);
@@ -21,7 +21,7 @@ test('a short line parts as if it went on at both ends', () => {
     { x: 340, y: 250 },
     { x: 340, y: 280 },
   ];
-  expect(partedBy(stroke, places)).toEqual([
+  expect(partitionBy(stroke, places)).toEqual([
     [0, 1],
     [2, 3, 4],
   ]);
@@ -33,7 +33,7 @@ test('a ring parts who is in it', () => {
     const angle = (at / 24) * 2 * Math.PI;
     return { x: x + 50 * Math.cos(angle), y: y + 50 * Math.sin(angle) };
   });
-  expect(partedBy(ring, places)).toEqual([[0, 1, 2, 4], [3]]);
+  expect(partitionBy(ring, places)).toEqual([[0, 1, 2, 4], [3]]);
 });
 
 test('a line beside everybody parts nobody', () => {
@@ -41,12 +41,12 @@ test('a line beside everybody parts nobody', () => {
     { x: 20, y: 20 },
     { x: 20, y: 400 },
   ];
-  expect(partedBy(stroke, places)).toBeUndefined();
+  expect(partitionBy(stroke, places)).toBeUndefined();
 });
 
 test('between two groups of neighbours there is a line, which parts them; between others none', () => {
   const line = cutBetween([2, 3, 4], places, size)!;
-  expect(partedBy(line, places)).toEqual([
+  expect(partitionBy(line, places)).toEqual([
     [0, 1],
     [2, 3, 4],
   ]);

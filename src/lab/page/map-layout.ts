@@ -25,7 +25,11 @@ const toolsPx = 48;
 const radiusMaxPx = 300;
 
 /** `count` positions in a picture of this size. */
-export function placesOf(count: number, { width, height }: Size, hasTools = true): readonly PlacedDevice[] {
+export function positionsOf(
+  count: number,
+  { width, height }: Size,
+  hasTools = true,
+): readonly PlacedDevice[] {
   const isNarrow = width < narrowBelowPx;
   const { top, ...sides } = isNarrow ? narrow : wide;
   const room = { ...sides, top: hasTools ? top : top - toolsPx };
@@ -102,7 +106,7 @@ function boundaryOf(stroke: readonly Point[]): readonly Point[] {
 }
 
 /** The devices on each side of `stroke`, given their positions. Undefined if all are on one side. */
-export function partedBy(
+export function partitionBy(
   stroke: readonly Point[],
   positions: readonly Point[],
 ): readonly [readonly DeviceIndex[], readonly DeviceIndex[]] | undefined {

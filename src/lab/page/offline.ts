@@ -4,7 +4,7 @@ import { scriptUrl } from '../../ui/trusted.ts';
 /** Caching waits this long, so that it does not delay the first picture. */
 const firstTimeAfterMs = 3_000;
 
-export function keepOffline(): void {
+export function cacheForOffline(): void {
   if (!('serviceWorker' in navigator) || import.meta.env.DEV) return;
   const { serviceWorker } = navigator;
   // Beside the app the scope is this page alone; in a folder of its own, the whole folder.

@@ -11,7 +11,7 @@ interface Entry {
   readonly play?: number;
 }
 
-export class OpenedPlays implements ReactiveController {
+export class OpenedRuns implements ReactiveController {
   readonly #show: (stage: Stage, isBack: boolean) => void;
   #stages: readonly Stage[] = [];
   #at = 0;

@@ -10,7 +10,7 @@ import type { Recording } from '../../recording/recording.ts';
 import { addressIn } from './address.ts';
 import { startHunt } from './lab-hunt-workers.ts';
 import './lab-page.ts';
-import { keepOffline } from './offline.ts';
+import { cacheForOffline } from './offline.ts';
 import { Worlds } from './worlds.ts';
 import { chunkStuckEvent } from '../../ui/import-chunk.ts';
 import { errorMessage } from '../../base/errors.ts';
@@ -151,5 +151,5 @@ export async function start(
     if (!page.isConnected || !page.plays.isCurrent) void show().catch(failed);
   });
   await show(picture).catch(failed);
-  keepOffline();
+  cacheForOffline();
 }

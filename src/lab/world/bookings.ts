@@ -1,7 +1,7 @@
 /** Records what each user is shown of each booking, and for how long. */
 import type { DeviceIndex } from '../../recording/experiment.ts';
 import type { Booking } from '../../recording/recording.ts';
-import type { Told } from './device-app.ts';
+import type { ShownBooking } from './device-app.ts';
 
 type Open = { -readonly [Field in keyof Booking]: Booking[Field] };
 
@@ -10,7 +10,7 @@ export class Bookings {
   /** By device and booking request: what its screen shows. */
   readonly #shown = new Map<DeviceIndex, Map<string, Open>>();
 
-  shows(device: DeviceIndex, nowMs: number, current: ReadonlyMap<string, Told>): void {
+  shows(device: DeviceIndex, nowMs: number, current: ReadonlyMap<string, ShownBooking>): void {
     let shown = this.#shown.get(device);
     if (shown === undefined) this.#shown.set(device, (shown = new Map<string, Open>()));
     for (const [requestId, booking] of shown) {

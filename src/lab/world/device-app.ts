@@ -43,7 +43,7 @@ const traits = {
   isMobile: false,
 };
 
-export type Told = Pick<Booking, 'place' | 'state' | 'words' | 'label' | 'token'>;
+export type ShownBooking = Pick<Booking, 'place' | 'state' | 'words' | 'label' | 'token'>;
 
 interface Beginning {
   readonly hasFixedVoters: boolean;
@@ -149,10 +149,10 @@ export class DeviceApp {
   }
 
   /** Handles the effect `group` after the current step, since the handler may make further requests. */
-  told(event: RaftGroupEvent): void {
+  onRaftGroupEvent(event: RaftGroupEvent): void {
     this.#after(0, () => {
       this.#client.onEvent(event);
-      this.#submitter?.look();
+      this.#submitter?.schedule();
       this.#changed();
     });
   }
@@ -243,8 +243,8 @@ export class DeviceApp {
 
   // ── What a person is shown ────────────────────────────────────────────────────────────────────────────────
 
-  bookings(): ReadonlyMap<string, Told> {
-    const lock = this.#guarded?.told;
+  bookings(): ReadonlyMap<string, ShownBooking> {
+    const lock = this.#guarded?.status;
     if (lock !== undefined) return new Map([[lock.place, lock]]);
     const { group } = this.process.replica;
     const requests = this.#requests();

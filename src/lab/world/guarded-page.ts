@@ -45,7 +45,7 @@ export class GuardedPage {
     this.#host = host;
   }
 
-  get told(): LockStatus | undefined {
+  get status(): LockStatus | undefined {
     return this.#status;
   }
   #show(place: string, state: Booking['state'], words: string, token?: number): void {

@@ -7,7 +7,7 @@ import type { World } from '../../sim/sync/world.ts';
 import type { DeviceIndex } from '../../recording/experiment.ts';
 import type { Knot, KnotKind } from '../../recording/recording.ts';
 import type { Cast } from './cast.ts';
-import type { Said } from '../../recording/raft-strings.ts';
+import type { MessageDescription } from '../../recording/raft-strings.ts';
 
 export class Knots implements SyncChecker {
   readonly invariant = 'what happens at the devices of an experiment';
@@ -47,7 +47,7 @@ export class Knots implements SyncChecker {
   }
 
   /** A message is sent. */
-  said(device: DeviceIndex, { candidateTerm }: Said): void {
+  sent(device: DeviceIndex, { candidateTerm }: MessageDescription): void {
     if (candidateTerm === undefined || this.#candidacy.get(device) === candidateTerm) return;
     this.#candidacy.set(device, candidateTerm);
     this.note(device, 'asks-for-votes', `asks for votes in term ${candidateTerm}`);

@@ -10,8 +10,8 @@ import type { World } from '../../sim/sync/world.ts';
 import type { DeviceIndex } from '../../recording/experiment.ts';
 import type { Message } from '../../recording/recording.ts';
 import type { Cast } from './cast.ts';
-import { saidIn } from '../../recording/message-strings.ts';
-import type { Said } from '../../recording/raft-strings.ts';
+import { describeMessage } from '../../recording/message-strings.ts';
+import type { MessageDescription } from '../../recording/raft-strings.ts';
 
 /** The slowest link of an experiment takes less, so a message that is in flight for longer is lost. */
 const underWayMaxMs = 3000;
@@ -29,10 +29,10 @@ export class Messages implements SyncChecker {
   readonly all: Open[] = [];
   readonly #world: World;
   readonly #cast: Cast;
-  readonly #onSent: (from: DeviceIndex, said: Said) => void;
+  readonly #onSent: (from: DeviceIndex, said: MessageDescription) => void;
   readonly #underWay = new Map<number, UnderWay[]>();
 
-  constructor(world: World, cast: Cast, said: (from: DeviceIndex, said: Said) => void) {
+  constructor(world: World, cast: Cast, said: (from: DeviceIndex, said: MessageDescription) => void) {
     this.#world = world;
     this.#cast = cast;
     this.#onSent = said;
@@ -46,7 +46,7 @@ export class Messages implements SyncChecker {
     ];
     if (to === undefined || end === undefined) return;
     const { nowMs, network } = this.#world;
-    const description = saidIn(bytes);
+    const description = describeMessage(bytes);
     const isLost = network.isCut(node.index, end);
     const { kind, words } = description;
     const sent = { from, to, kind, words, bytes: bytes.length, sentMs: nowMs };
@@ -56,7 +56,7 @@ export class Messages implements SyncChecker {
     if (!isLost) this.#between(from, to).push({ message, bytes: bytes.slice() });
   }
 
-  heard({ node }: ReplicaProcess, event: TransportEvent): void {
+  received({ node }: ReplicaProcess, event: TransportEvent): void {
     if (event.type !== 'message') return;
     const from = this.#cast.atEnd(event.linkId);
     if (from === undefined) return;

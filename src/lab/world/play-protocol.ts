@@ -8,7 +8,7 @@ import type { Block, Frame } from '../../recording/picture.ts';
 import type { Booking, Recording, Request, Verdict } from '../../recording/recording.ts';
 import { Bookings } from './bookings.ts';
 import { membersOfDevice, type Group, type GroupDevice } from './engines/group.ts';
-import type { Member, MemberHost, PlayedEngine, Said, Store } from './engines/member.ts';
+import type { Member, MemberHost, LabEngine, MessageDescription, Store } from './engines/member.ts';
 import { runGroup, type Clients } from './engines/run.ts';
 import type { Host, Process, Protocol, Run } from './protocol.ts';
 
@@ -31,14 +31,14 @@ const noLog = {
   committed: 0,
 };
 
-class ProtocolWorld<Message> implements PlayedEngine, Clients {
+class ProtocolWorld<Message> implements LabEngine, Clients {
   readonly frames: Frame[] = [];
   readonly verdicts: Verdict[] = [];
   readonly requests: Request[] = [];
   readonly #run: Run<Message>;
   readonly #processes = new Map<DeviceIndex, Process<Message>>();
   /** The group carries bytes. This is what each stands for. */
-  readonly #sent = new WeakMap<Uint8Array, Said & { readonly message: Message }>();
+  readonly #sent = new WeakMap<Uint8Array, MessageDescription & { readonly message: Message }>();
   readonly #bookings = new Bookings();
   #group: Group | undefined;
   #lastPanel = '';
@@ -113,7 +113,7 @@ class ProtocolWorld<Message> implements PlayedEngine, Clients {
       },
     };
   }
-  saidIn(bytes: Uint8Array): Said {
+  describe(bytes: Uint8Array): MessageDescription {
     return this.#sent.get(bytes) ?? { kind: 'log', words: 'unknown' };
   }
   changed(): void {

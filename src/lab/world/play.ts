@@ -56,7 +56,7 @@ const watchersOf = (
   return {
     knots,
     knowledge: new KnowledgeLog(world, cast, extras, appOf),
-    messages: new Messages(world, cast, (from, said) => knots.said(from, said)),
+    messages: new Messages(world, cast, (from, said) => knots.sent(from, said)),
     writings: new Writings(world, cast),
     wires: new Wires(world, cast),
     pages: new Pages(world, cast),
@@ -149,8 +149,8 @@ export class Playing {
         apps.delete(index);
         bookings.shows(index, world.nowMs, new Map());
       },
-      told: (process, told) => {
-        apps.get(process.node.index)?.told(told);
+      raftGroupEvent: (process, told) => {
+        apps.get(process.node.index)?.onRaftGroupEvent(told);
         if (told.type === 'changed') knots.groupChanged(process);
       },
     };

@@ -21,7 +21,7 @@ interface Wire {
   readonly to: DeviceIndex;
   /** The state that was set for this link alone. */
   state: LinkState;
-  isParted: boolean;
+  isPartitioned: boolean;
   /** The links that `from` considers up: for a moment there may be an old one beside the new. */
   readonly links: Set<LinkId>;
   /** The state that was applied to the network. */
@@ -70,7 +70,7 @@ export class Wires implements SyncChecker {
                 from,
                 to,
                 state: 'whole',
-                isParted: false,
+                isPartitioned: false,
                 links: new Set(),
                 applied: 'whole',
                 shown: 'none',
@@ -91,7 +91,7 @@ export class Wires implements SyncChecker {
     const groupOf = (device: DeviceIndex) => groups.findIndex(group => group.includes(device));
     for (const wire of this.#wires) {
       const [mine, theirs] = [groupOf(wire.from), groupOf(wire.to)];
-      wire.isParted = mine !== -1 && theirs !== -1 && mine !== theirs;
+      wire.isPartitioned = mine !== -1 && theirs !== -1 && mine !== theirs;
       this.#apply(wire);
     }
   }
@@ -103,7 +103,7 @@ export class Wires implements SyncChecker {
   }
   heal(): void {
     for (const wire of this.#wires) {
-      wire.isParted = false;
+      wire.isPartitioned = false;
       wire.state = 'whole';
       this.#apply(wire);
     }
@@ -127,7 +127,7 @@ export class Wires implements SyncChecker {
   #apply(wire: Wire): void {
     const { from, to, applied } = wire;
     const { network } = this.#world;
-    const wanted = wire.isParted ? 'cut' : wire.state;
+    const wanted = wire.isPartitioned ? 'cut' : wire.state;
     if (wanted !== applied) {
       if (applied === 'cut') network.mend(from, to);
       else if (applied === 'held') network.unclog(from, to);
@@ -143,7 +143,7 @@ export class Wires implements SyncChecker {
 
   // ── What becomes of the links ─────────────────────────────────────────────────────────────────────────────
 
-  heard({ node }: OnDevice, event: TransportEvent): void {
+  received({ node }: OnDevice, event: TransportEvent): void {
     if (event.type !== 'link-up' && event.type !== 'link-down') return;
     const wire = this.#wire(node.index, this.#cast.atEnd(event.linkId));
     if (wire === undefined) return;

@@ -21,7 +21,7 @@ export interface Carrier {
   /** What the secrecy of the open lanes rests on, at each end. The handshake's proofs cover it. */
   binding(crypto: Pick<Crypto, 'sha256'>): Binding;
   /** Sends one handshake message on the data lane, before all frames. */
-  say(bytes: Uint8Array<ArrayBuffer>): void;
+  sendHandshake(bytes: Uint8Array<ArrayBuffer>): void;
   /** From now on the other end accepts frames, and we can tell receipts from other bytes. */
   up(): void;
   /** False if the queue is full; `drained` follows once there is room again. */

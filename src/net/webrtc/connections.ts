@@ -14,7 +14,7 @@ import { askToDial, isKeyShare, readSignalData, type Signal } from '../signals.t
 import type { Lane, LinkId } from '../transport.ts';
 import type { Carrier, CarrierEvents } from './carrier.ts';
 import type { MeshConfig } from './mesh-config.ts';
-import type { DirectLink, Meeting, PastedLinks } from './pasted-links.ts';
+import type { DirectLink, Attempt, PastedLinks } from './pasted-links.ts';
 import { PeerLink } from './peer-link.ts';
 import { ProvenLink, type ProvenLinkEvents } from './proven-link.ts';
 import type { RelayedCarrier } from './relay/relayed-carrier.ts';
@@ -61,9 +61,9 @@ export class Connections {
     this.pasted = config.pasted?.({
       self,
       signals: config.signals,
-      make: meeting => this.#make(meeting, () => undefined),
-      adopt: (meeting, link) => {
-        this.#adopt(meeting, link);
+      make: attempt => this.#make(attempt, () => undefined),
+      adopt: (attempt, link) => {
+        this.#adopt(attempt, link);
       },
       isLinked: peer => this.#links.get(peer)?.isOpen === true,
       nowMs: () => performance.now(),
@@ -103,7 +103,7 @@ export class Connections {
   /** Dials whom it is time to dial, directly or through the server. */
   dialDue(nowMs: number): void {
     this.pasted?.tick();
-    if (this.#room.isOnline) for (const step of this.#dialer.due(nowMs)) this.#take(step);
+    if (this.#room.isOnline) for (const step of this.#dialer.due(nowMs)) this.#execute(step);
     const unreached = this.#dialer.unreached().filter(peer => this.#links.get(peer)?.carrier.hasWay !== true);
     this.#relayed.tick(nowMs, unreached);
   }
@@ -132,7 +132,7 @@ export class Connections {
     if (link?.isOpen === false) link.close(reason);
   }
 
-  #take(step: DialStep): void {
+  #execute(step: DialStep): void {
     if (step.type === 'give-up') this.#timeOut(step.peer);
     else if (step.type === 'ask') this.#room.sendSignal(step.peer, { dial: '', data: askToDial });
     else if (this.#links.size < linksMax)
@@ -194,13 +194,13 @@ export class Connections {
   #connect(peer: LinkId, dial: string, initiator: boolean): void {
     this.#links.get(peer)?.close('redialled');
     this.#dialer.dialling(peer, performance.now());
-    const meeting = { peer, dial, initiator };
+    const attempt = { peer, dial, initiator };
     const signal = (data: unknown): void => {
       const known = readSignalData(data);
       if (known !== undefined) this.#room.sendSignal(peer, { dial, data: known });
     };
     try {
-      this.#adopt(meeting, this.#make(meeting, signal));
+      this.#adopt(attempt, this.#make(attempt, signal));
     } catch {
       // A policy or an extension forbids connections. A relayed link may still be made.
       this.#refusals.add('dial: no WebRTC');
@@ -208,32 +208,32 @@ export class Connections {
     }
   }
 
-  #adopt({ peer }: Meeting, link: DirectLink): void {
+  #adopt({ peer }: Attempt, link: DirectLink): void {
     this.#links.get(peer)?.close('redialled');
     this.#links.set(peer, link);
   }
 
   /** A link that belongs to nobody yet. `meeting.peer` may change until the link is adopted. */
-  #make(meeting: Meeting, signal: (data: unknown) => void): DirectLink {
-    const { dial, initiator } = meeting;
+  #make(attempt: Attempt, signal: (data: unknown) => void): DirectLink {
+    const { dial, initiator } = attempt;
     const { makePeer } = this.#config.platform;
     const config = { dial, initiator, iceServers: this.#room.meetingPoints.iceServers(), makePeer };
-    const link = this.#prove(meeting, events => new PeerLink(config, { ...events, signal }), {
+    const link = this.#prove(attempt, events => new PeerLink(config, { ...events, signal }), {
       up: () => {
-        this.#dialer.opened(meeting.peer);
-        this.#relayed.get(meeting.peer)?.close('direct');
+        this.#dialer.opened(attempt.peer);
+        this.#relayed.get(attempt.peer)?.close('direct');
       },
       closed: reason => {
-        if (this.#links.get(meeting.peer) !== link) return;
-        this.#links.delete(meeting.peer);
-        this.#room.reroute(meeting.peer);
-        this.#dialer.closed(meeting.peer, this.#room.isWanted(meeting.peer), performance.now());
-        if (reason !== undefined) this.#events.down(meeting.peer, reason);
+        if (this.#links.get(attempt.peer) !== link) return;
+        this.#links.delete(attempt.peer);
+        this.#room.reroute(attempt.peer);
+        this.#dialer.closed(attempt.peer, this.#room.isWanted(attempt.peer), performance.now());
+        if (reason !== undefined) this.#events.down(attempt.peer, reason);
       },
     });
     // The outbox is handed over once, and under a name. An end whose name is not known yet sends
     // everything on the data lane.
-    if (meeting.peer !== anyone) this.#config.outbox.adopt(meeting.peer, () => link.carrier.lendOutbox());
+    if (attempt.peer !== anyone) this.#config.outbox.adopt(attempt.peer, () => link.carrier.lendOutbox());
     return link;
   }
 
@@ -263,7 +263,7 @@ export class Connections {
    * `own.up` runs before the layer above is notified of the link. `own.closed` has no reason if it never did.
    */
   #prove<Under extends Carrier>(
-    meeting: Pick<Meeting, 'peer'>,
+    attempt: Pick<Attempt, 'peer'>,
     make: (events: CarrierEvents) => Under,
     own: { readonly up: () => void; readonly closed: (reason: string | undefined) => void },
   ): ProvenLink<Under> {
@@ -272,28 +272,28 @@ export class Connections {
       open: ({ replicaId }) => {
         own.up();
         isUp = true;
-        this.#events.up(meeting.peer, replicaId);
+        this.#events.up(attempt.peer, replicaId);
       },
       copied: () => {
-        this.#room.copied(meeting.peer, true);
+        this.#room.copied(attempt.peer, true);
       },
       refused: reason => {
-        if (reason === 'too-late') this.#dialer.timedOut(meeting.peer);
+        if (reason === 'too-late') this.#dialer.timedOut(attempt.peer);
         this.#refusals.add(`handshake: ${reason}`);
       },
       misreceipted: () => {
         this.#refusals.add('frame: receipt');
       },
       frame: (lane, frame) => {
-        this.#events.frame(meeting.peer, lane, frame);
+        this.#events.frame(attempt.peer, lane, frame);
       },
       drained: () => {
-        this.#events.drained(meeting.peer);
+        this.#events.drained(attempt.peer);
       },
       closed: reason => {
         own.closed(isUp ? reason : undefined);
       },
     };
-    return new ProvenLink(this.#config.identity, events, make, this.#dialer.timeoutsOf(meeting.peer));
+    return new ProvenLink(this.#config.identity, events, make, this.#dialer.timeoutsOf(attempt.peer));
   }
 }

@@ -25,7 +25,7 @@ const gatherMs = 3_000;
 export type DirectLink = ProvenLink<PeerLink>;
 
 /** A link whose other end may not be known yet. */
-export interface Meeting {
+export interface Attempt {
   peer: LinkId;
   readonly dial: string;
   readonly initiator: boolean;
@@ -35,9 +35,9 @@ export interface PastedPorts {
   readonly self: LinkId;
   readonly signals: EncryptedSignals;
   /** Makes a link that signals to nobody. */
-  readonly make: (meeting: Meeting) => DirectLink;
+  readonly make: (attempt: Attempt) => DirectLink;
   /** From now on this is the link with `attempt.peer`. */
-  readonly adopt: (meeting: Meeting, link: DirectLink) => void;
+  readonly adopt: (attempt: Attempt, link: DirectLink) => void;
   readonly isLinked: (peer: LinkId) => boolean;
   readonly nowMs: () => number;
   readonly note: (from: LinkId, text: string) => void;
@@ -49,7 +49,7 @@ type Opened =
 
 export class PastedLinks {
   readonly #ports: PastedPorts;
-  #offered: { readonly meeting: Meeting; readonly link: DirectLink; readonly untilMs: number } | undefined;
+  #offered: { readonly attempt: Attempt; readonly link: DirectLink; readonly untilMs: number } | undefined;
 
   constructor(ports: PastedPorts) {
     this.#ports = ports;
@@ -59,9 +59,9 @@ export class PastedLinks {
   async offer(): Promise<string | undefined> {
     this.close();
     const dial = toHex(crypto.getRandomValues(new Uint8Array(8)));
-    const meeting: Meeting = { peer: anyone, dial, initiator: true };
-    const link = this.#ports.make(meeting);
-    this.#offered = { meeting, link, untilMs: this.#ports.nowMs() + pastedPatienceMs };
+    const attempt: Attempt = { peer: anyone, dial, initiator: true };
+    const link = this.#ports.make(attempt);
+    this.#offered = { attempt, link, untilMs: this.#ports.nowMs() + pastedPatienceMs };
     const description = await described(link.carrier.connection);
     return description === undefined ? undefined : this.#textOf(anyone, dial, description);
   }
@@ -72,9 +72,9 @@ export class PastedLinks {
     if (!opened.ok) return opened;
     const { from, dial, data } = opened;
     if (data === 'dial-me' || data.type !== 'offer') return { ok: false, reason: 'wrong-text' };
-    const meeting: Meeting = { peer: from, dial, initiator: false };
-    const link = this.#ports.make(meeting);
-    this.#ports.adopt(meeting, link);
+    const attempt: Attempt = { peer: from, dial, initiator: false };
+    const link = this.#ports.make(attempt);
+    this.#ports.adopt(attempt, link);
     if (link.carrier.signal(data) !== undefined) return { ok: false, reason: 'malformed' };
     const description = await described(link.carrier.connection);
     if (description === undefined) return { ok: false, reason: 'malformed' };
@@ -91,11 +91,11 @@ export class PastedLinks {
       return { ok: true };
     }
     const offered = this.#offered;
-    if (data === 'dial-me' || data.type !== 'answer' || offered?.meeting.dial !== dial)
+    if (data === 'dial-me' || data.type !== 'answer' || offered?.attempt.dial !== dial)
       return { ok: false, reason: 'wrong-text' };
     this.#offered = undefined;
-    offered.meeting.peer = from;
-    this.#ports.adopt(offered.meeting, offered.link);
+    offered.attempt.peer = from;
+    this.#ports.adopt(offered.attempt, offered.link);
     return offered.link.carrier.signal(data) === undefined
       ? { ok: true }
       : { ok: false, reason: 'malformed' };
@@ -134,13 +134,13 @@ export class PastedLinks {
 async function described(connection: RTCPeerConnection): Promise<SignalData | undefined> {
   await new Promise<void>(resolve => {
     const timer = setTimeout(resolve, gatherMs);
-    const look = (): void => {
+    const poll = (): void => {
       if (connection.iceGatheringState !== 'complete') return;
       clearTimeout(timer);
       resolve();
     };
-    connection.addEventListener('icegatheringstatechange', look);
-    look();
+    connection.addEventListener('icegatheringstatechange', poll);
+    poll();
   });
   const { type, sdp } = connection.localDescription ?? {};
   return (type === 'offer' || type === 'answer') && sdp !== undefined ? { type, sdp } : undefined;

@@ -164,7 +164,7 @@ export class PeerLink implements Carrier {
     return this.#peer._pc.createDataChannel('outbox', { negotiated: true, id });
   }
 
-  say(bytes: Uint8Array<ArrayBuffer>): void {
+  sendHandshake(bytes: Uint8Array<ArrayBuffer>): void {
     const channel = this.#peer._channel;
     if (channel?.readyState === 'open' && put(channel, bytes))
       this.#queue.window.put(bytes.length, performance.now());

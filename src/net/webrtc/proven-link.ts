@@ -141,7 +141,7 @@ export class ProvenLink<Under extends Carrier> {
     for (const effect of effects) {
       switch (effect.type) {
         case 'say':
-          this.carrier.say(effect.bytes);
+          this.carrier.sendHandshake(effect.bytes);
           break;
         case 'sign':
           void this.#sign(effect);

@@ -131,7 +131,7 @@ export class Room {
   }
 
   neighboursOf(linkId: LinkId): ReadonlySet<LinkId> {
-    return this.#introductions.messageOf(linkId);
+    return this.#introductions.neighboursOf(linkId);
   }
 
   // ── Peers and their signals ───────────────────────────────────────────────────────────────────

@@ -70,7 +70,7 @@ export const meanings = {
   edits:
     'How many edits of each device it has. With the same numbers two devices show the same page, unless a log was written twice. Numbers at the end are of such logs, and of strangers.',
 } as const satisfies Readonly<Record<string, Prose>>;
-export type Word = keyof typeof meanings;
+export type Term = keyof typeof meanings;
 
 /** The same for each kind of clock. */
 export const clockMeanings = {

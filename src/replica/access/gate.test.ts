@@ -314,7 +314,7 @@ test(
     for (let n = 0; n <= asideBatchesMax; n++) aside.add(item(n));
     aside.trim();
     const admitted: { batch: Batch }[] = [];
-    aside.take(item(asideBatchesMax + 1), () => false, admitted);
+    aside.drain(item(asideBatchesMax + 1), () => false, admitted);
     const oldest = Number(admitted[0]?.batch.id);
     expect(oldest).toBeGreaterThan(0);
     expect(admitted.every(({ batch }, at) => Number(batch.id) === oldest + at)).toBe(true);

@@ -297,7 +297,7 @@ export class Gate {
     const { writers } = this.#access;
     this.note(batch);
     const admitted: Arrival[] = [];
-    if (this.counts(batch)) this.#aside.take(arrival, has, admitted);
+    if (this.counts(batch)) this.#aside.drain(arrival, has, admitted);
     else this.#aside.add(arrival);
     // If a certificate has rotted on the disk, the rest of its log has waited here for its author.
     const isCertified = batch.body.type === 'certificate' && admitted.length > 0;
@@ -316,7 +316,7 @@ export class Gate {
   }
   #admitAll(has: Has, admitted: Arrival[]): void {
     for (const arrival of this.#aside.items())
-      if (this.counts(arrival.batch)) this.#aside.take(arrival, has, admitted);
+      if (this.counts(arrival.batch)) this.#aside.drain(arrival, has, admitted);
   }
 
   /** What a device has written itself counts for it, also before its link is known. */

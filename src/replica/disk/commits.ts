@@ -46,7 +46,7 @@ export class Commits {
     this.scrubber = new Scrubber(
       {
         delivered: log.delivered,
-        held: () => writeQueue.held.size,
+        storedCount: () => writeQueue.merkleTree.size,
         holds: batchId => log.has(batchId) && writeQueue.has(batchId),
         rewrite: batch => {
           output.refusals.add('stored record damaged');
@@ -81,7 +81,7 @@ export class Commits {
     const { output, writeQueue } = this.#context;
     const transaction = writeQueue.drain(this.#nowMs);
     if (transaction === undefined) return;
-    const own = writeQueue.ownTaken;
+    const own = writeQueue.ownIssued;
     const push = (own && this.#context.peerNetwork()?.exchange.pushes.pushOf(own)) ?? nothingToPush;
     const token = output.newToken();
     const follows = this.#inFlight.push({ token, push }) > 1;
@@ -126,7 +126,7 @@ export class Commits {
   /** Reads some of the stored records again, if it is time for that. */
   scrub(): void {
     const { output } = this.#context;
-    const ask = this.scrubber.take(this.#nowMs, output.newToken);
+    const ask = this.scrubber.next(this.#nowMs, output.newToken);
     if (ask !== undefined) output.emit({ type: 'scrub', ...ask, recordsMax: scrubRecords });
   }
 

@@ -22,7 +22,7 @@ export const askWithinMs = 2000;
 /** Counted from opening, if somebody is in the room. A link through the server takes over three seconds. */
 const linkWithinMs = 6000;
 /** Counted from opening, if a peer was found to know more. */
-export const takeBackWithinMs = 10_000;
+export const recoverWithinMs = 10_000;
 
 export interface RecoveryContext {
   readonly ownId: ReplicaId;
@@ -59,10 +59,10 @@ export class Recovery {
   }
 
   /** A peer has sent a batch of our own log. */
-  revertEdit(id: BatchId): void {
+  noteRecovered(id: BatchId): void {
     this.#recovered.add(id);
   }
-  tookBack(id: BatchId): boolean {
+  isRecovered(id: BatchId): boolean {
     return this.#recovered.has(id);
   }
   get takenBack(): ReadonlySet<BatchId> {
@@ -75,7 +75,7 @@ export class Recovery {
     const links = [...this.#context.links()].filter(({ peer }) => peer !== undefined);
     const heard = links.filter(({ resyncing }) => !resyncing);
     const own = clock().get(ownId) ?? 0;
-    if (heard.some(link => (link.clock.get(ownId) ?? 0) > own)) return sinceMs < takeBackWithinMs;
+    if (heard.some(link => (link.clock.get(ownId) ?? 0) > own)) return sinceMs < recoverWithinMs;
     if (heard.length === 0 && this.#context.expectsLink?.() === true) return sinceMs < linkWithinMs;
     return (heard.length === 0 || heard.length < links.length) && sinceMs < askWithinMs;
   }

@@ -23,7 +23,7 @@ export const scrubRestMs = 3_600_000;
 export interface ScrubberContext {
   readonly delivered: Pick<DeliveryOrder, 'get' | 'at' | 'logIndexOf'>;
   /** How many batches the disk is known to hold: the first ones, in the order of delivery. */
-  held(): number;
+  storedCount(): number;
   /** Whether it holds this one. */
   readonly holds: (batchId: BatchId) => boolean;
   /** Writes it once more. */
@@ -79,9 +79,9 @@ export class Scrubber {
   }
 
   /** The next step, if it is time for one. Only ticks ask: the exact moment does not matter. */
-  take(nowMs: number, newToken: () => Token): Ask | undefined {
+  next(nowMs: number, newToken: () => Token): Ask | undefined {
     if (this.#asked !== undefined || nowMs < this.#dueMs) return undefined;
-    if (this.#after === undefined) this.#unseen = new Uint8Array(this.#context.held()).fill(1);
+    if (this.#after === undefined) this.#unseen = new Uint8Array(this.#context.storedCount()).fill(1);
     this.#asked = newToken();
     return { token: this.#asked, after: this.#after };
   }

@@ -93,7 +93,7 @@ export class Snapshots {
     const logs = this.#logs();
     const frontier = [...log.frontier];
     if (logs === undefined || frontier.length > clockEntriesMax) return undefined;
-    const ids = writeQueue.held.beginnings(idPrefixBytes);
+    const ids = writeQueue.merkleTree.beginnings(idPrefixBytes);
     return {
       keyHash,
       writer,

@@ -20,7 +20,7 @@ export interface Unsaved {
 export function unsavedOf({ config, ownLog, loader, delivery, writeQueue, hybridClock }: Wiring): Unsaved {
   const { name } = ownLog;
   const { ends } = loader;
-  const { unkept } = writeQueue;
+  const { unstored: unkept } = writeQueue;
   const batches = unkept.filter(batch => ownLog.has(batch));
   const bodies = delivery.documents.peekPending();
   const clock = new Map(ends.clock);

@@ -45,7 +45,7 @@ interface InFlight {
   readonly batches: readonly Batch[];
   /** Our own among them. */
   readonly own: Batch | undefined;
-  readonly takenMs: number;
+  readonly issuedMs: number;
   readonly settled: readonly OutboxRow[];
   readonly unsettled: readonly OutboxRow[];
   readonly rewrites: ReadonlyMap<BatchId, Batch>;
@@ -74,7 +74,7 @@ export class WriteQueue {
   /** What the disk holds. We acknowledge and serve nothing else. */
   readonly durable: VectorClock = new Map();
   /** Over the ids of the stored batches. Anti-entropy compares it with a peer's (`peers/anti-entropy.ts`). */
-  readonly held: MerkleTree;
+  readonly merkleTree: MerkleTree;
   /** Of these, the ones that no other builds on: they stand for everything below them. */
   readonly heads = new Set<BatchId>();
   #unstored: Batch[] = [];
@@ -96,7 +96,7 @@ export class WriteQueue {
 
   /** `merkleTree`: given empty, and kept up to date here. */
   constructor(ownId: ReplicaId, held: MerkleTree, context: WriteQueueContext) {
-    this.held = held;
+    this.merkleTree = held;
     this.#log = context;
     this.#gatherMs = gatherMs * (1 - parseInt(ownId.slice(0, 2), 16) / 512);
   }
@@ -105,11 +105,11 @@ export class WriteQueue {
     return this.#failure;
   }
   /** Batches the disk has not confirmed. */
-  get unkeptCount(): number {
+  get unstoredCount(): number {
     return this.#inFlight.reduce((count, { batches }) => count + batches.length, this.#unstored.length);
   }
   /** These batches, in the order of delivery. */
-  get unkept(): Batch[] {
+  get unstored(): Batch[] {
     return [...this.#inFlight.flatMap(({ batches }) => batches), ...this.#unstored];
   }
   /** Own batches the disk has not confirmed. */
@@ -123,7 +123,7 @@ export class WriteQueue {
     return this.#inFlight[0]?.own;
   }
   /** The same for the transaction that was issued last. */
-  get ownTaken(): Batch | undefined {
+  get ownIssued(): Batch | undefined {
     return this.#inFlight.at(-1)?.own;
   }
 
@@ -131,7 +131,7 @@ export class WriteQueue {
   canFollow(nowMs: number): boolean {
     const last = this.#inFlight.findLast(({ own }) => own !== undefined);
     const isWaiting = this.#unstored.some(batch => this.#log.isOwn(batch));
-    return last !== undefined && nowMs - last.takenMs >= followAfterMs && !isWaiting && this.#isPipeOpen;
+    return last !== undefined && nowMs - last.issuedMs >= followAfterMs && !isWaiting && this.#isPipeOpen;
   }
   /**
    * No batch is pipelined behind an access record: once that is signed, it changes who may get the next
@@ -250,7 +250,7 @@ export class WriteQueue {
       this.#snapshot,
     ];
     const contents = { batches, settled, unsettled, rewrites, headRewrite, snapshot };
-    this.#inFlight.push({ ...contents, own: own[0], takenMs: nowMs });
+    this.#inFlight.push({ ...contents, own: own[0], issuedMs: nowMs });
     this.#settled = [];
     this.#unsettled = [];
     this.#rewrites = new Map();
@@ -294,7 +294,7 @@ export class WriteQueue {
     this.durable.set(name, Math.max(this.durable.get(name) ?? 0, batch.sequence + 1));
     const history = this.#log.history?.();
     if (history !== undefined) history.stored(batch);
-    else if (!this.held.add(batch.id)) return;
+    else if (!this.merkleTree.add(batch.id)) return;
     if (batch.previous !== undefined) this.heads.delete(batch.previous);
     for (const dependency of batch.dependencies) this.heads.delete(dependency);
     this.heads.add(batch.id);
@@ -302,7 +302,7 @@ export class WriteQueue {
 
   /** Whether the disk holds this delivered batch. */
   has(id: BatchId): boolean {
-    return this.#log.history?.() ? this.unkept.every(batch => batch.id !== id) : this.held.has(id);
+    return this.#log.history?.() ? this.unstored.every(batch => batch.id !== id) : this.merkleTree.has(id);
   }
 
   /** The disk holds what `clock` counts; which batches those are is reported later. */
@@ -339,7 +339,7 @@ export class WriteQueue {
    * order, and is tried again.
    */
   failed(reason: StoreFailure, nowMs: number): void {
-    this.#unstored = this.unkept;
+    this.#unstored = this.unstored;
     for (const { settled, unsettled, rewrites, headRewrite, snapshot } of this.#inFlight.toReversed()) {
       this.#settled = [...settled, ...this.#settled];
       this.#unsettled = [...unsettled, ...this.#unsettled];

@@ -188,7 +188,7 @@ export class Documents {
   }
 
   /** A text's contents; undefined if it was neither requested nor edited. */
-  said(documentId: DocumentId): string | undefined {
+  contentsOf(documentId: DocumentId): string | undefined {
     return this.#texts.get(documentId)?.toString();
   }
 

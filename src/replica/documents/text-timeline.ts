@@ -117,7 +117,7 @@ export class TextTimeline {
     for (;;) {
       const batch = this.#log.delivered.at(this.#read);
       if (batch === undefined) return this.#moments;
-      this.take(batch, this.#read);
+      this.ingest(batch, this.#read);
     }
   }
 
@@ -211,7 +211,7 @@ export class TextTimeline {
   }
 
   /** Ingests the next batch that may change the text, whose log index is `at`. */
-  take(batch: Batch, at: number): void {
+  ingest(batch: Batch, at: number): void {
     if (at < this.#read) return;
     this.#read = at + 1;
     const { id, replicaId } = batch;

@@ -30,7 +30,7 @@ export function shareCheckpoint(
   if (log.forked.size > 0 || delivery.documents.hasPending || writeQueue.ownUnstored > 0) return undefined;
   const state = commits.snapshots.stateOf(delivery.documents);
   if (state === undefined) return undefined;
-  const { unkept } = writeQueue;
+  const { unstored: unkept } = writeQueue;
   const names = [...log.clock.keys()];
   assert(
     index.logs.every(({ replicaId }, at) => names[at] === replicaId),

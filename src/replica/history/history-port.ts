@@ -35,7 +35,7 @@ export class HistoryPort {
   readonly config: ReplicaConfig;
   readonly log: LogView;
   readonly devices: Pick<Devices, 'keyOf' | 'ownReplicas' | 'settled'>;
-  readonly writeQueue: Pick<WriteQueue, 'heads' | 'unkeptCount' | 'isAtRest' | 'isRewriting'> & {
+  readonly writeQueue: Pick<WriteQueue, 'heads' | 'unstoredCount' | 'isAtRest' | 'isRewriting'> & {
     readonly durable: ReadonlyVectorClock;
   };
   readonly inbox: Pick<Inbox, 'isIdle' | 'deferPack'> & { readonly packs: Readonly<Inbox['packs']> };
@@ -61,7 +61,7 @@ export class HistoryPort {
     const { log, writeQueue } = this.#wiring;
     assert(this.#wiring.history === undefined, 'a replica has one history');
     log.delivered.useStoredIndex(index);
-    const storedCount = log.delivered.length - writeQueue.unkeptCount;
+    const storedCount = log.delivered.length - writeQueue.unstoredCount;
     for (const batch of log.delivered.inMemory().slice(0, storedCount)) history.stored(batch);
     this.#wiring.history = history;
     // The snapshot of a short log is no checkpoint.

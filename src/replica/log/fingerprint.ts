@@ -15,7 +15,7 @@
  */
 import { utf8 } from '../../base/bytes.ts';
 import type { BatchId, ReplicaId } from '../../base/ids.ts';
-import { clockToldMax } from '../../base/limits.ts';
+import { clockSentMax } from '../../base/limits.ts';
 import type { Crypto } from '../../base/ports.ts';
 import type { BatchLog } from '../../sync/batch-log.ts';
 
@@ -25,7 +25,7 @@ export function fingerprintOf(
     tailOf(name: ReplicaId): { readonly id: BatchId } | undefined;
   },
 ): Uint8Array {
-  if (log.clock.size > clockToldMax)
+  if (log.clock.size > clockSentMax)
     return crypto.sha256(utf8(`peerloom fingerprint 2\n${[...log.frontier].sort().join('\n')}`));
   const ends = [...log.clock.keys()]
     .sort()

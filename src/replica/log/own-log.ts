@@ -138,14 +138,14 @@ export class OwnLog {
 
   /** Whether it belongs to this log and this disk wrote it. */
   has(batch: Batch): boolean {
-    return batch.pack === undefined && this.#isOurs(batch) && !this.recovery.tookBack(batch.id);
+    return batch.pack === undefined && this.#isOurs(batch) && !this.recovery.isRecovered(batch.id);
   }
   #isOurs(batch: Batch): boolean {
     return batch.replicaId === this.#replicaId && this.#context.log.nameOf(batch) === this.#name;
   }
   /** A batch has come from outside. If it belongs to this log, this disk had lost it. */
   came(batch: Batch): void {
-    if (this.#isOurs(batch)) this.recovery.revertEdit(batch.id);
+    if (this.#isOurs(batch)) this.recovery.noteRecovered(batch.id);
   }
 
   /**

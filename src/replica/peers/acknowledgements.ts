@@ -10,7 +10,7 @@
 import type { BatchId, ReplicaId } from '../../base/ids.ts';
 import type { Crypto } from '../../base/ports.ts';
 import type { TraceEvent } from '../../base/trace.ts';
-import { clockToldMax, headsToldMax } from '../../base/limits.ts';
+import { clockSentMax, headsSentMax } from '../../base/limits.ts';
 import { stateHash } from '../../clocks/state-hash.ts';
 import type { ReadonlyVectorClock, VectorClock } from '../../clocks/vector-clock.ts';
 import { equalBytes } from '../../base/bytes.ts';
@@ -55,7 +55,7 @@ export interface AcknowledgementsContext {
   readonly peers: ReadonlyMap<ReplicaId, PeerRecord>;
   readonly upByPeer: ReadonlyMap<ReplicaId, Link>;
   /** The ids of what `durable` covers. */
-  readonly held: MerkleTree;
+  readonly merkleTree: MerkleTree;
   readonly history?: () => History | undefined;
   /** Of those, the ones that no other builds on. */
   readonly heads: ReadonlySet<BatchId>;
@@ -88,7 +88,7 @@ export class Acknowledgements {
     return this.#summary?.clock ?? this.#context.durable;
   }
   get #count(): number {
-    return this.#summary?.count ?? this.#context.held.size;
+    return this.#summary?.count ?? this.#context.merkleTree.size;
   }
 
   nextDueMs(): number {
@@ -133,7 +133,7 @@ export class Acknowledgements {
   /** Our durable clock and the root over what it covers, in eight bytes, for a heartbeat. */
   hash(): Uint8Array {
     if (this.#summary !== undefined) return this.#summary.hash();
-    const { crypto, durable, held } = this.#context;
+    const { crypto, durable, merkleTree: held } = this.#context;
     const root = held.root.hash();
     if (this.#hash === undefined || !equalBytes(this.#hash.root, root))
       this.#hash = { root, bytes: stateHash(crypto, durable, root) };
@@ -144,14 +144,14 @@ export class Acknowledgements {
   sendClock(link: Link, asks: boolean, lane: Lane = 'data'): void {
     const { durable, antiEntropy, log, send } = this.#context;
     const root = antiEntropy.root();
-    if (durable.size <= clockToldMax) {
+    if (durable.size <= clockSentMax) {
       const clock = this.#clock === durable ? foldClock(log, durable, link.clock) : this.#clock;
       send(link, lane, { type: 'clock', partial: false, asks, clock, root });
       return;
     }
     const { heads } = this.#context;
     const yours = (link.peer && this.#clock.get(link.peer)) ?? 0;
-    const told = heads.size > headsToldMax || this.#clock !== durable ? [] : [...heads];
+    const told = heads.size > headsSentMax || this.#clock !== durable ? [] : [...heads];
     send(link, lane, { type: 'heads', asks, count: this.#count, yours, root, heads: told });
   }
 
@@ -165,7 +165,7 @@ export class Acknowledgements {
     };
     for (const name of names) {
       clock.set(name, durable.get(name) ?? 0);
-      if (clock.size === clockToldMax) say();
+      if (clock.size === clockSentMax) say();
     }
     if (clock.size > 0) say();
   }
@@ -198,11 +198,11 @@ export class Acknowledgements {
     const clock = message.partial || lacksSignatures ? message.clock : this.unfolded(message.clock);
     this.#note(link, peer, clock);
     if (message.asks) this.sendClock(link, false, 'control');
-    if (!message.partial && durable.size > clockToldMax) {
+    if (!message.partial && durable.size > clockSentMax) {
       // The peer has few logs yet, or its version does not know heads. Then only changes show it that there
       // is more.
-      link.isWordy = clock.size > clockToldMax;
-      this.#sendChanges(link, link.isWordy ? clockToldMax : changesForNewcomers);
+      link.isWordy = clock.size > clockSentMax;
+      this.#sendChanges(link, link.isWordy ? clockSentMax : changesForNewcomers);
     }
     this.#learned(link, peer, !message.partial);
     if (message.root !== undefined) antiEntropy.clockCame(link, peer, clock, message.root);
@@ -228,7 +228,7 @@ export class Acknowledgements {
       if (missing !== undefined) mergeAllBut(log, link.clock, missing);
       link.clock.merge(new Map([[replicaId, yours]]));
       this.#note(link, peer, link.clock);
-      this.#sendChanges(link, clockToldMax);
+      this.#sendChanges(link, clockSentMax);
     }
     this.#learned(link, peer, true);
     link.unexplained = isSame || missing !== undefined || link.clock.named > 0 ? 0 : link.unexplained + 1;

@@ -43,7 +43,7 @@ export interface AntiEntropyContext {
   readonly log: BatchLog;
   readonly durable: ReadonlyVectorClock;
   /** The ids of what `durable` covers. */
-  readonly held: MerkleTree;
+  readonly merkleTree: MerkleTree;
   readonly history?: () => History | undefined;
   readonly isUnpacking?: (peer: ReplicaId | undefined) => boolean;
   readonly upByPeer: ReadonlyMap<ReplicaId, Link>;
@@ -81,7 +81,7 @@ export class AntiEntropy {
 
   /** The first bytes of our root, which we send with a whole clock. */
   root(): Uint8Array {
-    return (this.#context.history?.()?.summary.root() ?? this.#context.held.root.hash()).subarray(
+    return (this.#context.history?.()?.summary.root() ?? this.#context.merkleTree.root.hash()).subarray(
       0,
       rootBytes,
     );
@@ -92,7 +92,7 @@ export class AntiEntropy {
   /** Undefined while the tree of a long log is being built. A later walk finds it ready. */
   #tree(): MerkleTree | undefined {
     const history = this.#context.history?.();
-    return history === undefined ? this.#context.held : history.summary.tree();
+    return history === undefined ? this.#context.merkleTree : history.summary.tree();
   }
 
   tick(nowMs: number): void {

@@ -3,7 +3,7 @@ import type { DeviceId, ReplicaId } from '../../base/ids.ts';
 import { clockDriftMaxMs } from '../../base/limits.ts';
 import { epochMs } from '../../sim/device-clock.ts';
 import { Scene } from '../../sim/sync/scene.testing.ts';
-import { clockNoteOf, heardForMs, sendClockEveryMs } from './clock-offsets.ts';
+import { clockNoteOf, validForMs, sendClockEveryMs } from './clock-offsets.ts';
 import { Author, Lone } from '../lone.testing.ts';
 
 const hourMs = 3_600_000;
@@ -14,7 +14,7 @@ const noteOf = (...offsets: readonly number[]) =>
   clockNoteOf(
     offsets.map((byMs, n) => ({
       peer: String(n) as ReplicaId,
-      clockOffset: { byMs, atMs: 0, isSaid: true },
+      clockOffset: { byMs, atMs: 0, isReported: true },
     })),
     peer => peer as string as DeviceId,
     'own' as DeviceId,
@@ -131,7 +131,7 @@ test('[SYNC94] what peers that say no time tell of our stamps counts for as long
   for (const link of ['link 0', 'link 1', 'link 2']) lone.receive(link, { type: 'ahead', byMs: 2 * hourMs });
   expect(ahead()).toBe(2);
   // Nobody falls silent, and nobody says it again.
-  for (const untilMs = lone.nowMs + heardForMs; lone.nowMs < untilMs;) {
+  for (const untilMs = lone.nowMs + validForMs; lone.nowMs < untilMs;) {
     for (let n = 0; n < 3; n++) lone.step({ type: 'alive', linkId: `link ${String(n)}` });
     lone.pass(1000);
   }

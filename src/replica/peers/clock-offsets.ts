@@ -23,14 +23,14 @@ import type { Link } from './peers.ts';
  */
 export const sendClockEveryMs = 30_000;
 /** A peer's time counts for this long: a connected peer sends it again before then. */
-export const heardForMs = 3 * sendClockEveryMs;
+export const validForMs = 3 * sendClockEveryMs;
 
 export interface ClockOffset {
   /** Their clock minus ours. */
   readonly byMs: number;
   readonly atMs: number;
   /** True if they sent the time themselves; otherwise it was read from a stamp. */
-  readonly isSaid: boolean;
+  readonly isReported: boolean;
 }
 
 export interface ClockNote {
@@ -55,7 +55,7 @@ export function clockNoteOf(
   for (const { peer, clockOffset } of links) {
     const device = peer === undefined ? undefined : deviceOf(peer);
     if (device === undefined || device === own || clockOffset === undefined) continue;
-    if (nowMs - clockOffset.atMs < heardForMs) offsets.set(device, clockOffset.byMs);
+    if (nowMs - clockOffset.atMs < validForMs) offsets.set(device, clockOffset.byMs);
   }
   const sorted = [...offsets.values()].sort((a, b) => a - b);
   const low = sorted[(sorted.length - 1) >> 1] ?? 0;

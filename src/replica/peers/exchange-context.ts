@@ -22,7 +22,7 @@ export interface ExchangeContext {
   readonly log: BatchLog;
   readonly durable: ReadonlyVectorClock;
   /** The ids of what `durable` covers. */
-  readonly held: MerkleTree;
+  readonly merkleTree: MerkleTree;
   /** Of those, the ones that no other builds on. */
   readonly heads: ReadonlySet<BatchId>;
   /** Replaces `merkleTree` once the log is long. */

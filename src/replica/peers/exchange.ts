@@ -234,7 +234,7 @@ export class Exchange {
         this.#context.history?.()?.unverified?.answerEnded(link);
         break;
       case 'presence':
-        this.#wallClocks.said(link, this.presence.receive(peer, message.update));
+        this.#wallClocks.received(link, this.presence.receive(peer, message.update));
         break;
       case 'notices':
         for (const notice of message.notices) this.presence.notices.came(peer, notice);

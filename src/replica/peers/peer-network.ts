@@ -35,7 +35,7 @@ export interface PeerNetworkHost extends Pick<
   readonly config: ReplicaConfig;
   readonly refusals: Counters;
   readonly log: BatchLog;
-  readonly writeQueue: Pick<WriteQueue, 'durable' | 'held' | 'heads'>;
+  readonly writeQueue: Pick<WriteQueue, 'durable' | 'merkleTree' | 'heads'>;
 }
 
 export class PeerNetwork {
@@ -75,7 +75,7 @@ export class PeerNetwork {
       crypto,
       log,
       durable: writeQueue.durable,
-      held: writeQueue.held,
+      merkleTree: writeQueue.merkleTree,
       heads: writeQueue.heads,
       coalesces: config.coalesces === true,
       isBehind: () => config.gate?.isBehind === true,

@@ -50,7 +50,7 @@ export class PresenceExchange {
       },
       agrees: peer => {
         const all = new HeldClock(context.log);
-        all.mergeFirst(context.history?.()?.summary.count ?? context.held.size);
+        all.mergeFirst(context.history?.()?.summary.count ?? context.merkleTree.size);
         context.acknowledged(peer, all);
       },
     });

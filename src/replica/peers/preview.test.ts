@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { DocumentId } from '../../base/ids.ts';
-import { lookBytesMax } from '../../base/limits.ts';
-import { lookedAtBatchesMin } from './preview.ts';
+import { previewBytesMax } from '../../base/limits.ts';
+import { previewBatchesMin } from './preview.ts';
 import { Author, Lone, page } from '../lone.testing.ts';
 
 const elsewhere = 'e0'.repeat(16) as DocumentId;
@@ -21,16 +21,16 @@ describe('the peer that is asked', () => {
   }
 
   test('[SYNC80] shows what its text says, once to each link', () => {
-    const { lone } = reader(lookedAtBatchesMin);
+    const { lone } = reader(previewBatchesMin);
     lone.receive('newcomer', { type: 'look', documentId: page }, { type: 'look', documentId: page });
-    expect(lone.sentOf('shown')).toEqual([shown('a'.repeat(lookedAtBatchesMin - 1))]);
+    expect(lone.sentOf('shown')).toEqual([shown('a'.repeat(previewBatchesMin - 1))]);
     expect(lone.refused('look: again')).toBe(1);
   });
 
   test('[SYNC80] shows no short log, and nothing of what is not here', () => {
     const short = reader(8).lone;
     short.receive('newcomer', { type: 'look', documentId: page });
-    const long = reader(lookedAtBatchesMin).lone;
+    const long = reader(previewBatchesMin).lone;
     long.receive('newcomer', { type: 'look', documentId: elsewhere });
     expect([...short.sentOf('shown'), ...long.sentOf('shown')]).toEqual([]);
   });
@@ -39,10 +39,10 @@ describe('the peer that is asked', () => {
     '[SYNC80] shows the beginning of a text that is too long, and never half a character',
     { tags: 'rest' },
     () => {
-      const { lone } = reader(lookedAtBatchesMin, `a${'😀'.repeat(800)}`);
+      const { lone } = reader(previewBatchesMin, `a${'😀'.repeat(800)}`);
       lone.receive('newcomer', { type: 'look', documentId: page });
       const [{ text } = { text: '' }] = lone.sentOf('shown');
-      expect(text.length).toBeGreaterThan(lookBytesMax / 3 - 3);
+      expect(text.length).toBeGreaterThan(previewBytesMax / 3 - 3);
       expect(text).not.toMatch(/\p{Surrogate}/u);
     },
   );

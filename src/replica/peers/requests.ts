@@ -6,7 +6,7 @@
 import { deadlineMs, type Deadline } from '../../base/deadlines.ts';
 import type { BatchId, ReplicaId } from '../../base/ids.ts';
 import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
-import { clockToldMax } from '../../base/limits.ts';
+import { clockSentMax } from '../../base/limits.ts';
 import type { LinkId } from '../../net/transport.ts';
 import type { BatchLog } from '../../sync/batch-log.ts';
 import type { Batch } from '../../sync/batch.ts';
@@ -194,7 +194,7 @@ export class Requests {
     const { clock } = log;
     // When an answer goes on, clock entries only save what has come some other way. With many logs
     // they are not worth their bytes.
-    const isSpared = goesOn && clock.size > clockToldMax;
+    const isSpared = goesOn && clock.size > clockSentMax;
     return { type: 'request', goesOn, clock: isSpared ? new Map() : foldClock(log, clock, link.clock) };
   }
 
@@ -205,10 +205,10 @@ export class Requests {
   #missing(link: Link): ReadonlyVectorClock | undefined {
     const { clock } = this.#context.log;
     const { ahead, named } = link.clock;
-    if (clock.size <= clockToldMax || named < ahead) return undefined;
+    if (clock.size <= clockSentMax || named < ahead) return undefined;
     const from = new Map<ReplicaId, number>();
     for (const [name] of link.clock.lacked()) from.set(name, clock.get(name) ?? 0);
-    return from.size > clockToldMax ? undefined : from;
+    return from.size > clockSentMax ? undefined : from;
   }
 
   /** Sends what our disk holds and `clock` lacks, in our order of delivery, up to the window. */
@@ -254,7 +254,7 @@ export class Requests {
       return;
     }
     // An earlier version cannot read a clock of so many logs.
-    if (link.isWordy && this.#context.log.clock.size > clockToldMax) {
+    if (link.isWordy && this.#context.log.clock.size > clockSentMax) {
       this.#context.walk(link);
       return;
     }

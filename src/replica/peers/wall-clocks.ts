@@ -49,12 +49,12 @@ export class WallClocks {
   }
 
   /** The peer's clock shows this now. */
-  said(link: Link, wallMs: number | undefined): void {
+  received(link: Link, wallMs: number | undefined): void {
     if (wallMs === undefined) return;
     const before = link.clockOffset;
     this.#note(link, wallMs, true);
     // The peer's clock was set, and the peer has forgotten how ours differs from it.
-    const changedMs = before?.isSaid === true ? Math.abs((link.clockOffset?.byMs ?? 0) - before.byMs) : 0;
+    const changedMs = before?.isReported === true ? Math.abs((link.clockOffset?.byMs ?? 0) - before.byMs) : 0;
     if (changedMs > clockDriftMaxMs / 2) this.#context.sendClock();
   }
 
@@ -63,7 +63,7 @@ export class WallClocks {
    * notify it when its clock is ahead.
    */
   stamped(link: Link, stampMs: number): void {
-    if (link.clockOffset?.isSaid === true) return;
+    if (link.clockOffset?.isReported === true) return;
     this.#note(link, stampMs, false);
     const [nowMs, byMs] = [this.#context.nowMs(), stampMs - this.#context.wallMs()];
     if (byMs <= clockDriftMaxMs || nowMs - link.reportedAheadMs < sendClockEveryMs) return;
@@ -77,13 +77,13 @@ export class WallClocks {
    */
   reportedAhead(link: Link, byMs: number): void {
     const last = this.#context.log.lastOf(this.#context.replicaId);
-    if (last === undefined || link.clockOffset?.isSaid === true) return;
+    if (last === undefined || link.clockOffset?.isReported === true) return;
     this.#note(link, last.stamp.wallMs - byMs, false);
     this.#context.emit({ type: 'status-changed' });
   }
 
   #note(link: Link, theirWallMs: number, isSaid: boolean): void {
     const context = this.#context;
-    link.clockOffset = { byMs: theirWallMs - context.wallMs(), atMs: context.nowMs(), isSaid };
+    link.clockOffset = { byMs: theirWallMs - context.wallMs(), atMs: context.nowMs(), isReported: isSaid };
   }
 }

@@ -1,13 +1,12 @@
 /** The Raft group under access lists: who is a member, which epoch records count, and how bookings go on. */
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { share } from '../../../scripts/commit.mjs';
 import { toHex } from '../../base/bytes.ts';
 import { counterMax } from '../../base/limits.ts';
 import { SeededRandom } from '../../base/random.ts';
 import { foundingLog } from '../../consensus/raft/driver.ts';
 import { nobleCrypto as crypto } from '../../base/crypto.ts';
-import { JoinedRaftGroup } from '../joined-raft-group.ts';
-import type { Wiring } from '../wiring.ts';
+import { Wiring } from '../wiring.ts';
 import { epochIdOf, signedBytes } from './epoch-record.ts';
 import { Groups, spaceId, type Tab, type TabOptions } from './groups.testing.ts';
 import { Released } from './released.testing.ts';
@@ -127,9 +126,9 @@ test(
 );
 
 test('[LOCK8] a reader’s replica joins no group', () => {
-  const joined = new JoinedRaftGroup({ config: { gate: { isReader: true } } } as unknown as Wiring);
-  joined.join(() => expect.unreachable());
-  expect(joined.group).toBeUndefined();
+  const begin = vi.fn();
+  Wiring.prototype.joinRaftGroup.call({ config: { gate: { isReader: true } } }, begin);
+  expect(begin).not.toHaveBeenCalled();
 });
 
 test(

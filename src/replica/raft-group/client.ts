@@ -124,7 +124,7 @@ export class RaftGroupClient {
   }
 
   onEvent(event: RaftGroupEvent): void {
-    if (event.type === 'changed') for (const look of this.#watching) look();
+    if (event.type === 'changed') for (const poll of this.#watching) poll();
     else if (event.type === 'answered') {
       const done = this.#asked.get(event.request);
       this.#asked.delete(event.request);
@@ -211,17 +211,17 @@ export class RaftGroupClient {
     notify: (changes: readonly Version[] | undefined) => void,
   ): () => void {
     const watch = new Watch(range, from);
-    const look = (): void => {
+    const poll = (): void => {
       const watched = this.#read(group => group.machine?.take(watch));
       if (watched === undefined) return;
       if (!watched.ok) {
-        this.#watching.delete(look);
+        this.#watching.delete(poll);
         notify(undefined);
       } else if (watched.changes.length > 0) notify(watched.changes);
     };
-    this.#watching.add(look);
-    look();
-    return () => this.#watching.delete(look);
+    this.#watching.add(poll);
+    poll();
+    return () => this.#watching.delete(poll);
   }
 
   // ── Locks ─────────────────────────────────────────────────────────────────────────────────────────────────
@@ -330,7 +330,7 @@ export class RaftGroupClient {
   claim(resource: string, done: (requestId: string | undefined) => void): void {
     const take = ++this.#lastNumber;
     this.#taking.set(take, done);
-    if (this.#within(group => (group.take(resource, take), true)) === true) return;
+    if (this.#within(group => (group.takeTicket(resource, take), true)) === true) return;
     this.#taking.delete(take);
     done(undefined);
   }

@@ -106,7 +106,7 @@ export class RaftGroup {
       : this.#context.primaryTab?.places;
   }
   /** Assigns one of those places. A `given` event with `number` reports the result. */
-  take(resource: string, number: number): void {
+  takeTicket(resource: string, number: number): void {
     const [places, machine] = [this.inHand, this.machine];
     const done = (requestId: string | undefined): void =>
       this.#local.notify({ type: 'given', take: number, wish: requestId });

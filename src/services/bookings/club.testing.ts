@@ -89,7 +89,7 @@ export async function club() {
   const pass = (forMs = 8000): void => {
     for (let ms = 0; ms < forMs; ms += 100) {
       world.pass(100);
-      for (const { submitter, tab } of all) if (tab.isUp) submitter.look();
+      for (const { submitter, tab } of all) if (tab.isUp) submitter.schedule();
     }
   };
   const sync = () => syncAll(...all.map(({ document }) => document));

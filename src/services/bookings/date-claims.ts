@@ -91,7 +91,7 @@ export class DateClaims {
   /** Those that need a claim: they have requests, or tickets that devices may hold. */
   readonly #dates = new Set<SheetDate>();
   #resolvePool = (request: BookingRequest): BookingRequest => request;
-  readonly #requests = new Map<string, { wish: BookingRequest; date: SheetDate }>();
+  readonly #requests = new Map<string, { request: BookingRequest; date: SheetDate }>();
   #dated: readonly SheetSlot[] = [];
   readonly #inFlight = new Set<string>();
   /** By key. Two devices whose sheets differ would otherwise take a claim from each other without pause. */
@@ -134,7 +134,7 @@ export class DateClaims {
       if (date === undefined) continue;
       date.requests.set(request.name, request);
       this.#dates.add(date);
-      this.#requests.set(request.name, { wish: request, date });
+      this.#requests.set(request.name, { request, date });
     }
   }
 
@@ -224,9 +224,9 @@ export class DateClaims {
     if (request === undefined) return stored;
     const { holder } = request.date;
     if (holder === undefined) return undefined;
-    if (holder.resource === request.wish.resource) return stored;
+    if (holder.resource === request.request.resource) return stored;
     const { resource, seat } = addressOf(holder);
-    return { ...stored, resource, place: seat || placeIn(holder, request.wish) };
+    return { ...stored, resource, place: seat || placeIn(holder, request.request) };
   }
 
   /** The resource of each slot whose date is settled, with that of its holder. */
@@ -249,7 +249,7 @@ export class DateClaims {
       if (requests.size === 0 && holder?.kind === 'tickets' && holder.places < places)
         edits.push(document => void document.tree(sheetTree).set(holder.id, 'places', places));
     }
-    for (const { wish: request, date } of [...names].flatMap(name => this.#requests.get(name) ?? [])) {
+    for (const { request, date } of [...names].flatMap(name => this.#requests.get(name) ?? [])) {
       const state = group.decisionOf(request.name);
       if (state === undefined) continue;
       const has = (slot: SheetSlot): boolean =>

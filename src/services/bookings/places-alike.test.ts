@@ -32,9 +32,9 @@ function hall() {
 
 test('tickets of sheets that are shown are booked ahead, and nothing else', () => {
   const { places, client } = hall();
-  places.look(client, 0, () => true);
+  places.update(client, 0, () => true);
   expect([...client.alike.values()]).toEqual([40]);
-  places.look(client, 0, () => false);
+  places.update(client, 0, () => false);
   expect(client.alike.size).toBe(0);
 });
 
@@ -47,9 +47,9 @@ test('what was given out is settled once its sheet has it, and handed back when 
       document.transact(() => {
         addRequest(document, { deviceId, who: 'Ana', colour: 1, slot: slot!, place: 0, random });
       });
-    places.look(client, 1000, () => true);
+    places.update(client, 1000, () => true);
     expect(client.settled).toEqual([]);
-    places.look(client, 100_000, () => true);
+    places.update(client, 100_000, () => true);
     expect(client.settled).toEqual([isWished]);
   }
 });

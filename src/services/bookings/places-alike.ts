@@ -48,7 +48,7 @@ export class PlacesAlike {
   }
 
   /** `isShown`: whether a sheet is in the list, and not deleted. `holders`: see `DateClaims`. */
-  look(
+  update(
     client: Client,
     nowMs: number,
     isShown: (documentId: DocumentId) => boolean,

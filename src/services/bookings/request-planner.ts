@@ -7,7 +7,7 @@ import type { BookingRequest } from './booking-sheet.ts';
 
 export interface OpenRequest {
   /** With the resource and the place to ask for. */
-  readonly wish: BookingRequest;
+  readonly request: BookingRequest;
   /** Undefined while it is undecided. Otherwise it is to be confirmed or cancelled. */
   readonly state: WishState | undefined;
   /** An earlier epoch confirmed it, and this one does not know it yet. */
@@ -49,10 +49,10 @@ export function planSubmissions(
   supplyOf: (resource: string) => Supply,
 ): OpenRequest[] {
   const inherited = new Set(
-    requests.flatMap(({ wish: request, isInherited }) => (isInherited ? request.resource : [])),
+    requests.flatMap(({ request, isInherited }) => (isInherited ? request.resource : [])),
   );
   const beingFreed = new Set(
-    requests.flatMap(({ wish: request, state }) =>
+    requests.flatMap(({ request, state }) =>
       request.isWithdrawn && state !== undefined && 'place' in state
         ? [placeKeyOf(request.resource, state.place), placeKeyOf(request.resource, 0)]
         : [],
@@ -66,7 +66,7 @@ export function planSubmissions(
     return windowOf(request, supply, beingFreed.has(key));
   };
   const rivals = new Map<string, number>();
-  const hasTurn = ({ wish: request, state, isInherited, progress }: OpenRequest): boolean => {
+  const hasTurn = ({ request, state, isInherited, progress }: OpenRequest): boolean => {
     if (state !== undefined) return true;
     const key = placeKeyOf(request.resource, request.place);
     const window = windowFor(request, key);

@@ -19,7 +19,7 @@ const placesBefore = new Map<string, number>();
 
 const lead = (isReachable: boolean): void => {
   session.group.show({ state: 'member', epoch: 1, leader: { isReachable } } as never);
-  submitter.look();
+  submitter.schedule();
 };
 const request = (deviceId: DeviceId, who: string, wallMs: number, isHeld = false): string => {
   const { document } = session.valuesOf(sheetId);
@@ -59,7 +59,7 @@ beforeEach(() => {
     answers.push(() => {
       requests.set(name, type === 'confirmed' ? { type, place: 1 } : { type });
       done({ ok: true, value: { type: 'decided' } });
-      submitter.look();
+      submitter.schedule();
     });
   };
   const isTaken = () => [...requests.values()].some(({ type }) => type === 'confirmed');
@@ -135,7 +135,7 @@ test('while others are there they ask themselves; what they took back is given u
   vi.advanceTimersByTime(1000);
   expect(asked).toEqual([]);
   session.group.requests.set(bo, { type: 'confirmed', place: 1 });
-  submitter.look();
+  submitter.schedule();
   vi.advanceTimersByTime(10_000);
   expect(asked).toEqual([]);
   session.valuesOf(sheetId).transact(document => markWithdrawn(document, bo));

@@ -40,12 +40,12 @@ export class RequestSubmitter {
     this.#asker = asker;
     this.#client = client;
     this.#timers = timers;
-    this.#unsubscribe = sheets.subscribe(() => this.look(listDelayMs));
-    this.look();
+    this.#unsubscribe = sheets.subscribe(() => this.schedule(listDelayMs));
+    this.schedule();
   }
 
   /** Schedules one pass over all sheets. Call it when the Raft group has changed. */
-  look(delayMs = 0): void {
+  schedule(delayMs = 0): void {
     if (this.#isScheduled) return;
     this.#isScheduled = true;
     this.#timers.after(delayMs, () => {
@@ -75,7 +75,7 @@ export class RequestSubmitter {
       // A leader records its decisions in its own log, which no key rotation cuts off while it stays.
       const isExposed = recorded !== undefined && view?.role !== 'leader';
       const seen = isExposed
-        ? submitter.seen.takeDue(name => recorded(name) ?? client?.decisionOf(name))
+        ? submitter.seen.drainDue(name => recorded(name) ?? client?.decisionOf(name))
         : [];
       if (seen.length > 0) values.transact(document => noteSeen(document, seen));
       const conflicts = unnoted(values.document, [
@@ -88,7 +88,7 @@ export class RequestSubmitter {
     if (client === undefined) return;
     const shown = new Set(sheets.flatMap(({ documentId, isShown }) => (isShown ? [documentId] : [])));
     const holders = new Map([...this.#submitters.values()].flatMap(({ claims }) => claims.holders()));
-    this.#alike.look(client, this.#timers.nowMs(), id => shown.has(id), holders);
+    this.#alike.update(client, this.#timers.nowMs(), id => shown.has(id), holders);
     if (view?.decides === true) this.#alike.freeTicketsOf(client, this.#asker.removed?.() ?? []);
   }
   #submitterOf(documentId: DocumentId): SheetSubmitter {
@@ -97,7 +97,9 @@ export class RequestSubmitter {
     if (known !== undefined && known.index.document === known.values.document) return known;
     known?.close();
     const values = this.#sheets.valuesOf(documentId);
-    const submitter = new SheetSubmitter(documentId, values, this.#asker, this.#timers, () => this.look());
+    const submitter = new SheetSubmitter(documentId, values, this.#asker, this.#timers, () =>
+      this.schedule(),
+    );
     this.#submitters.set(documentId, submitter);
     return submitter;
   }

@@ -12,7 +12,7 @@ import type { Decisions, BookingRequest } from './booking-sheet.ts';
 const notesMax = 200;
 
 export interface Confirmation {
-  readonly wish: string;
+  readonly requestId: string;
   readonly place: number;
 }
 
@@ -39,13 +39,13 @@ export class SeenConfirmations {
   }
 
   /** Drains the confirmations that are to be noted. */
-  takeDue(stateOf: Decisions['decisionOf']): Confirmation[] {
+  drainDue(stateOf: Decisions['decisionOf']): Confirmation[] {
     const due: Confirmation[] = [];
     for (const requestId of this.#unnoted) {
       const state = stateOf(requestId);
       if (state === undefined || state.type === 'reserved') continue;
       this.#unnoted.delete(requestId);
-      if (state.type === 'confirmed') due.push({ wish: requestId, place: state.place });
+      if (state.type === 'confirmed') due.push({ requestId, place: state.place });
       if (due.length === notesMax) break;
     }
     return due;
@@ -65,6 +65,5 @@ export class SeenConfirmations {
 }
 
 export function noteSeen(document: Document, confirmations: readonly Confirmation[]): void {
-  for (const { wish: requestId, place } of confirmations)
-    document.map('wishes').map(requestId).set('seen', place);
+  for (const { requestId, place } of confirmations) document.map('wishes').map(requestId).set('seen', place);
 }

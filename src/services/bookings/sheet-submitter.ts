@@ -145,7 +145,7 @@ export class SheetSubmitter {
     const progress =
       this.#attempts.get(request.name) ??
       (!isInherited && this.#isLeftToAuthor(request) ? 'left-to-author' : 'ready');
-    return { wish: isInherited ? { ...request, place } : request, state, isInherited, progress };
+    return { request: isInherited ? { ...request, place } : request, state, isInherited, progress };
   }
   #inheritedPlace(client: RaftGroupClient, { name, isWithdrawn }: BookingRequest): number | undefined {
     return isWithdrawn || client.decisionOf(name) !== undefined ? undefined : this.#asker.placeBefore?.(name);
@@ -210,7 +210,7 @@ export class SheetSubmitter {
     return { postponed, edits };
   }
 
-  #send(client: RaftGroupClient, { wish: request, state }: OpenRequest): void {
+  #send(client: RaftGroupClient, { request, state }: OpenRequest): void {
     const { name, resource, place } = request;
     const answered = ({ ok }: { readonly ok: boolean }): void =>
       ok ? this.#finish(client, request) : this.#backOff(name);

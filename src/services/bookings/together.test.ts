@@ -133,7 +133,7 @@ class Member {
         club.decided();
         if (this.submitter !== submitter) return;
         done({ ok: true, value });
-        submitter.look();
+        submitter.schedule();
       });
     type Done = (answer: unknown) => void;
     const client = {

@@ -37,7 +37,7 @@ export class Download {
   /** When a source was first chosen. */
   startedMs: number | undefined;
   /** When the source last answered, or was asked after a pause. */
-  heardMs = 0;
+  answeredMs = 0;
   /** The source is fetching this piece itself; later ones are not asked for either. */
   waitsFor: { readonly index: number; readonly untilMs: number } | undefined;
   /** Its record is being created. */
@@ -65,7 +65,8 @@ export class Download {
     const failures = this.#failures.get(this.source ?? '')?.count ?? 0;
     return (
       this.asked > 0 &&
-      this.#context.nowMs() - this.heardMs > backoffMs({ firstMs: silenceMs, maxMs: 8 * silenceMs }, failures)
+      this.#context.nowMs() - this.answeredMs >
+        backoffMs({ firstMs: silenceMs, maxMs: 8 * silenceMs }, failures)
     );
   }
 
@@ -105,7 +106,7 @@ export class Download {
   ask(record: CopyRecord, link: LinkId, room: number): number {
     const { id } = record;
     const nowMs = this.#context.nowMs();
-    if (this.asked === 0) this.heardMs = nowMs;
+    if (this.asked === 0) this.answeredMs = nowMs;
     if (nowMs >= (this.waitsFor?.untilMs ?? 0)) this.waitsFor = undefined;
     // Nothing can be verified without the manifest.
     const end = Math.min(hasPiece(record, 0) ? record.pieces : 1, this.waitsFor?.index ?? Infinity);
@@ -144,7 +145,7 @@ export class Download {
   }
 
   /** Undefined if the slice is of no use. `piece`: it was the last one; call `settled` once that is stored. */
-  take(
+  receive(
     link: LinkId,
     { index, slice, bytes }: Extract<FileMessage, { type: 'slice' }>,
   ): { readonly askedMs: number | undefined; readonly piece: Uint8Array | undefined } | undefined {
@@ -156,7 +157,7 @@ export class Download {
     target.set(bytes);
     open.slices[slice] = 'here';
     if (state !== undefined) this.asked--;
-    if (link === this.source) this.heardMs = this.#context.nowMs();
+    if (link === this.source) this.answeredMs = this.#context.nowMs();
     return { askedMs: state, piece: open.slices.every(one => one === 'here') ? open.bytes : undefined };
   }
   settled(link: LinkId, index: number, isStored: boolean): void {

@@ -85,7 +85,7 @@ export class Downloads {
         isRelayFree &&= !peer.isRelayed;
         continue;
       }
-      if (nowMs - download.heardMs > buffersKeptMs) download.rest();
+      if (nowMs - download.answeredMs > buffersKeptMs) download.rest();
       // In a large space no holder may be a neighbour.
       if (!hasTurn || nowMs - this.#dialledMs < dialEveryMs) continue;
       const holder = download.want.holders.find(one => distant.includes(one));
@@ -175,8 +175,11 @@ export class Downloads {
     else if (message.type === 'ready') download.waitsFor = undefined;
     else if (message.type === 'pending' || this.#mayBeLate(download, peer)) {
       const index = Math.min(message.index, download.waitsFor?.index ?? Infinity);
-      download.heardMs = this.#context.nowMs();
-      download.waitsFor = { index, untilMs: download.heardMs + (message.type === 'pending' ? pollMs : 100) };
+      download.answeredMs = this.#context.nowMs();
+      download.waitsFor = {
+        index,
+        untilMs: download.answeredMs + (message.type === 'pending' ? pollMs : 100),
+      };
       download.forgetAsked(message.index);
     } else {
       download.fail(peer.link);
@@ -195,7 +198,7 @@ export class Downloads {
   #slice(download: Download, { link }: FilePeer, message: Extract<FileMessage, { type: 'slice' }>): void {
     const { id, index, bytes } = message;
     const nowMs = this.#context.nowMs();
-    const { askedMs, piece } = download.take(link, message) ?? {};
+    const { askedMs, piece } = download.receive(link, message) ?? {};
     const isFullLength = 2 * bytes.length > this.#context.layout.sliceBytes;
     if (askedMs !== undefined && link === download.source && isFullLength)
       this.#windowOf(link).arrived(askedMs, nowMs);

@@ -67,7 +67,7 @@ export interface Placement {
   readonly chain: readonly DeviceId[];
 }
 
-export function place(
+export function placementOf(
   list: FileList,
   { id, claims }: ListedFile,
   active: readonly DeviceId[],

@@ -9,7 +9,7 @@ import type { CopyRecord, FileId } from '../../storage/file-store.ts';
 import { isWhole } from '../../storage/whole-copy.ts';
 import type { Copies } from './copies.ts';
 import type { Want } from './download.ts';
-import { place, ranked } from './placement.ts';
+import { placementOf, ranked } from './placement.ts';
 import { activeDevices, copiesWanted, dayMs } from './policy.ts';
 import type { Claim, ListedFile, Placement } from './placement.ts';
 import { reachableFrom, type NodeContext } from './ports.ts';
@@ -98,7 +98,7 @@ export class Planner {
       if (record?.state === 'declined' || (isWhole(record) && record?.isPinned === true)) continue;
       // What this device claimed earlier about its room may be out of date.
       const file = { ...listed, claims: new Map([...listed.claims].filter(([one]) => one !== device)) };
-      const placement = place(list, file, active, one => reachable.has(one));
+      const placement = placementOf(list, file, active, one => reachable.has(one));
       const want = isWhole(record) ? undefined : this.#wantOf(file, record, placement);
       if (want !== undefined) wants.push(want);
       else if (this.isElected && record !== undefined)

@@ -72,7 +72,7 @@ export class EarlyStart {
   *#give(parts: readonly Part[]): Steps<void> {
     const wanted = parts.filter(({ id }) => !this.#given.has(id));
     for (const [id, items] of yield* fetchParts(this.#ports, this.#keys, this.#inventory.parts, wanted)) {
-      yield* wait(this.#ports.take(items));
+      yield* wait(this.#ports.ingest(items));
       this.#given.add(id);
     }
   }

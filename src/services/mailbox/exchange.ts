@@ -88,7 +88,7 @@ export class Exchange {
 
   // ── Fetching ──────────────────────────────────────────────────────────────────────────────────────────────
 
-  *hearLabel(id: string, label: Uint8Array): Steps<void> {
+  *receiveLabel(id: string, label: Uint8Array): Steps<void> {
     if (!this.isNews(id)) return;
     const summary = yield* openLabel(this.#ports, this.#keys, id, label);
     if (summary !== undefined) this.#inventory.addLabel(id, summary);
@@ -197,11 +197,11 @@ export class Exchange {
     const records = (packs.length === 0 ? [] : open)
       .flatMap(([, { batches }]) => batches)
       .filter(batch => batch.body.type !== 'operations' && !log.has(batch.id, batch));
-    if (records.length > 0) yield* wait(this.#ports.take(records.map(({ bytes }) => bytes)));
+    if (records.length > 0) yield* wait(this.#ports.ingest(records.map(({ bytes }) => bytes)));
     for (const pack of packs) yield* this.#ingestPack(pack);
     // An access list counts only after the batches before it, which a pack may have brought.
     const early = records.filter(batch => !log.has(batch.id, batch));
-    if (early.length > 0) yield* wait(this.#ports.take(early.map(({ bytes }) => bytes)));
+    if (early.length > 0) yield* wait(this.#ports.ingest(early.map(({ bytes }) => bytes)));
     const lacking = open.flatMap(([, { batches }]) => batches.filter(batch => !log.has(batch.id, batch)));
     const lackingIds = new Set(lacking.map(({ id }) => id));
     const offered = new Set(
@@ -212,7 +212,7 @@ export class Exchange {
         batch => log.gate?.isRoot?.(batch),
       ),
     );
-    if (offered.size > 0) yield* wait(this.#ports.take([...offered].map(({ bytes }) => bytes)));
+    if (offered.size > 0) yield* wait(this.#ports.ingest([...offered].map(({ bytes }) => bytes)));
     for (const [id, part] of open) {
       const logIndexes = part.batches.flatMap(
         batch => this.#inventory.batchLog.delivered.logIndexOf(batch.id, batch) ?? [],

@@ -30,7 +30,7 @@ export class FileParts {
   /** A file's id determines its pieces, so each key encrypts one plaintext, and a repeated upload is the same part. */
   keyOf(fileId: string, index: number): Uint8Array {
     return this.#ports.crypto.hmacSha256(
-      this.keys.sealing,
+      this.keys.encryption,
       utf8(`peerloom/mailbox-piece/v1/${fileId}/${String(index)}`),
     );
   }

@@ -11,20 +11,20 @@ export interface MailboxKeys {
   /** What the host calls the mailbox on its disk. */
   readonly name: string;
   /** Encrypts the parts, as the storage key encrypts a backup. */
-  readonly sealing: Uint8Array;
+  readonly encryption: Uint8Array;
 }
 
 export function mailboxKeysOf(crypto: Crypto, storageKey: Uint8Array): MailboxKeys {
   const token = crypto.hmacSha256(storageKey, utf8('peerloom/mailbox-token/v1'));
   const sealing = crypto.hmacSha256(storageKey, utf8('peerloom/mailbox-seal/v1'));
-  return { token, name: mailboxNameOf(crypto, token), sealing };
+  return { token, name: mailboxNameOf(crypto, token), encryption: sealing };
 }
 
 /**
  * Attached files have a mailbox of their own: they cannot crowd out changes, and older versions never fetch
  * them.
  */
-export const fileMailboxKeysOf = (crypto: Crypto, { sealing }: MailboxKeys): MailboxKeys =>
+export const fileMailboxKeysOf = (crypto: Crypto, { encryption: sealing }: MailboxKeys): MailboxKeys =>
   mailboxKeysOf(crypto, crypto.hmacSha256(sealing, utf8('peerloom/mailbox-files/v1')));
 
 export function mailboxNameOf(crypto: Pick<Crypto, 'sha256'>, token: Uint8Array): string {
@@ -48,7 +48,12 @@ export function maskDeviceKey(crypto: Crypto, keys: MailboxKeys, owner: string, 
   return derived(crypto, keys, 'mask', owner).map((byte, at) => byte ^ (key[at] ?? 0));
 }
 
-function derived(crypto: Crypto, { sealing }: MailboxKeys, label: string, owner: string): Uint8Array {
+function derived(
+  crypto: Crypto,
+  { encryption: sealing }: MailboxKeys,
+  label: string,
+  owner: string,
+): Uint8Array {
   return crypto.hmacSha256(sealing, concatBytes(utf8(`peerloom/mailbox-${label}/v1`), fromHex(owner)));
 }
 

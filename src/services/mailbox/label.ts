@@ -24,7 +24,7 @@ export function* encryptLabel(
   const listing = encodeListing({ isTight: false, summaries: new Map([[id, summary]]) });
   const batches = [listing, yield* wait(ports.signAsDevice(signedLabel(listing)))];
   const label = yield* wait(
-    ports.encrypt(keys.sealing, { spaceId: ports.spaceId, since: new Map(), clock: new Map(), batches }),
+    ports.encrypt(keys.encryption, { spaceId: ports.spaceId, since: new Map(), clock: new Map(), batches }),
   );
   return label.length <= labelBytesMax ? label : undefined;
 }
@@ -36,7 +36,7 @@ export function* openLabel(
   id: string,
   label: Uint8Array,
 ): Steps<Summary | undefined> {
-  const [listing, signature] = (yield* wait(ports.open(keys.sealing, label)))?.batches ?? [];
+  const [listing, signature] = (yield* wait(ports.open(keys.encryption, label)))?.batches ?? [];
   if (listing === undefined || signature?.length !== signatureBytes) return undefined;
   const decoded = decodeListing(listing);
   const summary = decoded.ok ? decoded.value.summaries.get(id) : undefined;

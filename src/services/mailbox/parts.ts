@@ -53,12 +53,12 @@ export function* putPart(
     clock: clock ?? new Map(runs.map(({ replicaId, to }) => [replicaId, to])),
     batches: items.map(({ bytes }) => bytes).filter(({ length }) => length > 0),
   };
-  let encrypted = yield* wait(ports.encrypt(keys.sealing, backup));
+  let encrypted = yield* wait(ports.encrypt(keys.encryption, backup));
   // Padding has a length of its own, and may begin another chunk.
   for (let padding = 0; (voucherBytes + encrypted.length) % sizeUnit > 0;) {
     padding += sizeUnit - ((voucherBytes + encrypted.length) % sizeUnit);
     encrypted = yield* wait(
-      ports.encrypt(keys.sealing, { ...backup, batches: [...backup.batches, new Uint8Array(padding)] }),
+      ports.encrypt(keys.encryption, { ...backup, batches: [...backup.batches, new Uint8Array(padding)] }),
     );
   }
   const bytes = concatBytes(
@@ -102,7 +102,7 @@ export function* openPart(
   bytes: Uint8Array,
 ): Steps<OpenedPart> {
   const { crypto } = ports;
-  const backup = yield* wait(ports.open(keys.sealing, bytes.subarray(voucherBytes)));
+  const backup = yield* wait(ports.open(keys.encryption, bytes.subarray(voucherBytes)));
   if (backup?.spaceId !== ports.spaceId) return { device: '', batches: [] };
   const deviceKey = maskDeviceKey(crypto, keys, owner, bytes);
   const [message, signature] = [vouchedMessage(crypto, keys, owner), bytes.subarray(32, voucherBytes)];

@@ -78,7 +78,7 @@ export interface MailboxPorts {
   open(key: Uint8Array, file: Uint8Array): Later<Backup | undefined>;
   request(request: Request): Later<Reply>;
   /** Hands batches to the replica, and waits until it has checked them all. */
-  take(batches: readonly Uint8Array[]): Later<unknown>;
+  ingest(batches: readonly Uint8Array[]): Later<unknown>;
   /** Hands one pack to the replica. Undefined if the replica refuses it. */
   ingestPack?(bytes: Uint8Array): Later<IngestedPack | undefined>;
   /** Undefined while the log is short. */

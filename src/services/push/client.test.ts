@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { ringUntilTaken } from './client.ts';
+import { ringUntilAccepted } from './client.ts';
 
 afterEach(() => {
   vi.useRealTimers();
@@ -12,6 +12,6 @@ test('[PUSH3] a guest’s ring is repeated until the server takes it', async () 
   sent
     .mockRejectedValueOnce(new TypeError('offline'))
     .mockResolvedValueOnce(new Response(null, { status: 429 }));
-  await Promise.all([ringUntilTaken('ws://localhost/signal', 'bell'), vi.runAllTimersAsync()]);
+  await Promise.all([ringUntilAccepted('ws://localhost/signal', 'bell'), vi.runAllTimersAsync()]);
   expect(sent).toHaveBeenCalledTimes(3);
 });

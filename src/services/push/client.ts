@@ -50,7 +50,7 @@ export async function ring(server: string, bell: string): Promise<boolean> {
 }
 
 /** For a page without jobs. It ends with the page. */
-export async function ringUntilTaken(server: string, bell: string): Promise<void> {
+export async function ringUntilAccepted(server: string, bell: string): Promise<void> {
   for (let failures = 0; !(await ring(server, bell)); failures++)
     await new Promise(resolve => setTimeout(resolve, backoffMs(ringBackoff, failures)));
 }

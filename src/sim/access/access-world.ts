@@ -221,7 +221,7 @@ export class AccessWorld {
     const under = this.secrets.get(tab.node.device.disk.keyring?.key?.secret ?? '') ?? [];
     const { batches = [], packs = [], packed } = transaction;
     // Packing drops outbox rows that the first one stands for (PACK4).
-    if (!packed) this.check(() => this.watch.keeping(tab, transaction));
+    if (!packed) this.check(() => this.watch.storing(tab, transaction));
     this.#commits.set(transaction, () => {
       const own = sign && batches[sign.batch];
       if (own !== undefined) this.checker.wrote(tab, own.bytes, under);
@@ -230,7 +230,7 @@ export class AccessWorld {
       const received = packed ? [] : batchesInPacks(packs).map(batch => ({ ...batch, batchId: batch.id }));
       if (packed) this.saw('packsMade', tab.node.device);
       if (received.length > 0) this.saw('packsReceived', tab.node.device);
-      this.watch.kept(tab, { ...transaction, batches: [...batches, ...received] }, { ok: true });
+      this.watch.stored(tab, { ...transaction, batches: [...batches, ...received] }, { ok: true });
     });
   }
 

@@ -216,7 +216,7 @@ export class AccessChecker implements SyncChecker<TabView> {
     for (const id of under) this.#mustBeFounders(node, id);
     const previous = before?.key?.secret ?? '';
     const left = world.secrets.get(previous) ?? [];
-    const followed = world.history.locksOf(under);
+    const followed = world.history.accessListsOf(under);
     const isByLink = before?.invited?.secret === next;
     if (isByLink) world.saw('movesByLink');
     else if (under.some(id => node.process?.view?.replica.has(id) === false)) world.saw('movesByNote');
@@ -234,7 +234,7 @@ export class AccessChecker implements SyncChecker<TabView> {
 
   #mustBeFounders(node: AccessNode, id: BatchId): void {
     const { history } = this.#world;
-    const first = history.locksOf([id]).map(accessList => history.firstOf(accessList))[0];
+    const first = history.accessListsOf([id]).map(accessList => history.firstOf(accessList))[0];
     const describe = () => `node ${String(node.index)} goes by ${short([id])}`;
     must(first !== undefined, rules.founder, describe);
     must(!this.#world.isHostile(fromHex(first?.signer ?? '')), rules.offer, describe);
@@ -245,11 +245,11 @@ export class AccessChecker implements SyncChecker<TabView> {
     const lists = ({ devices }: AccessList) =>
       devices.some(({ deviceKey }) => world.isHostile(fromHex(deviceKey)));
     return world.history
-      .locksOf(under)
+      .accessListsOf(under)
       .some(accessList => !lists(accessList) && (!accessList.keptLink || under.length > 1));
   }
 
-  kept(tab: TabView, { batches = [], snapshot }: StoreTransaction): void {
+  stored(tab: TabView, { batches = [], snapshot }: StoreTransaction): void {
     const world = this.#world;
     const { history } = world;
     const { replica, node } = tab;
@@ -305,7 +305,8 @@ export class AccessChecker implements SyncChecker<TabView> {
     if (record.keptLink !== undefined) world.saw('keptLinks');
     if (this.#isEliOut([record.batch.id]) && !this.#isEliOut(tab.under)) world.saw('removals');
     if (
-      history.locks.filter(({ before, signer }) => before.length === 0 && signer === tab.device).length > 1 &&
+      history.accessLists.filter(({ before, signer }) => before.length === 0 && signer === tab.device)
+        .length > 1 &&
       record.before.length === 0
     )
       world.saw('twoRoots');
@@ -347,7 +348,7 @@ export class AccessChecker implements SyncChecker<TabView> {
   }
 
   /** Checks why a tab has stopped, and that it decides nothing more. */
-  told(tab: TabView): void {
+  raftGroupEvent(tab: TabView): void {
     const { group } = tab.replica;
     if (group?.view().isPaused !== true) {
       this.#pausedAt.delete(tab);
@@ -358,7 +359,7 @@ export class AccessChecker implements SyncChecker<TabView> {
     const isAcceptance = (record: AccessRecord): boolean =>
       record.type === 'receipt' &&
       deviceOf(record.signer) === acceptedBy &&
-      history.locksOf(record.under).some(({ signer }) => signer !== record.signer);
+      history.accessListsOf(record.under).some(({ signer }) => signer !== record.signer);
     must(
       [...history.records.values()].some(isAcceptance),
       rules.behind,

@@ -95,7 +95,7 @@ export class Deeds {
   }
 
   /** Somebody has asked for a key rotation, and the tab has yet to follow it. */
-  get isLocking(): boolean {
+  get isRotating(): boolean {
     return this.#world.processes().some(tab => tab.node.device.isHonest && this.#signing.has(tab));
   }
 
@@ -204,7 +204,7 @@ export class Deeds {
     const heir = world.tab(bo);
     const devices = world.devices.filter(device => device.index === ana || device.part === 'copy');
     const nodes = devices.flatMap(device => nodesOf(world, device));
-    const firsts = history.locks.filter(
+    const firsts = history.accessLists.filter(
       ({ before, signer }) => before.length === 0 && !world.isHostile(fromHex(signer)),
     );
     const last = firsts.flatMap(first => history.inForce(first));

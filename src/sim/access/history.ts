@@ -38,16 +38,16 @@ export class History {
     return this.#byPosition.get(positionOf(position)) ?? [];
   }
 
-  get locks(): AccessList[] {
+  get accessLists(): AccessList[] {
     return [...this.records.values()].filter(record => record.type === 'lock');
   }
-  locksOf(ids: readonly BatchId[]): AccessList[] {
-    return this.locks.filter(({ batch }) => ids.includes(batch.id));
+  accessListsOf(ids: readonly BatchId[]): AccessList[] {
+    return this.accessLists.filter(({ batch }) => ids.includes(batch.id));
   }
   /** The first access list from which a list descends, if one signer has made all in between. */
   firstOf(accessList: AccessList): AccessList | undefined {
     if (accessList.before.length === 0) return accessList;
-    const firsts = this.locksOf(accessList.before).map(before => this.firstOf(before));
+    const firsts = this.accessListsOf(accessList.before).map(before => this.firstOf(before));
     const isWhole =
       firsts.length === accessList.before.length &&
       firsts.every(first => first?.signer === accessList.signer);
@@ -55,13 +55,13 @@ export class History {
   }
   /** The last access lists after a first one, by id. */
   inForce(first: AccessList): BatchId[] {
-    const line = this.locks.filter(accessList => this.firstOf(accessList) === first);
+    const line = this.accessLists.filter(accessList => this.firstOf(accessList) === first);
     const ids = line.map(({ batch }) => batch.id);
     return ids.filter(id => !line.some(({ before }) => before.includes(id))).sort();
   }
 
   writers(under: readonly BatchId[]): Set<string> {
-    const accessLists = this.locksOf(under);
+    const accessLists = this.accessListsOf(under);
     const lists = accessLists.map(({ devices }) => devices.map(({ deviceKey }) => deviceKey));
     const writers = new Set(lists.flat().filter(device => lists.every(list => list.includes(device))));
     const links = new Set(

@@ -4,7 +4,7 @@
  */
 import { SeededRandom } from '../../base/random.ts';
 import { longLogBatches } from '../../replica/history/history.ts';
-import { between, chance, drawFaults, drawPlan, drawWorkload, oneOf } from '../sync/draw.ts';
+import { between, chance, pickFaults, pickPlan, pickWorkload, oneOf } from '../sync/draw.ts';
 import type { Fault, HarmType, Plan, Workload } from '../sync/plan.ts';
 
 /**
@@ -80,7 +80,7 @@ const extras: readonly (readonly [Part, oneIn: number])[] = [
 const leftOut: readonly HarmType[] = ['clone', 'wipe', 'corrupt'];
 
 export function pickAccessPlan(seed: string, minutes: number): AccessPlan {
-  const plan = drawPlan(seed, { minutes });
+  const plan = pickPlan(seed, { minutes });
   const { safetyMs } = plan;
   const random = new SeededRandom(`locks ${seed}`);
   const parts: Part[] = ['ana', 'bo', 'cy', 'eli'];
@@ -88,9 +88,9 @@ export function pickAccessPlan(seed: string, minutes: number): AccessPlan {
   const devices = parts.map((_, device) => device);
   for (const device of [ana, oneOf(random, [bo, cy])])
     if (chance(random, device === ana ? 2 : 3)) devices.push(device);
-  const nodes = devices.map(device => ({ device, workload: calmed(drawWorkload(random, minutes)) }));
+  const nodes = devices.map(device => ({ device, workload: calmed(pickWorkload(random, minutes)) }));
   const story = new Story(random.split('story'), parts, devices, safetyMs);
-  const generated = drawFaults(random.split('faults'), nodes, safetyMs);
+  const generated = pickFaults(random.split('faults'), nodes, safetyMs);
   return {
     ...plan,
     nodes,

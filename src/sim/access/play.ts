@@ -57,7 +57,7 @@ export async function runAccessPlan(
 }
 
 async function live(world: AccessWorld, deeds: Deeds): Promise<void> {
-  await until(world, () => !deeds.isLocking);
+  await until(world, () => !deeds.isRotating);
   const honest = world.nodes.filter(({ device }) => device.isHonest && device.state === 'member');
   const { leader } = world;
   const isCopy = ({ device }: AccessNode) => device.part === 'copy';
@@ -162,8 +162,8 @@ function lastAccessLists(world: AccessWorld, leader: number): readonly BatchId[]
   const { history } = world;
   const tab = world.tab(leader);
   if (tab === undefined) return undefined;
-  const first = history.locksOf(tab.under).map(accessList => history.firstOf(accessList))[0];
-  if (first?.signer !== tab.device && history.locks.some(({ signer }) => signer === tab.device))
+  const first = history.accessListsOf(tab.under).map(accessList => history.firstOf(accessList))[0];
+  if (first?.signer !== tab.device && history.accessLists.some(({ signer }) => signer === tab.device))
     return undefined;
   return first === undefined ? [] : history.inForce(first);
 }
@@ -173,7 +173,7 @@ function lastAccessLists(world: AccessWorld, leader: number): readonly BatchId[]
  */
 function isLetIn(world: AccessWorld, device: AccessDevice, last: readonly BatchId[]): boolean {
   const { credentials, invitedTo } = device;
-  const [accessList, second] = world.history.locksOf(last);
+  const [accessList, second] = world.history.accessListsOf(last);
   if (accessList === undefined || (accessList.keptLink && !second && credentials.secret)) return true;
   const key = toHex(device.deviceKey);
   // A joiner that has connected to nobody yet gives up its key for the next link that it opens, even an older
@@ -212,7 +212,7 @@ function stays(
  */
 function isSplit({ history }: AccessWorld, one: readonly BatchId[], other: readonly BatchId[]): boolean {
   const [ours, theirs] = [one, other].map(
-    ids => history.locksOf(ids).map(accessList => history.firstOf(accessList))[0],
+    ids => history.accessListsOf(ids).map(accessList => history.firstOf(accessList))[0],
   );
   if (ours === undefined || theirs === undefined || ours === theirs || ours.signer !== theirs.signer)
     return false;

@@ -19,7 +19,7 @@ export async function openTabPlatform(world: AccessWorld, tab: TabProcess): Prom
   const { platform, initial } = await node.device.openPlatform(node.tabIndex, systemOf(world, tab));
   const { network, host, load } = platform;
   const locks = {
-    ...(await load.locks()),
+    ...(await load.access()),
     ...(node.device.part === 'cheat' && { gateOf: changedGateOf }),
     ...(!node.device.isHonest && { SpaceAccess: ChangedAccessLists }),
     enterOldRoom: oldRoomsOf(world, tab),
@@ -32,7 +32,7 @@ export async function openTabPlatform(world: AccessWorld, tab: TabProcess): Prom
         tab.after(0.1 + node.random.fraction(), () => answer(isSignedBy(deviceKey, message, signature))),
       disk: diskOf(world, tab, platform.disk),
       commits: { coalesces: node.index % 3 !== 2, pipelines: world.plan.pipelines === true },
-      load: { ...load, locks: () => Promise.resolve(locks) },
+      load: { ...load, access: () => Promise.resolve(locks) },
       host: { ...host, isOnline: () => node.online, watch: notify => (tab.onHostEvent = notify) },
       network: {
         ...network,

@@ -100,7 +100,7 @@ export class TabProcess {
   }
 
   beginRead(): void {
-    this.promisedAtRead = this.#world.ledger.logs.map(({ promised }) => promised);
+    this.promisedAtRead = this.#world.ledger.logs.map(({ confirmed: promised }) => promised);
   }
   beginView(): void {
     const world = this.#world;
@@ -113,7 +113,7 @@ export class TabProcess {
     const { view } = this;
     if (view === undefined) return;
     const own = this.#world.ledger.log(view.replica.replicaId);
-    this.promisedAtRead[own.index] = own.promised;
+    this.promisedAtRead[own.index] = own.confirmed;
     view.alive = false;
     view.hasMoved = isByRuntime && view.isMoving;
     this.view = undefined;
@@ -124,7 +124,7 @@ export class TabProcess {
     const world = this.#world;
     const { view, node } = this;
     if (view === undefined) return;
-    if (effect.type === 'group') world.watch.told(view, effect.told);
+    if (effect.type === 'group') world.watch.raftGroupEvent(view, effect.told);
     else if (effect.type === 'trace') {
       world.say(node.index, () => lineOf(effect.event));
       world.watch.traced(view, effect.event);

@@ -54,7 +54,7 @@ export class TabView implements CheckedReplica {
     return isReplaced(this.node.device.disk.keyring, this.replica.gate && this.secret);
   }
   get line(): AccessChain {
-    return this.runtime.locks.loaded?.admins.context.line() ?? [];
+    return this.runtime.locks.loaded?.admins.context.chain() ?? [];
   }
   /** A known writer who has accepted an offer that leaves this device out. */
   get acceptedBy(): DeviceId | undefined {

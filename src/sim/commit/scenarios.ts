@@ -3,7 +3,7 @@ import { SeededRandom } from '../../base/random.ts';
 import type { CommitEffect } from '../../consensus/commit/journal.ts';
 import { decodeCommitMessage } from '../../consensus/commit/messages.ts';
 import { must } from '../checker.ts';
-import { drawPlan, type Plan, type PlanShape } from '../generic/plan.ts';
+import { generatePlan, type Plan, type PlanShape } from '../generic/plan.ts';
 import { fromSeeds, planned, type Scenario } from '../scenario.ts';
 import { agreement, Audit, realTimeOrder } from './audit.ts';
 import { openBank, type Bank, type BankDevice, type BankOptions } from './bank.ts';
@@ -76,7 +76,7 @@ export const commitScenarios = variants.map(({ needs, ...variant }): Scenario =>
   const pickPlan = (seed: string, minutes: number): Plan => {
     const { faults } = variant;
     const devices = coordinators + 3 + new SeededRandom(seed).below(2);
-    const plan = drawPlan(seed, minutes, { devices, ...(faults && { faults }) });
+    const plan = generatePlan(seed, minutes, { devices, ...(faults && { faults }) });
     return faults ? { ...plan, loss: 0, late: 0 } : plan;
   };
   return {

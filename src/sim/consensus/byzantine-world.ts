@@ -38,7 +38,7 @@ interface Cast {
   readonly version: 1 | 2;
 }
 
-export function drawCast(
+export function pickCast(
   basePlan: GroupPlan,
   random: SeededRandom,
   lies: boolean,
@@ -130,11 +130,11 @@ export abstract class ByzantineWorld<
   protected override lies(member: MemberId): boolean {
     return member === this.devices[this.twins[0] ?? -1]?.member;
   }
-  protected override placesOf(to: MemberId, from: number): readonly (D | undefined)[] {
+  protected override devicesOf(to: MemberId, from: number): readonly (D | undefined)[] {
     if (this.#liar === undefined || to !== this.devices[this.twins[0] as number]?.member)
-      return super.placesOf(to, from);
+      return super.devicesOf(to, from);
     return this.twins
-      .filter((_, twin) => this.#liar?.hears(from, twin, this.nowMs))
+      .filter((_, twin) => this.#liar?.isConnected(from, twin, this.nowMs))
       .map(index => this.devices[index]);
   }
   protected override send(device: D, to: MemberId, bytes: Uint8Array): void {
@@ -143,8 +143,8 @@ export abstract class ByzantineWorld<
       super.send(device, to, bytes);
       return;
     }
-    if (!this.#liar.hears((to - 1) % 1000, twin, this.nowMs)) return;
-    for (const { afterMs, frame } of this.#liar.says(bytes, this.isCalm)) {
+    if (!this.#liar.isConnected((to - 1) % 1000, twin, this.nowMs)) return;
+    for (const { afterMs, frame } of this.#liar.framesFor(bytes, this.isCalm)) {
       this.logs.sends(device, frame);
       if (afterMs === 0) super.send(device, to, frame);
       else

@@ -30,15 +30,15 @@ export function calmPlan(
   };
 }
 
-export interface CalmPlay {
+export interface CalmRun {
   readonly world: RaftWorld;
   readonly counts: object;
   /** What must hold once the time is over. */
   end(): void;
 }
 
-export function playCalm(seed: string, minutes: number, begin: () => CalmPlay): GroupOutcome {
-  let played: CalmPlay | undefined;
+export function runCalm(seed: string, minutes: number, begin: () => CalmRun): GroupOutcome {
+  let played: CalmRun | undefined;
   const violation = violationOf(() => {
     played = begin();
     played.world.run(minutes * minuteMs);

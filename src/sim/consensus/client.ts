@@ -13,7 +13,7 @@ import type { Machine } from '../../consensus/machine/machine.ts';
 import { Watch } from '../../consensus/machine/watch.ts';
 import { must } from '../checker.ts';
 import type { CasInput } from '../../toolkit/consistency/linearizability/models/compare-and-set.ts';
-import { told } from './oracle.ts';
+import { resultText } from './oracle.ts';
 import type { StoredRequest, Operations } from './operations.ts';
 
 /** Where a client runs. */
@@ -313,7 +313,7 @@ export class Client<D extends ClientDevice> {
     let askedAtMs = this.#world.nowMs;
     const then = (result: Result): void => {
       if (result.type === 'wish') operations.decided(stored, result.state, askedAtMs, this.#world.nowMs);
-      else this.#world.say(this.#device, () => `${requestId}: ${told(result)}`);
+      else this.#world.say(this.#device, () => `${requestId}: ${resultText(result)}`);
     };
     const choice = this.#random.below(10);
     if (choice === 0 && stored.state?.type === 'confirmed') {

@@ -5,7 +5,7 @@
  */
 import { SeededRandom } from '../../base/random.ts';
 import { must } from '../checker.ts';
-import { calmPlan, minuteMs, playCalm, type CalmPlay } from './calm.ts';
+import { calmPlan, minuteMs, runCalm, type CalmRun } from './calm.ts';
 import { Governor, type Observation } from './governor.ts';
 import { waitOf } from './habits.ts';
 import type { GroupOutcome } from './play.ts';
@@ -67,7 +67,7 @@ export interface DayCounts {
 
 const ticks = { tickMs: 240, electionTicks: 5, snapshotEveryEntries: 400 };
 
-class DayOf implements CalmPlay {
+class DayOf implements CalmRun {
   readonly world: RaftWorld;
   readonly counts: DayCounts = {
     locksAsked: 0,
@@ -212,11 +212,11 @@ class DayOf implements CalmPlay {
   }
 }
 
-export function playDay(
+export function runDay(
   seed: string,
   day: Day,
   minutes: number,
   trace?: (line: string) => void,
 ): GroupOutcome {
-  return playCalm(seed, minutes, () => new DayOf(seed, day, minutes, trace));
+  return runCalm(seed, minutes, () => new DayOf(seed, day, minutes, trace));
 }

@@ -7,19 +7,19 @@ import { TendermintWorld } from './tendermint-world.ts';
 import type { GroupWorld } from './world.ts';
 import { ZabWorld } from './zab-world.ts';
 
-export interface PlayedEngine {
+export interface SimulatedEngine {
   readonly name: string;
   readonly plays: string;
   begin(plan: GroupPlan, trace?: (line: string) => void): GroupWorld;
 }
 
-export const raftEngine: PlayedEngine = {
+export const raftEngine: SimulatedEngine = {
   name: 'raft',
   plays: 'a group that agrees, whatever happens to its members, networks and disks',
   begin: (plan, trace) => new RaftWorld(plan, trace),
 };
 
-export const playedEngines: readonly PlayedEngine[] = [
+export const simulatedEngines: readonly SimulatedEngine[] = [
   raftEngine,
   {
     name: 'multi-paxos',

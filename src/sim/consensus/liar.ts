@@ -29,7 +29,7 @@ export type Tamper = (
   random: SeededRandom,
 ) => readonly Uint8Array[] | undefined;
 
-export interface Said {
+export interface DelayedFrame {
   readonly afterMs: number;
   readonly frame: Uint8Array;
 }
@@ -50,7 +50,7 @@ export class Liar {
     this.#goes = this.#random.below(2) === 0;
   }
   /** Whether this device and this twin, 0 or 1, are connected. */
-  hears(device: number, twin: number, nowMs: number): boolean {
+  isConnected(device: number, twin: number, nowMs: number): boolean {
     const period = Math.floor(nowMs / periodMs);
     const name = `${device} ${period}`;
     const choice = this.#choices.get(name) ?? new SeededRandom(`${this.#seed} ${name}`).below(8);
@@ -60,7 +60,7 @@ export class Liar {
     return choice === 6 || choice % 2 === twin;
   }
   /** What is sent in place of one twin's message. `isCalm`: nothing else fails. */
-  says(frame: Uint8Array, isCalm: boolean): readonly Said[] {
+  framesFor(frame: Uint8Array, isCalm: boolean): readonly DelayedFrame[] {
     if (isCalm && this.#goes) return [];
     if (this.#last?.frame !== frame) this.#last = { frame, said: this.#changed(frame) };
     return this.#last.said.map(said => {

@@ -41,9 +41,9 @@ export class Oracle {
         () => `${name} changed the store again`,
       );
       must(
-        told(known) === told(answer.result),
+        resultText(known) === resultText(answer.result),
         'each request is answered alike',
-        () => `${name} first ${told(known)}, then ${told(answer.result)}`,
+        () => `${name} first ${resultText(known)}, then ${resultText(answer.result)}`,
       );
       return;
     }
@@ -122,5 +122,5 @@ export class Oracle {
   }
 }
 
-export const told = (result: Result): string =>
+export const resultText = (result: Result): string =>
   JSON.stringify(result, (_key, value: unknown) => (value instanceof Uint8Array ? [...value].join() : value));

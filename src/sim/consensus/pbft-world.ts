@@ -18,7 +18,7 @@ import {
   type PrePrepare,
 } from '../../consensus/pbft/messages.ts';
 import { signatureOf } from '../signer.ts';
-import { ByzantineWorld, drawCast, hash } from './byzantine-world.ts';
+import { ByzantineWorld, pickCast, hash } from './byzantine-world.ts';
 import { Device, deviceOf, memberOf } from './device.ts';
 import { anotherValue, keyOf, withForgedRequests, withUntrueTime, type Tamper } from './liar.ts';
 import { PbftChecker, type PbftDevice } from './pbft-checker.ts';
@@ -47,7 +47,7 @@ export class PbftWorld extends ByzantineWorld<PbftChange, PbftLog, PbftDriver, P
 
   constructor(basePlan: GroupPlan, trace?: (line: string) => void) {
     const random = new SeededRandom(`pbft ${basePlan.seed}`);
-    const cast = drawCast(basePlan, random, true, random.below(2) === 0);
+    const cast = pickCast(basePlan, random, true, random.below(2) === 0);
     const liar = memberOf(cast.twins[0] ?? 0, 0);
     super(cast, pbft(hash, cast.voters, cast), (...parts) => new Device(...parts), tamperAs(liar), trace);
     this.logs = new PbftChecker(cast.voters, liar, (index, item) => {

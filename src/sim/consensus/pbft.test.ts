@@ -1,17 +1,17 @@
 /** Some seconds of what `npm run sim -- --scenario pbft` runs for longer. */
 import { expect, test } from 'vitest';
-import { playedEngines } from './engines.ts';
-import { drawGroup } from './plan.ts';
-import { playGroup } from './play.ts';
+import { simulatedEngines } from './engines.ts';
+import { pickGroupPlan } from './plan.ts';
+import { runGroup } from './play.ts';
 
 test(
   '[PBFT1] groups agree across view changes although a primary lies, and a seed repeats exactly',
   { tags: 'rest' },
   () => {
-    const pbft = playedEngines.find(({ name }) => name === 'pbft');
+    const pbft = simulatedEngines.find(({ name }) => name === 'pbft');
     const lines: string[] = [];
     const outcomes = ['0', '1', '2', '0'].map(seed =>
-      playGroup(drawGroup(seed, 1), line => lines.push(line), pbft),
+      runGroup(pickGroupPlan(seed, 1), line => lines.push(line), pbft),
     );
     expect(outcomes.flatMap(({ violation }) => violation?.message ?? [])).toEqual([]);
     expect(outcomes.some(({ counts }) => counts.elections > 0)).toBe(true);

@@ -69,7 +69,7 @@ const weights: readonly (readonly [Kind, number])[] = [
   ['priority', 1],
 ];
 
-export function drawGroup(seed: string, minutes: number): GroupPlan {
+export function pickGroupPlan(seed: string, minutes: number): GroupPlan {
   const random = new SeededRandom(`group ${seed}`);
   const pick = <T>(of: readonly T[]): T => of[random.below(of.length)] as T;
   const devices = 4 + random.below(3);
@@ -83,9 +83,9 @@ export function drawGroup(seed: string, minutes: number): GroupPlan {
   // one after the other.
   const together = pick([0, 0, 0.3]);
   for (let atMs = 3000; atMs < safetyMs; atMs += 1 + rounds.below(2 * everyMs)) {
-    faults.push(drawFault(rounds, kinds, atMs, devices));
+    faults.push(pickFault(rounds, kinds, atMs, devices));
     while (rounds.fraction() < together)
-      faults.push(drawFault(rounds, kinds, atMs + rounds.below(1500), devices));
+      faults.push(pickFault(rounds, kinds, atMs + rounds.below(1500), devices));
   }
   const fast = pick([1, 10, 50]);
   const stallShare = pick([0, 0.03]);
@@ -114,7 +114,7 @@ export function drawGroup(seed: string, minutes: number): GroupPlan {
   };
 }
 
-export function drawFault(
+export function pickFault(
   random: SeededRandom,
   kinds: readonly (readonly [Kind, number])[],
   atMs: number,

@@ -24,11 +24,7 @@ export interface GroupOutcome {
 const progressTimeouts = 10;
 const agreeTimeouts = 30;
 
-export function playGroup(
-  plan: GroupPlan,
-  trace?: (line: string) => void,
-  engine = raftEngine,
-): GroupOutcome {
+export function runGroup(plan: GroupPlan, trace?: (line: string) => void, engine = raftEngine): GroupOutcome {
   let world: GroupWorld | undefined;
   const violation = violationOf(() => {
     world = engine.begin(plan, trace);

@@ -1,26 +1,26 @@
 /** Some seconds of what `npm run sim -- --scenario raft` runs for longer. */
 import { expect, test } from 'vitest';
-import { days, playDay } from './day.ts';
-import { playedEngines } from './engines.ts';
+import { days, runDay } from './day.ts';
+import { simulatedEngines } from './engines.ts';
 import { habits } from './habits.ts';
-import { drawGroup, type GroupPlan } from './plan.ts';
-import { playGroup } from './play.ts';
+import { pickGroupPlan, type GroupPlan } from './plan.ts';
+import { runGroup } from './play.ts';
 import { shrinkGroupPlan } from './shrink.ts';
-import { playVisits } from './visits.ts';
+import { runVisits } from './visits.ts';
 import { waitsOf } from './waits.ts';
 
 test('five groups agree, whatever happens to them', { tags: 'slow' }, () => {
   for (let seed = 0; seed < 5; seed++) {
-    const { violation, counts } = playGroup(drawGroup(String(seed), 1));
+    const { violation, counts } = runGroup(pickGroupPlan(String(seed), 1));
     expect(violation?.message, `seed ${seed}`).toBeUndefined();
     expect(counts.commits).toBeGreaterThan(0);
   }
 });
 
 test('groups that Multi-Paxos orders agree, too', { tags: 'slow' }, () => {
-  const engine = playedEngines.find(({ name }) => name === 'multi-paxos');
+  const engine = simulatedEngines.find(({ name }) => name === 'multi-paxos');
   for (let seed = 0; seed < 5; seed++) {
-    const { violation, counts } = playGroup(drawGroup(String(seed), 1), undefined, engine);
+    const { violation, counts } = runGroup(pickGroupPlan(String(seed), 1), undefined, engine);
     expect(violation?.message, `seed ${seed}`).toBeUndefined();
     expect(counts.commits).toBeGreaterThan(0);
   }
@@ -32,13 +32,13 @@ test(
   () => {
     let copied = 0;
     for (let seed = 0; seed < 5; seed++) {
-      const plan = drawGroup(`copies ${String(seed)}`, 1);
+      const plan = pickGroupPlan(`copies ${String(seed)}`, 1);
       const copies = [5000, 12_000, 19_000, 26_000].map((atMs, n) => {
         const [device, of] = [(seed + n) % plan.devices, (seed + n + 1) % plan.devices];
         return { atMs, type: 'copy-store', device, of } as const;
       });
       const faults = [...plan.faults, ...copies].sort((a, b) => a.atMs - b.atMs);
-      const { violation } = playGroup(
+      const { violation } = runGroup(
         { ...plan, faults },
         line => (copied += Number(line.includes('has a copy of'))),
       );
@@ -49,7 +49,7 @@ test(
 );
 
 test('the same seed plays the same world', { tags: 'rest' }, () => {
-  const hash = (seed: string) => playGroup(drawGroup(seed, 0.6)).hash;
+  const hash = (seed: string) => runGroup(pickGroupPlan(seed, 0.6)).hash;
   expect(hash('7')).toBe(hash('7'));
   expect(hash('7')).not.toBe(hash('8'));
 });
@@ -61,13 +61,13 @@ test(
     // Seed 163 of an earlier weather: a checker that kept the replaced entries said that another
     // entry was committed.
     const earlier = { tickMs: 150, thinkMs: 600 };
-    const { violation } = playGroup({ ...drawGroup('163', 2), ...earlier });
+    const { violation } = runGroup({ ...pickGroupPlan('163', 2), ...earlier });
     expect(violation?.message).toBeUndefined();
   },
 );
 
 test('the least plan that breaks keeps the fault that breaks it, and no other', () => {
-  const plan = drawGroup('3', 5);
+  const plan = pickGroupPlan('3', 5);
   const wanted = plan.faults[7];
   const breaks = (candidate: GroupPlan) => wanted !== undefined && candidate.faults.includes(wanted);
   expect(shrinkGroupPlan(plan, breaks).plan.faults).toEqual([wanted]);
@@ -79,7 +79,7 @@ test(
   () => {
     const [day] = days;
     if (day === undefined) throw new Error('there are days');
-    const { violation, counts } = playDay('1', day, 6);
+    const { violation, counts } = runDay('1', day, 6);
     expect(violation?.message).toBeUndefined();
     expect(counts.changes).toBeGreaterThan(3);
     expect(counts.locksHad).toBeGreaterThan(0.95 * (counts.locksAsked ?? 0));
@@ -108,7 +108,7 @@ test(
   'three people who look in for half a day, with the whole protocol: nothing that is checked breaks, and it goes on when all meet',
   { tags: 'slow' },
   () => {
-    const { violation, counts } = playVisits('3', habitOf('visits-three'), 720);
+    const { violation, counts } = runVisits('3', habitOf('visits-three'), 720);
     expect(violation?.message).toBeUndefined();
     expect(counts.visits).toBeGreaterThan(3);
     expect(counts.answered).toBe(counts.wishes);

@@ -9,7 +9,7 @@ import type { ChainChange, MemoryChain } from '../../consensus/tendermint/chain.
 import { decodeMessage, encodeMessage } from '../../consensus/tendermint/codec.ts';
 import { tendermint, type TendermintDriver } from '../../consensus/tendermint/driver.ts';
 import { patienceMax, waitShare } from '../../consensus/tendermint/engine.ts';
-import { ByzantineWorld, drawCast, hash, least } from './byzantine-world.ts';
+import { ByzantineWorld, pickCast, hash, least } from './byzantine-world.ts';
 import { Device, memberOf } from './device.ts';
 import { HeightChecker } from './height-checker.ts';
 import { anotherValue, withForgedRequests, withUntrueTime, type Tamper } from './liar.ts';
@@ -66,7 +66,7 @@ export class TendermintWorld extends ByzantineWorld<
 
   constructor(basePlan: GroupPlan, trace?: (line: string) => void) {
     const random = new SeededRandom(`tendermint ${basePlan.seed}`);
-    const cast = drawCast(basePlan, random, random.below(4) > 0);
+    const cast = pickCast(basePlan, random, random.below(4) > 0);
     // The host that admits a newcomer tells it which voters to trust.
     const group = { voters: cast.voters };
     const kind = tendermint(hash, () => group.voters, cast);

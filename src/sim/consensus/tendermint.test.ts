@@ -1,16 +1,16 @@
 /** Some seconds of what `npm run sim -- --scenario tendermint` runs for longer. */
 import { expect, test } from 'vitest';
-import { playedEngines } from './engines.ts';
-import { drawGroup } from './plan.ts';
-import { playGroup } from './play.ts';
+import { simulatedEngines } from './engines.ts';
+import { pickGroupPlan } from './plan.ts';
+import { runGroup } from './play.ts';
 
-const tendermint = playedEngines.find(({ name }) => name === 'tendermint')!;
+const tendermint = simulatedEngines.find(({ name }) => name === 'tendermint')!;
 
 test('groups agree though one member lies, and the same seed plays the same world', { tags: 'rest' }, () => {
   let lies = 0;
   const hashes = ['0', '1', '2', '3', '0'].map(seed => {
-    const { violation, counts, hash } = playGroup(
-      drawGroup(seed, 1),
+    const { violation, counts, hash } = runGroup(
+      pickGroupPlan(seed, 1),
       line => (lies += Number(line.includes('is caught'))),
       tendermint,
     );
@@ -32,6 +32,6 @@ test.each(['500551', '500553', '500406', '500738', '500410', '500182'])(
   'seed %s goes on after healing',
   { tags: 'slow' },
   seed => {
-    expect(playGroup(drawGroup(seed, 10), undefined, tendermint).violation?.message).toBeUndefined();
+    expect(runGroup(pickGroupPlan(seed, 10), undefined, tendermint).violation?.message).toBeUndefined();
   },
 );

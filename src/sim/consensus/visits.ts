@@ -9,7 +9,7 @@ import { emptyConfiguration, membersOf } from '../../consensus/raft/configuratio
 import { attendanceStepMinutes, attendedOnceMore, noAttendance } from '../../consensus/voters/attendance.ts';
 import { raftGroupTuningDefault } from '../../replica/raft-group/config.ts';
 import { must } from '../checker.ts';
-import { calmPlan, minuteMs, playCalm, type CalmPlay } from './calm.ts';
+import { calmPlan, minuteMs, runCalm, type CalmRun } from './calm.ts';
 import { Governor } from './governor.ts';
 import { visitsOf, type Habit, type Visit } from './habits.ts';
 import type { GroupOutcome } from './play.ts';
@@ -41,7 +41,7 @@ interface Person {
   attendance: typeof noAttendance;
 }
 
-class Visits implements CalmPlay {
+class Visits implements CalmRun {
   readonly world: RaftWorld;
   readonly counts: VisitCounts = { visits: 0, answeredSoon: 0, answered: 0 };
   readonly #habit: Habit;
@@ -196,11 +196,11 @@ class Visits implements CalmPlay {
   }
 }
 
-export function playVisits(
+export function runVisits(
   seed: string,
   habit: Habit,
   minutes: number,
   trace?: (line: string) => void,
 ): GroupOutcome {
-  return playCalm(seed, minutes, () => new Visits(seed, habit, minutes, trace));
+  return runCalm(seed, minutes, () => new Visits(seed, habit, minutes, trace));
 }

@@ -134,7 +134,7 @@ export abstract class GroupWorld<
     must(false, 'nothing is signed where nobody lies', () => `by ${device.member}`);
   }
   /** The devices that receive this member's messages: a Byzantine member may run on two. */
-  protected placesOf(to: MemberId, _from: number): readonly (D | undefined)[] {
+  protected devicesOf(to: MemberId, _from: number): readonly (D | undefined)[] {
     return [this.devices[deviceOf(to)]];
   }
   protected lies(_member: MemberId): boolean {
@@ -323,7 +323,7 @@ export abstract class GroupWorld<
     this.cutUntilMs.length = 0;
   }
   protected send({ index, member }: D, to: MemberId, bytes: Uint8Array): void {
-    for (const target of this.placesOf(to, index))
+    for (const target of this.devicesOf(to, index))
       for (const delayMs of this.delaysMs(index, target?.index ?? deviceOf(to)))
         this.schedule(delayMs, () => this.#arrive(index, member, target, to, bytes));
   }

@@ -1,13 +1,13 @@
 /** Some seconds of what `npm run sim -- --scenario zab` runs for longer. */
 import { expect, test } from 'vitest';
-import { playedEngines } from './engines.ts';
-import { drawGroup } from './plan.ts';
-import { playGroup } from './play.ts';
+import { simulatedEngines } from './engines.ts';
+import { pickGroupPlan } from './plan.ts';
+import { runGroup } from './play.ts';
 
 test('five groups that Zab orders agree, whatever happens to them', { tags: 'slow' }, () => {
-  const zab = playedEngines.find(({ name }) => name === 'zab');
+  const zab = simulatedEngines.find(({ name }) => name === 'zab');
   for (let seed = 0; seed < 5; seed++) {
-    const { violation, counts } = playGroup(drawGroup(String(seed), 1), undefined, zab);
+    const { violation, counts } = runGroup(pickGroupPlan(String(seed), 1), undefined, zab);
     expect(violation?.message, `seed ${seed}`).toBeUndefined();
     expect(counts.commits).toBeGreaterThan(0);
   }
@@ -17,17 +17,17 @@ test(
   'who is run from a copy of another disk promises nothing in the name of its member',
   { tags: 'rest' },
   () => {
-    const zab = playedEngines.find(({ name }) => name === 'zab');
+    const zab = simulatedEngines.find(({ name }) => name === 'zab');
     let copied = 0;
     for (let seed = 0; seed < 5; seed++) {
-      const plan = drawGroup(`copies ${String(seed)}`, 1);
+      const plan = pickGroupPlan(`copies ${String(seed)}`, 1);
       const copies = [5000, 12_000, 19_000, 26_000].map((atMs, n) => {
         const [device, of] = [(seed + n) % plan.devices, (seed + n + 1) % plan.devices];
         return { atMs, type: 'copy-store', device, of } as const;
       });
       const faults = [...plan.faults, ...copies].sort((a, b) => a.atMs - b.atMs);
       const trace = (line: string) => (copied += Number(line.includes('has a copy of')));
-      const { violation } = playGroup({ ...plan, faults }, trace, zab);
+      const { violation } = runGroup({ ...plan, faults }, trace, zab);
       expect(violation?.message, `seed ${seed}`).toBeUndefined();
     }
     expect(copied).toBeGreaterThan(5);
@@ -38,8 +38,8 @@ test(
   'a leader that was killed before its disk had what it sent leaves its followers ahead of it',
   { tags: 'slow' },
   () => {
-    const zab = playedEngines.find(({ name }) => name === 'zab');
-    const { violation } = playGroup(drawGroup('500377', 10), undefined, zab);
+    const zab = simulatedEngines.find(({ name }) => name === 'zab');
+    const { violation } = runGroup(pickGroupPlan('500377', 10), undefined, zab);
     expect(violation?.message).toBeUndefined();
   },
 );

@@ -3,14 +3,14 @@ import { AssertionError } from '../../base/assert.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { sharedHashing } from '../shared-hashing.ts';
 import { CrowdViolation } from './ledger.ts';
-import { playCrowd } from './play.ts';
+import { runCrowd } from './play.ts';
 
 /** The first invariant that is broken, and by which seed; undefined when none is. */
 export function hunt(seeds: number): string | undefined {
   const crypto = sharedHashing(nobleCrypto);
   for (let seed = 1; seed <= seeds; seed++) {
     try {
-      playCrowd(seed, crypto);
+      runCrowd(seed, crypto);
     } catch (error) {
       // An assertion that fires has found it, too.
       if (error instanceof CrowdViolation) return `${error.invariant}, seed ${String(seed)}`;

@@ -26,13 +26,13 @@ const calmMs = 10_000;
  */
 const calmFramesMax = 500;
 
-export interface PlayedCrowd {
+export interface CrowdOutcome {
   readonly falseDeaths: number;
   readonly suspicions: number;
   readonly nowMs: number;
 }
 
-export function playCrowd(seed: number, crypto: Crypto): PlayedCrowd {
+export function runCrowd(seed: number, crypto: Crypto): CrowdOutcome {
   return new RandomCrowd(seed, crypto).play();
 }
 
@@ -62,7 +62,7 @@ class RandomCrowd {
     }
   }
 
-  play(): PlayedCrowd {
+  play(): CrowdOutcome {
     for (const node of this.#crowd.nodes) {
       this.#start(node);
       this.#crowd.run(this.#crowd.nowMs + this.#random.below(2000));

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { sharedHashing } from '../shared-hashing.ts';
 import { hunt } from './hunt.testing.ts';
-import { playCrowd } from './play.ts';
+import { runCrowd } from './play.ts';
 
 const crypto = sharedHashing(nobleCrypto);
 
@@ -20,6 +20,6 @@ test(
 );
 
 test('[MEM50] the same seed plays the same crowd', () => {
-  expect(playCrowd(7, crypto)).toEqual(playCrowd(7, crypto));
-  expect(playCrowd(7, crypto)).not.toEqual(playCrowd(8, crypto));
+  expect(runCrowd(7, crypto)).toEqual(runCrowd(7, crypto));
+  expect(runCrowd(7, crypto)).not.toEqual(runCrowd(8, crypto));
 });

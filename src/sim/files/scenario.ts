@@ -10,7 +10,7 @@ import { copiesWanted, dayMs } from '../../services/files/policy.ts';
 import type { FileId } from '../../storage/file-store.ts';
 import { isWhole } from '../../storage/whole-copy.ts';
 import { must, type Outcome } from '../checker.ts';
-import { drawPlan, type Plan } from '../generic/plan.ts';
+import { generatePlan, type Plan } from '../generic/plan.ts';
 import { fromSeeds, planned, type Scenario } from '../scenario.ts';
 import { FileWorld, type FileDevice, type FileSetup, type FileWatcher } from './world.ts';
 
@@ -249,7 +249,7 @@ export const filesScenario: Scenario = {
   },
   swarm: { seeds: 30, minutes: 2 },
   ...planned(
-    (seed, minutes) => drawPlan(seed, minutes, { devices: 3 + (Number(seed) % 4), faults }),
+    (seed, minutes) => generatePlan(seed, minutes, { devices: 3 + (Number(seed) % 4), faults }),
     runFiles,
   ),
 };

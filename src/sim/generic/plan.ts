@@ -1,6 +1,6 @@
 /** Everything that a seed decides about a generic world, as data. A `GroupPlan` is such a plan too. */
 import { SeededRandom } from '../../base/random.ts';
-import { drawFault, drawGroup, type GroupFault, type GroupPlan } from '../consensus/plan.ts';
+import { pickFault, pickGroupPlan, type GroupFault, type GroupPlan } from '../consensus/plan.ts';
 
 /** Of a consensus group's faults the world knows those in `FaultKind`, and ignores the others. */
 export type Fault = GroupFault | { readonly atMs: number; readonly type: 'die'; readonly device: number };
@@ -50,9 +50,9 @@ export interface PlanShape {
 const usualFaults = { crash: 8, sleep: 4, cut: 8, 'slow-disk': 2, 'set-wall': 1 };
 
 /** The last 30 s of `minutes` are left for healing. For bounded delay, set `loss` and `late` to 0. */
-export function drawPlan(seed: string, minutes: number, shape: PlanShape): Plan {
+export function generatePlan(seed: string, minutes: number, shape: PlanShape): Plan {
   const { devices, faults: weights = usualFaults, deathsMax = 1 } = shape;
-  const { latencyMs, loss, duplicates, late, diskMs, thinkMs, safetyMs } = drawGroup(seed, minutes);
+  const { latencyMs, loss, duplicates, late, diskMs, thinkMs, safetyMs } = pickGroupPlan(seed, minutes);
   const random = new SeededRandom(`plan ${seed}`);
   const pick = (of: readonly number[]): number => of[random.below(of.length)] ?? 0;
   const rates = Array.from({ length: devices }, () => 1 + (random.below(9) - 4) / 1000);
@@ -65,7 +65,7 @@ export function drawPlan(seed: string, minutes: number, shape: PlanShape): Plan 
   for (let atMs = 1000 + random.below(everyMs); atMs < safetyMs; atMs += 1 + random.below(2 * everyMs)) {
     const type = kinds[random.below(Math.max(1, kinds.length))];
     if (type === undefined) break;
-    if (type !== 'die') faults.push(drawFault(random, [[type, 1]], atMs, devices));
+    if (type !== 'die') faults.push(pickFault(random, [[type, 1]], atMs, devices));
     else if (deaths++ < deathsMax) faults.push({ atMs, type, device: random.below(devices) });
   }
   return { seed, devices, latencyMs, loss, duplicates, late, diskMs, thinkMs, rates, safetyMs, faults };

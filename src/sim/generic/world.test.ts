@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { must } from '../checker.ts';
 import { epochMs } from '../device-clock.ts';
 import { planned } from '../scenario.ts';
-import { calmPlan, drawPlan, type Plan } from './plan.ts';
+import { calmPlan, generatePlan, type Plan } from './plan.ts';
 import type { CommonEffect, WorldEvent } from './protocol.ts';
 import { World } from './world.ts';
 
@@ -82,7 +82,7 @@ test('the wall clock jumps, and goes on while the monotonic clock stops in sleep
 
 test('shrinking leaves only the fault that breaks the invariant', () => {
   const scenario = planned(
-    (seed, minutes) => drawPlan(seed, minutes, { devices: 3, faults: { crash: 3, cut: 3, die: 1 } }),
+    (seed, minutes) => generatePlan(seed, minutes, { devices: 3, faults: { crash: 3, cut: 3, die: 1 } }),
     plan => {
       const { world } = begin(plan);
       return world.outcomeOf(() => {

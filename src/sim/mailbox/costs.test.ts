@@ -1,6 +1,6 @@
 /** Small cases of `bench -- mailbox`. All times are virtual. */
 import { expect, test } from 'vitest';
-import { idleHour, linkedMembers, openingAfterLocks, pastWriters, waitingMs } from './costs.ts';
+import { idleHour, linkedMembers, openingAfterRotations, pastWriters, waitingMs } from './costs.ts';
 
 test('[MAIL24] an idle tab does not pay for past writers', { tags: 'slow' }, async () => {
   expect((await idleHour(20)).bytes).toBeLessThan(30_000);
@@ -14,7 +14,7 @@ test(
   '[MAIL10] opening again checks a sample of the old locks, and sends none',
   { tags: 'rest' },
   async () => {
-    const { requests, bytes } = await openingAfterLocks(8);
+    const { requests, bytes } = await openingAfterRotations(8);
     expect(requests).toBeLessThanOrEqual(6);
     expect(bytes).toBeLessThan(2000);
   },

@@ -98,7 +98,7 @@ export const pastWriters = (writers: number) =>
   });
 
 /** The first ten seconds, a day later, while one member has missed all key rotations. */
-export const openingAfterLocks = (rotations: number) =>
+export const openingAfterRotations = (rotations: number) =>
   inSpace(async (world, ana, link) => {
     const { runtime } = await new Writer(world, 'Bo', link).visit();
     await world.sleep(5000);

@@ -11,7 +11,7 @@ import { nobleCrypto } from '../../base/crypto.ts';
 import { encodePack } from '../../sync/packs/pack.ts';
 import { must } from '../checker.ts';
 import { isSignedBy, signatureOf } from '../signer.ts';
-import { sealing } from '../year/encryption.ts';
+import { fakeEncryption } from '../year/encryption.ts';
 import type { VirtualWorld } from '../year/world.ts';
 import type { HostFaults } from './host.ts';
 
@@ -31,7 +31,7 @@ export async function forge(
   const owner = toHex(forgerKey);
   const ports: MailboxPorts = {
     ...portsOf(space, {
-      ...sealing,
+      ...fakeEncryption,
       verify: isSignedBy,
       request: request => host.request(request, forgerName),
       uploadKey: () => ({ owner, sign }),

@@ -7,7 +7,7 @@ import type { ProposerMode } from '../../consensus/caspaxos/proposer.ts';
 import { Registers } from '../../consensus/caspaxos/registers.ts';
 import { MemoryRegisters } from '../../consensus/caspaxos/storage.ts';
 import { must } from '../checker.ts';
-import { drawGroup } from '../consensus/plan.ts';
+import { pickGroupPlan } from '../consensus/plan.ts';
 import type { Plan } from '../generic/plan.ts';
 import { World } from '../generic/world.ts';
 import { fromSeeds, planned, type Scenario } from '../scenario.ts';
@@ -25,12 +25,12 @@ export const caspaxosScenario: Scenario = {
   invariant: 'histories are linearizable',
   needs: fromSeeds(0, 'messages', 'writes', 'operations'),
   swarm: { seeds: 20, minutes: 2 },
-  ...planned(drawGroup, (plan, trace) =>
-    playRegisters(plan, modes[Number(plan.seed) % modes.length] ?? 'leader', trace),
+  ...planned(pickGroupPlan, (plan, trace) =>
+    runRegisters(plan, modes[Number(plan.seed) % modes.length] ?? 'leader', trace),
   ),
 };
 
-export function playRegisters(plan: Plan, mode: ProposerMode, trace?: (line: string) => void) {
+export function runRegisters(plan: Plan, mode: ProposerMode, trace?: (line: string) => void) {
   const counts = { inDoubt: 0, unanswered: 0, unjudged: 0 };
   const chosen = new ChosenChecker(plan.devices);
   const world: RegisterWorld = new World<Registers, MemoryRegisters>(

@@ -230,7 +230,7 @@ function checkIdle(member: number, bytes: Uint8Array): void {
 }
 
 /** `forbidsLoss` is false only for `async`, which does not promise it. */
-export function playPrimaryBackup(
+export function runPrimaryBackup(
   plan: Plan,
   mode: Mode,
   forbidsLoss: boolean,

@@ -183,7 +183,7 @@ class QuorumRun {
   }
 }
 
-export function playQuorum(
+export function runQuorum(
   plan: Plan,
   setup: QuorumSetup,
   forbidsStale: boolean,

@@ -4,11 +4,11 @@
  */
 import type { Mode } from '../../toolkit/replication/primary-backup/view.ts';
 import { quorumPerRegion, quorumPresets, type Quorum } from '../../toolkit/replication/quorum/config.ts';
-import { drawPlan } from '../generic/plan.ts';
+import { generatePlan } from '../generic/plan.ts';
 import { fromSeeds, planned, type Scenario } from '../scenario.ts';
-import { nothingLost, playPrimaryBackup, replicasAgree } from './primary-backup.ts';
+import { nothingLost, runPrimaryBackup, replicasAgree } from './primary-backup.ts';
 import { membersUpTo, type QuorumSetup } from './protocols.ts';
-import { homesAgree, neverStale, playQuorum } from './quorum.ts';
+import { homesAgree, neverStale, runQuorum } from './quorum.ts';
 
 const swarm = { seeds: 8, minutes: 2 };
 const linearizable = 'histories are linearizable';
@@ -28,8 +28,8 @@ function group(name: string, mode: Mode, plays: string, invariant: string): Scen
     needs: { ...needs, ...fromSeeds(20, 'crashes', 'failovers', 'patches', 'inDoubt') },
     swarm,
     ...planned(
-      (seed, minutes) => drawPlan(seed, minutes, { devices: [4, 4, 5, 3][Number(seed) % 4] ?? 4 }),
-      (plan, trace) => playPrimaryBackup(plan, mode, invariant !== replicasAgree, trace),
+      (seed, minutes) => generatePlan(seed, minutes, { devices: [4, 4, 5, 3][Number(seed) % 4] ?? 4 }),
+      (plan, trace) => runPrimaryBackup(plan, mode, invariant !== replicasAgree, trace),
     ),
   };
 }
@@ -42,8 +42,8 @@ function quorum(name: string, setup: QuorumSetup, plays: string, invariant: stri
     needs: { ...needs, ...fromSeeds(20, 'crashes', 'siblings', 'hints', 'repairs') },
     swarm,
     ...planned(
-      (seed, minutes) => drawPlan(seed, minutes, { devices: setup.members.length }),
-      (plan, trace) => playQuorum(plan, setup, invariant === neverStale, trace),
+      (seed, minutes) => generatePlan(seed, minutes, { devices: setup.members.length }),
+      (plan, trace) => runQuorum(plan, setup, invariant === neverStale, trace),
     ),
   };
 }

@@ -11,7 +11,7 @@ import { must } from '../checker.ts';
 import type { Plan } from '../generic/plan.ts';
 import { fromSeeds, planned, type Scenario } from '../scenario.ts';
 import { storeWorld } from './process.ts';
-import { add, drawTripPlan, hasPlace, leaseMs, places, readAll, Trips } from './trips.ts';
+import { add, pickTripPlan, hasPlace, leaseMs, places, readAll, Trips } from './trips.ts';
 
 const invariant = 'all is done or all is undone';
 const boats = places(() => false);
@@ -100,5 +100,5 @@ export const choreographyScenario: Scenario = {
   invariant,
   needs: { ...fromSeeds(0, 'messages'), ...fromSeeds(5, 'completed', 'compensated', 'duplicates', 'faults') },
   swarm: { seeds: 12, minutes: 2 },
-  ...planned(drawTripPlan, runChoreography),
+  ...planned(pickTripPlan, runChoreography),
 };

@@ -22,7 +22,7 @@ import { must } from '../checker.ts';
 import type { Plan } from '../generic/plan.ts';
 import { fromSeeds, planned, type Scenario } from '../scenario.ts';
 import { storeWorld, type StoreDevice } from './process.ts';
-import { add, drawTripPlan, hasPlace, leaseMs, places, readAll, Trips } from './trips.ts';
+import { add, pickTripPlan, hasPlace, leaseMs, places, readAll, Trips } from './trips.ts';
 
 const invariant = 'all is done, all is undone, or the saga has visibly failed';
 const [home, boat, cabin] = [0, 1, 2];
@@ -170,7 +170,7 @@ export const sagaScenarios: readonly Scenario[] = [
     invariant,
     needs: { ...needs, ...fromSeeds(50, 'failed') },
     swarm: { seeds: 12, minutes: 2 },
-    ...planned(drawTripPlan, (plan, trace) => runTrips(plan, 'saga', trace)),
+    ...planned(pickTripPlan, (plan, trace) => runTrips(plan, 'saga', trace)),
   },
   {
     name: 'tcc',
@@ -178,6 +178,6 @@ export const sagaScenarios: readonly Scenario[] = [
     invariant,
     needs: { ...needs, ...fromSeeds(50, 'expired') },
     swarm: { seeds: 12, minutes: 2 },
-    ...planned(drawTripPlan, (plan, trace) => runTrips(plan, 'tcc', trace)),
+    ...planned(pickTripPlan, (plan, trace) => runTrips(plan, 'tcc', trace)),
   },
 ];

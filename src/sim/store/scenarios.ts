@@ -4,7 +4,7 @@
  */
 import type { Isolation } from '../../consensus/machine/client-transaction.ts';
 import { must } from '../checker.ts';
-import { drawPlan, type Plan } from '../generic/plan.ts';
+import { generatePlan, type Plan } from '../generic/plan.ts';
 import {
   checkTransactions,
   describeAnomaly,
@@ -47,7 +47,7 @@ function runStore(plan: Plan, isolation: Isolation & keyof typeof levels, trace?
 }
 
 const pickPlan = (seed: string, minutes: number): Plan =>
-  drawPlan(seed, minutes, { devices: Number(seed) % 3 === 0 ? 5 : 3 });
+  generatePlan(seed, minutes, { devices: Number(seed) % 3 === 0 ? 5 : 3 });
 const needs = {
   ...fromSeeds(0, 'messages', 'committed'),
   ...fromSeeds(5, 'conflicts', 'unavailable', 'inDoubt', 'roamingReads', 'locks', 'faults'),

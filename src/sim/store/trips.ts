@@ -6,14 +6,15 @@ import type { Value } from '../../crdt/value.ts';
 import type { Resource } from '../../replica/store/participant.ts';
 import { StoreTransaction } from '../../replica/store/transaction.ts';
 import { must } from '../checker.ts';
-import { drawPlan, type Plan } from '../generic/plan.ts';
+import { generatePlan, type Plan } from '../generic/plan.ts';
 import type { StoreDevice, StoreWorld } from './process.ts';
 
 export const leaseMs = 2000;
 const callTimeoutMs = 3000;
 const settledWithinMs = 600_000;
 
-export const drawTripPlan = (seed: string, minutes: number): Plan => drawPlan(seed, minutes, { devices: 3 });
+export const pickTripPlan = (seed: string, minutes: number): Plan =>
+  generatePlan(seed, minutes, { devices: 3 });
 
 export const add = (tx: StoreTransaction, key: string, amount: number): void =>
   tx.put(key, Number(tx.get(key) ?? 0) + amount);

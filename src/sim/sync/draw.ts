@@ -38,7 +38,7 @@ const clonesOneIn = 30;
 /** Kinds of faults, with their relative frequencies. */
 export type Mix = Map<Exclude<HarmType, 'clone' | 'restore'>, number>;
 
-export interface DrawOptions {
+export interface PlanOptions {
   readonly minutes: number;
 }
 
@@ -54,7 +54,7 @@ const spells = [4, 20] as const;
 const faultsMax = 200;
 
 /** The default plan; scenarios change parts of it. */
-export function drawPlan(seed: string, { minutes }: DrawOptions): Plan {
+export function pickPlan(seed: string, { minutes }: PlanOptions): Plan {
   const random = new SeededRandom(`plan ${seed}`);
   const nodes = pickNodes(random.split('nodes'), minutes);
   const safetyMs = Math.max(5000, Math.round(minutes * 60_000) - 70_000 * Math.min(1, minutes / 3));
@@ -69,7 +69,7 @@ export function drawPlan(seed: string, { minutes }: DrawOptions): Plan {
     pipelines: chance(random.split('pipelines'), 2),
     documents: 1 + random.split('documents').below(2),
     safetyMs,
-    faults: drawFaults(random.split('faults'), nodes, safetyMs),
+    faults: pickFaults(random.split('faults'), nodes, safetyMs),
     core: pickCore(random.split('core'), nodes.length),
   };
 }
@@ -89,14 +89,14 @@ function pickNodes(random: SeededRandom, minutes: number): NodePlan[] {
   const devices = 2 + random.below(4);
   const nodes = Array.from({ length: devices }, (_, device) => ({
     device,
-    workload: drawWorkload(random, minutes),
+    workload: pickWorkload(random, minutes),
   }));
   if (chance(random, 4))
-    nodes.push({ device: random.below(devices), workload: drawWorkload(random, minutes) });
+    nodes.push({ device: random.below(devices), workload: pickWorkload(random, minutes) });
   return nodes;
 }
 
-export function drawWorkload(random: SeededRandom, minutes: number): Workload {
+export function pickWorkload(random: SeededRandom, minutes: number): Workload {
   const mood = random.below(20);
   const editsPerS =
     mood < 8 ? between(random, 0.02, 0.3) : mood < 18 ? between(random, 0.3, 2) : between(random, 3, 10);
@@ -164,11 +164,11 @@ function shuffled(random: SeededRandom, count: number): number[] {
   return order;
 }
 
-export function drawFaults(random: SeededRandom, nodes: readonly NodePlan[], safetyMs: number): Fault[] {
+export function pickFaults(random: SeededRandom, nodes: readonly NodePlan[], safetyMs: number): Fault[] {
   const chosen = kinds.filter(kind => random.split(`has ${kind}`).below(2) === 0);
   const mix = new Map(chosen.map(kind => [kind, weights[kind] * between(random, 0.3, 1.7)]));
   const everyMs = Math.max(oneOf(random, [700, 2000, 6000, 15_000]), safetyMs / faultsMax);
-  const faults = drawFaultsOf(random, mix, nodes, safetyMs, everyMs);
+  const faults = pickFaultsOf(random, mix, nodes, safetyMs, everyMs);
   if (chance(random, clonesOneIn)) {
     const harm: Harm = { type: 'clone', device: random.below(devicesOf(nodes)) };
     faults.push({
@@ -182,7 +182,7 @@ export function drawFaults(random: SeededRandom, nodes: readonly NodePlan[], saf
 }
 
 /** Faults of the kinds of `mix`, one every `everyMs` on average. */
-export function drawFaultsOf(
+export function pickFaultsOf(
   random: SeededRandom,
   mix: ReadonlyMap<Exclude<HarmType, 'clone' | 'restore'>, number>,
   nodes: readonly NodePlan[],

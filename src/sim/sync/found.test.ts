@@ -4,7 +4,7 @@
  */
 import { expect, test } from 'vitest';
 import type { Fault, Plan } from './plan.ts';
-import { play } from './play.ts';
+import { runPlan } from './play.ts';
 
 const writer = { editsPerS: 3, burst: 1, place: 'caret', deletes: 0.3, lengthMax: 400, pastes: 0 } as const;
 
@@ -37,7 +37,7 @@ test(
       harm: { type: 'corrupt', device: 1, record: 3 + n, at: 70 + 11 * n, flip: 1 } as const,
     }));
     const crash: Fault = { atMs: 8000, forMs: 500, draw: 1, harm: { type: 'crash', node: 1 } };
-    const { violation, counts } = play(two([...rot, crash]));
+    const { violation, counts } = runPlan(two([...rot, crash]));
     expect(violation).toBeUndefined();
     expect(counts.faults).toBeGreaterThan(3);
     expect(counts.restarts).toBe(1);
@@ -56,7 +56,7 @@ test(
       deletes: 0.09912695651873946,
       lengthMax: 2000,
     };
-    const { violation, counts } = play({
+    const { violation, counts } = runPlan({
       seed: '6987',
       nodes: [resting, typing, resting, resting, resting].map((workload, device) => ({ device, workload })),
       strangers: [],
@@ -84,7 +84,7 @@ test(
     const crashes = Array.from({ length: 12 }, (_, n): Fault => {
       return { atMs: 5500 + 700 * n, forMs: 1, draw: n, harm: { type: 'crash', node: 0 } };
     });
-    const { violation, counts } = play(two([slow, ...crashes]));
+    const { violation, counts } = runPlan(two([slow, ...crashes]));
     expect(violation).toBeUndefined();
     expect(counts.crashes).toBeGreaterThan(8);
   },
@@ -95,7 +95,7 @@ test(
   { tags: 'rest' },
   () => {
     const bytes = (...strangers: Plan['strangers']) =>
-      play({ ...two([]), seed: 'replayed', strangers, safetyMs: 60_000 }).counts.wireBytes;
+      runPlan({ ...two([]), seed: 'replayed', strangers, safetyMs: 60_000 }).counts.wireBytes;
     expect(bytes('replayer', 'replayer')).toBeLessThan(3 * bytes('replayer'));
   },
 );
@@ -116,7 +116,7 @@ test(
     };
     const plan = two([away, ...rot]);
     const nodes = [0, 1, 2].map(device => ({ device, workload: writer }));
-    const { violation, counts } = play({ ...plan, nodes, core: [0, 1] });
+    const { violation, counts } = runPlan({ ...plan, nodes, core: [0, 1] });
     expect(violation).toBeUndefined();
     expect(counts.faults).toBeGreaterThan(3);
   },

@@ -71,7 +71,7 @@ function inflict(world: World, harm: Harm, random: SeededRandom): Undo {
 /** Whether some other disk holds what was confirmed to the author as stored. */
 function isElsewhere(world: World, device: Device, key: BatchKey): boolean {
   const entry = world.ledger.entry(key.replicaId, key.sequence);
-  return entry?.promised !== true || isHeldElsewhere(world, device, key);
+  return entry?.confirmed !== true || isHeldElsewhere(world, device, key);
 }
 
 function isHeldElsewhere(world: World, device: Device, { replicaId, sequence, batchId }: BatchKey): boolean {

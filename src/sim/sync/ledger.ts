@@ -17,7 +17,7 @@ export interface Entry {
   /** Devices whose disk holds it: one bit each. */
   holders: bigint;
   /** The disk has confirmed it to its author: it must never be lost. */
-  promised: boolean;
+  confirmed: boolean;
   /** Somebody was sent it. */
   sent: boolean;
   /** Devices whose disk held it at some time. */
@@ -29,7 +29,7 @@ export interface Log {
   readonly replicaId: ReplicaId;
   readonly entries: Entry[];
   /** How many batches the disk has confirmed to the author. */
-  promised: number;
+  confirmed: number;
   /** The device that writes it and can be expected to know it after a restart. */
   device: number | undefined;
 }
@@ -40,7 +40,7 @@ export class Ledger {
    * Batches that the disk has confirmed to their author, including branches of forks. None may be lost,
    * except by faults that destroy disks.
    */
-  readonly promisedIds = new Set<BatchId>();
+  readonly confirmedIds = new Set<BatchId>();
   readonly #byId = new Map<ReplicaId, Log>();
   /** By the first six bytes of the replica id, as they appear in messages. */
   readonly #byBytes = new Map<number, Log>();
@@ -48,7 +48,7 @@ export class Ledger {
   log(replicaId: ReplicaId): Log {
     let log = this.#byId.get(replicaId);
     if (log === undefined) {
-      log = { index: this.logs.length, replicaId, entries: [], promised: 0, device: undefined };
+      log = { index: this.logs.length, replicaId, entries: [], confirmed: 0, device: undefined };
       this.logs.push(log);
       this.#byId.set(replicaId, log);
       this.#byBytes.set(parseInt(replicaId.slice(0, 12), 16), log);
@@ -75,7 +75,7 @@ export class Ledger {
       wallMs: 0,
       logical: 0,
       holders: 0n,
-      promised: false,
+      confirmed: false,
       sent: false,
       everHeld: 0n,
     };

@@ -1,6 +1,6 @@
 /** Tabs hand a batch to the disk before the one before it is answered. */
 import { expect, test } from 'vitest';
-import { play } from './play.ts';
+import { runPlan } from './play.ts';
 import { scenarioOf } from './scenarios.ts';
 import { Scene } from './scene.testing.ts';
 
@@ -64,7 +64,7 @@ test.each(
   { tags: 'slow' },
   (name, seed) => {
     const plan = scenarioOf(name)!.plan(seed, 0.5);
-    const { violation } = play({ ...plan, disk: { ...plan.disk, strictMs: 90 } }, { pipelines: true });
+    const { violation } = runPlan({ ...plan, disk: { ...plan.disk, strictMs: 90 } }, { pipelines: true });
     if (violation !== undefined) throw violation;
   },
 );

@@ -36,7 +36,7 @@ export interface Outcome {
   readonly hash: string;
 }
 
-export function play(plan: Plan, options: WorldOptions = {}): Outcome {
+export function runPlan(plan: Plan, options: WorldOptions = {}): Outcome {
   const world = new World(plan, syncCheckers, options);
   const violation = violationOf(() => {
     schedule(world, plan.faults);
@@ -196,7 +196,7 @@ function branchesAreMerged(world: World, core: readonly Node[]): void {
   if (core.length < world.nodes.length || world.plan.faults.some(({ harm }) => takesAway.includes(harm.type)))
     return;
   for (const process of processes)
-    for (const id of world.ledger.promisedIds)
+    for (const id of world.ledger.confirmedIds)
       must(
         process.replica.has(id),
         'nothing acknowledged is ever missing',
@@ -210,10 +210,10 @@ function nothingIsMissing(world: World, core: readonly Node[]): void {
     for (const log of world.ledger.logs) {
       const count = process.seen[log.index] ?? 0;
       must(
-        count >= log.promised,
+        count >= log.confirmed,
         'nothing acknowledged is ever missing',
         () =>
-          `${nameOf(process)} ends with ${String(count)} of ${String(log.promised)} kept batches of ${log.replicaId.slice(0, 8)}`,
+          `${nameOf(process)} ends with ${String(count)} of ${String(log.confirmed)} kept batches of ${log.replicaId.slice(0, 8)}`,
       );
     }
   }

@@ -208,7 +208,7 @@ export class ReplicaProcess implements Process {
   }
 
   #transport(event: TransportEvent): void {
-    this.#world.watch.heard(this, event);
+    this.#world.watch.received(this, event);
     if (event.type === 'drained') return;
     this.#driver.step(event);
     this.#world.handled(this);
@@ -274,7 +274,7 @@ export class ReplicaProcess implements Process {
       },
       isClear: linkId => session.isClear(linkId),
       commit: (commit, answer) => {
-        this.#world.watch.keeping(this, commit.transaction);
+        this.#world.watch.storing(this, commit.transaction);
         commits.add({ ...commit, answer });
       },
       storeRows: (transaction, answer) => {
@@ -360,7 +360,7 @@ export class ReplicaProcess implements Process {
       device.orphaned.delete(settle);
       if (device.epoch !== epoch || (!this.alive && device.random.below(2) === 0)) return;
       const result = disk.commit(transaction);
-      world.watch.kept(this, transaction, result);
+      world.watch.stored(this, transaction, result);
       if (!this.alive) return;
       this.node.whenAwake(() => {
         if (!this.alive) return;
@@ -426,7 +426,7 @@ export class ReplicaProcess implements Process {
       case 'status-changed':
         break;
       case 'group':
-        this.#world.watch.told(this, effect.told);
+        this.#world.watch.raftGroupEvent(this, effect.told);
         break;
     }
   }

@@ -1,6 +1,6 @@
 /** Each named scenario, for half a minute of virtual time: it holds, and its faults really happen. */
 import { describe, expect, test } from 'vitest';
-import { play } from './play.ts';
+import { runPlan } from './play.ts';
 import { scenarioOf, scenarios } from './scenarios.ts';
 
 const planOf = (name: string, seed: string, minutes = 0.5) => {
@@ -13,7 +13,7 @@ const LONG = new Set(['many-logs', 'busy', 'class']);
 
 for (const { name, invariant } of scenarios)
   test(`${name}: ${invariant}`, { tags: LONG.has(name) ? 'slow' : 'rest' }, () => {
-    const { violation, counts } = play(planOf(name, 'named'));
+    const { violation, counts } = runPlan(planOf(name, 'named'));
     if (violation !== undefined) throw violation;
     for (const count of [counts.edits, counts.messages, counts.merges, counts.commits])
       expect(count).toBeGreaterThan(0);
@@ -21,7 +21,7 @@ for (const { name, invariant } of scenarios)
 
 describe('faults happen', () => {
   test('processes crash and come back in crash-recovery', { tags: 'rest' }, () => {
-    const { counts } = play(planOf('crash-recovery', '1', 1));
+    const { counts } = runPlan(planOf('crash-recovery', '1', 1));
     expect(counts.crashes).toBeGreaterThan(5);
     expect(counts.restarts).toBeGreaterThan(5);
   });

@@ -5,7 +5,7 @@
  * across regions, 600 ms by satellite.
  */
 import { SeededRandom } from '../../base/random.ts';
-import { drawFaultsOf, drawPlan, type Mix } from './draw.ts';
+import { pickFaultsOf, pickPlan, type Mix } from './draw.ts';
 import type { Fault, NodePlan, Plan, Shape, StrangerKind, Workload } from './plan.ts';
 
 export interface Scenario {
@@ -69,7 +69,7 @@ function still(
       const generated =
         held.mix === undefined
           ? []
-          : drawFaultsOf(random.split('faults'), held.mix, nodes, safetyMs, held.everyMs ?? 4000);
+          : pickFaultsOf(random.split('faults'), held.mix, nodes, safetyMs, held.everyMs ?? 4000);
       const faults = [...generated, ...(held.faults?.(random.split('own faults'), safetyMs) ?? [])];
       return {
         seed,
@@ -104,7 +104,7 @@ export const scenarios: readonly Scenario[] = [
     name: 'sync',
     plays: 'everything, in a mix that each seed draws',
     invariant: converges,
-    plan: (seed, minutes) => drawPlan(seed, { minutes }),
+    plan: (seed, minutes) => pickPlan(seed, { minutes }),
   },
   {
     name: 'busy',
@@ -361,7 +361,7 @@ export const scenarios: readonly Scenario[] = [
  * clocks cannot see.
  */
 function antiEntropyPlan(seed: string, minutes: number): Plan {
-  const plan = drawPlan(seed, { minutes });
+  const plan = pickPlan(seed, { minutes });
   const random = new SeededRandom(`anti-entropy ${seed}`);
   const devices = Math.max(...plan.nodes.map(({ device }) => device)) + 1;
   const when = () => Math.round(plan.safetyMs * (0.1 + 0.8 * random.fraction()));
@@ -415,7 +415,7 @@ function busyPlan(seed: string, minutes: number): Plan {
     disk: { strictMs: 1, relaxedMs: 0.7, jitterMs: 12 },
     documents: 1,
     safetyMs,
-    faults: drawFaultsOf(random.split('faults'), mix, nodes, safetyMs, 700),
+    faults: pickFaultsOf(random.split('faults'), mix, nodes, safetyMs, 700),
     core: undefined,
   };
 }

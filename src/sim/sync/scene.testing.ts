@@ -7,7 +7,7 @@ import { assert } from '../../base/assert.ts';
 import type { BatchId, DocumentId, ReplicaId } from '../../base/ids.ts';
 import { covers, type ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import type { TextChange } from '../../crdt/text/messages.ts';
-import { isRaftGroupMessage } from '../../replica/joined-raft-group.ts';
+import { isRaftGroupMessage } from '../../replica/effects.ts';
 import type { Replica } from '../../replica/replica.ts';
 import { decodeBatch, type Batch } from '../../sync/batch.ts';
 import { isGossip } from '../../membership/codec.ts';

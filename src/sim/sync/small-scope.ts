@@ -16,7 +16,7 @@ import { BatchLog } from '../../sync/batch-log.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import type { Batch } from '../../sync/batch.ts';
 import { violationOf, must } from '../checker.ts';
-import { play } from './play.ts';
+import { runPlan } from './play.ts';
 import type { Plan } from './plan.ts';
 
 const space = '0'.repeat(32) as SpaceId;
@@ -186,10 +186,10 @@ function exhaustCrashes(power: boolean): Exhausted {
     core: undefined,
   };
   const scope = `${power ? 'power cut' : 'crash'} at each event of ${String(plan.safetyMs / 1000)} s`;
-  const { counts } = play(plan);
+  const { counts } = runPlan(plan);
   let played = 0;
   for (let at = 1; at < counts.events; at++) {
-    const { violation } = play(plan, { crashAtEvent: { at, power } });
+    const { violation } = runPlan(plan, { crashAtEvent: { at, power } });
     played++;
     if (violation !== undefined)
       return {

@@ -24,10 +24,10 @@ export class Watch<P = ReplicaProcess> {
       edited: having('edited'),
       shown: having('shown'),
       traced: having('traced'),
-      heard: having('heard'),
-      told: having('told'),
-      keeping: having('keeping'),
-      kept: having('kept'),
+      received: having('received'),
+      raftGroupEvent: having('raftGroupEvent'),
+      storing: having('storing'),
+      stored: having('stored'),
       confirmed: having('confirmed'),
     };
   }
@@ -56,17 +56,17 @@ export class Watch<P = ReplicaProcess> {
   traced(process: P, event: TraceEvent): void {
     for (const checker of this.#by.traced) checker.traced?.(process, event);
   }
-  heard(process: P, event: TransportEvent): void {
-    for (const checker of this.#by.heard) checker.heard?.(process, event);
+  received(process: P, event: TransportEvent): void {
+    for (const checker of this.#by.received) checker.received?.(process, event);
   }
-  told(process: P, event: RaftGroupEvent): void {
-    for (const checker of this.#by.told) checker.told?.(process, event);
+  raftGroupEvent(process: P, event: RaftGroupEvent): void {
+    for (const checker of this.#by.raftGroupEvent) checker.raftGroupEvent?.(process, event);
   }
-  keeping(process: P, transaction: StoreTransaction): void {
-    for (const checker of this.#by.keeping) checker.keeping?.(process, transaction);
+  storing(process: P, transaction: StoreTransaction): void {
+    for (const checker of this.#by.storing) checker.storing?.(process, transaction);
   }
-  kept(process: P, transaction: StoreTransaction, result: CommitResult): void {
-    for (const checker of this.#by.kept) checker.kept?.(process, transaction, result);
+  stored(process: P, transaction: StoreTransaction, result: CommitResult): void {
+    for (const checker of this.#by.stored) checker.stored?.(process, transaction, result);
   }
   confirmed(process: P, transaction: StoreTransaction): void {
     for (const checker of this.#by.confirmed) checker.confirmed?.(process, transaction);

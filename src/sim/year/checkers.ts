@@ -131,7 +131,7 @@ export class Checkers {
   }
 
   /** The founder is shown `listed` as everybody who can stay. */
-  unseenGuests(founder: Member, listed: readonly DeviceId[]): void {
+  unseenJoiners(founder: Member, listed: readonly DeviceId[]): void {
     if (!founder.promises.areGuestsKnown) return;
     for (const joiner of this.#uploadsTo(founder).members)
       must(

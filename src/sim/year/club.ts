@@ -281,7 +281,7 @@ export class Club {
           `${founder.name} and ${name}, apart, remove ${gone.map(one => one?.name ?? 'nobody').join(' and ')}`,
         );
         const link = founder.runtime.locks.link('read');
-        if (!(await this.#rights.lockApart(founder, member, gone))) return;
+        if (!(await this.#rights.rotateApart(founder, member, gone))) return;
         if (link !== undefined) this.#endedLinks.push(link);
         this.#handOver(choice % 2 === 0 ? founder : member);
         // Two concurrent access lists allow no link.
@@ -444,7 +444,7 @@ export class Club {
       return this.#candidatesWithHistory();
     });
     const listed = candidates.map(({ deviceId }) => deviceId);
-    this.#checkers.unseenGuests(founder, listed);
+    this.#checkers.unseenJoiners(founder, listed);
     const stay = listed.filter(deviceId => deviceId !== removed?.runtime.replica.deviceId);
     if (!(await locks.lock({ stay, name: founder.name })).ok) return;
     meanwhile?.();

@@ -20,7 +20,7 @@ import { isSignedBy, signatureOf } from '../signer.ts';
 import type { MemoryStore } from '../../storage/memory-store.ts';
 import { VirtualDisk } from './disk.ts';
 import { VirtualFileStore } from './file-store.ts';
-import { sealing } from './encryption.ts';
+import { fakeEncryption } from './encryption.ts';
 
 /** A device's connection to the mailbox host. */
 export interface Line {
@@ -171,7 +171,7 @@ export class VirtualDevice {
       commits: { coalesces: true, pipelines: true },
       network: {
         mesh,
-        canMeet: true,
+        canConnect: true,
         servers: {
           urls: ['ws://virtual/signal'],
           random: system.random,
@@ -204,7 +204,7 @@ export class VirtualDevice {
         traits: () => ({ isAlwaysOn: false, isInstalled: false, isMobile: false }),
       },
       load: {
-        locks: () =>
+        access: () =>
           Promise.resolve({
             ...locks,
             SpaceAccess,
@@ -222,7 +222,7 @@ export class VirtualDevice {
     const { world } = this;
     const { host, system } = world;
     return {
-      ...sealing,
+      ...fakeEncryption,
       verify: isSignedBy,
       cipher: (operation, key, bytes) =>
         operation === 'encrypt'

@@ -5,7 +5,7 @@ import { signatureBytes } from '../../sync/batch.ts';
 import { isSignedBy, signatureOf } from '../signer.ts';
 
 /** A simulated mailbox part is authenticated by the simulator's signature, and not encrypted. */
-export const sealing = {
+export const fakeEncryption = {
   encrypt: (key: Uint8Array, backup: Backup): Uint8Array => {
     const plain = encodeBackup(backup);
     return concatBytes(signatureOf(key, plain), plain);

@@ -102,7 +102,7 @@ export class Member extends VirtualDevice {
   async answerPairing(): Promise<void> {
     const { gate, group } = this.runtime.replica;
     for (;;) {
-      await this.persons.look(
+      await this.persons.refresh(
         group?.view().founderKey,
         gate?.access.writers,
         this.runtime.locks.storedPersons,

@@ -98,7 +98,7 @@ export class Rights {
   }
 
   /** `founder` makes `other` an admin. Each removes one of `gone` while offline, and then they connect. */
-  async lockApart(founder: Member, other: Member, gone: readonly (Member | undefined)[]): Promise<boolean> {
+  async rotateApart(founder: Member, other: Member, gone: readonly (Member | undefined)[]): Promise<boolean> {
     const both = [founder, other];
     if (!(await this.makeAdmin(founder, other))) return false;
     for (const { runtime } of both) runtime.setOnline(false);

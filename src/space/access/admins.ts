@@ -43,7 +43,7 @@ export interface AccessContext {
   readonly spaceId: SpaceId;
   readonly ciphers: Ciphers;
   readonly firstSecret: Uint8Array | undefined;
-  readonly line: () => AccessChain;
+  readonly chain: () => AccessChain;
 }
 
 /**
@@ -79,7 +79,7 @@ export class Admins {
    * until that changes.
    */
   get all(): ReadonlyMap<PublicKey, readonly Grant[]> {
-    const [chain, map] = [this.context.line(), this.catalogue.map(grantsMap)];
+    const [chain, map] = [this.context.chain(), this.catalogue.map(grantsMap)];
     const inputs = [chain, ...map.keys().map(key => map.get(key))];
     if (inputs.length === this.#inputs.length && inputs.every((one, at) => one === this.#inputs[at]))
       return this.#all;
@@ -95,7 +95,7 @@ export class Admins {
   get ever(): PublicKey[] {
     return [
       ...this.all.keys(),
-      ...this.context.line().flatMap(adminsIn),
+      ...this.context.chain().flatMap(adminsIn),
       ...this.#chains().map(({ signer }) => signer),
     ];
   }
@@ -106,7 +106,7 @@ export class Admins {
     issuer: Pick<Device, 'deviceKey' | 'sign'> = this.context.platform.device,
   ): Promise<boolean> {
     const { driver, spaceId } = this.context;
-    const [chain, under] = [this.all.get(toHex(issuer.deviceKey)), idsOf(inForce(this.context.line()))];
+    const [chain, under] = [this.all.get(toHex(issuer.deviceKey)), idsOf(inForce(this.context.chain()))];
     if (chain === undefined || chain.length >= grantsMax) return false;
     if (this.all.has(holder)) return true;
     const signature = await issuer.sign(grantMessage(spaceId, under, holder));
@@ -121,7 +121,7 @@ export class Admins {
   }
 
   #isAuthorized(chain: Chain): boolean {
-    const [{ ciphers, driver, firstSecret }, accessChain] = [this.context, this.context.line()];
+    const [{ ciphers, driver, firstSecret }, accessChain] = [this.context, this.context.chain()];
     if (chain.before.length > 0)
       return chain.before.every(id => idsOf(accessChain).includes(id)) && isByAdmin(chain, accessChain);
     if (accessChain.length > 0 || driver.replica.gate !== undefined || firstSecret === undefined)

@@ -22,7 +22,7 @@ export function earlierKeysOf(
   inForce: LockInForce | undefined,
   evidence: readonly Evidence[],
 ): EarlierKey[] {
-  const [{ driver, platform }, chain] = [context, context.line()];
+  const [{ driver, platform }, chain] = [context, context.chain()];
   const mayHaveRivals = chain.some(one => adminsIn(one).length > 1);
   if (inForce === undefined) return [];
   const isAnyMissing = inForce.devices.some(({ hasLock }) => !hasLock);

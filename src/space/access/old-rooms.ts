@@ -34,10 +34,10 @@ export interface OldRoomsContext {
   readonly enter: EnterOldRoom;
   readonly servers: Servers;
   /** The chain of access lists that the device follows. */
-  readonly line: () => AccessChain;
+  readonly chain: () => AccessChain;
   readonly acceptances: () => readonly Evidence[];
-  readonly isHeard: (id: BatchId) => boolean;
-  readonly heard: (records: readonly Uint8Array[]) => void;
+  readonly hasReceived: (id: BatchId) => boolean;
+  readonly receive: (records: readonly Uint8Array[]) => void;
   /** Sends a note in the device's own room. */
   readonly send: (to: string, text: string) => void;
 }
@@ -65,7 +65,7 @@ export class OldRooms {
    * valid, so that room is always served. `isAnyMissing`: a listed device has not received the list, and may
    * be in any room.
    */
-  sit(keyring: Keyring, keepsLink: boolean, isAnyMissing: boolean): void {
+  update(keyring: Keyring, keepsLink: boolean, isAnyMissing: boolean): void {
     const { rooms, invited } = keyring;
     const { clock, after } = this.#context.system;
     const recent = recentRooms(keyring, keepsLink, clock.wallMs());
@@ -75,7 +75,7 @@ export class OldRooms {
     this.#cancelVisit?.();
     if (older.length > 1)
       this.#cancelVisit = after((turn + 1) * visitMs - clock.monotonicMs(), () =>
-        this.sit(keyring, keepsLink, isAnyMissing),
+        this.update(keyring, keepsLink, isAnyMissing),
       );
     const secrets = [...recent, visited, invited].flatMap(room => room?.secret ?? []);
     for (const [secret, room] of this.#rooms) {
@@ -91,7 +91,7 @@ export class OldRooms {
     for (const room of this.#rooms.values()) for (const session of room.present) this.#greet(room, session);
   }
   #greet(room: OldRoom, session: string): void {
-    const greeting = this.#notes.get(room)?.greeting(session, this.#context.line());
+    const greeting = this.#notes.get(room)?.greeting(session, this.#context.chain());
     if (greeting !== undefined) room.send(session, textOf(greeting));
   }
 
@@ -102,7 +102,7 @@ export class OldRooms {
   }
 
   greetInOwnRoom(session: string): void {
-    this.#context.send(session, textOf(this.#ownNotes.greeting(session, this.#context.line())));
+    this.#context.send(session, textOf(this.#ownNotes.greeting(session, this.#context.chain())));
   }
 
   /** Passes on records that this device does not follow. */
@@ -115,7 +115,7 @@ export class OldRooms {
     const note = noteOf(text);
     if (note === undefined) return;
     const atMs = this.#context.system.clock.monotonicMs();
-    const isNew = !note.have.every(this.#context.isHeard);
+    const isNew = !note.have.every(this.#context.hasReceived);
     if (isNew && atMs - this.#announced.atMs > doubt.everyMs) this.#announced = { ids: note.have, atMs };
     for (const answer of this.#answers(this.#ownNotes, from, note)) this.#context.send(from, answer);
   }
@@ -123,12 +123,14 @@ export class OldRooms {
   /** Somebody in the device's own room has announced access lists, and they have not arrived yet. */
   get isInDoubt(): boolean {
     const { ids, atMs } = this.#announced;
-    return this.#context.system.clock.monotonicMs() - atMs < doubt.forMs && !ids.every(this.#context.isHeard);
+    return (
+      this.#context.system.clock.monotonicMs() - atMs < doubt.forMs && !ids.every(this.#context.hasReceived)
+    );
   }
 
   /** The access lists, for a pasted offer that was made under an earlier key. */
   async answerPasted(offer: string): Promise<string | undefined> {
-    const [note] = new Notes().answers('', { have: [], accessLists: [] }, this.#context.line());
+    const [note] = new Notes().answers('', { have: [], accessLists: [] }, this.#context.chain());
     for (const room of this.#rooms.values()) {
       const answer = note && (await room.answerPasted(offer, textOf(note)));
       if (answer !== undefined) return answer;
@@ -161,8 +163,8 @@ export class OldRooms {
   }
 
   #answers(notes: Notes, from: string, note: Note): string[] {
-    this.#context.heard(note.accessLists);
-    return notes.answers(from, note, this.#context.line(), this.#context.acceptances()).map(textOf);
+    this.#context.receive(note.accessLists);
+    return notes.answers(from, note, this.#context.chain(), this.#context.acceptances()).map(textOf);
   }
 }
 

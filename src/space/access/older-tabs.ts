@@ -3,7 +3,7 @@
  * leave. The last write before a first access list is a catalogue entry of an unknown kind, which they list
  * as made by a newer version. Another admin's access list does the same for versions without admins.
  */
-import { catalogueIdOf, lockNote, type SpaceId } from '../../base/ids.ts';
+import { catalogueIdOf, accessListNote, type SpaceId } from '../../base/ids.ts';
 import type { ReplicaDriver } from '../../replica/replica-driver.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import type { System } from '../runtime/platform.ts';
@@ -17,7 +17,7 @@ export async function notifyOlderTabs(
   system: System,
   driver: ReplicaDriver,
   spaceId: SpaceId,
-  note = lockNote,
+  note = accessListNote,
 ): Promise<void> {
   driver.transact(catalogueIdOf(nobleCrypto, spaceId), document => {
     const entry = document.map('documents').map(note);

@@ -75,7 +75,7 @@ export async function signAccessList(
   for (const { key } of codes.all().filter(({ device }) => staying.has(device))) staying.add(key.signingKey);
   const grants =
     merged === undefined && admins.ever.every(key => staying.has(key)) ? admins.all.get(signer) : undefined;
-  const chain = admins.context.line();
+  const chain = admins.context.chain();
   if (signedTerms !== undefined) statements.add(signedTerms);
   writeCuts(driver, spaceId, gone);
   if (grants === undefined) writeLineage(driver, spaceId, chain);

@@ -7,7 +7,7 @@ import { releasedPath } from '../../../e2e/released/unpack.ts';
 import { AlwaysOn } from '../../../headless/always-on.ts';
 import { exportTo, importFrom } from '../../../headless/backup.ts';
 import { createSignalingServer, type SignalingServer } from '../../../signaling-server/server.ts';
-import { catalogueIdOf, lockNote } from '../../base/ids.ts';
+import { catalogueIdOf, accessListNote } from '../../base/ids.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { invitationOf } from '../link.ts';
 import { openSpace, ReadOnly, type Space } from '../node.ts';
@@ -163,7 +163,7 @@ test(
       });
     const [old, fresh] = [await offline('Ana', link), await offline('Fresh', newLink)];
     const catalogue = old.replica.document(catalogueIdOf(nobleCrypto, old.runtime.keys.spaceId));
-    expect(catalogue.map('documents').map(lockNote).get('title')).toContain('Reload');
+    expect(catalogue.map('documents').map(accessListNote).get('title')).toContain('Reload');
     await exportTo(join(folder, 'new.peerloom'), old.runtime);
     for (const file of [join(folder, 'new.peerloom'), join(released, 'space.peerloom')])
       expect(await importFrom(file, fresh.runtime)).toMatchObject({ ok: true });

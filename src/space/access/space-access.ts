@@ -5,7 +5,7 @@
  */
 import { toBase64Url, toHex } from '../../base/bytes.ts';
 import { isReplaced, type Keyring } from '../../base/keyring.ts';
-import { drawLinkSeed, encodeLinkFragment } from '../../base/space-keys.ts';
+import { generateLinkSeed, encodeLinkFragment } from '../../base/space-keys.ts';
 import type { EarlierKey } from '../../services/mailbox/handover.ts';
 import type { ReplicaDriver, Shown } from '../../replica/replica-driver.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
@@ -127,10 +127,10 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
       system: host.platform,
       enter: host.enterOldRoom,
       servers: network.servers,
-      line: () => this.#next.line,
+      chain: () => this.#next.line,
       acceptances: () => this.#evidence,
-      isHeard: id => this.#received.has(id),
-      heard: records => this.receive(records),
+      hasReceived: id => this.#received.has(id),
+      receive: records => this.receive(records),
       send: (to, text) => network.mesh.sendNote(to, text),
     });
     const context = {
@@ -138,7 +138,7 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
       spaceId: held.spaceId,
       ciphers: using,
       firstSecret: held.secret,
-      line: () => this.#next.line,
+      chain: () => this.#next.line,
     };
     this.admins = new Admins(context);
     this.statements = new Statements(this.admins);
@@ -236,7 +236,7 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
   #ownSeed(): Uint8Array {
     const ownSeed =
       this.#keyring.ownSeed ??
-      toBase64Url(drawLinkSeed(() => this.#host.platform.randomBytes(accessKeyBytes)));
+      toBase64Url(generateLinkSeed(() => this.#host.platform.randomBytes(accessKeyBytes)));
     if (ownSeed !== this.#keyring.ownSeed) this.#change(keyring => ({ ownSeed, ...keyring }));
     const { driver } = this.#host;
     const { accessLists = [], links } = driver.replica.gate?.access ?? {};
@@ -505,7 +505,7 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
 
   #updateOldRooms(): void {
     const { keepsLink = false, devices = [] } = this.state.lock ?? {};
-    this.#rooms.sit(
+    this.#rooms.update(
       this.#keyring,
       keepsLink,
       devices.some(({ hasLock }) => !hasLock),

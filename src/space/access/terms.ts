@@ -86,7 +86,7 @@ export class KnownTerms {
   get storedPersons(): ReadonlySet<string> {
     const under = idsOf(this.#context.driver.replica.gate?.access.accessLists ?? []);
     return new Set(
-      upTo(this.#context.line(), under).flatMap(accessList => this.of(accessList)?.persons ?? []),
+      upTo(this.#context.chain(), under).flatMap(accessList => this.of(accessList)?.persons ?? []),
     );
   }
 

@@ -19,7 +19,7 @@ const bytesAtOnce = 128 * 1024;
 const verifyingBytesLow = 512 * 1024;
 
 /** The replica to fill, and `run`, which carries out its effects. */
-export interface Taking<Effects> {
+export interface IngestTarget<Effects> {
   readonly replica: {
     readonly clock: ReadonlyVectorClock;
     readonly durableClock: ReadonlyVectorClock;
@@ -38,7 +38,7 @@ export interface Taking<Effects> {
   readonly opened?: (backup: Backup) => void;
 }
 
-export type Taken =
+export type IngestResult =
   | { readonly ok: true; readonly added: number }
   /**
    * `incomplete`: some of it builds on batches that are neither in it nor here, or was refused. The rest was
@@ -54,8 +54,8 @@ export async function ingestBackup<Effects>(
   crypto: Crypto,
   keys: SpaceKeys,
   file: Uint8Array,
-  { replica, driver, run, patienceMs, opened: onOpened }: Taking<Effects>,
-): Promise<Taken> {
+  { replica, driver, run, patienceMs, opened: onOpened }: IngestTarget<Effects>,
+): Promise<IngestResult> {
   const bytes = decodeBackupWithAccess(file).backup;
   const older = replica.gate?.olderKeys().find(key => isEncryptedWith(crypto, key, bytes));
   const opened = await openBackup(crypto, older ?? keys.storage, bytes);
@@ -78,7 +78,7 @@ export async function ingestBackup<Effects>(
 
 /** Hands the replica batches as fast as it checks them. Resolves when it has been given the last. */
 export async function feedBatches<Effects>(
-  { replica, driver, run }: Pick<Taking<Effects>, 'replica' | 'driver' | 'run'>,
+  { replica, driver, run }: Pick<IngestTarget<Effects>, 'replica' | 'driver' | 'run'>,
   batches: readonly Uint8Array[],
 ): Promise<void> {
   // A log's batches wait apart while its certificate is being checked.

@@ -71,7 +71,7 @@ export class Conversion {
     const { log, merged } = this;
     const isOld = this.#isOld;
     if (digest !== undefined) {
-      for (const [name, { places, tail }] of digest.logs) log.resume(name, places, tail);
+      for (const [name, { logIndexes: places, tail }] of digest.logs) log.resume(name, places, tail);
       log.delivered.useStoredIndex(digest.storedIndex);
       this.stamps.observe(digest.stamp, wallMs);
     }

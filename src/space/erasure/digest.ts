@@ -23,7 +23,7 @@ import { apply, changesIn, joined, streamOf, type Change } from './operations.ts
  */
 export interface Digest {
   readonly storedIndex: StoredIndex;
-  readonly logs: ReadonlyMap<ReplicaId, { readonly places: Numbers; tail: LogTail }>;
+  readonly logs: ReadonlyMap<ReplicaId, { readonly logIndexes: Numbers; tail: LogTail }>;
   /** Those that were not refused. Each document's are in causal order. */
   readonly changes: readonly Change[];
   /** The batches that are no edits. */
@@ -56,7 +56,7 @@ export async function readDigest(
   if (boundaries === undefined) return undefined;
 
   const documents = replica.historyPort.newDocuments();
-  const logs = new Map<ReplicaId, { places: Numbers; tail: LogTail }>();
+  const logs = new Map<ReplicaId, { logIndexes: Numbers; tail: LogTail }>();
   const changes: Change[] = [];
   const records: Batch[] = [];
   const stamps = new HybridLogicalClock();
@@ -68,10 +68,10 @@ export async function readDigest(
     // Single keystrokes take much memory, so none are kept beyond one read.
     const unjoined = new Map<DocumentId, Change[]>();
     for (const { batch, logIndex } of some) {
-      const { places = new Numbers(), tail } = logs.get(batch.replicaId) ?? {};
-      places.push(logIndex);
+      const { logIndexes = new Numbers(), tail } = logs.get(batch.replicaId) ?? {};
+      logIndexes.push(logIndex);
       logs.set(batch.replicaId, {
-        places,
+        logIndexes,
         tail: { id: batch.id, nextCounter: (tail?.nextCounter ?? 0) + countersOf(batch) },
       });
       counts.set(batch.pack?.key, (counts.get(batch.pack?.key) ?? 0) + 1);

@@ -65,7 +65,7 @@ async function convertDisk(runtime: SpaceRuntime, generation: number, progress: 
 async function judge({ platform, replica, credentials }: SpaceRuntime, log: DiskLog, digest?: Digest) {
   // A gate that is behind lets old batches of the disk pass.
   const keyring = credentials.keyring && { ...credentials.keyring, generation: 0 };
-  const gate = (await platform.load.locks()).gateOf({ ...credentials, keyring }, platform.device.deviceKey);
+  const gate = (await platform.load.access()).gateOf({ ...credentials, keyring }, platform.device.deviceKey);
   gate?.receive(replica.gate?.records.map(({ batch }) => batch.bytes) ?? []);
   const { records = [], storedIndex } = digest ?? {};
   for (const record of records) gate?.note(record);
@@ -134,7 +134,7 @@ export function prepare({ documents: sessions, replica, spaceId }: SpaceRuntime,
       documents,
       transact: (id, edit) => sessions.valuesOf(id).transact(edit),
       clearText: id => {
-        const { length } = documents.said(id) ?? '';
+        const { length } = documents.contentsOf(id) ?? '';
         if (length > 0) sessions.textOf(id).write([{ from: 0, to: length, insert: '' }]);
       },
     },

@@ -13,7 +13,7 @@ export async function hasSecret({ runtime }: Space): Promise<boolean> {
     Buffer.from(bytes).includes(secret),
   );
 }
-export async function eraseAndMeet(network: TestNetwork, admin: Space, other: Space): Promise<void> {
+export async function eraseAndSync(network: TestNetwork, admin: Space, other: Space): Promise<void> {
   expect([await hasSecret(admin), await hasSecret(other)]).toEqual([true, true]);
   expect(await admin.locks.eraseHistory('Ana')).toEqual({ ok: true });
   network.heal();

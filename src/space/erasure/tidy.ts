@@ -115,7 +115,7 @@ export function tidyNote(editor: ValueEditor, id: DocumentId, tree: DocumentTree
   const copy = tree.get(node, 'note');
   const facts = editor.documents.document(id).map('notes').gSet(opKey(node));
   if (typeof copy !== 'string' || !facts.has(hashOf(copy))) return;
-  if (editor.documents.said(noteIdOf(id, node))?.includes(copy) === false)
+  if (editor.documents.contentsOf(noteIdOf(id, node))?.includes(copy) === false)
     editor.transact(id, () => void tree.set(node, 'note', ''));
 }
 
@@ -125,7 +125,7 @@ function tidyThreads(editor: Editor, id: DocumentId): void {
 
 /** A thread quotes its text, and what stood around it. */
 export function tidyThread(editor: ValueEditor, id: DocumentId, key: string): void {
-  const text = editor.documents.said(id) ?? '';
+  const text = editor.documents.contentsOf(id) ?? '';
   const isGone = (value: unknown): boolean => typeof value === 'string' && !text.includes(value);
   editor.transact(id, document => {
     const thread = document.map('comments').map(key);

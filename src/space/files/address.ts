@@ -1,6 +1,6 @@
 /** How pages and cards link to a file. A bare `peerloom:ID` names a document or a picture. */
 import type { FileId } from '../../storage/file-store.ts';
-import { escapeWords } from '../pages/escape.ts';
+import { escapeInline } from '../pages/escape.ts';
 
 export const fileAddressOf = (id: FileId): string => `peerloom:file/${id}`;
 
@@ -15,4 +15,4 @@ export const fileLinks = /\[((?:\\.|[^[\]\\\n]){0,400})\]\(peerloom:file\/([0-9a
 
 /** A Markdown link. A name may have characters that mean something there. */
 export const fileLinkOf = (name: string, id: FileId): string =>
-  `[${escapeWords(name)}](${fileAddressOf(id)})`;
+  `[${escapeInline(name)}](${fileAddressOf(id)})`;

@@ -45,7 +45,7 @@ async function ingest(context: Context, bytes: Uint8Array, from: ReplicaId): Pro
   const { platform, driver } = context.runtime;
   await context.state.loadIndex();
   // Unpacking must not run ahead of the disk: memory would fill, and the page would get no turn.
-  await within(platform, diskWithinMs, driver, () => writeQueue.unkeptCount <= packBatchesMax);
+  await within(platform, diskWithinMs, driver, () => writeQueue.unstoredCount <= packBatchesMax);
   context.state.trimMemory();
   const decoded = decodePack(crypto, bytes);
   if (!decoded.ok) return decoded.reason;

@@ -1,6 +1,6 @@
 /** Reads a long log again, slowly, and asks peers for what the disk has lost (PACK7). */
 import type { ReplicaId } from '../../base/ids.ts';
-import { clockToldMax } from '../../base/limits.ts';
+import { clockSentMax } from '../../base/limits.ts';
 import { scrubEveryMs, scrubRestMs } from '../../replica/disk/scrubber.ts';
 import { encodeSyncMessage } from '../../sync/messages.ts';
 import { span } from '../../sync/numbers.ts';
@@ -60,7 +60,7 @@ export class Scrubber {
     const from = new Map<ReplicaId, number>();
     for (const logIndex of log.lost) {
       const name = port.log.nameAt(logIndex);
-      if (from.size < clockToldMax)
+      if (from.size < clockSentMax)
         from.set(name, Math.min(port.log.at(logIndex).sequence, from.get(name) ?? Infinity));
     }
     const links = port.links();

@@ -127,7 +127,7 @@ export class KeyExchange {
 
   async receive({ id, label }: Announcement): Promise<void> {
     if (this.opened !== undefined && label !== undefined)
-      await this.#run(this.opened.exchange.hearLabel(id, label));
+      await this.#run(this.opened.exchange.receiveLabel(id, label));
   }
   isNews(partId: string): boolean {
     return this.opened?.exchange.isNews(partId) !== false;

@@ -32,7 +32,7 @@ export function portsOf(
     spaceId,
     deviceKey: device.deviceKey,
     signAsDevice: device.sign,
-    take: async batches => {
+    ingest: async batches => {
       const watched = {
         subscribe: (notify: () => void) => driver.subscribe(notify),
         get isClosed() {

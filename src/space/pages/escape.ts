@@ -3,4 +3,4 @@
 const signs = /[\\`*~[\]<|]|(?<![\p{L}\p{N}])_|_(?![\p{L}\p{N}])|&(?=#?\w+;)/gu;
 
 /** For text inside a line, a link or a cell. */
-export const escapeWords = (text: string): string => text.replace(signs, '\\$&');
+export const escapeInline = (text: string): string => text.replace(signs, '\\$&');

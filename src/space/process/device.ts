@@ -72,14 +72,14 @@ async function deviceOf(text: string, file: string): Promise<WebDeviceKeys> {
     const signingKey = await crypto.subtle.importKey('pkcs8', bytesOf(signing.private), algorithm, false, [
       'sign',
     ]);
-    const unsealingKey = await crypto.subtle.importKey('pkcs8', bytesOf(sealing.private), 'X25519', false, [
+    const decryptionKey = await crypto.subtle.importKey('pkcs8', bytesOf(sealing.private), 'X25519', false, [
       'deriveBits',
     ]);
     return {
       deviceKey: bytesOf(signing.public),
       sealingKey: bytesOf(sealing.public),
       signingKey,
-      unsealingKey,
+      decryptionKey,
     };
   } catch (cause) {
     throw new DeviceUnreadable(`${file} holds no device`, { cause });

@@ -79,7 +79,7 @@ diskFaultSuite('a mailbox', 'drops', async folder => {
 diskFaultSuite('a vault', 'drops', async folder => {
   const store = new VaultFolder(folder);
   const state: VaultState = { version: 1, link: hashOf(0), first: hashOf(1) };
-  if ((await store.readState()) === undefined) await store.keepState(state);
+  if ((await store.readState()) === undefined) await store.storeState(state);
   await store.scan();
   return {
     write: n => store.write({ name: hashOf(n), isWhole: true, bytes: 200 }, 0, bytesOf(n)),

@@ -106,7 +106,7 @@ export async function openFolder(
 }
 
 const adaptersIn = (dataDir: string): LazyAdapters => ({
-  locks: () => Promise.resolve(locks),
+  access: () => Promise.resolve(locks),
   mailbox: spaceId => Promise.resolve(webMailbox(mailboxNotesIn(dataDir, spaceId), nodeFetch)),
   files: spaceId =>
     Promise.resolve({

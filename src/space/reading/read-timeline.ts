@@ -29,7 +29,7 @@ export async function catchUp(reader: LogReader, timeline: TextTimeline): Promis
     const from = timeline.read;
     const to = delivered.length;
     for await (const some of reader.stream(from, to, documentId))
-      for (const { batch, logIndex } of some) timeline.take(batch, logIndex);
+      for (const { batch, logIndex } of some) timeline.ingest(batch, logIndex);
     if (history?.hasLost(from, to) === true) throw new UnreadableLog('a part of the history is damaged');
     timeline.skipTo(to);
 
@@ -61,7 +61,7 @@ export async function readVersion(
     from,
   );
   for await (const some of reader.stream(0, from, documentId))
-    for (const { batch, logIndex } of some) earlier.take(batch, logIndex);
+    for (const { batch, logIndex } of some) earlier.ingest(batch, logIndex);
   if (reader.replica.history?.hasLost(0, from) === true)
     throw new UnreadableLog('a part of the history is damaged');
   return new Map([...earlier.versionAt(Infinity), ...later]);

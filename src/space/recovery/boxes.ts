@@ -20,7 +20,7 @@ import { failureOf } from '../../services/mailbox/parts.ts';
 import type { Reply, Later, MailboxFailure } from '../../services/mailbox/ports.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import type { Ciphers } from '../../sync/access/key-rotation.ts';
-import { type RecoveryKey, placeOf } from './code.ts';
+import { type RecoveryKey, mailboxSecretOf } from './code.ts';
 import { type BoxCipher, encryptBox } from './encrypted-box.ts';
 
 export type Send = (request: Request) => Later<Reply>;
@@ -82,7 +82,7 @@ export async function readBoxes(
   }
 }
 
-const indexSecretOf = (key: RecoveryKey): Uint8Array => fromHex(placeOf(key, 'index'));
+const indexSecretOf = (key: RecoveryKey): Uint8Array => fromHex(mailboxSecretOf(key, 'index'));
 
 /** The index of a code of version 2 lists its spaces. Members can repeat an entry, but cannot sign one (MAIL23). */
 export const indexTokenOf = ({ crypto, curves }: Ciphers, key: RecoveryKey): Uint8Array =>

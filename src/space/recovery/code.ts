@@ -50,7 +50,7 @@ export const codeIdOf = ({ signingKey, sealingKey }: RecoveryKey): string =>
 export const fingerprintOf = (key: RecoveryKey): string => inGroups(codeIdOf(key).slice(0, 16), ' ');
 
 /** Version 2: the secret of the room, of the index, or of one space's pointer mailbox. */
-export const placeOf = ({ place }: RecoveryKey, use: 'room' | 'index' | SpaceId): string =>
+export const mailboxSecretOf = ({ place }: RecoveryKey, use: 'room' | 'index' | SpaceId): string =>
   toHex(nobleCrypto.hashParts('peerloom/recovery-place', [fromHex(place), utf8(use)]));
 
 /** `address`: of the app, without its scheme. */

@@ -21,7 +21,14 @@ import type { RemovalContext } from '../access/removal.ts';
 import { type SignedStatement, parseStatement } from '../access/statements.ts';
 import { type Anchor, type OwnCode, isChained, readAnchor, signMine } from './anchor.ts';
 import { listingOf } from './boxes.ts';
-import { isKey, isRecoveryKey, type RecoveryCode, type RecoveryKey, codeIdOf, placeOf } from './code.ts';
+import {
+  isKey,
+  isRecoveryKey,
+  type RecoveryCode,
+  type RecoveryKey,
+  codeIdOf,
+  mailboxSecretOf,
+} from './code.ts';
 import { proofOf, spaceNameOf } from './pointer.ts';
 import { writeSamePerson, fieldsOf } from './same-person.ts';
 import { encryptBox, type BoxCipher } from './encrypted-box.ts';
@@ -91,7 +98,7 @@ export class Codes {
     const statements = this.#access.statements.find({ type: 'anchor' });
     const { gate, clock } = this.#context.driver.replica;
     // A new log may be the founder's.
-    const inputs = [statements, gate?.access, this.#context.line(), clock.size];
+    const inputs = [statements, gate?.access, this.#context.chain(), clock.size];
     if (inputs.some((input, at) => input !== this.#ranked.inputs[at]))
       this.#ranked = { inputs, registrations: this.#rank(statements) };
     return this.#ranked.registrations;
@@ -116,7 +123,7 @@ export class Codes {
 
   /** What this device would sign in an anchor. */
   get #anchorFields(): Pick<Anchor, 'root' | 'founder' | 'depth'> {
-    const first = this.#context.driver.replica.gate && this.#context.line()[0];
+    const first = this.#context.driver.replica.gate && this.#context.chain()[0];
     return {
       root: first ? rootOf(first) : '',
       founder: this.#access.state.founder ?? '',
@@ -222,7 +229,7 @@ export class Codes {
     const { driver, platform, spaceId } = this.#context;
     const { admins, statements } = this.#access;
     const { signingKey, sealingKey, chain } = code;
-    const key = { signingKey, sealingKey, place: chain ? placeOf(code, spaceId) : code.place };
+    const key = { signingKey, sealingKey, place: chain ? mailboxSecretOf(code, spaceId) : code.place };
     const signature = await platform.device.sign(this.#statementOf(key, this.#device).message);
     const others = this.#anchored().filter(one => one.key.signingKey === signingKey);
     if (chain && !others.some(({ device }) => device === this.#device)) {
@@ -234,7 +241,7 @@ export class Codes {
           key,
           chain,
           same,
-          room: placeOf(code, 'room'),
+          room: mailboxSecretOf(code, 'room'),
           listing,
           ...this.#anchorFields,
         }),
@@ -361,7 +368,7 @@ export class Codes {
     if (link === undefined) return undefined;
     const accessList = this.#context.driver.replica.gate?.access.accessLists[0];
     const proof = accessList
-      ? proofOf(this.#context.line(), accessList).map(({ batch }) => toBase64Url(batch.bytes))
+      ? proofOf(this.#context.chain(), accessList).map(({ batch }) => toBase64Url(batch.bytes))
       : [];
     const pointer = {
       link: link.slice(link.indexOf('#') + 1),

@@ -11,7 +11,7 @@ import type { System } from '../runtime/platform.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { until } from '../until.ts';
 import { type Send, indexTokenOf, readBoxes, tokenOf } from './boxes.ts';
-import { type RecoveryCode, placeOf } from './code.ts';
+import { type RecoveryCode, mailboxSecretOf } from './code.ts';
 import type { Registration } from './codes.ts';
 import { pointerWanted } from './pointer-hosts.ts';
 import { type Pointer, openPointer } from './pointer.ts';
@@ -30,7 +30,7 @@ export interface Rendezvous
 export async function rendezvousOf({ platform, locks, spaceId }: SpaceRuntime): Promise<Rendezvous> {
   const [{ ciphers }, { enterOldRoom }, adapter] = await Promise.all([
     locks.load(),
-    platform.load.locks(),
+    platform.load.access(),
     platform.load.mailbox(spaceId),
   ]);
   return {
@@ -67,7 +67,8 @@ export async function findSpaces(
     const send: Send = request => tools.request(server, request, signal);
     const list = async (box: Uint8Array): Promise<void> => {
       const { spaceId } = await openBox(tools, code, box);
-      if (typeof spaceId === 'string' && isId(spaceId)) mailboxSecrets.add(placeOf(key, spaceId as SpaceId));
+      if (typeof spaceId === 'string' && isId(spaceId))
+        mailboxSecrets.add(mailboxSecretOf(key, spaceId as SpaceId));
     };
     const ingest = async (box: Uint8Array): Promise<void> => {
       const pointer = await openPointer(tools, code, box);
@@ -104,7 +105,7 @@ export async function findSpaces(
     found([pointer], state);
   };
   const received = new Set<string>();
-  const secret = fromHex(version === 1 ? key.place : placeOf(key, 'room'));
+  const secret = fromHex(version === 1 ? key.place : mailboxSecretOf(key, 'room'));
   const room: ReturnType<EnterOldRoom> = tools.enterOldRoom(
     spaceKeysOf(tools.crypto, secret),
     tools.servers,

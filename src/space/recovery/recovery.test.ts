@@ -79,7 +79,7 @@ test.each(['no grant', 'a made-up grant', 'the rights of a removed admin'])(
         stay: [],
         storageKeys: [],
         grants,
-        line: (await locks.load()).admins.context.line(),
+        line: (await locks.load()).admins.context.chain(),
       };
       driver.record(newAccessList(ciphers, request, world.system.randomBytes(48)));
       await world.sleep(100);

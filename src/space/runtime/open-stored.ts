@@ -55,8 +55,8 @@ async function openAsItIs(
   options: RuntimeOptions,
 ): Promise<OpenedReplica> {
   const { credentials, stored, incarnationMin } = initial;
-  const chunk = credentials.keyring && (await platform.load.locks());
-  const uncleanStop = isTailInDoubt(initial) && platform.network.canMeet;
+  const chunk = credentials.keyring && (await platform.load.access());
+  const uncleanStop = isTailInDoubt(initial) && platform.network.canConnect;
   const config: Config = {
     ...configOf(platform, options, credentials, chunk),
     uncleanStop,

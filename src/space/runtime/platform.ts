@@ -119,7 +119,7 @@ export interface Room {
 export interface Network {
   readonly mesh: RenewableMesh;
   /** False if no peer can ever be reached. */
-  readonly canMeet: boolean;
+  readonly canConnect: boolean;
   readonly servers: Servers;
   /** Fixed if the platform joins the room before the space is open. Otherwise each `Room` gets its own. */
   readonly session?: LinkId;
@@ -155,7 +155,7 @@ export interface Host {
 /** Adapters that only some spaces need. In a page each is a chunk, which may fail to load. */
 export interface LazyAdapters {
   /** The access control code. */
-  readonly locks: () => Promise<AccessChunk>;
+  readonly access: () => Promise<AccessChunk>;
   readonly files: (spaceId: SpaceId) => Promise<FileEngine>;
   /** Without it, the history behind a shared checkpoint is verified in this thread. */
   readonly verifier?: (setup: VerifierSetup) => Promise<VerifierPort>;

@@ -55,7 +55,7 @@ export interface RuntimeOptions {
   /** There is no user to ask, so a link that the device was given is followed to any founder. */
   readonly trustsLinks?: boolean;
   /** Continues if an access list has arrived and the access control code does not load. */
-  readonly retriesLocks?: boolean;
+  readonly retriesAccess?: boolean;
 }
 
 /** Closing gives a disk that refuses this long to recover, which is two retries. */
@@ -256,7 +256,7 @@ export class SpaceRuntime {
     if (!(await until(driver, () => !replica.isRecovering))) return;
     const hadLostTail = replica.inspect(({ ownLog: own }) => own.recovery.takenBack.size > 0);
     if (hadLostTail) await until(driver, () => replica.status().whole || driver.failure !== undefined);
-    if (platform.network.canMeet) this.#isTailInDoubt = false;
+    if (platform.network.canConnect) this.#isTailInDoubt = false;
     if (this.state === 'recovering' && hadLostTail && replica.status().whole)
       this.reopen('own-log-elsewhere');
     if (this.state === 'recovering') this.#state = 'running';
@@ -362,7 +362,7 @@ export class SpaceRuntime {
       const keyring = await platform.disk.readKeyring();
       if (keyring === undefined && request.reason === 'key-changed')
         throw new TransientFailure('the device no longer has this space');
-      const chunk = keyring && (await platform.load.locks());
+      const chunk = keyring && (await platform.load.access());
       const open = await (how === 'resume'
         ? this.#history?.resumer(platform, read, journal)
         : openerOf(platform, read, this.#history, journal));

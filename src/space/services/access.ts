@@ -42,7 +42,7 @@ export class AccessService implements Locks, Service {
   }
 
   async load(): Promise<SpaceAccess> {
-    return this.loaded ?? this.#create(await this.#runtime.platform.load.locks());
+    return this.loaded ?? this.#create(await this.#runtime.platform.load.access());
   }
   #create({ SpaceAccess: SpaceAccessClass, Erasure, enterOldRoom, loadMover }: AccessChunk): SpaceAccess {
     if (this.loaded !== undefined) return this.loaded;
@@ -214,7 +214,7 @@ export class AccessService implements Locks, Service {
   }
   #failedToLoad(error: unknown, event: (access: SpaceAccess) => void): void {
     const runtime = this.#runtime;
-    if (this.#options.retriesLocks === true) this.#missed.push(event);
+    if (this.#options.retriesAccess === true) this.#missed.push(event);
     else {
       // The key may be an old one by now.
       runtime.platform.network.mesh.leave();

@@ -27,8 +27,8 @@ export class BookingService implements Service {
     group.confirmers.handlesSheets = true;
     this.#catalogue = runtime.documents.valuesOf(catalogueIdOf(nobleCrypto, runtime.spaceId));
     for (const source of [group, this.#catalogue]) source.subscribe(() => (this.#isChanged = true));
-    group.subscribe(() => this.submitter?.look());
-    runtime.documents.valuesOf(group.decisions.record.documentId).subscribe(() => this.submitter?.look());
+    group.subscribe(() => this.submitter?.schedule());
+    runtime.documents.valuesOf(group.decisions.record.documentId).subscribe(() => this.submitter?.schedule());
     runtime.use(this).attach();
   }
 
@@ -74,7 +74,7 @@ export class BookingService implements Service {
   }
   tick(): void {
     const isUnverified = this.#runtime.replica.history?.unverified !== undefined;
-    if (this.#wasUnverified && !isUnverified) this.submitter?.look();
+    if (this.#wasUnverified && !isUnverified) this.submitter?.schedule();
     this.#wasUnverified = isUnverified;
     const { group } = this.#runtime.replica;
     if (!this.#isChanged || group === undefined) return;

@@ -291,7 +291,7 @@ test(
         const label = await run(
           encryptLabel({ ...ports, signAsDevice: signer.device.sign }, keys, id, summary),
         );
-        await run(exchange.hearLabel(announced, label!));
+        await run(exchange.receiveLabel(announced, label!));
         return !exchange.isNews(announced);
       };
       expect(await counts(bo, bo)).toBe(true);

@@ -20,7 +20,7 @@ import { openTabPlatform, readSpace, type TabStorage } from './tab-platform.ts';
 import { webLocks } from './web-locks.ts';
 
 const load: LazyAdapters = {
-  locks: () => import('../web/space-access.ts'),
+  access: () => import('../web/space-access.ts'),
   files: async spaceId => (await import('./tab-files.ts')).tabFileEngine(spaceId),
   mailbox: async spaceId => (await import('./tab-mailbox.ts')).tabMailbox(spaceId),
 };
@@ -70,7 +70,7 @@ async function markShown({ driver, spaceId }: SpaceRuntime, profiles: ProfileSto
 }
 
 async function openStorage(invitation: SpaceLink | undefined): Promise<TabStorage> {
-  const locks = invitation?.locked && (await load.locks());
+  const locks = invitation?.locked && (await load.access());
   let tabClaim: TabClaim | undefined;
   try {
     const profiles = await ProfileStore.open();
@@ -80,9 +80,10 @@ async function openStorage(invitation: SpaceLink | undefined): Promise<TabStorag
     const spaceId = locked?.spaceId ?? spaceKeysOf(nobleCrypto, secret).spaceId;
     tabClaim = await claimTabIndex(webLocks, spaceId);
     if (tabClaim === undefined) throw new OpenFailure('busy');
-    if (locked && locks) await profiles.keepKeyring(spaceId, held => locks.keyringWith(held, secret, locked));
+    if (locked && locks)
+      await profiles.storeKeyring(spaceId, held => locks.keyringWith(held, secret, locked));
     const space = { spaceId, ...(locked === undefined && { secret }), openedMs: Date.now() };
-    const record = await profiles.keepSpace(invitation === undefined ? { ...space, founds: true } : space);
+    const record = await profiles.storeSpace(invitation === undefined ? { ...space, founds: true } : space);
     return { profiles, keys, device, record, tabClaim, stored: await readSpace(spaceId, 'resume') };
   } catch (cause) {
     tabClaim?.release();

@@ -64,7 +64,7 @@ export async function openTabPlatform(
       device: webDevice({
         ...device,
         signingKey: keys.signing.privateKey,
-        unsealingKey: keys.sealing.privateKey,
+        decryptionKey: keys.sealing.privateKey,
       }),
       verify: (signed, answer) => verifying.verify(signed, answer),
       disk: diskOf(storage, commitWorker),
@@ -119,7 +119,7 @@ function diskOf(
     },
     readKeyring: () => profiles.keyring(spaceId),
     updateKeyring: async change =>
-      (await profiles.keepKeyring(spaceId, held => change(held.keyring))).keyring,
+      (await profiles.storeKeyring(spaceId, held => change(held.keyring))).keyring,
     guardKey: (secret, replaced) => commitWorker.worksUnder(secret, replaced),
     markFounded: () => void profiles.founded(spaceId).catch(ignoreExpected),
     shared: {

@@ -80,7 +80,7 @@ export class Forwarding {
       sender.verifying.delete(sequence);
       if (!isValid || sequence <= sender.sequence) return;
       sender.sequence = sequence;
-      if (!sender.allowance.take()) return;
+      if (!sender.allowance.tryAcquire()) return;
       this.#host.sendToNeighbours(bytes, holders);
       this.#host.deliver(decoded.value);
     });

@@ -18,7 +18,7 @@ export class TokenBucket {
     this.#tokens = burst;
   }
 
-  take(): boolean {
+  tryAcquire(): boolean {
     const nowMs = performance.now();
     this.#tokens = Math.min(this.#burst, this.#tokens + ((nowMs - this.#filledMs) * this.#perSecond) / 1000);
     this.#filledMs = nowMs;

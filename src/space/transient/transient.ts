@@ -127,7 +127,7 @@ export class Transient {
     if (this.#isClosed || this.#host.driver.isClosed) throw new SpaceClosed();
     checkTopic(topic);
     const bytes = encodeWithinLimit({ type: 'message', topic, value }, 'a message');
-    if (!this.#allowance.take())
+    if (!this.#allowance.tryAcquire())
       throw new RangeError(
         `at most ${String(messagesPerSecond)} messages a second can be sent, and ${String(burst)} at once`,
       );
@@ -306,7 +306,7 @@ export class Transient {
     if (!decoded.ok) return;
     const packet = decoded.value;
     if (packet.type !== 'message') this.#statesCame(neighbour, packet);
-    else if (neighbour.allowance.take()) {
+    else if (neighbour.allowance.tryAcquire()) {
       neighbour.hasSentMessage = true;
       this.#messageCame(neighbour.id, packet);
     }

@@ -3,20 +3,20 @@
  * with its key can.
  */
 import type { ReplicaId } from '../../base/ids.ts';
-import type { Taken } from '../backup/ingest-backup.ts';
+import type { IngestResult } from '../backup/ingest-backup.ts';
 import type { ListedFile } from '../../services/vault/messages.ts';
 import { chainsOf } from '../../services/vault/plan.ts';
 import { nobody, type Network } from './room.ts';
 import { Visit, VisitFailed } from './visit.ts';
 
 /** Decrypts a file and hands its batches to the replica. */
-export type Take = (encrypted: Uint8Array<ArrayBuffer>) => Promise<Taken>;
+export type Ingest = (encrypted: Uint8Array<ArrayBuffer>) => Promise<IngestResult>;
 
 export interface Fetched {
   /** How many batches were new here. */
   readonly added: number;
   /** Why the newest chain was not ingested to its end. `empty`: the vault has none. */
-  readonly refused: Extract<Taken, { ok: false }>['reason'] | 'empty' | undefined;
+  readonly refused: Extract<IngestResult, { ok: false }>['reason'] | 'empty' | undefined;
   /** The age of the newest file that was ingested. */
   readonly ageMs: number | undefined;
 }
@@ -50,7 +50,11 @@ export async function asVisitor<T>(
  * Ingests the newest chain up to its first file that is refused, and only then an older one. A file that the
  * vault calls damaged is tried too: decryption decides.
  */
-export async function fetchFiles(visit: Visit, files: readonly ListedFile[], ingest: Take): Promise<Fetched> {
+export async function fetchFiles(
+  visit: Visit,
+  files: readonly ListedFile[],
+  ingest: Ingest,
+): Promise<Fetched> {
   const chains = chainsOf(files);
   let refused: Fetched['refused'] = chains.length === 0 ? 'empty' : undefined;
   let ageMs: number | undefined;

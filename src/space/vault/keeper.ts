@@ -24,7 +24,7 @@ import { keyBytes } from '../../services/vault/link.ts';
 import type { Listing } from '../../services/vault/messages.ts';
 import { dropBefore, planOf, receiptAfter, type Holding, type Receipt } from '../../services/vault/plan.ts';
 import { LogReader, UnreadableLog } from '../reading/log-reader.ts';
-import { fetchFiles, type Take } from './fetch.ts';
+import { fetchFiles, type Ingest } from './fetch.ts';
 import type { Network, Signer } from './room.ts';
 import { Visit, VisitFailed } from './visit.ts';
 import { until, type Watched } from '../until.ts';
@@ -49,7 +49,7 @@ export interface StoredSpace {
   readonly device: Signer;
   readonly replica: Replica;
   readonly driver: Watched;
-  readonly take: Take;
+  readonly take: Ingest;
   /** Whether another tab has given the device a new key since this one last checked (LOCK19). */
   readonly isKeyReplaced?: () => Promise<boolean>;
   /** The value `vault` in the root of the catalogue. */
@@ -68,7 +68,7 @@ export class KeeperStopped extends Error {
   }
 }
 
-export const drawKey = (): Uint8Array => crypto.getRandomValues(new Uint8Array(keyBytes));
+export const generateKey = (): Uint8Array => crypto.getRandomValues(new Uint8Array(keyBytes));
 
 export function holdingOf({ keys, replica }: StoredSpace): Holding {
   return { clock: new Map(replica.durableClock), mark: markOf(nobleCrypto, keys.storage) };
@@ -163,7 +163,7 @@ const isKey = (one: Uint8Array | undefined, key: Uint8Array): boolean =>
 function keyUnder(mark: string, notes: StoredSpace['notes']): Uint8Array {
   const { drawn } = notes.get();
   if (drawn?.mark === mark) return drawn.key;
-  const key = drawKey();
+  const key = generateKey();
   notes.set({ drawn: { mark, key } });
   return key;
 }

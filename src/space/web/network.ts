@@ -23,7 +23,7 @@ export function webNetwork(config: NetworkConfig, mesh = new RenewableMesh(webSy
   const { webRtc, signalingUrls, connect } = config;
   return {
     mesh,
-    canMeet: signalingUrls.length > 0 || connect !== undefined,
+    canConnect: signalingUrls.length > 0 || connect !== undefined,
     servers: { urls: signalingUrls, random, openSocket: webRtc.openSocket },
     linkOf: fragment => linkOf(fragment, signalingUrls),
     enter: room => {

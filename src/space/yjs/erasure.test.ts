@@ -4,7 +4,7 @@ import type { Space } from '../space.ts';
 import { soon } from '../spaces.testing.ts';
 import { TestNetwork } from '../testing.ts';
 import { PeerloomProvider } from '../yjs.ts';
-import { eraseAndMeet, options, secret } from '../erasure/spaces.testing.ts';
+import { eraseAndSync, options, secret } from '../erasure/spaces.testing.ts';
 
 let network: TestNetwork;
 beforeEach(() => void (network = new TestNetwork()));
@@ -32,7 +32,7 @@ test(
     anas.getMap('map').set('key', 7);
     for (const at of [3, 1]) anas.getArray('array').delete(at);
     anas.getXmlFragment('xml').delete(0);
-    await eraseAndMeet(network, ana, bo);
+    await eraseAndSync(network, ana, bo);
     const reader = await network.open('Reader', { link: ana.locks.link('read') ?? '' });
     await network.sync(ana, reader);
     for (const doc of [anas, bos, docOf(reader)])

@@ -3,7 +3,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import type { BatchId, DeviceId, ReplicaId, SpaceId } from '../../base/ids.ts';
 import { IndexedDbFileStore } from './file-store.ts';
 import { databaseNameOf, IndexedDbStore, schemaVersion } from './indexeddb-store.ts';
-import { MetStore } from './met-store.ts';
+import { SeenStore } from './met-store.ts';
 import { ProfileStore } from './profile-store.ts';
 
 const freshSpace = () => crypto.randomUUID().replaceAll('-', '') as SpaceId;
@@ -32,12 +32,12 @@ const withLog = (spaceId: SpaceId) =>
 test('[STORE17] the stores of profile, meetings and files reconnect', async () => {
   const spaceId = freshSpace();
   const [profiles, met, files] = await disconnected(() =>
-    Promise.all([ProfileStore.open(), MetStore.open(spaceId), IndexedDbFileStore.open(spaceId)]),
+    Promise.all([ProfileStore.open(), SeenStore.open(spaceId), IndexedDbFileStore.open(spaceId)]),
   );
-  await profiles.keepSpace({ spaceId, openedMs: 1 });
+  await profiles.storeSpace({ spaceId, openedMs: 1 });
   expect(await profiles.space(spaceId)).toEqual({ spaceId, openedMs: 1 });
   const device = { deviceId: 'b'.repeat(32) as DeviceId, name: 'Bo', colour: 1, metMs: 1 };
-  await met.keep([device]);
+  await met.store([device]);
   expect(await met.all()).toEqual([device]);
   expect(await files.load()).toEqual([]);
   for (const store of [profiles, met]) store.close();

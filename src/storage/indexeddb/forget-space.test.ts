@@ -2,12 +2,12 @@ import { expect, test } from 'vitest';
 import type { DeviceId, SpaceId } from '../../base/ids.ts';
 import { forgetSpace } from './forget-space.ts';
 import { mailboxNotesOf } from './mailbox-notes.ts';
-import { MetStore } from './met-store.ts';
+import { SeenStore } from './met-store.ts';
 
 async function storeSpace() {
   const id = crypto.randomUUID().replaceAll('-', '') as SpaceId;
-  const met = await MetStore.open(id);
-  await met.keep([{ deviceId: 'd' as DeviceId, name: 'Ana', colour: 1, metMs: 1 }]);
+  const met = await SeenStore.open(id);
+  await met.store([{ deviceId: 'd' as DeviceId, name: 'Ana', colour: 1, metMs: 1 }]);
   await mailboxNotesOf(id).update(() => 'notes');
   sessionStorage.setItem(`peerloom/undo/${id}/tab`, 'undo');
   const read = async () => [

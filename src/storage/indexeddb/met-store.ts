@@ -7,7 +7,7 @@ import type { DBSchema } from 'idb';
 import type { DeviceId, SpaceId } from '../../base/ids.ts';
 import { Connection } from './connection.ts';
 
-export interface MetDevice {
+export interface SeenDevice {
   readonly deviceId: DeviceId;
   /** The name that it last gave. */
   readonly name: string;
@@ -17,10 +17,10 @@ export interface MetDevice {
 }
 
 interface MetSchema extends DBSchema {
-  met: { key: [SpaceId, DeviceId]; value: MetDevice };
+  met: { key: [SpaceId, DeviceId]; value: SeenDevice };
 }
 
-export class MetStore {
+export class SeenStore {
   readonly #connection: Connection<MetSchema>;
   readonly #spaceId: SpaceId;
 
@@ -29,22 +29,22 @@ export class MetStore {
     this.#spaceId = spaceId;
   }
 
-  static async open(spaceId: SpaceId): Promise<MetStore> {
+  static async open(spaceId: SpaceId): Promise<SeenStore> {
     const connection = await new Connection<MetSchema>('peerloom-met', 1).open({
       upgrade: db => {
         db.createObjectStore('met');
       },
     });
-    return new MetStore(connection, spaceId);
+    return new SeenStore(connection, spaceId);
   }
 
-  all(): Promise<MetDevice[]> {
+  all(): Promise<SeenDevice[]> {
     const range = IDBKeyRange.bound([this.#spaceId, ''], [this.#spaceId, '\uffff']);
     return this.#connection.use(database => database.getAll('met', range));
   }
 
   /** Each tab stores the devices that it has seen; the later time wins. */
-  keep(devices: readonly MetDevice[]): Promise<void> {
+  store(devices: readonly SeenDevice[]): Promise<void> {
     return this.#connection.use(async database => {
       const transaction = database.transaction('met', 'readwrite', { durability: 'relaxed' });
       for (const device of devices) {

@@ -25,7 +25,7 @@ afterEach(async () => {
 
 test('spaces outlive the database, and what was shown of them last; who may found a group does not', async () => {
   store = await ProfileStore.open();
-  await store.keepSpace({ ...space, founds: true });
+  await store.storeSpace({ ...space, founds: true });
   const place = { lastDocument: 'cd'.repeat(16) as never, name: 'Ours', documents: 1 };
   await store.storePosition(spaceId, place);
   expect(await store.spaces()).toEqual([{ ...space, place, founds: true }]);
@@ -35,7 +35,7 @@ test('spaces outlive the database, and what was shown of them last; who may foun
 test('[SYNC132] a later place yields to an edit, and the newest is stored afterwards', async () => {
   const profiles = await ProfileStore.open();
   store = profiles;
-  await profiles.keepSpace(space);
+  await profiles.storeSpace(space);
   const storedName = async () => (await profiles.space(spaceId))?.place?.name;
   const interrupted = async (...names: string[]) => {
     const writes = names.map(name =>
@@ -53,7 +53,7 @@ test('[SYNC132] a later place yields to an edit, and the newest is stored afterw
 
 test('of the copy aside, what cannot be read is no space', async () => {
   store = await ProfileStore.open();
-  await store.keepSpace(space);
+  await store.storeSpace(space);
   localStorage.setItem('peerloom/space/torn', '{"secret":"0');
   localStorage.setItem('peerloom/space/other', '{"secret":5}');
   localStorage.setItem('peerloom/space/none', 'null');

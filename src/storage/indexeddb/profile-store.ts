@@ -9,7 +9,7 @@ import type { Keyring } from '../../base/keyring.ts';
 import { carriedProfile, carryProfile } from './carried-profile.ts';
 import { Connection } from './connection.ts';
 import { makeDeviceKeys, readDeviceKeys, type DeviceKeys, type StoredKeys } from './device-keys.ts';
-import { keepAside, keptAside } from './spaces-aside.ts';
+import { storeAside, storedAside } from './spaces-aside.ts';
 import { MissingInBrowser, storageForKeys } from './missing-in-browser.ts';
 
 export interface SpaceRecord {
@@ -88,7 +88,7 @@ export class ProfileStore {
         db.createObjectStore('profile');
         const spaces = db.createObjectStore('spaces');
         // The database is new, but spaces are known: the browser has lost it.
-        for (const space of keptAside()) spaces.put(space, space.spaceId).catch(() => undefined);
+        for (const space of storedAside()) spaces.put(space, space.spaceId).catch(() => undefined);
       },
     });
     return new ProfileStore(connection);
@@ -158,11 +158,11 @@ export class ProfileStore {
     try {
       return (await this.space(spaceId))?.keyring;
     } catch {
-      return keptAside().find(space => space.spaceId === spaceId)?.keyring;
+      return storedAside().find(space => space.spaceId === spaceId)?.keyring;
     }
   }
   /** Records that the space is opened now. Its last position stays. */
-  async keepSpace(space: SpaceRecord): Promise<SpaceRecord> {
+  async storeSpace(space: SpaceRecord): Promise<SpaceRecord> {
     const before = await this.space(space.spaceId);
     const stored = before === undefined ? space : { ...before, ...space };
     const writing = this.#store(space, before === undefined ? 'strict' : 'relaxed');
@@ -175,7 +175,7 @@ export class ProfileStore {
     await this.#change(space.spaceId, before => ({ ...before, ...space }), durability);
   }
   /** From now on the device knows the space, if it did not. Resolves with its record. */
-  async keepKeyring(
+  async storeKeyring(
     spaceId: SpaceId,
     changed: (space: SpaceRecord) => Keyring,
   ): Promise<SpaceRecord & { keyring: Keyring }> {
@@ -261,7 +261,7 @@ export class ProfileStore {
       const space = changed(await transaction.store.get(spaceId));
       if (space !== undefined) await transaction.store.put(space, spaceId);
       await transaction.done;
-      if (space !== undefined) keepAside(space);
+      if (space !== undefined) storeAside(space);
       return space;
     });
   }

@@ -16,7 +16,7 @@ export const removedKeyOf = (spaceId: SpaceId): string => `peerloom/removed/${sp
 /**
  * A copy must not record whether this device may found the Raft group: the device would then found it twice.
  */
-export function keepAside({ spaceId, secret, founds: _, ...rest }: SpaceRecord): void {
+export function storeAside({ spaceId, secret, founds: _, ...rest }: SpaceRecord): void {
   try {
     localStorage.setItem(prefix + spaceId, JSON.stringify({ ...rest, secret: secret && toHex(secret) }));
   } catch {
@@ -29,7 +29,7 @@ export function watchAside(spaceId: SpaceId, notify: () => void, signal: AbortSi
   addEventListener('storage', ({ key }) => key === prefix + spaceId && notify(), { signal });
 }
 
-export function keptAside(): SpaceRecord[] {
+export function storedAside(): SpaceRecord[] {
   try {
     return Object.entries(localStorage).flatMap(([key, value]) =>
       key.startsWith(prefix) ? recordOf(key.slice(prefix.length) as SpaceId, String(value)) : [],

@@ -48,7 +48,7 @@ export class Aside<Item extends { readonly batch: Batch }> {
    * This batch counts, and so does all that it names, directly or through others. Adds those that
    * are here to `taken`, each after what it builds on. `has`: whether the log has a batch already.
    */
-  take(first: Item, has: (id: BatchId) => boolean, taken: Item[]): void {
+  drain(first: Item, has: (id: BatchId) => boolean, taken: Item[]): void {
     this.#delete(first);
     this.#named.delete(first.batch.id);
     // A log may be deeper than the call stack.

@@ -15,7 +15,7 @@ import { addAnswer, ballotOf } from '../model/poll.ts';
 import { idOf, inClass, sessionOf, type Class } from './class.testing.ts';
 import { listChanges } from './list-changes.ts';
 import { isEdit, planUndo } from './plan-undo.ts';
-import { takeBackLatest, undo } from '../../sim/year/undoing/session.ts';
+import { revertLatest, undo } from '../../sim/year/undoing/session.ts';
 import { addComment, readComments } from '../model/card-comments.ts';
 import { addUndoRecord } from './undo-records.ts';
 import { changesBetween } from '../../replica/documents/changes-between.ts';
@@ -250,7 +250,7 @@ story(
       'guest-link-ends',
     ]);
     await undo(teacher, { ...request, keepsComments: true });
-    await takeBackLatest(teacher);
+    await revertLatest(teacher);
     expect(readComments(document, card, new Directory()).map(({ text }) => text)).toEqual(['Torn']);
   },
 );
@@ -288,6 +288,6 @@ story('[WHO13] taking an undo back keeps the word that someone has edited since'
   await undoKim(0);
   bo.page.replace(10, 11, 'c');
   await pause();
-  await takeBackLatest(teacher);
+  await revertLatest(teacher);
   expect(teacher.page.text()).toBe('caps');
 });

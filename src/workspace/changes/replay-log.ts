@@ -135,7 +135,7 @@ export class LogReplay {
         for (const op of change.ops) {
           const origin = this.#originOf(batch, section, op.id);
           this.#noteTextEdit(subject, documentId, origin.role, origin.time);
-          text?.take(op, origin);
+          text?.replay(op, origin);
         }
       if (change.type !== 'document') continue;
       const first = { replicaId: change.carried.author, counter: change.batch.firstCounter };
@@ -170,8 +170,8 @@ export class LogReplay {
     if (!isUndone(origin) && isUse(path, ops, meaning, isUndone(signed)))
       this.#markUsed(located, ops, origin.time);
     for (const node of this.#agreedBy(located, ops, origin, signed)) {
-      this.#trees.get(documentId)?.takeAgreement(node, origin.time);
-      for (const { history } of this.#terms.get(subject) ?? []) history.takeAgreement();
+      this.#trees.get(documentId)?.noteAgreement(node, origin.time);
+      for (const { history } of this.#terms.get(subject) ?? []) history.noteAgreement();
     }
     const Replay = replayClasses.get(container.kind);
     if (meaning !== 'content' || Replay === undefined) return;
@@ -185,10 +185,10 @@ export class LogReplay {
       this.#terms.set(subject, (this.#terms.get(subject) ?? new Set<RegisterReplay>()).add(replay));
     if (replay instanceof TreeReplay) this.#trees.set(documentId, replay);
     for (const op of ops)
-      if (replay instanceof RegisterReplay) replay.take(op as MVSetOp, origin, kind === carriedSection);
-      else if (replay instanceof SetReplay) replay.take(op as ORSetOp, origin);
-      else if (replay instanceof ListReplay) replay.take(op as ListOp, origin);
-      else replay.take(op as TreeOp, origin);
+      if (replay instanceof RegisterReplay) replay.replay(op as MVSetOp, origin, kind === carriedSection);
+      else if (replay instanceof SetReplay) replay.replay(op as ORSetOp, origin);
+      else if (replay instanceof ListReplay) replay.replay(op as ListOp, origin);
+      else replay.replay(op as TreeOp, origin);
   }
 
   /** Tags and comments name their node in the path, and votes and folders in the value. */

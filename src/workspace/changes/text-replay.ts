@@ -161,7 +161,7 @@ export class TextReplay {
   }
 
   /** Second pass: all edits, in the order of delivery. */
-  take(op: TextOp, origin: Origin): void {
+  replay(op: TextOp, origin: Origin): void {
     this.#hasBegun ||= isUndone(origin);
     const time = this.#hasBegun && origin.role === 'kept' ? origin.time : -1;
     if (op.type === 'insert') this.#noteInsertion(op, time);

@@ -41,7 +41,7 @@ class Page {
     const origins = this.#log.map(({ author }, time): Origin => ({ role: roleOf(author), author, time }));
     const replay = new TextReplay(this.#text);
     for (const [at, { op }] of this.#log.entries()) if (isUndone(origins[at]!)) replay.watch(op);
-    for (const [at, { op }] of this.#log.entries()) replay.take(op, origins[at]!);
+    for (const [at, { op }] of this.#log.entries()) replay.replay(op, origins[at]!);
     const { undoing } = replay.finish();
     for (const culprit of culprits) this.#undone.add(culprit);
     if (undoing === undefined) return false;

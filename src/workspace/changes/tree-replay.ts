@@ -37,7 +37,7 @@ export class TreeReplay {
   readonly titles = new Map<string, Set<Value | undefined>>();
   readonly #placeholder = this.tree.localCreate({ parent: 'root', index: 0 })[0].id;
 
-  take(op: TreeOp, origin: Origin): void {
+  replay(op: TreeOp, origin: Origin): void {
     const id = op.type === 'create' ? op.id : op.node;
     const applied = this.tree.apply([
       isUndone(origin) && op.type !== 'create' ? { ...op, node: this.#placeholder } : op,
@@ -78,7 +78,7 @@ export class TreeReplay {
     if (op.type === 'set') {
       const history = touched.keys.get(op.key) ?? new ValueHistory();
       touched.keys.set(op.key, history);
-      history.takeUndone(op.value, this.tree.get(id, op.key), origin);
+      history.noteUndone(op.value, this.tree.get(id, op.key), origin);
     }
     if (op.type !== 'move') return;
     this.undoneMoves.add(opKey(op.id));
@@ -90,8 +90,8 @@ export class TreeReplay {
     if (this.touched.size > 0) this.usedAt.set(key, time);
   }
   /** Someone has voted for this node, or asked for it. */
-  takeAgreement(key: string, time: number): void {
+  noteAgreement(key: string, time: number): void {
     this.markUsed(key, time);
-    for (const history of this.touched.get(key)?.keys.values() ?? []) history.takeAgreement();
+    for (const history of this.touched.get(key)?.keys.values() ?? []) history.noteAgreement();
   }
 }

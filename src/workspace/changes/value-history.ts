@@ -19,7 +19,7 @@ export class ValueHistory {
   agreed: { readonly value: Value | undefined } | undefined;
 
   /** `kept`: the value without undone writes. */
-  takeUndone(value: Value | undefined, kept: Value | undefined, { role, author, time }: Origin): void {
+  noteUndone(value: Value | undefined, kept: Value | undefined, { role, author, time }: Origin): void {
     if (role === 'requested') this.earlier ??= { value: kept };
     this.undoneSince = Math.min(this.undoneSince, time);
     this.#byAuthor.set(author, value);
@@ -31,7 +31,7 @@ export class ValueHistory {
     this.agreed = undefined;
   }
   /** Someone has voted or booked. */
-  takeAgreement(): void {
+  noteAgreement(): void {
     this.agreed = this.#inEffect;
   }
 

@@ -37,11 +37,11 @@ export class RegisterReplay {
   }
 
   /** `isCarried`: erasing blanks the writes that lost, which must not pass for clearing the register. */
-  take({ id, value: held }: MVSetOp, origin: Origin, isCarried: boolean): void {
+  replay({ id, value: held }: MVSetOp, origin: Origin, isCarried: boolean): void {
     const stamped = held as readonly [number, number, Value] | null;
     if (isUndone(origin)) {
       this.firstAuthor ??= origin.author;
-      this.history.takeUndone(stamped?.[2], this.value, origin);
+      this.history.noteUndone(stamped?.[2], this.value, origin);
       return;
     }
     this.history.takeKept();
@@ -74,7 +74,7 @@ export class SetReplay {
   /** Someone else has added to it since the last undone operation. */
   isAddedTo = false;
 
-  take(op: ORSetOp, origin: Origin): void {
+  replay(op: ORSetOp, origin: Origin): void {
     if (isUndone(origin)) this.isAddedTo = false;
     if (op.type === 'remove') {
       for (const dot of op.dots) remove(this.#additions.get(opKey(dot)), origin);
@@ -127,7 +127,7 @@ export class ListReplay {
   /** A requested operation deleted an element that would be there without it. */
   hasLostElement = false;
 
-  take(op: ListOp, origin: Origin): void {
+  replay(op: ListOp, origin: Origin): void {
     const applied = this.#list.apply([
       isUndone(origin) && op.type === 'move' ? { ...op, element: this.#placeholder } : op,
     ]);

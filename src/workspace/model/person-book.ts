@@ -55,7 +55,7 @@ export class PersonBook {
   readonly #releases = new Map<string, { readonly revision: number; release?: Release | undefined }>();
   /** Questions that were answered here, while the answer is being signed. */
   readonly #answered = new Set<string>();
-  /** Commands that the Raft group did not accept, or may have lost. The next `look` repeats them. */
+  /** Commands that the Raft group did not accept, or may have lost. The next `refresh` repeats them. */
   readonly #unsent: Command[] = [];
 
   constructor(client: Client, catalogue: Values, signer: Signer, changed: () => void) {
@@ -76,7 +76,7 @@ export class PersonBook {
    * The store may say something else. `founderKey`: in hex, the key of the Raft group's founder. `writers`:
    * in a restricted space, the devices whose statements count.
    */
-  async look(
+  async refresh(
     founderKey: string | undefined,
     writers?: Readable['writers'],
     kept?: Readable['kept'],

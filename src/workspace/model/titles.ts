@@ -3,14 +3,14 @@ import { shownText } from '../text/shown-text.ts';
 import { frontMatterEnd } from './front-matter.ts';
 
 /** Each keystroke asks for its page's title, and few change that line. */
-let lastParsed: { readonly start: string; readonly words: string | undefined } | undefined;
+let lastParsed: { readonly start: string; readonly text: string | undefined } | undefined;
 
 /** The text of a line without its Markdown marks; undefined: it has none. */
 function plainTextOf(line: string): string | undefined {
   // A line may be as long as a book.
   const start = line.slice(0, 400);
-  if (lastParsed?.start !== start) lastParsed = { start, words: parsePlainText(start) };
-  return lastParsed.words;
+  if (lastParsed?.start !== start) lastParsed = { start, text: parsePlainText(start) };
+  return lastParsed.text;
 }
 
 function parsePlainText(start: string): string | undefined {

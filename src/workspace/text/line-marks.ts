@@ -34,7 +34,7 @@ export interface LineMarks {
   /** With the blanks behind it, as is `heading`. */
   readonly box: string;
   readonly heading: string;
-  readonly words: string;
+  readonly content: string;
   readonly kind: ListKind | undefined;
   /** As it is stored. Only that of a list's first item counts. */
   readonly number: number | undefined;
@@ -52,7 +52,7 @@ export function marksOf(line: string): LineMarks {
   const number = sign.length > 1 ? parseInt(sign, 10) : undefined;
   const kind = box ? 'checklist' : number !== undefined ? 'numbered' : sign ? 'list' : undefined;
   const boxAt = all.length - box.length - heading.length;
-  return { quotes, indent, sign, gap, box, heading, words: line.slice(all.length), kind, number, boxAt };
+  return { quotes, indent, sign, gap, box, heading, content: line.slice(all.length), kind, number, boxAt };
 }
 
 /** Keeps a line of text from beginning with marks. A bare mark counts, since it would be an empty item. */

@@ -1,6 +1,6 @@
 /** Turns a person's text into the Markdown that shows it. Keys, pastes and replacements share these rules. */
 import type { SyntaxNode } from '@lezer/common';
-import { escapeWords } from '../../space/pages/escape.ts';
+import { escapeInline } from '../../space/pages/escape.ts';
 import { lineAt } from '../../space/tables/syntax.ts';
 import { addressAt } from '../export/bare-address.ts';
 import { safeHref } from '../export/safe-href.ts';
@@ -9,16 +9,16 @@ import type { TextRange } from './positions.ts';
 import { markdownParser } from './syntax/parser.ts';
 
 /** A bare address shows as it is stored, so it gets no backslashes. */
-export function literalWords(text: string): string {
+export function literalInline(text: string): string {
   let written = '';
   let from = 0;
   for (const { index } of text.matchAll(/(?<![\p{L}\p{N}_])(?:https?:\/\/|www\.)/giu)) {
     if (index < from) continue;
     const address = addressAt(text, index);
-    written += escapeWords(text.slice(from, index)) + address;
+    written += escapeInline(text.slice(from, index)) + address;
     from = index + address.length;
   }
-  return written + escapeWords(text.slice(from));
+  return written + escapeInline(text.slice(from));
 }
 
 /** Keeps a line from being code, a rule or a heading's underline, and from beginning with marks. */
@@ -33,7 +33,7 @@ const literalStart = (line: string): string =>
 export function literalText(text: string, beginsLine = true): string {
   return text
     .split('\n')
-    .map(literalWords)
+    .map(literalInline)
     .map((line, n) => (n === 0 && !beginsLine ? line : literalStart(line)))
     .join('\n');
 }

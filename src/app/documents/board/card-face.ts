@@ -18,7 +18,7 @@ const zone = viewerZone();
 export const doneColumn = /^\P{L}*(?:done|finished|completed?|erledigt|fertig|terminé|fait|hecho)\P{L}*$/iu;
 
 interface Fact {
-  readonly said: string;
+  readonly label: string;
   readonly tone: string;
 }
 
@@ -30,18 +30,18 @@ export function dueOf(document: Document, { id, due, isDone = false }: Card): Fa
   const today = wallTime(Date.now(), zone).date;
   const day = due.startsWith(today.slice(0, 4)) ? dayWithoutYear(due) : dayText(due);
   if (isDone || (typeof column === 'object' && doneColumn.test(cleanTitle(tree.get(column, 'title')))))
-    return { said: strings.met(day), tone: 'met' };
-  if (due < today) return { said: strings.due(day, true), tone: 'pressing overdue' };
+    return { label: strings.met(day), tone: 'met' };
+  if (due < today) return { label: strings.due(day, true), tone: 'pressing overdue' };
   return due === today
-    ? { said: strings.dueToday, tone: 'pressing' }
-    : { said: strings.due(day, false), tone: '' };
+    ? { label: strings.dueToday, tone: 'pressing' }
+    : { label: strings.due(day, false), tone: '' };
 }
 
 /** Its due date, and how many comments it has. */
 export const factsOf = (document: Document, card: Card): Fact[] =>
   [
     dueOf(document, card) ?? [],
-    card.commentCount ? { said: strings.comments(card.commentCount), tone: '' } : [],
+    card.commentCount ? { label: strings.comments(card.commentCount), tone: '' } : [],
   ].flat();
 
 export function archivedOf({ columns }: Board, open: (card: Card) => void): TemplateResult | typeof nothing {

@@ -28,7 +28,7 @@ const strings = all.carrying;
 const ordinal = ({ cards }: Column, index: number): string => strings.place(index + 1, cards.length);
 
 export class Carrying {
-  said = '';
+  announcement = '';
   readonly #surface: Surface;
   #held: Held | undefined;
 
@@ -48,7 +48,7 @@ export class Carrying {
     this.#surface.changed();
   }
   #announce(announcement: string): void {
-    this.said = announcement;
+    this.announcement = announcement;
     this.#surface.changed();
   }
 

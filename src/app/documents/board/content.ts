@@ -119,7 +119,7 @@ export function upcoming(session: SpaceSession, documentId: DocumentId): Upcomin
       const state = dueOf(document, card);
       const isMine = people.length === 0 || people.some(one => isSamePerson(one, self, directory));
       return state && state.tone !== 'met' && isMine && !isArchived
-        ? { key, title, state: state.said, atMs: Date.parse(`${due}T00:00`) }
+        ? { key, title, state: state.label, atMs: Date.parse(`${due}T00:00`) }
         : [];
     });
 }

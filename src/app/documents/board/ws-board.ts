@@ -233,7 +233,7 @@ export class WsBoard extends DocumentScreen {
     const about = [
       card.title || strings.untitled,
       ...card.tags,
-      ...facts.map(({ said }) => said),
+      ...facts.map(({ label: said }) => said),
       ...card.people.map(person => nameOf(person.name)),
     ].join(', ');
     return html`<li class="${dropHere ? 'drop' : ''} ${mover ? 'moved' : ''}">
@@ -275,7 +275,7 @@ export class WsBoard extends DocumentScreen {
                   ({ name, colour }) => html`<ws-avatar name=${name} colour=${colour}></ws-avatar>`,
                 )}
                 ${card.tags.map(tag => html`<span class="tag">${tag} </span>`)}
-                ${facts.map(({ said, tone }) => html`<span class="fact ${tone}">${said} </span>`)}
+                ${facts.map(({ label: said, tone }) => html`<span class="fact ${tone}">${said} </span>`)}
               </p>`
         }
       </div>
@@ -369,7 +369,7 @@ export class WsBoard extends DocumentScreen {
         ${archivedOf(this.#all, card => void this.#openCard(card))} ${this.deletedItems()}
       </div>
       <p id="keys" hidden>${strings.keys}</p>
-      <p class="sr-only" role="status">${this.#carrying.said}</p>
+      <p class="sr-only" role="status">${this.#carrying.announcement}</p>
       <ws-card
         .editing=${this.editing}
         .board=${this.#all}

@@ -58,9 +58,9 @@ export interface AgendaView {
   readonly isMine?: (slot: SheetSlot) => boolean;
   /** A slot with an undecided request is not folded away after its date. */
   readonly isUndecided?: (slot: SheetSlot) => boolean;
-  readonly line: (slot: SheetSlot) => unknown;
+  readonly row: (slot: SheetSlot) => unknown;
   /** One word or two for a cell of the week. */
-  readonly brief: (slot: SheetSlot) => { readonly said: string; readonly state: 'free' | 'mine' | 'gone' };
+  readonly brief: (slot: SheetSlot) => { readonly label: string; readonly state: 'free' | 'mine' | 'gone' };
 }
 
 export class Agenda {
@@ -101,7 +101,7 @@ export class Agenda {
     const texts = bundled(
       slots.filter(({ when }) => when === undefined),
       58,
-      view.line,
+      view.row,
     );
 
     const isFolded = (one: SheetSlot): boolean => isPast(one, nowMs) && view.isUndecided?.(one) !== true;
@@ -182,7 +182,7 @@ export class Agenda {
         ${sign}
       </button>`;
     const cell = (slot: SheetSlot): TemplateResult => {
-      const { said, state } = view.brief(slot);
+      const { label: said, state } = view.brief(slot);
       const choose = async (): Promise<void> => {
         this.#chosen = slot.key;
         this.#host.requestUpdate();
@@ -211,7 +211,7 @@ export class Agenda {
   }
 }
 
-const list = (slots: readonly SheetSlot[], { line }: AgendaView): unknown =>
+const list = (slots: readonly SheetSlot[], { row: line }: AgendaView): unknown =>
   repeat(
     daysOf(slots).values(),
     ({ date }) => date,

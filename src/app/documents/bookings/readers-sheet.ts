@@ -20,7 +20,7 @@ export function readersSheet(
     ${title}
     <p class="promise deciding"><strong>${strong}</strong> ${rest}</p>
     ${agenda.render(sheet.slots, {
-      line: slot => slotRow(requestsFor(slot)),
+      row: slot => slotRow(requestsFor(slot)),
       brief: slot => briefOf(slot, requestsFor(slot).owners),
     })}
   </div>`;
@@ -30,16 +30,16 @@ export function readersSheet(
 export function briefOf(
   { kind, places }: SheetSlot,
   owners: readonly { readonly who: string | undefined; readonly isMine?: boolean }[],
-): { readonly said: string; readonly state: 'free' | 'mine' | 'gone' } {
+): { readonly label: string; readonly state: 'free' | 'mine' | 'gone' } {
   const left = Math.max(0, places - owners.length);
-  if (owners.some(({ isMine }) => isMine)) return { said: strings.yours, state: 'mine' };
+  if (owners.some(({ isMine }) => isMine)) return { label: strings.yours, state: 'mine' };
   const label =
     kind !== 'slot'
       ? strings.free(left, places)
       : left > 0
         ? strings.agenda.free
         : nameOf(owners[0]?.who ?? '');
-  return { said: label, state: left > 0 ? 'free' : 'gone' };
+  return { label, state: left > 0 ? 'free' : 'gone' };
 }
 
 function slotRow(requests: Requests): TemplateResult {

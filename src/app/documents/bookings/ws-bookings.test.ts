@@ -193,7 +193,7 @@ test('what another device of mine has booked is mine: I cancel it, and the sheet
   await expect.element(page.getByText('Yours', { exact: true })).toBeVisible();
   await page.getByRole('button', { name: 'Cancel: Saturday 10:00' }).click();
   await expect.poll(() => requests()[0]?.isWithdrawn).toBe(true);
-  expect(persons.said).toEqual([`release ${name}`]);
+  expect(persons.calls).toEqual([`release ${name}`]);
   expect(requests()[0]?.release).toEqual(Uint8Array.of(1));
   await expect.element(page.getByText('Yoko had it. Released by Yoko')).toBeVisible();
 });
@@ -223,7 +223,7 @@ test(
       await page.getByRole('button', { name: answer }).click();
       await expect.poll(() => requests()[0]?.isWithdrawn).toBe(isReleased);
     }
-    expect(session.group.persons?.said).toEqual([`release ${name}`]);
+    expect(session.group.persons?.calls).toEqual([`release ${name}`]);
   },
 );
 
@@ -240,7 +240,7 @@ test('of several places that others have one is chosen', { tags: 'rest' }, async
   await page.getByRole('menuitem', { name: 'Release…' }).click();
   await page.getByRole('radio', { name: 'No. 5, Bo' }).click();
   await page.getByRole('button', { name: 'Release it' }).click();
-  await expect.poll(() => session.group.persons?.said).toEqual([`release ${second!}`]);
+  await expect.poll(() => session.group.persons?.calls).toEqual([`release ${second!}`]);
 });
 
 const metBefore = (days: number): void => {

@@ -230,7 +230,7 @@ export class WsBookings extends DocumentScreen {
   /** A ticket that this device holds is issued at once, even offline. */
   #bookTicket(slot: SheetSlot): void {
     askBeforeBooking(this.editing, this.#warningsFor([slot]), reply =>
-      this.group.take(slot.resource, name =>
+      this.group.takeTicket(slot.resource, name =>
         this.editing.apply(this.#asking([{ slot, place: 0 }], false, reply, name)),
       ),
     );
@@ -459,7 +459,7 @@ export class WsBookings extends DocumentScreen {
             .for(slot)
             .some(request => isOpen(request, group) && group.decisionOf(request.name) === undefined),
         brief: slot => briefOf(slot, stateOf(slot).owners),
-        line: slot => {
+        row: slot => {
           const [slotState, traces] = [stateOf(slot), this.#traces(slot)];
           const waitingState = {
             waiters: waiting.get(slot.resource) ?? [],

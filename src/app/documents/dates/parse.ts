@@ -4,7 +4,7 @@ import { dayText } from '../../../ui/wall-dates.ts';
 import type { DateOrder } from './calendar-days.ts';
 import { namesDate } from './grammar/names-date.ts';
 import type { Parts } from './grammar/parts.ts';
-import { placeOf, scan, type Scan } from './grammar/scan.ts';
+import { readingOf, scan, type Scan } from './grammar/scan.ts';
 import type { HalfDay, OpenHours } from './hours.ts';
 import { phraseOf, spansOf, type Phrase, type Setting } from './phrase.ts';
 import { DateError, datesMax, type Series } from './series.ts';
@@ -76,7 +76,7 @@ const mayMeanEachDay = (found: Scan, { runs, repeat, minutes, to }: Phrase): boo
   minutes === 0 &&
   to !== '' &&
   runs.some(([first, last]) => first !== last) &&
-  placeOf(found, 'end')?.parts.lastDay === undefined;
+  readingOf(found, 'end')?.parts.lastDay === undefined;
 
 /** Skips and names a line that is not understood whole. Throws if that leaves none. */
 export function parseDates(

@@ -12,7 +12,7 @@ import {
   type DaysContext,
 } from './calendar-days.ts';
 import type { Role } from './grammar/parts.ts';
-import { placeOf, textOf, type Scan } from './grammar/scan.ts';
+import { readingOf, textOf, type Scan } from './grammar/scan.ts';
 import { hoursOf, type HalfDay, type Hours } from './hours.ts';
 import { expandSeries, spanOver, type Series } from './series.ts';
 import { inWrittenZone } from './written-zone.ts';
@@ -116,7 +116,7 @@ function singleDaysOf(found: Scan, context: DaysContext): Days {
 
 /** Whether 7:30 is the morning: in a language without am and pm, or where the app itself writes it so. */
 function uses24Hours(found: Scan): boolean {
-  const isIntroduced = found.line.digits(placeOf(found, 'start')?.from ?? 0) === undefined;
+  const isIntroduced = found.line.digits(readingOf(found, 'start')?.from ?? 0) === undefined;
   return found.line.vocabulary.has24HourClock || (!isIntroduced && clockText('07:30') === '7:30');
 }
 
@@ -132,7 +132,7 @@ export function phraseOf(found: Scan, { today, order, half }: Setting): Phrase {
   const hours = hoursOf(isLengthUsed ? parts : withoutLength, {
     text: textOf(found, 'start'),
     uses24Hours: uses24Hours(found) ? 'with-minutes' : 'unknown',
-    isOneDay: days.repeat !== undefined || placeOf(found, 'end')?.parts.lastDay === undefined,
+    isOneDay: days.repeat !== undefined || readingOf(found, 'end')?.parts.lastDay === undefined,
     half,
   });
   const unused = [...unusedOfDays];

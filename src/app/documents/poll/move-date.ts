@@ -32,13 +32,13 @@ function replacing(editing: Editing, from: Nodes, to: Nodes): Step {
     if (!isLive(tree, from[0])) return undefined;
     const titleOf = ([node]: Nodes): string => cleanTitle(tree.get(node, 'title'));
     const { winner } = readResult(values.document, directoryOf(session));
-    editing.tell(from[0], notices.moved(titleOf(from), titleOf(to), 'voted for'));
+    editing.notify(from[0], notices.moved(titleOf(from), titleOf(to), 'voted for'));
     values.transact(({ root }) => {
       for (const node of from) trashNode(tree, node, selfOf(session));
       for (const node of to) restoreNode(tree, node, false);
       if (winner?.key === keyOf(from[0])) root.set('winner', keyOf(to[0]));
     });
-    editing.tell(to[0], notices.restored(titleOf(to), 'voted for'));
+    editing.notify(to[0], notices.restored(titleOf(to), 'voted for'));
     return replacing(editing, to, from);
   };
 }

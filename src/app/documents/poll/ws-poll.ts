@@ -166,7 +166,7 @@ export class WsPoll extends DocumentScreen {
     const { editing } = this;
     return () => {
       if (!editing.did(document => changeRules(document, change, selfOf(editing.session)))) return undefined;
-      editing.tell(undefined, ruleNotice(change));
+      editing.notify(undefined, ruleNotice(change));
       return this.#changing(ruleChanges[change]);
     };
   }

@@ -156,5 +156,5 @@ export function completeEdit(
 
 const spansAround = (roles: Roles, units: readonly Unit[]): boolean =>
   [...new Set(roles.values())].some(role =>
-    spanOf(role)?.words.some(unit => unit === units[0] || unit === units.at(-1)),
+    spanOf(role)?.content.some(unit => unit === units[0] || unit === units.at(-1)),
   );

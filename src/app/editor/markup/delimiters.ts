@@ -62,7 +62,7 @@ export function stylesOf(
       continue;
     }
     const between = all.slice(indexes.get(opener.units[0]), indexes.get(units[0]));
-    const former = new Set([...span.words, ...opener.span.words]);
+    const former = new Set([...span.content, ...opener.span.content]);
     // Lines and cells that someone has added between the two do not take the style.
     for (const [n, part] of runsOf(between, (_, next) => !/[\n|]/.test(next.text)).entries())
       if (n === 0 || part.some(unit => former.has(unit)))
@@ -73,6 +73,6 @@ export function stylesOf(
         );
   }
   for (const { span } of [...halves, ...open])
-    if (survives(span)) apply(span.words, span, textOf(span.close));
+    if (survives(span)) apply(span.content, span, textOf(span.close));
   return styles;
 }

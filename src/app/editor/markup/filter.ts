@@ -15,7 +15,7 @@ import { EditorView } from '@codemirror/view';
 import { showHeld } from '../../../space/codemirror/binding.ts';
 import type { TextSpan } from '../../../space/codemirror/composition.ts';
 import { heldOf } from '../../../space/codemirror/held-changes.ts';
-import { wordsFrom } from '../block-marks.ts';
+import { textStartOf } from '../block-marks.ts';
 import { completeEdit, extentOf, isVerbatim, regionAround, type Completion } from './complete-edit.ts';
 import { asOneKey, editContextOf, composed, endComposed, isComposed, onComposition } from './composed.ts';
 import { beginsLine, fenceOf, isRule } from './layout.ts';
@@ -88,7 +88,7 @@ function completeTyping(transaction: Transaction, from: number, to: number): Tra
     const signs = ChangeSet.of(shortcut.changes, newDoc.length);
     const styled = completeEdit(startState, changes.compose(signs), {
       origin: 'typed',
-      restyled: [shortcut.words],
+      restyled: [shortcut.content],
     });
     return [{ changes: signs, sequential: true }, specOf(styled, newSelection.map(signs))];
   }
@@ -239,7 +239,7 @@ function prepareComposition(view: EditorView): void {
     view.dispatch({ changes: { from, to }, userEvent: 'input.type.compose' });
     return;
   }
-  const anchor = wordsFrom(view.state, view.state.doc.lineAt(head));
+  const anchor = textStartOf(view.state, view.state.doc.lineAt(head));
   if (empty && head < anchor && view.state.field(typing) === undefined)
     view.dispatch({ selection: { anchor } });
 }
@@ -260,7 +260,7 @@ const typeBehindPrefix = EditorView.inputHandler.of((view, from, to, text) => {
     return false;
   // The number of an item is the only part of a prefix that people edit.
   if (/\d/.test(line.text.slice(0, head - line.from))) return false;
-  const at = wordsFrom(view.state, line);
+  const at = textStartOf(view.state, line);
   if (head < line.from || at <= head) return false;
   view.dispatch({
     changes: { from: at, insert: text },

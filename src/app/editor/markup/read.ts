@@ -36,7 +36,7 @@ export function readInline(passage: readonly Unit[], roles: Roles = new Map()): 
       const span = {
         kind,
         open: slice(from, open.to),
-        words: slice(open.to, close.from),
+        content: slice(open.to, close.from),
         close: slice(close.from, to),
       };
       inline.spans.push(span);

@@ -28,7 +28,7 @@ const styleKey = (kind: Kind, mark = ''): string => (kind === 'Link' || mark ===
 function isSound(passage: readonly Unit[], roles: Roles, styles: StyleMap): boolean {
   const { spans, roles: read } = readInline(passage);
   const found: StyleMap = new Map();
-  for (const { kind, words: content, close } of spans) {
+  for (const { kind, content, close } of spans) {
     const isDoubled = [content[0], content.at(-1)].some(unit => spanOf(read.get(unit))?.kind === kind);
     if (isDoubled) return false;
     const mark = textOf(close);
@@ -84,7 +84,7 @@ function draftOf(content: readonly Unit[], styles: StyleMap, isByLength: boolean
         const span = {
           kind,
           open: unitsOf(kind === 'Link' ? '[' : mark),
-          words: content.slice(at, end),
+          content: content.slice(at, end),
           close: unitsOf(mark),
         };
         draft.spans.push(span);
@@ -107,7 +107,7 @@ function draftOf(content: readonly Unit[], styles: StyleMap, isByLength: boolean
  * Removes the style from punctuation at a span's edges, beside which Markdown may not read it; or else from
  * all of it.
  */
-function giveUp({ kind, words: content }: Span, styles: StyleMap): void {
+function giveUp({ kind, content }: Span, styles: StyleMap): void {
   const isLetter = (unit: Unit): boolean =>
     /[\p{L}\p{M}\p{N}]/u.test(unit.text) && !styles.get(unit)?.InlineCode;
   const edges = [
@@ -133,8 +133,8 @@ function readableDraft(content: readonly Unit[], roles: Roles, styles: StyleMap)
     );
     const suspects = new Set(
       failed.flatMap(span => [
-        textUnits[textUnits.findIndex(unit => unit === span.words[0]) - 1],
-        ...span.words,
+        textUnits[textUnits.findIndex(unit => unit === span.content[0]) - 1],
+        ...span.content,
       ]),
     );
     const misread = textUnits.filter((unit, at) => {

@@ -20,7 +20,7 @@ export type Styles = Readonly<Partial<Record<Kind, string>>>;
 export interface Span {
   readonly kind: Kind;
   readonly open: readonly Unit[];
-  readonly words: readonly Unit[];
+  readonly content: readonly Unit[];
   readonly close: readonly Unit[];
 }
 

@@ -10,7 +10,7 @@ import { prefixOf } from '../../../workspace/text/line-marks.ts';
 const blocks = /^(?:Table|FencedCode|CodeBlock|FrontMatter|HorizontalRule|LinkReference)$/;
 
 /** The part of each line or cell in this range, without the spaces and the markup at its ends. */
-export function wordsIn(state: EditorState, { from, to }: TextSpan): TextSpan[] {
+export function textRangesIn(state: EditorState, { from, to }: TextSpan): TextSpan[] {
   const pieces: TextSpan[] = [];
   for (let at = from; at <= to; at = state.doc.lineAt(at).to + 1) {
     const line = state.doc.lineAt(at);

@@ -99,7 +99,7 @@ const escapedPair =
 export function escapedShortcut(
   doc: Text,
   to: number,
-): { changes: ChangeSpec; words: TextSpan & { styles: Styles } } | undefined {
+): { changes: ChangeSpec; content: TextSpan & { styles: Styles } } | undefined {
   const line = doc.lineAt(to);
   if (!/[*_~]/.test(doc.sliceString(to, to + 1))) return undefined;
   const [all = '', open = '', content = '', close = ''] =
@@ -113,13 +113,13 @@ export function escapedShortcut(
       { from, to: from + open.length },
       { from: to - close.length, to },
     ],
-    words: { from, to: from + content.length, styles: { [kind]: mark } },
+    content: { from, to: from + content.length, styles: { [kind]: mark } },
   };
 }
 
 /** Markdown hides the `#` that end a heading. Undefined if there are none. */
 function closingHashes(line: string): number | undefined {
-  const { heading, words: content } = marksOf(line);
+  const { heading, content } = marksOf(line);
   const at = heading === '' ? -1 : content.search(/(?<=^|\s)#+\s*$/);
   return at < 0 ? undefined : line.length - content.length + at;
 }

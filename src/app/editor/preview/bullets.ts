@@ -8,7 +8,7 @@
 import { EditorSelection, EditorState, type Extension } from '@codemirror/state';
 import { WidgetType } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
-import { wordsFrom } from '../block-marks.ts';
+import { textStartOf } from '../block-marks.ts';
 import { marksOf } from '../../../workspace/text/line-marks.ts';
 
 /** In a quote, the marks of an item are text like any other. */
@@ -77,7 +77,7 @@ export const caretBesideBullets: Extension = EditorState.transactionFilter.of(tr
   const { main, ranges } = selection;
   if (ranges.length > 1 || !main.empty) return transaction;
   const line = startState.doc.lineAt(main.head);
-  const begin = wordsFrom(startState, line);
+  const begin = textStartOf(startState, line);
   if (main.head >= begin || !isItem(line.text)) return transaction;
   // To the left of the first letter is the end of the line before.
   const leaves = startState.selection.main.head === begin && !transaction.isUserEvent('select.pointer');

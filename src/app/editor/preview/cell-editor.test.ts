@@ -199,7 +199,7 @@ test.each([0, 5])(
     values.transact(document =>
       beginThread(document, '1'.repeat(32), { anchor: page.anchorOf(at, at + 4), quote: 'word' }, words),
     );
-    page.place([{ replicaId: replica(2), profile: { name: 'Bo', colour: 2 }, anchor: at, head: at }]);
+    page.setCursors([{ replicaId: replica(2), profile: { name: 'Bo', colour: 2 }, anchor: at, head: at }]);
     await expect.poll(() => root.querySelector('td .cm-comment')?.textContent).toBe('word');
     const word = root.querySelector('.cm-comment')!.getBoundingClientRect();
     const caret = root.querySelector('.cm-peer-caret')!.getBoundingClientRect();

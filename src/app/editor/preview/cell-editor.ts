@@ -229,7 +229,7 @@ class CellEditor {
   #style(): void {
     const { state } = this.#view;
     const content = CaretText.of(state);
-    const textRange = content?.words;
+    const textRange = content?.textRange;
     const styles = (['bold', 'italic'] as const).filter(
       kind => textRange !== undefined && hasEmphasis(state, textRange, kind),
     );

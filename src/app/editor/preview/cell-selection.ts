@@ -5,7 +5,7 @@
 import type { ChangeDesc } from '@codemirror/state';
 import type { EditorView } from '@codemirror/view';
 import { shownInline } from '../../../workspace/text/shown-text.ts';
-import { literalWords } from '../../../workspace/text/stored-text.ts';
+import { literalInline } from '../../../workspace/text/stored-text.ts';
 import { versionsIn } from '../shown.ts';
 import { cellsBetween, markdownOfCell, textOfCell, type Cell } from '../table-cells.ts';
 import { goTo } from '../table-edits.ts';
@@ -21,7 +21,7 @@ export function copiedCells(text: string): string[][] {
     .replace(/\n?$/, '\n')
     .matchAll(/(?:"((?:[^"]|"")*)"|([^\t\n]*))([\t\n])/g)) {
     const value = (quoted?.replaceAll('""', '"') ?? bare).replace(/[^\S\n]+/g, ' ').trim();
-    rows.at(-1)?.push(inOneCell(literalWords(value)));
+    rows.at(-1)?.push(inOneCell(literalInline(value)));
     if (end === '\n') rows.push([]);
   }
   return rows.slice(0, -1);

@@ -6,7 +6,7 @@ import type { TextSpan } from '../../../space/codemirror/composition.ts';
 import { isDelimiterRow, pipesIn, textsIn } from '../../../space/tables/syntax.ts';
 import type { ShownText } from '../../../workspace/text/positions.ts';
 import { shownInline } from '../../../workspace/text/shown-text.ts';
-import { literalWords } from '../../../workspace/text/stored-text.ts';
+import { literalInline } from '../../../workspace/text/stored-text.ts';
 import { layoutOf } from '../markup/layout.ts';
 import { textOf, unitsOf } from '../markup/roles.ts';
 import { literalSigns } from '../markup/typed-text.ts';
@@ -18,7 +18,7 @@ export function asCell(markdown: string): string {
   const lines = layoutOf(unitsOf(markdown)).map(({ type, units, prefix }) => {
     const line = textOf(units).slice(prefix.length);
     if (type === 'row') return isDelimiterRow(line) ? '' : `${textsIn(line).join(' ').trim()}\n`;
-    return type === 'text' ? line : type === 'code' ? literalWords(line) : '';
+    return type === 'text' ? line : type === 'code' ? literalInline(line) : '';
   });
   return inOneCell(lines.join('').replace(/\n+$/, ''));
 }
@@ -120,7 +120,7 @@ export class CaretText {
   }
 
   /** The stored range of its text, without the syntax at its ends. */
-  get words(): TextSpan {
+  get textRange(): TextSpan {
     const { from, to } = this.#shown.toStored(0, this.text.length);
     return { from: this.range.from + from, to: this.range.from + to };
   }

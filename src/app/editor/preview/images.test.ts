@@ -25,7 +25,7 @@ function open(text: string) {
     values: new PlainValues(),
     onComment: () => undefined,
     onTitle: () => undefined,
-    extensions: intake({ imageStore, say: words => said.push(words) }),
+    extensions: intake({ imageStore, report: words => said.push(words) }),
     preview,
   });
   const view = EditorView.findFromDOM(root)!;

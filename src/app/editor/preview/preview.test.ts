@@ -29,7 +29,7 @@ function open(text: string) {
     values: new PlainValues(),
     onComment: () => undefined,
     onTitle: () => undefined,
-    extensions: intake({ imageStore, say }),
+    extensions: intake({ imageStore, report: say }),
     preview,
     onPlain: () => said.push('plain'),
   });

@@ -26,7 +26,7 @@ function open(text: string, imageStore = new ImageStore(new PlainSession())): HT
     values: new PlainValues(),
     onComment: () => undefined,
     onTitle: () => undefined,
-    extensions: intake({ imageStore, say: () => undefined }),
+    extensions: intake({ imageStore, report: () => undefined }),
     preview,
   });
   close = () => {

@@ -40,7 +40,7 @@ export interface Fitted {
 /** Items that are pasted at either end of an item's line, or into an empty item, become its siblings. */
 function fittedInList(doc: Text, at: number, markdown: string): Fitted | undefined {
   const line = doc.lineAt(at);
-  const { quotes, indent, sign, words } = marksOf(line.text);
+  const { quotes, indent, sign, content: words } = marksOf(line.text);
   const lines = markdown.replace(/\n$/, '').split('\n');
   const isList =
     kindOf(lines[0] ?? '') === 'list' && lines.every(text => kindOf(text) === 'list' || !/^\S/.test(text));
@@ -63,7 +63,8 @@ export function asItems(doc: Text, at: number, markdown: string): string | undef
   const isPlainText = (text: string, n: number): boolean =>
     kindOf(text) === 'words' || (n > 0 && (marksOf(text).number ?? 1) !== 1);
   const isPlain = lines.length > 1 && lines.every(isPlainText);
-  const item = isPlain && at >= line.to - marksOf(line.text).words.length ? listItemAt(doc, line) : undefined;
+  const item =
+    isPlain && at >= line.to - marksOf(line.text).content.length ? listItemAt(doc, line) : undefined;
   return (
     item &&
     lines
@@ -84,7 +85,15 @@ export function fitted(
   const lines = markdown.split('\n');
   const [first, last] = [kindOf(lines[0] ?? ''), kindOf(lines.at(-1) ?? '')];
   const line = doc.lineAt(from);
-  const { quotes, indent, sign, gap, box, heading, words } = marksOf(line.text.slice(0, from - line.from));
+  const {
+    quotes,
+    indent,
+    sign,
+    gap,
+    box,
+    heading,
+    content: words,
+  } = marksOf(line.text.slice(0, from - line.from));
   const lead = quotes + indent;
   const mark = sign + gap + box + heading;
   // The user has already typed the marker that the pasted text begins with.

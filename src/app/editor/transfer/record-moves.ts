@@ -40,7 +40,7 @@ function linesIn(text: Text, { from, to }: TextSpan): KnownLine[] {
  * escapes.
  */
 function paired(old: KnownLine, copy: KnownLine): MovedLine {
-  const textStart = ({ text }: KnownLine): number => text.length - marksOf(text).words.length;
+  const textStart = ({ text }: KnownLine): number => text.length - marksOf(text).content.length;
   const sources: (OpId | undefined)[] = [];
   const oldStart = textStart(old);
   let next = textStart(copy);

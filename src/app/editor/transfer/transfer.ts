@@ -5,7 +5,7 @@
 import { Prec, type Extension } from '@codemirror/state';
 import { EditorView, ViewPlugin } from '@codemirror/view';
 import { isApple } from '../../../ui/keys.ts';
-import { wordsFrom } from '../block-marks.ts';
+import { textStartOf } from '../block-marks.ts';
 import { cellAt } from '../preview/tables.ts';
 import { ownMarkdown, writeCopy } from './copy.ts';
 import { markdownOfPaste, notePasteKey, pasting, typedMarkdown, withItems } from './paste.ts';
@@ -86,7 +86,7 @@ function drop(event: DragEvent, view: EditorView): boolean {
   if (data === null || data.files.length > 0 || state.readOnly) return false;
   const point = view.posAtCoords({ x, y }, false);
   if (cellAt(state, point) !== undefined) return true;
-  const at = Math.max(point, wordsFrom(state, state.doc.lineAt(point)));
+  const at = Math.max(point, textStartOf(state, state.doc.lineAt(point)));
   view.focus();
   if (dragSource === view && !(isApple ? event.altKey : event.ctrlKey)) moveSelection(view, data, at);
   else {

@@ -57,7 +57,7 @@ test.each([
     const session = new PlainSession();
     const deliver = (content: Uint8Array) =>
       new Delivery({ session, files: [brought(path, content.slice())], onStage: () => undefined }).run();
-    const { became, leftOut } = await deliver(bytes);
+    const { documents: became, leftOut } = await deliver(bytes);
     expect(leftOut).toEqual([]);
     const { kind, documentId } = became[0]!;
     expect((await contentOf(kind))?.asMarkdown(session, documentId, '')).toContain(text);
@@ -66,7 +66,7 @@ test.each([
     expect(rows.flatMap(({ folder }) => folder?.title ?? [])).toEqual(folders);
     expect(rows.find(row => row.document?.documentId === documentId)?.depth).toBe(folders.length);
     const cut = await deliver(bytes.subarray(0, Math.floor(0.7 * bytes.length)));
-    expect(cut.became).toEqual([]);
+    expect(cut.documents).toEqual([]);
     expect(cut.leftOut[0]?.reason).toMatch(/^(?:damaged|broken-archive)$/);
   },
 );

@@ -19,7 +19,11 @@ const picture = /!\[[^\]]*\]\(peerloom:[\da-f]{32}\)/;
 async function imported(path: string, content: BlobPart) {
   const session = new PlainSession();
   const files = [{ path, file: new Blob([content]) }];
-  const { became, leftOut } = await new Delivery({ session, files, onStage: () => undefined }).run();
+  const { documents: became, leftOut } = await new Delivery({
+    session,
+    files,
+    onStage: () => undefined,
+  }).run();
   expect(leftOut).toEqual([]);
   const texts = await Promise.all(
     became.map(async ({ kind, documentId }) => (await contentOf(kind))!.asMarkdown(session, documentId, '')),

@@ -64,7 +64,7 @@ export function readKanban(text: string): { content: BoardContent } {
   const lanes: { title: string; isArchive: boolean; items: string[][] }[] = [];
   let isArchive = false;
   for (const line of body.split('\n')) {
-    const { quotes, indent, sign, heading, words } = marksOf(line);
+    const { quotes, indent, sign, heading, content: words } = marksOf(line);
     const isOutermost = quotes + indent === '';
     const isCard = isOutermost && sign.length === 1;
     const item = lanes.at(-1)?.items.at(-1);

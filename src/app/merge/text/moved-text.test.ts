@@ -127,7 +127,7 @@ test.for<readonly [string, readonly Turn[], string]>([
 test('[MERGE2] two corrections in a moved line compete', { tags: 'rest' }, async () => {
   const text = await merged([up, [1, '‸120‸', '150'], [2, '‸120‸', '180']]);
   expect(text).toMatch(/^- Nets\n- Oars for 1[58]0\n- Rope\n- Tent$/);
-  expect((await driver!.devices[0]!.look()).conflicts.flat().sort()).toEqual(['150', '180']);
+  expect((await driver!.devices[0]!.snapshot()).conflicts.flat().sort()).toEqual(['150', '180']);
 });
 
 test('[MERGE8] a line that is pasted long after its cut outlasts a move', { tags: 'rest' }, async () => {

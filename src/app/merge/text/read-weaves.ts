@@ -110,7 +110,7 @@ function regionsOf(text: Text, whole: string, edits: readonly Edit[]): Region[] 
 
 /** A number may have changed a list's start, and a second mark may be left from another line. */
 function hasFragileMarks(line: string): boolean {
-  const { quotes, sign, heading, number, words } = marksOf(line);
+  const { quotes, sign, heading, number, content: words } = marksOf(line);
   const marks = [...quotes.split(' '), sign, heading, prefixOf(`${words} `)].filter(Boolean);
   return number !== undefined || marks.length > 1;
 }

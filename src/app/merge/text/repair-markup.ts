@@ -49,7 +49,7 @@ function noteLostLinks(
       char?.text === ']' &&
       span &&
       survives(span) &&
-      span.words.some(unit => kept.has(unit)) &&
+      span.content.some(unit => kept.has(unit)) &&
       !text.includes(textOf(run))
     )
       repair.displaced.push({ char, text: textOf(run).slice(2, -1) });

@@ -143,7 +143,7 @@ function replacementOf(
     const hasOwnMarks =
       ranked[0]?.styled.length === kept.length &&
       styled.every(char => roles.has(char) || words.includes(char)) &&
-      !spans.some(span => kept.some(char => span.words.includes(char)));
+      !spans.some(span => kept.some(char => span.content.includes(char)));
     return { replicaId, text: hasOwnMarks ? textOf(styled).trim() : text };
   });
   return first && last ? [{ first, last, versions, kept, dropped }] : [];

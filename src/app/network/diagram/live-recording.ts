@@ -9,7 +9,7 @@
 import type { ReplicaId } from '../../../base/ids.ts';
 import type { DeviceIndex } from '../../../recording/experiment.ts';
 import type { Fault, Knot, Knowledge, Message, Recording } from '../../../recording/recording.ts';
-import { saidIn } from '../../../recording/message-strings.ts';
+import { describeMessage } from '../../../recording/message-strings.ts';
 import { nameOf } from '../../../ui/names.ts';
 import type { LastMinute } from '../../session/network-session.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
@@ -25,7 +25,7 @@ const underWayMaxMs = 3000;
 /** Until the first round trip is known. */
 const firstOneWayMs = 20;
 
-type Decoded = ReturnType<typeof saidIn>;
+type Decoded = ReturnType<typeof describeMessage>;
 export type Source = Pick<SpaceSession, 'network' | 'status' | 'people' | 'group'>;
 
 /** The other end of a link. */
@@ -147,7 +147,7 @@ export class LiveRecorder {
   }
   #read(bytes: Uint8Array): Decoded {
     let decoded = this.#decoded.get(bytes);
-    if (decoded === undefined) this.#decoded.set(bytes, (decoded = saidIn(bytes)));
+    if (decoded === undefined) this.#decoded.set(bytes, (decoded = describeMessage(bytes)));
     return decoded;
   }
 

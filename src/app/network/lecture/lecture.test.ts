@@ -27,8 +27,8 @@ class Room {
                   : [],
               ),
             ),
-          say: word => (this.#said[n] = word),
-          keepTo: company => (this.#company[n] = company),
+          announce: word => (this.#said[n] = word),
+          restrictTo: company => (this.#company[n] = company),
         }),
       );
   }
@@ -38,7 +38,7 @@ class Room {
   }
   /** Until nobody does anything more. */
   look(): void {
-    for (let round = 0; round < 3; round++) for (const lecture of this.halls) lecture.look();
+    for (let round = 0; round < 3; round++) for (const lecture of this.halls) lecture.update();
   }
   /** Whom a word of `from` reaches, over whatever ways there are. */
   reachedFrom(from: number): ReadonlySet<number> {

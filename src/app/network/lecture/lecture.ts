@@ -13,18 +13,18 @@
  * Nothing crosses the cut, including the lecturer's presence, so the lecturer could not end a partition. A
  * partition therefore has a fixed length, and ends by itself even if the lecturer is gone.
  *
- * Pure: others' presence and the time come in through the port. Call `look` when either has changed.
+ * Pure: others' presence and the time come in through the port. Call `update` when either has changed.
  */
 import type { ReplicaId } from '../../../base/ids.ts';
-import type { LectureState, Parting } from '../../session/lecture-state.ts';
+import type { LectureState, Partition } from '../../session/lecture-state.ts';
 
 export interface LecturePort {
   nowMs(): number;
   /** The lecture state in the presence of every other replica that is connected and has a profile. */
   states(): ReadonlyMap<ReplicaId, LectureState | undefined>;
-  say(state: LectureState | undefined): void;
+  announce(state: LectureState | undefined): void;
   /** From now on, blocks the links to all other replicas; undefined unblocks every link. */
-  keepTo(company: ReadonlySet<ReplicaId> | undefined): void;
+  restrictTo(company: ReadonlySet<ReplicaId> | undefined): void;
 }
 
 /** Consent expires after this long. */
@@ -38,9 +38,9 @@ interface Seat {
   readonly sinceMs: number;
   /** The last partition that is over for us, or that began before we joined. */
   lastNumber: number;
-  heardMs: number;
+  receivedMs: number;
   apart:
-    | { readonly parting: Parting; readonly untilMs: number; readonly company: Set<ReplicaId> }
+    | { readonly parting: Partition; readonly untilMs: number; readonly company: Set<ReplicaId> }
     | undefined;
 }
 
@@ -49,7 +49,7 @@ export class Lecture {
   #seat: Seat | undefined;
   /** The lecturers whose request for consent we have answered. A new lecture asks again. */
   readonly #answered = new Set<ReplicaId>();
-  #lecture: { parted: { readonly parting: Parting; readonly untilMs: number } | undefined } | undefined;
+  #lecture: { parted: { readonly parting: Partition; readonly untilMs: number } | undefined } | undefined;
   #number = 0;
   #company = '';
 
@@ -75,8 +75,8 @@ export class Lecture {
     const lastNumber = state?.type === 'lectures' ? (state.parting?.number ?? 0) : 0;
     const nowMs = this.#port.nowMs();
     this.#answered.add(lecturer);
-    this.#seat = { lecturer, row, sinceMs: nowMs, heardMs: nowMs, lastNumber, apart: undefined };
-    this.#port.say({ type: 'sits', row, lecturer });
+    this.#seat = { lecturer, row, sinceMs: nowMs, receivedMs: nowMs, lastNumber, apart: undefined };
+    this.#port.announce({ type: 'sits', row, lecturer });
   }
   refuse(lecturer: ReplicaId): void {
     this.#answered.add(lecturer);
@@ -86,7 +86,7 @@ export class Lecture {
     if (this.#seat === undefined) return;
     this.#seat = undefined;
     this.#restrictTo(undefined);
-    this.#port.say(undefined);
+    this.#port.announce(undefined);
   }
 
   // ── Who lectures ───────────────────────────────────────────────────────────────────────────────
@@ -94,34 +94,34 @@ export class Lecture {
   get lectures(): boolean {
     return this.#lecture !== undefined;
   }
-  get parted(): { readonly parting: Parting; readonly untilMs: number } | undefined {
+  get parted(): { readonly parting: Partition; readonly untilMs: number } | undefined {
     return this.#lecture?.parted;
   }
   begin(): void {
     this.standUp();
     this.#lecture ??= { parted: undefined };
-    this.#port.say({ type: 'lectures' });
+    this.#port.announce({ type: 'lectures' });
   }
   part(fromRow: number, forS: number): void {
     if (this.#lecture === undefined || this.#lecture.parted !== undefined) return;
     const parting = { number: ++this.#number, fromRow, forS };
     this.#lecture.parted = { parting, untilMs: this.#port.nowMs() + 1000 * forS };
-    this.#port.say({ type: 'lectures', parting });
+    this.#port.announce({ type: 'lectures', parting });
   }
   end(): void {
     if (this.#lecture === undefined) return;
     this.#lecture = undefined;
-    this.#port.say(undefined);
+    this.#port.announce(undefined);
   }
 
   // ── As time goes by ────────────────────────────────────────────────────────────────────────────
 
-  look(): void {
+  update(): void {
     const nowMs = this.#port.nowMs();
     const lecture = this.#lecture;
     if (lecture?.parted !== undefined && nowMs >= lecture.parted.untilMs) {
       lecture.parted = undefined;
-      this.#port.say({ type: 'lectures' });
+      this.#port.announce({ type: 'lectures' });
     }
     const states = this.#port.states();
     for (const lecturer of this.#answered)
@@ -132,14 +132,14 @@ export class Lecture {
   #updateSeat(seat: Seat, states: ReturnType<LecturePort['states']>, nowMs: number): void {
     if (seat.apart !== undefined && nowMs >= seat.apart.untilMs) {
       seat.apart = undefined;
-      seat.heardMs = nowMs;
+      seat.receivedMs = nowMs;
       this.#restrictTo(undefined);
     }
     if (seat.apart === undefined) {
       const state = states.get(seat.lecturer);
-      if (state !== undefined) seat.heardMs = nowMs;
+      if (state !== undefined) seat.receivedMs = nowMs;
       const isOver = states.has(seat.lecturer) && state?.type !== 'lectures';
-      if (isOver || nowMs - seat.heardMs > awayMsMax || nowMs - seat.sinceMs > seatedMsMax) {
+      if (isOver || nowMs - seat.receivedMs > awayMsMax || nowMs - seat.sinceMs > seatedMsMax) {
         this.standUp();
         return;
       }
@@ -165,6 +165,6 @@ export class Lecture {
     const named = company === undefined ? '' : `only ${[...company].sort().join()}`;
     if (named === this.#company) return;
     this.#company = named;
-    this.#port.keepTo(company);
+    this.#port.restrictTo(company);
   }
 }

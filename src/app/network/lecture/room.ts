@@ -3,7 +3,7 @@
  * Devices behind the cut are unreachable, so their rows are remembered until they return. Pure.
  */
 import type { ReplicaId } from '../../../base/ids.ts';
-import type { LectureState, Parting } from '../../session/lecture-state.ts';
+import type { LectureState, Partition } from '../../session/lecture-state.ts';
 import type { Person } from '../../session/space-session.ts';
 import type { Profile } from '../../../replica/peers/profile.ts';
 
@@ -16,17 +16,17 @@ export interface Attendee {
   readonly state: 'heard' | 'apart';
 }
 
-export interface Heard {
+export interface RoomInput {
   readonly people: readonly Person[];
   readonly states: ReadonlyMap<ReplicaId, LectureState | undefined>;
   /** The replicas that can reach this tab now. */
   readonly reached: ReadonlySet<ReplicaId>;
   readonly lecturer: ReplicaId;
-  readonly parting: Parting | undefined;
+  readonly parting: Partition | undefined;
 }
 
 /** `before`: the previous result. */
-export function placesIn(heard: Heard, before: readonly Attendee[]): readonly Attendee[] {
+export function attendeesIn(heard: RoomInput, before: readonly Attendee[]): readonly Attendee[] {
   const { people, states, reached, lecturer, parting } = heard;
   const isBehind = (row: number | undefined): boolean =>
     row !== undefined && parting !== undefined && row >= parting.fromRow;

@@ -75,7 +75,7 @@ test(
     await asked();
     await question().getByRole('spinbutton', { name: 'I sit in row' }).fill('4');
     await question().getByRole('button', { name: 'Yes, in this lecture' }).click();
-    expect(session.lecture.said).toEqual({ type: 'sits', row: 4, lecturer: ana });
+    expect(session.lecture.announced).toEqual({ type: 'sits', row: 4, lecturer: ana });
     await expect.element(line()).toHaveTextContent('Ana may part the room. You sit in row 4.');
 
     session.lecture.others.set(bo, { type: 'sits', row: 5, lecturer: ana });
@@ -86,7 +86,7 @@ test(
 
     await line().getByRole('button', { name: 'Take it back' }).click();
     await expect.element(line()).not.toBeInTheDocument();
-    expect([session.lecture.said, session.lecture.company]).toEqual([undefined, undefined]);
+    expect([session.lecture.announced, session.lecture.company]).toEqual([undefined, undefined]);
   },
 );
 
@@ -95,7 +95,7 @@ test('who says no is not asked again', async () => {
   await question().getByRole('button', { name: 'No, just take part' }).click();
   await expect.element(question()).not.toBeInTheDocument();
   show();
-  expect(session.lecture.said).toBeUndefined();
+  expect(session.lecture.announced).toBeUndefined();
   await expect.element(question()).not.toBeInTheDocument();
 });
 
@@ -106,7 +106,10 @@ test('the wall shows the rows, and where they are parted', { tags: 'rest' }, asy
   await expect.element(wall().getByRole('region', { name: 'Without a row' })).toHaveTextContent('Cleo');
   await wall().getByRole('combobox', { name: 'Part before row' }).selectOptions('4');
   await wall().getByRole('button', { name: 'Part the room' }).click();
-  expect(session.lecture.said).toEqual({ type: 'lectures', parting: { number: 1, fromRow: 4, forS: 30 } });
+  expect(session.lecture.announced).toEqual({
+    type: 'lectures',
+    parting: { number: 1, fromRow: 4, forS: 30 },
+  });
   // Bo is unreachable, and the projector view still knows where he sits.
   session.lecture.others.delete(bo);
   session.show(status(together, { peers: [peer(1), peer(2, { state: 'gone' }), peer(3)] }), [
@@ -116,5 +119,5 @@ test('the wall shows the rows, and where they are parted', { tags: 'rest' }, asy
   ]);
   await expect.element(wall().getByRole('region', { name: 'Row 4' })).toHaveTextContent('Bo');
   await wall().getByRole('button', { name: 'End the lecture' }).click();
-  expect(session.lecture.said).toBeUndefined();
+  expect(session.lecture.announced).toBeUndefined();
 });

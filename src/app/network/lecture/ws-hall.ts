@@ -32,11 +32,11 @@ export class WsHall extends LitElement {
     const lecture = (this.#lecture = new Lecture({
       nowMs: () => performance.now(),
       states: () => readLectureStates(session.lecture.states()),
-      say: state => session.lecture.say(state),
-      keepTo: company => session.lecture.keepTo(company),
+      announce: state => session.lecture.announce(state),
+      restrictTo: company => session.lecture.keepTo(company),
     }));
     const poll = (): void => {
-      lecture.look();
+      lecture.update();
       // It re-renders only when its text would change.
       const shown = this.#renderKey(lecture);
       if (shown !== this.#shown) this.requestUpdate();

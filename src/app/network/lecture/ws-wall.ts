@@ -14,7 +14,7 @@ import { icons } from '../../../ui/all-icons.ts';
 import { base } from '../../../ui/base.styles.ts';
 import { tell } from '../../../ui/tell.ts';
 import type { Lecture } from './lecture.ts';
-import { countdown, placesIn, rowsOf, writtenSince, type Attendee } from './room.ts';
+import { countdown, attendeesIn, rowsOf, writtenSince, type Attendee } from './room.ts';
 import { styles } from './ws-wall.styles.ts';
 import { showModal } from '../../../ui/back.ts';
 import { strings } from './strings.ts';
@@ -33,7 +33,7 @@ export class WsWall extends LitElement {
 
   @property({ attribute: false }) session!: SpaceSession;
   @property({ attribute: false }) lecture!: Lecture;
-  @state() private places: readonly Attendee[] = [];
+  @state() private attendees: readonly Attendee[] = [];
   /** The last partition: who was behind the cut, and what everybody had written before it. */
   @state() private last:
     | { readonly apart: ReadonlySet<ReplicaId>; readonly clock: ReadonlyMap<ReplicaId, number> }
@@ -64,7 +64,7 @@ export class WsWall extends LitElement {
     const lecturer = people.find(({ self }) => self)?.replicaId;
     if (lecturer === undefined) return;
     const reached = session.status().peers.filter(({ state }) => state !== 'gone');
-    this.places = placesIn(
+    this.attendees = attendeesIn(
       {
         ...{
           people,
@@ -74,7 +74,7 @@ export class WsWall extends LitElement {
         },
         reached: new Set(reached.map(({ replicaId }) => replicaId)),
       },
-      this.places,
+      this.attendees,
     );
   }
 
@@ -82,7 +82,7 @@ export class WsWall extends LitElement {
     event.preventDefault();
     const asked = new FormData(event.currentTarget as HTMLFormElement);
     const fromRow = Number(asked.get('row'));
-    const apart = this.places.filter(({ row = 0 }) => row >= fromRow).map(({ replicaId }) => replicaId);
+    const apart = this.attendees.filter(({ row = 0 }) => row >= fromRow).map(({ replicaId }) => replicaId);
     this.last = { apart: new Set(apart), clock: new Map(this.session.network.read().clock) };
     this.lecture.part(fromRow, Number(asked.get('for')));
     this.#poll();
@@ -94,7 +94,7 @@ export class WsWall extends LitElement {
   }
 
   override render(): TemplateResult {
-    const { places, lecture } = this;
+    const { attendees: places, lecture } = this;
     const rows = rowsOf(places);
     const seated = places.filter(({ row }) => row !== undefined).length;
     const fromRow = lecture.parted?.parting.fromRow;
@@ -164,7 +164,7 @@ export class WsWall extends LitElement {
 
   /** During a partition this view knows only one side. */
   #summary(): string {
-    const { last, lecture, places } = this;
+    const { last, lecture, attendees: places } = this;
     if (last === undefined) return '';
     const written = writtenSince(last.clock, this.session.network.read().clock, id => last.apart.has(id));
 

@@ -32,7 +32,7 @@ function row(peer: PeerStatus, { session, view, sample, read }: Watched): Templa
   const shown = peer.sameDevice ? strings.otherTab(nameOf(name)) : nameOf(name);
   const fresh = sample.status.peers.find(one => one.replicaId === replicaId) ?? peer;
   const link = sample.reading.links.get(replicaId);
-  const { tone, words: state } = linkStrings(peer, view.status.online, link?.relayed);
+  const { tone, label: state } = linkStrings(peer, view.status.online, link?.relayed);
   const [word, figure] = silence(fresh.phi, sample.status.phiThreshold);
   const delay = (event: Event): void => {
     session.network.setDelay(replicaId, Number((event.currentTarget as HTMLSelectElement).value));

@@ -2,7 +2,7 @@
  * What this browser remembers, by space, about the bells (prepared push messages; see app/push/own-bells.ts)
  * that it has written.
  */
-import { keepChoice, keptChoice } from '../../../ui/kept-choice.ts';
+import { keepChoice, storedPreference } from '../../../ui/kept-choice.ts';
 
 export const bellNotesKey = 'peerloom-bells';
 
@@ -18,7 +18,7 @@ export interface BellNote {
 
 export function readNotes(): Map<string, BellNote> {
   try {
-    return new Map(JSON.parse(keptChoice(bellNotesKey) ?? '') as [string, BellNote][]);
+    return new Map(JSON.parse(storedPreference(bellNotesKey) ?? '') as [string, BellNote][]);
   } catch {
     // There are none, or they are damaged. Either way all bells are written anew.
     return new Map();

@@ -1,5 +1,5 @@
 /** Why this browser gets no notifications with the tab closed. It holds until the person tries again, and those of open tabs go on. */
-import { keepChoice, keptChoice } from '../../../ui/kept-choice.ts';
+import { keepChoice, storedPreference } from '../../../ui/kept-choice.ts';
 import { notifies } from '../notifications.ts';
 
 const refusalKey = 'peerloom-push-refusal';
@@ -14,7 +14,7 @@ declare global {
 }
 
 export const pushRefusal = (): PushRefusal | undefined =>
-  refusals.find(one => one === keptChoice(refusalKey));
+  refusals.find(one => one === storedPreference(refusalKey));
 export const wantsPush = (): boolean => notifies() && pushRefusal() === undefined;
 
 export function setPushRefusal(refusal: PushRefusal | undefined): void {

@@ -58,7 +58,7 @@ function editorOn(device: Device & { readonly session: SpaceSession }): Editor {
       await device.submitLink(address, '');
     },
     async run(command) {
-      const line = lineAt(page.text(), (await device.look()).from);
+      const line = lineAt(page.text(), (await device.snapshot()).from);
       const entry = command === 'heading' && line.text.startsWith('#') ? 'text' : menuEntries[command];
       if (command === 'deleteLine') await device.select(line.from, Math.min(page.text().length, line.to + 1));
       if (entry === undefined) return device.press(keys[command] ?? 'Backspace');

@@ -71,7 +71,7 @@ const targets = blocks.flatMap((text, block) =>
       block,
       words:
         marksOf(line)
-          .words.replace(/\(http.*?\)/, '')
+          .content.replace(/\(http.*?\)/, '')
           .match(/[\p{L}\p{N}]+/gu) ?? [],
       isNested: line.startsWith(' '),
       isParent: /Review|Send/.test(line),

@@ -2,7 +2,7 @@
  * Scenarios in which two people edit the same position while partitioned. Single random steps collide too
  * rarely for that.
  */
-import type { Look } from './driver.ts';
+import type { Snapshot } from './driver.ts';
 import { lettersIn, pick } from './letters.ts';
 import type { Person, Stage } from './person.ts';
 import { textsOn } from './screen.ts';
@@ -31,7 +31,7 @@ async function apart(
 }
 
 /** A match outside code. */
-function matchOf({ source }: Look, pattern: RegExp, where: number): RegExpExecArray | undefined {
+function matchOf({ source }: Snapshot, pattern: RegExp, where: number): RegExpExecArray | undefined {
   return pick(
     [...source.matchAll(pattern)].filter(({ index }) => !source.slice(0, index).includes('`')),
     where,

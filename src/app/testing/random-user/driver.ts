@@ -10,7 +10,7 @@ export interface CellAddress {
 }
 
 /** A snapshot of one device's editor and Review panel. */
-export interface Look {
+export interface Snapshot {
   /** The editor's Markdown. `from` and `to` are its selection. */
   readonly source: string;
   readonly from: number;
@@ -61,7 +61,7 @@ export type PasteSource = 'text' | 'plain' | 'word processor';
 export interface Device {
   /** Gives the editor the focus, with the caret where it was. */
   focus(): Promise<void>;
-  look(): Promise<Look>;
+  snapshot(): Promise<Snapshot>;
   /** May take the focus away. */
   views(): Promise<Views>;
   select(anchor: number, head: number): Promise<void>;

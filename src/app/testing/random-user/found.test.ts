@@ -423,7 +423,7 @@ test('deleting a competing value settles it, and undo brings it back', { tags: '
   await act(cy, 'return‸', '{Mod-a}{Mod-b}');
   expect(await screens()).toMatch(/3[58]0 \/ 3[58]0/);
   await act(cy, 'return‸', '{Mod-a}{Backspace}We walk');
-  expect([await screens(), (await cy.look()).conflicts]).toEqual(['We walk', []]);
+  expect([await screens(), (await cy.snapshot()).conflicts]).toEqual(['We walk', []]);
   await act(cy, '‸', '{Mod-z}');
   expect(await screens()).toBe(before);
 });
@@ -470,9 +470,9 @@ test('[MERGE3] Review quotes longer rivals until someone keeps them', { tags: 'r
     [1, '‸tbd‸', 'ask Bo'],
   ]);
   const cy = driver.devices[2]!;
-  expect((await cy.look()).rivals).toEqual([text]);
+  expect((await cy.snapshot()).rivals).toEqual([text]);
   await cy.click('review', (await cy.actionIds('review')).indexOf('Keep'));
-  expect([await screens(), (await driver.devices[0]!.look()).rivals]).toEqual([text, []]);
+  expect([await screens(), (await driver.devices[0]!.snapshot()).rivals]).toEqual([text, []]);
 });
 
 test.for([0, 1])(

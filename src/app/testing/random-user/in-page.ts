@@ -26,7 +26,7 @@ import {
   type CellAddress,
   type Control,
   type Device,
-  type Look,
+  type Snapshot,
   type OpenDriver,
   type Views,
   type PasteSource,
@@ -35,7 +35,17 @@ import { htmlOfExport } from './exported.ts';
 import { press, type, compose } from './keyboard.ts';
 import { Mesh } from './mesh.ts';
 import { microtasks } from './microtasks.ts';
-import { copy, keysIn, lookAt, paste, selectInField, drag, find, pasteText, type Copied } from './probe.ts';
+import {
+  copy,
+  keysIn,
+  snapshotOf,
+  paste,
+  selectInField,
+  drag,
+  find,
+  pasteText,
+  type Copied,
+} from './probe.ts';
 
 const tickMs = 250;
 /** Longer than a delivery and the pause that upkeep waits for. */
@@ -86,7 +96,7 @@ class InPageDevice implements Device {
     });
     editor.extend([
       formatting(this.session),
-      clipboard({ imageStore: this.#imageStore, say: () => undefined }),
+      clipboard({ imageStore: this.#imageStore, report: () => undefined }),
     ]);
     // The binding lays out the page after each edit that it receives, to keep the scroll position. Nobody scrolls here.
     Object.defineProperty(editor.view, 'contentHeight', { value: 0 });
@@ -118,9 +128,9 @@ class InPageDevice implements Device {
     if (!this.#view.contentDOM.contains(document.activeElement)) focusCaret(this.#view);
   }
 
-  async look(): Promise<Look> {
+  async snapshot(): Promise<Snapshot> {
     await this.#draw();
-    return lookAt(this.#view, this.session);
+    return snapshotOf(this.#view, this.session);
   }
 
   async views(): Promise<Views> {

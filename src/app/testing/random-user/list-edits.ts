@@ -32,7 +32,7 @@ function* walk(
 }
 
 async function select(device: Device, words: string, what: 'start' | 'end' | 'line'): Promise<void> {
-  const { source } = await device.look();
+  const { source } = await device.snapshot();
   const start = source.indexOf(words);
   const end = start + words.length;
   assert(start >= 0, 'the item is on the page');

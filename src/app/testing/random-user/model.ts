@@ -3,7 +3,7 @@
  * saw before and after each of their actions with what that action may do, and collects expectations.
  * Whatever else changes a text, a merge or a repair, is granted nothing.
  */
-import type { CellAddress, Drawn, Grid, Look, Views } from './driver.ts';
+import type { CellAddress, Drawn, Grid, Snapshot, Views } from './driver.ts';
 import { lettersIn, numbersIn } from './letters.ts';
 
 /** What an action is meant to do. */
@@ -42,8 +42,8 @@ interface Phrase {
 type Pair = readonly [string, string];
 
 export const isRow = (line: string): boolean => /(?<!\\)\|/.test(line);
-const proseOf = ({ source }: Look): string[] => source.split('\n').filter(line => !isRow(line));
-const reviewOf = ({ conflicts, quoted }: Look): string => [...conflicts.flat(), ...quoted].join('\n');
+const proseOf = ({ source }: Snapshot): string[] => source.split('\n').filter(line => !isRow(line));
+const reviewOf = ({ conflicts, quoted }: Snapshot): string => [...conflicts.flat(), ...quoted].join('\n');
 const textOf = ({ lines, tables }: Drawn): string =>
   [...lines.map(({ text }) => text), ...tables.flat(2)].join('\n');
 const countIn = (text: string, part: string): number => text.split(part).length - 1;
@@ -58,7 +58,7 @@ const pairsIn = (letters: readonly string[]): Pair[] =>
 const areOnOneLine = (lines: readonly string[], [a, b]: Pair): boolean =>
   lines.some(line => line.includes(a) && line.includes(b));
 /** What is before a letter on its line. */
-const leadOf = ({ source }: Look, letter: string): string | undefined =>
+const leadOf = ({ source }: Snapshot, letter: string): string | undefined =>
   new RegExp(`^.*(?=${letter})`, 'm').exec(source)?.[0];
 
 /** A line without letters cannot be told from another. */
@@ -91,11 +91,11 @@ export class Model {
   /** Every number that someone's own action has produced. */
   readonly #numbers = new Set<string>();
   /** New letters, and what their author saw then. The first entry is the page that all began with. */
-  readonly #written: { readonly letters: readonly string[]; readonly look: Look }[] = [];
+  readonly #written: { readonly letters: readonly string[]; readonly look: Snapshot }[] = [];
   /** Neighbours in a word that nobody has split. */
   #neighbours: Pair[] = [];
   /** Letters with which someone began an empty line, and what they saw. */
-  readonly #lineStarts = new Map<string, Look>();
+  readonly #lineStarts = new Map<string, Snapshot>();
   /** Letters on or beside lines that someone has joined. */
   readonly #joined = new Set<string>();
   /** The first letters of tasks that someone has ticked, and of lines whose start was edited otherwise. */
@@ -106,7 +106,7 @@ export class Model {
   /** Signs that someone has made text, with the letters that have stood on their line. */
   readonly #signs: { readonly signs: string; readonly beside: Set<string> }[] = [];
 
-  constructor(start: Look) {
+  constructor(start: Snapshot) {
     this.#wrote(-1, lettersIn(start.source), start);
     for (const text of numbersIn(start.source)) {
       this.#numbers.add(text);
@@ -114,7 +114,7 @@ export class Model {
     }
   }
 
-  #wrote(device: number, letters: readonly string[], look: Look): void {
+  #wrote(device: number, letters: readonly string[], look: Snapshot): void {
     for (const letter of letters)
       this.#letters.set(letter, {
         writers: new Set([device]),
@@ -126,7 +126,7 @@ export class Model {
     this.#neighbours.push(...pairsIn(letters).filter(pair => look.source.includes(pair.join(''))));
   }
 
-  acted(device: number, intent: Intent, before: Look, after: Look): void {
+  acted(device: number, intent: Intent, before: Snapshot, after: Snapshot): void {
     this.#followSigns(intent, before, after);
     this.#followLetters(device, intent, before, after);
     this.#followPhrases(intent, before, after);
@@ -138,7 +138,7 @@ export class Model {
       this.faults.push(`misplaced: ${first} was typed in a cell, and is in none`);
   }
 
-  #followSigns({ signs: written = '' }: Intent, before: Look, after: Look): void {
+  #followSigns({ signs: written = '' }: Intent, before: Snapshot, after: Snapshot): void {
     const was = before.source.split('\n');
     const is = after.source.split('\n');
     const removed = was.filter(line => !is.includes(line));
@@ -153,8 +153,8 @@ export class Model {
   #followLetters(
     device: number,
     { deletes = '', copies = '', reverts }: Intent,
-    before: Look,
-    after: Look,
+    before: Snapshot,
+    after: Snapshot,
   ): void {
     const was = before.source + reviewOf(before);
     const is = after.source + reviewOf(after);
@@ -185,8 +185,8 @@ export class Model {
 
   #followPhrases(
     { writes = '', deletes = '', copies = '', reverts, isElsewhere }: Intent,
-    before: Look,
-    after: Look,
+    before: Snapshot,
+    after: Snapshot,
   ): void {
     const was = plain(before.source + reviewOf(before));
     const is = plain(after.source + reviewOf(after));
@@ -225,7 +225,11 @@ export class Model {
     for (const number of numbersIn(`${writes} ${copies}`)) this.#numbers.add(number);
   }
 
-  #followLines({ writes = '', deletes = '', reverts, isElsewhere }: Intent, before: Look, after: Look): void {
+  #followLines(
+    { writes = '', deletes = '', reverts, isElsewhere }: Intent,
+    before: Snapshot,
+    after: Snapshot,
+  ): void {
     const was = before.source.split('\n');
     const is = after.source.split('\n');
     this.#neighbours = this.#neighbours.filter(pair => !areOnOneLine(was, pair) || areOnOneLine(is, pair));
@@ -251,7 +255,7 @@ export class Model {
   }
 
   /** Between the two snapshots, only other people have acted. */
-  waited(before: Look, after: Look): void {
+  waited(before: Snapshot, after: Snapshot): void {
     const { cell } = before;
     if (cell === undefined) return;
     const now = cellsOf(after.tables);
@@ -272,7 +276,7 @@ export class Model {
   }
 
   /** Call it with each device's state once all is delivered. */
-  check(devices: readonly { readonly look: Look; readonly views: Views }[]): void {
+  check(devices: readonly { readonly look: Snapshot; readonly views: Views }[]): void {
     const [first] = devices;
     if (first === undefined) return;
     const page = first.views.reading;

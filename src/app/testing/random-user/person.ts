@@ -1,6 +1,6 @@
 /** One person at one device: turns a step's numbers into keys and clicks, and tells the model what each is meant to do. */
 import { assertNever } from '../../../base/assert.ts';
-import type { Control, Device, Look } from './driver.ts';
+import type { Control, Device, Snapshot } from './driver.ts';
 import { htmlOfExport } from './exported.ts';
 import { pick, type Letters } from './letters.ts';
 import { isRow, type Intent, type Model } from './model.ts';
@@ -12,7 +12,7 @@ export interface Stage {
   readonly model: Model;
   readonly letters: Letters;
   /** Adds a line to the story's transcript. */
-  readonly note: (device: number, what: string, look?: Look) => void;
+  readonly note: (device: number, what: string, look?: Snapshot) => void;
 }
 
 /** Patterns for `Letters.fill`. */
@@ -23,13 +23,13 @@ const lineShortcuts = ['# xx', '- xx', '1. xx', '> xx', '- [ ] xx'];
 const pastes = ['xx x', 'xx\nxx', 'xx\n\nxx', 'N. x\nN. x', ' x*x x*x '];
 const literalPastes = ['N. x\nN. x', ' *x* ', '# x'];
 
-const selected = ({ source, from, to, selectedCells }: Look): string =>
+const selected = ({ source, from, to, selectedCells }: Snapshot): string =>
   selectedCells || source.slice(from, to);
-const lineBefore = ({ source, from }: Look): string => source.slice(0, from).split('\n').at(-1) ?? '';
-const lineAfter = ({ source, to }: Look): string => source.slice(to).split('\n', 1)[0] ?? '';
-const isInCode = ({ source, from }: Look): boolean => source.slice(0, from).split(/`+/).length % 2 === 0;
+const lineBefore = ({ source, from }: Snapshot): string => source.slice(0, from).split('\n').at(-1) ?? '';
+const lineAfter = ({ source, to }: Snapshot): string => source.slice(to).split('\n', 1)[0] ?? '';
+const isInCode = ({ source, from }: Snapshot): boolean => source.slice(0, from).split(/`+/).length % 2 === 0;
 /** What is typed in a link's address, or as the language of code, is not meant to show. */
-const isInSource = (look: Look): boolean =>
+const isInSource = (look: Snapshot): boolean =>
   /\]\([^)]*$/.test(lineBefore(look)) || (lineBefore(look).startsWith('```') && isInCode(look));
 
 /** For each line outside tables, where a click can put the caret: between letters, and on either side of a mark. */
@@ -45,7 +45,7 @@ function caretPositions(source: string): number[][] {
 }
 
 /** Whoever copies a merged line in the moment before its repair copies the signs that it shows. */
-function signsShown({ source }: Look, copied: string): string {
+function signsShown({ source }: Snapshot, copied: string): string {
   const shown = htmlOfExport(source)
     .replace(/<[^>]*>/g, '')
     .replaceAll('&gt;', '>');
@@ -53,14 +53,14 @@ function signsShown({ source }: Look, copied: string): string {
 }
 
 /** Competing versions are drawn in their line, so they move with it. */
-const versionsIn = ({ conflicts }: Look, text: string): string =>
+const versionsIn = ({ conflicts }: Snapshot, text: string): string =>
   conflicts
     .filter(([stored = '']) => text.includes(stored))
     .map(versions => ` ${versions.join(' / ')}`)
     .join('');
 
 /** A key that is not named here may replace the selection, and delete nothing else. */
-function intentOfKey(key: string, look: Look): Intent {
+function intentOfKey(key: string, look: Snapshot): Intent {
   const { source, from, to, cell } = look;
   const lines = lineBefore(look) + selected(look) + lineAfter(look);
   if (/-[zy]$/.test(key)) return { reverts: true };
@@ -83,7 +83,7 @@ function intentOfKey(key: string, look: Look): Intent {
 }
 
 /** A command that is not named here may delete nothing. */
-function intentOfControl(actionId: string, { tables, cell }: Look): Intent {
+function intentOfControl(actionId: string, { tables, cell }: Snapshot): Intent {
   const rows = (cell && tables[cell.table]) ?? [];
   if (actionId === 'deleteTable') return { deletes: rows.join() };
   if (actionId === 'deleteRow') return { deletes: rows[cell?.row ?? 0]?.join() ?? '' };
@@ -95,12 +95,12 @@ export class Person {
   readonly #number: number;
   readonly #device: Device;
   readonly #stage: Stage;
-  #look: Look;
+  #look: Snapshot;
   #clipboard = '';
   #copiedSigns = '';
   #isOnline = true;
 
-  constructor(number: number, device: Device, stage: Stage, look: Look) {
+  constructor(number: number, device: Device, stage: Stage, look: Snapshot) {
     this.#number = number;
     this.#device = device;
     this.#stage = stage;
@@ -110,13 +110,13 @@ export class Person {
   /** Turns to the device again, after others have had their turns. */
   async resume(): Promise<void> {
     await this.#device.focus();
-    const look = await this.#device.look();
+    const look = await this.#device.snapshot();
     this.#stage.model.waited(this.#look, look);
     if (look.source !== this.#look.source) this.#stage.note(this.#number, 'receives', look);
     this.#look = look;
   }
 
-  get look(): Look {
+  get look(): Snapshot {
     return this.#look;
   }
 
@@ -134,7 +134,7 @@ export class Person {
 
   async select(anchor: number, head = anchor): Promise<void> {
     await this.#device.select(anchor, head);
-    this.#look = await this.#device.look();
+    this.#look = await this.#device.snapshot();
   }
 
   #report(faults: readonly string[]): void {
@@ -162,7 +162,7 @@ export class Person {
       await this.#device.select(anchor, head ?? anchor);
     }
     const before = this.#look;
-    this.#look = await this.#device.look();
+    this.#look = await this.#device.snapshot();
     this.#report(checkCaretMove(before, this.#look));
   }
 
@@ -232,7 +232,7 @@ export class Person {
         return this.#stage.story.hasPartitions && this.setOnline(!this.#isOnline);
       case 'reload':
         await this.#device.reload();
-        this.#look = await this.#device.look();
+        this.#look = await this.#device.snapshot();
         this.#stage.note(this.#number, 'reloads', this.#look);
         return undefined;
       default:
@@ -242,12 +242,12 @@ export class Person {
 
   async #do(
     what: string,
-    intent: Intent | ((after: Look) => Intent),
+    intent: Intent | ((after: Snapshot) => Intent),
     run: () => Promise<unknown>,
   ): Promise<void> {
     const before = this.#look;
     await run();
-    this.#look = await this.#device.look();
+    this.#look = await this.#device.snapshot();
     const position = `${lineBefore(before).slice(-12)}‹${selected(before)}›${lineAfter(before).slice(0, 12)}`;
     this.#stage.note(this.#number, `${what} at ${JSON.stringify(position)}`, this.#look);
     this.#stage.model.acted(
@@ -272,7 +272,7 @@ export class Person {
     // typed, since an item would be drawn with another number.
     const isBelowList = /^\d+\. /m.test(this.#look.source.slice(0, this.#look.from));
     const noShortcut = isBelowList ? /^(?:[*_]|1\\)/ : /^[*_]/;
-    const intent = (after: Look): Intent => ({
+    const intent = (after: Snapshot): Intent => ({
       writes,
       deletes,
       signs: lineShortcuts.includes(pattern) && noShortcut.test(lineBefore(after)) ? text : '',
@@ -416,12 +416,12 @@ export class Person {
     const actionIds = await this.#device.actionIds('review');
     const actionId = pick(actionIds, which);
     if (actionId === undefined) return;
-    const entriesOf = ({ conflicts, quoted }: Look): string[] => [
+    const entriesOf = ({ conflicts, quoted }: Snapshot): string[] => [
       ...conflicts.map(versions => versions.join(' / ')),
       ...quoted,
     ];
     const entries = entriesOf(this.#look);
-    const intent = (after: Look): Intent => {
+    const intent = (after: Snapshot): Intent => {
       const closed = entries.filter(entry => !entriesOf(after).includes(entry)).join(' ');
       return { copies: closed, deletes: actionId === 'restore' || actionId === 'keepAll' ? '' : closed };
     };

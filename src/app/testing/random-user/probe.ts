@@ -7,13 +7,13 @@ import { isDrawable, openConflicts, versionTexts } from '../../../space/pages/co
 import { entriesFor } from '../../merge/open-entries.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import { drawnIn } from './drawn.ts';
-import type { Look, Device, PasteSource } from './driver.ts';
+import type { Snapshot, Device, PasteSource } from './driver.ts';
 import { focusedField, useClipboard } from './keyboard.ts';
 import { microtasks } from './microtasks.ts';
 
 export { drawnIn };
 
-export function lookAt({ state, contentDOM }: EditorView, session: SpaceSession): Look {
+export function snapshotOf({ state, contentDOM }: EditorView, session: SpaceSession): Snapshot {
   const open = contentDOM.querySelector<HTMLTableCellElement>('[data-open]') ?? undefined;
   const tables = [...contentDOM.querySelectorAll('table')];
   const entries = entriesFor(session);

@@ -20,7 +20,7 @@ export async function runScenario(open: OpenDriver, seed: number): Promise<strin
     await scenario.run(driver);
     await driver.settle();
     for (const device of driver.devices) {
-      const look = await device.look();
+      const look = await device.snapshot();
       sources.add(look.source);
       faults.push(...scenario.checkStored(look));
       for (const view of Object.values(await device.views())) faults.push(...scenario.checkDrawn(view));

@@ -25,7 +25,7 @@ export interface Outcome {
 async function peopleAt(driver: Driver, stage: Stage): Promise<Person[]> {
   const people: Person[] = [];
   for (const [number, device] of driver.devices.entries())
-    people.push(new Person(number, device, stage, await device.look()));
+    people.push(new Person(number, device, stage, await device.snapshot()));
   return people;
 }
 
@@ -63,7 +63,7 @@ async function runSteps(driver: Driver, stage: Stage): Promise<void> {
   await meet();
   const states = [];
   for (const device of driver.devices)
-    states.push({ look: await device.look(), views: await device.views() });
+    states.push({ look: await device.snapshot(), views: await device.views() });
   stage.model.check(states);
 }
 
@@ -84,7 +84,7 @@ export async function runStory(open: OpenDriver, story: Story): Promise<Outcome>
   };
   let faults: readonly string[];
   try {
-    const start = await driver.devices[0]?.look();
+    const start = await driver.devices[0]?.snapshot();
     if (start === undefined) throw new RangeError('a story needs a device');
     const model = new Model(start);
     await runSteps(driver, { story, model, letters, note });

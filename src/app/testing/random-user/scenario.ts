@@ -1,7 +1,7 @@
 /** A short story whose result is known before it runs, unlike those of story.ts. */
 import { assert } from '../../../base/assert.ts';
 import type { SeededRandom } from '../../../base/random.ts';
-import type { Drawn, Driver, Look } from './driver.ts';
+import type { Drawn, Driver, Snapshot } from './driver.ts';
 
 /** Each check returns its faults. */
 export interface Scenario {
@@ -10,7 +10,7 @@ export interface Scenario {
   readonly text: string;
   readonly description: string;
   run(driver: Driver): Promise<void>;
-  checkStored(look: Look): string[];
+  checkStored(look: Snapshot): string[];
   checkDrawn(page: Drawn): string[];
 }
 

@@ -1,5 +1,5 @@
 /** What a tool must do, judged by what is drawn before and after. Nothing here reads Markdown. Each check returns its faults. */
-import type { Device, Drawn, Look } from './driver.ts';
+import type { Device, Drawn, Snapshot } from './driver.ts';
 import { lettersIn, pick } from './letters.ts';
 
 export const textsOn = ({ lines, tables }: Drawn): string[] => [
@@ -10,19 +10,19 @@ export const textsOn = ({ lines, tables }: Drawn): string[] => [
 const dense = (text: string): string => text.replace(/\s/g, '');
 
 /** An open cell shows only the stored one of its competing versions. Fences and rules show under the caret. */
-const wordsOn = (look: Look): string[] =>
+const wordsOn = (look: Snapshot): string[] =>
   textsOn(look.conflicts.length > 0 ? { ...look, tables: [] } : look).filter(
     text => lettersIn(text).length > 0 && !text.includes('```'),
   );
 
-export function checkCaretMove(before: Look, after: Look): string[] {
+export function checkCaretMove(before: Snapshot, after: Snapshot): string[] {
   const known = dense(textsOn(before).join(''));
   return wordsOn(after)
     .filter(text => !known.includes(dense(text)))
     .map(text => `unfolded: ${text}`);
 }
 
-export function checkCopy(look: Look, copied: string): string[] {
+export function checkCopy(look: Snapshot, copied: string): string[] {
   const screen = dense(textsOn(look).join(''));
   // Bullets and numbers are drawn beside the text, and spreadsheets want quotes around a cell with several lines.
   return copied
@@ -38,18 +38,22 @@ export function checkCopy(look: Look, copied: string): string[] {
 }
 
 /** A few characters of one line or cell, from a letter on. */
-export function phraseOn(look: Look, which: number): string | undefined {
+export function phraseOn(look: Snapshot, which: number): string | undefined {
   const text = pick(wordsOn(look), which) ?? '';
   const letter = pick(lettersIn(text), which >> 4);
   return letter && /^.{1,5}\d*/.exec(text.slice(text.indexOf(letter)))?.[0].trim();
 }
 
-export function checkFind(look: Look, text: string, found: Awaited<ReturnType<Device['find']>>): string[] {
+export function checkFind(
+  look: Snapshot,
+  text: string,
+  found: Awaited<ReturnType<Device['find']>>,
+): string[] {
   if (found.tables.length < look.tables.length) return ['undrawn: Find shows a table as text'];
   return /\d/.test(found.status) ? [] : [`not found: ${text}`];
 }
 
-export function checkReplace(before: Look, after: Look, text: string, replacement: string): string[] {
+export function checkReplace(before: Snapshot, after: Snapshot, text: string, replacement: string): string[] {
   const screen = dense(textsOn(after).join(''));
   if (after.tables.length < before.tables.length) return ['replaced: a table is gone'];
   return wordsOn(before)

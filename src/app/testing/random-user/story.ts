@@ -39,11 +39,11 @@ export type Action = keyof typeof actions;
 
 /** Where the caret goes first. `same` is the position that the last person chose. */
 const positions = { stay: 7, caret: 4, range: 2, cell: 4, same: 3 };
-export type Place = keyof typeof positions;
+export type Position = keyof typeof positions;
 
 export type Step = readonly [
   device: number,
-  place: Place,
+  place: Position,
   where: number,
   action: Action,
   which: number,

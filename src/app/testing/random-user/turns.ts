@@ -11,7 +11,7 @@ export type Turn = readonly [device: number, place: string, keys: string] | 'mee
 export async function act(device: Device, where: string, keys: string): Promise<void> {
   await device.focus();
   if (where !== '') {
-    const start = (await device.look()).source.indexOf(where.replaceAll('‸', ''));
+    const start = (await device.snapshot()).source.indexOf(where.replaceAll('‸', ''));
     assert(start >= 0, `the page has "${where}"`);
     const anchor = start + where.indexOf('‸');
     await device.select(anchor, Math.max(anchor, start + where.lastIndexOf('‸') - 1));
@@ -35,7 +35,7 @@ export async function takeTurns(driver: Driver, turns: readonly Turn[]): Promise
     assert(device !== undefined, 'the story has this device');
     await act(device, where, keys);
   }
-  const sources = await Promise.all(driver.devices.map(async device => (await device.look()).source));
+  const sources = await Promise.all(driver.devices.map(async device => (await device.snapshot()).source));
   assert(new Set(sources).size === 1, 'all devices have one text');
   return sources[0] ?? '';
 }

@@ -4,7 +4,7 @@
  */
 import { assert } from '../../../base/assert.ts';
 import type { SeededRandom } from '../../../base/random.ts';
-import type { Device, Driver, Drawn, Look } from './driver.ts';
+import type { Device, Driver, Drawn, Snapshot } from './driver.ts';
 import { Letters, lettersIn } from './letters.ts';
 import { textsOn } from './screen.ts';
 import { oneOf, type Scenario } from './scenario.ts';
@@ -81,7 +81,7 @@ function pageFor(position: Position, block: string): string {
 
 /** Ana's line grows, so the others find its end when their turn comes. */
 async function goToEndOfFood(device: Device): Promise<void> {
-  const { source } = await device.look();
+  const { source } = await device.snapshot();
   const end = `${source}\n`.indexOf('\n', source.indexOf('Food'));
   await device.select(end, end);
 }
@@ -149,7 +149,7 @@ export function typists(random: SeededRandom, link: number | 'apart'): Scenario 
     }
   }
 
-  function checkStored({ source, conflicts, rivals }: Look): string[] {
+  function checkStored({ source, conflicts, rivals }: Snapshot): string[] {
     // The one exception: a short value that competes is in Review instead.
     const competing = position === 'value' ? conflicts.flat() : [];
     const areRivals = link === 'apart' && (position === 'placeholder' || position === 'cell');

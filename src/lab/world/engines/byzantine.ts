@@ -6,7 +6,7 @@ import type { LogMessage } from '../../../consensus/bft/messages.ts';
 import { decodeValue } from '../../../consensus/bft/value.ts';
 import type { MemberId } from '../../../consensus/member.ts';
 import { isSignedBy, signatureOf } from '../../../sim/signer.ts';
-import type { NameOf, Said } from './member.ts';
+import type { NameOf, MessageDescription } from './member.ts';
 import { entryText, type LogKind } from './on-a-log.ts';
 
 const noKey = new Uint8Array(0);
@@ -61,7 +61,7 @@ export function signingAs<Change>(
   };
 }
 
-export function logText(message: Exclude<LogMessage, { type: 'status' }>): Said {
+export function logText(message: Exclude<LogMessage, { type: 'status' }>): MessageDescription {
   switch (message.type) {
     case 'pending':
       return { kind: 'log', words: 'pending request' };

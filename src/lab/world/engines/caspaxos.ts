@@ -17,8 +17,8 @@ import type {
   Member,
   MemberHost,
   NameOf,
-  PlayedEngine,
-  Said,
+  LabEngine,
+  MessageDescription,
   MemberState,
 } from './member.ts';
 import { unread } from './on-a-log.ts';
@@ -34,7 +34,7 @@ function ownerIn(value: Uint8Array | undefined): string {
   return state?.ok === true && state.value.value !== undefined ? decoder.decode(state.value.value) : free;
 }
 
-export const caspaxos: PlayedEngine = {
+export const caspaxos: LabEngine = {
   store: (id, voters, nameOf) => {
     // All members are named to all from the beginning.
     if (!voters.includes(id)) return undefined;
@@ -48,7 +48,7 @@ export const caspaxos: PlayedEngine = {
         nameOf,
       );
   },
-  saidIn: (bytes, nameOf) => {
+  describe: (bytes, nameOf) => {
     const decoded = decodeMessage(bytes);
     return decoded.ok ? textOf(decoded.value, nameOf) : unread;
   },
@@ -195,7 +195,7 @@ class RegisterMember implements Member {
   }
 }
 
-function textOf({ key, body }: RegisterMessage, nameOf: NameOf): Said {
+function textOf({ key, body }: RegisterMessage, nameOf: NameOf): MessageDescription {
   const ballot = ballotText(body.ballot, nameOf);
   switch (body.type) {
     case 'prepare':

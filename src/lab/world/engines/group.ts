@@ -9,7 +9,7 @@ import { EventHeap } from '../../../base/event-heap.ts';
 import { Network, type Schedule } from '../../../sim/network.ts';
 import { TraceHash } from '../../../sim/trace-hash.ts';
 import type { DeviceIndex } from '../../../recording/experiment.ts';
-import type { Mark, Member, MemberHost, NameOf, PlayedEngine, Store } from './member.ts';
+import type { Mark, Member, MemberHost, NameOf, LabEngine, Store } from './member.ts';
 
 const latencyMs = [20, 60] as const;
 const diskMs = [3, 7] as const;
@@ -65,7 +65,7 @@ export class Group implements Schedule {
   readonly network: Network;
   readonly devices: readonly GroupDevice[];
   readonly nameOf: NameOf;
-  readonly #engine: PlayedEngine;
+  readonly #engine: LabEngine;
   readonly #options: GroupOptions;
   readonly #watch: GroupWatch;
   readonly #heap = new EventHeap();
@@ -74,7 +74,7 @@ export class Group implements Schedule {
   /** By direction of a link: when the last message arrives. Nothing overtakes it. */
   readonly #arrivesMs = new Map<string, number>();
 
-  constructor(engine: PlayedEngine, options: GroupOptions, watch: GroupWatch) {
+  constructor(engine: LabEngine, options: GroupOptions, watch: GroupWatch) {
     const { seed, names, voters, twins } = options;
     this.#engine = engine;
     this.#options = options;

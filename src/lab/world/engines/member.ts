@@ -20,7 +20,7 @@ export type MemberReply =
   | { readonly ok: false };
 
 /** The description of one message. */
-export interface Said {
+export interface MessageDescription {
   readonly kind: MessageKind;
   readonly words: string;
   /** The sender campaigns to lead, or to decide by itself: an event on its row of the diagram. */
@@ -74,10 +74,10 @@ export type Store = (host: MemberHost, random: Random) => Member;
 
 export type NameOf = (member: MemberId) => string;
 
-export interface PlayedEngine {
+export interface LabEngine {
   /** `voters`: the group's first voters. Undefined if only they can take part. */
   store(id: MemberId, voters: readonly MemberId[], nameOf: NameOf): Store | undefined;
-  saidIn(bytes: Uint8Array, nameOf: NameOf): Said;
+  describe(bytes: Uint8Array, nameOf: NameOf): MessageDescription;
   /** Called after every step, and after every input of a member. */
   changed?(): void;
 }

@@ -10,7 +10,7 @@ import { votersAt } from '../../../consensus/multi-paxos/members.ts';
 import type { Message } from '../../../consensus/multi-paxos/messages.ts';
 import type { Accepted, Value } from '../../../consensus/multi-paxos/slots.ts';
 import { ledBy } from './led.ts';
-import type { NameOf, PlayedEngine, Said } from './member.ts';
+import type { NameOf, LabEngine, MessageDescription } from './member.ts';
 import { entryText, messageIn, snapshotText, storeOnALog, unread } from './on-a-log.ts';
 
 const ballotText = ({ round, owner }: Ballot, nameOf: NameOf): string =>
@@ -29,7 +29,7 @@ function inSlots(accepted: readonly Accepted[], first: number): (Accepted | unde
   return slots;
 }
 
-export const multiPaxos: PlayedEngine = {
+export const multiPaxos: LabEngine = {
   store: (id, voters, nameOf) =>
     storeOnALog(
       {
@@ -79,7 +79,7 @@ export const multiPaxos: PlayedEngine = {
       id,
       voters,
     ),
-  saidIn: (bytes, nameOf) => {
+  describe: (bytes, nameOf) => {
     const message = messageIn(bytes);
     if (message === undefined) return snapshotText;
     const decoded = decodeMessage(message);
@@ -87,7 +87,7 @@ export const multiPaxos: PlayedEngine = {
   },
 };
 
-function textOf(message: Message, nameOf: NameOf): Said {
+function textOf(message: Message, nameOf: NameOf): MessageDescription {
   switch (message.type) {
     case 'canvass':
       return { kind: 'vote', words: `would you promise ${ballotText(message.ballot, nameOf)}?` };

@@ -3,7 +3,7 @@ import { nobody } from '../../../consensus/member.ts';
 import type { DeviceIndex } from '../../../recording/experiment.ts';
 import type { Knot, Knowledge, Message, Work } from '../../../recording/recording.ts';
 import type { Group, GroupDevice, GroupWatch } from './group.ts';
-import type { Mark, PlayedEngine, MemberState } from './member.ts';
+import type { Mark, LabEngine, MemberState } from './member.ts';
 
 type Open = { -readonly [Field in keyof Message]: Message[Field] };
 
@@ -19,14 +19,14 @@ export class Notes implements GroupWatch {
   readonly knots: Knot[] = [];
   readonly knowledge: Knowledge[] = [];
   readonly writes: Work['writes'][number][] = [];
-  readonly #engine: PlayedEngine;
+  readonly #engine: LabEngine;
   readonly #groupOf: () => Group;
   readonly #marks = new Map<DeviceIndex, string>();
   readonly #stands = new Map<DeviceIndex, string>();
   readonly #known = new Map<DeviceIndex, { readonly known: Knowledge; readonly seen: string }>();
 
   /** The group is made after what watches it. */
-  constructor(engine: PlayedEngine, groupOf: () => Group) {
+  constructor(engine: LabEngine, groupOf: () => Group) {
     this.#engine = engine;
     this.#groupOf = groupOf;
   }
@@ -52,7 +52,7 @@ export class Notes implements GroupWatch {
     bytes: Uint8Array,
     isLost: boolean,
   ): (isDelivered: boolean) => void {
-    const { kind, words, stands } = this.#engine.saidIn(bytes, this.#groupOf().nameOf);
+    const { kind, words, stands } = this.#engine.describe(bytes, this.#groupOf().nameOf);
     const sentMs = this.#nowMs;
     const message: Open = {
       from,

@@ -12,7 +12,15 @@ import type { MemberId } from '../../../consensus/member.ts';
 import type { Signing } from '../../../consensus/bft/outside.ts';
 import { raftGroupTuningDefault } from '../../../replica/raft-group/config.ts';
 import type { AnyDriver } from '../../../sim/consensus/device.ts';
-import type { MemberReply, Ask, Member, MemberHost, Said, MemberState, Store } from './member.ts';
+import type {
+  MemberReply,
+  Ask,
+  Member,
+  MemberHost,
+  MessageDescription,
+  MemberState,
+  Store,
+} from './member.ts';
 
 const decoder = new TextDecoder();
 const commandOf = ({ type, place, who }: Ask): Command => {
@@ -52,8 +60,8 @@ export function entryText(data: Uint8Array): string {
 export const messageIn = (frame: Uint8Array): Uint8Array | undefined =>
   // After the epoch, which is 0 here: 0 is a message, anything else a piece of a snapshot.
   frame[1] === 0 ? frame.subarray(2) : undefined;
-export const snapshotText: Said = { kind: 'log', words: 'snapshot' };
-export const unread: Said = { kind: 'members', words: 'unknown' };
+export const snapshotText: MessageDescription = { kind: 'log', words: 'snapshot' };
+export const unread: MessageDescription = { kind: 'members', words: 'unknown' };
 
 /** How an engine's members are run and inspected. */
 export interface LogKind<Change, Disk, Driver> {

@@ -4,7 +4,7 @@ import { foundingPbftLog, pbft as kindOf, type PbftDriver } from '../../../conse
 import { PbftLog } from '../../../consensus/pbft/log.ts';
 import { decodePbftMessage, type PbftMessage } from '../../../consensus/pbft/messages.ts';
 import { decisionsOf, hash, logText, quorumLine, signingAs, valueText } from './byzantine.ts';
-import type { Mark, MemberState, PlayedEngine, Said } from './member.ts';
+import type { Mark, MemberState, LabEngine, MessageDescription } from './member.ts';
 import { messageIn, snapshotText, storeOnALog, unread } from './on-a-log.ts';
 
 /** The group begins in the first view whose primary is the first of `voters`, so an experiment can choose it. */
@@ -13,10 +13,10 @@ function founded(voters: readonly MemberId[]): PbftLog {
   return PbftLog.restored({ ...foundingPbftLog(voters), view, newView: { view, changes: [] } });
 }
 
-export const pbft: PlayedEngine = {
+export const pbft: LabEngine = {
   store: (id, voters, nameOf) =>
     storeOnALog({ kind: { ...kindOf(hash, voters), founded }, see, sign: signingAs(id, nameOf) }, id, voters),
-  saidIn: bytes => {
+  describe: bytes => {
     const message = messageIn(bytes);
     if (message === undefined) return snapshotText;
     const decoded = decodePbftMessage(message);
@@ -24,7 +24,7 @@ export const pbft: PlayedEngine = {
   },
 };
 
-export const pbftWithEarlyCheckpoints: PlayedEngine = {
+export const pbftWithEarlyCheckpoints: LabEngine = {
   ...pbft,
   store(id, voters, nameOf) {
     const kind = kindOf(hash, voters);
@@ -85,7 +85,7 @@ function see(driver: PbftDriver, disk: PbftLog): MemberState {
   };
 }
 
-function textOf(message: PbftMessage): Said {
+function textOf(message: PbftMessage): MessageDescription {
   switch (message.type) {
     case 'pre-prepare':
       return { kind: 'log', words: `pre-prepare #${message.sequence}: ${valueText(message.value)}` };

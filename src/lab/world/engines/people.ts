@@ -5,7 +5,7 @@
 import type { Action, DeviceIndex } from '../../../recording/experiment.ts';
 import type { Booking, Request } from '../../../recording/recording.ts';
 import { Bookings } from '../bookings.ts';
-import type { Told } from '../device-app.ts';
+import type { ShownBooking } from '../device-app.ts';
 import type { Clients } from './run.ts';
 import type { Group, GroupDevice } from './group.ts';
 import type { MemberReply, Ask } from './member.ts';
@@ -17,7 +17,7 @@ const againMs = 1000;
 interface BookingRequest {
   readonly ask: Ask;
   readonly request: Open;
-  told: Told;
+  told: ShownBooking;
 }
 
 export class People implements Clients {
@@ -52,7 +52,7 @@ export class People implements Clients {
       isInDoubt: false,
     };
     this.requests.push(request);
-    const told: Told =
+    const told: ShownBooking =
       type === 'take'
         ? { place, state: 'wished', words: 'Requesting…' }
         : { place, state: 'cancelled', words: 'Cancelled' };

@@ -4,10 +4,10 @@ import { decodeMessage } from '../../../consensus/raft/codec.ts';
 import { raft as kind } from '../../../consensus/raft/driver.ts';
 import { raftStrings } from '../../../recording/raft-strings.ts';
 import { ledBy } from './led.ts';
-import type { PlayedEngine } from './member.ts';
+import type { LabEngine } from './member.ts';
 import { entryText, messageIn, snapshotText, storeOnALog, unread } from './on-a-log.ts';
 
-export const raft: PlayedEngine = {
+export const raft: LabEngine = {
   store: (id, voters, nameOf) =>
     storeOnALog(
       {
@@ -55,7 +55,7 @@ export const raft: PlayedEngine = {
       id,
       voters,
     ),
-  saidIn: bytes => {
+  describe: bytes => {
     const message = messageIn(bytes);
     if (message === undefined) return snapshotText;
     const decoded = decodeMessage(message);

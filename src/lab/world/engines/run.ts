@@ -8,7 +8,7 @@ import { Faults } from '../faults.ts';
 import type { Played } from '../verdicts/verdicts.ts';
 import { waysOf, Wires } from '../wires.ts';
 import { Group, type GroupDevice } from './group.ts';
-import type { PlayedEngine } from './member.ts';
+import type { LabEngine } from './member.ts';
 import { Notes } from './notes.ts';
 
 /** By then each member can serve requests, or none can. */
@@ -27,7 +27,7 @@ export interface Clients {
 
 export function runGroup(
   experiment: Experiment,
-  engine: PlayedEngine,
+  engine: LabEngine,
   clientsOf: (group: Group) => Clients,
 ): Played {
   const { devices: names, rules, seed, steps, forMs } = experiment;
@@ -97,7 +97,7 @@ function link({ group, wires }: Stage, { index }: GroupDevice, type: 'link-up' |
   for (const other of group.devices) {
     if (other.member === undefined || other.index === index) continue;
     for (const [from, to] of waysOf({ from: index, to: other.index, bothWays: true }))
-      wires.heard({ node: { index: from } }, { type, linkId: String(to), reason: '' });
+      wires.received({ node: { index: from } }, { type, linkId: String(to), reason: '' });
   }
 }
 

@@ -8,11 +8,11 @@ import { tendermint as kindOf } from '../../../consensus/tendermint/driver.ts';
 import type { Message } from '../../../consensus/tendermint/messages.ts';
 import type { ValueId } from '../../../consensus/bft/value.ts';
 import { decisionsOf, hash, logText, quorumLine, signingAs, valueText } from './byzantine.ts';
-import type { PlayedEngine, Said } from './member.ts';
+import type { LabEngine, MessageDescription } from './member.ts';
 import { messageIn, snapshotText, storeOnALog, unread } from './on-a-log.ts';
 
 const idText = (value: ValueId | undefined): string => (value === undefined ? 'nothing' : value.slice(0, 4));
-export const tendermint: PlayedEngine = {
+export const tendermint: LabEngine = {
   store: (id, voters, nameOf) =>
     storeOnALog(
       {
@@ -64,7 +64,7 @@ export const tendermint: PlayedEngine = {
       id,
       voters,
     ),
-  saidIn: bytes => {
+  describe: bytes => {
     const message = messageIn(bytes);
     if (message === undefined) return snapshotText;
     const decoded = decodeMessage(message);
@@ -72,7 +72,7 @@ export const tendermint: PlayedEngine = {
   },
 };
 
-function textOf(message: Message): Said {
+function textOf(message: Message): MessageDescription {
   switch (message.type) {
     case 'proposal': {
       const { round, value } = message;

@@ -20,7 +20,7 @@ function playUndecided(roundsMax: number) {
   const watch: GroupWatch = {
     ...{ wrote: ignored, marked: ignored, after: ignored },
     sent: (from, to, bytes) => () => {
-      const isPromise = caspaxos.saidIn(bytes, String).words.startsWith('promise');
+      const isPromise = caspaxos.describe(bytes, String).words.startsWith('promise');
       if (!isPromise || from !== bo || to === held || rounds >= roundsMax) return;
       rounds++;
       says(to, true);

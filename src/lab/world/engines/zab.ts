@@ -8,14 +8,14 @@ import { zab as kind } from '../../../consensus/zab/driver.ts';
 import type { ChannelMessage, Datagram } from '../../../consensus/zab/messages.ts';
 import type { Zxid } from '../../../consensus/zab/zxid.ts';
 import { ledBy } from './led.ts';
-import type { NameOf, PlayedEngine, Said } from './member.ts';
+import type { NameOf, LabEngine, MessageDescription } from './member.ts';
 import { entryText, messageIn, snapshotText, storeOnALog, unread } from './on-a-log.ts';
 
 /** How many of the messages in one frame are shown. */
 const shownMax = 2;
 const zxidText = ({ epoch, counter }: Zxid): string => `${epoch}.${counter}`;
 
-export const zab: PlayedEngine = {
+export const zab: LabEngine = {
   store: (id, voters, nameOf) =>
     storeOnALog(
       {
@@ -81,7 +81,7 @@ export const zab: PlayedEngine = {
       id,
       voters,
     ),
-  saidIn: (bytes, nameOf) => {
+  describe: (bytes, nameOf) => {
     const message = messageIn(bytes);
     if (message === undefined) return snapshotText;
     const decoded = decodeDatagram(message);
@@ -89,7 +89,7 @@ export const zab: PlayedEngine = {
   },
 };
 
-function textOf(datagram: Datagram, nameOf: NameOf): Said {
+function textOf(datagram: Datagram, nameOf: NameOf): MessageDescription {
   switch (datagram.type) {
     case 'look': {
       const choice = datagram.choice === nobody ? 'who leads?' : `I would follow ${nameOf(datagram.choice)}`;
@@ -114,7 +114,7 @@ function textOf(datagram: Datagram, nameOf: NameOf): Said {
   }
 }
 
-function inChannel(message: ChannelMessage): Said {
+function inChannel(message: ChannelMessage): MessageDescription {
   switch (message.type) {
     case 'follower-info':
       return { kind: 'vote', words: `I have accepted epoch ${message.acceptedEpoch}` };

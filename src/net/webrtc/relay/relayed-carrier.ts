@@ -113,7 +113,7 @@ export class RelayedCarrier implements Carrier {
     assert(this.#agreed !== undefined, 'an open link has keys');
     return { ok: true, local: this.#agreed.local, remote: this.#agreed.remote };
   }
-  say(bytes: Uint8Array): void {
+  sendHandshake(bytes: Uint8Array): void {
     this.#put({ kind: 'data', bytes });
     this.#queue.window.put(bytes.length, performance.now());
   }

@@ -159,7 +159,7 @@ export class Branches implements SyncChecker {
     }
   }
 
-  keeping(
+  storing(
     process: ReplicaProcess,
     { batches = [], heads = [], outbox = [], settled = [], durability }: StoreTransaction,
   ): void {
@@ -203,7 +203,7 @@ export class Branches implements SyncChecker {
     }
   }
 
-  kept(process: ReplicaProcess, { batches = [] }: StoreTransaction, result: CommitResult): void {
+  stored(process: ReplicaProcess, { batches = [] }: StoreTransaction, result: CommitResult): void {
     if (!result.ok) return;
     const known = this.#of(process);
     for (const { replicaId, sequence, batchId } of batches) {

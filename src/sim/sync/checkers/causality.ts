@@ -65,7 +65,7 @@ export class Causality implements SyncChecker<CheckedReplica> {
     const before = ledger.entry(replicaId, sequence);
     if (before !== undefined && before.id !== batchId && !forked)
       must(
-        !before.sent && !before.promised,
+        !before.sent && !before.confirmed,
         once,
         () => `${nameOf(process)} closes another batch ${String(sequence)}`,
       );

@@ -35,17 +35,17 @@ export class Durability implements SyncChecker<CheckedReplica> {
         count >= this.owed(process, log),
         missing,
         () =>
-          `${nameOf(process)} opens with ${String(count)} of ${String(log.promised)} batches that its device was told are kept`,
+          `${nameOf(process)} opens with ${String(count)} of ${String(log.confirmed)} batches that its device was told are kept`,
       );
     }
   }
 
   /** How many batches of this log of its device a replica must open with. */
   protected owed(_process: CheckedReplica, log: Log): number {
-    return log.promised;
+    return log.confirmed;
   }
 
-  keeping(
+  storing(
     process: CheckedReplica,
     { batches = [], heads = [], outbox = [], settled = [], durability }: StoreTransaction,
   ): void {
@@ -83,7 +83,7 @@ export class Durability implements SyncChecker<CheckedReplica> {
     }
   }
 
-  kept(process: CheckedReplica, { batches = [], snapshot }: StoreTransaction, result: CommitResult): void {
+  stored(process: CheckedReplica, { batches = [], snapshot }: StoreTransaction, result: CommitResult): void {
     if (!result.ok) return;
     this.#world.counts.commits++;
     if (snapshot) this.#world.counts.snapshots++;
@@ -103,12 +103,12 @@ export class Durability implements SyncChecker<CheckedReplica> {
     const { replicaId } = process.replica;
     for (const batch of batches) {
       if (batch.replicaId !== replicaId) continue;
-      this.#world.ledger.promisedIds.add(batch.batchId);
+      this.#world.ledger.confirmedIds.add(batch.batchId);
       this.#world.counts.batchBytes += batch.bytes.length;
       const log = this.#world.ledger.log(replicaId);
       const entry = log.entries[batch.sequence];
-      if (entry?.id === batch.batchId) entry.promised = true;
-      log.promised = Math.max(log.promised, batch.sequence + 1);
+      if (entry?.id === batch.batchId) entry.confirmed = true;
+      log.confirmed = Math.max(log.confirmed, batch.sequence + 1);
     }
   }
 

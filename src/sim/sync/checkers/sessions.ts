@@ -57,7 +57,7 @@ export class Sessions implements SyncChecker<CheckedReplica> {
     );
   }
 
-  kept(process: CheckedReplica, _transaction: StoreTransaction, { ok }: CommitResult): void {
+  stored(process: CheckedReplica, _transaction: StoreTransaction, { ok }: CommitResult): void {
     if (ok && !process.alive) this.#remember(process);
   }
 

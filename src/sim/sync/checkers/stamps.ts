@@ -32,7 +32,7 @@ export class Stamps implements SyncChecker {
     if (wallMs > (this.#latest.get(device) ?? 0)) this.#latest.set(device, wallMs);
   }
 
-  keeping(process: ReplicaProcess, { batches = [] }: StoreTransaction): void {
+  storing(process: ReplicaProcess, { batches = [] }: StoreTransaction): void {
     const { replicaId } = process.replica;
     const { ledger, forked, wallTampered, plan } = this.#world;
     const { device } = process.node;

@@ -13,7 +13,7 @@ import { must } from '../../checker.ts';
 import { VirtualDevice } from '../device.ts';
 import { pick, storyOf, weighted, type Story } from '../steps.ts';
 import { VirtualWorld } from '../world.ts';
-import { sessionOf, takeBackLatest, undo } from './session.ts';
+import { sessionOf, revertLatest, undo } from './session.ts';
 import { addSpots, NumberSpot, pageId, type Spot } from './spots.ts';
 
 const duringMischief = { mischief: 10, react: 6, restore: 1, writeElsewhere: 1 };
@@ -258,7 +258,7 @@ class Mischief {
     if (undone === undefined) return;
     this.story.push('Ana takes the last undo back');
     this.#putBack.clear();
-    await takeBackLatest(this.#teacher);
+    await revertLatest(this.#teacher);
     await this.#settle();
     this.#count('takeBackChecks');
     this.#check('taking an undo back keeps what others did', (spot, deeds) => {

@@ -27,7 +27,7 @@ export async function undo(admin: VirtualDevice, request: UndoRequest): Promise<
   return plan.steps;
 }
 
-export function takeBackLatest(admin: VirtualDevice): Promise<readonly UndoStep[]> {
+export function revertLatest(admin: VirtualDevice): Promise<readonly UndoStep[]> {
   const { catalogue, replica } = sessionOf(admin);
   const records = recordsInForce(readUndoRecords(catalogue.document, replica, [replica.deviceId]));
   const latest = records.find(({ request }) => request.type === 'undo');

@@ -4,7 +4,7 @@
  * so after a reload it begins again without downloading anything twice.
  */
 import { type DeviceId, deviceIdOf } from '../../../base/ids.ts';
-import { clockToldMax } from '../../../base/limits.ts';
+import { clockSentMax } from '../../../base/limits.ts';
 import type { ReadonlyVectorClock } from '../../../clocks/vector-clock.ts';
 import type { Verification } from '../../../replica/disk/snapshot-proof.ts';
 import type { UnverifiedRange } from '../../../replica/history/adopt-checkpoint.ts';
@@ -168,7 +168,7 @@ export class UnverifiedHistory {
       .map(name => [name, this.#needs?.clock.get(name) ?? 0] as const)
       .filter(([name, first]) => first < (this.#clock.get(name) ?? 0))
       .sort((a, b) => log.logIndexIn(...a) - log.logIndexIn(...b));
-    const from = new Map(lacking.slice(0, clockToldMax));
+    const from = new Map(lacking.slice(0, clockSentMax));
     this.#asked = { link, done: this.#done, atMs: context.nowMs, left: requestsAtOnce };
     for (let n = 0; n < requestsAtOnce; n++)
       this.#port.send(link, encodeSyncMessage({ type: 'lacking', goesOn: n > 0, from }));

@@ -1,18 +1,18 @@
 /** Tells a line that is about a date from other text (DATE3 of ../SPEC.md). It needs no calendar, and loads none. */
-import { placeOf, scan, type Scan } from './scan.ts';
+import { readingOf, scan, type Scan } from './scan.ts';
 
 const sampleLines = 20;
 
 /** Whether the role's words begin with "every", in a form that is no mere article as "les" is. */
 function saysEvery(found: Scan, role: 'weekdays' | 'frequency'): boolean {
-  const at = placeOf(found, role)?.from ?? -1;
+  const at = readingOf(found, role)?.from ?? -1;
   return found.line.find('every', at) !== undefined && found.line.find('on', at) === undefined;
 }
 
 /** "Saturday at 9" and "Saturday evening, 7:30" are sentences. "Saturday 9:00" is a line of a timetable. */
 function isSentence(found: Scan): boolean {
   const { dayPart, start, end } = found.parts;
-  const at = placeOf(found, 'start')?.from ?? 0;
+  const at = readingOf(found, 'start')?.from ?? 0;
   const hasDayPart = [dayPart, start?.dayPart, end?.dayPart].some(
     part => part && part !== 'am' && part !== 'pm',
   );
@@ -22,7 +22,7 @@ function isSentence(found: Scan): boolean {
 export function namesDate(found: Scan): boolean {
   const { days, lastDay, weekdays, frequency, start } = found.parts;
   const repeats = frequency !== undefined || weekdays?.scope === 'every';
-  if (days?.[0]?.month !== undefined && !placeOf(found, 'days')?.isWeak) return true;
+  if (days?.[0]?.month !== undefined && !readingOf(found, 'days')?.isWeak) return true;
   if (saysEvery(found, 'weekdays') || saysEvery(found, 'frequency')) return true;
   if (repeats && (days ?? lastDay ?? start ?? weekdays?.ordinal) !== undefined) return true;
   // "Tomorrow", "Mondays" and "Next Friday" may be the answers of a poll.

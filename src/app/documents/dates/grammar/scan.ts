@@ -124,11 +124,11 @@ export function scan(text: string, isTimeColumn = false): Scan {
 }
 
 /** The reading that has this role. */
-export const placeOf = ({ chosen }: Scan, role: Role): Placed | undefined =>
+export const readingOf = ({ chosen }: Scan, role: Role): Placed | undefined =>
   chosen.find(({ parts }) => role in parts);
 
 /** The words that gave this role. */
 export function textOf(found: Scan, role: Role): string {
-  const reading = placeOf(found, role);
+  const reading = readingOf(found, role);
   return reading ? found.line.slice(reading.from, reading.end) : '';
 }

@@ -8,7 +8,7 @@
  */
 import { lookup } from 'node:dns/promises';
 import { networkInterfaces } from 'node:os';
-import { runCopy, type Log } from './keeping.ts';
+import { runCopy, type Log } from './run-copy.ts';
 import { readLink } from './options.ts';
 import type { Service } from './service.ts';
 import { filesMaxHint, readFilesMax } from './size.ts';

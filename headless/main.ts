@@ -43,7 +43,7 @@ async function run(options: PeerOptions | VaultOptions): Promise<void> {
 // Code that needs native packages is loaded only once they are known to be there.
 
 async function serve(options: PeerOptions): Promise<void> {
-  const { runCopy } = await import('./keeping.ts');
+  const { runCopy } = await import('./run-copy.ts');
   const { serveVitals } = await import('./vitals.ts');
   const { endNodeWebRtc } = await import('../src/net/node-webrtc/node-platform.ts');
   const service = await runCopy(options, { print, warn }, () => process.exit(1));
@@ -74,7 +74,7 @@ async function serve(options: PeerOptions): Promise<void> {
 
 async function withFile(options: PeerOptions, { to, path }: NonNullable<PeerOptions['file']>): Promise<void> {
   const { AlwaysOn } = await import('./always-on.ts');
-  const { openFailure } = await import('./keeping.ts');
+  const { openFailure } = await import('./run-copy.ts');
   const { endNodeWebRtc } = await import('../src/net/node-webrtc/node-platform.ts');
   const peer = await AlwaysOn.open({ ...options, offline: true }).catch((error: unknown) => {
     throw new Error(openFailure(error, options.dataDir), { cause: error });

@@ -6,7 +6,7 @@ import process from 'node:process';
 import { endNodeWebRtc } from '../src/net/node-webrtc/node-platform.ts';
 import type { Listing } from '../src/services/vault/messages.ts';
 import { bytesIn } from '../src/services/vault/plan.ts';
-import type { Log } from './keeping.ts';
+import type { Log } from './run-copy.ts';
 import type { VaultOptions } from './vault-options.ts';
 import { Vault, VaultRefused, type VaultEvent } from './vault.ts';
 import { metric, serveReports, type Reports } from './vitals.ts';

@@ -3,7 +3,7 @@
  * says what that took; then what that world's batches take by themselves (floor.ts).
  */
 import process from 'node:process';
-import { runPlan } from '../../src/sim/sync/play.ts';
+import { runPlan } from '../../src/sim/sync/run.ts';
 import { scenarioOf } from '../../src/sim/sync/scenarios.ts';
 import { batchesOf, takenInMs } from './floor.ts';
 import { errorMessage } from '../../src/base/errors.ts';

@@ -118,7 +118,7 @@ export const lockPlants = [
     ],
   ),
   plant('lock7-only-before', 1034, 'only `before` is looked at, not who has signed', access, [
-    "if (follows && isByAdmin(accessList, [...chain.values()]))",
+    'if (follows && isByAdmin(accessList, [...chain.values()]))',
     'if (follows)',
   ]),
   plant('lock7-signer-believed', 1034, 'a lock is by the signer that it names', records, [
@@ -190,7 +190,7 @@ export const lockPlants = [
     ["network.mesh.leave();\n      locks.onHostEvent('keyring');", ''],
   ),
   plant('lock20-acceptance-unsaid', 1077, 'notes carry an offer, and not who has accepted it', notes, [
-    "[...chain, ...acceptances]",
+    '[...chain, ...acceptances]',
     'line',
   ]),
   plant(

@@ -186,8 +186,8 @@ export const plants = [
     'what is handed to the disk counts as kept',
     'src/replica/disk/write-queue.ts',
     [
-      "    this.#inFlight.push({ ...contents, own: own[0], issuedMs: nowMs });",
-      "    this.#inFlight.push({ ...contents, own: own[0], issuedMs: nowMs });\n    for (const batch of batches) this.durable.set(batch.replicaId, batch.sequence + 1);",
+      '    this.#inFlight.push({ ...contents, own: own[0], issuedMs: nowMs });',
+      '    this.#inFlight.push({ ...contents, own: own[0], issuedMs: nowMs });\n    for (const batch of batches) this.durable.set(batch.replicaId, batch.sequence + 1);',
     ],
   ),
   plant(
@@ -269,6 +269,6 @@ export const plants = [
     'sync',
     'a sealed log is left out of clocks also where the seal is not known',
     'src/sync/fold-clock.ts',
-    ["(clock.get(by) ?? 0) > 0 && (received.get(by) ?? 0) > 0;", '(clock.get(by) ?? 0) > 0;'],
+    ['(clock.get(by) ?? 0) > 0 && (received.get(by) ?? 0) > 0;', '(clock.get(by) ?? 0) > 0;'],
   ),
 ];

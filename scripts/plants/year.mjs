@@ -27,7 +27,7 @@ export const yearPlants = [
     'locks',
     0,
     'space/access/space-access',
-    "async #follow(transition: AccessTransition): Promise<void> {",
+    'async #follow(transition: AccessTransition): Promise<void> {',
   ),
   assertionIn('codes', 0, 'space/recovery/codes', 'async #writePointers(): Promise<void> {'),
   assertionIn('person', 0, 'space/recovery/person-sync', 'async #applyIfChanged(): Promise<void> {'),

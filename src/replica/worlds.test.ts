@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { share } from '../../scripts/commit.mjs';
 import { covers } from '../clocks/vector-clock.ts';
-import { acknowledgeWithinMs, convergeWithinMs } from '../sim/sync/play.ts';
+import { acknowledgeWithinMs, convergeWithinMs } from '../sim/sync/run.ts';
 import { Scene } from '../sim/sync/scene.testing.ts';
 
 type Happening =

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { goldenHash, goldenPlan, goldenRuns } from './golden.testing.ts';
-import { runPlan } from './sync/play.ts';
+import { runPlan } from './sync/run.ts';
 
 test.each(goldenRuns)(
   'seed of %s %s gives the same trace in Node',

@@ -3,7 +3,7 @@
  * things, they change.
  */
 import type { Plan } from './sync/plan.ts';
-import { runPlan } from './sync/play.ts';
+import { runPlan } from './sync/run.ts';
 import { scenarioOf } from './sync/scenarios.ts';
 
 export const goldenRuns: readonly (readonly [scenario: string, seed: string, hash: string])[] = [

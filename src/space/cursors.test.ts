@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { Line, page } from '../replica/line.testing.ts';
-import { SpaceDocuments } from './documents.ts';
+import { SpaceDocuments } from './document-sessions.ts';
 
 test('a cursor that arrives before its text stays where it was, and moves on with the text', () => {
   const line = new Line(5);

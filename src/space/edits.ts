@@ -6,7 +6,7 @@
  * before the outermost edit returns, and all others in a microtask.
  */
 import type { DocumentId } from '../base/ids.ts';
-import type { Changed, SpaceDocuments } from './documents.ts';
+import type { Changed, SpaceDocuments } from './document-sessions.ts';
 import { ReadOnly } from './read-only.ts';
 
 /** The space is closed or closing, so an edit could not be stored. */

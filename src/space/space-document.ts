@@ -4,7 +4,7 @@ import type { Document } from '../crdt/document/document.ts';
 import type { DocumentCounter } from '../crdt/document/handles/counter.ts';
 import type { DocumentChange } from '../crdt/document/messages.ts';
 import { TransactionTooLarge } from '../replica/documents/documents.ts';
-import type { Changed, ValuesSession } from './documents.ts';
+import type { Changed, ValuesSession } from './document-sessions.ts';
 import type { Edits, Subscriber } from './edits.ts';
 import { SpaceText } from './space-text.ts';
 import { checkFunction } from './edits.ts';

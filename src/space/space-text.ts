@@ -1,6 +1,6 @@
 /** `SpaceText`: a collaborative text of a space, as programs use it. */
 import type { DocumentId } from '../base/ids.ts';
-import type { TextSession } from './documents.ts';
+import type { TextSession } from './document-sessions.ts';
 import type { Edits } from './edits.ts';
 import { markOverwritten, openConflicts, type Conflict } from './pages/conflicts.ts';
 import { withStoredVersions } from './pages/shown-markdown.ts';

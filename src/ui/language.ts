@@ -6,7 +6,7 @@
  * evaluated after that. The guests' page calls it again, and the Lab never does.
  */
 import type { MessageFormatElement } from '@formatjs/icu-messageformat-parser';
-import { storedPreference } from './kept-choice.ts';
+import { storedPreference } from './preferences.ts';
 
 /** Plain text, or a parsed ICU message. */
 export type CompiledMessage = string | MessageFormatElement[];

@@ -2,7 +2,7 @@
  * The colour theme: light, dark, or the system's. The choice is for this browser, and is read before anything
  * is drawn.
  */
-import { keepChoice, storedPreference } from './kept-choice.ts';
+import { keepChoice, storedPreference } from './preferences.ts';
 
 export const themes = ['system', 'light', 'dark'] as const;
 export type Theme = (typeof themes)[number];

@@ -9,7 +9,7 @@ import { KnownDecisions } from '../services/bookings/known-decisions.ts';
 import { DecidedRequests } from '../services/bookings/decided-requests.ts';
 import { DecisionRecord } from '../replica/raft-group/decision-record.ts';
 import type { Replica } from '../replica/replica.ts';
-import type { TextSession, ValuesSession } from '../space/documents.ts';
+import type { TextSession, ValuesSession } from '../space/document-sessions.ts';
 import { isolated } from '../space/edits.ts';
 import { BookingService } from '../space/services/bookings.ts';
 import type { Space } from '../space/space.ts';

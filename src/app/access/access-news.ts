@@ -5,7 +5,7 @@
 import { isId, type DeviceId } from '../../base/ids.ts';
 import type { LockInForce, LockState } from '../../space/access/api.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import { keepChoice, storedPreference } from '../../ui/kept-choice.ts';
+import { keepChoice, storedPreference } from '../../ui/preferences.ts';
 
 export interface AccessNews {
   /** Which access list this is about. The name is stored. */

@@ -2,7 +2,7 @@
 
 import { type DocumentId, isId } from '../../base/ids.ts';
 import { removeDrafts } from '../../ui/drafts.ts';
-import { keepChoice, storedPreference } from '../../ui/kept-choice.ts';
+import { keepChoice, storedPreference } from '../../ui/preferences.ts';
 import { readCatalogue } from '../../workspace/model/catalogue.ts';
 import { forgetDeletedQuote } from '../comments/comment-drafts.ts';
 import { newsOf } from '../news/news.ts';

@@ -11,7 +11,7 @@ import { nameOf } from '../../ui/names.ts';
 import { adminsOf } from '../session/naming.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
-import { keepChoice, storedPreference } from '../../ui/kept-choice.ts';
+import { keepChoice, storedPreference } from '../../ui/preferences.ts';
 import type { SessionView } from '../session/session-controller.ts';
 import { lockIcon } from './icons.ts';
 import { keepNews, newsOf, type AccessNews } from './access-news.ts';

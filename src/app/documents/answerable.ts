@@ -3,7 +3,7 @@ import { isAnswerableKind } from '../../base/document-kinds.ts';
 import { ownDocumentsPrefix } from '../../guests/own-documents.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
-import { keepChoice, storedPreference } from '../../ui/kept-choice.ts';
+import { keepChoice, storedPreference } from '../../ui/preferences.ts';
 import { documentHref } from '../session/route.ts';
 
 /**

@@ -22,7 +22,7 @@ import { editingOf, type Editing } from './editing.ts';
 import { trashOf, deleterOf } from '../../workspace/model/edits.ts';
 import type { DocumentElement, Items } from './kind.ts';
 import { ValuesController } from './values-controller.ts';
-import { keepChoice, storedPreference } from '../../ui/kept-choice.ts';
+import { keepChoice, storedPreference } from '../../ui/preferences.ts';
 import { recordedTitle } from './dates/local-dates.ts';
 
 const noticeMs = 10_000;

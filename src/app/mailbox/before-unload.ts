@@ -2,7 +2,7 @@
 import { isAccessListUnsent } from '../../space/mailbox/promises.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import type { MailboxService } from '../../space/services/mailbox.ts';
-import { keepChoice, storedPreference } from '../../ui/kept-choice.ts';
+import { keepChoice, storedPreference } from '../../ui/preferences.ts';
 import { guardClosing } from '../../ui/close-guards.ts';
 
 export function askWhileSending(mailbox: MailboxService, runtime: SpaceRuntime): void {

@@ -8,7 +8,7 @@
 import type { DocumentId, ReplicaId } from '../../base/ids.ts';
 import { hasPersonalEdit } from '../../replica/documents/automatic-edits.ts';
 import { loggedEditsOf } from '../../replica/documents/concurrent-edits.ts';
-import { keepChoice, storedPreference } from '../../ui/kept-choice.ts';
+import { keepChoice, storedPreference } from '../../ui/preferences.ts';
 import { readCatalogue, type CatalogueEntry } from '../../workspace/model/catalogue.ts';
 import { noteIdPrefix } from '../../workspace/model/note-ids.ts';
 import type { SpaceSession } from '../session/space-session.ts';

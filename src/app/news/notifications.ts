@@ -1,5 +1,5 @@
 /** Browser notifications, for those who ask for them. These need an open tab; `../push` has those that do not. */
-import { keepChoice, storedPreference } from '../../ui/kept-choice.ts';
+import { keepChoice, storedPreference } from '../../ui/preferences.ts';
 
 const choiceKey = 'peerloom-notifications';
 

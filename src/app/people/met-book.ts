@@ -3,7 +3,7 @@
  */
 import type { DeviceId, ReplicaId } from '../../base/ids.ts';
 import type { SyncStatus } from '../../replica/status.ts';
-import type { SeenDevice, SeenStore } from '../../storage/indexeddb/met-store.ts';
+import type { SeenDevice, SeenStore } from '../../storage/indexeddb/seen-store.ts';
 import type { Met } from '../session/space-session.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
 

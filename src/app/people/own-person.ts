@@ -3,7 +3,7 @@ import { type RecoveryKey, isRecoveryKey } from '../../space/recovery/code.ts';
 import { Person } from '../../space/recovery/person.ts';
 import { rendezvousOf } from '../../space/recovery/recover.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
-import { storedPreference } from '../../ui/kept-choice.ts';
+import { storedPreference } from '../../ui/preferences.ts';
 import { legacyCodesKey, recordKey } from './person-keys.ts';
 
 let loading: Promise<Person> | undefined;

@@ -7,7 +7,7 @@ import { customElement, property, state } from 'lit/decorators.js';
 import { nameLengthMax } from '../../base/limits.ts';
 import { base } from '../../ui/base.styles.ts';
 import { Following } from '../../ui/following.ts';
-import { keepChoice, storedPreference } from '../../ui/kept-choice.ts';
+import { keepChoice, storedPreference } from '../../ui/preferences.ts';
 import { nameOf } from '../../ui/names.ts';
 import { tell } from '../../ui/tell.ts';
 import { isPersonalBatch } from '../../workspace/changes/personal-batch.ts';

@@ -1,7 +1,7 @@
 /** Loads the code for push notifications once this person or another member wants them. */
 import { Jobs } from '../../space/runtime/jobs.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
-import { storedPreference } from '../../ui/kept-choice.ts';
+import { storedPreference } from '../../ui/preferences.ts';
 import { bellsMap } from '../../workspace/model/bells.ts';
 import { bellNotesKey } from '../news/push/notes.ts';
 import { wantsPush } from '../news/push/refusal.ts';

@@ -7,7 +7,7 @@ import { beginningsOf } from '../../crdt/text/beginnings.ts';
 import { textsIn, type Divergence } from '../../replica/log/divergence.ts';
 import type { Replica } from '../../replica/replica.ts';
 import type { ApartRange } from '../../replica/documents/text-timeline.ts';
-import type { SpaceDocuments, TextSession } from '../../space/documents.ts';
+import type { SpaceDocuments, TextSession } from '../../space/document-sessions.ts';
 import type { PageSession } from '../session/document-session.ts';
 import { LocalHistory, type AuthorOf } from '../history/local-history.ts';
 import { StoredUndo } from './stored-undo.ts';

@@ -4,7 +4,7 @@ import { cleanName, type Profile } from '../../replica/peers/profile.ts';
 import { isOtherDevice, type SyncStatus } from '../../replica/status.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { NamesService } from '../../space/services/names.ts';
-import type { SeenDevice, SeenStore } from '../../storage/indexeddb/met-store.ts';
+import type { SeenDevice, SeenStore } from '../../storage/indexeddb/seen-store.ts';
 import { clearerColour } from '../people/first-profile.ts';
 import { MetBook } from '../people/met-book.ts';
 import { latestName } from '../session/devices.ts';

@@ -7,7 +7,7 @@ import { personKeys } from '../../replica/raft-group/person-keys.ts';
 import { personRecordsMax } from '../../replica/raft-group/persons.ts';
 import { loggedEditsOf } from '../../replica/documents/concurrent-edits.ts';
 import { heldBatches, windowOf, type Checkpoint } from '../../replica/log/concurrent-batches.ts';
-import { keepChoice, storedPreference } from '../../ui/kept-choice.ts';
+import { keepChoice, storedPreference } from '../../ui/preferences.ts';
 import { repairAfterMerge } from '../documents/repairs.ts';
 import { addToReview, closeEntry, readReview } from '../../workspace/model/review.ts';
 import { lossesIn, untypedKeyOf } from '../merge/losses.ts';

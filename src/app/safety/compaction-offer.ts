@@ -1,5 +1,5 @@
 /** Offers compacting above the documents, once for each space. Settings offer it from then on. */
-import { keepChoice, storedPreference } from '../../ui/kept-choice.ts';
+import { keepChoice, storedPreference } from '../../ui/preferences.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { isWorthOffering } from '../session/storage-session.ts';
 

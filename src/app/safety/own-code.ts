@@ -1,7 +1,7 @@
 /** Starts the work on this person's record in a browser that has one, and offers a recovery code in one that has none. */
 import { Jobs } from '../../space/runtime/jobs.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
-import { keepChoice, storedPreference } from '../../ui/kept-choice.ts';
+import { keepChoice, storedPreference } from '../../ui/preferences.ts';
 import { firstPageIdOf } from '../../base/ids.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { hasCode } from '../people/has-code.ts';

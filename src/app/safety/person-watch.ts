@@ -6,7 +6,7 @@ import { fetchRecord, sendRecord } from '../../space/recovery/person-sync.ts';
 import type { Person } from '../../space/recovery/person.ts';
 import type { PersonRecord } from '../../space/recovery/person-record.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
-import { keepChoice, storedPreference } from '../../ui/kept-choice.ts';
+import { keepChoice, storedPreference } from '../../ui/preferences.ts';
 import { legacyCodesOf, ownPerson } from '../people/own-person.ts';
 import { legacyCodesKey } from '../people/person-keys.ts';
 import { lostHref } from '../session/route.ts';

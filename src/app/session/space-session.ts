@@ -2,7 +2,7 @@
  * The UI's interface to an open space. The components know only this interface. main.ts gives them the real
  * session (a replica over WebRTC and IndexedDB); component tests give them a small, obvious one.
  */
-import type { Changed } from '../../space/documents.ts';
+import type { Changed } from '../../space/document-sessions.ts';
 import type { DeviceId, DocumentId, ReplicaId, SpaceId } from '../../base/ids.ts';
 import type { DeviceNames } from '../../replica/peers/device-names.ts';
 import type { Files } from '../../space/files/files.ts';

@@ -3,7 +3,7 @@ import { LitElement, css, html, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { live } from 'lit/directives/live.js';
 import { base } from '../../ui/base.styles.ts';
-import { keepChoice, storedPreference } from '../../ui/kept-choice.ts';
+import { keepChoice, storedPreference } from '../../ui/preferences.ts';
 import { availableLanguages, fetchCatalogue, languageKey, pickLanguage } from '../../ui/language.ts';
 import { tell } from '../../ui/tell.ts';
 import { strings as all } from './strings.ts';

@@ -4,7 +4,7 @@ import { questionDeadlineMs } from '../../net/webrtc/server-round-trips.ts';
 import { Jobs, RecurringJob } from '../../space/runtime/jobs.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { storageManager } from '../../storage/indexeddb/storage-manager.ts';
-import { keepChoice, storedPreference } from '../../ui/kept-choice.ts';
+import { keepChoice, storedPreference } from '../../ui/preferences.ts';
 import { strings as pushWords } from '../news/push/strings.ts';
 import { findRedirect, fromServerHref } from '../offline/redirects.ts';
 import { noticeBeside, type Notice } from '../safety/ws-notice.ts';

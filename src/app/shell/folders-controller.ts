@@ -8,7 +8,7 @@ import type { OpId } from '../../crdt/context.ts';
 import { icons } from '../../ui/all-icons.ts';
 import { field } from '../../ui/field.ts';
 import { Following } from '../../ui/following.ts';
-import { keepChoice, storedPreference } from '../../ui/kept-choice.ts';
+import { keepChoice, storedPreference } from '../../ui/preferences.ts';
 import { cleanTitle } from '../../base/values.ts';
 import type { MenuItem } from '../../ui/ws-menu.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';

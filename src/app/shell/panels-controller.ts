@@ -6,7 +6,7 @@
 import { load } from '../chunks.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
 import type { PanelTab } from './ws-panel.ts';
-import { keepChoice, storedPreference } from '../../ui/kept-choice.ts';
+import { keepChoice, storedPreference } from '../../ui/preferences.ts';
 import { MediaController, phone, wide } from '../../ui/media-controller.ts';
 import { tell } from '../../ui/tell.ts';
 import type { WsSpace } from './ws-space.ts';

@@ -5,7 +5,7 @@ import { LocalDocuments } from '../runtime/local-documents.ts';
 import { Upkeep } from '../runtime/upkeep.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { PlainSession } from './plain-session.ts';
-import { SpaceDocuments } from '../../space/documents.ts';
+import { SpaceDocuments } from '../../space/document-sessions.ts';
 import { webSystem } from '../../space/web/system.ts';
 
 const catalogueId = 'ca'.repeat(16) as DocumentId;

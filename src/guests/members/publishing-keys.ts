@@ -7,7 +7,7 @@ import { fromHex, toHex } from '../../base/bytes.ts';
 import { deviceIdOf } from '../../base/ids.ts';
 import { writersIn } from '../../replica/access/new-access-list.ts';
 import { readLogEnds } from '../../space/access/log-ends.ts';
-import type { ValuesSession } from '../../space/documents.ts';
+import type { ValuesSession } from '../../space/document-sessions.ts';
 import { openBox, encryptBox, type BoxCipher } from '../../space/recovery/encrypted-box.ts';
 import type { Device } from '../../space/runtime/platform.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';

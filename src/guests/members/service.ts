@@ -13,7 +13,7 @@ import { covers } from '../../clocks/vector-clock.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import { encodeRequest } from '../../services/mailbox/messages.ts';
 import type { MailboxFailure } from '../../services/mailbox/ports.ts';
-import type { ValuesSession } from '../../space/documents.ts';
+import type { ValuesSession } from '../../space/document-sessions.ts';
 import type { HostEvent } from '../../space/runtime/platform.ts';
 import type { Service } from '../../space/runtime/service.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';

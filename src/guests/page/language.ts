@@ -1,7 +1,7 @@
 /** The page's language. Unlike the app, this page changes it without a reload, since its storage may not last. */
 import { html, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
-import { keepChoice, storedPreference } from '../../ui/kept-choice.ts';
+import { keepChoice, storedPreference } from '../../ui/preferences.ts';
 import {
   availableLanguages,
   languageKey,

@@ -2,7 +2,7 @@
 import { aesGcm } from '../../space/web/aes-gcm.ts';
 import { requestOf } from '../../space/web/mailbox-http.ts';
 import { nobleCurves } from '../../sync/access/noble-curves.ts';
-import { keepChoice, storedPreference } from '../../ui/kept-choice.ts';
+import { keepChoice, storedPreference } from '../../ui/preferences.ts';
 import { showAtField, watchLengthLimits } from '../../ui/length-limit.ts';
 import { GuestClient, type GuestPorts } from '../client.ts';
 import { decodeFragment } from '../../services/guest-links/keys.ts';

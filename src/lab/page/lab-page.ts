@@ -35,7 +35,7 @@ import type { StartHunt } from './lab-hunt-workers.ts';
 import type { LabLink } from './lab-link.ts';
 import type { LabShare, ShownPicture } from './lab-share.ts';
 import { styles } from './lab-page.styles.ts';
-import { OpenedRuns } from './opened-plays.ts';
+import { OpenedRuns } from './opened-runs.ts';
 import { verdictLine } from './verdict-line.ts';
 import { Related } from '../../recording/diagram/related.ts';
 import { Stage, type Play } from './stage.ts';

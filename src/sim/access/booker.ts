@@ -8,7 +8,7 @@ import {
 } from '../../services/bookings/booking-sheet.ts';
 import { conflictsIn } from '../../services/bookings/conflicts.ts';
 import type { RaftGroupClient } from '../../replica/raft-group/client.ts';
-import type { ValuesSession } from '../../space/documents.ts';
+import type { ValuesSession } from '../../space/document-sessions.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { BookingService } from '../../space/services/bookings.ts';
 import { RaftGroupService } from '../../space/services/raft-group.ts';

@@ -1,6 +1,6 @@
 /**
  * Checks the rules of src/sync/access/SPEC.md that hold at every moment, judged by `history.ts`. Those that
- * hold in the end are in `play.ts`.
+ * hold in the end are in `run.ts`.
  */
 import { fromHex, toHex } from '../../base/bytes.ts';
 import type { BatchId, DocumentId } from '../../base/ids.ts';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { Fault } from '../sync/plan.ts';
 import { ana, bo, cy, eli, type Deed, type AccessPlan, type Part } from './plan.ts';
-import { runAccessPlan } from './play.ts';
+import { runAccessPlan } from './run.ts';
 
 const workload = { editsPerS: 1, burst: 1, place: 'end', deletes: 0.2, lengthMax: 400, pastes: 0 } as const;
 

@@ -4,7 +4,7 @@
  */
 import { SeededRandom } from '../../base/random.ts';
 import { longLogBatches } from '../../replica/history/history.ts';
-import { between, chance, pickFaults, pickPlan, pickWorkload, oneOf } from '../sync/draw.ts';
+import { between, chance, pickFaults, pickPlan, pickWorkload, oneOf } from '../sync/generate.ts';
 import type { Fault, HarmType, Plan, Workload } from '../sync/plan.ts';
 
 /**

@@ -12,7 +12,7 @@ import { nameOf } from '../sync/checkers/causality.ts';
 import { Disk } from '../disk.ts';
 import { violationIn } from '../year/violation.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
-import { convergeWithinMs } from '../sync/play.ts';
+import { convergeWithinMs } from '../sync/run.ts';
 import { idsOf, isListed } from '../../sync/access/access.ts';
 import { rules } from './checker.ts';
 import { Deeds } from './deeds.ts';

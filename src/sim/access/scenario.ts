@@ -1,7 +1,7 @@
 /** `--scenario locks` (docs/simulation.md). */
 import { fromSeeds, type AsyncScenario } from '../scenario.ts';
 import { pickAccessPlan } from './plan.ts';
-import { runAccessPlan } from './play.ts';
+import { runAccessPlan } from './run.ts';
 import { noSituations } from './situations.ts';
 
 export const accessScenario: AsyncScenario = {

@@ -1,7 +1,7 @@
 /** Runs days and weeks without planned faults: people only come and go. */
 import { violationOf } from '../checker.ts';
 import type { GroupPlan } from './plan.ts';
-import type { GroupOutcome } from './play.ts';
+import type { GroupOutcome } from './run.ts';
 import type { RaftWorld } from './raft-world.ts';
 
 export const minuteMs = 60_000;

@@ -8,7 +8,7 @@ import { must } from '../checker.ts';
 import { calmPlan, minuteMs, runCalm, type CalmRun } from './calm.ts';
 import { Governor, type Observation } from './governor.ts';
 import { waitOf } from './habits.ts';
-import type { GroupOutcome } from './play.ts';
+import type { GroupOutcome } from './run.ts';
 import { RaftWorld, type RaftDevice } from './raft-world.ts';
 
 export interface Day {

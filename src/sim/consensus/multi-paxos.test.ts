@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { simulatedEngines } from './engines.ts';
 import { pickGroupPlan } from './plan.ts';
-import { runGroup } from './play.ts';
+import { runGroup } from './run.ts';
 
 test(
   '[MPX18] one that was removed, restarted and forgotten by all hears in the end what was decided',

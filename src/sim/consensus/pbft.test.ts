@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { simulatedEngines } from './engines.ts';
 import { pickGroupPlan } from './plan.ts';
-import { runGroup } from './play.ts';
+import { runGroup } from './run.ts';
 
 test(
   '[PBFT1] groups agree across view changes although a primary lies, and a seed repeats exactly',

@@ -4,7 +4,7 @@ import { days, runDay } from './day.ts';
 import { simulatedEngines } from './engines.ts';
 import { habits } from './habits.ts';
 import { pickGroupPlan, type GroupPlan } from './plan.ts';
-import { runGroup } from './play.ts';
+import { runGroup } from './run.ts';
 import { shrinkGroupPlan } from './shrink.ts';
 import { runVisits } from './visits.ts';
 import { waitsOf } from './waits.ts';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { simulatedEngines } from './engines.ts';
 import { pickGroupPlan } from './plan.ts';
-import { runGroup } from './play.ts';
+import { runGroup } from './run.ts';
 
 const tendermint = simulatedEngines.find(({ name }) => name === 'tendermint')!;
 

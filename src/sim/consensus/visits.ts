@@ -12,7 +12,7 @@ import { must } from '../checker.ts';
 import { calmPlan, minuteMs, runCalm, type CalmRun } from './calm.ts';
 import { Governor } from './governor.ts';
 import { visitsOf, type Habit, type Visit } from './habits.ts';
-import type { GroupOutcome } from './play.ts';
+import type { GroupOutcome } from './run.ts';
 import { RaftWorld, type RaftDevice } from './raft-world.ts';
 
 export interface VisitCounts {

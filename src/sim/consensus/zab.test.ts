@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { simulatedEngines } from './engines.ts';
 import { pickGroupPlan } from './plan.ts';
-import { runGroup } from './play.ts';
+import { runGroup } from './run.ts';
 
 test('five groups that Zab orders agree, whatever happens to them', { tags: 'slow' }, () => {
   const zab = simulatedEngines.find(({ name }) => name === 'zab');

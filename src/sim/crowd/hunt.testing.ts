@@ -3,7 +3,7 @@ import { AssertionError } from '../../base/assert.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { sharedHashing } from '../shared-hashing.ts';
 import { CrowdViolation } from './ledger.ts';
-import { runCrowd } from './play.ts';
+import { runCrowd } from './run.ts';
 
 /** The first invariant that is broken, and by which seed; undefined when none is. */
 export function hunt(seeds: number): string | undefined {

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { sharedHashing } from '../shared-hashing.ts';
 import { hunt } from './hunt.testing.ts';
-import { runCrowd } from './play.ts';
+import { runCrowd } from './run.ts';
 
 const crypto = sharedHashing(nobleCrypto);
 

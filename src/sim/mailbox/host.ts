@@ -10,7 +10,7 @@ import {
 import { mailboxNameOf } from '../../services/mailbox/keys.ts';
 import type { Reply } from '../../services/mailbox/ports.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
-import { chance, oneOf } from '../sync/draw.ts';
+import { chance, oneOf } from '../sync/generate.ts';
 import type { Parts, VirtualHost } from '../year/host.ts';
 
 export const hostFaults = [

@@ -7,7 +7,7 @@ import { longLogBatches } from '../../replica/history/history.ts';
 import { MailboxService } from '../../space/services/mailbox.ts';
 import { must, type Outcome } from '../checker.ts';
 import { fromSeeds, type AsyncScenario } from '../scenario.ts';
-import { chance, oneOf } from '../sync/draw.ts';
+import { chance, oneOf } from '../sync/generate.ts';
 import { TraceHash } from '../trace-hash.ts';
 import { VirtualDevice } from '../year/device.ts';
 import { violationIn } from '../year/violation.ts';

@@ -1,7 +1,7 @@
 /** One tab of a device, and the letters that it has shown as saved. */
 import { firstPageIdOf } from '../../base/ids.ts';
 import { documentEngine } from '../../replica/documents/document-engine.ts';
-import type { TextSession } from '../../space/documents.ts';
+import type { TextSession } from '../../space/document-sessions.ts';
 import { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { MailboxService } from '../../space/services/mailbox.ts';
 import { nobleCrypto } from '../../base/crypto.ts';

@@ -1,7 +1,7 @@
 /** Some seconds of what `npm run sim -- --scenario caspaxos` runs for longer. */
 import { expect, test } from 'vitest';
 import { pickGroupPlan } from '../consensus/plan.ts';
-import { runRegisters } from './play.ts';
+import { runRegisters } from './run.ts';
 
 test.each(['leader', 'classic', 'fast'] as const)(
   'registers in %s ballots are registers',

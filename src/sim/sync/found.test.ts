@@ -4,7 +4,7 @@
  */
 import { expect, test } from 'vitest';
 import type { Fault, Plan } from './plan.ts';
-import { runPlan } from './play.ts';
+import { runPlan } from './run.ts';
 
 const writer = { editsPerS: 3, burst: 1, place: 'caret', deletes: 0.3, lengthMax: 400, pastes: 0 } as const;
 

@@ -1,6 +1,6 @@
 /** Tabs hand a batch to the disk before the one before it is answered. */
 import { expect, test } from 'vitest';
-import { runPlan } from './play.ts';
+import { runPlan } from './run.ts';
 import { scenarioOf } from './scenarios.ts';
 import { Scene } from './scene.testing.ts';
 

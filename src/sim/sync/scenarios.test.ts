@@ -1,6 +1,6 @@
 /** Each named scenario, for half a minute of virtual time: it holds, and its faults really happen. */
 import { describe, expect, test } from 'vitest';
-import { runPlan } from './play.ts';
+import { runPlan } from './run.ts';
 import { scenarioOf, scenarios } from './scenarios.ts';
 
 const planOf = (name: string, seed: string, minutes = 0.5) => {

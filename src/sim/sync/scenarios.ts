@@ -5,7 +5,7 @@
  * across regions, 600 ms by satellite.
  */
 import { SeededRandom } from '../../base/random.ts';
-import { pickFaultsOf, pickPlan, type Mix } from './draw.ts';
+import { pickFaultsOf, pickPlan, type Mix } from './generate.ts';
 import type { Fault, NodePlan, Plan, Shape, StrangerKind, Workload } from './plan.ts';
 
 export interface Scenario {

@@ -16,7 +16,7 @@ import { BatchLog } from '../../sync/batch-log.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import type { Batch } from '../../sync/batch.ts';
 import { violationOf, must } from '../checker.ts';
-import { runPlan } from './play.ts';
+import { runPlan } from './run.ts';
 import type { Plan } from './plan.ts';
 
 const space = '0'.repeat(32) as SpaceId;

@@ -12,7 +12,7 @@ import * as locks from '../../space/web/space-access.ts';
 import type { Device, HostEvent, OpenedPlatform, Platform, System } from '../../space/runtime/platform.ts';
 import { RenewableMesh } from '../../space/runtime/renewable-mesh.ts';
 import { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
-import type { TextSession } from '../../space/documents.ts';
+import type { TextSession } from '../../space/document-sessions.ts';
 import { invitationOf } from '../../space/link.ts';
 import type { VirtualWorld } from './world.ts';
 import { hashCurves } from '../access/curves.ts';

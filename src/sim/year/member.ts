@@ -10,7 +10,7 @@ import { catalogueIdOf } from '../../base/ids.ts';
 import { GuestService } from '../../guests/members/service.ts';
 import { Directory } from '../../workspace/model/people.ts';
 import type { KnownDecisions } from '../../services/bookings/known-decisions.ts';
-import type { ValuesSession } from '../../space/documents.ts';
+import type { ValuesSession } from '../../space/document-sessions.ts';
 import type { Files } from '../../space/files/files.ts';
 import { BookingService } from '../../space/services/bookings.ts';
 import { useFiles } from '../../space/services/files.ts';

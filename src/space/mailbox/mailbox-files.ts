@@ -13,7 +13,7 @@ import { isFull } from '../../services/mailbox/parts.ts';
 import type { MailboxFailure, MailboxPorts } from '../../services/mailbox/ports.ts';
 import { hasPiece, type FileId } from '../../storage/file-store.ts';
 import { isWhole } from '../../storage/whole-copy.ts';
-import type { ValuesSession } from '../documents.ts';
+import type { ValuesSession } from '../document-sessions.ts';
 import { readFileList, type FileEntry } from '../files/file-list.ts';
 import type { Files } from '../files/files.ts';
 import { fileListIdOf, hasFiles } from '../files/list-id.ts';

@@ -10,7 +10,7 @@ import { decodePersonRecord } from '../../replica/raft-group/person-records.ts';
 import { personRecordsMax, Persons, type Readable } from '../../replica/raft-group/persons.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { checked } from './signatures.ts';
-import type { ValuesSession } from '../documents.ts';
+import type { ValuesSession } from '../document-sessions.ts';
 
 type Values = Pick<ValuesSession, 'document' | 'transact'>;
 type Verify = Parameters<typeof checked>[1];

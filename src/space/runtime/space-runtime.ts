@@ -16,7 +16,7 @@ import type { Shown } from '../../replica/replica-driver.ts';
 import type { Replica } from '../../replica/replica.ts';
 import type { StoredSpace, StoreTransaction } from '../../storage/store.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
-import { SpaceDocuments } from '../documents.ts';
+import { SpaceDocuments } from '../document-sessions.ts';
 import type { SpaceCredentials } from '../access/opening.ts';
 import { AccessService } from '../services/access.ts';
 import { until, within } from '../until.ts';

@@ -14,7 +14,7 @@ import {
 import type { DecisionRecord } from '../../replica/raft-group/decision-record.ts';
 import type { Shown } from '../../replica/replica-driver.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
-import type { ValuesSession } from '../documents.ts';
+import type { ValuesSession } from '../document-sessions.ts';
 import { mailboxEntryOf } from '../mailbox/entry.ts';
 import { PersonCopies } from '../persons/person-copies.ts';
 import { verifierOf } from '../persons/signatures.ts';

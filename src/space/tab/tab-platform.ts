@@ -12,7 +12,7 @@ import { ignoreExpected } from '../runtime/failures.ts';
 import type { Disk, Host, OpenedPlatform, Platform, Scheduler } from '../runtime/platform.ts';
 import { webDevice } from '../web/device.ts';
 import { webSystem } from '../web/system.ts';
-import { closedWell, wasClosedWell } from './closed-well.ts';
+import { closedWell, wasClosedWell } from './clean-shutdown.ts';
 import type { CommitWorkerClient } from './commit-worker-client.ts';
 import type { TabClaim } from '../runtime/tab-locks.ts';
 import { MemberStateStore } from '../../storage/indexeddb/member-state-store.ts';

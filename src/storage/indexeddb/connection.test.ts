@@ -3,7 +3,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import type { BatchId, DeviceId, ReplicaId, SpaceId } from '../../base/ids.ts';
 import { IndexedDbFileStore } from './file-store.ts';
 import { databaseNameOf, IndexedDbStore, schemaVersion } from './indexeddb-store.ts';
-import { SeenStore } from './met-store.ts';
+import { SeenStore } from './seen-store.ts';
 import { ProfileStore } from './profile-store.ts';
 
 const freshSpace = () => crypto.randomUUID().replaceAll('-', '') as SpaceId;

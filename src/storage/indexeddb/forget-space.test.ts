@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { DeviceId, SpaceId } from '../../base/ids.ts';
 import { forgetSpace } from './forget-space.ts';
 import { mailboxNotesOf } from './mailbox-notes.ts';
-import { SeenStore } from './met-store.ts';
+import { SeenStore } from './seen-store.ts';
 
 async function storeSpace() {
   const id = crypto.randomUUID().replaceAll('-', '') as SpaceId;

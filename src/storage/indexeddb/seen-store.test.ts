@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { DeviceId, SpaceId } from '../../base/ids.ts';
-import { SeenStore } from './met-store.ts';
+import { SeenStore } from './seen-store.ts';
 
 const space = (n: number) => crypto.randomUUID().replaceAll('-', '').replace(/^./, String(n)) as SpaceId;
 const device = (n: number) => String(n).padStart(32, '0') as DeviceId;

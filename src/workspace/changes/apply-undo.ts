@@ -2,7 +2,7 @@
 import type { DocumentId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { TextEdit } from '../../crdt/undo/text-edit.ts';
-import type { TextSession } from '../../space/documents.ts';
+import type { TextSession } from '../../space/document-sessions.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { boardTree } from '../model/board.ts';
 import { Note } from '../model/notes.ts';

@@ -1,7 +1,7 @@
 /** What the models need from an open space. The app and the library both provide it. */
 import type { DocumentId } from '../../base/ids.ts';
 import type { Replica } from '../../replica/replica.ts';
-import type { TextSession, ValuesSession } from '../../space/documents.ts';
+import type { TextSession, ValuesSession } from '../../space/document-sessions.ts';
 import type { IdRange } from '../../crdt/text/messages.ts';
 
 export type Values = Pick<ValuesSession, 'document' | 'transact'>;

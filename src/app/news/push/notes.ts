@@ -2,7 +2,7 @@
  * What this browser remembers, by space, about the bells (prepared push messages; see app/push/own-bells.ts)
  * that it has written.
  */
-import { keepChoice, storedPreference } from '../../../ui/kept-choice.ts';
+import { keepChoice, storedPreference } from '../../../ui/preferences.ts';
 
 export const bellNotesKey = 'peerloom-bells';
 

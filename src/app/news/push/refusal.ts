@@ -1,5 +1,5 @@
 /** Why this browser gets no notifications with the tab closed. It holds until the person tries again, and those of open tabs go on. */
-import { keepChoice, storedPreference } from '../../../ui/kept-choice.ts';
+import { keepChoice, storedPreference } from '../../../ui/preferences.ts';
 import { notifies } from '../notifications.ts';
 
 const refusalKey = 'peerloom-push-refusal';

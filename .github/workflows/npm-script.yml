@@ -21,6 +21,8 @@ jobs:
       image: node:20.20.2-bookworm
       options: --init --privileged --shm-size=2g
     env:
+      # GitHub's HOME belongs to another user, and Firefox refuses to run as root there.
+      HOME: /root
       # The checkout belongs to another user than the container's.
       GIT_CONFIG_COUNT: 1
       GIT_CONFIG_KEY_0: safe.directory

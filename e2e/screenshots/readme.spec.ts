@@ -5,6 +5,7 @@ import type { Page } from '@playwright/test';
 import sharp from 'sharp';
 import { atRest } from '../../src/app/testing/at-rest.ts';
 import { Booker } from '../bookings/booking.ts';
+import { ask, button, choose, main, makeLink, phone } from '../guests/guest-screens.ts';
 import { expect, test } from '../support/test.ts';
 import { allEqual, type Writer } from '../support/writer.ts';
 import { fourPeople, open, plan, typeBehind, type Look } from './people.ts';
@@ -52,8 +53,8 @@ test('a booking sheet on a phone, a board beside it', async ({ browser, plainSer
     await open(browser, server.url, 'Ana', { viewport: { width: 1400, height: 760 } }),
     'Ana',
   );
-  const phone: Look = { viewport: { width: 390, height: 780 }, deviceScaleFactor: 2, hasTouch: true };
-  const yoko = new Booker(await open(browser, await ana.writer.shareLink(), 'Yoko', phone), 'Yoko');
+  const onPhone: Look = { viewport: { width: 390, height: 780 }, deviceScaleFactor: 2, hasTouch: true };
+  const yoko = new Booker(await open(browser, await ana.writer.shareLink(), 'Yoko', onPhone), 'Yoko');
   await ana.writer.connectedTo(1);
   await ana.page.keyboard.insertText(plan);
   await ana.makeSheet('Boat house');
@@ -95,6 +96,39 @@ test('a booking sheet on a phone, a board beside it', async ({ browser, plainSer
   await page.getByRole('textbox', { name: 'Name of the space' }).fill('Harbour weekend');
   await page.keyboard.press('Enter');
   await picture(ana.writer, 'board');
+});
+
+test('the guests’ page of a rota, on a phone', async ({ browser, plainServer: server }) => {
+  const { page } = await open(browser, server.url, 'Ana', {
+    ...wide,
+    locale: 'en-GB',
+    timezoneId: 'Europe/Berlin',
+  });
+  await choose(page, 'New document', 'Bookings');
+  await page.getByRole('textbox', { name: 'Name of the booking sheet' }).fill('Harbour festival');
+  await page.getByRole('textbox', { name: 'Description' }).fill('Each shift earns you a warm meal.');
+  await button(page, 'Dates…').click();
+  const date = `${String(new Date().getFullYear() + 1)}-07-08`;
+  const shifts = {
+    Date$: date,
+    Names: 'Bar, Gate',
+    Places: '2',
+    From$: '10:00',
+    To$: '18:00',
+    Length: '240',
+  };
+  for (const [label, value] of Object.entries(shifts))
+    await page
+      .getByRole('dialog')
+      .getByLabel(new RegExp(`^${label}`))
+      .fill(value);
+  await button(page, 'Add 4 dates').click();
+
+  const guest = await phone(browser, await makeLink(page, 'Harbour festival'));
+  await ask(guest, 'Pia', 'Bar.*14:00.*18:00');
+  await expect(main(guest)).toContainText('Confirmed');
+  await guest.evaluate('scrollTo(0, 0)');
+  await save(guest, 'guest-sheet');
 });
 
 test('a split, and its healing', async ({ browser, plainServer: server }) => {
@@ -169,7 +203,6 @@ test('for the groups’ guide: Share, a table, a poll, and its guest link on a p
   plainServer: server,
 }) => {
   const look: Look = { viewport: { width: 1200, height: 720 }, deviceScaleFactor: 1.5, locale: 'en-GB' };
-  const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
   const ana = await open(browser, server.url, 'Ana', look);
   const { page } = ana;
   await page.keyboard.insertText(

@@ -36,7 +36,7 @@ function hall() {
 test('two who wish the same place have two wishes, each of its own device; a wish taken back stays so', () => {
   const { ana, bo, slot } = hall();
   expect(slot.places).toBe(1);
-  const request = { slot: slot, place: 1, colour: 2 };
+  const request = { slot, place: 1, colour: 2 };
   ana.transact(
     () => void addRequest(ana, { ...request, deviceId: device(1), who: 'Ana', random: random(1) }),
   );

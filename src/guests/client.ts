@@ -264,7 +264,7 @@ export class GuestClient {
     });
   }
 
-  /** GUEST18. */
+  /** Recounts how many undecided requests are ahead of each of this browser's (GUEST18). */
   async #fetchLine(): Promise<void> {
     await this.#queue.fetch();
     await this.#fetchView();

@@ -220,7 +220,10 @@ export class Accusations {
     this.#bury(replicaId, { type: 'dead', replicaId, incarnation, ageS: 0 }, nowMs, undefined);
   }
 
-  /** MEM20. */
+  /**
+   * The least time that a suspected neighbour gets to refute, derived from its round trip. 0 for other peers
+   * (MEM20).
+   */
   #refutationMs(peer: ReplicaId): number {
     if (!this.#context.overlay.active.has(peer)) return 0;
     return deadlineMs(refutationDeadline, this.#context.roundTripMsTo(peer) ?? Infinity);

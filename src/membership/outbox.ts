@@ -9,7 +9,7 @@ import type { ReplicaId } from '../base/ids.ts';
 import { urgentGapMs } from './config.ts';
 import type { Rumour } from './messages.ts';
 
-/** Bytes of rumours behind one message, so that they fit into one frame with it. */
+/** Bytes of rumours after one message, so that they fit into one frame with it. */
 const bytesMax = 12 * 1024;
 
 interface Queued {
@@ -76,7 +76,7 @@ export class Outbox {
     return queue?.urgent === true && queue.rumours.size > 0;
   }
 
-  /** The rumours that go behind the message that `peer` gets now. */
+  /** The rumours that go after the message that `peer` gets now. */
   drain(peer: ReplicaId): Rumour[] {
     const queue = this.#queues.get(peer);
     if (queue === undefined) return [];

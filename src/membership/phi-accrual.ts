@@ -131,9 +131,10 @@ export class PhiAccrual {
   }
 
   /**
-   * If another message came during an interval, the interval may have any length. One of five
-   * seconds among a hundred would excuse the next silence for two more. So it counts as at most
-   * what chance allows, which still lets a line that has become worse show.
+   * The cap on a sample. Other messages also count as signs of life, so an interval between heartbeats can be
+   * long without counting as an outage. A single 5 s sample among a hundred would widen the deviation enough
+   * to delay the next suspicion by about 2 s. Capping at three deviations prevents that, and the estimate can
+   * still grow if the link gets worse.
    */
   get #intervalMaxMs(): number {
     return Math.round(this.meanMs + this.#config.pauseMs + 3 * this.deviationMs);

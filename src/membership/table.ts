@@ -141,7 +141,7 @@ export class Table {
     member.incarnation = incarnation;
     member.suspicion = undefined;
     member.sinceMs = nowMs;
-    // Moves it behind those that went before, so the oldest are reaped first.
+    // Moves it after those that went before, so the oldest are reaped first.
     this.#members.delete(replicaId);
     this.#members.set(replicaId, member);
   }

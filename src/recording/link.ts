@@ -77,7 +77,7 @@ function readLinked(reader: Reader) {
   return { hash: reader.id(hashBytes), atMs: reader.varUint(forMsMax), written: readWritten(reader) };
 }
 
-/** Anyone who computes a checksum can put anything behind it. */
+/** Anyone who computes a checksum can put anything after it. */
 function inflate(bytes: Uint8Array): Uint8Array | undefined {
   try {
     const out = inflateSync(bytes, { out: new Uint8Array(inflatedMax) });

@@ -147,9 +147,9 @@ export interface Store {
    */
   resume(): Promise<StoredSpace>;
   /**
-   * Reads up to `recordsMax` batches again, those behind `after`; from the beginning, and the heads and the
-   * outbox first, when that is undefined. The Raft group's rows are not among them: its member has them all
-   * in memory, and reads them when it starts. Never rejects.
+   * Reads up to `recordsMax` batches again, those that follow `after`; from the beginning, and the heads and
+   * the outbox first, when that is undefined. The Raft group's rows are not among them: its member has them
+   * all in memory, and reads them when it starts. Never rejects.
    */
   scrub(after: BatchKey | undefined, recordsMax: number): Promise<ScrubStep>;
   /** Never rejects. Commits take effect in the order of the calls. */

@@ -23,9 +23,9 @@ interface Delivered {
  * Which of our batches are missing below `heads`, latest first, if `count` batches lie below them. Undefined
  * if we cannot tell: we lack a head ourselves, or the numbers do not fit.
  *
- * In our order of delivery a batch stands behind everything that it builds on. So we go back from the end,
- * and reach each batch after all those that build on it. By then we know whether it is below a head. Once we
- * have found as many as must be missing, we stop.
+ * In our order of delivery a batch stands after everything that it builds on. So we go back from the end, and
+ * reach each batch after all those that build on it. By then we know whether it is below a head. Once we have
+ * found as many as must be missing, we stop.
  */
 export function missingBelow(
   log: Delivered,

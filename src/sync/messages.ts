@@ -65,9 +65,9 @@ export type SyncMessage =
       readonly root: Uint8Array | undefined;
     }
   /**
-   * Replaces a whole clock that would have more than `clockToldMax` entries. The sender's disk
-   * holds `count` batches, among them `yours` of the receiver's own log. Their root begins with
-   * `root`. They are everything below `heads`, which is empty if there are too many heads.
+   * Replaces a whole clock that would have more than `clockSentMax` entries. The sender's disk holds `count`
+   * batches, among them `yours` of the receiver's own log. Their root begins with `root`. They are everything
+   * below `heads`, which is empty if there are too many heads.
    */
   | {
       readonly type: 'heads';
@@ -126,7 +126,7 @@ export type SyncMessage =
   | { readonly type: 'notices'; readonly notices: readonly Notice[] }
   /** I have nothing of the space yet: show me a preview of this text. */
   | { readonly type: 'look'; readonly documentId: DocumentId }
-  /** The text, as far as there is room: `lookBytesMax`. */
+  /** The text, as far as there is room: `previewBytesMax`. */
   | { readonly type: 'shown'; readonly documentId: DocumentId; readonly text: string };
 
 /** 2 was the heartbeat of versions 1 and 2. */

@@ -8,7 +8,7 @@ import { afterFrame } from './after-frame.ts';
 
 /** Someone who has pressed no key for this long is not typing. Nothing waits longer. */
 const typingMs = 200;
-/** For this long after a key, its letter is still being drawn. */
+/** For this long after a keystroke, its letter is still being drawn. */
 const drawingMs = 30;
 /** After the page has made a frame, it takes about this long to reach the screen. */
 const drawnMs = 8;
@@ -51,7 +51,10 @@ export function letIn(): void {
   }
 }
 
-/** Resolves once no key has been pressed for `pauseMs`, or after `withinMs`. For work too long to fit between keys. */
+/**
+ * Resolves once no key has been pressed for `pauseMs`, or after `withinMs`. For work too long to fit between
+ * keystrokes.
+ */
 export async function typingPause(pauseMs: number, withinMs: number): Promise<void> {
   const giveUpMs = performance.now() + withinMs;
   const remainingMs = (): number => Math.min(pressedMs + pauseMs, giveUpMs) - performance.now();

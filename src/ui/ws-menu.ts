@@ -78,7 +78,7 @@ export class WsMenu extends LitElement {
     this.#hadFocus = false;
   }
 
-  /** The focus moves at once: on a busy device the next key arrives before the `toggle` event. */
+  /** The focus moves at once: on a busy device the next keystroke arrives before the `toggle` event. */
   #toggle(): void {
     this.menu.togglePopover();
     if (!this.menu.matches(':popover-open')) return;

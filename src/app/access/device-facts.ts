@@ -1,4 +1,4 @@
-/** The facts shown about each device in the dialog that chooses who keeps access. */
+/** The facts shown about each device in the dialog that chooses who stays a member after a key rotation. */
 import { catalogueIdOf, type DeviceId } from '../../base/ids.ts';
 import type { Candidate } from '../../space/access/api.ts';
 import { nobleCrypto } from '../../base/crypto.ts';

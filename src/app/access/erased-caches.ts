@@ -19,7 +19,7 @@ const cleaners: Readonly<Record<NonNullable<BrowserStore['quotes']>, Cleaner | u
   drafts: forgetDrafts,
 };
 
-/** Call it once the device has moved to the erased history. Idempotent. */
+/** Call it once the device has erased its own log. Idempotent. */
 export function forgetErased(session: SpaceSession): void {
   const gate = session.runtime?.replica.gate;
   if (gate === undefined || gate.isBehind) return;

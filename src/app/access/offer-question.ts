@@ -28,7 +28,10 @@ const weekMs = 7 * 24 * 60 * 60 * 1000;
 /** When each device last wrote, in milliseconds since 1970. Undefined while the log is read. */
 export type LastWrites = ReadonlyMap<DeviceId, number> | undefined;
 
-/** What a member needs in order to judge a takeover (WHO10). Undefined in a space without an admin. */
+/**
+ * What a member needs in order to judge an offer whose signer would become the admin (WHO10). Undefined in a
+ * space without an admin.
+ */
 function adviceOn(
   session: SpaceSession,
   offer: Offer,

@@ -1,7 +1,7 @@
 /**
- * Which devices keep access in a key rotation: what the app proposes, and what a checkbox changes. Pure. A
- * name proves nothing, so where a member and an intruder look alike there is no proposal and the user
- * chooses.
+ * Which devices stay on the list of writers in a key rotation, and so get the new key: what the app proposes,
+ * and what a checkbox changes. Pure. A name proves nothing, so where a member and an intruder look alike
+ * there is no proposal and the user chooses.
  */
 import type { DeviceId } from '../../base/ids.ts';
 import type { Candidate } from '../../space/access/api.ts';

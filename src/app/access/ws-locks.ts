@@ -1,6 +1,7 @@
 /**
  * The notice under the top bar that shows this device's status under the space's access list. It also hosts
- * the key rotation dialog, which the People panel and the Share dialog open.
+ * the key rotation dialog, which the People panel and the Share dialog open. An **offer** is an access list
+ * that each member must accept or decline.
  */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';

@@ -448,7 +448,10 @@ function reportedWith(asked: Asked): DeviceId[] {
   return reportedLost.flatMap(({ deviceId, by }) => (by === report?.by ? deviceId : []));
 }
 
-/** The person's record comes first (LOCK40). Their other spaces then say that the device is still in them. */
+/**
+ * The person's record of their devices comes first (LOCK40). Their other spaces then say that the device is
+ * still in them.
+ */
 async function noteLoss({ runtime }: SpaceSession, keys: readonly PublicKey[]): Promise<void> {
   const { ownPerson } = await import('../people/own-person.ts');
   if (runtime !== undefined) await (await ownPerson(runtime)).lose(keys);

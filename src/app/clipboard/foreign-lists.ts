@@ -60,7 +60,7 @@ function itemOfWord(node: Child): Item | undefined {
 
 const pointsIn: Readonly<Record<string, number>> = { in: 72, cm: 28.35, pt: 1 };
 
-/** In Word's “filtered” web pages only the class is left, a mark with spaces behind it, and a margin. */
+/** In Word's “filtered” web pages only the class is left, a mark with spaces after it, and a margin. */
 function filteredItem(node: Element): Item | undefined {
   if (!classesOf(node).some(name => name.startsWith('MsoListParagraph'))) return undefined;
   const [all, mark = ''] = /^\s*(\S{1,8})\s{2,}/.exec(textOf(node)) ?? [];

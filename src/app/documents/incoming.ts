@@ -50,7 +50,7 @@ export interface BoardContent {
 export type IncomingFolder = readonly { readonly key: string; readonly title: string }[];
 
 export type Content =
-  /** `start`: where its own text begins, behind its front matter. */
+  /** `start`: where its own text begins, after its front matter. */
   | { readonly kind: 'page'; readonly pieces: readonly Piece[]; readonly start: number }
   | { readonly kind: 'list'; readonly items: readonly ListItem[] }
   /** It becomes a list once its layout is known. `isUnnamed`: a title above its header may name it. */

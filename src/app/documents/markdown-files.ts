@@ -1,10 +1,9 @@
 /** Markdown files as pages, and which file names are allowed. */
 
 /**
- * The greatest length that a page can reach by pasting, dropping or importing, in UTF-16 units; a
- * file has at least as many bytes. This is some thousand printed pages. At that length a key takes
- * some 20 ms of its page's time, and with ten times as many, 50 ms. What others have written is
- * shown however long it is.
+ * The greatest length that a page can reach by pasting, dropping or importing, in UTF-16 units; a file has at
+ * least as many bytes. This is some thousand printed pages. At that length a keystroke takes some 20 ms of
+ * its page's time, and with ten times as many, 50 ms. What others have written is shown however long it is.
  */
 export const pageLengthMax = 4 * 1024 * 1024;
 

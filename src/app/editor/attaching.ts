@@ -20,7 +20,7 @@ export function chooseAttachments(view: EditorView): void {
 /** `attached`: called once the links are written. */
 export function attaching(page: PageSession, attached?: () => void): Extension {
   const attach: Attach = (view, files, at = view.state.selection.main.to) => {
-    // Behind the line, so that no sentence or other link is cut in two.
+    // After the line, so that no sentence or other link is cut in two.
     const { to } = view.state.doc.lineAt(Math.min(at, view.state.doc.length));
     const target = { from: view.dom, page, after: to === 0 ? undefined : page.anchorOf(to - 1, to) };
     load

@@ -72,7 +72,10 @@ function moveOut(view: EditorView, { number }: Line): boolean {
   return changes.length > 0;
 }
 
-/** It deletes nothing: a space before the caret may be the last key of someone who is still typing there. */
+/**
+ * It deletes nothing: a space before the caret may be the last keystroke of someone who is still typing
+ * there.
+ */
 function breakLine(view: EditorView, insert: string): boolean {
   view.dispatch(view.state.replaceSelection(insert), { scrollIntoView: true, userEvent: 'input' });
   return true;

@@ -24,7 +24,7 @@ export function textStartOf(state: EditorState, { from, text }: Line): number {
 }
 
 /**
- * How many blanks belong to the mark of an item. `text`: what stands behind it. More than four, and the text
+ * How many blanks belong to the mark of an item. `text`: what stands after it. More than four, and the text
  * is code.
  */
 export function blanksBefore(text: string): number {

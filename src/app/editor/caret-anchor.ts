@@ -1,7 +1,7 @@
 /**
- * Ties the caret to the character that its owner typed or selected last. A position is not enough: when a repair or
- * another person deletes that character, the position lies at the end of someone else's word, and the next key would
- * go into that person's sentence.
+ * Ties the caret to the character that its owner typed or selected last. A position is not enough: when a
+ * repair or another person deletes that character, the position lies at the end of someone else's word, and
+ * the next keystroke would go into that person's sentence.
  */
 import { Transaction } from '@codemirror/state';
 import type { EditorView } from '@codemirror/view';
@@ -43,7 +43,10 @@ export class CaretAnchor {
     this.#page = page;
   }
 
-  /** Writes an insertion behind the tombstone that it continues, such as that of one's own competing version. False if there is none. */
+  /**
+   * Writes an insertion after the tombstone that it continues, such as that of one's own competing version.
+   * False if there is none.
+   */
   write(transaction: Transaction): boolean {
     if (!transaction.isUserEvent('input') || transaction.isUserEvent('input.table')) return false;
     if (transaction.annotation(moveTarget)) return false;
@@ -51,7 +54,7 @@ export class CaretAnchor {
     const [change, ...more] = changesForPage(transaction);
     if (change === undefined || more.length > 0 || change.from < change.to || change.insert.includes('|'))
       return false;
-    // A word that was begun after a version must not jump behind that version.
+    // A word that was begun after a version must not jump after that version.
     const anchor = this.#anchor;
     const lastTyped = anchor !== undefined && anchor.replicaId === page.replicaId ? anchor.counter : 0;
     const ownVersions = transaction.startState

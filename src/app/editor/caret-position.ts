@@ -91,7 +91,7 @@ const placedOn = (page: PageSession) =>
       pointerdown() {
         this.pointed();
       },
-      // Handles text that comes without a key: dictation, or an emoji from a menu.
+      // Handles text that comes without a keystroke: dictation, or an emoji from a menu.
       beforeinput({ inputType }, view) {
         if (inputType.startsWith('insert')) this.begin(view);
       },

@@ -1,7 +1,7 @@
 /**
- * The caret and the selection. The caret blinks by a timer, not by CodeMirror's animation. While an
- * animation runs, the browser draws sixty times a second, and each key waits for the next of those
- * frames. On a page at rest a key is drawn at once.
+ * The caret and the selection. The caret blinks by a timer, not by CodeMirror's animation. While an animation
+ * runs, the browser draws sixty times a second, and each keystroke waits for the next of those frames. On a
+ * page at rest a keystroke is drawn at once.
  */
 import { Facet, Transaction, type Extension } from '@codemirror/state';
 import { ViewPlugin, drawSelection, EditorView, type ViewUpdate } from '@codemirror/view';

@@ -29,7 +29,7 @@ async function compose(...steps: readonly string[]): Promise<void> {
 }
 const commit = (text: string): Promise<unknown> => devtools().send('Input.insertText', { text });
 
-/** Text behind the word, so that the word is not at the end of the page. */
+/** Text after the word, so that the word is not at the end of the page. */
 const more = `\n${'and more '.repeat(30)}`;
 
 export function compositionSuite(open: typeof openEditor, preview: Extension): void {

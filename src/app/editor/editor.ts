@@ -112,9 +112,9 @@ interface Look {
   readonly plainer?: Look;
 }
 /**
- * A page only gets longer than this through others, or after years of typing. Its Markdown would be
- * parsed again at each key: with 40 million letters that takes 50 ms each time, and opening takes
- * four times as long.
+ * A page only gets longer than this through others, or after years of typing. Its Markdown would be parsed
+ * again at each keystroke: with 40 million letters that takes 50 ms each time, and opening takes four times
+ * as long.
  */
 const drawnLengthMax = 2 * pageLengthMax;
 const plainText: Look = { language: markdownKeys, preview: [] };

@@ -31,8 +31,8 @@ interface Sibling extends TextSpan {
 }
 
 /**
- * The texts that sort behind `run`, and were inserted at the same position and time as it or its author's
- * text since `lineStart`.
+ * The texts that sort after `run`, and were inserted at the same position and time as it or its author's text
+ * since `lineStart`.
  */
 function* laterSiblingsOf(tree: RunTree, run: number, lineStart: number): Generator<Sibling> {
   const { runs, blocks } = tree;
@@ -78,7 +78,7 @@ export function rejoinLineEnd(page: PageSession, lineBreak: OpId): void {
   for (const { from, to, fork, isLoose } of laterSiblingsOf(tree, run, position.at - lead.length)) {
     const [typed = ''] = text.slice(from, isLoose ? to : to + 1).split('\n', 1);
     const endsLine = typed !== '' && from + typed.length <= to && !isRow(typed);
-    // Behind the other person's text, only what brings its own separator.
+    // After the other person's text, only what brings its own separator.
     const fits = fork === position.at || /^[ ,.;:]/.test(typed);
     if (!endsLine || !fits || text.relativePosition(from, 1).id?.replicaId !== page.replicaId) continue;
     page.transact(edit => edit.relocate(from, from + typed.length, position.at));

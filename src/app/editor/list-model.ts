@@ -23,7 +23,7 @@ export interface ListItem {
   readonly previous: ListItem | undefined;
   /** 0 for an item without a parent. */
   readonly depth: number;
-  /** The columns of its sign and of its text, behind any quotes. */
+  /** The columns of its sign and of its text, after any quotes. */
   readonly indent: number;
   readonly inner: number;
   /** Shared by all items of one list. */
@@ -39,15 +39,15 @@ export function widthOf(blanks: string): number {
   return width;
 }
 
-/** From the sign to the text. Behind more than four blanks the text is code, and only the first one counts. */
+/** From the sign to the text. After more than four blanks the text is code, and only the first one counts. */
 export const signWidthOf = ({ sign, gap, box, content: words }: LineMarks): number =>
   sign.length + (gap.length <= 4 && box + words !== '' ? gap.length : 1);
 
-/** Another bullet, or another sign behind the number, begins another list. */
+/** Another bullet, or another sign after the number, begins another list. */
 export const continuesList = (above: LineMarks | undefined, { sign }: LineMarks): boolean =>
   above?.sign.at(-1) === sign.at(-1);
 
-/** Bounds the work of one key in a numbered list, whose first item decides every number. */
+/** Bounds the work of one keystroke in a numbered list, whose first item decides every number. */
 const linesMax = 2000;
 /** So many lines of prose, or outermost bullets, are all the context that an edit of a list needs. */
 const contextMax = 20;

@@ -75,7 +75,7 @@ export function tab(forward: boolean): Command {
 }
 
 /**
- * Home goes to where the line's text begins, behind its marks, and End to its very end. Where marks are
+ * Home goes to where the line's text begins, after its marks, and End to its very end. Where marks are
  * hidden, CodeMirror finds the edge of a row only by its looks, and would stop among them.
  */
 function lineEdge(forward: boolean, isSelecting: boolean): Command {
@@ -98,8 +98,8 @@ function lineEdge(forward: boolean, isSelecting: boolean): Command {
 }
 
 /**
- * Up and down stop at an empty line. It is drawn lower than others, and CodeMirror, which looks for
- * the next row so many pixels away, may miss it. The column is kept for the row behind it.
+ * Up and down stop at an empty line. It is drawn lower than others, and CodeMirror, which looks for the next
+ * row so many pixels away, may miss it. The column is kept for the row after it.
  */
 function emptyLine(forward: boolean, isSelecting: boolean): Command {
   return view => {

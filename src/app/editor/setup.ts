@@ -36,7 +36,10 @@ const wholeCharacters = EditorState.transactionFilter.of(transaction => {
   return specs;
 });
 
-/** CodeMirror maps a selection inside replaced text to one that ends before it begins, on which the next key throws. */
+/**
+ * CodeMirror maps a selection inside replaced text to one that ends before it begins, on which the next
+ * keystroke throws.
+ */
 const orderedSelection = EditorState.transactionFilter.of(transaction => {
   const { from, to } = transaction.newSelection.main;
   return from > to ? [transaction, { selection: { anchor: from }, sequential: true }] : transaction;
@@ -45,7 +48,7 @@ const orderedSelection = EditorState.transactionFilter.of(transaction => {
 /** Alt with a letter or a mark: see keys.ts. CodeMirror has a few of these for programmers. */
 const typesCharacter = /(?:^| |Mod-|Shift-)Alt-\S(?: |$)/;
 
-/** Above the title; nothing that a key scrolls to is nearer to the upper edge. */
+/** Above the title; nothing that a keystroke scrolls to is nearer to the upper edge. */
 export const spaceAbove = 48;
 
 /** `presentation`: how the text is shown, and the keys for that. */

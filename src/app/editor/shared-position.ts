@@ -43,7 +43,7 @@ const positionField = StateField.define<SharedPosition>({
   },
 });
 
-/** CodeMirror would select the replacement instead, and the next key would delete it. */
+/** CodeMirror would select the replacement instead, and the next keystroke would delete it. */
 const collapseDeletedSelection = EditorState.transactionFilter.of(transaction => {
   if (!isRemote(transaction) || !deletesSelection(transaction)) return transaction;
   const anchor = transaction.changes.mapPos(transaction.startState.selection.main.to, 1);
@@ -52,7 +52,10 @@ const collapseDeletedSelection = EditorState.transactionFilter.of(transaction =>
 
 const isWordUnit = (unit: string): boolean => /[\p{L}\p{N}]/u.test(unit);
 
-/** Over a placeholder, on an empty line and in an empty cell. The repair sees only first keys that were concurrent. */
+/**
+ * Over a placeholder, on an empty line and in an empty cell. The repair sees only first keystrokes that were
+ * concurrent.
+ */
 const separateFirstLetter = EditorState.transactionFilter.of(transaction => {
   if (!transaction.isUserEvent('input.type') || transaction.isUserEvent('input.type.compose'))
     return transaction;

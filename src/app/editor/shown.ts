@@ -12,7 +12,7 @@ import { ordersField } from './preview/tables.ts';
 
 /** A competing value that the editor draws. */
 export interface DrawnVersions extends TextSpan, Pick<Conflict, 'keys' | 'typed'> {
-  /** What is drawn behind the stored version. */
+  /** What is drawn after the stored version. */
   readonly markdown: string;
 }
 
@@ -20,7 +20,7 @@ export const drawnVersions = Facet.define<readonly DrawnVersions[], readonly Dra
   combine: all => all.flat(),
 });
 
-/** Those that are drawn in the range, or directly behind it. */
+/** Those that are drawn in the range, or directly after it. */
 export const versionsIn = (state: EditorState, { from, to }: TextSpan): DrawnVersions[] =>
   state.facet(drawnVersions).filter(one => from < one.to && one.to <= to);
 

@@ -93,8 +93,8 @@ function homeOf(page: PageSession, state: EditorState): CaretHome | undefined {
 }
 
 /**
- * Others have deleted the characters of the caret's cell. The caret goes to the cell that replaces it. If there is
- * none it leaves the table, so that the next keys do not land in someone else's cell.
+ * Others have deleted the characters of the caret's cell. The caret goes to the cell that replaces it. If
+ * there is none it leaves the table, so that the next keystrokes do not land in someone else's cell.
  */
 function followCell(page: PageSession, view: EditorView, home: CaretHome): void {
   const { state } = view;

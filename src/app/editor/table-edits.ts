@@ -86,7 +86,7 @@ export function completeTable(state: EditorState, cell: Cell): TransactionSpec {
 export function goTo(state: EditorState, cell: Cell): TransactionSpec {
   const range = textOfCell(state.doc, cell);
   if (range === undefined) return completeTable(state, cell);
-  // Typing goes on in the last word's emphasis, but behind a link or code.
+  // Typing goes on in the last word's emphasis, but after a link or code.
   const end = range.from + (shownInline(state.sliceDoc(range.from, range.to)).pieces.at(-1)?.to ?? 0);
   return {
     selection: { anchor: /^[*_~]+$/.test(state.sliceDoc(end, range.to)) ? end : range.to },

@@ -5,7 +5,7 @@ import { listDepthMax } from '../../workspace/text/syntax/parser.ts';
 
 /** The space beside the lines. It belongs to the text, so a click beside a line is a click on it. */
 export const side = 'max(var(--side, 24px), calc((100% - var(--measure)) / 2))';
-/** One step of a list: a box and the space behind it. */
+/** One step of a list: a box and the space after it. */
 const step = 28;
 /** Deeper levels take smaller steps, so that the deepest still has room on a phone. */
 const fullStepsMax = 5;

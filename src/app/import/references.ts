@@ -78,7 +78,7 @@ markdown.parseInline = (text, offset) => (text.length > inlineUnitsMax ? [] : pa
 /** Stands for a `data:` address while the text is read; no other program writes this. */
 const aside = /peerloom-aside:(\d+);/g;
 
-/** `start`: where the text begins, behind its front matter. */
+/** `start`: where the text begins, after its front matter. */
 export function refer(text: string, start: number, targets: Targets): Referred {
   const data: string[] = [];
   const short = text

@@ -1,6 +1,6 @@
 /**
- * UI strings for the buttons at a merge site (merges.ts). Before and after a press, they say whose text stays
- * and whose goes.
+ * UI strings for the buttons at a merge site, a passage that was edited during a partition (merges.ts).
+ * Before and after a press, they say whose text stays and whose goes.
  */
 import { t } from '../../ui/messages.ts';
 

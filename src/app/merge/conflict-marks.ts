@@ -1,4 +1,7 @@
-/** Shows competing versions on the page: the stored one, and the others behind it. A press opens Review. */
+/**
+ * Shows competing versions (concurrent replacements of one word or number) on the page: the stored one, and
+ * the others after it. A press opens Review.
+ */
 import { StateEffect, StateField, type EditorState, type Range } from '@codemirror/state';
 import { Decoration, EditorView, WidgetType } from '@codemirror/view';
 import { shownRange } from '../../space/codemirror/held-changes.ts';

@@ -1,4 +1,7 @@
-/** Records and settles competing versions (src/space/pages/conflicts.ts). */
+/**
+ * Records and settles competing versions: concurrent replacements of one word or number. The text keeps one,
+ * and the Review panel has the others until someone picks (src/space/pages/conflicts.ts).
+ */
 import type { DeviceId, DocumentId, ReplicaId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
 import { positionOfCharacter } from '../../space/tables/labels.ts';

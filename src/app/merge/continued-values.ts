@@ -1,7 +1,8 @@
 /**
- * A word that competes may be the beginning of a sentence. As soon as its author types on, it stops competing, and
- * every version is back in the text (MERGE6 of text/SPEC.md). This reads only the entry and the text, so it works
- * after any pause.
+ * Concurrent replacements of a word **compete**: the text keeps one, and a Review entry has the others. But
+ * such a word may be the beginning of a sentence. As soon as its author types on, it stops competing, and
+ * every version is back in the text (MERGE6 of text/SPEC.md). This reads only the entry and the text, so it
+ * works after any pause.
  */
 import type { DocumentId, ReplicaId } from '../../base/ids.ts';
 import { opKey, type OpId } from '../../crdt/context.ts';
@@ -18,7 +19,7 @@ import { pointToRivals } from './rivals.ts';
 const currentOf = (text: Text, id: OpId): OpId => text.extras?.restores.current(id) ?? id;
 const isShown = (text: Text, id: OpId): boolean => positionOfCharacter(text, id)?.isShown === true;
 
-/** Whether an undo or a repair wrote it, and no key. */
+/** Whether an undo or a repair wrote it, and nobody typed it. */
 const isRestored = (text: Text, { replicaId, counter }: OpId): boolean =>
   [...(text.extras?.restores.all() ?? [])]
     .flatMap(({ restored }) => restored)
@@ -27,7 +28,7 @@ const isRestored = (text: Text, { replicaId, counter }: OpId): boolean =>
         to.replicaId === replicaId && to.counter <= counter && counter < to.counter + end - start,
     );
 
-/** Whether its author has since typed up to another letter, directly behind it. */
+/** Whether its author has since typed up to another letter, directly after it. */
 function isContinued(text: Text, version: readonly KnownText[]): boolean {
   const last = version.at(-1)?.id;
   const from = last && text.indexOf({ id: last, assoc: -1 });

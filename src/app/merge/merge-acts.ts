@@ -1,6 +1,6 @@
 /**
- * The actions that a merge site (merges.ts) offers, with their labels. Before and after a press, the labels
- * say whose text stays and whose goes.
+ * The actions for a merge site, a passage that was edited during a partition (merges.ts), with their labels.
+ * Before and after a press, the labels say whose text stays and whose goes.
  */
 import { nameOf } from '../../ui/names.ts';
 import { strings, type Thing } from './act-strings.ts';

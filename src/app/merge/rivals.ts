@@ -1,7 +1,7 @@
 /**
- * Review entries for rivals (what several people wrote at once over the same text) that are too long to
- * compete, so all stay in the text. An entry names a character and quotes nothing, since people go on typing
- * there.
+ * Review entries for rivals (what several people wrote at once over the same text) that are too long to offer
+ * as alternatives, so all stay in the text. An entry names a character and quotes nothing, since people go on
+ * typing there.
  */
 import type { DocumentId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';

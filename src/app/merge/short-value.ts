@@ -1,6 +1,6 @@
 /**
- * Recognises the values whose concurrent versions compete instead of being merged: a number, a date or a
- * single word. All else is prose (MERGE2 of text/SPEC.md).
+ * Recognises the values whose concurrent versions compete (one shows, and a person picks) instead of being
+ * merged: a number, a date or a single word. All else is prose (MERGE2 of text/SPEC.md).
  */
 
 /** Letters of scripts that have no spaces between words. */

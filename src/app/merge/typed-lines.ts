@@ -1,4 +1,7 @@
-/** The lines in which someone is typing, where repairs wait (MERGE5 of text/SPEC.md). */
+/**
+ * Tracks the lines in which someone is typing. Automatic repairs of markup that a merge has broken skip those
+ * lines until the typing pauses (MERGE5 of text/SPEC.md).
+ */
 import type { DocumentId } from '../../base/ids.ts';
 import { idAt } from '../../crdt/text/id-range.ts';
 import { textOpsIn, textsIn, type Batches } from '../../replica/documents/text-ops.ts';
@@ -8,7 +11,9 @@ import { lineAt } from '../../space/tables/syntax.ts';
 
 /** A line counts as typed in for this long after an edit of it has arrived. Others' clocks are not trusted. */
 export const typingPauseMs = 2000;
-/** More than a class types in that time. Anything before them is history that has just arrived. */
+/**
+ * More batches than a classroom of people types in that time. Earlier ones are history that has just arrived.
+ */
 const batchesMax = 500;
 
 export class TypedLines {

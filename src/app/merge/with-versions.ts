@@ -1,4 +1,6 @@
-/** A page for reading or paper, with its competing versions highlighted. */
+/**
+ * A page for reading or paper, with its competing versions (unresolved concurrent replacements) highlighted.
+ */
 import type { PageSession } from '../session/document-session.ts';
 import { shownMarkdown, type ShownMarkdown } from '../../space/pages/shown-markdown.ts';
 import { openConflicts } from '../../space/pages/conflicts.ts';

@@ -1,4 +1,7 @@
-/** Writes what text/ has found into the text and into Review, except in lines where someone is typing. */
+/**
+ * Writes a repair (the corrections that text/ has found for a merged text) into the text and into Review,
+ * except in lines where someone is typing.
+ */
 import type { DocumentId, ReplicaId } from '../../base/ids.ts';
 import type { TextChange } from '../../crdt/text/messages.ts';
 import type { Replica } from '../../replica/replica.ts';
@@ -62,7 +65,7 @@ export function writeRepair(
   page.transact(edit =>
     edit.untracked(() => {
       for (const { from, to, insert } of due(changesOf(repair), change => change.from))
-        // A separator hangs on the text behind it, so that whoever types on before it stays before it.
+        // A separator hangs on the text after it, so that whoever types on before it stays before it.
         if (/^(?: $|\n)/.test(insert) && from < edit.text.length) edit.insertBefore(from, insert);
         else edit.replace(from, to, insert);
     }),

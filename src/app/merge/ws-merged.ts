@@ -1,9 +1,10 @@
 /**
  * After a disconnection: a one-line notice, which opens the Review panel with what was merged. The panel
- * shows a diagram of the two sides, and each merge site (merges.ts) as it is now. Both sides' text stays
- * unless someone presses a button, which says whose text goes. The site then reports that, and offers to
- * restore it. All this is read from the text, because another device, or an undo in the editor, may do the
- * same. What a merge hid elsewhere is listed first (ws-review-list.ts), even without a disconnection.
+ * shows a diagram of the two sides, and each merge site (a passage that was edited meanwhile; merges.ts) as
+ * it is now. Both sides' text stays unless someone presses a button, which says whose text goes. The site
+ * then reports that, and offers to restore it. All this is read from the text, because another device, or an
+ * undo in the editor, may do the same. What a merge hid elsewhere is listed first (ws-review-list.ts), even
+ * without a disconnection.
  */
 import type { EditorView } from '@codemirror/view';
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';

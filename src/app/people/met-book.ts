@@ -1,5 +1,6 @@
 /**
  * Records when this tab last received from each device, so that later tabs can show when it was last seen.
+ * Such a device has been **met**.
  */
 import type { DeviceId, ReplicaId } from '../../base/ids.ts';
 import type { SyncStatus } from '../../replica/status.ts';

@@ -1,4 +1,7 @@
-/** The record of this browser's person. Load it lazily: most browsers have none. */
+/**
+ * The record of this browser's person: the signed list of their devices, spaces and recovery codes. Load it
+ * lazily: most browsers have none.
+ */
 import { type RecoveryKey, isRecoveryKey } from '../../space/recovery/code.ts';
 import { Person } from '../../space/recovery/person.ts';
 import { rendezvousOf } from '../../space/recovery/recover.ts';

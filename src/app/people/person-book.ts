@@ -7,7 +7,7 @@ import { PersonBook as Model } from '../../workspace/model/person-book.ts';
 import type { PersonSession } from '../session/raft-group-session.ts';
 import { traceText } from './release-strings.ts';
 
-/** Per slot; all of them are stored. */
+/** Notes on who released a booking, per slot; all of them are stored. */
 const tracesShown = 4;
 
 export class PersonBook extends Model implements PersonSession {

@@ -55,7 +55,7 @@ export class LazyMesh extends RenewableMesh<Mesh> {
   }
   override leftOnOutbox(linkId: LinkId, frame: Uint8Array): void {
     super.leftOnOutbox(linkId, frame);
-    // Behind the header of a frame that has the whole message.
+    // After the header of a frame that has the whole message.
     this.tape.sent(linkId, frame.subarray(1));
   }
 

@@ -1,4 +1,4 @@
-/** Verifies the history behind a joiner's checkpoint, while the page is free for typing. */
+/** Verifies the history that a joiner's checkpoint covers, while the page is free for typing. */
 import { documentEngine } from '../../replica/documents/document-engine.ts';
 import { Verifier } from '../../replica/history/verifier.ts';
 import type { ToVerifier } from '../../space/history/joiner/verifier-port.ts';

@@ -1,4 +1,7 @@
-/** Offers compacting above the documents, once for each space. Settings offer it from then on. */
+/**
+ * Offers compacting (dropping the signatures of single keystrokes, to save room) above the documents, once
+ * for each space. Settings offer it from then on.
+ */
 import { keepChoice, storedPreference } from '../../ui/preferences.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { isWorthOffering } from '../session/storage-session.ts';

@@ -38,7 +38,7 @@ export const spacesTaskLock = 'peerloom spaces task';
 
 const services = new WeakMap<SpaceRuntime, PersonService>();
 
-/** From now on the space follows the person's record. */
+/** From now on the space is kept in step with the person's record of devices and codes. */
 export async function applyRecord(runtime: SpaceRuntime): Promise<void> {
   const person = await ownPerson(runtime);
   const service = services.get(runtime) ?? new PersonService(runtime, person);

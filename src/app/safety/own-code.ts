@@ -1,4 +1,7 @@
-/** Starts the work on this person's record in a browser that has one, and offers a recovery code in one that has none. */
+/**
+ * Starts the work on this person's record (the signed list of their devices, spaces and codes) in a browser
+ * that has one, and offers a recovery code in one that has none.
+ */
 import { Jobs } from '../../space/runtime/jobs.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { keepChoice, storedPreference } from '../../ui/preferences.ts';

@@ -1,4 +1,7 @@
-/** While a space is open: exchanges the person's record with their other devices, and shows what it asks of them. */
+/**
+ * While a space is open: exchanges the person's record (the signed list of their devices, spaces and recovery
+ * codes) with their other devices, and shows what it asks of them.
+ */
 import { deviceOf, type PublicKey } from '../../space/access/access-state.ts';
 import { fingerprintOf } from '../../space/recovery/code.ts';
 import { lossStateOf, stillIn } from '../../space/recovery/lost-device.ts';
@@ -95,7 +98,8 @@ async function applyEverywhere(
 
 function noticeOf(person: Person, runtime: SpaceRuntime): Notice | undefined {
   const { offer } = runtime.locks.state;
-  // The answer to an admin's offer may settle these questions, or bring what is needed to answer them.
+  // The answer to an admin's proposed access list may settle these questions, or bring what is needed to
+  // answer them.
   if (offer?.isByAdmin === true) return undefined;
   const { current, devices, lost } = person.record;
   const report = (): void => void (location.hash = lostHref);

@@ -105,7 +105,7 @@ export class WsSafety extends LitElement {
     this.addController({
       hostConnected: () => {
         addEventListener('hashchange', this.#takeLink);
-        // Pointers and the record change without a change of the status.
+        // The recovery code's stored links and the person's record change without a change of the status.
         timer = setInterval(() => this.requestUpdate(), 1000);
       },
       hostDisconnected: () => {

@@ -18,15 +18,15 @@ export interface DeviceView {
   readonly away: boolean;
   /** One of those tabs has reported that its disk is protected from eviction. */
   readonly isProtected: boolean;
-  /** As of `DeviceStatus`. */
+  /** How many of our changes it lacks, as in `DeviceStatus`. */
   readonly lacks: number | undefined;
   readonly metMs: number | undefined;
-  /** As `needsLink`. */
+  /** An always-on copy that must be restarted with a new invitation: see `needsLink`. */
   readonly needsLink: boolean;
   readonly isOurs: boolean;
   /** Of the same person as the one before it, or ours: lists show a person once. */
   readonly isAnother: boolean;
-  /** This device may remove it from its person. */
+  /** This device may declare that it no longer belongs to its owner. */
   readonly canTakeOut: boolean;
 }
 
@@ -132,15 +132,19 @@ export function isDoubted({ best }: DeviceView): boolean {
 const metOf = ({ metMs }: DeviceView): number => metMs ?? 0;
 const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 
-/** Copies of releases that wrote no name into the log are known by their default name. */
+/**
+ * Whether it is an always-on copy: a member that runs unattended on a server. Those of releases that wrote no
+ * name into the log are known by their default name.
+ */
 export function isAlwaysOn(session: Pick<SpaceSession, 'met' | 'named'>, deviceId: DeviceId): boolean {
   const named = session.named().names.get(deviceId);
   return named?.isAlwaysOn ?? session.met().get(deviceId)?.profile.name === 'Always on';
 }
 
 /**
- * Whether a device that keeps access will not follow by itself: an always-on copy cannot answer an offer, so
- * somebody has to start it with a new link.
+ * Whether an always-on copy is on the new access list (`lock`), but cannot switch to its key by itself. A
+ * list that each member has to accept (an offer, made at `offeredMs`) needs a user, and the copy has none. So
+ * somebody must restart it with a new invitation link. `hasLock`: the device is known to have the new key.
  */
 export function needsLink(
   session: Pick<SpaceSession, 'met' | 'named' | 'lockState'>,

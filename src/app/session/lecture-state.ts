@@ -6,7 +6,7 @@
 import { isId, type ReplicaId } from '../../base/ids.ts';
 
 /**
- * A partition: for its duration, devices in row `fromRow` or behind it receive only from each other. It is
+ * A partition: for its duration, devices in row `fromRow` or further back receive only from each other. It is
  * sent as `parting`.
  */
 export interface Partition {

@@ -1,4 +1,4 @@
-/** The UI's interface to a space's mailbox. */
+/** The UI's interface to a space's mailbox, which stores its encrypted changes on the server. */
 import type { SyncStatus } from '../../replica/status.ts';
 import type { Mailbox, MailboxStatus } from '../../space/mailbox/mailbox.ts';
 import type { Promises } from '../../space/mailbox/promises.ts';

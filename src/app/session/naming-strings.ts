@@ -2,7 +2,7 @@
 import { t } from '../../ui/messages.ts';
 
 export const namingStrings = {
-  /** In brackets behind a name. */
+  /** In brackets after a name. */
   inline: {
     admin: t('naming.inline.admin', 'admin'),
     notAdmin: t('naming.inline.notAdmin', 'not an admin'),

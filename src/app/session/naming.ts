@@ -24,7 +24,10 @@ export function mayManage(session: SpaceSession): boolean {
   return !session.isReader && (admins.length === 0 || admins.includes(session.deviceId));
 }
 
-/** Erasing leaves only the certificate of a log. Its operations are then signed by whoever carried them. */
+/**
+ * Erasing leaves only a log's first batch, its certificate. Its operations are then signed by whoever rewrote
+ * them into a new log.
+ */
 export const isErasedLog = (replica: SpaceSession['replica'], name: ReplicaId): boolean =>
   replica !== undefined &&
   (replica.gate?.generation ?? 0) > 0 &&

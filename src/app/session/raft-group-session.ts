@@ -47,8 +47,8 @@ export interface RaftGroupSession extends Decisions {
    */
   hasRoom(resource: string): boolean;
   /**
-   * If this device holds a ticket, calls `done` with the id of a request that already has its place.
-   * Undefined: ask the Raft group.
+   * If this device holds a ticket (a place that it has booked ahead), calls `done` with the id of a request
+   * that already has its place. Undefined: ask the Raft group.
    */
   takeTicket(resource: string, done: (requestId: string | undefined) => void): void;
   /** Until when, in wall time, a place is held for a request; undefined: no place is held. */
@@ -67,11 +67,11 @@ export interface RaftGroupSession extends Decisions {
   tracesOf(requests: readonly { readonly name: string; readonly who: string }[]): readonly string[];
   /** Whole days since the voters were last seen; undefined if they never were. */
   quietDays(): number | undefined;
-  /** When the decider last recorded a decision, in milliseconds since 1970 by its clock. */
+  /** When the Raft leader last recorded a decision, in milliseconds since 1970 by its clock. */
   readonly decidedMs?: number | undefined;
   /** This device got the space from a backup or a vault, and has not been in its Raft group since. */
   readonly isRestored: boolean;
-  /** Why no new epoch could begin here now; undefined: one could. */
+  /** Why the Raft group could not be restarted here now; undefined: one could. */
   recoverable(): RecoveryRefusal | undefined;
   /**
    * The user declares that most voters are gone for good, or that there never was a Raft group: from now on

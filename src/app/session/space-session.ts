@@ -74,7 +74,7 @@ export interface SpaceSession {
   readonly firstPage: DocumentId;
   /** The first page. */
   readonly page: PageSession;
-  /** What the space holds; workspace/model/catalogue.ts reads it. */
+  /** The document that lists what the space holds; workspace/model/catalogue.ts reads it. */
   readonly catalogue: ValuesSession;
   pageOf(documentId: DocumentId): PageSession;
   valuesOf(documentId: DocumentId): ValuesSession;

@@ -44,7 +44,7 @@ export type CarriedFile = 'on-its-way' | 'no-link' | 'other-link' | 'newer-link-
 export interface Compaction {
   /** This device founded the space. */
   readonly mayCompact: boolean;
-  /** What compacting would save on each device. */
+  /** What compacting (dropping the signatures of single keystrokes) would save on each device. */
   readonly signatureBytes: number;
   compact(): Promise<void>;
 }

@@ -1,4 +1,7 @@
-/** The UI's interface to a space's vault (services/vault). */
+/**
+ * The UI's interface to a space's vault: a computer that stores encrypted backups and cannot read them
+ * (services/vault). Its **keep link** finds the vault, and opens no space.
+ */
 import type { Fetched } from '../../space/vault/fetch.ts';
 import type { KeeperStopped } from '../../space/vault/keeper.ts';
 import type { VisitFault } from '../../space/vault/visit.ts';

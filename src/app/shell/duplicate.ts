@@ -7,7 +7,7 @@ import { documentHref } from '../session/route.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { strings } from './strings.ts';
 
-/** Puts a copy behind the document, in the same folder, and goes there. */
+/** Puts a copy after the document, in the same folder, and goes there. */
 export async function duplicate(
   session: SpaceSession,
   original: ListedDocument,

@@ -39,7 +39,7 @@ export const mayTouchTable = (text: Text, changes: readonly TextChange[]): boole
   );
 
 /**
- * Deleting a list's first item also replaces the next one's number. That must stay behind concurrent
+ * Deleting a list's first item also replaces the next one's number. That must stay after concurrent
  * insertions into the deleted item.
  */
 const renumbersBehindDeletion = (text: Text, { from, to, insert }: TextChange): boolean =>

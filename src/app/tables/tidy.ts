@@ -36,7 +36,7 @@ type Fix =
 /** Returns fixes in text order. `shown`: the table's pipes that are not deleted. */
 type Check = (reading: LabelledTables, shown: readonly Pipe[], text: Text) => Fix[];
 
-/** Text behind the tombstone of a pipe was written into a cell that someone else deleted. */
+/** Text after the tombstone of a pipe was written into a cell that someone else deleted. */
 function lateText(reading: LabelledTables, pipes: readonly Pipe[]): Fix[] {
   let host: Pipe | undefined;
   return pipes.flatMap((pipe, n): Fix[] => {

@@ -15,8 +15,8 @@ import { labelGone, labelTables, maskOf, removedPipes, tableMargin } from './lab
 import { recordMoveBack, undoStepOf, type UndoStep } from './undo-moves.ts';
 
 /**
- * Restores each cell directly behind the tombstone of its own pipe. Restored as one piece, a row would stand
- * before all its tombstones, and text typed into it meanwhile would end up behind it.
+ * Restores each cell directly after the tombstone of its own pipe. Restored as one piece, a row would stand
+ * before all its tombstones, and text typed into it meanwhile would end up after it.
  */
 export function cellByCell(text: Text, deleted: readonly KnownText[]): KnownText[] {
   const { byId } = labelsOf(text);

@@ -291,7 +291,7 @@ export abstract class BftEngine<
     this.isDirty = true;
     this.outside.written(write);
   }
-  /** A snapshot is written behind all that led to it. */
+  /** A snapshot is written after all that led to it. */
   hasStored(): boolean {
     return true;
   }

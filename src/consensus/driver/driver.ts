@@ -91,8 +91,8 @@ const advanceSlowlyEveryMs = advanceMsMax;
 /** Sessions then outlast their day, and their number is bounded anyway. */
 const advanceIdlyEveryMs = 120_000;
 /**
- * How many entries stay behind a snapshot, as a share of `snapshotEveryEntries`. A follower that is
- * a little behind then needs no snapshot.
+ * How many entries are retained before a snapshot, as a share of `snapshotEveryEntries`. A follower that is a
+ * little behind then needs no snapshot.
  */
 const keptShare = 2;
 /** About what a disk takes for an entry beside its data, with the commit that follows it. */

@@ -140,7 +140,7 @@ export class MultiPaxosEngine implements Engine<SlotChange> {
     if (change !== undefined || promises.length > 0) {
       const decidedTo = this.slots.decidedTo;
       const entries = change?.accepted.length ?? 0;
-      // What was promised before may still be on its way to the disk: behind it, then.
+      // What was promised before may still be on its way to the disk, so this waits for that write.
       if (change !== undefined || this.#writes.length > 0)
         this.#write({ change: change ?? { decidedTo, accepted: [] }, entries, promises });
       else this.#store(promises);

@@ -159,7 +159,7 @@ export class ZabEngine implements Engine<HistoryChange> {
       this.#queue(change, isLast ? promises : []);
     }
     if (changes.length > 0 || promises.length === 0) return;
-    // What was promised before may still be on its way to the disk: behind it, then.
+    // What was promised before may still be on its way to the disk, so this waits for that write.
     if (this.#writes.length > 0) this.#queue({ entries: [] }, promises);
     else {
       this.#stored.push(...promises);

@@ -42,8 +42,8 @@ export interface Kind<Value, Op extends { readonly id: OpId }, Change> {
    */
   readonly encode: (value: Value, replicas?: Replicas) => Uint8Array;
   /**
-   * Also refuses ids that the document has not seen, since they would be given out again. While the
-   * caller only looks (`decodeLooked`), the value may be `undefined` or incomplete.
+   * Also refuses ids that the document has not seen, since they would be given out again. While the caller
+   * only validates (`decodeValidated`), the value may be `undefined` or incomplete.
    */
   readonly decode: (bytes: Uint8Array, context: Context, replicas?: Replicas) => Decoded<Value>;
 }

@@ -150,7 +150,7 @@ export class LookedAtSlots {
     return slots - ((this.#moves[place + 1] as number) - cursor.left - passed);
   }
 
-  /** A cursor at the first slot of a move at or after `counter`, or behind the last one. */
+  /** A cursor at the first slot of a move at or after `counter`, or after the last one. */
   #movesBefore(place: number, counter: number): MoveCursor {
     const first = this.#moveSamples[place] as number;
     const sample = this.#nexts.countUpTo(counter, first, this.#moveSamples[place + 1] as number) - 1;

@@ -86,8 +86,7 @@ export class Slots {
   }
 
   /**
-   * Makes the slots `counter`, … of `agent` just behind the shown slot `index - 1`. Returns where
-   * they hang.
+   * Makes the slots `counter`, … of `agent` just after the shown slot `index - 1`. Returns where they hang.
    */
   insertAt(index: number, agent: Agent, counter: number, count: number): InsertPosition {
     const { blocks } = this.tree;

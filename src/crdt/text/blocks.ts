@@ -212,8 +212,8 @@ export class Blocks {
   }
 
   /**
-   * Puts `run` just behind `anchor` (`offset` 1) or before it (0). `uncounted`: its visible length
-   * if nothing counts that yet; 0 if it was just cut off the end of `anchor`.
+   * Puts `run` just after `anchor` (`offset` 1) or before it (0). `uncounted`: its visible length if nothing
+   * counts that yet; 0 if it was just cut off the end of `anchor`.
    */
   insert(anchor: number, offset: 0 | 1, run: number, uncounted: number): void {
     const { block } = this.#runs;
@@ -282,7 +282,7 @@ export class Blocks {
     const block = this.#runs.block[run] as number;
     let at = block * places;
     const found = this.#found;
-    // Behind the children of a node there may be leftovers that were moved away.
+    // After the children of a node there may be leftovers that were moved away.
     if (children[found] === run && found >= at && found < at + (this.#counts[block] as number)) return found;
     while (children[at] !== run) at++;
     return (this.#found = at);

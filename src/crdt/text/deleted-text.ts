@@ -16,7 +16,7 @@ export interface KnownText {
   readonly text: string;
   /** The character that stood before it and stays, if others had written into the deleted text. */
   readonly behind?: OpId;
-  /** If given, it is restored directly behind this character, apart from the text before it. */
+  /** If given, it is restored directly after this character, apart from the text before it. */
   readonly place?: OpId;
 }
 
@@ -50,9 +50,8 @@ export function shownOf(tree: RunTree, restores: Restores | undefined, range: Id
 }
 
 /**
- * New text that replaces deleted text: `ranges`, one after the other. It goes before the first of
- * them. If something was typed in between, it goes behind the character `behind`, which they
- * followed.
+ * New text that replaces deleted text: `ranges`, one after the other. It goes before the first of them. If
+ * something was typed in between, it goes after the character `behind`, which they followed.
  */
 export interface Restoration {
   readonly text: string;
@@ -128,7 +127,7 @@ function addAtom(
   atoms.push({ run, target: idAt(target, first - from), text: text.slice(first, end), behind, place });
 }
 
-/** Whether `b` stands right behind `a`. */
+/** Whether `b` stands right after `a`. */
 function stands(tree: RunTree, a: Atom, b: Atom): boolean {
   const end = a.target.counter + a.text.length;
   if (a.run === b.run) return b.target.counter === end;

@@ -1,7 +1,6 @@
 /**
- * Hangs new text behind a character, either next to what is shown or at a certain place among
- * tombstones. Both follow one rule (SPEC.md, TEXT3): the parent is the neighbour that has no
- * children there.
+ * Hangs new text after a character, either next to what is shown or at a certain place among tombstones. Both
+ * follow one rule (SPEC.md, TEXT3): the parent is the neighbour that has no children there.
  */
 import { assert } from '../../base/assert.ts';
 import type { OpId } from '../context.ts';
@@ -13,8 +12,8 @@ import { ROOT } from './runs.ts';
 export type InsertPosition = Pick<InsertOp, 'parent' | 'side'>;
 
 /**
- * Puts `text` just behind the first `offset` characters of `run`. `at`: the position of that position, or -1
- * if unknown.
+ * Puts `text` just after the first `offset` characters of `run`. `at`: the index of that position, or -1 if
+ * unknown.
  */
 export function insertAfter(
   tree: RunTree,
@@ -43,7 +42,7 @@ export function insertAfter(
   return { parent, side: 'left' };
 }
 
-/** Puts `text` just behind the character `id`. */
+/** Puts `text` just after the character `id`. */
 export function insertBehind(
   tree: RunTree,
   agent: Agent,

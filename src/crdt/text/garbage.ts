@@ -1,13 +1,13 @@
 /**
- * Garbage collection. What everybody has need not be told to anyone again. So the history up to
- * there is replaced by the state that it leads to, and the deleted text, who deleted it and when,
- * is gone.
+ * Garbage collection of a text's history. Operations that every replica has (the stable version) never need
+ * to be sent again. So they are replaced by the state that they lead to, and the deleted text, who deleted it
+ * and when, is gone.
  *
- * The ids of deleted characters stay, run by run, in that state as in the text. So if somebody who
- * was away comes back with an operation that builds on such a character, the character is still
- * found. (Dropping the ids as well would need everybody's consent, and among peers "everybody" is
- * never known for sure.) The text itself has nothing to collect: its tombstones hold no text, so
- * its encoding does not show what was collected.
+ * The ids of deleted characters stay, run by run, in that state as in the text. So if somebody who was away
+ * comes back with an operation that builds on such a character, the character is still found. (Dropping the
+ * ids as well would need everybody's consent, and among peers "everybody" is never known for sure.) The text
+ * itself has nothing to collect: its tombstones hold no text, so its encoding does not show what was
+ * collected.
  */
 import type { ReplicaId } from '../../base/ids.ts';
 import { covers } from '../../clocks/vector-clock.ts';

@@ -197,7 +197,7 @@ class HistoryWriter {
     this.#deletion = undefined;
     const { log, counter, length, at } = open;
     const cursor = this.#cursors.get(log) ?? 0;
-    // A single character counts as erased if the cursor was behind it.
+    // A single character counts as erased if the cursor was after it.
     const erases = open.erases ?? cursor === at + length;
     this.#eventAt(log, counter, length, erases ? at + length : at, erases ? ERASE_HERE : DELETE_HERE);
     this.#cursors.set(log, at);

@@ -56,7 +56,7 @@ export class LocalEdits {
       position === blocks.cursorStart + (runs.visible[run] as number) &&
       (runs.start[run] as number) + (runs.length[run] as number) === next &&
       !isSurrogate(text.charCodeAt(0)) &&
-      // What stood behind the cursor may have been deleted since, and a mark may begin there.
+      // What stood after the cursor may have been deleted since, and a mark may begin there.
       extras?.marks.gapAt(position) === undefined &&
       tree.append(run, text)
     ) {
@@ -137,7 +137,7 @@ export class LocalEdits {
     return first;
   }
 
-  /** If marks end at a deleted character, new text may have to go behind that one instead. */
+  /** If marks end at a deleted character, new text may have to go after that one instead. */
   #insertAmongMarks(
     extras: Extras,
     position: number,

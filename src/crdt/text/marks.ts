@@ -108,9 +108,9 @@ export class Marks {
   }
 
   /**
-   * The character that text typed at `index` goes behind, if that is not the last one shown before
-   * it. It is a deleted character where a mark ends that does not grow, or where one begins that
-   * grows to its left (Peritext, section 4.4).
+   * The character that text typed at `index` goes after, if that is not the last one shown before it. It is a
+   * deleted character where a mark ends that does not grow, or where one begins that grows to its left
+   * (Peritext, section 4.4).
    */
   gapAt(index: number): NonNullable<Point> | undefined {
     const { list } = this.#boundaries();

@@ -3,7 +3,7 @@
  * Nothing here checks operations; `validate.ts` has done that.
  *
  * An insert is placed among its siblings, the sorted list on the parent's run. If it has no smaller sibling,
- * it stands right next to the parent. Otherwise it stands just behind the smaller sibling's subtree, which
+ * it stands right next to the parent. Otherwise it stands just after the smaller sibling's subtree, which
  * ends where the next sibling's begins. Either position is found by walking down one side of a subtree, so we
  * take the shorter walk.
  *
@@ -210,7 +210,7 @@ export class RunTree {
   }
 
   /**
-   * Puts `run` behind the subtree of `before`, which is the same position as before the subtree of `after` (0
+   * Puts `run` after the subtree of `before`, which is the same position as before the subtree of `after` (0
    * for none). Takes the shorter walk.
    */
   #insertBetween(before: number, after: number, run: number): void {

@@ -33,7 +33,7 @@ export interface Order {
 export interface StateColumns {
   /** Sorted, so indexes in it compare like ids. */
   readonly replicas: readonly ReplicaId[];
-  /** In text order, behind the root. The agent of the `n`-th replica, counted from 1, is `n`. */
+  /** In text order, after the root. The agent of the `n`-th replica, counted from 1, is `n`. */
   readonly runs: Runs;
   readonly text: string;
   /** Whether `text` may have surrogates. */

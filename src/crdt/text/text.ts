@@ -123,7 +123,7 @@ export class Text {
   }
 
   /**
-   * Inserts just behind the character `id`, whether that is deleted or not.
+   * Inserts just after the character `id`, whether that is deleted or not.
    * @internal
    */
   localInsertBehind(id: OpId, text: string): readonly TextOp[] {

@@ -40,8 +40,8 @@ export class Children {
   }
 
   /**
-   * Adds `node`, which stands at `listedAt`, just behind the child `previous` if that is known.
-   * Returns its index.
+   * Adds `node`, which stands at `listedAt`, just after the child `previous` if that is known. Returns its
+   * index.
    */
   add(node: TreeNode, previous: TreeNode | undefined): number {
     let chunk = previous?.chunk;
@@ -55,7 +55,7 @@ export class Children {
     return index;
   }
 
-  /** Like `add`, if its slot is known to stand behind all others. */
+  /** Like `add`, if its slot is known to stand after all others. */
   append(node: TreeNode): void {
     const chunk = this.#chunks[this.#chunks.length - 1] as Chunk;
     this.#insert(chunk, chunk.length, node);

@@ -75,13 +75,16 @@ export class TextTransaction {
     if (to > from || insert !== '') this.changes.push({ from, to, insert });
   }
 
-  /** Inserts behind any tombstones at `index`, where `replace` inserts before them, or before the tombstone `next`. */
+  /**
+   * Inserts after any tombstones at `index`, where `replace` inserts before them, or before the tombstone
+   * `next`.
+   */
   insertBefore(index: number, insert: string, next = this.idAt(index)): void {
     for (const { text } of piecesOf(insert)) this.#add(this.#undo.localInsertBefore(next, text, this.#nowMs));
     this.changes.push({ from: index, to: index, insert });
   }
 
-  /** @internal Inserts directly behind `tombstone`, which is at `index`. */
+  /** @internal Inserts directly after `tombstone`, which is at `index`. */
   insertBehind(index: number, insert: string, tombstone: OpId): void {
     for (const { text } of piecesOf(insert).reverse())
       this.#add(this.#undo.localInsertBehind(tombstone, text, this.#nowMs));
@@ -89,8 +92,8 @@ export class TextTransaction {
   }
 
   /**
-   * Deletes `[from, to)` and restores it behind any tombstones at `0 < target < from`. Anchors and undo
-   * follow the characters. Concurrent edits do not, so this is for repairs.
+   * Deletes `[from, to)` and restores it after any tombstones at `0 < target < from`. Anchors and undo follow
+   * the characters. Concurrent edits do not, so this is for repairs.
    */
   relocate(from: number, to: number, target: number): void {
     const { tree } = this.text;

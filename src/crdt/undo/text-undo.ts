@@ -227,8 +227,8 @@ export class TextUndo {
       const known = knownText(tree, from, from + length);
       const [first, ...more] = known;
       assert(first !== undefined, 'shown text has characters');
-      // What others wrote into the range stays. If somebody types behind that later, it must not
-      // separate the deleted text from the rest.
+      // What others wrote into the range stays. If somebody types after that later, it must not separate the
+      // deleted text from the rest.
       const [kept] = from > cutAt ? knownText(tree, from - 1, from) : [];
       const behind = kept && idAt(kept.id, kept.text.length - 1);
       deleted.push(behind === undefined ? first : { ...first, behind }, ...more);

@@ -36,7 +36,7 @@ export const isRequestWithdrawn = (document: Document, name: string): boolean =>
   document.map('wishes').map(name).get('withdrawn') === true ||
   document.map('waiting').map(singleEntryOf(name)).get('left') === true;
 
-/** If it moves up meanwhile, the decider withdraws that request too. */
+/** If it is promoted from the waiting list meanwhile, the Raft leader withdraws that request too. */
 export function withdrawRequest(document: Document, name: string): void {
   if (document.map('wishes').has(name)) markWithdrawn(document, name);
   else leaveWaitingList(document, singleEntryOf(name));
@@ -58,7 +58,10 @@ function repliesIn(id: DeviceId, answer: GuestAnswer): [string, SheetReply][] {
 const repliesOf = (guest: Guest): Map<string, SheetReply> =>
   new Map([...(guest.carriedReplies ?? []), ...repliesIn(guest.id, guest)]);
 
-/** The stored replies to requests that still stand, which `next` lacks: no receipt has them, so its page may not either. */
+/**
+ * The stored replies to requests that still stand, which `next` lacks: no published receipt has them, so the
+ * guest's page may not either.
+ */
 export function repliesToCarry(
   document: Document,
   id: DeviceId,
@@ -94,7 +97,10 @@ export function replyReader(document: Document): (requestId: string) => SheetRep
 export const replyOf = (document: Document, requestId: string): string =>
   replyReader(document)(requestId).text;
 
-/** BOOK6. */
+/**
+ * Whether a request came after sign-up had closed: the closer had not seen it, and no guest's page had found
+ * sign-up open (BOOK6).
+ */
 export function isLate(document: Document, closing: SignUpClosing | undefined, requestId: string): boolean {
   if (closing === undefined || closing.hadSeen(requestId) || isPromoted(document, requestId)) return false;
   const guest = guestOf(document, requestId);

@@ -1,4 +1,7 @@
-/** Has the host announce new answers. Each inbox takes a socket, so only the tab that decides bookings does this. */
+/**
+ * Has the host announce new answers. Each inbox (a guest link's mailbox for answers) takes a socket, so only
+ * the tab that decides bookings does this.
+ */
 import { mailboxNameOf } from '../../services/mailbox/keys.ts';
 import { MailboxWatch } from '../../space/mailbox/watch.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';

@@ -1,6 +1,7 @@
 /**
- * Ingests guests' answers from the inbox into a poll or sheet: which answers count, in which order, and the
- * ballots and booking requests that follow.
+ * Ingests guests' answers from the inbox (their mailbox on the server) into a poll or sheet: which answers
+ * count, in which order, and the ballots and booking requests that follow. A **view** is the published copy
+ * of the document that a guest has answered.
  */
 import type { DocumentId } from '../../base/ids.ts';
 import type { AnswerableKind } from '../../base/document-kinds.ts';
@@ -93,7 +94,10 @@ export function storeAnswers(target: Answerable, mailboxes: LinkMailboxes, earli
       });
 }
 
-/** GUEST5. */
+/**
+ * Makes ballots and booking requests match each guest's latest stored answer, and deletes the earlier ones
+ * (GUEST5).
+ */
 export function reconcile({ kind, document, documentId, transact, decisions, nowMs }: Answerable): void {
   const ballots = kind === 'poll' ? ballotReconciler(document) : undefined;
   const requests =
@@ -105,6 +109,6 @@ export function reconcile({ kind, document, documentId, transact, decisions, now
       ballots?.(guest);
       added.push(...(requests?.(guest) ?? []));
     });
-  // The decider acts on each as it arrives.
+  // The Raft leader acts on each as it arrives.
   for (const { add } of added.sort((a, b) => a.wallMs - b.wallMs)) transact(add);
 }

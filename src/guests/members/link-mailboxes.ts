@@ -1,4 +1,7 @@
-/** The mailboxes of one link, as a member reads and writes them. Each part is fetched and decrypted once. */
+/**
+ * The server's mailboxes for one guest link, as a member reads and writes them: one has the **view** that
+ * guests see, and the **inbox** has their answers. Each part (upload) is fetched and decrypted once.
+ */
 import { toHex } from '../../base/bytes.ts';
 import { inboxTokenOf, viewTokenOf, type LinkKeys, type Tools } from '../../services/guest-links/keys.ts';
 import { guestLimits } from '../../services/guest-links/limits.ts';

@@ -1,4 +1,7 @@
-/** Guests in a poll: from their answers to ballots, and from the poll to a view. */
+/**
+ * Guests in a poll: from their answers to ballots, and from the poll to a view, the copy that is published
+ * for them.
+ */
 import type { Document } from '../../crdt/document/document.ts';
 import { cleanTitle, keyOf } from '../../base/values.ts';
 import { countOfReply, readResult, type Respondent } from '../../workspace/model/date-poll.ts';

@@ -1,7 +1,8 @@
 /**
- * Hands a link's publishing key to the writers, and to no reader (GUEST3). Whoever has it encrypts it to each
- * writer that lacks it. Before the first access list everybody writes, so it is also encrypted to the space's
- * first secret, which readers never get: a device that joins then needs nobody to be online.
+ * Hands a guest link's publishing key, which signs what guests see, to the writers, and to no reader
+ * (GUEST3). Whoever has it encrypts it to each writer that lacks it. Before the first access list everybody
+ * writes, so it is also encrypted to the space's first secret, which readers never get: a device that joins
+ * then needs nobody to be online.
  */
 import { fromHex, toHex } from '../../base/bytes.ts';
 import { deviceIdOf } from '../../base/ids.ts';
@@ -35,7 +36,7 @@ export class PublishingKeys {
     this.#tools = tools;
   }
 
-  /** The recipients whose boxes this device can open. */
+  /** The recipients whose boxes (encrypted copies of the key) this device can open. */
   #own(): Map<string, Device> {
     const { platform, replica, keys } = this.#runtime;
     const { curves } = this.#tools;

@@ -2,6 +2,9 @@
  * Serves the guest links of an open space, on any writer. No writer is special, and each round is the same:
  *
  *     fetch view and inbox ─▶ fetch the space's mailbox ─▶ ingest answers ─▶ upload ─▶ publish
+ *
+ * The **view** is the copy of a document that is published for guests, and the **inbox** has their answers.
+ * Both are on the server, as is the space's own mailbox, through which members exchange changes.
  */
 import { assert } from '../../base/assert.ts';
 import { toHex } from '../../base/bytes.ts';
@@ -283,7 +286,7 @@ export class GuestService implements Service {
     if (state !== 'running' || mustReopen || replica.gate?.isBehind === true) return false;
     // Nothing is published from unverified history, which only a checkpoint's signer vouches for.
     if (replica.verification.type === 'promised') return false;
-    // While an admin's offer waits, a stolen device may be reading the views.
+    // While an admin's new access list awaits this user's consent, a stolen device may be reading the views.
     if (locks.loaded?.isPaused === true) return false;
     return locks.state.role === 'writer' && !locks.state.isMoving && !locks.isRemoved;
   }
@@ -369,7 +372,10 @@ export class GuestService implements Service {
     return this.#publish(link, mailboxes, signal);
   }
 
-  /** GUEST8. */
+  /**
+   * Publishes only after fetching the space's mailbox and uploading what the view shows, so that a view
+   * covers those before it (GUEST8).
+   */
   async #publish(link: GuestLink, mailboxes: LinkMailboxes, signal: AbortSignal): Promise<LinkStatus> {
     const { mailbox } = this.#sources;
     const { published, publishingKey } = mailboxes;
@@ -458,7 +464,10 @@ export class GuestService implements Service {
     noteClosing(target, mailboxes);
   }
 
-  /** GUEST11. The secret stays until the host has the ending, so that no answer is left behind. */
+  /**
+   * Cleans up after an ended link (GUEST11). The secret stays until the host has the ending (the empty view
+   * that replaces the last one), so that no answer is left behind.
+   */
   async #retire(link: GuestLink, signal: AbortSignal): Promise<void> {
     if (link.endedMs === undefined) this.#editEntry(link, [['ended', this.#wallMs]]);
     // This device may have published just as an erasure deleted the secret.
@@ -490,8 +499,8 @@ export class GuestService implements Service {
   }
 
   /**
-   * GUEST5. It goes on after the link has ended, since a writer that was offline may still bring older
-   * answers.
+   * Applies the stored answers to ballots and requests (GUEST5). It goes on after the link has ended, since a
+   * writer that was offline may still bring older answers.
    */
   #reconcile(documentId: DocumentId): void {
     const kind = this.#kindOf(documentId);

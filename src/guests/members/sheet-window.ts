@@ -1,7 +1,10 @@
 /**
- * Which slots and requests of a sheet go into a view, which has 48 KiB for a whole season (GUEST22). It is pure.
+ * Which slots and requests of a sheet go into a view, the copy that guests see, which has 48 KiB for a whole
+ * season (GUEST22). The **window** is the range of slots that it offers. A **receipt** is its list of one
+ * guest's requests. It is pure.
  *
- * The publisher's clock places the window, and may be wrong. So it never decides alone that a booking is over.
+ * The publisher's clock places the window, and may be wrong. So it never decides alone that a booking is
+ * over.
  */
 import { byTime } from '../../base/time-span.ts';
 import type { SheetSlot } from '../../services/bookings/booking-sheet.ts';

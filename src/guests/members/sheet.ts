@@ -1,6 +1,7 @@
 /**
  * Guests in a booking sheet: from their answers to booking requests, which the Raft group decides like any
- * other, and from the sheet to a view.
+ * other, and from the sheet to a view, the copy that is published for them. A view has a **receipt** for each
+ * guest: their requests and the outcomes.
  */
 import { isGuestId, type DocumentId } from '../../base/ids.ts';
 import {
@@ -73,7 +74,7 @@ function roomIn(
   const coming = new Set(slots.flatMap(slot => (isPast(slot, nowMs) ? [] : slot.resource)));
   const all = requests.filter(({ deviceId }) => isGuestId(deviceId));
   const open = all.filter(request => coming.has(request.resource) && isOpen(request, decisions));
-  // An entry that has moved up counts as its request.
+  // A waiting list entry that was promoted counts as its request.
   const entries = readWaiters(document, documentId).filter(({ name }) => {
     const requestId = singleAttemptOf(name);
     return requestId !== undefined && !document.map('wishes').has(requestId);
@@ -249,7 +250,7 @@ export function* showSheet(
   }
   const isSharing = sharesReplies(document);
   const replyTo = replyReader(document);
-  /** GUEST20. */
+  /** A reply is published only if its author was told that it would be, and has not withdrawn (GUEST20). */
   const sharedReplyOf = ({ name, isWithdrawn }: BookingRequest): string => {
     const { text, isShared } = replyTo(name);
     return isShared && !isWithdrawn ? text : '';
@@ -279,7 +280,7 @@ export function* showSheet(
     };
   };
   const clashing = clashingRequests(sheet.slots, decisions, name => requests.get(name));
-  /** GUEST7. */
+  /** Only the Raft group's decision makes a request `confirmed` or `taken` (GUEST7). */
   const stateOf = (name: string): RequestState => {
     const decided = decisions.decisionOf(name)?.type;
     if (!requests.has(name) && !document.map('waiting').has(singleEntryOf(name))) return 'refused';
@@ -326,7 +327,7 @@ export function* showSheet(
           guest.requests.flatMap(request => slotOf(request) ?? []),
         ),
       );
-      // Nobody moves up in a slot that is over.
+      // Nobody is promoted from the waiting list in a slot that is over.
       const isUndecided = (name: string): boolean => requests.has(name) && stateOf(name) === 'received';
       return guest.requests.filter(
         request => !expired.has(slotOf(request)) || isUndecided(requestIdOf(guest, request)),

@@ -28,7 +28,7 @@ export interface VisitOutcome {
   readonly hasNewAnswers: boolean;
   /** Another visit would do nothing until a mailbox changes. */
   readonly isDone: boolean;
-  /** A sheet's window moves on with time alone (GUEST22). */
+  /** The range of slots that guests are offered moves on with time alone (GUEST22). */
   readonly hasWindow: boolean;
 }
 

@@ -1,4 +1,7 @@
-/** From a link's entry and its document to the view. Only what is named here and in poll.ts and sheet.ts is published (GUEST1). */
+/**
+ * Builds the view, the copy of a document that is published for guests, from the guest link's entry and the
+ * document. Only what is named here and in poll.ts and sheet.ts is published (GUEST1).
+ */
 import { fromHex, toHex } from '../../base/bytes.ts';
 import type { Decisions } from '../../services/bookings/booking-sheet.ts';
 import type { Document } from '../../crdt/document/document.ts';

@@ -1,6 +1,6 @@
 /**
  * Parses the fragment of the Lab's address, which no server sees: nothing for the first story, `/NAME` for a
- * story and `/NAME/3` for its third scene, the same behind `/wall` for a projector, `/bugs` and `/bugs/NAME`
+ * story and `/NAME/3` for its third scene, the same after `/wall` for a projector, `/bugs` and `/bugs/NAME`
  * for what can be planted, `/lesson` for teachers, `/run` for a student's recording, and else a moment of a
  * run (link.ts).
  */

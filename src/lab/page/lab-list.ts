@@ -108,7 +108,7 @@ export class LabList extends LitElement {
   @query('[popover]') private panel!: HTMLElement;
 
   readonly #close = (): void => this.panel.hidePopover();
-  /** Instead of the button's default action, so that the field has the focus before the next key. */
+  /** Instead of the button's default action, so that the field has the focus before the next keystroke. */
   readonly #toggle = (event: Event): void => {
     event.preventDefault();
     this.text = '';

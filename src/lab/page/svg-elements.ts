@@ -14,8 +14,8 @@ const known = new Map<string, string>();
 let pixel: CanvasRenderingContext2D | null | undefined;
 
 /**
- * As `#rrggbb`, with the opacity behind it where there is one: other programs know neither oklab()
- * nor color-mix().
+ * As `#rrggbb`, with the opacity after it where there is one: other programs know neither oklab() nor
+ * color-mix().
  */
 export function colourOf(colour: string): string {
   const before = known.get(colour);

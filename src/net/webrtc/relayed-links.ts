@@ -156,7 +156,7 @@ export class RelayedLinks {
       relay.carrier(config, { ...events, refused, signal: share => signal(peer, dial, share) }),
     );
     const beganMs = performance.now();
-    // NET42.
+    // The dialler gives up after its measured deadline, and the other side only after the cap (NET42).
     const waitMs = offered === undefined ? this.#deadlineMs(peer, 0) : dialDeadline.maxMs;
     this.#links.set(peer, { link, beganMs, dueMs: beganMs + waitMs });
   }

@@ -6,6 +6,10 @@
  *
  * A gate applies the access lists of one key. Under those the set of writers only grows, so no admission is
  * ever revoked. After a key rotation the replica reopens with a new gate.
+ *
+ * Erasing history begins a new **generation** of logs. A device **moves** to it by writing a **carrier**, a
+ * log with its old operations, and deleting the old logs. The carrier of an access list's signer is a
+ * **base**.
  */
 import { toHex } from '../../base/bytes.ts';
 import type { BatchId, ReplicaId, SpaceId } from '../../base/ids.ts';
@@ -77,7 +81,7 @@ export class Gate {
   readonly #device: PublicKey;
   readonly #secret: Uint8Array;
   readonly #seed: string | undefined;
-  /** The valid records, each after those that it depends on. */
+  /** The valid access records (lists, links, entries, receipts), each after those that it depends on. */
   readonly #records = new Map<BatchId, AccessRecord>();
   /** Records of verified batches that are not valid so far. */
   readonly #early = new Map<BatchId, AccessRecord>();

@@ -47,8 +47,8 @@ export interface RotationRequest {
   /** The other devices that stay. */
   readonly stay: readonly Writer[];
   /**
-   * The access lists that the device follows. Unless it is their founder or has `grants`, this starts a new
-   * chain.
+   * The access lists that the device works under. Unless it signed the first of them or has `grants`
+   * (delegated admin rights), this starts a new chain.
    */
   readonly line: AccessChain;
   /** Set for an admin; empty if the access lists name it as one. */

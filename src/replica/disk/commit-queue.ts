@@ -1,7 +1,7 @@
 /**
- * The port's side of pipelined commits (SYNC132). They are written in order. Those that have waited
- * for a write share the next, so a slow disk builds no backlog. A commit that follows a failed one
- * fails too, since it builds on that.
+ * The storage side of pipelined commits, which a replica issues without waiting for earlier answers
+ * (SYNC132). They are written in order. Those that have waited for a write share the next, so a slow disk
+ * builds no backlog. A commit that follows a failed one fails too, since it builds on that.
  */
 import type { CommitResult } from '../../storage/store.ts';
 

@@ -1,6 +1,6 @@
 /**
  * Loads a replica from its disk. It reads the whole log at once, or it opens a snapshot: then people can
- * write while the log behind it is read and verified (`resumed-log.ts`, `snapshot-proof.ts`).
+ * write while the log that it summarises is read and verified (`resumed-log.ts`, `snapshot-proof.ts`).
  */
 import { assert } from '../../base/assert.ts';
 import type { BatchId } from '../../base/ids.ts';
@@ -68,7 +68,7 @@ export class Loader {
     this.replay(stored, config.gate?.open(decoded) ?? decoded);
   }
 
-  /** `batches`: the stored ones that the gate admits. */
+  /** `batches`: the stored ones that pass the access check (../access/gate.ts). */
   replay({ heads, outbox, damaged }: StoredSpace, batches: readonly Batch[]): void {
     const { output, log, ownLog, devices, writeQueue, delivery, commits } = this.#context;
     ownLog.load(heads);
@@ -76,7 +76,8 @@ export class Loader {
       delivery.loaded(batch);
       writeQueue.holds(batch);
     });
-    // A pack is stored whole as soon as one of its batches is delivered, so the others may never have been.
+    // A pack (many batches in one record) is stored whole as soon as one of its batches is delivered, so the
+    // others may never have been.
     const wasDelivered = ({ id, pack }: Batch): boolean =>
       pack === undefined || heads.some(({ batchId }) => batchId === id);
     if (log.waitingCount > 0)

@@ -6,8 +6,9 @@
  * So a replica **asks first** if it was not closed in order and others know its log. None of its edits
  * becomes a batch until every linked peer has sent a whole clock. If a peer has more of the log, we fetch
  * those batches. They are ours, but this disk did not write them, so the head stays where it was. The tab
- * continues under its next incarnation (`openReplica`), since an absent peer may have still more. A replica
- * that is alone waits a moment and then writes. What turns up later is a fork, and both branches are kept.
+ * continues in a new log, its next incarnation (`openReplica`), since an absent peer may have still more. A
+ * replica that is alone waits a moment and then writes. What turns up later is a fork, and both branches are
+ * kept.
  *
  * The app lets nobody write while `isRecovering`. Anything written all the same waits.
  */

@@ -1,8 +1,8 @@
 /**
- * A snapshot is shown at once and verified afterwards. The log behind it is read again, each batch is hashed,
- * and the log is replayed beside what is shown. Until then the space is *not yet verified*. The log is
- * authoritative: if it contradicts the snapshot, the snapshot is dropped and the replica opens again from the
- * log.
+ * A snapshot is shown at once and verified afterwards. The log that it summarises is read again, each batch
+ * is hashed, and the log is replayed beside what is shown. Until then the space is *not yet verified*. The
+ * log is authoritative: if it contradicts the snapshot, the snapshot is dropped and the replica opens again
+ * from the log.
  *
  * It works in slices of a few milliseconds, so the person can type in between:
  *
@@ -24,7 +24,10 @@ const replayBytes = 4096;
 /** How far the log behind a snapshot has been checked. */
 export type Verification =
   | { readonly type: 'verified' }
-  /** What is shown rests on a checkpoint that `signer` gave. `isStalled`: nobody is sending its history. */
+  /**
+   * What is shown rests on a checkpoint (a signed state without its history) from `signer`. `isStalled`:
+   * nobody is sending its history.
+   */
   | {
       readonly type: 'promised';
       readonly signer: DeviceId;

@@ -62,7 +62,10 @@ export class Snapshots {
     this.#at = 0;
   }
 
-  /** `documents`: the log's state. `encode`: for a checkpoint. */
+  /**
+   * `documents`: the log's state. `encode`: for a checkpoint, the snapshot of a long log, which is opened
+   * without a replay.
+   */
   tick(documents: Documents, nowMs: number, isClosing = false, encode?: typeof encodeSpaceState): void {
     const { log, writeQueue } = this.#context;
     if (documents.hasPending) return;

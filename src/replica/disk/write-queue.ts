@@ -7,6 +7,8 @@
  * Our own batches are written at once with strict durability, together with all that they may depend on.
  * Another device already holds the batches of others: they wait a moment, so that a burst becomes one relaxed
  * transaction.
+ *
+ * The **outbox** has a row for each own batch that no other device is known to have.
  */
 import { assert } from '../../base/assert.ts';
 import type { BatchId, ReplicaId } from '../../base/ids.ts';
@@ -127,15 +129,14 @@ export class WriteQueue {
     return this.#inFlight.at(-1)?.own;
   }
 
-  /** Whether a new batch of our edits would go to the disk at once, behind those in flight. */
+  /** Whether a new batch of our edits would go to the disk at once, after those in flight. */
   canFollow(nowMs: number): boolean {
     const last = this.#inFlight.findLast(({ own }) => own !== undefined);
     const isWaiting = this.#unstored.some(batch => this.#log.isOwn(batch));
     return last !== undefined && nowMs - last.issuedMs >= followAfterMs && !isWaiting && this.#isPipeOpen;
   }
   /**
-   * No batch is pipelined behind an access record: once that is signed, it changes who may get the next
-   * batch.
+   * No batch is pipelined after an access record: once that is signed, it changes who may get the next batch.
    */
   get #isPipeOpen(): boolean {
     return (
@@ -153,7 +154,7 @@ export class WriteQueue {
       this.#burst = { firstMs: this.#burst?.firstMs ?? nowMs, lastMs: nowMs };
     else this.#schedule(nowMs + this.#gatherMs);
   }
-  /** A pack is worth a transaction of its own, so it is due at once. */
+  /** A pack (many batches in one record) is worth a transaction of its own, so it is due at once. */
   addPacked(batch: Batch): void {
     this.#unstored.push(batch);
     this.#schedule(0);

@@ -123,8 +123,8 @@ export class Documents {
   }
 
   /**
-   * Gets some of what has changed ready to save. Thousands at once would hold up a key. False if
-   * there is more.
+   * Gets some of what has changed ready to save. Thousands at once would hold up a keystroke. False if there
+   * is more.
    */
   saveSome(most = savedAtOnce): boolean {
     let left = most;

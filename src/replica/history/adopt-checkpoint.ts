@@ -1,7 +1,8 @@
 /**
- * Makes a checkpoint for a joiner, and continues a joiner's log with one (START1). Its batches get log
- * indexes like any others, but are **unverified**: neither memory nor disk has them yet. So the joiner syncs
- * and writes as usual, on the same links.
+ * Makes a checkpoint (a signed state of the space, without its history) for a joiner, and continues a
+ * joiner's log with one (START1). The batches that it covers get log indexes like any others, but are
+ * **unverified**: neither memory nor disk has them yet. So the joiner syncs and writes as usual, on the same
+ * links.
  */
 import { assert } from '../../base/assert.ts';
 import type { BatchId, ReplicaId } from '../../base/ids.ts';

@@ -1,10 +1,12 @@
 /**
- * Eight bytes for each batch of a long log: its log, its rough length, and a 48-bit fingerprint of its id.
+ * The in-memory index of a long history. It has eight bytes for each batch: which writer's log it is in, its
+ * rough length, and a 48-bit fingerprint of its id. Here a **log** is one writer's sequence of batches. A
+ * **log index** is a batch's position in the whole history, in this device's order of delivery.
  *
- * A prefix of the id would let a writer invent a dependency that some replicas believe they have. So
- * the fingerprint is a multiply-shift hash (Dietzfelbinger 1996) of the whole id, under a key that never
- * leaves the device. A batch is found by its log and number. Only an id alone, such as a dependency on
- * an old batch, takes a scan, at about a millisecond for a million batches.
+ * A prefix of the id would let a writer invent a dependency that some replicas believe they have. So the
+ * fingerprint is a multiply-shift hash (Dietzfelbinger 1996) of the whole id, under a key that never leaves
+ * the device. A batch is found by its log and number. Only an id alone, such as a dependency on an old batch,
+ * takes a scan, at about a millisecond for a million batches.
  */
 import { concatBytes, hexByte, toHex } from '../../base/bytes.ts';
 import type { Reader, Writer } from '../../base/codec.ts';
@@ -28,7 +30,7 @@ type Column = Uint16Array | Uint32Array;
 const bytesOf = ({ buffer, byteOffset, byteLength }: Column): Uint8Array =>
   new Uint8Array(buffer, byteOffset, byteLength);
 
-/** Writes `from` and the numbers after it, below `to`. Returns the index behind them. */
+/** Writes `from` and the numbers after it, below `to`. Returns the index after them. */
 function fillRange(numbers: Uint32Array, index: number, from: number, to: number): number {
   for (let number = from; number < to; number++) numbers[index + number - from] = number;
   return index + to - from;
@@ -48,7 +50,10 @@ export function writeOrder(writer: Writer, entries: Column): Writer {
 
 export const sizeClassOf = ({ bytes }: Batch): number => 32 - Math.clz32(bytes.length / sizeUnit);
 
-/** A record beside the packs, with the fingerprints of `from <= logIndex < to`. */
+/**
+ * A stored record with the fingerprints of `from <= logIndex < to`. It shares a table with the packs
+ * (compressed runs of batches), under a key prefix of its own.
+ */
 interface Block {
   readonly key: string;
   readonly from: number;
@@ -67,7 +72,8 @@ export class BatchIndex implements StoredIndex {
   /** Before this log index, fingerprints are still on the disk. An unknown one is 0. */
   loadedFrom = 0;
   /**
-   * The log indexes of the ids that opening looks up: the ends of logs, and the last batches of closed ones.
+   * The log indexes of the ids that opening a space looks up: the last batch of each log, and each batch that
+   * a successor log's certificate names as the end of its predecessor.
    */
   readonly pinned = new Map<BatchId, number>();
   readonly #log: Branches;
@@ -103,7 +109,7 @@ export class BatchIndex implements StoredIndex {
     for (let at = 0; at < entries.length; at++) ours[at] = renumbered[entries[at] as number] as number;
     this.size += entries.length;
   }
-  /** For the index of a verifier on this device. */
+  /** The hash key. `verifier.ts`, which replays a joiner's history, must compute the same fingerprints. */
   get key(): Uint8Array {
     return bytesOf(this.#key).slice();
   }
@@ -172,7 +178,7 @@ export class BatchIndex implements StoredIndex {
           .find(({ logIndexes }) => logIndexes.at(logIndexes.countBelow(logIndex)) === logIndex)
       : this.#log.branchNamed(replicaId);
     const logIndexes = branch?.logIndexes;
-    // Answers ask for one index after another, each several times.
+    // Replies to peers ask for one index after another, each several times.
     if (logIndexes?.at(this.#lastSequence) !== logIndex && logIndexes?.at(++this.#lastSequence) !== logIndex)
       this.#lastSequence = logIndexes?.countBelow(logIndex) ?? 0;
     const sequence = (branch?.base ?? 0) + this.#lastSequence;
@@ -215,7 +221,7 @@ export class BatchIndex implements StoredIndex {
       reader.fail('the index does not match the logs');
     this.#reserve(size);
     this.fill({ from, to: size }, reader.bytes(6 * (size - from)));
-    // With spare room, or the first key would copy them all.
+    // With spare room, or the first keystroke would copy them all.
     const logIndexes = logs.map(({ count }) => new Uint32Array(count + (count >> 8)));
     const counts = new Uint32Array(logs.length);
     for (let logIndex = 0; logIndex < size;) {
@@ -223,7 +229,7 @@ export class BatchIndex implements StoredIndex {
       const log = Math.floor((head >> 1) / sizeClasses);
       const end = logIndex + (head % 2 === 0 ? 1 : reader.varUint(size - logIndex));
       counts[log] = fillRange(logIndexes[log] as Uint32Array, counts[log] as number, logIndex, end);
-      // `fill` costs more than it saves for a single batch, which is the rule while several type.
+      // `fill` costs more than it saves for a single batch, which is the rule while several people type.
       if (head % 2 === 0) this.#entries[logIndex] = head >> 1;
       else this.#entries.fill(head >> 1, logIndex, end);
       logIndex = end;

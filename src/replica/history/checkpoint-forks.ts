@@ -1,4 +1,7 @@
-/** The branches of forked logs, as a checkpoint stores them. Its index knows only the author of each batch. */
+/**
+ * The branches of forked logs, as a checkpoint (the snapshot of a long history) stores them. Its index knows
+ * only the author of each batch.
+ */
 import { type Reader, type Writer, readSome } from '../../base/codec.ts';
 import { type ReplicaId, idBytes } from '../../base/ids.ts';
 import { clockEntriesMax } from '../../base/limits.ts';
@@ -13,7 +16,7 @@ interface StoredBranch {
 }
 
 export interface StoredForks {
-  /** Without the stems, and each after its parent. */
+  /** Without the stems (each log up to its first fork), and each after its parent. */
   readonly branches: readonly StoredBranch[];
   readonly steps: readonly { readonly logIndex: number; readonly past: readonly ReplicaId[] }[];
 }

@@ -21,7 +21,10 @@ import { type Segments, segmentsCacheId } from './segments.ts';
 export interface CheckpointExtras {
   readonly index: BatchIndex;
   readonly segments: Segments;
-  /** The packs with branches that the log has, by `signaturesKeyOf`. A clock cannot say that opening may skip them. */
+  /**
+   * The packs (compressed runs of batches) with branches that the log has, by `signaturesKeyOf`. A clock
+   * cannot say that opening may skip them.
+   */
   packsOfBranches(): string[];
   /** The batches that are read at every opening, in the order of delivery. */
   readonly records: Batch[];

@@ -1,6 +1,7 @@
 /**
  * All that the history of a long log (src/space/history) may read of a replica, and do to it. Its jobs run
- * between the replica's steps, so effects wait for the next input: a job ends with `history-progressed`.
+ * between the replica's steps, so effects wait for the next input: a job ends with `history-progressed`. A
+ * **checkpoint** is a long log's snapshot, and a **pack** is a compressed run of its batches.
  */
 import { assert } from '../../base/assert.ts';
 import type { ReplicaId, BatchId } from '../../base/ids.ts';

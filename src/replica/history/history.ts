@@ -1,6 +1,11 @@
 /**
- * What a replica hands over once its log is long (src/space/history). It is a port, because a new space
- * needs none of that code, and because most of it waits for the disk.
+ * What a replica hands over once its log is long (src/space/history). It is a port, because a new space needs
+ * none of that code, and because most of it waits for the disk.
+ *
+ * A long log is stored in **packs**: compressed runs of batches, which can be verified without most of their
+ * signatures. Those **inner signatures** are stored and sent separately. The replica opens from a
+ * **checkpoint**, a saved state that needs no replay. A joiner can start from a peer's **shared** checkpoint,
+ * and verify it later.
  */
 import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import type { Batch } from '../../sync/batch.ts';
@@ -100,6 +105,9 @@ export interface History {
   /** Sends the stored batches at these ascending log indexes, and calls `given` if all of them have left. */
   give(link: Link, logIndexes: readonly number[], given: () => void): void;
   message(link: Link, bytes: Uint8Array): void;
-  /** Signed batches and packs that hold `batches`. By default it packs only in a compacted space. */
+  /**
+   * Signed batches and packs that hold `batches`. By default it packs only in a compacted space, one that has
+   * dropped its inner signatures.
+   */
   itemsOf(batches: readonly Batch[], packs?: boolean): Item[];
 }

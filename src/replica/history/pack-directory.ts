@@ -1,4 +1,7 @@
-/** Which stored pack holds which batches, from the keys of the packs. Packs may overlap. */
+/**
+ * Which stored pack (compressed run of batches) holds which batches, from the keys of the packs. Packs may
+ * overlap.
+ */
 import type { ReplicaId } from '../../base/ids.ts';
 import type { Batch } from '../../sync/batch.ts';
 import { isInRange, rangesOf, signaturesKeyOf, type Range } from '../../sync/packs/key.ts';
@@ -10,7 +13,7 @@ type Entry = Range & { readonly key: string };
 export class PackDirectory {
   /** The ranges of each readable pack, by key. */
   readonly packs = new Map<string, readonly Range[]>();
-  /** Those of them whose inner signatures are not stored. */
+  /** Those of them whose inner signatures (those that a pack omits) are not stored. */
   readonly unsigned = new Set<string>();
   readonly damaged = new Set<string>();
   /** Those of them that lacked inner signatures, so that their batches were never acknowledged. */

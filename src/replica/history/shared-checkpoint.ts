@@ -1,7 +1,7 @@
 /**
- * A checkpoint that a writer signs for a joiner (START1). Unlike a device's own, it has no fingerprints,
- * whose key is private, and it is a claim until the joiner has replayed the history. docs/protocols/packs.md
- * has the bytes.
+ * A checkpoint (the state of a long log) that a writer signs, so that a joiner can start before it has the
+ * history (START1). Unlike a device's own, it has no fingerprints of batch ids, whose hash key is private,
+ * and it is a claim until the joiner has replayed the history. docs/protocols/packs.md has the bytes.
  */
 import type { Crypto } from '../../base/ports.ts';
 import { concatBytes, fromHex, utf8 } from '../../base/bytes.ts';

@@ -1,9 +1,9 @@
 /**
  * The summary of its disk that a replica with a long log sends to peers (PACK5, PACK8).
  *
- * Updating a Merkle root takes the full ids of a bucket, which lie in up to sixteen packs. But the disk holds
- * a causally closed set, so a hash of its heads identifies it just as well. The tree is built only to find
- * where two sets differ, and for peers that know no other root.
+ * Updating a Merkle root takes the full ids of a bucket, which lie in up to sixteen packs (compressed runs of
+ * batches on the disk). But the disk holds a causally closed set, so a hash of its heads identifies it just
+ * as well. The tree is built only to find where two sets differ, and for peers that know no other root.
  */
 import { equalBytes, fromHex } from '../../base/bytes.ts';
 import { stateHash } from '../../clocks/state-hash.ts';

@@ -1,7 +1,7 @@
 /**
- * Replays the history behind a shared checkpoint in its signer's order, and compares the result (START2). It has
- * a log and documents of its own and takes only plain data, so it can run in a Worker. Signatures are checked
- * before a batch gets here.
+ * Verifies a shared checkpoint, the signed state from which a joiner has started: replays the history that it
+ * covers in its signer's order, and compares the result (START2). It has a log and documents of its own and
+ * takes only plain data, so it can run in a Worker. Signatures are checked before a batch gets here.
  */
 import { assert } from '../../base/assert.ts';
 import { equalBytes, toHex } from '../../base/bytes.ts';

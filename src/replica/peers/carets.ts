@@ -120,9 +120,8 @@ export class Carets {
 }
 
 /**
- * Where a caret at `index` stands after its owner's `changes`: behind the text they insert, else it
- * moves with the text around it. Everyone works it out like this, so nobody sends a caret with each
- * letter.
+ * Where a caret at `index` stands after its owner's `changes`: after the text they insert, else it moves with
+ * the text around it. Everyone works it out like this, so nobody sends a caret with each letter.
  */
 function caretAfter(index: number, changes: readonly TextChange[]): number {
   let at = index;

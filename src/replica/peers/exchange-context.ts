@@ -27,7 +27,7 @@ export interface ExchangeContext {
   readonly heads: ReadonlySet<BatchId>;
   /** Replaces `merkleTree` once the log is long. */
   readonly history?: () => History | undefined;
-  /** Packs of this peer are still being checked. */
+  /** Packs (compressed runs of batches) from this peer are still being checked. */
   readonly isUnpacking?: (peer: ReplicaId | undefined) => boolean;
   readonly presence: Presence;
   /** As in `ReplicaConfig`. */
@@ -42,11 +42,11 @@ export interface ExchangeContext {
   received(batches: readonly Uint8Array[], from: ReplicaId): readonly (Batch | undefined)[];
   /** In a restricted space: our valid access records, and those that a peer sends ahead of their logs. */
   records(): readonly { readonly batch: Batch }[];
-  /** Our log has history that was erased, so none of it may be sent (ERASE3). */
+  /** An admin has erased the space's history, and our log still has it. None of it may be sent (ERASE3). */
   isBehind?(): boolean;
   recordsCame(batches: readonly Uint8Array[]): void;
   acknowledged(peer: ReplicaId, clock: ReadonlyVectorClock): void;
-  /** A message for the Raft group; false if it is not one. */
+  /** Hands a message to the Raft group. False if it is not a Raft group message. */
   agreed(peer: ReplicaId, bytes: Uint8Array): boolean;
   verifyingBytes(): number;
   /** The content of a text; undefined if it was never edited. */

@@ -67,7 +67,10 @@ function read(bytes: Uint8Array): Attendance | undefined {
   return decoded.ok ? decoded.value : undefined;
 }
 
-/** Of one tab index. The tabs of a device are online together, so the primary tab counts for all. */
+/**
+ * Of one tab index (a tab's number on its device). The tabs of a device are online together, so the primary
+ * tab counts for all.
+ */
 export class TabAttendance {
   readonly #key: Uint8Array;
   #attendance: Attendance;

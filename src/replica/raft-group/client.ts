@@ -310,8 +310,8 @@ export class RaftGroupClient {
   // ── Places in hand ────────────────────────────────────────────────────────────────────────────────────────
 
   /**
-   * Resources with interchangeable places, and how many each has. Some of these places are booked ahead
-   * (`places-in-hand.ts`).
+   * Resources with interchangeable places, and how many each has. Some of these places are booked ahead, and
+   * are then **in hand**: this device can assign them offline (`places-in-hand.ts`).
    */
   setAlike(places: ReadonlyMap<string, number>): void {
     this.#read(group => group.inHand?.setAlike(places));

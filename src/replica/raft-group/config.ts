@@ -21,7 +21,7 @@ export interface RaftGroupTuning {
    * less.
    */
   readonly hiddenMs: number;
-  /** How long a hold on a booking sheet lasts: time to ask at home. */
+  /** How long a hold (a timed reservation) on a booking sheet lasts: time to ask at home. */
   readonly holdMs: number;
   readonly bounds: PolicyBounds;
 }
@@ -105,7 +105,10 @@ export type RaftGroupEvent =
   /** Its view, or what may be read of its state, is different. */
   | { readonly type: 'changed' }
   | { readonly type: 'answered'; readonly request: number; readonly outcome: Outcome }
-  /** The request that has a place which this device had in hand; undefined if there was none. */
+  /**
+   * The request that has a place which this device had booked ahead (`places-in-hand.ts`); undefined if there
+   * was none.
+   */
   | { readonly type: 'given'; readonly take: number; readonly wish: string | undefined }
   /** `ok`: the state has all that was committed when the read began. Otherwise the read was abandoned. */
   | { readonly type: 'readable'; readonly read: number; readonly ok: boolean };

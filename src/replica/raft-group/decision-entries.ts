@@ -1,4 +1,7 @@
-/** The values in the decision record (docs/protocols/agreement.md). */
+/**
+ * The values in the decision record, the document into which the Raft group's booking decisions are copied
+ * (docs/protocols/agreement.md). Each names its epoch (one life of the group) and its log index.
+ */
 import { isId, type DeviceId } from '../../base/ids.ts';
 import { counterMax, placesMax } from '../../base/limits.ts';
 import type { Decision } from '../../consensus/machine/bookings.ts';

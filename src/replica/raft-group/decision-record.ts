@@ -6,6 +6,9 @@
  * Each entry names its epoch record and a log index, and the latest counts. Wall clocks cannot tell which
  * that is, so an entry is a multi-value register and readers rank its siblings. A member overwrites an entry
  * only if its own state is later and differs, so a new epoch rewrites only what it changes.
+ *
+ * An **epoch** is one life of the Raft group; a takeover or a key rotation begins the next. The **deciders**
+ * are the devices that vote in it.
  */
 import { decisionRecordIdOf, type DeviceId, type DocumentId, type SpaceId } from '../../base/ids.ts';
 import type { Crypto } from '../../base/ports.ts';
@@ -179,7 +182,7 @@ export class DecisionRecord {
     this.#read();
     const [latest, own] = [this.#latest, this.#epoch];
     if (latest === undefined || own === undefined || this.#compareEpochs(latest, own) <= 0) return undefined;
-    // Access lists of earlier roots have no order here. Stopping by a guess could leave nobody who decides.
+    // Access lists of earlier chains have no order here. Stopping by a guess could leave nobody who decides.
     const [theirs, ours] = [latest, own].map(({ accessHash }) => this.#accessListRanks.get(accessHash));
     const isGuess = latest.accessHash !== own.accessHash && ours === undefined && theirs !== inForceRank;
     if (isGuess && (theirs === undefined || latest.epoch <= own.epoch) && !this.#hasEnded(own))

@@ -1,8 +1,9 @@
 /**
- * Detects other replicas of our device that use our member id. A copied profile has our keys and our rows:
- * once its log has forked from ours it is a replica of its own, but still the same Raft member. Only our
- * device key yields our member id. So a peer that claims it is either such a copy, or a tab whose tab index
- * we have taken over and whose last messages are still in flight. That tab's link ends within a moment.
+ * Detects other replicas of our device that use our member id. A copied profile has our keys and our stored
+ * Raft state: once its log has forked from ours it is a replica of its own, but still the same Raft member.
+ * Only our device key yields our member id. So a peer that claims it is either such a copy, or a tab whose
+ * tab index we have taken over and whose last messages are still in flight. That tab's link ends within a
+ * moment.
  */
 import type { ReplicaId } from '../../base/ids.ts';
 import type { RaftGroupHost } from './config.ts';

@@ -9,6 +9,11 @@
  *
  * A member id is hashed from the device's key and a stored nonce. So no other device can claim it, and a
  * device that loses its store picks another nonce and becomes another member.
+ *
+ * Founding is the first epoch. =>
+ *
+ * An **epoch** is one life of the group. Founding begins the first, and a recovery from a lost majority or a
+ * key rotation begins another.
  */
 import { fromHex, toHex } from '../../base/bytes.ts';
 import { Writer, type Reader } from '../../base/codec.ts';

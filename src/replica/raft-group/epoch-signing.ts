@@ -1,6 +1,7 @@
 /**
- * Signs our own epoch records, and verifies those of peers. A received record counts only under the access
- * lists in force, from a device that may write, and if it outranks ours.
+ * Signs our own epoch records, and verifies those of peers. Such a record begins an epoch, one life of the
+ * Raft group, and members join (**follow**) the highest. A received record counts only under the access lists
+ * in force, from a device that may write, and if it outranks ours.
  */
 import { fromHex } from '../../base/bytes.ts';
 import type { ReplicaId } from '../../base/ids.ts';

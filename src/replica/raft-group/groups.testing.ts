@@ -276,8 +276,7 @@ export class Groups {
     );
   }
   /**
-   * All on links first, as a replica has them; then those behind them, as its membership would
-   * know.
+   * All on links first, as a replica has them; then those reached through them, as its membership would know.
    */
   *reachedFrom(tab: Tab): Iterable<ReachedPeer> {
     const ways = new Map<Tab, Tab>();

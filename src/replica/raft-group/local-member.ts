@@ -1,7 +1,8 @@
 /**
  * This tab's Raft member: its driver (`consensus/raft/driver.ts`) and its stored state. It carries out the
  * driver's effects on the disk and the links. Raft is safe only if a member remembers its votes, so after a
- * lost or copied store, and in each new epoch, the member is replaced by one with a new id.
+ * lost or copied store, and in each new epoch (a restart of the group under a signed epoch record), the
+ * member is replaced by one with a new id.
  */
 import { toHex } from '../../base/bytes.ts';
 import { Driver, emptyLog, inheritedLog, type DriverEffect } from '../../consensus/raft/driver.ts';

@@ -10,7 +10,9 @@
  *     drawn ──▶ on the disk ──▶ booked by the group ──▶ in hand ── claim ──▶ given, on the disk ──▶ reported ──▶ settled: its sheet has it
  *                                                        └── few are left: cancelled
  *
- * Only the primary tab of a device has places in hand, so two tabs never assign the same one.
+ * Only the primary tab of a device (tab index 0) has places in hand, so two tabs never assign the same one.
+ *
+ * The state machine's commands and queries call a request id `wish`.
  */
 import { equalBytes } from '../../base/bytes.ts';
 import { decode, Writer } from '../../base/codec.ts';
@@ -115,7 +117,7 @@ export class PlacesInHand {
     this.#held.set(requestId, { resource, stage: 'given' });
     this.#write(isStored => done(isStored ? requestId : undefined));
   }
-  /** Given out, and not known to be in a sheet: a page may have been killed in between. */
+  /** Given out, and not known to be in a sheet: a tab may have been killed in between. */
   get unsettled(): readonly string[] {
     return [...this.#held].flatMap(([requestId, { stage }]) => (stage === 'given' ? [requestId] : []));
   }

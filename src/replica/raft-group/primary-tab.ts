@@ -1,6 +1,7 @@
 /**
  * The duties of a device's primary tab, the one with tab index 0: it measures how long the device is online,
- * and holds places in hand. Its rows outlive its Raft members, and the next primary tab continues with them.
+ * and books tickets ahead for offline sign-up (`places-in-hand.ts`). Its rows outlive its Raft members, and
+ * the next primary tab continues with them.
  */
 import type { Random } from '../../base/ports.ts';
 import type { Driver, DriverEffect } from '../../consensus/raft/driver.ts';

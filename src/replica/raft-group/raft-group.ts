@@ -1,7 +1,8 @@
 /**
  * A space's Raft group, as one replica takes part in it: requests, inputs and the leader's duties.
  * `local-member.ts` runs the Raft member, whose election timer `tick` advances, `epochs.ts` founds and
- * recovers groups, and `receiver.ts` routes messages.
+ * recovers groups, and `receiver.ts` routes messages. An **epoch** is one life of the group, begun by a
+ * signed epoch record.
  *
  * It is loaded lazily and attached by `Replica.join`. Earlier messages are dropped, and peers resend.
  */
@@ -134,7 +135,10 @@ export class RaftGroup {
     this.#local.setPaused(isPaused);
   }
 
-  /** The decision record shows an epoch that outranks ours, or no longer does (AGREE33). */
+  /**
+   * The decision record (`decision-record.ts`) shows an epoch that outranks ours, or no longer does
+   * (AGREE33).
+   */
   supersede(later: LaterEpoch | undefined): void {
     this.#local.supersededBy = later;
     this.#local.notifyIfChanged();
@@ -142,7 +146,7 @@ export class RaftGroup {
   get supersededBy(): LaterEpoch | undefined {
     return this.#local.supersededBy;
   }
-  /** VOTE11. It applies while this member leads. */
+  /** Has one person's device be the only voter (VOTE11). It applies while this member leads. */
   setSoleVoter(sole: SoleVoter | undefined): void {
     this.#leadership.soleVoter = sole;
   }

@@ -4,7 +4,8 @@
  * The old group cannot stay for good. Raft trusts its members, and a removed device can still send anything
  * to those that have not learnt of the rotation. Nor can the access list's signer always restart it: the
  * leader may only be away, with bookings that it alone knows. So the old group goes on among the devices that
- * stay, until one of them begins an epoch under the new access list from its own log:
+ * stay, until one of them begins an epoch (a new life of the group) under the new access list from its own
+ * log:
  *
  *     it still has a quorum    its leader, which has all that was confirmed
  *     too few voters stay      the list's signer, or a connected member with a longer log

@@ -1,7 +1,7 @@
 /**
- * Sends a Raft member's messages: its status and its epoch record to everybody, and its frames to other
- * members. Any of them may be lost, so all are resent. They use a direct link if there is one, and neighbours
- * otherwise (relay.ts).
+ * Sends a Raft member's messages: its status and its epoch record (the signed identity of the group) to
+ * everybody, and its frames to other members. Any of them may be lost, so all are resent. They use a direct
+ * link if there is one, and neighbours otherwise (relay.ts).
  */
 import { equalBytes } from '../../base/bytes.ts';
 import type { ReplicaId } from '../../base/ids.ts';

@@ -1,6 +1,6 @@
 /**
  * The state of the Raft group as people see it: who leads, who votes, whether it has a quorum, and if not,
- * why.
+ * why. An **epoch** is one life of the group; a recovery or a key rotation begins the next.
  */
 import type { DeviceId, ReplicaId } from '../../base/ids.ts';
 import { membersOf } from '../../consensus/raft/configuration.ts';
@@ -73,7 +73,10 @@ export interface RaftGroupView {
   readonly conflicts: readonly Conflict[];
 }
 
-/** An epoch that is known only from the decision record. `deciders` is empty if the record lacks them. */
+/**
+ * An epoch that is known only from the decision record, the copy of the group's decisions in a document.
+ * `deciders`, its voters, is empty if the record lacks them.
+ */
 export interface LaterEpoch {
   readonly epoch: number;
   readonly deciders: readonly DeviceId[];

@@ -1,7 +1,8 @@
 /**
- * In a restricted space the Raft group consists of the devices that may write. Readers have links too, and a
- * modified client can send anything on them. So the group sees its peers through one filter: a device that
- * may not write has no key here, is not reached, and is no route to another.
+ * In a restricted space (one with a signed list of writers) the Raft group consists of the devices that may
+ * write. Readers have links too, and a modified client can send anything on them. So the group sees its peers
+ * through one filter: a device that may not write has no key here, is not reached, and is no route to
+ * another.
  */
 import { fromHex, toHex } from '../../base/bytes.ts';
 import type { ReplicaId } from '../../base/ids.ts';

@@ -17,7 +17,9 @@ export interface SagaShape {
     readonly undo?: unknown;
     /** Once this step has succeeded, nothing is undone. By default it is the last. */
     readonly pivot?: boolean | undefined;
-    /** The index of the step behind the pivot that makes this one final. By default the end of the saga does. */
+    /**
+     * The index of the step after the pivot that makes this one final. By default the end of the saga does.
+     */
     readonly confirmedBy?: number;
   }[];
   /** How often a step or its undo is tried before the saga gives up on it. */

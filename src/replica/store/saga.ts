@@ -200,8 +200,8 @@ function putAnswer(
 }
 
 /**
- * Try-confirm-cancel as a saga: every try, each undone by its cancel, and behind the last of them
- * every confirm. A participant's three calls get the key of its try.
+ * Try-confirm-cancel as a saga: every try, each undone by its cancel, and after the last of them every
+ * confirm. A participant's three calls get the key of its try.
  */
 export function tccSteps(
   participants: readonly string[],

@@ -5,8 +5,12 @@
  *
  * A request is stored in the sheet so that it outlives its tab and any time offline: everybody sees it, and
  * any device that reaches the leader submits it. Its id ensures that it is decided once. The Raft group's
- * answer to a request that another device submitted travels back in the sheet, with the epoch for which it
- * holds (`answers.ts`).
+ * answer to a request that another device submitted travels back in the sheet, with the epoch (the life of
+ * the group) for which it is valid (`answers.ts`).
+ *
+ * A **slot** is one thing to book, with one or more **places**. A **hold** is a reservation that expires
+ * unless it is confirmed. It is unrelated to a **held ticket**, a place that a device has booked ahead for
+ * offline sign-up.
  */
 import { toHex } from '../../base/bytes.ts';
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
@@ -43,7 +47,10 @@ export interface SheetSlot extends SlotValues {
   readonly duplicates?: readonly OpId[] | undefined;
   /** The resources of its duplicates that show too, since they are booked. */
   readonly rivals?: readonly string[];
-  /** For a slot that the Raft group knows as one seat of a pool (`dated-slots.ts`). */
+  /**
+   * For a slot that the Raft group knows as one seat of a pool, a resource that many dated slots share
+   * (`dated-slots.ts`).
+   */
   readonly pool?: { readonly key: string; readonly resource: string; readonly place: number } | undefined;
 }
 
@@ -66,7 +73,7 @@ export interface BookingRequest {
   readonly waitsForTickets: boolean;
   /** It asks for a temporary hold, until `isWanted`. */
   readonly isHeld: boolean;
-  /** Its hold is to be confirmed. */
+  /** Its author has asked to turn the hold into a booking. */
   readonly isWanted: boolean;
   /** Withdrawn; a confirmed place is given up. */
   readonly isWithdrawn: boolean;
@@ -79,7 +86,10 @@ export interface BookingRequest {
   readonly isPutAway: boolean;
   /** The place that its author's device has seen confirmed (BOOK7). */
   readonly seenPlace?: number | undefined;
-  /** The ids of all requests of its joint booking, its own included; otherwise empty (`together.ts`). */
+  /**
+   * The ids of all requests of its joint booking (several places, all or none), its own included; otherwise
+   * empty (`together.ts`).
+   */
   readonly parts: readonly string[];
 }
 
@@ -284,7 +294,7 @@ export const turnOf = ({ turn, wallMs }: BookingRequest): number => turn ?? wall
 export const earlier = (a: BookingRequest, b: BookingRequest): number =>
   turnOf(a) - turnOf(b) || (a.name < b.name ? -1 : 1);
 
-/** The `turn` that puts a new request behind all undecided `requests`. Undefined if its time does that. */
+/** The `turn` that puts a new request after all undecided `requests`. Undefined if its time does that. */
 export function turnAfter(
   requests: Iterable<BookingRequest>,
   group: Pick<Decisions, 'decisionOf'>,

@@ -1,6 +1,6 @@
 /**
- * Duplicates of one slot that are each booked. The Raft group knows them as different resources, so it has
- * confirmed all.
+ * Finds duplicates (slots that were added concurrently for the same thing and time) that are each booked. The
+ * Raft group knows them as different resources, so it has confirmed all.
  */
 import { confirmedOf, type SheetSlot, type Decisions, type BookingRequest } from './booking-sheet.ts';
 

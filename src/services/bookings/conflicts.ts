@@ -1,6 +1,8 @@
 /**
- * Places that two epochs confirmed to two people. The evidence is in a member of the losing epoch or in
- * the decision record, and does not last. Whoever has it writes the conflict into the sheet.
+ * Places that were confirmed to two people, by two epochs: lives of the Raft group, of which a takeover
+ * begins a new one. The evidence is in a member of the losing epoch or in the decision record (the document
+ * with a copy of the group's decisions), and does not last. Whoever has it writes the conflict into the
+ * sheet.
  */
 import type { DocumentId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';

@@ -34,7 +34,9 @@ const retryMs = 2000;
 const inFlightMax = 8;
 
 interface Claim {
-  /** The holder's resource and, if it is pooled, its seat; otherwise 0. */
+  /**
+   * The holder's resource and, if it shares that with other slots (`dated-slots.ts`), its seat; otherwise 0.
+   */
   readonly resource: string;
   readonly seat: number;
   /** The operation that put the holder at this date. A sheet that lacks it cannot tell if the claim is outdated. */

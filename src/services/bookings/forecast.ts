@@ -16,7 +16,10 @@ export const rivalsAhead = (line: readonly BookingRequest[], request: BookingReq
         resource === request.resource && (place === request.place || place === 0 || request.place === 0),
     ).length;
 
-/** `waiters` get free places first. Holds and joint bookings have no forecast. */
+/**
+ * `waiters`, the people on the waiting list, get free places first. Holds (timed reservations) and joint
+ * bookings of several places have no forecast.
+ */
 export function forecastOf(
   line: readonly BookingRequest[],
   request: BookingRequest,

@@ -1,6 +1,6 @@
 /**
  * Offline sign-up: whether devices hold some of a sheet's tickets, and how an organiser releases them
- * (BOOK4).
+ * (BOOK4). A held ticket is a place that a device has booked ahead, so that it can assign it while offline.
  */
 import type { Document } from '../../crdt/document/document.ts';
 

@@ -1,6 +1,7 @@
 /**
- * The decisions that a device may show. They come from the decider's record where that is ahead, from the
- * device's own member, from answers in a sheet, and last from the Raft group before a key rotation.
+ * The decisions that a device may show. They come from the decision record (the leader's copy of them in a
+ * document) where that is ahead, from the device's own Raft member, from answers in a sheet, and last from
+ * the Raft group before a key rotation.
  */
 import type { WishState } from '../../replica/raft-group/client.ts';
 import type { DecisionRecord } from '../../replica/raft-group/decision-record.ts';

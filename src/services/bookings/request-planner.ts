@@ -10,7 +10,7 @@ export interface OpenRequest {
   readonly request: BookingRequest;
   /** Undefined while it is undecided. Otherwise it is to be confirmed or cancelled. */
   readonly state: WishState | undefined;
-  /** An earlier epoch confirmed it, and this one does not know it yet. */
+  /** An earlier epoch (life of the Raft group) confirmed it, and this one does not know it yet. */
   readonly isInherited: boolean;
   /** Only a `ready` one is submitted. One that is `backing-off` gives up its turn meanwhile. */
   readonly progress: 'ready' | 'in-flight' | 'left-to-author' | 'backing-off';
@@ -21,7 +21,7 @@ export interface Supply {
   readonly free: number;
   /** The Raft group has the same number of places as the sheet. */
   readonly isOffered: boolean;
-  /** Tickets that devices hold for offline sign-up. */
+  /** Places that devices have booked ahead as tickets for offline sign-up. */
   readonly held: number;
   /** An online device is about to return some of them. */
   readonly isReturning: boolean;

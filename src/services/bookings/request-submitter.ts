@@ -1,7 +1,7 @@
 /**
  * Submits the booking requests of all sheets to the Raft group, including other devices' requests: an author
- * may be offline when the decider is reached. The group decides each id once, so any number of devices can
- * submit the same request. Each sheet has a `SheetSubmitter`, and SPEC.md has the rules.
+ * may be offline when the group's leader is reached. The group decides each id once, so any number of devices
+ * can submit the same request. Each sheet has a `SheetSubmitter`, and SPEC.md has the rules.
  */
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
 import type { RaftGroupClient, WishState } from '../../replica/raft-group/client.ts';
@@ -57,7 +57,7 @@ export class RequestSubmitter {
     const client = this.#client();
     const view = this.#asker.group.view();
     const epoch = [view?.epoch, view?.founderKey, view?.restrictedEpochId, view?.state].join();
-    // After a takeover, requests that were decided may be open again.
+    // After a takeover, which restarts the Raft group, requests that were decided may be open again.
     if (epoch !== this.#epoch) for (const { index } of this.#submitters.values()) index.reset();
     this.#epoch = epoch;
     const sheets = this.#sheets.list();

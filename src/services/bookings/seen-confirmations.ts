@@ -1,7 +1,7 @@
 /**
- * Keeps the evidence that a request's author was shown *Confirmed* (BOOK7). The decider's record is not
- * enough: a key rotation that removes the decider cuts off its last entries, and a member's own state is not
- * applied again without a leader. So the author's device notes the place in the request.
+ * Keeps the evidence that a request's author was shown *Confirmed* (BOOK7). The leader's record of its
+ * decisions is not enough: a key rotation that removes the leader cuts off its last entries, and a member's
+ * own state is not applied again without a leader. So the author's device notes the place in the request.
  */
 import type { DeviceId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';

@@ -1,6 +1,7 @@
 /**
  * Submits the open requests of one sheet. It owns the timers and the calls to the Raft group;
- * request-planner.ts chooses.
+ * request-planner.ts chooses. A **hold** is a timed reservation. A **ticket** is a place that a device has
+ * booked ahead for offline sign-up.
  */
 import { isGuestId, type DocumentId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
@@ -119,7 +120,7 @@ export class SheetSubmitter {
     const request = this.claims.route(stored) ?? stored;
     if (!this.#canBeBooked(client, request)) return true;
     if (request.place !== 0 || !request.waitsForTickets) return false;
-    // BOOK4.
+    // It waits while the only places left are tickets that devices hold (BOOK4).
     const { free, held, isReturning } = this.#supplyOf(client, request.resource);
     return free === 0 && held > 0 && !isReturning;
   }
@@ -183,7 +184,10 @@ export class SheetSubmitter {
     return { free, isOffered, held: held.length, isReturning: returning.length > 0, devices };
   }
 
-  /** Returns the parts that must not be submitted now, and the edits of the sheet (together.ts). */
+  /**
+   * A joint booking is several requests, its parts, that succeed or fail together. Returns the parts that
+   * must not be submitted now, and the edits of the sheet (together.ts).
+   */
   #advanceJointBookings(client: RaftGroupClient): { postponed: Set<string>; edits: Edit[] } {
     const postponed = new Set<string>();
     const edits: Edit[] = [];
@@ -238,7 +242,10 @@ export class SheetSubmitter {
       this.#wake(0);
     });
   }
-  /** An absent author gets the answer through the sheet, since older versions do not read the decider's record. */
+  /**
+   * An absent author gets the answer through the sheet, since older versions do not read the leader's
+   * decision record.
+   */
   #finish(client: RaftGroupClient, { name, deviceId }: BookingRequest): void {
     this.#attempts.delete(name);
     if (isOnline(this.#asker, deviceId)) return;

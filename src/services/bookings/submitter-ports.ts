@@ -1,4 +1,7 @@
-/** What `RequestSubmitter` needs from the runtime, the Lab or a test. */
+/**
+ * What `RequestSubmitter` needs from the runtime, the Lab or a test. The **decider's record** is the document
+ * into which the Raft leader copies its decisions. An **epoch** is one life of the Raft group.
+ */
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { WishState } from '../../replica/raft-group/client.ts';

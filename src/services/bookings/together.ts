@@ -1,6 +1,7 @@
 /**
- * Booking several places together, all or none: try-confirm-cancel (Pardon and Pautasso 2014) on holds. The
- * sheet is the coordinator's log, so any tab can go on after a crash.
+ * Booking several places together, all or none: try-confirm-cancel (Pardon and Pautasso 2014) on holds, which
+ * are reservations that expire. Each place has a request of its own, a **part**. The sheet is the
+ * coordinator's log, so any tab can go on after a crash.
  *
  * 1. *Try.* The author's device holds the parts one after the other, in an order that is the same for
  *    everybody. Two rivals then collide at their first common place, and one of them gets all.
@@ -36,7 +37,7 @@ export type JointStep =
   | { readonly type: 'want' | 'withdraw'; readonly parts: readonly BookingRequest[] }
   | { readonly type: 'confirming' | 'ended' };
 
-/** `isBookable`: the place still exists, and the Raft group has room for it. */
+/** `canBeBooked`: the place still exists, and the Raft group has room for it. */
 export function nextStep(
   parts: readonly BookingRequest[],
   stateOf: StateOf,

@@ -68,7 +68,7 @@ export function joinWaitingList(
 ): string {
   const name =
     typeof random === 'string' ? singleEntryOf(random) : `${deviceId}.${toHex(random.subarray(0, 7))}00`;
-  // Behind everyone who is known to wait, even if this clock is slow.
+  // After everyone who is known to wait, even if this clock is slow.
   const last = entries(document)
     .keys()
     .reduce((most, other) => Math.max(most, wallMsOf(entries(document).map(other).get('at')) ?? 0), 0);
@@ -116,7 +116,10 @@ export function isWaiting(document: Document, waiter: Waiter, group: Decisions):
 export const isPromoted = (document: Document, requestId: string): boolean =>
   entries(document).has(attemptName(requestId, 0)) || entries(document).has(singleEntryOf(requestId));
 
-/** The transactions that move the lists of a sheet up. None once they have been applied. */
+/**
+ * The transactions that promote the first entries of a sheet's lists to requests. None once they have been
+ * applied.
+ */
 export function moveUp(
   document: Document,
   documentId: DocumentId,

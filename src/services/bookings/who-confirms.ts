@@ -1,4 +1,7 @@
-/** The setting for who confirms a space's bookings (VOTE11, VOTE12). It is in the catalogue, so it can be changed offline. */
+/**
+ * The setting for who confirms a space's bookings, that is, which devices vote in its Raft group (VOTE11,
+ * VOTE12). It is in the catalogue, the space's root document, so it can be changed offline.
+ */
 import { isId, type DeviceId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
 

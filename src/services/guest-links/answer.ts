@@ -1,4 +1,7 @@
-/** A guest's whole answer. Its author is a stranger, so every field is checked (GUEST4). */
+/**
+ * A guest's whole answer to a poll or a booking sheet. It refers to the **view**, the published copy that the
+ * guest saw (view.ts). Its author is a stranger, so every field is checked (GUEST4).
+ */
 import { plainLine } from '../../base/plain-line.ts';
 import { guestLimits } from './limits.ts';
 

@@ -1,7 +1,7 @@
 /**
- * Encrypts and signs a guest's answer for the inbox (GUEST2, GUEST4). Its key is agreed between the inbox and
- * the guest, so the guest's other devices can read it too. The signature is inside, because a fetch returns
- * none.
+ * Encrypts and signs a guest's answer for the inbox, the server's mailbox from which members fetch answers
+ * (GUEST2, GUEST4). Its key is agreed between the inbox and the guest, so the guest's other devices can read
+ * it too. The signature is inside, because a fetch returns none.
  */
 import { concatBytes, toHex, utf8 } from '../../base/bytes.ts';
 import { guestIdPrefix, type DeviceId } from '../../base/ids.ts';

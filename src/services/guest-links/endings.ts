@@ -1,7 +1,8 @@
 /**
- * Takes the views of ended links off the host (GUEST11). It needs no key and no document but the catalogue,
- * so it is part of every mailbox exchange: also of a program's, and of a space that is open only for a key
- * rotation or an erasure.
+ * Takes what ended guest links have published (their views) off the server, by replacing each with its
+ * **ending**: an empty view that was signed in advance (GUEST11). It needs no key and no document but the
+ * catalogue, so it is part of every mailbox exchange: also of a program's, and of a space that is open only
+ * for a key rotation or an erasure.
  */
 import type { Document } from '../../crdt/document/document.ts';
 import { decodeRequest } from '../mailbox/messages.ts';

@@ -1,4 +1,7 @@
-/** What a guest link holds, and the keys that follow from it. Bytes: docs/protocols/guest-links.md. */
+/**
+ * What a guest link holds, and the keys that follow from it. They protect the **view**, the copy of a
+ * document that members publish for guests. Bytes: docs/protocols/guest-links.md.
+ */
 import { concatBytes, fromBase64Url, toBase64Url, toHex, utf8 } from '../../base/bytes.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import type { Curves } from '../../sync/access/curves.ts';

@@ -1,6 +1,6 @@
 /**
- * The limits of guest links (GUEST13). A view must fit one access part of a mailbox, with a receipt for each
- * guest.
+ * The limits of guest links (GUEST13). A view (all that a link publishes) must fit one reserved upload of a
+ * mailbox, with a receipt for each guest: their stored answer and its outcome.
  */
 export const guestLimits = {
   /** Every open device asks about each of them several times a minute. */

@@ -1,4 +1,7 @@
-/** The guest links of a space, as its catalogue lists them. Paths: docs/protocols/guest-links.md. */
+/**
+ * The guest links of a space, as its catalogue lists them. A guest link opens one poll, sheet or page to
+ * people who are not members. Paths: docs/protocols/guest-links.md.
+ */
 import { isId, type DocumentId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { DocumentMap } from '../../crdt/document/handles/map.ts';
@@ -91,7 +94,10 @@ const endingRotations = (gate: Gate | undefined): string[] =>
   gate?.access.accessLists.flatMap(({ keptLink, batch }) => (keptLink ? [] : batch.id)) ?? [];
 export const rotationMarkOf = (gate: Gate | undefined): string => endingRotations(gate).join();
 
-/** GUEST11. It is derived from the access lists, so a key rotation by an older version ends links too. */
+/**
+ * Whether the link has not ended (GUEST11). That is derived from the access lists, so a key rotation by an
+ * older version ends links too.
+ */
 export const isLive = (link: GuestLink, catalogue: Document, gate: Gate | undefined): boolean =>
   link.secret !== undefined &&
   link.endedMs === undefined &&

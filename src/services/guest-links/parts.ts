@@ -1,6 +1,7 @@
 /**
- * Reads and writes views and answers as access parts of a mailbox: each owner has one such part, can always
- * replace it, and nobody can block that.
+ * Reads and writes guests' views and answers on the server. Each is stored as an **access part** of a
+ * mailbox, an upload with reserved room: each owner has one such part, can always replace it, and nobody can
+ * block that.
  */
 import { toHex } from '../../base/bytes.ts';
 import { partIdOf, signedPut, type Part, type Put, type Request } from '../mailbox/messages.ts';

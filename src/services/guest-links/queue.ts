@@ -1,7 +1,7 @@
 /**
- * The queue of a sheet's requests (GUEST15). A changed answer moves to the end of the inbox, and only members
- * can read it. So each request also leaves a nameless entry in a third mailbox, where it stays in the host's
- * order for all guests to see.
+ * The queue of a sheet's requests (GUEST15). A changed answer moves to the end of the inbox (the server's
+ * mailbox for guests' answers), and only members can read it. So each request also leaves a nameless entry in
+ * a third mailbox, where it stays in the host's order for all guests to see.
  */
 import { toHex, utf8 } from '../../base/bytes.ts';
 import { isRequest, requestKeyOf, type GuestRequest } from './answer.ts';

@@ -135,7 +135,7 @@ export function storeAnswer(
     ]);
 }
 
-/** GUEST10. */
+/** Stores a removal that outranks the guest's current revision, so that is never ingested again (GUEST10). */
 export function markRemoved(document: Document, id: DeviceId): void {
   guestsOf(document)
     .map(id)

@@ -1,4 +1,8 @@
-/** The **view**: everything that a guest link shows (GUEST1), and its encrypted form (GUEST3). */
+/**
+ * The **view**: everything that a guest link shows (GUEST1), and its encrypted form (GUEST3). Members publish
+ * it on the server. Guests send their answers to an **inbox** there, and find the outcome in a later view, as
+ * a **receipt**.
+ */
 import { deflateSync, inflateSync } from 'fflate';
 import { concatBytes, utf8 } from '../../base/bytes.ts';
 import { mailboxAccessBytesMax } from '../../base/limits.ts';
@@ -32,7 +36,9 @@ export interface Slot extends Item {
   readonly replies?: readonly string[] | undefined;
   /** How many are on its waiting list. */
   readonly waiting?: number | undefined;
-  /** It is outside the window, and listed only because a guest has asked for it (GUEST22). */
+  /**
+   * It is outside the window of offered slots, and listed only because a guest has asked for it (GUEST22).
+   */
   readonly isOutside?: true | undefined;
 }
 
@@ -45,8 +51,8 @@ export interface Reach {
 }
 
 /**
- * `refused`: it was never put to the Raft group (GUEST6). `cancelled`: by a member. `conflict`: two deciders
- * have given its place to two people.
+ * `refused`: it was never put to the Raft group (GUEST6). `cancelled`: by a member. `conflict`: two Raft
+ * leaders, before and after a takeover, have given its place to two people.
  */
 export type RequestState = 'received' | 'confirmed' | 'taken' | 'refused' | 'cancelled' | 'conflict';
 
@@ -153,7 +159,7 @@ export interface View {
   readonly receipts: Readonly<Record<string, Receipt>>;
   /** `marksOf` the inbox, as far as the publisher had read it. */
   readonly read: readonly string[];
-  /** Of the devices that decide a sheet's requests (src/services/push). */
+  /** Prepared push notifications for the devices that decide a sheet's requests (src/services/push). */
   readonly bells?: readonly string[];
 }
 

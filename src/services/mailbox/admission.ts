@@ -1,4 +1,8 @@
-/** What a host does with a request, as a function of a mailbox's list of parts (MAIL2 to MAIL5 in SPEC.md). */
+/**
+ * What a host does with a request, as a function of a mailbox's list of parts (MAIL2 to MAIL5 in SPEC.md). A
+ * **part** is one encrypted upload. An **access part** carries access lists, and each uploader has room
+ * reserved for one.
+ */
 import { mailboxAccessBytesMax, mailboxPageBytesMax, mailboxPartsMax } from '../../base/limits.ts';
 import type { Fetch, Part, Put, Refusal } from './messages.ts';
 

@@ -1,4 +1,7 @@
-/** The text messages with which a device watches a mailbox, on a signaling socket of its own (MAIL25). */
+/**
+ * The text messages with which a device watches a mailbox, on a signaling socket of its own (MAIL25). The
+ * host announces each new part (upload), so that devices need not poll.
+ */
 import { fromBase64Url, toBase64Url } from '../../base/bytes.ts';
 
 export interface Announcement {

@@ -1,6 +1,8 @@
 /**
- * Stores a long history in a mailbox twice: in packs, which is what joiners fetch, and as single batches, for
- * versions without packs and for the inner signatures (MAIL16). Nobody waits for any of this.
+ * Stores a long history in a mailbox twice: in packs (compressed runs of batches), which is what joiners
+ * fetch, and as single batches, for versions without packs and for the signatures that packs omit (MAIL16).
+ * It also uploads a **listing**, which says what each part (upload) holds, and a **checkpoint**, a signed
+ * state from which joiners can start. Nobody waits for any of this.
  */
 import { concatBytes } from '../../base/bytes.ts';
 import type { BatchId } from '../../base/ids.ts';

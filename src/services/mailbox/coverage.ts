@@ -1,7 +1,7 @@
 /**
- * Describes which batches a set of parts holds. A vector clock cannot express that: a lost part leaves a gap,
- * and the branches of a forked log share their sequence numbers. So a part is described by runs, each a range
- * of one hash chain that is named by its last batch.
+ * Describes which batches a set of mailbox parts (uploads) holds. A vector clock cannot express that: a lost
+ * part leaves a gap, and the branches of a forked log share their sequence numbers. So a part is described by
+ * runs, each a range of one hash chain that is named by its last batch.
  */
 import type { BatchId, ReplicaId } from '../../base/ids.ts';
 import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';

@@ -1,7 +1,7 @@
 /**
- * A joiner's first fetches: a writer's checkpoint, and then the unverified history behind it (MAIL18). Until
- * that is verified the log knows old batches only by their sequence numbers, so the inventory records nothing
- * of what these parts hold.
+ * A joiner's first fetches: a writer's checkpoint (a signed state to start from), and then the history that
+ * it covers (MAIL18). Until that is verified the log knows old batches only by their sequence numbers, so the
+ * inventory records nothing of what these parts (uploads) hold.
  */
 import { claimsOf, type Inventory } from './inventory.ts';
 import type { MailboxKeys } from './keys.ts';

@@ -1,11 +1,14 @@
 /**
- * One replica's exchange with one mailbox: it fetches the parts that it has not read, and uploads the
- * batches that no part holds (MAIL6 to MAIL9 in SPEC.md).
+ * One replica's exchange with one mailbox: it fetches the parts that it has not read, and uploads the batches
+ * that no part holds (MAIL6 to MAIL9 in SPEC.md).
  *
- * The obvious way is to remember a clock of what was uploaded. But the host may lose any part, and
- * anybody with the link may upload a part that claims anything. So the device works out what the
- * mailbox holds from the host's latest list and from batches that it has verified itself, or
- * that a writer lists and the log has (inventory.ts).
+ * The obvious way is to remember a clock of what was uploaded. But the host may lose any part, and anybody
+ * with the link may upload a part that claims anything. So the device works out what the mailbox holds from
+ * the host's latest list and from batches that it has verified itself, or that a writer lists and the log has
+ * (inventory.ts).
+ *
+ * A **part** is one encrypted upload, of single batches or of packs (compressed runs of them). An **access
+ * part** has reserved room, and carries access lists. A **listing** is a part that describes other parts.
  */
 import { equalBytes, toHex } from '../../base/bytes.ts';
 import type { BatchId } from '../../base/ids.ts';
@@ -108,7 +111,7 @@ export class Exchange {
 
   /**
    * All access parts are delivered together: an access list from the founder's stolen device would alone be
-   * followed at once, although the owner's offer is in the next part (LOCK38).
+   * adopted at once, although the owner's list that removes that device is in the next part (LOCK38).
    */
   *#receiveAccessRecords(): Steps<void> {
     if (this.#accessRecords.length > 0)

@@ -1,6 +1,6 @@
 /**
- * The mailbox for a space's attached files (MAIL15): one part for each encrypted piece. The host cannot tell
- * which file a part belongs to. The log records that (`src/space/mailbox/mailbox-files.ts`).
+ * The mailbox for a space's attached files (MAIL15): one part (upload) for each encrypted piece. The host
+ * cannot tell which file a part belongs to. The log records that (`src/space/mailbox/mailbox-files.ts`).
  */
 import { utf8 } from '../../base/bytes.ts';
 import { fileMailboxKeysOf, type MailboxKeys } from './keys.ts';

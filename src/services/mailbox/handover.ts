@@ -1,7 +1,8 @@
 /**
- * Uploads the current access lists to the mailboxes of earlier keys, and withdraws this device's other parts
- * there (MAIL10). Doing that once is not enough: the host may lose a mailbox at any time, and a device that
- * lacks the access list would then fill it again, for a removed member to read.
+ * Uploads the current access lists to the mailboxes of earlier keys, and withdraws this device's other
+ * uploads there (MAIL10). Each key of a space has its own mailbox, so that is where an absent member looks
+ * after a key rotation. Doing that once is not enough: the host may lose a mailbox at any time, and a device
+ * that lacks the access list would then fill it again, for a removed member to read.
  *
  * Doing it at each opening costs a request and an upload for every key rotation ever made. So the device
  * records where it has finished, renews each of those in time, and otherwise checks a sample: a host loses

@@ -1,6 +1,7 @@
 /**
  * A client of one host, which uses the latest protocol version that the host has announced. It remembers each
- * mailbox's list, so that a fetch costs what has changed (MAIL24). Callers always get the whole list.
+ * mailbox's list of parts (uploads), so that a fetch costs what has changed (MAIL24). Callers always get the
+ * whole list.
  */
 import { toHex } from '../../base/bytes.ts';
 import type { Crypto } from '../../base/ports.ts';

@@ -1,4 +1,8 @@
-/** What a device knows about the parts of one mailbox: the host's latest list, and what each part holds. */
+/**
+ * What a device knows about the parts (uploads) of one mailbox: the host's latest list, and what each part
+ * holds. It learns that by reading the part, from a writer's **listing** (a part that describes others), or
+ * from a **label** (the same for one new part, sent with its announcement).
+ */
 import { fromHex } from '../../base/bytes.ts';
 import type { BatchLog } from '../../sync/batch-log.ts';
 import type { Batch } from '../../sync/batch.ts';
@@ -12,7 +16,7 @@ const singleBytesMin = 128;
 /** Labels wait for the next fetch, and a class uploads fewer parts than this in between. */
 const labelsMax = 256;
 
-/** A part of which some batches are not in the log. */
+/** A part of which some batches are not in our log yet. */
 export interface Unsettled {
   readonly batches: readonly Batch[];
   /** `runs`: what the pack has proved to hold of the log. */

@@ -1,6 +1,7 @@
 /**
- * A mailbox's keys, which derive from the space's current storage key, and the voucher that tells
- * members which device an upload key belongs to.
+ * A mailbox's keys, which derive from the space's current storage key, and the voucher that tells members
+ * which device an upload key belongs to. A device signs its uploads (**parts**) with an **upload key** that
+ * it uses for this mailbox alone.
  */
 import { concatBytes, fromHex, toHex, utf8, equalBytes } from '../../base/bytes.ts';
 import type { Crypto } from '../../base/ports.ts';

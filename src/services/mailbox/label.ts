@@ -1,7 +1,7 @@
 /**
- * A label describes what a new part holds, so that members who got those batches over a link need not fetch
- * it (MAIL26). It is a listing of that one part, signed by the device and encrypted. The host passes it on,
- * and does not store it.
+ * A label describes what a new part (mailbox upload) holds, so that members who got those batches over a link
+ * need not fetch it (MAIL26). It is a listing (listing.ts) of that one part, signed by the device and
+ * encrypted. The host passes it on, and does not store it.
  */
 import { concatBytes, fromHex, utf8 } from '../../base/bytes.ts';
 import { isWeakKey } from '../../base/weak-keys.ts';

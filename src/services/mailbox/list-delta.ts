@@ -1,10 +1,10 @@
 /**
- * What has changed in a mailbox's list of parts since a device last saw it (MAIL24).
+ * What has changed in a mailbox's list of parts (uploads) since a device last saw it (MAIL24).
  *
- * A log of changes would be the obvious way, but the host's only index is its file names. It needs no more: parts are
- * appended, and a part goes only when its owner adds another. So the device names some parts of its list, as git's
- * `have` lines do, and gets all parts of each owner who has added one since. A digest of the whole list shows whether
- * anything else has happened, such as a lost part.
+ * A log of changes would be the obvious way, but the host's only index is its file names. It needs no more:
+ * parts are appended, and a part goes only when its owner adds another. So the device names some parts of its
+ * list, as git's `have` lines do, and gets all parts of each owner who has added one since. A digest of the
+ * whole list shows whether anything else has happened, such as a lost part.
  */
 import { toHex, utf8 } from '../../base/bytes.ts';
 import type { Crypto } from '../../base/ports.ts';

@@ -1,6 +1,7 @@
 /**
- * What a device asks of a mailbox, and what the host answers. Each is the body of one HTTP POST, so
- * the token never appears in an access log. Bytes: docs/protocols/mailbox.md.
+ * What a device asks of a mailbox, and what the host answers. Each is the body of one HTTP POST, so the token
+ * never appears in an access log. Bytes: docs/protocols/mailbox.md. A mailbox is a list of **parts**:
+ * encrypted uploads, each of which only its owner can replace.
  */
 import { assertNever } from '../../base/assert.ts';
 import { toHex } from '../../base/bytes.ts';

@@ -1,4 +1,7 @@
-/** Makes, uploads and decrypts single parts. A part is a voucher (keys.ts) and then an encrypted backup. */
+/**
+ * Makes, uploads and decrypts single parts. A part is one upload to a mailbox: a voucher, which names the
+ * uploading device to members (keys.ts), and then batches in the format of an encrypted backup.
+ */
 import { concatBytes, toHex } from '../../base/bytes.ts';
 import { isWeakKey } from '../../base/weak-keys.ts';
 import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
@@ -36,7 +39,10 @@ interface Terms extends Pick<Put, 'isLock' | 'replaces' | 'seenLocks'> {
   readonly summary?: Summary;
 }
 
-/** Returns the part once the host has it, padded to a multiple of `sizeUnit`. `clock`: only for an overflow note. */
+/**
+ * Returns the part once the host has it, padded to a multiple of `sizeUnit`. `clock`: only for an overflow
+ * note, which tells others that changes did not fit.
+ */
 export function* putPart(
   ports: MailboxPorts,
   keys: MailboxKeys,

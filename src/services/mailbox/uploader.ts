@@ -1,4 +1,7 @@
-/** Puts batches of the log into parts, and records those in the inventory. */
+/**
+ * Uploads batches of the log to a mailbox, split into parts, singly or as packs (compressed runs). It records
+ * in the inventory what each part holds.
+ */
 import { packBatchesMax } from '../../base/limits.ts';
 import { type Batch, isPack, isSigned } from '../../sync/batch.ts';
 import type { Item } from '../../sync/packs/items.ts';

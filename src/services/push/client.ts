@@ -1,4 +1,7 @@
-/** A page's two requests to `/ring`. `server`: any address beside it, such as that of the signaling socket. */
+/**
+ * A page's two requests to `/ring`, where the server sends a **bell**: a push notification that its recipient
+ * has prepared (bell.ts). `server`: any address beside it, such as that of the signaling socket.
+ */
 import { backoffMs } from '../../base/backoff.ts';
 
 /** As for the mailbox: nothing is gained by giving up sooner. */

@@ -1,6 +1,7 @@
 /**
  * Checks the rules of src/sync/access/SPEC.md that hold at every moment, judged by `history.ts`. Those that
- * hold in the end are in `run.ts`.
+ * hold in the end are in `run.ts`. An **offer** is an access list that users must accept. The **gate** is a
+ * replica's write filter. Eli is the member who is removed.
  */
 import { fromHex, toHex } from '../../base/bytes.ts';
 import type { BatchId, DocumentId } from '../../base/ids.ts';
@@ -92,8 +93,8 @@ export class AccessChecker implements SyncChecker<TabView> {
   readonly #owed = new Map<AccessNode, string>();
   readonly #aside = new Set<BatchId>();
   /**
-   * What no access list prevents: a person has accepted the offer of a link to another root that admits Eli,
-   * or a changed client has taken what it read back to him.
+   * What no access list prevents: a person has accepted a link to another chain of access lists that admits
+   * Eli, or a changed client has taken what it read back to him.
    */
   #isGivenAway = false;
   #hasCheatRead = false;

@@ -32,8 +32,8 @@ export function hasConverged(nodes: readonly AccessNode[]): boolean {
 }
 
 /**
- * A long log announces one of two roots (PACK8). It announces zeros while it lacks inner signatures, which
- * only a removed device may have (PACK5).
+ * A long log announces one of two root hashes (PACK8). It announces zeros while it lacks the signatures of
+ * packed batches, which only a removed device may have (PACK5).
  */
 function acceptsRoot(replica: Replica, { durableRoot }: Replica): boolean {
   return (

@@ -1,5 +1,6 @@
 /**
  * Carries out the user actions ("deeds") of a plan. One that cannot be done yet is retried twice a second.
+ * Ana is the founder, Bo a member who may take over, and Eli the one who is removed.
  */
 import { assertNever } from '../../base/assert.ts';
 import { fromHex, toBase64Url, toHex } from '../../base/bytes.ts';
@@ -269,7 +270,8 @@ export class Deeds {
   }
 
   /**
-   * First a link with the true root and a key of his own; then, once he has it, one to his own access list.
+   * First a link with the true chain's id and a key of his own; then, once he has it, one to his own access
+   * list.
    */
   #lure(tab: TabView, to: AccessDevice): boolean {
     const world = this.#world;

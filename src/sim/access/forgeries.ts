@@ -1,4 +1,6 @@
-/** The forgeries that a removed device, or a reader with a changed client, tries. None of it may count. */
+/**
+ * The forgeries that a removed device, or a reader with a changed client, tries. None of it may be accepted.
+ */
 import type { BatchId } from '../../base/ids.ts';
 import { Gate, type Arrival } from '../../replica/access/gate.ts';
 import { writersIn } from '../../replica/access/new-access-list.ts';

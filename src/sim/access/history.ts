@@ -1,7 +1,7 @@
 /**
- * Records every batch that its author's disk has ever had, and the plain model of what counts among them. It
- * knows who really wrote each, so it checks no signature of a device. Of the production code it uses the
- * decoders alone.
+ * Records every batch that its author's disk has ever had, and the plain model of what **counts** among them:
+ * a batch whose author may write, or on which such a batch depends. It knows who really wrote each, so it
+ * checks no signature of a device. Of the production code it uses the decoders alone.
  */
 import { fromHex } from '../../base/bytes.ts';
 import type { BatchId } from '../../base/ids.ts';

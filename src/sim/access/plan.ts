@@ -1,6 +1,7 @@
 /**
- * The plan of a seed of the scenario `locks`: a swarm plan, each device's role in it, and what people do
- * about access. As in the swarm, each seed leaves out about half of what could happen.
+ * The plan of a seed of the scenario `locks`: a swarm plan (a random workload with faults), each device's
+ * role in it, and what people do about access. As in the swarm, each seed leaves out about half of what could
+ * happen.
  */
 import { SeededRandom } from '../../base/random.ts';
 import { longLogBatches } from '../../replica/history/history.ts';

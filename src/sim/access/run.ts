@@ -1,7 +1,9 @@
 /**
  * Runs a plan of the scenario `locks`. Safety: as in the swarm. Liveness, twice: the devices that stay find
  * the last access lists and each other without help; then every other honest device gets a new link, and
- * brings along what it has written meanwhile. Hostile devices stay online throughout.
+ * brings along what it has written meanwhile. Hostile devices stay online throughout. A device **follows** an
+ * access list by switching to its key. A **first** list starts a chain; one that users must accept is an
+ * **offer**.
  */
 import { toHex } from '../../base/bytes.ts';
 import type { BatchId } from '../../base/ids.ts';

@@ -1,6 +1,7 @@
 /**
  * Coverage counters: what must happen in the seeds, or a rule would hold vacuously. Unless a line says
- * otherwise, only honest devices are counted.
+ * otherwise, only honest devices are counted. A device **follows**, or **moves** to, an access list by
+ * switching to its key. An **offer** is a list that users must accept. Eli is the member who is removed.
  */
 export function noSituations() {
   return {

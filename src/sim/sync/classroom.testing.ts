@@ -58,7 +58,7 @@ export class Classroom {
     return sorted[Math.floor(share * sorted.length)] ?? Number.NaN;
   }
 
-  /** Presses one key behind the letter `previous`, and returns its letter. */
+  /** Presses one key after the letter `previous`, and returns its letter. */
   type(by: number, previous?: string): string {
     const { scene } = this;
     assert(firstLetter + this.#keys.size < lettersEnd, 'there is a letter for each key');
@@ -90,7 +90,10 @@ export class Classroom {
     }
   }
 
-  /** Stops typing. Throws unless all come to read one text, with each key once. Returns how long that took. */
+  /**
+   * Stops typing. Throws unless all come to read one text, with each keystroke once. Returns how long that
+   * took.
+   */
   finish(): number {
     const { scene } = this;
     this.#isTyping = false;
@@ -116,7 +119,7 @@ export class Classroom {
       this.delaysMs.push(this.scene.world.nowMs - key.atMs);
   }
 
-  /** Each person writes on behind their `previous` letter. */
+  /** Each person writes on after their `previous` letter. */
   #typeLater(by: number, previous: string | undefined): void {
     const { scene } = this;
     const { world } = scene;

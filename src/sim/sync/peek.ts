@@ -28,7 +28,7 @@ export class Peek {
 export const replicaAt = 17;
 const incarnationAt = replicaAt + 16;
 
-/** Sequence number of the batch that begins at `at`; leaves `peek` behind it. */
+/** Sequence number of the batch that begins at `at`; leaves `peek` after it. */
 export function sequenceAt(peek: Peek, at: number): number {
   peek.at = at + incarnationAt;
   peek.varUint();

@@ -390,7 +390,7 @@ export class ReplicaProcess implements Process {
   }
 
   #sendClear(linkId: string, frame: Uint8Array): boolean {
-    // The frame of one message is the message behind one byte.
+    // The frame of one message is the message after one byte.
     this.#world.sending(this, frame.subarray(1), linkId);
     return this.session.sendClear(linkId, frame);
   }

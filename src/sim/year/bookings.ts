@@ -32,8 +32,8 @@ interface Booking {
 }
 
 /**
- * The signer of an access list that removes the deciders replaces them. If it is lost first, a person has to
- * take over (AGREE28).
+ * The signer of an access list that removes the Raft group's voters replaces them. If it is lost first, a
+ * person has to take over (AGREE28).
  */
 function waitsForLostSigner({ runtime: { locks, replica }, group }: Member, all: readonly Member[]): boolean {
   return (
@@ -48,7 +48,9 @@ export class Bookings {
   readonly #all: Booking[] = [];
   /** The places of which a booking was cancelled. */
   readonly #cancelled = new Set<number>();
-  /** Epochs that have confirmed something, each with the clock of its leader then. */
+  /**
+   * Epochs (lives of the Raft group) that have confirmed something, each with the clock of its leader then.
+   */
   readonly #epochs = new Map<SignedEpochRecord, ReadonlyVectorClock>();
   readonly #lostVoters = new Set<Member>();
   /** Then three devices may have come to vote. */
@@ -101,7 +103,7 @@ export class Bookings {
     this.#cancelled.add(booking.place);
     sheetOf(member).transact(document => markWithdrawn(document, booking.wish));
   }
-  /** Sooner than the app offers it, so the earlier decider is often still at work. */
+  /** Sooner than the app offers it, so the earlier leader is often still at work. */
   takeOver(member: Member): boolean {
     return Bookings.hasSheet(member) && member.takeover.recover() === undefined;
   }
@@ -217,7 +219,7 @@ export class Bookings {
 
   convergence(staying: readonly Member[]): void {
     const [first] = staying;
-    // Two epochs are reconciled by a decider. If that is lost, it takes a person.
+    // Two epochs are reconciled by a leader. If that is lost, it takes a person.
     const isLeaderless =
       this.#lostVoters.size > 0 && !staying.some(({ runtime }) => runtime.replica.group?.view().decides);
     if (isLeaderless && ++this.#leaderlessChecks === 5) staying.some(member => this.takeOver(member));

@@ -120,7 +120,8 @@ export class Checkers {
         () => `${name} has synced, but ${other.name} would not find the lock`,
       );
     }
-    // Anybody can make an offer, so it does not stop a joiner. The screen names what is left.
+    // Anybody can make an offer (an access list that members must accept), so it does not stop a joiner. The
+    // screen names what is left.
     if (this.#world.host.isDown || (this.isFounderReplaced && mailbox.status.hasLeftovers)) return;
     const got = await this.#wordsBy(endedLink);
     must(

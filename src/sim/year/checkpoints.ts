@@ -1,6 +1,6 @@
 /**
- * An act (a sub-scenario) of `year`: a joiner starts from a checkpoint, which may be false, and something
- * happens before it is verified.
+ * An act (a sub-scenario) of `year`: a joiner starts from a checkpoint (a peer's signed state, without its
+ * history), which may be false, and something happens before it is verified.
  */
 import type { BatchId, DocumentId } from '../../base/ids.ts';
 import { SeededRandom } from '../../base/random.ts';

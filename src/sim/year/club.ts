@@ -123,7 +123,7 @@ export class Club {
     this.story.push('then everybody meets');
     for (const member of members) await member.visit();
     const staying = () => members.filter(member => this.founder.mayWrite(member));
-    // Old rooms are visited in turn.
+    // The signaling rooms of earlier keys are visited in turn.
     await eventually(world, 60_000 + 15_000 * this.#endedLinks.length, async () => {
       await this.#checkers.persons(this.#paired, staying());
       this.#checkers.convergence(this.founder, staying());
@@ -357,7 +357,7 @@ export class Club {
     const { runtime } = member;
     const link = runtime.locks.shareLink();
     await this.#world.sleep(1000);
-    // A device that is moving to another key or generation can save only what memory has.
+    // A device that is switching keys or erasing its history can save only what memory has.
     const copy = await copyLog(runtime).catch(() => undefined);
     const backup = { link, batches: [...(copy?.backup.batches ?? runtime.replica.batchesBeyond(new Map()))] };
     this.#backups.set(member, backup);

@@ -9,7 +9,9 @@ import { VirtualDevice } from './device.ts';
 import type { Member } from './member.ts';
 import type { VirtualWorld } from './world.ts';
 
-/** The voucher of a part, and the simulator's authentication tag. */
+/**
+ * The header of a mailbox upload: the voucher that names its device, and the simulator's authentication tag.
+ */
 const partHeadBytes = 32 + 2 * signatureBytes;
 
 function decoded(items: readonly (Uint8Array | undefined)[]): string {

@@ -318,7 +318,7 @@ class Potluck {
       () => `${name} has ${String(owners)}`,
     );
     if (this.#hasReleasedTab) return;
-    // Those who have moved up count as before all who wait.
+    // Those who were promoted from the waiting list count as before all who wait.
     const positions = standing.flatMap(({ wish: requestId, waits, cook }) =>
       waits && cook !== undefined ? positionOf(requestId) : [],
     );

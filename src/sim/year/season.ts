@@ -279,7 +279,7 @@ class Season {
     const offered = items.flatMap(({ when, isOutside }) =>
       when && !isOutside && when.endMs > this.#nowMs ? when.startMs : [],
     );
-    // The tickets take one place in the window.
+    // The tickets take one place among the slots that guests are offered.
     const expected = coming.slice(0, guestLimits.slots - 1);
     const untilMs = expected.length < coming.length ? expected.at(-1) : undefined;
     must(

@@ -1,4 +1,7 @@
-/** What the scenarios share whose plan is a list of steps, of which any sublist is a plan too. */
+/**
+ * Runs and shrinks the scenarios whose plan is a list of steps. Any sublist of such a plan is a valid plan
+ * too.
+ */
 import type { Random } from '../../base/ports.ts';
 import type { Outcome } from '../checker.ts';
 import type { AsyncScenario, Shrunk } from '../scenario.ts';
@@ -24,7 +27,7 @@ export const pick = <Item>(random: Random, items: readonly Item[]): Item =>
 export const weighted = <Kind extends string>(weights: Record<Kind, number>): Kind[] =>
   (Object.keys(weights) as Kind[]).flatMap(kind => Array<Kind>(weights[kind]).fill(kind));
 
-/** Runs an act, which fills in `counts` and `story`. */
+/** Runs an act (a sub-scenario), which fills in `counts` and `story`. */
 export async function storyOf(
   world: VirtualWorld,
   facts: Pick<Story, 'seed' | 'devices'>,

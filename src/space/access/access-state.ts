@@ -1,6 +1,7 @@
 /**
- * Derives the `LockState` that screens and programs see, from the replica's gate and the access lists
- * received.
+ * Derives the `LockState` that screens and programs see, from the replica's gate (its write filter) and the
+ * access lists received. An **offer** is a list that the user must accept or decline, because it starts a new
+ * chain and the founder has not signed it.
  */
 import { fromHex } from '../../base/bytes.ts';
 import { deviceIdOf, type DeviceId, isId } from '../../base/ids.ts';

@@ -1,7 +1,7 @@
 /**
  * Finds the new roots (first access lists of a new chain) that an admin has signed (LOCK37). The log cannot
- * show this: a device that was offline does not know the admin's new phone. So the root's terms carry its
- * signer's grants.
+ * show this: a device that was offline does not know the admin's new phone. So the root's **terms**, a signed
+ * statement that travels with it, carry its signer's **grants**: the signatures that made it an admin.
  */
 import { fromHex } from '../../base/bytes.ts';
 import type { BatchId } from '../../base/ids.ts';
@@ -20,7 +20,7 @@ import type { Admins } from './admins.ts';
 import { deviceOf } from './access-state.ts';
 import type { KnownTerms } from './terms.ts';
 
-/** `own`: the chain of access lists that the device follows. `under`: the access lists in force on it. */
+/** `own`: the chain of access lists that the device has adopted. `under`: the access lists in force on it. */
 export function rootsByAdmins(
   admins: Admins,
   terms: KnownTerms,

@@ -1,6 +1,7 @@
 /**
  * Who may rotate the key: the devices that the access lists in force name as admins, and the holders of
- * grants (LOCK25).
+ * grants (LOCK25). A **grant** is an admin's signed statement that another key is an admin too; it lasts
+ * until the next rotation.
  */
 import { fromHex, toBase64Url, toHex } from '../../base/bytes.ts';
 import { decode, Writer } from '../../base/codec.ts';
@@ -91,7 +92,10 @@ export class Admins {
     this.#inputs = inputs;
     return (this.#all = new Map([...chains, ...listed].map(({ signer, grants }) => [signer, grants])));
   }
-  /** Every key that could sign an access list under this root, beside an earlier one if need be (LOCK26). */
+  /**
+   * Every key that could sign an access list in this chain of lists, beside an earlier one if need be
+   * (LOCK26).
+   */
   get ever(): PublicKey[] {
     return [
       ...this.all.keys(),

@@ -1,6 +1,7 @@
 /**
  * The public API of access control: who may read and write in a space. In its names, a "lock" is a signed
- * access list with a new key. The rules are in src/sync/access/SPEC.md.
+ * access list with a new key. The rules are in src/sync/access/SPEC.md. A device **follows** a list by
+ * switching to its key. An **offer** is a list that each member must accept first.
  */
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
 

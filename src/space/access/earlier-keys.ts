@@ -1,4 +1,7 @@
-/** Recovers the keys that a space had before its current one. */
+/**
+ * Recovers the keys that a space had before its current one. Each key rotation replaces the key, and with it
+ * the space's signaling room and mailbox.
+ */
 import { toHex } from '../../base/bytes.ts';
 import type { Keyring } from '../../base/keyring.ts';
 import { spaceKeysOf } from '../../base/space-keys.ts';

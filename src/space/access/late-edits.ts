@@ -1,6 +1,7 @@
 /**
- * The edits of a removed device that the access list which removed it did not know. They count if a member
- * has built on them (LOCK2), so they cannot be left out. They can be undone by new edits (LOCK24).
+ * The edits that a removed device made without the knowledge of the admin who removed it. They stay in the
+ * log if a member has built on them (LOCK2), so they cannot be left out. They can be undone by new edits
+ * (LOCK24).
  */
 import {
   decisionRecordIdOf,

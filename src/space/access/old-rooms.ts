@@ -1,6 +1,7 @@
 /**
  * Sends and receives access lists through signaling rooms: those of the device's earlier keys, that of a link
- * that it was given, and its own. `sync/access/notes.ts` defines the messages.
+ * that it was given, and its own. A room is derived from the space's key, so a member who missed a key
+ * rotation is still in an old one. `sync/access/notes.ts` defines the messages.
  */
 import { fromBase64Url, toBase64Url } from '../../base/bytes.ts';
 import type { BatchId } from '../../base/ids.ts';
@@ -33,7 +34,7 @@ export interface OldRoomsContext {
   readonly system: System;
   readonly enter: EnterOldRoom;
   readonly servers: Servers;
-  /** The chain of access lists that the device follows. */
+  /** The chain of access lists that the device has adopted. */
   readonly chain: () => AccessChain;
   readonly acceptances: () => readonly Evidence[];
   readonly hasReceived: (id: BatchId) => boolean;
@@ -105,7 +106,7 @@ export class OldRooms {
     this.#context.send(session, textOf(this.#ownNotes.greeting(session, this.#context.chain())));
   }
 
-  /** Passes on records that this device does not follow. */
+  /** Passes on records that this device has not adopted. */
   notifyOwnRoom(session: string, records: readonly Evidence[]): void {
     for (const note of new Notes().answers(session, { have: [], accessLists: [] }, [], records))
       this.#context.send(session, textOf(note));
@@ -128,7 +129,10 @@ export class OldRooms {
     );
   }
 
-  /** The access lists, for a pasted offer that was made under an earlier key. */
+  /**
+   * The access lists, for a pasted connection offer (joining without a server) that was made under an earlier
+   * key.
+   */
   async answerPasted(offer: string): Promise<string | undefined> {
     const [note] = new Notes().answers('', { have: [], accessLists: [] }, this.#context.chain());
     for (const room of this.#rooms.values()) {

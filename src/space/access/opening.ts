@@ -1,4 +1,7 @@
-/** Derives what is needed to open a space from a device's keyring. */
+/**
+ * Derives what is needed to open a space from a device's keyring: its stored keys and access lists for that
+ * space.
+ */
 import type { SpaceId } from '../../base/ids.ts';
 import type { Keyring } from '../../base/keyring.ts';
 import { spaceKeysOf, type RestrictedLink, type SpaceKeys } from '../../base/space-keys.ts';
@@ -25,7 +28,7 @@ export function keyringWith(
   secret: Uint8Array,
   { seed, generation = 0 }: RestrictedLink,
 ): Keyring {
-  // A newcomer has nothing to move.
+  // A newcomer has no erased history to leave.
   const isNew = first === undefined && generation > 0 && generation <= generationMax;
   return withLink(
     keyring ?? { ...emptyKeyring, ...(isNew && { generation }) },
@@ -51,7 +54,7 @@ export function keysOf({ spaceId, secret, keyring }: SpaceCredentials): SpaceKey
   return { ...spaceKeysOf(nobleCrypto, inForce ?? new Uint8Array()), spaceId };
 }
 
-/** Undefined while the device follows no access list. */
+/** The replica's write filter. Undefined while the device works under no access list. */
 export function gateOf(
   { spaceId, keyring }: SpaceCredentials,
   deviceKey: Uint8Array,

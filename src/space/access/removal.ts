@@ -1,4 +1,8 @@
-/** What a removal means for the codes and persons of the removed devices (LOCK35, LOCK36, LOCK40). */
+/**
+ * What removing devices means for their recovery codes, and for the signed statements that tie them to a
+ * person (LOCK35, LOCK36, LOCK40). What is to outlast the removal goes into the key rotation's **terms**, a
+ * statement by its signer (terms.ts).
+ */
 import { toHex } from '../../base/bytes.ts';
 import type { DeviceId } from '../../base/ids.ts';
 import type { PublicKey } from '../../sync/access/records.ts';

@@ -1,7 +1,7 @@
 /**
- * Handles a rival root: a new chain of access lists that was started without knowing of a removal here
- * (LOCK27). Concurrent access lists under one root intersect automatically. Two roots do not, so an admin
- * signs their intersection as a third.
+ * Handles a rival root. A **root** is the first access list of a chain, and stands for that chain; a rival is
+ * one that was started without knowing of a removal here (LOCK27). Concurrent access lists under one root
+ * intersect automatically. Two roots do not, so an admin signs their intersection as a third.
  */
 import { spaceKeysOf } from '../../base/space-keys.ts';
 import type { Replica } from '../../replica/replica.ts';

@@ -1,4 +1,8 @@
-/** What the signer of an access list writes into the catalogue just before it (docs/protocols/locks.md). */
+/**
+ * What the signer of an access list writes into the catalogue just before it (docs/protocols/locks.md). The
+ * **lineage** is the earlier records which prove that the signer may write. The **cuts** say how much of each
+ * removed device's logs it knew.
+ */
 import { catalogueIdOf, type DeviceId, type ReplicaId, type SpaceId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { ReplicaDriver } from '../../replica/replica-driver.ts';
@@ -8,14 +12,17 @@ import type { AccessChain } from '../../sync/access/access.ts';
 import { decodeRecord, type AccessRecord } from '../../sync/access/records.ts';
 
 /**
- * By batch id: the access lists of earlier roots, and the records by which devices joined under the last of
+ * By batch id: the access lists of earlier chains, and the records by which devices joined under the last of
  * them.
  */
 const lineageMap = 'lineage';
 /** By removed device: each of its logs, with the length that the signer knew. */
 export const cutsMap = 'removedAt';
 
-/** An absent member ignores an offer unless it can verify that its signer may write (LOCK23). */
+/**
+ * An absent member ignores an offer (a new chain that needs its consent) unless it can verify that its signer
+ * may write (LOCK23).
+ */
 export function writeLineage(driver: ReplicaDriver, spaceId: SpaceId, chain: AccessChain): void {
   const { entries = [], links } = driver.replica.gate?.access ?? {};
   for (const { batch } of new Set([

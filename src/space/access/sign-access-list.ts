@@ -1,4 +1,7 @@
-/** Rotates the key by writing a new access list into the log. The device then follows it like any other. */
+/**
+ * Rotates the key by writing a new access list into the log. The device then switches to that list's key, or
+ * **follows** it, as it would anybody else's.
+ */
 import { toHex } from '../../base/bytes.ts';
 import { adminNote, type DeviceId } from '../../base/ids.ts';
 import { accessListDevicesMax } from '../../base/limits.ts';
@@ -18,7 +21,7 @@ import { ignoreExpected } from '../runtime/failures.ts';
 /** A device follows its own access list once that is stored, unless another outranks it. */
 const followedWithinMs = 30_000;
 
-/** What an access list takes over from a rival root. */
+/** What an access list takes over from a concurrent chain of lists (rivals.ts). */
 export interface Merged {
   readonly stay: readonly PublicKey[];
   readonly storageKeys: readonly Uint8Array[];

@@ -2,6 +2,9 @@
  * Access control for an open space, in a tab and in Node. It receives access lists, stores the keyring,
  * decrypts the new key and has the space reopened. `sync/access/succession.ts` decides which list to follow,
  * and `replica/access/gate.ts` which batches count.
+ *
+ * To **follow** a list is to switch to its key. Lists form chains, each identified by its first list, the
+ * **root**. A new root that the founder has not signed is an **offer**, which the user accepts or declines.
  */
 import { toBase64Url, toHex } from '../../base/bytes.ts';
 import { isReplaced, type Keyring } from '../../base/keyring.ts';
@@ -376,7 +379,7 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
     this.#unlinkIfCutOff();
     this.pointerHosts.tick();
     this.codes.tick();
-    // A link that was given out before the move has no record that counts.
+    // A link that was given out before history was erased has no record that counts.
     if (this.#keyring.generation && this.#keyring.ownSeed && !this.state.hasEditLink && !this.#isMoving)
       this.link('edit');
   }

@@ -1,7 +1,7 @@
 /**
  * Detects a split: two copies of a space that each continue alone, from a backup or a recovery code. Neither
- * signer is a writer on the other side, so neither access list is an offer there, and both would look
- * complete (LOCK42).
+ * signer is a writer on the other side, so nobody there is asked to accept its access list, and both would
+ * look complete (LOCK42).
  */
 import type { SpaceId } from '../../base/ids.ts';
 import type { Replica } from '../../replica/replica.ts';
@@ -11,7 +11,7 @@ import { isFounders, type Holder } from '../../sync/access/succession.ts';
 import { lineageIn } from './rotation-context.ts';
 import { deviceOf } from './access-state.ts';
 
-/** This device has started a root that does not go back to the founder. */
+/** This device has started a chain of access lists that does not go back to the founder. */
 export const hasGoneOnAlone = (holder: Holder, chain: AccessChain): boolean =>
   chain[0]?.signer === holder.device && !isFounders(holder, chain);
 

@@ -26,7 +26,10 @@ export interface Terms {
   readonly lost: readonly string[];
   /** The devices that are the signer's person's, among `lost`. */
   readonly own: readonly string[];
-  /** The grants that make the signer an admin, as in the catalogue. A new root cannot carry them itself. */
+  /**
+   * The signed grants that make the signer an admin, as in the catalogue. The first list of a new chain
+   * cannot carry them itself.
+   */
   readonly grants: string;
   /** The kind of the signer's device. */
   readonly kind: DeviceKind;

@@ -1,6 +1,6 @@
 /**
  * Overwrites deleted content inside stored Yjs updates (format v1; `../yjs/update-log.ts`). Yjs could drop it
- * by merging them, but the app and the always-on copy move a space to a new generation too, and neither has
+ * by merging them, but the app and the always-on copy rewrite their logs for an erasure too, and neither has
  * Yjs. Every length stays, so the updates keep their structure and their positions in the lists.
  */
 import { concatBytes, utf8 } from '../../base/bytes.ts';

@@ -1,6 +1,7 @@
 /**
  * Computes a carrier from a disk's batches: the log that brings their operations, with deleted content
- * blanked, into a new generation (SPEC.md). It does no I/O.
+ * blanked, into a new **generation**, the logs that follow an erasure of history (SPEC.md). A **base** is the
+ * carrier of the device that signed the erasure. It does no I/O.
  */
 import { equalBytes } from '../../base/bytes.ts';
 import { catalogueIdOf, deviceIdOf, type DocumentId, type ReplicaId, type SpaceId } from '../../base/ids.ts';

@@ -1,9 +1,9 @@
 /**
  * Deletes automatic copies of erased text. The app copies text without anybody typing it: a comment quotes
  * its line, a note is stored a second time, a vote records its answer's title. The admin deletes the copies
- * that it knows (`tidy.ts`). An absent member has made others, which must be deleted before they are carried
- * into the new generation (ERASE20). They are deleted by edits, since two devices may carry the same
- * operation.
+ * that it knows (`tidy.ts`). An absent member has made others, which must be deleted before its operations
+ * are **carried** (rewritten) into the new **generation**, the logs that follow the erasure (ERASE20). They
+ * are deleted by edits, since two devices may carry the same operation.
  */
 import type { DocumentId, ReplicaId } from '../../base/ids.ts';
 import { type OpId, opKey } from '../../crdt/context.ts';

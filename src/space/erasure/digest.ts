@@ -1,7 +1,7 @@
 /**
- * Streams the old part of a long log into the form that a conversion needs: its operations, with consecutive
- * keystrokes joined. A million keystrokes are then some ten thousand operations, and the batches themselves
- * are never all in memory.
+ * Streams the old part of a long log into the form that erasing it (conversion.ts) needs: its operations,
+ * with consecutive keystrokes joined. A million keystrokes are then some ten thousand operations, and the
+ * batches themselves are never all in memory.
  */
 import type { DocumentId, ReplicaId } from '../../base/ids.ts';
 import { HybridLogicalClock, type HybridTime } from '../../clocks/hybrid-logical-clock.ts';
@@ -32,8 +32,9 @@ export interface Digest {
 }
 
 /**
- * The disk without the packs that the digest stands for. Undefined if every batch must be read instead: the log
- * is short or damaged, or a fork is known, which renames operations. `progress`: from 0 to 1.
+ * The disk without the packs (compressed runs of batches) that the digest stands for. Undefined if every
+ * batch must be read instead: the log is short or damaged, or a fork is known, which renames operations.
+ * `progress`: from 0 to 1.
  */
 export async function readDigest(
   { platform, driver, replica, keys }: SpaceRuntime,

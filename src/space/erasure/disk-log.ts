@@ -1,4 +1,7 @@
-/** Reads all batches of a disk, whether they count or not, and replaces some of its packs. */
+/**
+ * Reads all batches of a disk, whether the access list admits them or not, and replaces some of its packs
+ * (compressed runs of batches).
+ */
 import type { SpaceKeys } from '../../base/space-keys.ts';
 import { decodeStored } from '../../replica/disk/stored-batches.ts';
 import { PackDirectory } from '../../replica/history/pack-directory.ts';

@@ -1,6 +1,10 @@
 /**
- * Decides when a device erases history, and when it moves to a new generation (SPEC.md). Both follow from what
- * is stored, so they continue after a restart. The work is done in `move.ts`, which loads on demand.
+ * Decides when a device erases history, and when it moves to a new generation (SPEC.md). An erasure begins a
+ * new **generation** of logs. A device **moves** by rewriting its operations, without deleted content, into a
+ * log of that generation, and deleting its old logs. That log is a **base** if the device signed the erasure.
+ *
+ * Both decisions follow from what is stored, so they continue after a restart. The work is done in `move.ts`,
+ * which loads on demand.
  */
 import { equalBytes, toHex, utf8 } from '../../base/bytes.ts';
 import type { BatchId, ReplicaId } from '../../base/ids.ts';
@@ -143,7 +147,7 @@ export class Erasure {
     else this.#followRequest(bases, nowMs);
   }
 
-  /** ERASE5. */
+  /** Moves once the disk has a whole base, or if this device has to write one (ERASE5). */
   #moveIfPossible(gate: Gate, bases: readonly Batch[]): void {
     // A reader could not carry what it wrote as a writer.
     const wouldLose = gate.isReader && gate.ownAside().some(({ body }) => body.type === 'operations');
@@ -151,7 +155,7 @@ export class Erasure {
       this.#runtime.reopen('history-erased');
   }
 
-  /** ERASE7. */
+  /** Erases again, in turn, until every base has known of this device's request (ERASE7). */
   #followRequest(bases: readonly Batch[], nowMs: number): void {
     const { replica, platform } = this.#runtime;
     const request = this.#request ?? '';
@@ -187,7 +191,10 @@ export class Erasure {
     else this.#failed();
   }
 
-  /** For the runtime, between two replicas. After a failure the next one is behind too, and tries again. */
+  /**
+   * For the runtime, between two replicas. After a failure the next one still has the old log, and tries
+   * again.
+   */
   async move(): Promise<void> {
     const { driver, jobs, platform, replica } = this.#runtime;
     const generation = replica.gate?.generation ?? 0;

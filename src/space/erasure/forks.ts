@@ -1,7 +1,8 @@
 /**
- * Reconciles forks during an erasure. A fork renames the operations after it. If only one of the new
- * generation's base and a disk knows of the fork, the same text would be there under two names. So the disk's
- * batches are read as the base has read them.
+ * Reconciles forks during an erasure. A fork renames the operations after it. The **base** is the erasing
+ * admin's rewritten log, with which the new generation of logs begins. If only one of the base and a disk
+ * knows of the fork, the same text would be there under two names. So the disk's batches are read as the base
+ * has read them.
  */
 import type { BatchId, ReplicaId } from '../../base/ids.ts';
 import type { Batch } from '../../sync/batch.ts';

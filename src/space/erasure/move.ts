@@ -1,4 +1,8 @@
-/** Moves a disk to a new generation (ERASE5). Everything here is read from the disk, which tabs share. */
+/**
+ * Moves a disk to a new **generation**, the logs that follow an erasure (ERASE5): writes a **carrier**, a log
+ * with the old operations but no deleted content, and deletes the old logs. The erasing admin's carrier is
+ * the **base**. Everything here is read from the disk, which tabs share.
+ */
 import { assert } from '../../base/assert.ts';
 import { equalBytes, utf8, toHex } from '../../base/bytes.ts';
 import { catalogueIdOf, replicaIdOf, type BatchId } from '../../base/ids.ts';
@@ -50,7 +54,7 @@ type Progress = (share: number) => void;
 /** Reads the disk, and computes the carrier into `generation`. */
 async function convertDisk(runtime: SpaceRuntime, generation: number, progress: Progress) {
   const streamed = await readDigest(runtime, generation, progress);
-  // A digest leaves out refused edits, which a joiner of a false checkpoint must keep.
+  // A digest (digest.ts) leaves out refused edits, which a joiner of a false checkpoint must keep.
   if (streamed !== undefined && streamed.rest.stored.packs?.includes(unverifiedKey) !== true) {
     const disk = await judge(runtime, streamed.rest, streamed.digest);
     const converted = await convert(runtime, disk, generation);
@@ -63,7 +67,7 @@ async function convertDisk(runtime: SpaceRuntime, generation: number, progress: 
 }
 
 async function judge({ platform, replica, credentials }: SpaceRuntime, log: DiskLog, digest?: Digest) {
-  // A gate that is behind lets old batches of the disk pass.
+  // Until the device has moved, its gate lets old batches of the disk pass.
   const keyring = credentials.keyring && { ...credentials.keyring, generation: 0 };
   const gate = (await platform.load.access()).gateOf({ ...credentials, keyring }, platform.device.deviceKey);
   gate?.receive(replica.gate?.records.map(({ batch }) => batch.bytes) ?? []);

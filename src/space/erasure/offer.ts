@@ -1,6 +1,7 @@
 /**
- * Lists in Review this device's edits that a move to a new generation has hidden (ERASE6). Review normally
- * finds them by comparing concurrent batches, and those are about to be deleted.
+ * Lists in Review this device's edits that are hidden once they are merged with the new generation, the logs
+ * that follow an erasure (ERASE6). Review normally finds them by comparing concurrent batches, and those are
+ * about to be deleted.
  */
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
 import { opKey, type OpId } from '../../crdt/context.ts';

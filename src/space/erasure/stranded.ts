@@ -1,12 +1,13 @@
 /**
- * Repairs a disk on which version 1.0 has stranded edits (ERASE12).
+ * Repairs a disk on which version 1.0 has stranded edits (ERASE12). An erasure begins a new **generation** of
+ * logs, and a device **moves** by carrying its operations there and deleting the old logs.
  *
- * That version could store a checkpoint of the old generation just after the move. Batches written from it
- * depend on erased ones, so peers never deliver them. They cannot be carried, since their log belongs to
- * the current generation (ERASE11). So the device signs them again, without those dependencies. This is no
- * fork, because only a device that still knew the erased logs can have delivered the originals: one with the
- * same fault, or one that had not moved yet. An id does not cover its signature, so such a device computes the
- * same new ids for its own dependencies.
+ * That version could store a checkpoint (a saved state) of the old generation just after the move. Batches
+ * written from it depend on erased ones, so peers never deliver them. They cannot be carried, since their log
+ * belongs to the current generation (ERASE11). So the device signs them again, without those dependencies.
+ * This is no fork, because only a device that still knew the erased logs can have delivered the originals:
+ * one with the same fault, or one that had not moved yet. An id does not cover its signature, so such a
+ * device computes the same new ids for its own dependencies.
  */
 import { assert } from '../../base/assert.ts';
 import { equalBytes } from '../../base/bytes.ts';
@@ -105,7 +106,7 @@ function writtenHere(
   stranded: ReadonlyMap<BatchId, Batch>,
   deviceKey: Uint8Array,
 ): Set<Batch> {
-  // A carrier has no head.
+  // A carrier, the log that a move writes, has no stored head.
   const carriers = new Set<ReplicaId>();
   for (const { replicaId, body } of stranded.values())
     if (body.type === 'certificate' && equalBytes(body.deviceKey, deviceKey)) carriers.add(replicaId);

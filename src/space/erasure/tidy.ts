@@ -74,7 +74,8 @@ export function tidy(editor: Editor, spaceId: SpaceId): void {
   }
   emptyMap(editor, catalogueId, documents.document(catalogueId).map('review'));
   tidyFiles(editor, fileListIdOf(spaceId));
-  // A recovery code's pointer has the name that the space had then. It is written anew under the access list.
+  // A recovery code's pointer (its encrypted link to the space) has the name that the space had then. It is
+  // written anew under the access list.
   const pointers = documents.document(catalogueId).map('recoveryPointers');
   for (const code of pointers.keys()) editor.transact(catalogueId, () => void pointers.set(code, []));
   tidyGuests(editor, catalogueId);

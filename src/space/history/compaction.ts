@@ -1,4 +1,7 @@
-/** Compacting a space: its founder signs a record, and every device then drops inner signatures (PACK9). */
+/**
+ * Compacting a space: its founder signs a record, and every device then drops its inner signatures: those of
+ * packed batches, which the last signature of their hash chain proves anyway (PACK9).
+ */
 import { equalBytes, toHex } from '../../base/bytes.ts';
 import { catalogueIdOf, compactionNote } from '../../base/ids.ts';
 import { isFounderOf } from '../../base/space-keys.ts';

@@ -19,7 +19,7 @@ export interface SharedState extends Pick<
 > {
   readonly port: HistoryPort;
   unverified: UnverifiedHistory | undefined;
-  /** Handles a piece of a checkpoint that a peer has shared. */
+  /** Handles a piece of a checkpoint (a signed state to start from) that a peer has shared. */
   ingestPiece(piece: Uint8Array, from: ReplicaId): Promise<void>;
   readonly log: StoredLog;
   readonly summary: Summary;

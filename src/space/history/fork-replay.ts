@@ -1,7 +1,7 @@
 /**
  * Prepares a fork in a long log. A fork renames operations from its log index on, so the documents must be
- * rebuilt. The earlier batches keep their meaning, and are replayed here, a pack at a time. Only the later
- * ones are needed in memory.
+ * rebuilt. The earlier batches keep their meaning, and are replayed here, one pack (stored run of batches) at
+ * a time. Only the later ones are needed in memory.
  */
 import type { Prefix } from '../../replica/history/history.ts';
 import type { Batch } from '../../sync/batch.ts';

@@ -1,7 +1,7 @@
 /**
- * Stores the older fingerprints of the index in blocks beside the packs, and loads them after the space has
- * opened (PACK11). Inside the checkpoint, they would be read at every opening and rewritten every few hundred
- * keystrokes.
+ * Stores the older fingerprints (short hashes of batch ids) of the `BatchIndex` in blocks of their own, and
+ * loads them after the space has opened (PACK11). Inside the checkpoint, the saved state from which a space
+ * opens, they would be read at every opening and rewritten every few hundred keystrokes.
  */
 import { blockKeyOf, isBlockKey, type BatchIndex } from '../../replica/history/batch-index.ts';
 import { span } from '../../sync/numbers.ts';

@@ -1,4 +1,7 @@
-/** Checks the packs that peers and files bring, and hands their batches to the log (PACK1, PACK3). */
+/**
+ * Checks the packs (compressed runs of batches) that peers and files bring, and hands their batches to the
+ * log (PACK1, PACK3).
+ */
 import type { ReplicaId } from '../../base/ids.ts';
 import { packBatchesMax } from '../../base/limits.ts';
 import { checkpointMessage } from '../../replica/history/history.ts';
@@ -9,7 +12,10 @@ import { within } from '../until.ts';
 import type { Context } from './context.ts';
 import type { IngestedPack } from '../../sync/packs/items.ts';
 
-/** A certificate that came just before a pack may still be waiting for its own signature check. */
+/**
+ * A certificate (a log's first batch, with its device's key) that came just before a pack may still be
+ * waiting for its own signature check.
+ */
 const certificateWithinMs = 1000;
 /** A full disk only slows the intake. */
 const diskWithinMs = 200;

@@ -1,4 +1,8 @@
-/** The history of one replica with a long log: its state, and when each background job runs. */
+/**
+ * The history of one replica with a long log: its state, and when each background job runs. Old batches are
+ * stored in **packs** (compressed runs) and leave memory. A **checkpoint** is the saved state from which the
+ * space opens; a joiner can start from a peer's **shared** one, and verify it later.
+ */
 import type { DocumentId, ReplicaId } from '../../base/ids.ts';
 import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import { BatchIndex, indexKeyBytes } from '../../replica/history/batch-index.ts';
@@ -175,7 +179,7 @@ export class LongHistory implements History {
     if (this.index.loadedFrom > 0 && (isCalm || port.log.waitingCount > 0))
       context.run('loading the index', () => blocks.load().then(() => false));
     if (this.#forkIndexes.size > 0) context.run('forking', () => this.#fork());
-    // The move deletes this log. A job would store parts of it again, or report them as lost.
+    // A pending erasure deletes this log. A job would store parts of it again, or report them as lost.
     if (port.config.gate?.isBehind === true) return;
     if (!isCalm || this.index.loadedFrom > 0) return;
 
@@ -286,8 +290,8 @@ export class LongHistory implements History {
 
   readFurther(): boolean {
     if (this.unverified !== undefined) return true;
-    // A new generation builds on nothing, so a search for where it forked would read all that is about to be
-    // erased.
+    // The logs that follow an erasure build on nothing, so a search for where they forked would read all that
+    // is about to be erased.
     if (this.port.config.gate?.isBehind === true) return false;
     const { heldFrom, length } = this.port.log.delivered;
     const limit = Math.max(0, length - recalledBatchesMax);

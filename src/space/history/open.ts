@@ -1,4 +1,7 @@
-/** Opens a replica on a disk that has packs or a checkpoint. The entry point of this folder. */
+/**
+ * Opens a replica on a disk that has packs (compressed runs of batches) or a checkpoint (a saved state that
+ * needs no replay). The entry point of this folder.
+ */
 import type { ReplicaConfig } from '../../replica/config.ts';
 import type { SpaceState } from '../../replica/disk/snapshot.ts';
 import { isCheckpoint, readingListOf } from '../../replica/history/checkpoint.ts';
@@ -55,7 +58,7 @@ export class HistoryEngine {
   ): Promise<Replica | undefined> {
     const open = async (readsBlocks: boolean) =>
       (await this.resumer(platform, stored, [], readsBlocks))?.(config, stored, incarnationMin);
-    // A later batch may have a dependency that only a block knows.
+    // A later batch may have a dependency that only a block of the index (index-blocks.ts) knows.
     const replica = (await open(false)) ?? (await open(true));
     // The platform holds `stored` while the space is open, and a checkpoint has megabytes.
     if (stored.snapshot) Object.assign(stored.snapshot, { state: Uint8Array.of(checkpointVersion) });
@@ -171,7 +174,10 @@ function addReceived({ directory, packed }: Unpacked, journal: readonly StoreTra
   }
 }
 
-/** Whether a move may have deleted batches of this checkpoint (ERASE12). It deletes all old packs at once, and most batches are in those. */
+/**
+ * Whether an erasure may have deleted batches of this checkpoint (ERASE12). It deletes all old packs at once,
+ * and most batches are in those.
+ */
 function isErased({ port, index, log, unverified }: LongHistory, state: SpaceState): boolean {
   const { gate } = port.config;
   if (gate?.hasErased(index.logs, port.log) !== true) return false;

@@ -1,4 +1,7 @@
-/** Replaces stored batches by packs, one transaction a pack (PACK4). This also migrates older stores. */
+/**
+ * Replaces stored batches by packs (compressed runs of them), one transaction a pack (PACK4). This also
+ * migrates older stores.
+ */
 import { assert } from '../../base/assert.ts';
 import { concatBytes } from '../../base/bytes.ts';
 import type { OutboxRow, StoreTransaction } from '../../storage/store.ts';
@@ -104,8 +107,8 @@ export class Packer {
   }
 
   /**
-   * A person who writes alone has an outbox row for every batch. The first of each log carries the same
-   * information.
+   * A person who writes alone has an outbox row (no other device has this yet) for every batch. The first of
+   * each log carries the same information.
    */
   #thinOutbox(batches: readonly Batch[]): Pick<StoreTransaction, 'outbox' | 'settled'> {
     const { devices, log } = this.#context.state.port;

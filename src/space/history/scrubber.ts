@@ -46,7 +46,7 @@ export class Scrubber {
   async repair(): Promise<boolean> {
     const context = this.#context;
     const { log, port, summary } = context.state;
-    // A damaged pack is deleted only once the disk has all of its batches again.
+    // A damaged pack (a record with many batches) is deleted only once the disk has all of its batches again.
     for (const key of [...log.directory.damaged]) {
       const logIndexes = rangesOf(key).flatMap(range => log.logIndexesOf(range));
       if (logIndexes.some(logIndex => logIndex >= summary.count || log.lost.has(logIndex))) continue;

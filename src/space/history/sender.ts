@@ -1,4 +1,7 @@
-/** Answers requests for history. A stored pack is sent as it is, so a newcomer costs us almost nothing. */
+/**
+ * Answers requests for history. A stored pack (compressed run of batches) is sent as it is, so a newcomer
+ * costs us almost nothing.
+ */
 import { inMessages } from '../../replica/peers/answers.ts';
 import type { Link } from '../../replica/peers/peers.ts';
 import { encodeSyncMessage } from '../../sync/messages.ts';

@@ -1,4 +1,7 @@
-/** Reads batches by log index (their order of delivery), from memory, packs or single records. */
+/**
+ * Reads batches by log index (their order of delivery), from memory, packs (compressed runs of batches) or
+ * single records.
+ */
 import type { BatchId } from '../../base/ids.ts';
 import type { Crypto } from '../../base/ports.ts';
 import { decodeStored } from '../../replica/disk/stored-batches.ts';
@@ -20,7 +23,10 @@ const sliceBytesMax = 4 * 1024 * 1024;
 export const signatureAt = (signatures: Uint8Array, at: number): Uint8Array =>
   signatures.subarray(at * signatureBytes, (at + 1) * signatureBytes);
 
-/** With inner signatures if the disk has them. Empty if it is damaged, which is reported to `directory`. */
+/**
+ * With the signatures that the pack omits, if the disk has them. Empty if it is damaged, which is reported to
+ * `directory`.
+ */
 export async function readPack(
   crypto: Crypto,
   disk: PackReader,

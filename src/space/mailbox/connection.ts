@@ -65,7 +65,10 @@ export class MailboxConnection {
     return reply;
   }
 
-  /** Calls `fetch` for each server. Stays with the first that has parts, or else with the first that offers mailboxes. */
+  /**
+   * Calls `fetch` for each server. Stays with the first that has parts (uploads) of this space, or else with
+   * the first that offers mailboxes.
+   */
   async search(
     servers: readonly string[],
     fetch: () => Promise<MailboxFailure | 'empty' | 'found'>,

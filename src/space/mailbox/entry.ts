@@ -1,4 +1,7 @@
-/** The catalogue entry that switches a space's mailbox on or off. */
+/**
+ * The catalogue entry that switches a space's mailbox on or off. The mailbox stores encrypted changes on the
+ * server, for members who are not online together.
+ */
 import type { Document } from '../../crdt/document/document.ts';
 import type { ReplicaId } from '../../base/ids.ts';
 import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';

@@ -1,7 +1,8 @@
 /**
- * Runs the rounds of fetching and uploading with the mailbox of one key. `src/services/mailbox/exchange.ts`
- * decides which parts move. A round ends at its next request once the key is replaced, so nothing that it has
- * learned is ever applied to another key's mailbox.
+ * Runs the rounds of fetching and uploading with the mailbox of one key: each key rotation gives the space a
+ * new mailbox. `src/services/mailbox/exchange.ts` decides which parts (uploads) move. A round ends at its
+ * next request once the key is replaced, so nothing that it has learned is ever applied to another key's
+ * mailbox.
  */
 import { errorMessage } from '../../base/errors.ts';
 import type { Announcement } from '../../services/mailbox/announcements.ts';
@@ -139,7 +140,10 @@ export class KeyExchange {
     this.#context.changed();
   }
 
-  /** MAIL14. False if the host still has something. */
+  /**
+   * For the last device of a space: deletes its changes and files from the server (MAIL14). False if the host
+   * still has something.
+   */
   async withdraw(): Promise<boolean> {
     const { exchange, files } = await this.#open();
     return (await this.#run(exchange.withdraw())) && files.withdraw();
@@ -204,7 +208,8 @@ export class KeyExchange {
     const access = setting.hasCodes ? await runtime.locks.load() : undefined;
     await access?.codes.renew();
     jobs.signal.throwIfAborted();
-    // Their links are in the log by now, so the upload includes them.
+    // Pointers are editing links, encrypted to recovery codes. Their links are in the log by now, so the
+    // upload includes them.
     const pointers = new Set(access?.codes.pointers().keys());
     const upload = setting.uploads ? await this.#upload(opened, uploading) : undefined;
     if (upload?.isFilled === true) handover.markFilled(pointers);
@@ -246,7 +251,7 @@ export class KeyExchange {
     return { failure, isFilled: isComplete && exchange.holds(clock) };
   }
 
-  /** MAIL12. */
+  /** Uploads the change that switched the mailbox off, if that holds changes and lacks it (MAIL12). */
   async #uploadSwitchOff({ exchange }: Opened): Promise<MailboxFailure | undefined> {
     const { replica, setting } = this.#context;
     const offAt = setting.mayPut ? switchedOffAt(setting.catalogue, replica) : undefined;

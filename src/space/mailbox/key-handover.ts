@@ -3,6 +3,8 @@
  * space reachable at every moment, also for a recovery code (MAIL20):
  *
  *     upload the access list ─▶ fill the new mailbox ─▶ move the codes' pointers ─▶ empty the earlier ones
+ *
+ * A **pointer** is an editing link that is stored on the server, encrypted to a recovery code.
  */
 import { equalBytes } from '../../base/bytes.ts';
 import { Exchange } from '../../services/mailbox/exchange.ts';
@@ -19,7 +21,7 @@ const earlierReadMax = 3;
 
 type Phase =
   | { readonly type: 'filling' }
-  /** The access list erases history, and waits for the new generation's base (MAIL21). */
+  /** The access list erases history, and waits for the base, the rewritten log that replaces it (MAIL21). */
   | { readonly type: 'withholding-lock' }
   /** The new mailbox has held this device's whole log, and with it the links in `pointers`. */
   | { readonly type: 'filled'; readonly pointers: ReadonlySet<string> };

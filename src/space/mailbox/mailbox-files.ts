@@ -1,7 +1,8 @@
 /**
- * Moves attached files through the mailbox of one key (MAIL15). A device that has uploaded a file writes
- * the ids of its parts into the list of files. So the host's listing shows which files are there, and
- * only a writer's upload counts. Transfers run beside the exchange of changes, and never delay it.
+ * Moves attached files through the mailbox of one key (MAIL15). A device that has uploaded a file writes the
+ * ids of its parts (one upload for each piece) into the list of files. So the host's listing shows which
+ * files are there, and only a writer's upload counts. Transfers run beside the exchange of changes, and never
+ * delay it.
  */
 import { fromHex, toHex } from '../../base/bytes.ts';
 import type { StoreOutcome } from '../../services/files/copies.ts';

@@ -1,4 +1,7 @@
-/** A space's mailbox, as screens and programs see it. The manual is docs/library.md. */
+/**
+ * A space's mailbox, as screens and programs see it. The manual is docs/library.md. It stores encrypted
+ * changes on the server. Each key rotation begins a new mailbox.
+ */
 import type { MailboxFailure } from '../../services/mailbox/ports.ts';
 
 export type { MailboxFailure };

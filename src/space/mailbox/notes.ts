@@ -1,6 +1,6 @@
 /**
- * What a device stores about a space's mailboxes: its upload keys, and what the parts that it has read
- * hold. Without the notes it fetches everything again, and its earlier parts can no longer be merged.
+ * What a device stores about a space's mailboxes: its upload keys, and what the parts (uploads) that it has
+ * read hold. Without the notes it fetches everything again, and its earlier parts can no longer be merged.
  */
 import type { Summary } from '../../services/mailbox/listing.ts';
 import type { UploadKey } from '../../services/mailbox/ports.ts';

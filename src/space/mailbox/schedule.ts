@@ -17,7 +17,10 @@ const leftToAuthorMs = 6000;
 /** Somebody who never pauses uploads this often. */
 const delayMaxMs = 20_000;
 const pollMs = { quick: 15_000, slow: 60_000 };
-/** Announcements within this time share one fetch. It also lets the answer to our own upload arrive first. */
+/**
+ * The host's announcements of new uploads within this time share one fetch. It also lets the answer to our
+ * own upload arrive first.
+ */
 const announcedMs = 500;
 /** Between two steps of archiving, so that the page and the connection get a pause. */
 const archiveRestMs = 500;

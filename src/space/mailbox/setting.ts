@@ -37,10 +37,7 @@ export class MailboxSetting {
   get uploads(): boolean {
     return (this.isOn || this.isSigningOff) && this.mayPut;
   }
-  /**
-   * A device that has yet to move to a new generation neither uploads nor withdraws anything (ERASE3,
-   * ERASE5).
-   */
+  /** A device that still has erased history neither uploads nor withdraws anything (ERASE3, ERASE5). */
   get mayPut(): boolean {
     const { isReader, gate, history } = this.#runtime.replica;
     // What builds on unverified history could be useless to everybody else (MAIL18).

@@ -1,4 +1,4 @@
-/** A socket on which the host announces one mailbox's new parts (MAIL25). */
+/** A socket on which the host announces one mailbox's new parts (uploads) (MAIL25). */
 import { deadlineMs, RoundTripEstimate, type Deadline } from '../../base/deadlines.ts';
 import {
   decodeAnnouncement,

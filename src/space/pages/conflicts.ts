@@ -52,7 +52,7 @@ export const versionTexts = ({ versions, isSplice }: Conflict): string[] => [
 
 export const deletedVersion = '(deleted)';
 
-/** The Markdown that is drawn behind the stored version. */
+/** The Markdown that is drawn after the stored version. */
 export const versionsBehind = (conflict: Conflict): string =>
   conflict.isSplice
     ? ''

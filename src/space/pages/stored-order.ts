@@ -5,7 +5,10 @@ import { diffText } from '../text-diff.ts';
 
 const inverseOf = (order: readonly number[]): number[] => order.map((_, stored) => order.indexOf(stored));
 
-/** Undefined if `edited` has added, removed or moved columns of a reordered table, or rows other than behind its last. */
+/**
+ * Undefined if `edited` has added, removed or moved columns of a reordered table, or rows other than after
+ * its last.
+ */
 export function inStoredOrder(
   drawn: string,
   orders: readonly TableOrder[],

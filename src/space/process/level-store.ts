@@ -466,7 +466,7 @@ async function beyond(
   }
 }
 
-/** A key behind every batch with this number. */
+/** A key after every batch with this number. */
 function lastKeyOf(replicaId: ReplicaId, sequence: number): Uint8Array {
   return concatBytes(rowKeyBytes({ replicaId, sequence }), new Uint8Array(batchIdBytes).fill(255));
 }

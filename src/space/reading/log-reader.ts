@@ -1,7 +1,7 @@
 /**
  * Reads old batches, by log index or as a stream. A batch takes about 600 bytes of memory and a space may
- * have millions, so nothing here holds more than a few packs, and no caller should collect what it is given
- * (READ1).
+ * have millions, so nothing here holds more than a few packs (stored runs of batches), and no caller should
+ * collect what it is given (READ1).
  */
 import type { DocumentId, ReplicaId } from '../../base/ids.ts';
 import { packBatchesMax } from '../../base/limits.ts';
@@ -77,8 +77,8 @@ export class LogReader {
   }
 
   /**
-   * The same for `from <= logIndex < to`. With `documentId`, it skips segments that are known not to change
-   * it.
+   * The same for `from <= logIndex < to`. With `documentId`, it skips segments (fixed ranges of log indexes)
+   * that are known not to change it.
    */
   async *stream(from: number, to: number, documentId?: DocumentId): AsyncGenerator<Placed[]> {
     const segments = this.replica.history?.segments;

@@ -36,7 +36,7 @@ export async function catchUp(reader: LogReader, timeline: TextTimeline): Promis
     for await (const some of reader.around(timeline.missingLetters()))
       for (const { batch } of some) timeline.ingestLetters(batch);
     if (timeline.missingLetters().length === 0) continue;
-    // What was written before an erasure is in a carrier, near the log's beginning.
+    // What was written before an erasure is in the batches that carried it over, near the log's beginning.
     for await (const some of reader.stream(0, timeline.from, documentId)) {
       for (const { batch } of some) timeline.ingestLetters(batch);
       if (timeline.missingLetters().length === 0) break;

@@ -29,7 +29,7 @@ export interface OwnCode extends RecoveryKey {
 export interface Anchor {
   readonly text: string;
   readonly device: PublicKey;
-  /** Its `place` is that of this space's pointer mailbox. */
+  /** Its `place` is that of the mailbox that has the code's encrypted link to this space. */
   readonly key: RecoveryKey;
   /** The code itself has signed for the device. */
   readonly isDirect: boolean;
@@ -38,7 +38,7 @@ export interface Anchor {
   readonly room: string;
   /** The signed request that lists this space in the code's index, in base64url. */
   readonly listing: string;
-  /** Empty before the first access list. */
+  /** Identifies the space's chain of access lists. Empty before the first access list. */
   readonly root: string;
   readonly founder: string;
   /** How many keys the space had before that root. */

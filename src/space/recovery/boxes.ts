@@ -1,6 +1,7 @@
 /**
  * Mailboxes that hold encrypted boxes instead of a space's changes: a recovery code's pointer mailboxes and
- * index, and the inboxes of a person's devices.
+ * index, and the inboxes of a person's devices. A **box** is JSON that is encrypted to one key
+ * (encrypted-box.ts). A **pointer** is a box with an editing link.
  */
 
 import { fromHex, toBase64Url, toHex } from '../../base/bytes.ts';

@@ -1,4 +1,7 @@
-/** A recovery code, and the keys that derive from it (docs/protocols/recovery.md). */
+/**
+ * A recovery code, and the keys that derive from it (docs/protocols/recovery.md). It is a printed secret that
+ * brings a person's spaces back. Members leave it **pointers**: editing links, encrypted to the code.
+ */
 import { concatBytes, equalBytes, fromHex, toHex, utf8 } from '../../base/bytes.ts';
 import type { SpaceId } from '../../base/ids.ts';
 import { isWeakKey, isWeakEncryptionKey } from '../../base/weak-keys.ts';

@@ -1,7 +1,9 @@
 /**
  * The recovery codes of a space's members (LOCK30, LOCK31). A key rotation changes the key and the mailbox,
  * so a printed code can hold neither. It has a fixed mailbox of its own on the server instead, where members
- * store a *pointer*: a current editing link, encrypted to the code.
+ * store a *pointer*: a current editing link, encrypted to the code. A device **registers** its person's code
+ * in each space. In version 2 it does so with an **anchor**, a signed statement that ties the space to the
+ * code (anchor.ts).
  */
 import { fromHex, toBase64Url, toHex } from '../../base/bytes.ts';
 import { isWeakKey } from '../../base/weak-keys.ts';
@@ -93,7 +95,10 @@ export class Codes {
     return inForce.length > 0 && inForce.every(terms => terms?.codes.includes(codeIdOf(key)) === true);
   }
 
-  /** One for each code and device. Writers come first, and among them the anchors of the present root. */
+  /**
+   * One for each code and device. Writers come first, and among them the anchors of the present chain of
+   * access lists.
+   */
   #anchored(): readonly Registration[] {
     const statements = this.#access.statements.find({ type: 'anchor' });
     const { gate, clock } = this.#context.driver.replica;
@@ -288,7 +293,10 @@ export class Codes {
       this.#context.jobs().poll(renewing, () => this.#renew(), renewEveryMs);
   }
 
-  /** Writes the anchors, pointers and grants that are due. Never rejects: after a failure, a tick tries again. */
+  /**
+   * Writes the anchors, pointers and grants of admin rights that are due. Never rejects: after a failure, a
+   * tick tries again.
+   */
   async renew(): Promise<void> {
     await Promise.allSettled([this.#renewing]);
     await this.#context.jobs().attempt(renewing, () => this.#renew());
@@ -319,7 +327,7 @@ export class Codes {
     const { driver } = this.#context;
     const { admins, statements } = this.#access;
     const { replica } = driver;
-    // The history behind an access list that is not in the log yet may show that a code has ended.
+    // The history that precedes an access list that is not in the log yet may show that a code has ended.
     const isDue = (): boolean =>
       this.isActive &&
       driver.replica === replica &&

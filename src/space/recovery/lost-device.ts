@@ -1,4 +1,8 @@
-/** "I lost a device": removes it from one of the person's spaces, and reports the progress (LOCK40). */
+/**
+ * "I lost a device": removes it from one of the person's spaces, and reports the progress (LOCK40). The
+ * person's **record** is the signed list of their devices, spaces and codes (person-record.ts). An **offer**
+ * is an access list that members have to accept.
+ */
 import { toHex } from '../../base/bytes.ts';
 import type { PublicKey } from '../../sync/access/records.ts';
 import { deviceOf } from '../access/access-state.ts';

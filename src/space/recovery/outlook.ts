@@ -3,7 +3,10 @@ import type { MailboxStatus } from '../mailbox/mailbox.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import type { RecoveryKey } from './code.ts';
 
-/** The space's mailbox and the code's pointer mailbox are not visited at the same moment. */
+/**
+ * The space's mailbox and the one with the code's link to it (its pointer) are not visited at the same
+ * moment.
+ */
 const marginMs = 3_600_000;
 
 /** Until when the server alone brings back every change, if no member opens the space again. Undefined if it does not. */

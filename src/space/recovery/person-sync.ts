@@ -1,8 +1,8 @@
 /**
- * Carries a person's record between their devices, and applies it to a space (LOCK32, LOCK33). A copy is
- * encrypted to one device, so there is no shared key that a thief could keep. It travels through that
- * device's inbox on the server and, since a server need not have mailboxes, through the spaces that both
- * devices have.
+ * Carries a person's record (the signed list of their devices, spaces and recovery codes) between their
+ * devices, and applies it to a space (LOCK32, LOCK33). A copy is encrypted to one device, so there is no
+ * shared key that a thief could keep. It travels through that device's inbox on the server and, since a
+ * server need not have mailboxes, through the spaces that both devices have.
  */
 import { fromHex, toBase64Url, toHex, utf8 } from '../../base/bytes.ts';
 import { catalogueIdOf, firstPageIdOf } from '../../base/ids.ts';

@@ -1,4 +1,7 @@
-/** This device's copy of its person's record, and the changes that it signs (LOCK32, LOCK33). */
+/**
+ * This device's copy of its person's record (signed statements about their devices, spaces and recovery
+ * codes), and the changes that it signs (LOCK32, LOCK33).
+ */
 import { toHex } from '../../base/bytes.ts';
 import type { SpaceId } from '../../base/ids.ts';
 import type { PublicKey } from '../../sync/access/records.ts';
@@ -141,7 +144,7 @@ export class Person {
     await this.#extendChains();
   }
 
-  /** A device needs a chain to register a code, and to end it. */
+  /** A device needs a chain of signatures from the code to itself, to register a code, and to end it. */
   async #extendChains(): Promise<void> {
     const { record } = this;
     const links = record.codes

@@ -1,6 +1,6 @@
 /**
- * Publishes the pointers of a space's recovery codes where an empty device finds them: on the server, and in
- * their rooms (LOCK31).
+ * Publishes the pointers (encrypted editing links) of a space's recovery codes where an empty device finds
+ * them: on the server, and in the codes' signaling rooms (LOCK31).
  */
 import { fromHex } from '../../base/bytes.ts';
 import { spaceKeysOf } from '../../base/space-keys.ts';
@@ -136,8 +136,8 @@ async function putPointer(
   const own = outdated.length > 0 ? await ports.uploadKey(keys.name) : undefined;
   if (outdated.length < reply.parts.length && !outdated.some(({ owner }) => owner === own?.owner))
     return undefined;
-  // As an access part it has reserved room, replaces this device's earlier one, and no other part can block
-  // it.
+  // As an access part (the kind of upload that carries access lists) it has reserved room, replaces this
+  // device's earlier one, and no other part can block it.
   const put = await run(putBytes(ports, keys, box, { isLock: true, replaces: [], seenLocks: [] }));
   return typeof put === 'string' ? put : undefined;
 }

@@ -1,6 +1,7 @@
 /**
  * A pointer is an editing link that is encrypted to a recovery code. In version 2 it proves where it leads
- * (LOCK34).
+ * (LOCK34). The proof is an **anchor**, a statement by one of the code's devices (anchor.ts), and the access
+ * lists from the **root**, the first list of their chain, to the link's key.
  */
 
 import { type SpaceId, firstPageIdOf } from '../../base/ids.ts';
@@ -41,8 +42,8 @@ export interface Pointer {
 }
 
 /**
- * The access lists from the root to `accessList`: each names the admin behind the next. The whole chain would
- * not fit into a part.
+ * The access lists from the root to `accessList`: each names the admin who authorized the next. The whole
+ * chain would not fit into a part.
  */
 export function proofOf(chain: AccessChain, accessList: AccessList): AccessList[] {
   const earlier = upTo(chain, accessList.before).find(one => adminsIn(one).includes(authorityOf(accessList)));

@@ -1,4 +1,7 @@
-/** Recovers a person's spaces on an empty device, from a recovery code. */
+/**
+ * Recovers a person's spaces on an empty device, from a recovery code. The code finds a **pointer** for each
+ * space: an editing link that members have encrypted to it.
+ */
 import { fromHex } from '../../base/bytes.ts';
 import { type SpaceId, catalogueIdOf, isId } from '../../base/ids.ts';
 import { spaceKeysOf } from '../../base/space-keys.ts';

@@ -1,4 +1,7 @@
-/** Recovers one space, from the best of the pointers that are found for it (LOCK34). */
+/**
+ * Recovers one space, from the best of the pointers (editing links, encrypted to the recovery code) that are
+ * found for it (LOCK34).
+ */
 import { toBase64Url } from '../../base/bytes.ts';
 import type { SpaceId } from '../../base/ids.ts';
 import { type Root, rootOf } from '../../sync/access/access.ts';
@@ -35,7 +38,7 @@ export interface RecoveryHost<Space extends Joined> {
   readonly signal: AbortSignal;
   /** Opens the link on this device. */
   join(pointer: Pointer): Promise<Space>;
-  /** Asks whether to follow a root that the person's devices never saw. */
+  /** Asks whether to adopt a chain of access lists that the person's devices never saw. */
   confirm(first: AccessList, name: string): Promise<boolean>;
   report(pointer: Pointer, state: Recovered<Space>): Promise<void>;
 }
@@ -125,7 +128,8 @@ class SpaceRecovery<Space extends Joined> {
     const { runtime } = space;
     const access = await runtime.locks.load();
     this.#giveWay(pointer, runtime, ended);
-    // A copy from an earlier pointer moves to this one's root only as an offer, which was settled above.
+    // A copy from an earlier pointer switches to this one's chain only with the user's consent, which was
+    // given above.
     const secret = toBase64Url(invitationOf(pointer.link).secret);
     const isInvited = (): boolean => runtime.credentials.keyring?.invited?.secret === secret;
     if (

@@ -157,7 +157,7 @@ export interface LazyAdapters {
   /** The access control code. */
   readonly access: () => Promise<AccessChunk>;
   readonly files: (spaceId: SpaceId) => Promise<FileEngine>;
-  /** Without it, the history behind a shared checkpoint is verified in this thread. */
+  /** Without it, the history that a shared checkpoint covers is verified in this thread. */
   readonly verifier?: (setup: VerifierSetup) => Promise<VerifierPort>;
   /** HTTP, encryption and stored notes. */
   readonly mailbox: (spaceId: SpaceId) => Promise<MailboxAdapter>;

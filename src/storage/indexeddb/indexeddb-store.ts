@@ -265,7 +265,7 @@ async function firstRows(transaction: Reading): Promise<Rows> {
   return rows;
 }
 
-/** A key behind all keys of a log: arrays sort behind all numbers. */
+/** A key after all keys of a log: arrays sort after all numbers. */
 const behind = (replicaId: ReplicaId) => [replicaId, []] as unknown as [ReplicaId, number];
 
 async function findRest(transaction: Reading, rowsOf: typeof allRows): Promise<FoundRecords> {

@@ -1,6 +1,6 @@
 /**
  * Makes Chromium begin a new log after a crash. Chromium writes all databases of a site to one log, and after
- * a crash it continues the same file. If the crash has cut the last record in half, nothing behind it can be
+ * a crash it continues the same file. If the crash has cut the last record in half, nothing after it can be
  * read back, and the next opening throws every database of the site away, keys and content (google/leveldb,
  * issue 1287). Chromium begins a new file every 4 MiB. So after a crash we fill up the old file, and delete
  * the filling again.

@@ -2,6 +2,10 @@
  * Who may write, as a pure function of a set of signed records. It does not ask in which order they came, who
  * had received what, or what was written in documents. So all who have the same records agree, and no
  * consensus has to decide. Rules: SPEC.md.
+ *
+ * An **access list** names the writers, and the lists that it replaces. A list that replaces none is a
+ * **first** list, and its signer is the **founder**. A writer can also sign a **link** (an invitation), and a
+ * new device signs an **entry** to join by it.
  */
 import type { BatchId } from '../../base/ids.ts';
 import {
@@ -14,8 +18,8 @@ import {
 } from './records.ts';
 
 /**
- * How the id of a founder's first access list begins, in hex. Every secret under that list and later ones
- * contains it.
+ * Identifies a chain of access lists: the beginning of its first list's id, in hex. Every secret under that
+ * chain contains it.
  */
 export type Root = string;
 
@@ -44,7 +48,10 @@ export function lineOf(records: Iterable<AccessRecord>, root: Root): AccessChain
 
 type Authorized = Pick<AccessList, 'signer' | 'grants' | 'before'>;
 
-/** The key on whose authority it is signed. */
+/**
+ * The key on whose authority it is signed: the first issuer of its grants (delegations of admin rights), or
+ * else its signer.
+ */
 export const authorityOf = ({ signer, grants }: Authorized): PublicKey => grants?.[0]?.issuer ?? signer;
 
 export const adminsIn = ({ devices }: AccessList): PublicKey[] =>
@@ -59,7 +66,10 @@ export function isByAdmin(accessList: Authorized, chain: AccessChain): boolean {
   );
 }
 
-/** Those that are before no other, by id: one, unless two were signed at once. */
+/**
+ * The access lists **in force**: those that no other replaces, by id. There is one, unless two were signed
+ * concurrently.
+ */
 export function inForce(chain: AccessChain): readonly AccessList[] {
   const before = new Set(chain.flatMap(accessList => accessList.before));
   return chain.filter(({ batch }) => !before.has(batch.id)).sort(byId);
@@ -85,7 +95,7 @@ export interface Access {
 /**
  * The signer of all access lists may write, and so may those on the list of every access list, and those who
  * entered by a link made under exactly these access lists. Links and entries are judged from the lists
- * outwards, so nobody comes in by a link of their own. `locks`: by id.
+ * outwards, so nobody comes in by a link of their own. `accessLists`: sorted by id.
  */
 export function accessOf(records: Iterable<AccessRecord>, accessLists: readonly AccessList[]): Access {
   const [first, ...others] = accessLists;

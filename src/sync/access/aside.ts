@@ -1,7 +1,8 @@
 /**
- * Batches that the gate has not admitted so far: their authors may not write, and no admitted batch depends
- * on them. They stand outside log, frontier, clock, tree and snapshot. An admitted batch may depend on them
- * later, and then they are moved from here. If one was dropped for lack of room, sync asks again.
+ * Batches that the gate (the write filter of a restricted space) has not admitted so far: their authors may
+ * not write, and no admitted batch depends on them. They stand outside log, frontier, clock, tree and
+ * snapshot. An admitted batch may depend on them later, and then they are moved from here. If one was dropped
+ * for lack of room, sync asks again.
  */
 import type { BatchId } from '../../base/ids.ts';
 import { asideBatchesMax, asideBytesMax } from '../../base/limits.ts';
@@ -14,7 +15,7 @@ export function namedBy({ previous, dependencies }: Batch): readonly BatchId[] {
 export class Aside<Item extends { readonly batch: Batch }> {
   /** The oldest first. */
   readonly #items = new Map<BatchId, Item>();
-  /** What counts has named these, and they have not come. */
+  /** Missing dependencies of admitted batches. */
   readonly #named = new Set<BatchId>();
   #bytes = 0;
 
@@ -45,8 +46,8 @@ export class Aside<Item extends { readonly batch: Batch }> {
   }
 
   /**
-   * This batch counts, and so does all that it names, directly or through others. Adds those that
-   * are here to `taken`, each after what it builds on. `has`: whether the log has a batch already.
+   * This batch is admitted, and so are its dependencies, directly or through others. Adds those that are here
+   * to `taken`, each after what it builds on. `has`: whether the log has a batch already.
    */
   drain(first: Item, has: (id: BatchId) => boolean, taken: Item[]): void {
     this.#delete(first);

@@ -1,6 +1,7 @@
 /**
- * What a carrier batch holds of earlier generations, that is, of logs from before history was erased.
- * docs/protocols/erasure.md has the bytes.
+ * The contents of a **carrier**: a log that brings old operations, with deleted content blanked, across an
+ * erasure of history. Each erasure begins a new **generation** of logs. The carrier of the device that signed
+ * the access list is a **base**. docs/protocols/erasure.md has the bytes.
  */
 import { decode, readSome, Writer, type Reader } from '../../base/codec.ts';
 import { idBytes, type ReplicaId } from '../../base/ids.ts';

@@ -79,7 +79,7 @@ export class Club implements Ciphers {
     return accessList;
   }
 
-  /** `locks`: those in force, in any order. */
+  /** `accessLists`: those in force, in any order. */
   secretUnder(first: AccessList, ...accessLists: AccessList[]): Uint8Array {
     const ids = idsOf(accessLists.length > 0 ? accessLists : [first]).sort();
     return secretOf(

@@ -1,6 +1,7 @@
 /**
- * What happens to a device's keyring. Each change is a function from keyring to keyring, so that the tabs of
- * a device can apply theirs one after the other to the stored one.
+ * What happens to a device's keyring: its stored key for a space, its earlier keys, and the access lists
+ * (signed lists of writers) that it knows. Each change is a function from keyring to keyring, so that the
+ * tabs of a device can apply theirs one after the other to the stored one.
  */
 import { fromBase64Url, toBase64Url } from '../../base/bytes.ts';
 import type { BatchId, SpaceId } from '../../base/ids.ts';
@@ -40,7 +41,7 @@ export function withoutInvitation({ invited: _, ...keyring }: Keyring): Keyring 
   return keyring;
 }
 
-/** What a device takes along when it follows an access list. */
+/** What a device takes along when it switches to an access list's key. */
 export interface Move {
   /** The secret that it leaves; undefined for the one from before the first access list. */
   readonly from: string | undefined;
@@ -87,7 +88,10 @@ export function withRecords(
   return { ...keyring, records: [...texts], ...(under.length > 0 && { under }) };
 }
 
-/** Older news is dropped beyond this: anybody who has a link can sign offers without end. */
+/**
+ * The keyring's `news` are received records that the device has not acted on. Older ones are dropped beyond
+ * this: anybody who has a link can sign access lists without end.
+ */
 const newsMax = 16;
 
 export function newsIn(crypto: Crypto, spaceId: SpaceId, keyring: Keyring): AccessRecord[] {

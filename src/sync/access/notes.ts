@@ -1,8 +1,12 @@
 /**
- * The notes that are exchanged in the signaling room of an old key: which access lists the sender has, and
- * those that the receiver lacks. A note holds no address, and no key but those that its lists encrypt. So
- * anybody in the room may receive one, and it does not matter who sends it: each list is checked by its
- * signature. Bytes: docs/protocols/locks.md.
+ * Notes: the messages by which devices hand each other access lists (signed lists of a space's writers, each
+ * with a new key). Peers meet in a signaling room that is derived from the space's key, so a device that has
+ * missed a key rotation is still in the old key's room. Devices that have the new key visit that room. A note
+ * says which lists its sender has, and carries those that the receiver lacks.
+ *
+ * A note holds no address, and no key but those that its lists encrypt. So anybody in the room may receive
+ * one, and it does not matter who sends it: each list is checked by its signature. Bytes:
+ * docs/protocols/locks.md.
  */
 import { decode, Writer } from '../../base/codec.ts';
 import type { BatchId } from '../../base/ids.ts';
@@ -17,7 +21,7 @@ export interface Note {
   readonly greets?: true;
   /** The access lists in force, as the sender knows them. */
   readonly have: readonly BatchId[];
-  /** Batches: access lists, then acceptances of them. */
+  /** Encoded batches: access lists, then any supporting records (see `Notes.answers`). */
   readonly accessLists: readonly Uint8Array[];
 }
 
@@ -39,12 +43,14 @@ export function decodeNote(bytes: Uint8Array): Note | undefined {
   return read.ok ? read.value : undefined;
 }
 
-/** One side of the exchanges in a room. Each thing is sent once after a greeting, so every exchange ends. */
+/** One side of the exchanges in a room. Each record is sent once after a greeting, so every exchange ends. */
 export class Notes {
-  /** By session, the latest last: whether it knows what we have, and the access lists it was given. */
+  /**
+   * By signaling session, the latest last: whether it knows what we have, and the access lists it was given.
+   */
   readonly #sent = new Map<string, { knows: boolean; readonly given: Set<string> }>();
 
-  /** What a device that has left the room sends to each session that it sees there. */
+  /** What a device with a newer key sends to each session that it sees in the old key's room. */
   greeting(session: string, chain: AccessChain): Note {
     this.#sent.delete(session);
     this.#sentTo(session).knows = true;
@@ -52,8 +58,10 @@ export class Notes {
   }
 
   /**
-   * `line`: ours, with what the note has added to it. `acceptances`, and the lineage among them, go to a
-   * device that follows none of these access lists.
+   * The replies to `note`. `chain`: our access lists, including those that the note has just brought. A
+   * sender that has none of them must decide whether to trust the chain, so it also gets `acceptances`: other
+   * writers' signed receipts for the new key, and the earlier records which show that the chain's signer may
+   * write.
    */
   answers(session: string, note: Note, chain: AccessChain, acceptances: readonly Evidence[] = []): Note[] {
     if (note.greets) this.#sent.delete(session);

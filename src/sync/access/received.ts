@@ -1,6 +1,8 @@
 /**
- * The access lists and acceptances that a device has received, from anybody and on any path. Each is verified
- * once. `succession.ts` decides what follows from them.
+ * The access lists that a device has received, from anybody and on any path, and their **receipts**: a listed
+ * device's signed statement that it has the new key. For an **offer**, a list that each member must accept or
+ * decline, a receipt shows acceptance. Each record is verified once. `succession.ts` decides which list the
+ * device adopts.
  */
 import type { BatchId, SpaceId } from '../../base/ids.ts';
 import { accessRecordsMax } from '../../base/limits.ts';
@@ -21,7 +23,10 @@ export class ReceivedRecords {
   readonly #accessLists = new Map<BatchId, AccessList>();
   /** One for each signer and access list. */
   readonly #receipts = new Map<string, Receipt>();
-  /** Links and entries. They may show that the signer of an offer is a writer. */
+  /**
+   * Records of editing links, and of the devices that entered by them. They may show that the signer of an
+   * offer is a writer.
+   */
   readonly #admissions = new Map<string, AccessRecord>();
 
   constructor(ciphers: Ciphers, spaceId: SpaceId) {

@@ -1,5 +1,6 @@
 /**
- * Access records: the batches that decide who may write. docs/protocols/locks.md has the bytes.
+ * Access records: the batches that decide who may write. They are access lists, editing links, entries by
+ * such a link, and receipts for a new key. docs/protocols/locks.md has the bytes.
  *
  * Each record names its signer, so it can be judged alone, without its log's certificate and without what it
  * builds on. A joiner needs that: it must know who may write before the history arrives. A batch of these
@@ -43,7 +44,10 @@ export interface Listed {
   readonly encrypted: Uint8Array;
 }
 
-/** `issuer`'s signature over `grantMessage` for the next issuer of a chain, or for its holder. */
+/**
+ * A delegation of admin rights: `issuer`'s signature over `grantMessage` for the next issuer of a chain, or
+ * for its holder.
+ */
 export interface Grant {
   readonly issuer: PublicKey;
   readonly signature: Uint8Array;

@@ -1,9 +1,12 @@
 /**
- * Decides which of the received access lists a device follows: a pure function of those and its keyring.
+ * Decides which of the received access lists a device **follows**, that is, whose key and writers it adopts.
+ * A pure function of those lists and its keyring. Lists form chains; a chain's first list identifies it (its
+ * **root**), and that list's signer is its **founder**.
  *
- * It follows its founder unasked. Before the first access list that is the device which the space's secret
- * names, if it names one. A first access list by anybody else is an offer, since nothing proves that its
- * signer made the space.
+ * A device follows its founder's chain unasked. Before the first access list, the founder is the device which
+ * the space's secret names, if it names one. A first access list by anybody else is an **offer**, which the
+ * user accepts or declines, since nothing proves that its signer made the space. A device's receipt for the
+ * offered key is its **acceptance**.
  */
 import { fromHex } from '../../base/bytes.ts';
 import type { Key, Keyring } from '../../base/keyring.ts';
@@ -289,7 +292,7 @@ function byLink(
     : { follow: { line: chain, accessLists: [accessList], key } };
 }
 
-/** `locks`: all that are in force. */
+/** `accessLists`: all that are in force. */
 function admits(
   { crypto, device, firstSecret }: Holder,
   accessList: AccessList,

@@ -1,4 +1,7 @@
-/** The compression of a pack's columns: DEFLATE, after a transposition for operations. */
+/**
+ * The compression of the columns in which a pack (pack.ts) stores its batches' fields: DEFLATE, after a
+ * transposition for operations.
+ */
 import { deflateSync, Inflate, inflateSync } from 'fflate';
 import { Reader, Writer } from '../../base/codec.ts';
 import { packInflatedBytesMax } from '../../base/limits.ts';

@@ -1,4 +1,7 @@
-/** Messages, backups and mailbox parts hold lists of items, each a signed batch or a pack. */
+/**
+ * Messages, backups and mailbox parts hold lists of items, each a signed batch or a pack (many batches
+ * compressed together; pack.ts).
+ */
 import { packBatchesMax } from '../../base/limits.ts';
 import type { Crypto } from '../../base/ports.ts';
 import { isSigned, type Batch } from '../batch.ts';

@@ -1,6 +1,6 @@
 /**
- * The key under which a store holds a pack. It lists the pack's contents, so the keys alone are a
- * directory, and the key of a damaged pack says what was lost.
+ * The key under which a store holds a pack (many batches compressed together). It lists the pack's contents,
+ * so the keys alone are a directory, and the key of a damaged pack says what was lost.
  */
 import { fromHex, toHex } from '../../base/bytes.ts';
 import { decode, readSome, Writer } from '../../base/codec.ts';

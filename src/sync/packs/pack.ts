@@ -210,7 +210,10 @@ interface ReadDocument {
 const idOf = (digest: Uint8Array & { toHex?: () => string }): BatchId =>
   (digest.toHex?.() ?? idAt(digest, 0, batchIdBytes)) as BatchId;
 
-/** Checks the form only: see `proofsIn`. Each batch refers to its pack, and inner signatures are zero. */
+/**
+ * Checks the form only: see `proofsIn`. Each batch refers to its pack, and the signatures that the pack omits
+ * are zero.
+ */
 export function decodePack(crypto: Crypto, bytes: Uint8Array): Decoded<Batch[]> {
   return decode(bytes, (reader: Reader) => {
     if (reader.byte() !== packTag || reader.byte() !== packVersion) reader.fail('unknown pack version');

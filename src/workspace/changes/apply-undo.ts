@@ -1,4 +1,4 @@
-/** Writes the edits of a planned undo (plan-undo.ts), and records it. */
+/** Writes the edits of a planned undo of one person's changes (plan-undo.ts), and records it. */
 import type { DocumentId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { TextEdit } from '../../crdt/undo/text-edit.ts';

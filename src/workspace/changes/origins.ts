@@ -1,8 +1,8 @@
 /**
- * Decides which edits of the log a replay leaves out: the requested ones, those that earlier undos have
- * undone, and the edits of all undos. So the result depends on who is undone, and not on the order (WHO14).
- * Reverting an undo leaves out that undo's edits, and everything else that is in force counts as someone's
- * work (WHO13).
+ * A person's changes are undone by replaying the log without them. This decides which edits the replay leaves
+ * out: the requested ones, those that earlier undos have undone, and the edits of all undos. So the result
+ * depends on who is undone, and not on the order (WHO14). Reverting an undo leaves out that undo's edits, and
+ * everything else that is in force counts as someone's work (WHO13).
  */
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';

@@ -1,4 +1,8 @@
-/** Turns the replays of a person's edits into the ordinary edits that undo them, and a list of what stays (WHO5 to WHO8). */
+/**
+ * Turns the replays of a person's edits into the ordinary edits that undo them, and a list of what stays
+ * (WHO5 to WHO8). A **replay** is a value as it would be without those edits. A **subject** is a listed
+ * document, or the list of documents or of files.
+ */
 import type { DocumentId } from '../../base/ids.ts';
 import { cleanTitle } from '../../base/values.ts';
 import type { OpId } from '../../crdt/context.ts';
@@ -46,7 +50,7 @@ export interface UndoStep {
   /** Of the item, the name that comes back, or the text of a comment. */
   readonly title?: string;
   readonly node?: OpId;
-  /** What a spot that is left as it is held before the undone edits. */
+  /** What a spot (a value or a passage) that is left as it is held before the undone edits. */
   readonly earlier?: string;
   readonly write?: Write;
   readonly text?: TextUndoing;

@@ -1,4 +1,7 @@
-/** Feeds the log to the replays of all that a person has edited. It streams the whole log, since an overwritten value may be of any age. */
+/**
+ * Feeds the log to the replays, which work out what each value that a person has edited would be without
+ * those edits. It streams the whole log, since an overwritten value may be of any age.
+ */
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
 import { readSlots, resourceOf } from '../../services/bookings/booking-sheet.ts';
 import { readWaiters } from '../../services/bookings/waiting-list.ts';
@@ -64,7 +67,10 @@ export class LogReplay {
   readonly #terms = new Map<Subject, Set<RegisterReplay>>();
   /** By sheet, then by the id of a request that stands: the key of its slot. */
   readonly #requests = new Map<DocumentId, Map<string, string>>();
-  /** By `streamOf`, the counter after what has been replayed. Several carriers may hold the same operations. */
+  /**
+   * By `streamOf`, the counter after what has been replayed. After an erasure, several devices' rewritten
+   * logs may hold the same operations.
+   */
   readonly #ends = new Map<string, number>();
   /** Opening a card copies its stored note into a text, which versions up to 1.2 do not mark as automatic. */
   readonly #noteCopies = new Set<string>();

@@ -219,7 +219,7 @@ export class TextReplay {
     return { ...character, state: isShown ? 'goes' : 'gone' };
   }
 
-  /** By the index of the shown character behind them, in the order of the text. */
+  /** By the index of the shown character after them, in the order of the text. */
   #tombstones(): Map<number, Cell[]> {
     const { tree } = this.#text;
     const touched = [...this.#touched.values()].filter(({ text }) => text !== '');

@@ -1,6 +1,7 @@
 /**
- * The rule of WHO5 for text (WHO12): which spots an undo changes, and which it leaves because someone else has acted
- * there since. It works on a row of cells, the shown characters and the relevant tombstones in the order of the text.
+ * Decides which spots (edited places in a text) an undo of one person's changes reverts, and which it leaves
+ * because someone else has acted there since (WHO5, WHO12). It works on a row of cells, the shown characters
+ * and the relevant tombstones in the order of the text.
  */
 import type { OpId } from '../../crdt/context.ts';
 
@@ -128,7 +129,7 @@ class Judge {
     const isPassage = span.cells[0]?.state === 'missing';
     let previous = span.cells.at(direction < 0 ? 0 : -1);
     let separator: Cell | undefined;
-    /** An edit that belongs to the word only if the word goes on behind it. */
+    /** An edit that belongs to the word only if the word goes on after it. */
     let pendingAt = -1;
     let editedAt = -1;
     for (const cell of this.#beside(span, direction)) {
@@ -262,7 +263,10 @@ class Judge {
     }
   }
 
-  /** The added space or line break that has to stay, so that what others wrote behind it does not run into the text before. */
+  /**
+   * The added space or line break that has to stay, so that what others wrote after it does not run into the
+   * text before.
+   */
   #separatorIn(span: Span, going: readonly Cell[]): Cell | undefined {
     const before = this.#neighbour(span, -1);
     const after = this.#neighbour(span, 1);

@@ -1,4 +1,7 @@
-/** Compares a replayed tree with the live one, and says what becomes of each node (WHO5, WHO6, WHO15). */
+/**
+ * Compares a tree that was replayed without a person's undone edits with the live one, and says what becomes
+ * of each node (WHO5, WHO6, WHO15).
+ */
 import { decodeSpan, identityOf } from '../../base/time-span.ts';
 import { cleanTitle } from '../../base/values.ts';
 import { opKey, type OpId } from '../../crdt/context.ts';
@@ -154,7 +157,7 @@ export class TreePlan {
     const touched = [...this.#replay.touched.values()];
     return [
       ...this.#moves(),
-      // A pool only holds slots, and does not show.
+      // A pool node only groups the slots of a series, and does not show.
       ...touched
         .toReversed()
         .flatMap(node => (this.#live.get(node.id, 'isPool') === true ? [] : this.#ofNode(node))),

@@ -150,7 +150,7 @@ export class ListReplay {
     });
   }
 
-  /** From the first to the last, each goes behind the element that would precede it. */
+  /** From the first to the last, each goes after the element that would precede it. */
   moves(live: DocumentList): Write[] {
     const wanted = Array.from({ length: this.#list.length }, (_, at) => this.#list.idAt(at)).filter(
       id => live.indexOf(id) !== undefined,

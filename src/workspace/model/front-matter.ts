@@ -19,7 +19,7 @@ const yaml: Form = {
 };
 const toml: Form = { end: /^\+\+\+[ \t\r]*$/, key: /^[\w."-]+\s*=/, more: /^(?:\s|#|[[\]}]|$)/ };
 
-/** Where it ends, behind its last dash; 0: the page has none. */
+/** Where it ends, after its last dash; 0: the page has none. */
 export function frontMatterEnd(text: string): number {
   const [, fence] = /^(---|\+\+\+)[ \t\r]*\n/.exec(text) ?? [];
   if (fence === undefined) return 0;

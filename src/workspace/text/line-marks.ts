@@ -10,7 +10,7 @@ const hashes = '#{1,6}';
 const prefixPattern = new RegExp(
   String.raw`^(?:[ \t]*(?:> ?|${sign}[ \t])){0,20}(?:(?<=[-*+.)][ \t]) *${box} | {0,3}${hashes}[ \t])?`,
 );
-/** All marks of a line, however they are nested, with one blank behind the last. */
+/** All marks of a line, however they are nested, with one blank after the last. */
 export const prefixOf = (line: string): string => prefixPattern.exec(line)?.[0] ?? '';
 
 /** Finds one whole prefix among the remains of several. */
@@ -31,7 +31,7 @@ export interface LineMarks {
   /** `-`, `12.` */
   readonly sign: string;
   readonly gap: string;
-  /** With the blanks behind it, as is `heading`. */
+  /** With the blanks after it, as is `heading`. */
   readonly box: string;
   readonly heading: string;
   readonly content: string;
@@ -59,7 +59,7 @@ export function marksOf(line: string): LineMarks {
 export const escapeMarks = (line: string): string =>
   prefixOf(`${line.trimEnd()} `) === '' ? line : line.replace(/[^\s\d]/, '\\$&');
 
-/** The numbers of the nested items that a line begins. `end`: the offset behind the full stop. */
+/** The numbers of the nested items that a line begins. `end`: the offset after the full stop. */
 export const itemNumbersOf = (line: string): { digits: string; from: number; end: number }[] =>
   [...prefixOf(line).matchAll(/\d+/g)].map(({ index, 0: digits }) => ({
     digits,

@@ -60,7 +60,7 @@ export class ShownText {
     return { from: at, to: at };
   }
 
-  /** A position in hidden syntax goes behind the last character that is stored before it. */
+  /** A position in hidden syntax goes after the last character that is stored before it. */
   toShown(at: number): number {
     let nearest = -1;
     let shown = 0;

@@ -24,7 +24,7 @@ import { inlineSign, markdownParser } from './syntax/parser.ts';
 /** What is drawn beyond the stored text. It is plain data, so a Worker can take it. */
 export interface PageView {
   readonly orders?: readonly TableOrder[];
-  /** Competing versions, as the Markdown that is drawn behind `at`. In text order. */
+  /** Competing versions, as the Markdown that is drawn after `at`. In text order. */
   readonly versions?: readonly { readonly at: number; readonly markdown: string }[];
 }
 

@@ -1,4 +1,7 @@
-/** Puts dates into a sheet as slots, and warns beforehand if the space is running out of resources. */
+/**
+ * Puts dates into a sheet as slots, and warns beforehand if the space is running out of resources: the Raft
+ * group tracks only a limited number of bookable things.
+ */
 import { resourcesMax } from '../../../base/limits.ts';
 import { placesMax, readBookings } from '../../../services/bookings/booking-sheet.ts';
 import { fitOf, slotEdits } from '../../../services/bookings/dated-slots.ts';

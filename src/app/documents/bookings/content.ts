@@ -119,7 +119,7 @@ export function asJson(session: SpaceSession, documentId: DocumentId): Readonly<
           ...(wallMs === undefined ? {} : { asked: new Date(wallMs).toISOString() }),
         }));
     const requests = bookingRequests.map(request => ({ place: seatOf(slot, request), name: request.who }));
-    // A reader cannot see holds: they appear among the requests.
+    // A reader cannot see holds (timed reservations): they appear among the requests.
     const open = session.isReader ? { requests } : { held: those('held') };
     const { requested, waiting } = factsOf(slot);
     return {

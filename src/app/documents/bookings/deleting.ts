@@ -14,7 +14,7 @@ import { fullTitle } from '../dates/local-dates.ts';
 /** More of them are not shown; the latest are. */
 const shownMax = 5;
 
-/** `confirmed`: the names of its confirmed requests. */
+/** `confirmed`: the ids of its confirmed requests. */
 function bookedSentence(confirmed: readonly string[], requests: SheetRequests): string {
   const others = confirmed.filter(name => !requests.isMine(name));
   const names = [...new Set(others.map(name => requests.whoOf(name) ?? ''))].map(nameOf);

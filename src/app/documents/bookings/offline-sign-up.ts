@@ -1,4 +1,7 @@
-/** An organiser's controls for the tickets that devices hold (src/services/bookings/held-tickets.ts). */
+/**
+ * An organiser's controls for the tickets that devices book ahead, to sign people up while offline
+ * (src/services/bookings/held-tickets.ts).
+ */
 import { html } from 'lit';
 import { deviceOf } from '../../../services/bookings/booking-sheet.ts';
 import {

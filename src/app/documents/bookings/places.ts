@@ -1,7 +1,7 @@
 /**
- * Changes how many places a slot has. The Raft group only ever raises that number, and a pooled slot is one
- * seat. So in those cases a new slot replaces one that nobody has asked for. A booked slot keeps its node,
- * and `fewer-places.ts` enforces the lower number.
+ * Changes how many places a slot has. The Raft group only ever raises that number, and a pooled slot is just
+ * one seat of a resource that it shares with others. So in those cases a new slot replaces one that nobody
+ * has asked for. A booked slot keeps its node, and `fewer-places.ts` enforces the lower number.
  */
 import {
   addSlotNode,

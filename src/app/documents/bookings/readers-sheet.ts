@@ -1,4 +1,7 @@
-/** A booking sheet for a reader, who is not in the Raft group and relies on the decider's record. */
+/**
+ * A booking sheet for a reader, who is not in the Raft group and relies on the leader's record of its
+ * decisions.
+ */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { SheetSlot, BookingSheet, Decisions } from '../../../services/bookings/booking-sheet.ts';
 import { titleOf, type Agenda } from './agenda.ts';

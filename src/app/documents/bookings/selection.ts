@@ -1,4 +1,7 @@
-/** Choosing the places of a joint booking: the selection, its checkboxes and its bar. */
+/**
+ * Choosing the places of a joint booking (several places, all or none): the selection, its checkboxes and its
+ * bar.
+ */
 import { html, nothing, type ReactiveControllerHost, type TemplateResult } from 'lit';
 import type { SheetSlot } from '../../../services/bookings/booking-sheet.ts';
 import { partsMax } from '../../../services/bookings/together.ts';

@@ -1,4 +1,12 @@
-/** The view model of one slot: who has its places, and the outcomes of this person's booking requests. */
+/**
+ * The view model of one slot of a booking sheet: who has its places, and the outcomes of this person's
+ * booking requests. The Raft group (`group`) decides requests. Throughout, `name` is a request's id, and
+ * `who` a person's name.
+ *
+ * "Held" has two meanings. A **hold** (`isHeld`, `heldUntilMs`) is a reservation that expires unless its
+ * author asks to confirm it (`isWanted`). A **held ticket** (`held`, `kept`, `holders`) is a place that a
+ * device has booked ahead, so that it can sign someone up while offline.
+ */
 import type { DeviceId } from '../../../base/ids.ts';
 import { forecastOf, undecided } from '../../../services/bookings/forecast.ts';
 import type { RaftGroupView } from '../../../replica/raft-group/view.ts';
@@ -36,16 +44,19 @@ export interface Owner {
 export interface OwnRequest extends RequestStrings {
   readonly name: string;
   readonly place: number;
-  /** The other places of its joint booking, as people call them. */
+  /** The other places of its joint booking (several places, all or none), as people call them. */
   readonly together: readonly string[];
   readonly forecast?: ReturnType<typeof forecastOf>;
 }
 export interface SlotState {
   readonly slot: SheetSlot;
-  /** The Raft group tracks bookings of it, or has room to. */
+  /**
+   * False if the Raft group has reached its limit of resources without this slot, so no request for it can be
+   * decided.
+   */
   readonly hasRoom: boolean;
   readonly owners: readonly Owner[];
-  /** Tickets that other devices hold for offline sign-up. */
+  /** How many tickets other devices hold. */
   readonly kept: number;
   /** The request ids of the tickets that any device holds. */
   readonly held: readonly string[];
@@ -113,7 +124,7 @@ export class SheetRequests {
     return confirmedOf(group, slot, name => this.#named.get(name));
   }
 
-  /** Who has booked a duplicate of it, if it is booked too. */
+  /** Who has booked a duplicate of it (the same slot, added concurrently), if it is booked too. */
   clashesWith(slot: SheetSlot, group: RaftGroupSession): readonly string[] {
     if (slot.rivals === undefined || this.confirmedOf(slot, group).size === 0) return [];
     return slot.rivals
@@ -154,7 +165,8 @@ export class SheetRequests {
     const owners = [...ownersOf(group, slot)].flatMap(([place, name]): Owner[] => {
       const request = this.#named.get(name);
       if (request === undefined && slot.kind === 'tickets') {
-        // The record also lists tickets held by devices that may be lost.
+        // No request has this id, so it is a held ticket. Only Raft members count those: the others rely on
+        // the leader's record of decisions, which also lists tickets of devices that may be lost.
         if (view?.state === 'member') held.push(name);
         return [];
       }
@@ -167,7 +179,8 @@ export class SheetRequests {
       const isReleasable = group?.canRelease(request?.deviceId) === true;
       return [{ name, place, who: request?.who, colour: request?.colour ?? 1, isMine, isHeld, isReleasable }];
     });
-    // An older version may have asked for any seat of a pool, and got this one.
+    // A pool is one resource whose seats stand for many dated slots. An older version may have asked for any
+    // of its seats, and got this slot's.
     const strays = slot.pool ? owners.flatMap(({ name }) => this.#named.get(name) ?? []) : [];
     const all = [...new Set([...this.for(slot), ...strays])];
     const own = all.filter(({ deviceId }) => this.#isOurs(deviceId));
@@ -184,7 +197,7 @@ export class SheetRequests {
       asked: own
         .filter(request => isOpen(request, group) && !isOver(request.name, group, view))
         .map(({ place }) => place),
-      // A refusal is out of date once the person has moved up.
+      // A refusal is out of date once the person has got the place after all, as from the waiting list.
       requests: own
         .filter(
           ({ name, place }) =>
@@ -202,7 +215,7 @@ export class SheetRequests {
     };
   }
 
-  /** BOOK5. */
+  /** Adds to each of this person's undecided requests whether it is first in line (BOOK5). */
   withForecasts(slotState: SlotState, group: RaftGroupSession, waiters: number): SlotState {
     if (slotState.requests.length === 0 || !slotState.hasRoom) return slotState;
     const queue = undecided(this.for(slotState.slot), group);
@@ -259,7 +272,7 @@ export class SheetRequests {
       const slot = this.#slots.get(other?.resource ?? '');
       return other && slot ? [labelOf({ slot, place: other.place })] : [];
     });
-    // Nobody confirms the hold of a part by hand.
+    // The holds of a joint booking are confirmed automatically, so they show as ordinary requests.
     const asked = request.parts.length > 0 ? { ...request, isWanted: true } : request;
     const status = requestStrings(asked, isGone ? { type: 'expired' } : decided, view, {
       awaited,

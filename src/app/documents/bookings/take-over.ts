@@ -1,6 +1,6 @@
 /**
  * Recovery when most of the Raft group's voters are lost for good: asks whether this device should decide
- * bookings from now on, and lists what a takeover has undone.
+ * bookings from now on (a **takeover**), and lists what a takeover has undone.
  */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { RaftGroupView } from '../../../replica/raft-group/view.ts';

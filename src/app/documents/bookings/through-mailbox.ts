@@ -1,4 +1,7 @@
-/** What a mailbox changes for bookings. It carries requests and answers, and has no vote. */
+/**
+ * What a mailbox (the server's store of encrypted changes) changes for bookings. It carries requests and
+ * answers, and has no vote.
+ */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { RaftGroupView } from '../../../replica/raft-group/view.ts';
 import type { SpaceSession } from '../../session/space-session.ts';

@@ -227,7 +227,7 @@ export class WsBookings extends DocumentScreen {
     };
   }
 
-  /** A ticket that this device holds is issued at once, even offline. */
+  /** A ticket that this device has booked ahead is issued at once, even offline. */
   #bookTicket(slot: SheetSlot): void {
     askBeforeBooking(this.editing, this.#warningsFor([slot]), reply =>
       this.group.takeTicket(slot.resource, name =>

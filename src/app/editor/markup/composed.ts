@@ -1,6 +1,6 @@
 /**
- * The word that an input method is composing. The keyboard remembers it by its offsets, so nothing around it may be
- * rewritten meanwhile. Its steps go in as they are, and at the end they count as one key.
+ * The word that an input method is composing. The keyboard remembers it by its offsets, so nothing around it
+ * may be rewritten meanwhile. Its steps go in as they are, and at the end they count as one keystroke.
  */
 import { StateEffect, StateField, Transaction, type EditorState, type Extension } from '@codemirror/state';
 import { EditorView, ViewPlugin } from '@codemirror/view';

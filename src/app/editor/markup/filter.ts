@@ -120,7 +120,8 @@ function completeTyping(transaction: Transaction, from: number, to: number): Tra
   )?.[0];
   if (undecided === undefined) return specs;
   const caret = completion.mapCaret(range.to);
-  // A space cannot end a pair, nor can punctuation before a word. It goes behind, and the next letter takes it back in.
+  // A space cannot end a pair, nor can punctuation before a word. It goes after the closing mark, and the
+  // next letter takes it back in.
   const pushedOut = completion.changes.empty ? {} : emphasisAt(startState, from);
   const next = {
     from: Math.min(caret, completion.changes.mapPos(range.to - undecided.length, 1)),

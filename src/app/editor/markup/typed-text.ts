@@ -23,7 +23,7 @@ function literalStars({ text, from: start }: Line, { from, to }: TextSpan): numb
     if (endsVerbatim(text.slice(0, index))) return [];
     const units = unitsOf(text);
     const { roles } = readInline(units);
-    // Until a letter is typed behind them, they may be about to close a shortcut. `**bold**s` is one too.
+    // Until a letter is typed after them, they may be about to close a shortcut. `**bold**s` is one too.
     const mayClose =
       start + index + length === to
         ? /(?<!\\)\*/.test(text.slice(0, index))
@@ -74,7 +74,7 @@ export function escapesFor(doc: Text, typed: TextSpan, old: string): number[] {
   return escapes;
 }
 
-/** The offset of the backslash that goes, if `text` behind `lead` completes a quote's shortcut. */
+/** The offset of the backslash that goes, if `text` after `lead` completes a quote's shortcut. */
 export function shortcutEscape(lead: string, text: string): number | undefined {
   const { length } = prefixOf(lead);
   return text === ' ' && /^\\>+$/.test(lead.slice(length)) && marksOf(lead).heading + marksOf(lead).box === ''

@@ -1,4 +1,4 @@
-/** What the editor remembers from one key to the next. */
+/** What the editor remembers from one keystroke to the next. */
 import { syntaxTree } from '@codemirror/language';
 import { StateEffect, StateField, Transaction, type EditorState } from '@codemirror/state';
 import { ViewPlugin } from '@codemirror/view';
@@ -58,7 +58,7 @@ export function emphasisAt(state: EditorState, at: number): Styles {
   return styles;
 }
 
-/** For an edit that only prepares the next key: the styles that were chosen for it go on at `at`. */
+/** For an edit that only prepares the next keystroke: the styles that were chosen for it go on at `at`. */
 export function keepTyping(state: EditorState, at: number): StateEffect<unknown> {
   const styles = state.field(typing, false)?.styles;
   return setTyping.of(styles && { from: at, to: at, styles });

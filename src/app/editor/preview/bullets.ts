@@ -68,8 +68,8 @@ export function bulletOf(node: SyntaxNode, state: EditorState, count: ListCount)
 }
 
 /**
- * A caret that is about to stand before a bullet stands behind it. Nobody could see there that it
- * is among the marks, and the next letter would end the list.
+ * A caret that is about to stand before a bullet stands after it. Nobody could see there that it is among the
+ * marks, and the next letter would end the list.
  */
 export const caretBesideBullets: Extension = EditorState.transactionFilter.of(transaction => {
   const { selection, startState, docChanged } = transaction;

@@ -61,7 +61,10 @@ class CellEditor {
   #known = '';
   /** During a composition the field must not change, so others' edits of the cell wait here. */
   #held: { readonly changes: ChangeSet; readonly text: string } | undefined;
-  /** Spaces that were typed at the end of the field, behind which others have written since. The next key writes them. */
+  /**
+   * Spaces that were typed at the end of the field, after which others have written since. The next keystroke
+   * writes them.
+   */
   #unwrittenSpaces = '';
   #isWriting = false;
   #hadFocus = false;

@@ -24,7 +24,9 @@ const contentOf = (cell: Element | null): HTMLElement | null => cell?.querySelec
 const mirrored = new WeakMap<Element, string>();
 const signatures = new WeakMap<Element, string>();
 
-/** Copies a field's text into the cell below it. That lays out the table, so it is not done at each key. */
+/**
+ * Copies a field's text into the cell below it. That lays out the table, so it is not done at each keystroke.
+ */
 export function mirrorField(field: HTMLTextAreaElement | null): void {
   const content = field && contentOf(field.parentElement);
   if (field === null || content === null || mirrored.get(content) === field.value) return;

@@ -56,7 +56,7 @@ class Sign extends WidgetType {
 }
 
 const rule = new Sign('md-rule');
-/** Behind a picture from elsewhere. */
+/** After a picture from elsewhere. */
 const arrow = new Sign('md-arrow');
 const lineBreak = new Sign('', '\n');
 const bareLink = Decoration.mark({ attributes: { role: 'link' } });

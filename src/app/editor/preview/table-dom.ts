@@ -1,5 +1,5 @@
 /**
- * Tables as elements. The editor's table is patched and never rebuilt: a key costs one row, and the
+ * Tables as elements. The editor's table is patched and never rebuilt: a keystroke costs one row, and the
  * cell that is being written in stays in the document, so an input method is not interrupted.
  */
 import type { SyntaxNode } from '@lezer/common';
@@ -141,7 +141,7 @@ export class TableDom {
       for (const [drawn, cell] of [...row.cells].entries()) {
         const column = stored[drawn] ?? drawn;
         cell.className = `md-${aligns[column] ?? 'left'}`;
-        // The field covers its cell. Changing the text below it would lay out the table at each key.
+        // The field covers its cell. Changing the text below it would lay out the table at each keystroke.
         if (cell === open) this.#shown.delete(row);
         else this.#fill(cell, texts[column] ?? '');
       }

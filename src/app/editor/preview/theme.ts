@@ -82,7 +82,7 @@ export const previewTheme = EditorView.theme({
     maskImage: 'none',
   },
   '.md-table-box table': {
-    // A paint layer of its own, which the browser reuses while a key changes only the open cell.
+    // A paint layer of its own, which the browser reuses while a keystroke changes only the open cell.
     position: 'relative',
     borderCollapse: 'collapse',
     font: '400 15px/22px var(--ui)',

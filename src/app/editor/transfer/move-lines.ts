@@ -53,7 +53,8 @@ const moveLines =
     const text = isVerbatim(state, main) ? state.sliceDoc(moved.from, moved.to) : markdownIn(state, moved);
     const gap =
       fixed.from < moved.from ? state.sliceDoc(fixed.to, moved.from) : state.sliceDoc(moved.to, fixed.from);
-    // A line goes with the break behind it, as when it is deleted, so a deletion of a neighbour takes another break.
+    // A line goes with the break after it, as when it is deleted, so a deletion of a neighbour takes another
+    // break.
     const hasBreak = ({ to }: TextSpan): boolean => gap === '\n' && to < state.doc.length;
     const changes =
       fixed.from < moved.from

@@ -10,7 +10,7 @@ import { asItems, fitted, fittedInTable, hasBlockAtEdge } from './fitted.ts';
 import { isInCode, isWithin } from './surroundings.ts';
 import { marksOf } from '../../../workspace/text/line-marks.ts';
 
-/** The last key asked for plain text. Not every browser takes the formatting away then. */
+/** The last keystroke asked for plain text. Not every browser takes the formatting away then. */
 let isPlainKey = false;
 
 /** Any event but that key ends it. */
@@ -27,7 +27,7 @@ export const isPlainAsked = (): boolean => isPlainKey;
 /** Text without a known source is Markdown, with typing's exceptions. */
 export function typedMarkdown({ doc, selection }: EditorState, text: string): string {
   const line = doc.lineAt(selection.main.from);
-  // Behind a bullet no number begins a list.
+  // After a bullet no number begins a list.
   const number =
     marksOf(line.text).sign.length === 1 && selection.main.from > line.from ? NaN : nextNumber(doc, line, '');
   return asTyped(text, number);

@@ -1,7 +1,8 @@
 /**
- * Determines which characters of a weave (weave.ts) their authors meant as markup. Each edit is replayed on
- * the text that its author saw, and counts for the roles that it changed. So a star that only a merge has
- * paired stays content, and a delimiter whose partner a merge or an undo has taken stays a delimiter.
+ * Determines which characters of a weave (a text with its deleted characters and their edits; weave.ts) their
+ * authors meant as markup. Each edit is replayed on the text that its author saw, and counts for the roles
+ * (markup or content) that it changed. So a star that only a merge has paired stays content, and a delimiter
+ * whose partner a merge or an undo has taken stays a delimiter.
  */
 import { opKey } from '../../../crdt/context.ts';
 import { idAt } from '../../../crdt/text/id-range.ts';
@@ -34,8 +35,8 @@ function indexesByEdit(chars: readonly Char[]): [Edit, number[]][] {
 }
 
 /**
- * Joins each run that one author typed without receiving anyone's edits into one turn. Replaying every key of
- * a long absence would take seconds.
+ * Joins each run that one author typed without receiving anyone's edits into one turn. Replaying every
+ * keystroke of a long absence would take seconds.
  */
 function turnsOf(chars: readonly Char[]): Turn[] {
   const turns: Turn[] = [];

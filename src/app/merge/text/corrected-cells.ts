@@ -1,6 +1,7 @@
 /**
- * Tidying displaces only the letters that were typed into a deleted cell. Of "120" corrected to "125", Review would
- * quote "5". The weave has the deleted letters, so the rest of the word is added from there.
+ * When a table is tidied after a merge, only the letters that were typed into a deleted cell are moved to
+ * Review. Of "120" corrected to "125", Review would quote "5". The weave (weave.ts) still has the deleted
+ * letters, so the rest of the word is added from there.
  */
 import type { DocumentId } from '../../../base/ids.ts';
 import { opKey } from '../../../crdt/context.ts';

@@ -21,7 +21,7 @@ import {
 
 interface Item {
   readonly item: ListItem;
-  /** Its bullet, or the full stop behind its number, which identifies it in every view. */
+  /** Its bullet, or the full stop after its number, which identifies it in every view. */
   readonly stop: Char | undefined;
   readonly blanks: readonly Char[];
   readonly digits: readonly Char[];
@@ -36,7 +36,10 @@ const itemsIn = (view: readonly Char[]): Item[] =>
     return { item, stop: view[stopAt], blanks, digits: view.slice(signAt, stopAt) };
   });
 
-/** Each person's last edit in the last round. None if someone has changed a prefix or a line break since, and so has decided. */
+/**
+ * Each person's last edit in the last round of concurrent edits. None if someone has changed a prefix or a
+ * line break since, and so has decided.
+ */
 function tipsOf(chars: readonly Char[], roles: Roles): Edit[] {
   const personal = (some: readonly Char[]): Edit[] => editsOf(some).filter(({ isAutomatic }) => !isAutomatic);
   const last = personal(chars.filter(char => char.text === '\n' || roles.get(char)?.type === 'prefix')).at(

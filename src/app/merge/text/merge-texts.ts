@@ -1,6 +1,7 @@
 /**
  * Checks pages and notes after concurrent edits have merged. Broken structure is repaired by an ordinary
- * edit, and competing replacements go to Review (docs/adr/0071-text-merges.md).
+ * edit, and competing replacements go to Review (docs/adr/0071-text-merges.md). The checks read **weaves**:
+ * lines with their deleted characters, and the edits that wrote and deleted each (weave.ts).
  */
 import type { DocumentId } from '../../../base/ids.ts';
 import type { Text } from '../../../crdt/text/text.ts';
@@ -100,8 +101,9 @@ function examine(
 }
 
 /**
- * One side's edits may arrive in parts. A window then lacks the earlier parts, which would pass for
- * text that all sides knew. This adds what is concurrent with the window's older batches.
+ * One side's edits may arrive in parts. A window (the batches under examination) then lacks the earlier
+ * parts, which would pass for text that all sides knew. This adds what is concurrent with the window's older
+ * batches.
  */
 function widened(window: Batches, { clock, delivered, frontier }: Replica): Batches {
   const [ids, before] = [new Set(window.map(({ id }) => id)), new Map(clock)];

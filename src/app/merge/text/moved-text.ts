@@ -1,6 +1,6 @@
 /**
  * Repeats at a moved line's new position what others did at its old one (MERGE8). It knows no Markdown: a
- * deletion takes the copy of its character, and an insertion is carried behind the copy of the character that
+ * deletion takes the copy of its character, and an insertion is carried after the copy of the character that
  * it followed. Of two copies of a line the later stays. The other repairs then read the line as if it had
  * never moved (unmoved-edits.ts).
  */
@@ -32,7 +32,10 @@ export interface Followed {
   readonly breaks: readonly Instance[];
 }
 
-/** With tombstones. A line that has had more characters is followed only so far. */
+/**
+ * The length of an extent (a line's range at one position), with tombstones. A line that has had more
+ * characters is followed only so far.
+ */
 const extentUnitsMax = 100_000;
 
 const startsLine = ({ start }: Extent): boolean => start.assoc === -1;
@@ -74,7 +77,7 @@ class Follower {
     return ids.flatMap(id => (id ? this.#lineage.of(id) : []));
   }
 
-  /** The shown characters behind the last line that is complete in itself. */
+  /** The shown characters after the last line that is complete in itself. */
   #withoutWholeLines(chars: readonly Instance[]): Instance[] {
     const written = chars.map(({ at }) => this.#text.slice(at, at + 1)).join('');
     const lastBreak = written.lastIndexOf('\n');

@@ -3,7 +3,7 @@ import { isBlank, runsOf, type Roles } from '../../editor/markup/roles.ts';
 import { after, areConcurrent, isIn, shownOf, split, textOf, viewOf, type Char, type Edit } from './weave.ts';
 import { prefixOf } from '../../../workspace/text/line-marks.ts';
 
-/** A character of content, by its index in the weave. */
+/** A character of content, by its index in the weave: the lines' characters, deleted ones included. */
 interface Written {
   readonly at: number;
   readonly edit: Edit;
@@ -28,7 +28,7 @@ function belongApart(chars: readonly Char[], a: Written, b: Written, roles: Role
     areConcurrent(a.edit, b.edit) &&
     (isOnOwnLine(chars, a, b.edit, roles) || isOnOwnLine(chars, b, a.edit, roles)) &&
     !chars.slice(a.at, b.at).some(char =>
-      // Someone has seen the two lines and joined them, or the second author wrote behind text that is still
+      // Someone has seen the two lines and joined them, or the second author wrote after text that is still
       // there.
       char.text === '\n'
         ? char.deletedBy.some(knowsBoth)
@@ -104,7 +104,7 @@ function startsBelowNewItems(chars: readonly Char[], roles: Roles): Char[] {
   });
 }
 
-/** The characters before which a line must begin, each with the prefix that its author wrote behind. */
+/** The characters before which a line must begin, each with the prefix after which its author wrote it. */
 export function lineStartsIn(chars: readonly Char[], roles: Roles): Map<Char, string> {
   const starts = startsOfGluedLines(chars, roles);
   for (const start of startsBelowNewItems(chars, roles)) starts.set(start, '');

@@ -1,6 +1,7 @@
 /**
- * Finds the lines that a merge or an undo may have damaged, and reads their weaves (weave.ts) from the text
- * and the log.
+ * Finds the lines that a merge or an undo may have damaged, and reads their weaves from the text and the log.
+ * A **weave** has the lines' characters, deleted ones included, each with the edits that inserted and deleted
+ * it (weave.ts).
  */
 import { Text as Lines } from '@codemirror/state';
 import type { DocumentId } from '../../../base/ids.ts';

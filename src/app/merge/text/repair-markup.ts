@@ -1,4 +1,4 @@
-/** Restores the markup of merged lines, by the same rules as the editor's keys (src/app/editor/markup). */
+/** Restores the markup of merged lines, by the same rules as typing in the editor (src/app/editor/markup). */
 import { changesTo, restoreMarkup } from '../../editor/markup/restore.ts';
 import { assign, runsOf, spanOf, textOf, unitsOf } from '../../editor/markup/roles.ts';
 import type { Roles, Span, Unit } from '../../editor/markup/roles.ts';

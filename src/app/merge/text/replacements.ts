@@ -1,4 +1,8 @@
-/** Finds words and numbers that several people replaced at once, and that now read as none of them wrote. */
+/**
+ * Finds words and numbers that several people replaced at once, and that now read as none of them wrote. One
+ * author's version stays in the text, and the others **compete** with it in Review. A **round** is a set of
+ * concurrent edits (weave.ts).
+ */
 import type { ReplicaId } from '../../../base/ids.ts';
 import type { OpId } from '../../../crdt/context.ts';
 import { readInline } from '../../editor/markup/read.ts';

@@ -1,6 +1,7 @@
 /**
- * Rewrites the log's edits as if each followed line had always stood where it is now. The other repairs then see who
- * wrote and deleted what in it, and need not know about moves: two corrections of one number compete as anywhere else.
+ * Rewrites the log's edits as if each moved line that moved-text.ts has handled had always stood where it is
+ * now. The other repairs then see who wrote and deleted what in it, and need not know about moves: two
+ * corrections of one number compete as anywhere else.
  */
 import { opKey, type OpId } from '../../../crdt/context.ts';
 import { idAt, joinRanges } from '../../../crdt/text/id-range.ts';

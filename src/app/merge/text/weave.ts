@@ -18,7 +18,7 @@ export interface Edit {
   /** Comparable only among one author's edits. */
   readonly wallMs: number;
   readonly ops: readonly TextOp[];
-  /** A repair, and nothing that a person did. */
+  /** An automatic repair after a merge, and nothing that a person did. */
   readonly isAutomatic: boolean;
 }
 
@@ -38,7 +38,10 @@ export interface Char {
   readonly deletedBy: Edit[];
 }
 
-/** The text of a deleted character whose insertion this device cannot read, as behind a checkpoint. */
+/**
+ * The text of a deleted character whose insertion this device cannot read, as when a joiner still lacks the
+ * history.
+ */
 export const unreadable = '\uffff';
 
 /** Says which edits a view of the text includes. */
@@ -117,9 +120,9 @@ export function roundsOf(edits: readonly Edit[]): Edit[][] {
 }
 
 /**
- * Changes to the present text. Several devices may make them at once. Deletions are idempotent.
- * Insertions are then there twice, which the next round sees as the same edit by two authors, and
- * repairs by deleting all copies but the first.
+ * Automatic changes that fix a merged text. Several devices may make them at once. Deletions are idempotent.
+ * Insertions are then there twice, which the next round sees as the same edit by two authors, and repairs by
+ * deleting all copies but the first.
  */
 export class Repair {
   /** Positions. */
@@ -127,7 +130,7 @@ export class Repair {
   readonly inserted = new Map<number, string>();
   /** What an author wrote that no longer fits anywhere in the text. */
   readonly displaced: { readonly char: Char; readonly text: string }[] = [];
-  /** The first character of each longer rival. */
+  /** The first character of each concurrent replacement that is too long to offer as an alternative. */
   readonly rivals: Char[] = [];
   /** Positions on lines that are repaired together or not at all: those that a pair spans. */
   readonly linkedLines: (readonly number[])[] = [];

@@ -1,4 +1,7 @@
-/** Writes what moved-text.ts has found. It works with ids, since each step shifts the positions of the others. */
+/**
+ * Writes the edits that follow a moved line to its new position (moved-text.ts). It works with ids, since
+ * each step shifts the positions of the others.
+ */
 import { knownText, type KnownText } from '../../../crdt/text/deleted-text.ts';
 import { idAt } from '../../../crdt/text/id-range.ts';
 import type { TextTransaction } from '../../../crdt/undo/text-transaction.ts';
@@ -13,7 +16,7 @@ import type { Char } from './weave.ts';
 /** The positions in whose lines it has work to do. */
 export const positionsOf = ({ surplus, carries }: Followed): number[] => [
   ...[...surplus, ...carries.flatMap(({ chars }) => chars)].map(({ at }) => at),
-  // Behind a line break, that is the next line.
+  // After a line break, that is the next line.
   ...carries.map(({ anchor, side }) => anchor.at + Number(side === 'behind' && anchor.isShown)),
 ];
 
@@ -45,7 +48,7 @@ function carry(edit: TextTransaction, one: Carry): void {
     edit.replace(from, to);
   }
   let place = text.relativePosition(targetOf(edit, one), -1).id;
-  // A restore needs a character to stand behind.
+  // A restore needs a character to follow.
   if (place === null) {
     edit.replace(0, 0, pieces.map(piece => piece.text).join(''));
     return;

@@ -1,6 +1,6 @@
 /**
  * The interface of what runs on a device of a consensus group, whatever the engine: a member that takes
- * requests, and its visible state. An engine provides a `PlayedEngine`, and describes everything in its own
+ * requests, and its visible state. An engine provides a `LabEngine`, and describes everything in its own
  * terms.
  */
 import type { Random } from '../../../base/ports.ts';

@@ -157,7 +157,7 @@ export class Browser {
     );
   }
 
-  /** The spaces to which the server has a pointer for this code. */
+  /** The spaces to which the server has a pointer (an encrypted editing link) for this code. */
   async find(code: Printout): Promise<SpaceId[]> {
     const found: Pointer[] = [];
     const done = new AbortController();
@@ -166,7 +166,10 @@ export class Browser {
     return found.map(({ spaceId }) => spaceId);
   }
 
-  /** `accepts`: answers the question about a root that the code's devices never saw. Returns how each space has ended. */
+  /**
+   * `accepts`: answers the question about a chain of access lists that the code's devices never saw. Returns
+   * how each space has ended.
+   */
   async recover(
     code: Printout,
     backups: readonly BackupFile[] = [],

@@ -136,7 +136,10 @@ class Neighbours {
     await second.close();
   }
 
-  /** One at a time. They accept offers, remove what is reported as lost, confirm their own code and deny a thief's. */
+  /**
+   * One at a time. They accept proposed access lists, remove what is reported as lost, confirm their own code
+   * and deny a thief's.
+   */
   async #everybodyVisits(): Promise<void> {
     for (const { browsers, printouts } of this.#people)
       for (const browser of browsers) {
@@ -273,7 +276,7 @@ class Neighbours {
     );
     for (const thief of thieves) this.#stolen.set(thief.deviceId, thief);
     const isCovered = await owner.reportLost(stolen, person.browsers, person.printouts[0] as Printout);
-    // The app advises a new code, since a stolen admin's device can sign anchors for the old one.
+    // The app advises a new code, since a stolen admin's device can tie spaces to the old one.
     const thiefRotatesKey = this.#maybe();
     if (!isCovered || thiefRotatesKey) person.printouts.unshift(await owner.makeCode());
     await owner.close();

@@ -1,7 +1,7 @@
 /**
  * An act of a year: two pupils make mischief, others react, and the teacher undoes the pupils and reverts
- * that undo. The oracle is the screen's promise, and knows nothing of replays: each spot holds what the last
- * person left there who is not undone (WHO5, WHO12 to WHO16).
+ * that undo. The oracle is the screen's promise, and knows nothing of replays: each spot (an editable thing;
+ * spots.ts) holds what the last person left there who is not undone (WHO5, WHO12 to WHO16).
  */
 import { assertNever } from '../../../base/assert.ts';
 import { SeededRandom } from '../../../base/random.ts';

@@ -77,7 +77,7 @@ export class NumberSpot implements Spot {
       page.replace(to - 1, to, String((Number(page.text().charAt(to - 1)) + 1) % 10));
       return 'changes the last digit of';
     }
-    // The editor types behind what it replaces, and a program before it.
+    // The editor types after what it replaces, and a program before it.
     if (choice % 4 === 2 && from < to)
       page.transact(transaction => {
         const last = transaction.idAt(to - 1);

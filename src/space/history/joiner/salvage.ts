@@ -1,7 +1,7 @@
 /**
- * Rescues a joiner's edits after it has abandoned its checkpoint (START3). Most of them apply to the true
- * state as they are, on every device alike. This finds the rest, and puts their text on a new page that names
- * the checkpoint's signer.
+ * Rescues a joiner's edits after it has abandoned its checkpoint: a peer's signed state, from which it had
+ * started without the history (START3). Most of them apply to the true state as they are, on every device
+ * alike. This finds the rest, and puts their text on a new page that names the checkpoint's signer.
  */
 import { type DocumentId, type ReplicaId, catalogueIdOf } from '../../../base/ids.ts';
 import { countAhead } from '../../../clocks/vector-clock.ts';
@@ -30,7 +30,7 @@ const patienceMs = 30_000;
 /** Each further tab of a device waits this long for the one before it. */
 const turnMs = 5000;
 
-/** Resolves once the note is gone, or the replica has closed. */
+/** Resolves once the marker (unverified-note.ts) is gone, or the replica has closed. */
 export async function salvage(context: Context, note: UnverifiedNote): Promise<void> {
   const { runtime, state } = context;
   const { replica, driver, platform } = runtime;
@@ -45,7 +45,7 @@ export async function salvage(context: Context, note: UnverifiedNote): Promise<v
       links.every(link => !link.resyncing && link.clock.ahead === 0)
     );
   };
-  // A move carries these edits itself (ERASE6).
+  // Rewriting the log for an erasure preserves these edits itself (ERASE6).
   if (replica.gate?.isBehind === true) return;
   if ((replica.gate?.generation ?? 0) !== note.generation)
     return context.commit({ droppedPacks: [unverifiedKey] });
@@ -134,7 +134,7 @@ async function deletedBy(
       if (change.type === 'text') lostText += lettersIn(change.ops, id => left.delete(opKey(id)));
   };
   for await (const some of reader.around(targets)) collect(some);
-  // The rest is from before an erasure, in a carrier.
+  // The rest is from before an erasure, in the log that carried it over.
   for await (const some of reader.stream(0, replica.delivered.length)) {
     if (left.size === 0) break;
     collect(some);

@@ -1,6 +1,6 @@
 /**
- * Fast start: a writer signs a checkpoint for a joiner, which starts from it before it has the history
- * (START1).
+ * Fast start: a writer signs a checkpoint (the state of the space) for a joiner, which starts from it before
+ * it has the history (START1).
  */
 import { concatBytes } from '../../../base/bytes.ts';
 import type { ReadonlyVectorClock } from '../../../clocks/vector-clock.ts';

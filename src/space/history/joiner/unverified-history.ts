@@ -1,7 +1,9 @@
 /**
- * The history behind a joiner's checkpoint, until it is verified (START2). Whatever arrives of it, from a
- * peer, the mailbox or a file, is stored once its signatures are checked. The verifier is fed from the disk,
- * so after a reload it begins again without downloading anything twice.
+ * The history that a joiner's checkpoint covers, until it is verified (START2). The checkpoint is a peer's
+ * signed state, from which the joiner has started; the **verifier** replays the history and compares the
+ * result. Whatever arrives of it, from a peer, the mailbox or a file, is stored once its signatures are
+ * checked. The verifier is fed from the disk, so after a reload it begins again without downloading anything
+ * twice.
  */
 import { type DeviceId, deviceIdOf } from '../../../base/ids.ts';
 import { clockSentMax } from '../../../base/limits.ts';

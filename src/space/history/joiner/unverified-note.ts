@@ -1,6 +1,7 @@
 /**
- * A stored marker that a disk has started from a shared checkpoint. Verifying the checkpoint deletes it. If a
- * replica finds the marker without the checkpoint, edits may rest on a state that never was (`salvage.ts`).
+ * A stored marker that a disk has started from a shared checkpoint: a peer's signed state, without its
+ * history. Verifying the checkpoint deletes it. If a replica finds the marker without the checkpoint, edits
+ * may rest on a state that never was (`salvage.ts`).
  */
 import { type Decoded, Writer, decode } from '../../../base/codec.ts';
 import { type DeviceId, deviceIdOf, idBytes } from '../../../base/ids.ts';

@@ -1,4 +1,4 @@
-/** A `Verifier` in another thread, or in this one. */
+/** Runs a `Verifier`, which replays a joiner's history, in another thread or in this one. */
 import type { DocumentEngine } from '../../../replica/documents/document-engine.ts';
 import {
   Verifier,

@@ -1,11 +1,11 @@
 /**
- * Parses bare URLs in the text. @lezer/markdown has them too, but ends an address at a `?` behind the host,
+ * Parses bare URLs in the text. @lezer/markdown has them too, but ends an address at a `?` after the host,
  * and knows no host with other letters than English ones.
  */
 import type { MarkdownConfig } from '@lezer/markdown';
 import { addressAt } from '../../export/bare-address.ts';
 
-/** What an address does not begin behind: it would be the middle of a word. */
+/** The characters that cannot precede an address: it would be the middle of a word. */
 const inWord = /[\p{Script=Latin}\p{N}_]/u;
 
 export const addresses: MarkdownConfig = {

@@ -6,7 +6,7 @@ import { TreeFragment, type Input, type PartialParse } from '@lezer/common';
 import type { MarkdownConfig, MarkdownParser } from '@lezer/markdown';
 import { frontMatterEnd } from '../../model/front-matter.ts';
 
-/** Longer than any that a program writes. Only so much is scanned with each key. */
+/** Longer than any that a program writes. Only so much is scanned with each keystroke. */
 const unitsMax = 64 * 1024;
 
 const endIn = (input: Input): number =>

@@ -1,7 +1,7 @@
 /**
- * Enter writes one line break, so an ordinary report is a single paragraph, and the parser reuses only whole blocks.
- * This ends the block between two lines wherever that changes no meaning. A long paragraph is then a run of
- * `Paragraph` nodes, its **pieces**, and a key has one or two of them parsed again.
+ * Enter writes one line break, so an ordinary report is a single paragraph, and the parser reuses only whole
+ * blocks. This ends the block between two lines wherever that changes no meaning. A long paragraph is then a
+ * run of `Paragraph` nodes, its **pieces**, and a keystroke has one or two of them parsed again.
  */
 import type { SyntaxNode } from '@lezer/common';
 import type { BlockContext, Element, LeafBlock, Line, MarkdownConfig } from '@lezer/markdown';

@@ -23,8 +23,9 @@ const nestingMax = 40;
 /** Each level is a list and an item. */
 export const listDepthMax = nestingMax / 2 - 1;
 /**
- * A longer table, or a paragraph that has no end of a piece (long-paragraphs.ts), continues as a new one. While somebody
- * types in one, all of it is parsed again: with two million short lines that takes 400 ms per key.
+ * A longer table, or a paragraph that has no end of a piece (long-paragraphs.ts), continues as a new one.
+ * While somebody types in one, all of it is parsed again: with two million short lines that takes 400 ms per
+ * keystroke.
  */
 const leafUnitsMax = 64_000;
 const inlineUnitsMax = 96_000;
@@ -65,7 +66,10 @@ const bounded: MarkdownConfig = {
   ],
 };
 
-/** Every inline mark and address has one of these. Most cells of a table have none, and each key parses all cells. */
+/**
+ * Every inline mark and address has one of these. Most cells of a table have none, and each keystroke parses
+ * all cells.
+ */
 export const inlineSign = /[\n\\`*_~[\]<&:@]|www\./i;
 
 /** A program may write CRLF. To the parser a CR is a trailing space, so no position moves. */
@@ -76,7 +80,7 @@ const withoutReturns = (input: Input): Input => ({
     const chunk = input.chunk(from);
     // A string's chunk is all the rest of it, and the parser wants one line.
     const line = chunk.slice(0, chunk.indexOf('\n') + 1 || undefined);
-    // It allows no space behind a table's row of dashes.
+    // It allows no space after a table's row of dashes.
     return line.includes('\r') ? line.replace(/^([\s>|:-]+)\|\r/, '$1 |').replaceAll('\r', ' ') : line;
   },
   read: (from, to) => input.read(from, to).replaceAll('\r', ' '),

@@ -1,7 +1,8 @@
 /**
- * What the two formats of recorded histories share: a line says that a process invoked something or
- * what came of it. Times are line numbers, so no two are equal. Logs are written by others:
- * whatever does not fit is refused with its line.
+ * The parser that both formats of recorded histories share. Each line says that a process invoked an
+ * operation, or how that ended: `answered` with an output, `lost` (no answer, so it may have taken effect),
+ * or `withdrawn` (it failed, and had no effect). Times are line numbers, so no two are equal. Other programs
+ * write these logs, so malformed input is refused with its line number.
  */
 import type { History } from '../operation.ts';
 import { HistoryRecorder } from '../recorder.ts';

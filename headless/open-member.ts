@@ -40,13 +40,13 @@ export async function openMember({
   seed,
   store,
   shown,
-  receives: hears = () => true,
+  receives = () => true,
 }: MemberLocation): Promise<OpenMember> {
   const device = webDevice(await newDevice());
   const filtered = new (class extends RenewableMesh {
     readonly webRtc = () => this.created() as Promise<Mesh>;
     protected override notify(event: TransportEvent): void {
-      if (hears(event)) super.notify(event);
+      if (receives(event)) super.notify(event);
     }
   })(webSystem);
   const network = webNetwork({ webRtc: nodePlatform, signalingUrls: [signalingUrl] }, filtered);

@@ -28,7 +28,7 @@ export function actsOf(
   const gone = [...sides].filter(([, edit]) => !stands(edit, page));
   if (gone.length > 0)
     return gone.map(([side, edit]) => ({
-      said: aboutEdit(strings.takenBack, side, edit, other),
+      status: aboutEdit(strings.takenBack, side, edit, other),
       label: strings.undo,
       press: turn(side),
     }));

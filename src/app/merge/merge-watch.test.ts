@@ -27,7 +27,7 @@ test('a stretch apart that begins right after a first meeting is noticed', () =>
   meet(3);
   expect([together(20_000), together(22_000)]).toEqual([false, true]);
   expect(watch.merge).toMatchObject({
-    partedMs: 10_500,
+    partitionedMs: 10_500,
     lanes: { mine: { length: 1 }, theirs: { length: 1 } },
   });
 });

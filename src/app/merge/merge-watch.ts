@@ -58,7 +58,7 @@ export class MergeWatch {
       return false;
     }
     if (pill.type !== 'together' || this.#partition === undefined) return false;
-    const { fork, wallMs: partedMs } = this.#partition;
+    const { fork, wallMs: partitionedMs } = this.#partition;
     this.#wasLevel ||= peers.some(
       ({ state, ahead, behind }) => state === 'connected' && ahead + behind === 0,
     );
@@ -71,14 +71,14 @@ export class MergeWatch {
     if (backMs < backForMs || (!isSettled && backMs < settledAfterMs)) return false;
     const joinedMs = this.#back.wallMs;
     // Most reconnections merge nothing, and must not read a long history from the disk.
-    const mayMerge = joinedMs - partedMs >= apartMinMs && this.#own.place >= fork;
+    const mayMerge = joinedMs - partitionedMs >= apartMinMs && this.#own.place >= fork;
     const isHeld = (delivered.heldFrom ?? 0) <= fork;
     if (mayMerge && !isHeld && this.#replica.readFurther()) return false;
     const lanes = mayMerge && isHeld ? this.#divergence() : undefined;
     this.#partition = this.#back = undefined;
     this.#wasLevel = false;
     if (lanes === undefined) return false;
-    this.merge = { lanes, partitionedMs: partedMs, joinedMs };
+    this.merge = { lanes, partitionedMs, joinedMs };
     return true;
   }
 

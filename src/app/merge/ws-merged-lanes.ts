@@ -21,9 +21,9 @@ export function apartText(ms: number): string {
   return strings.apart.hours(Math.round(minutes / 60));
 }
 
-export function lanes({ beads, partedMs, joinedMs }: Merge, self: Profile): TemplateResult {
-  const span = Math.max(1, joinedMs - partedMs);
-  const at = (ms: number): number => 112 + 176 * Math.min(1, Math.max(0, (ms - partedMs) / span));
+export function lanes({ beads, partitionedMs, joinedMs }: Merge, self: Profile): TemplateResult {
+  const span = Math.max(1, joinedMs - partitionedMs);
+  const at = (ms: number): number => 112 + 176 * Math.min(1, Math.max(0, (ms - partitionedMs) / span));
   const counts = new Map<string, number>();
   for (const bead of beads) {
     const who = bead.self ? strings.you : nameOf(bead.profile.name);
@@ -46,7 +46,7 @@ export function lanes({ beads, partedMs, joinedMs }: Merge, self: Profile): Temp
       )}
       <text class="who" x="200" y="10">${strings.you}</text>
       <text class="who" x="200" y="82">${others.size === 1 ? short(others) : strings.others}</text>
-      <text x="36" y="32">${clockOf(new Date(partedMs))}</text>
+      <text x="36" y="32">${clockOf(new Date(partitionedMs))}</text>
       <text x="364" y="32">${clockOf(new Date(joinedMs))}</text>
     </svg>
     <figcaption class=${others.size === 1 ? 'sr-only' : ''}>

@@ -43,7 +43,7 @@ async function open(names: readonly string[], edits: readonly (readonly ApartEdi
     mine: 1,
     theirs: names.length,
     others: 0,
-    partedMs: 0,
+    partitionedMs: 0,
     joinedMs: 60_000,
     beads: [replica(0), ...names].map((_one, n) => bead(n)),
   };

@@ -387,7 +387,7 @@ export class WsMerged extends LitElement {
   #summary(merge: Merge | undefined): string {
     const { length } = this.#undecided;
     if (merge === undefined) return length === 0 ? strings.nothingOpen : strings.open(length);
-    const sum = `${apartText(merge.joinedMs - merge.partedMs)} ${strings.sum(merge.mine, merge.theirs)}`;
+    const sum = `${apartText(merge.joinedMs - merge.partitionedMs)} ${strings.sum(merge.mine, merge.theirs)}`;
     return `${sum} ${length === 0 ? this.#lossText(merge) : strings.open(length)}`;
   }
 
@@ -474,11 +474,11 @@ export class WsMerged extends LitElement {
     </li>`;
   }
 
-  #act(site: ShownSite, { status: said, label, press }: MergeAct): TemplateResult {
+  #act(site: ShownSite, { status, label, press }: MergeAct): TemplateResult {
     const button = html`<button type="button" class="link" @click=${() => this.#press(site, press)}>
       ${label}
     </button>`;
-    return said === undefined ? button : html`<p class="said">${said} ${button}</p>`;
+    return status === undefined ? button : html`<p class="said">${status} ${button}</p>`;
   }
 
   #piece({ type, text }: MergePiece, { other }: ShownSite): TemplateResult | string {

@@ -4,8 +4,8 @@ import { peer } from '../testing/plain-status.ts';
 
 test('a link is named by what stops it first: the tab, our cut, then what was heard', () => {
   const silent = peer(1, { state: 'silent', silentMs: 6100 });
-  expect(linkStrings(peer(1), true)).toMatchObject({ state: 'connected', words: 'Connected' });
-  expect(linkStrings(silent, true)).toMatchObject({ state: 'silent', words: 'Silent 6 s' });
+  expect(linkStrings(peer(1), true)).toMatchObject({ state: 'connected', label: 'Connected' });
+  expect(linkStrings(silent, true)).toMatchObject({ state: 'silent', label: 'Silent 6 s' });
   expect(linkStrings({ ...silent, linkOn: false }, true)).toMatchObject({ state: 'cut' });
   expect(linkStrings({ ...silent, linkOn: false }, false)).toMatchObject({ state: 'off' });
   expect(linkStrings(peer(1, { state: 'gone', silentMs: Infinity }), true).label).toBe('No link');
@@ -42,8 +42,8 @@ test('the picture in a sentence counts the links that pass something', () => {
 });
 
 test('a link through the server is said to be relayed, while it is connected', () => {
-  expect(linkStrings(peer(1), true, 'relayed')).toMatchObject({ tone: 'safe', words: 'Relayed' });
-  expect(linkStrings(peer(1), true, 'slowed')).toMatchObject({ tone: 'waiting', words: 'Relayed, slowed' });
+  expect(linkStrings(peer(1), true, 'relayed')).toMatchObject({ tone: 'safe', label: 'Relayed' });
+  expect(linkStrings(peer(1), true, 'slowed')).toMatchObject({ tone: 'waiting', label: 'Relayed, slowed' });
   const cut = peer(2, { linkOn: false });
   expect(linkStrings(cut, true, 'relayed').label).toBe('Cut here');
   expect(meshSentence([peer(1), cut], true, () => true)).toBe(

@@ -7,14 +7,18 @@ import type { AuthorOf } from '../history/local-history.ts';
 import { changesIn } from '../history/written.ts';
 import type { WatchedMerge } from '../merge/merge-watch.ts';
 
-export function mergeOf(
-  { lanes, partitionedMs: partedMs, joinedMs }: WatchedMerge,
-  writerOf: AuthorOf,
-): Merge {
+export function mergeOf({ lanes, partitionedMs, joinedMs }: WatchedMerge, writerOf: AuthorOf): Merge {
   const all = [...lanes.mine, ...lanes.theirs];
   const others = changesIn(all.filter(({ texts }) => texts.length === 0));
   const beads = all.map(({ replicaId, wallMs }) => ({ ...writerOf(replicaId), wallMs }));
-  return { mine: changesIn(lanes.mine), theirs: changesIn(lanes.theirs), others, partedMs, joinedMs, beads };
+  return {
+    mine: changesIn(lanes.mine),
+    theirs: changesIn(lanes.theirs),
+    others,
+    partitionedMs,
+    joinedMs,
+    beads,
+  };
 }
 
 export function mergedPages(lanes: Divergence, documents: LocalDocuments): Promise<readonly MergedPage[]> {

@@ -23,7 +23,7 @@ export interface Merge {
   /** How many changes of both sides are in something other than the text of a page. */
   readonly others: number;
   /** Milliseconds since 1970. */
-  readonly partedMs: number;
+  readonly partitionedMs: number;
   readonly joinedMs: number;
   readonly beads: readonly Bead[];
 }

@@ -29,7 +29,7 @@ async function open(): Promise<void> {
   await expect.element(editor).toBeVisible();
 }
 function merge(): void {
-  session.merged = { mine: 1, theirs: 1, others: 0, partedMs: 0, joinedMs: 60_000, beads: [] };
+  session.merged = { mine: 1, theirs: 1, others: 0, partitionedMs: 0, joinedMs: 60_000, beads: [] };
   session.show(status(together, { peers: [peer(1)] }), ['Ana']);
 }
 

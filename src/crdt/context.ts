@@ -38,9 +38,10 @@ export interface Context {
    */
   readonly stamp: (overwritten?: HybridTime) => HybridTime;
   /**
-   * If two replicas have written a log and it has parted, this gives the names that a branch's log
-   * had before, latest first. The branch continues their counters, and their operations count like
-   * its own earlier ones. Absent if logs never part.
+   * If two replicas have written the same log, as after copying a browser profile, it has forked, and each
+   * branch gets a replica id of its own. This returns the ids that a branch had before, latest first. The
+   * branch continues their counters, and their operations count like its own earlier ones. Absent if logs
+   * never fork.
    */
   readonly forebears?: (replicaId: ReplicaId) => readonly ReplicaId[];
 }

@@ -13,7 +13,10 @@ import type { OpId } from './context.ts';
 import type { InsertPosition } from './text/gap.ts';
 import { readReplicaTable, type ReplicaIds } from './replica-table.ts';
 
-/** Three bits of a header say where a slot hangs: two for the parent, one for the side. */
+/**
+ * Three bits of a header say where a new position of a list or a tree hangs in the Fugue tree: two for the
+ * parent, one for the side.
+ */
 const PARENT_PREVIOUS = 0;
 const PARENT_ROOT = 1;
 const PARENT_OWN = 2;

@@ -42,8 +42,8 @@ export function readOps<Op>(
 }
 
 /**
- * A count and as many references, each of at least two bytes. A reader that only looks keeps the
- * first.
+ * A count and as many references, each of at least two bytes. The validation pass, which must not use memory,
+ * keeps only the first.
  */
 export function readReferences(reader: Reader, read: () => OpId): readonly OpId[] {
   const count = reader.varUint(reader.left >> 1);

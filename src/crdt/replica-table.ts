@@ -68,8 +68,8 @@ export function readReplicaTable(reader: Reader, author: ReplicaId | undefined):
 }
 
 /**
- * The same for a reader that only looks. The ids stay where they are, and become strings only on
- * request.
+ * The same for the validation pass, which must use little memory. The ids stay in the input, and become
+ * strings only on request.
  */
 class ReplicaIdsAt implements ReplicaIds {
   readonly length: number;

@@ -1,3 +1,7 @@
+/**
+ * Applies an admin's undo of one person's changes to a text. Of concurrent replacements of one word
+ * (competing versions) the text holds only the winner, so undoing the winner has to bring a loser back.
+ */
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
 import type { TextEdit } from '../../crdt/undo/text-edit.ts';
 import { openConflicts, resolveConflict } from '../merge/conflicts.ts';

@@ -33,7 +33,7 @@ type Stage = 'list' | 'preview' | 'done';
 type Devices = readonly DeviceId[];
 
 const dayMs = 24 * 60 * 60 * 1000;
-/** *Show earlier* multiplies the listed time by this. */
+/** The button "Show earlier" multiplies the listed time span by this. */
 const spanGrowth = 7;
 
 @customElement('ws-changes')
@@ -57,7 +57,7 @@ class WsChanges extends LitElement {
   @query('dialog') private dialog!: HTMLDialogElement;
   #spanMs = dayMs;
   #isTimeChosen = false;
-  /** Of the undo that this dialog has made. */
+  /** The id of the undo that this dialog has made. */
   #undoId: string | undefined;
   #entries = new Map<Subject, CatalogueEntry>();
   /** Tasks run one at a time. */
@@ -88,7 +88,7 @@ class WsChanges extends LitElement {
   /** Goes back until the list has more than `length` changes. */
   async #readList(length = this.list.changes.length): Promise<void> {
     const { runtime, people } = this;
-    // A removal reopens the replica.
+    // Removing a member reopens the replica, so this waits for it.
     await until(runtime.driver, () => !runtime.locks.state.isMoving);
     const reader = await LogReader.open(runtime.driver, runtime.replica);
     do {

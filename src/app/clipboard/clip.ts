@@ -4,7 +4,7 @@
 export interface Clip {
   readonly text: string;
   readonly html: string;
-  /** Word puts its pictures only here. */
+  /** Word puts its pictures only in the RTF. */
   readonly rtf: string;
   readonly pictures: readonly File[];
   /** The language of code from VS Code, by its name there. */

@@ -108,7 +108,7 @@ function listIn(node: Child): Element | undefined {
 }
 
 const levelOf = (item: Element, list: Element): number | undefined => {
-  // In files of Google Docs the list's class ends with it, counted from 0.
+  // In files from Google Docs the list's class name ends with its level, counted from 0.
   const inClass = Number(/\blst-kix_\S+-(\d)\b/.exec(classesOf(list).join(' '))?.[1]) + 1;
   const level = Number(item.properties.ariaLevel ?? item.properties.dataAriaLevel ?? inClass);
   return level >= 1 && level <= 20 ? level : undefined;

@@ -97,7 +97,7 @@ const marks: Record<string, Handle> = {
   em: italic,
   span: styled,
   font: styled,
-  // Markdown has neither, and emphasis would say more than they do.
+  // Markdown cannot express these, and emphasis would change their meaning. Only their text stays.
   u: all,
   mark: all,
 };

@@ -14,7 +14,7 @@ export type Child = Element['children'][number];
  */
 const styleName = 'data-look';
 
-/** Where a picture or a link may be. What of this a page follows is decided later. */
+/** The addresses that survive sanitising. Which of them a page follows is decided later. */
 const addresses = /^(?:(?:https?|mailto|file|cid|blob):|[^a-z]|[a-z+.-]+(?:[^a-z+.\-:]|$))/i;
 
 export function treeOf(html: string): Element {

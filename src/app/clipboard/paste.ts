@@ -29,7 +29,7 @@ function link(view: EditorView, { text }: Clip): boolean {
     return false;
   const href = safeHref(address);
   const selected = state.sliceDoc(from, to);
-  // Over another address it replaces that.
+  // A URL that is pasted over another address replaces it.
   if (
     href === undefined ||
     selected.includes('\n') ||
@@ -57,7 +57,7 @@ async function insertFormatted(view: EditorView, clip: Clip): Promise<void> {
   try {
     markdown = await (await load()).formatted(clip, taker);
   } catch (error) {
-    // The plain text is available in any case.
+    // The paste falls back to the plain text.
     console.error(error);
   }
   target.fill(markdown === undefined ? typedMarkdown(view.state, cleanText(clip.text)) : cleanText(markdown));

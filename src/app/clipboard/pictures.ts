@@ -12,12 +12,12 @@ export const pictureTaker = Facet.define<PictureTaker, PictureTaker | undefined>
   combine: values => values[0],
 });
 
-/** All of them in one edit, instead of what is selected. */
+/** Replaces the selection by all the pictures, in one edit. */
 export async function insertPictures(view: EditorView, files: readonly File[]): Promise<void> {
   const taker = view.state.facet(pictureTaker);
   if (taker === undefined || files.length === 0) return;
   const target = openPasteTarget(view);
-  // One that cannot be made small enough becomes a file.
+  // A picture that cannot be made small enough is attached as a file.
   const attach = view.state.facet(attachFiles);
   const lines: string[] = [];
   try {

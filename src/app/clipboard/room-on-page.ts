@@ -9,13 +9,13 @@ import { pageLengthMax } from '../documents/markdown-files.ts';
 import { strings } from './strings.ts';
 import { numberOf } from '../../ui/format.ts';
 
-/** People can still write on a page that is already longer: this much counts as typing. */
+/** A paste up to this length counts as typing, and is allowed even on a page that is over the limit. */
 const typedMax = 1000;
 
-/** For a file, its bytes, since it has at most as many letters. */
+/** The length of the pasted text. For a file, its size in bytes, which is an upper bound. */
 function lengthOf(data: DataTransfer | null): number {
   const text = data?.getData('text/plain') ?? '';
-  // Pictures in it do not stay there.
+  // Embedded pictures are stored outside the page, so they do not count.
   if (text !== '') return holdsPictures(text) ? text.replace(pictureAddress, '').length : text.length;
   const files = [...(data?.files ?? [])].filter(({ type }) => !type.startsWith('image/'));
   return files.reduce((sum, { size }) => sum + size, 0);

@@ -1,6 +1,6 @@
 /**
- * The pictures of Word. Its HTML names files that no page may read; the pictures themselves are only
- * in the RTF beside it, as hexadecimal digits (Rich Text Format 1.9.1, "Pictures").
+ * Extracts the pictures of a paste from Word. Its HTML names files that no page may read; the pictures
+ * themselves are only in the RTF beside it, as hexadecimal digits (Rich Text Format 1.9.1, "Pictures").
  */
 export function picturesInRtf(rtf: string): Blob[] {
   const pictures: Blob[] = [];

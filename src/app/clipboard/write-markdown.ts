@@ -74,8 +74,8 @@ function quieten(parent: Parent): void {
 }
 
 /**
- * `node` without what its marks may not touch: spaces, and punctuation if a letter is on the other
- * side of the mark. That then stands beside it.
+ * Moves out of `node` what its delimiters may not touch: spaces, and punctuation if a letter is on the other
+ * side of the delimiter.
  */
 function apart(node: Attention, { opens, closes }: Beside): Node[] {
   const [head, tail]: [Node[], Node[]] = [[], []];

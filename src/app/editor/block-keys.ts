@@ -73,8 +73,8 @@ function moveOut(view: EditorView, { number }: Line): boolean {
 }
 
 /**
- * It deletes nothing: a space before the caret may be the last keystroke of someone who is still typing
- * there.
+ * Breaks the line and deletes nothing: a space before the caret may be the last keystroke of someone who is
+ * still typing there.
  */
 function breakLine(view: EditorView, insert: string): boolean {
   view.dispatch(view.state.replaceSelection(insert), { scrollIntoView: true, userEvent: 'input' });
@@ -93,7 +93,7 @@ export const enter: Command = view => {
   const isItem = isMarked && sign !== '';
   const item = isItem || indent !== '' ? listItemAt(state.doc, line) : undefined;
   const { empty } = state.selection.main;
-  // An empty item in which someone else is about to write is theirs.
+  // Enter does not remove the mark of an empty item in which someone else is about to write.
   const leaves =
     empty &&
     isEmptyLine({ text: state.sliceDoc(textStart, line.to) }) &&

@@ -1,7 +1,7 @@
 /**
- * Ties the caret to the character that its owner typed or selected last. A position is not enough: when a
- * repair or another person deletes that character, the position lies at the end of someone else's word, and
- * the next keystroke would go into that person's sentence.
+ * Ties the caret to the character that its owner typed or selected last. A position is not enough: when an
+ * automatic repair after a merge, or another person, deletes that character, the position lies at the end of
+ * someone else's word, and the next keystroke would go into that person's sentence.
  */
 import { Transaction } from '@codemirror/state';
 import type { EditorView } from '@codemirror/view';
@@ -44,8 +44,8 @@ export class CaretAnchor {
   }
 
   /**
-   * Writes an insertion after the tombstone that it continues, such as that of one's own competing version.
-   * False if there is none.
+   * Writes an insertion after the tombstone that it continues, such as that of one's own word which lost to a
+   * concurrent replacement (a competing version). False if there is no such tombstone.
    */
   write(transaction: Transaction): boolean {
     if (!transaction.isUserEvent('input') || transaction.isUserEvent('input.table')) return false;
@@ -54,7 +54,7 @@ export class CaretAnchor {
     const [change, ...more] = changesForPage(transaction);
     if (change === undefined || more.length > 0 || change.from < change.to || change.insert.includes('|'))
       return false;
-    // A word that was begun after a version must not jump after that version.
+    // A word that was begun after a competing version must not jump after that version.
     const anchor = this.#anchor;
     const lastTyped = anchor !== undefined && anchor.replicaId === page.replicaId ? anchor.counter : 0;
     const ownVersions = transaction.startState
@@ -95,7 +95,10 @@ export class CaretAnchor {
     }
   }
 
-  /** Call it after others' edits, outside an update. A word that is being composed must not move, and holds them back. */
+  /**
+   * Call it after others' edits, outside an update. A word that an input method is composing must not move,
+   * so those edits are held back meanwhile.
+   */
   follow(view: EditorView): void {
     const page = this.#page;
     const text = page.crdt();

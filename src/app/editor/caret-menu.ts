@@ -87,7 +87,7 @@ const ariaOf = (chosen: number) => ({
 });
 
 const menu = StateField.define<Open | null>({
-  // Somebody may have typed its letters before this code was here.
+  // The opening letters may have been typed before this chunk was loaded.
   create: state => (state.doc.length === 0 ? null : opened(state)),
   update(open, transaction) {
     const { state } = transaction;
@@ -185,7 +185,7 @@ const list = ViewPlugin.fromClass(
             view.dom.querySelector('.cm-docked:not([hidden])')?.getBoundingClientRect().top ?? page.bottom;
           const [above, below] = [opening.top - page.top, bottom - opening.bottom];
           const isBelow = below > Math.min(above, dom.offsetHeight + 8);
-          // A note is lower than its menu, which then hangs out of it.
+          // A card's note is less tall than the menu, which then hangs out of it.
           const room = Math.max(140, (isBelow ? below : above) - 12);
           if (room < dom.offsetHeight) dom.style.maxHeight = `${String(room)}px`;
           const top = isBelow ? opening.bottom : opening.top - dom.offsetHeight - 8;

@@ -34,7 +34,10 @@ class Placed {
     this.#isDestroyed = true;
   }
 
-  /** It does not follow the end afterwards, since each move is sent to everyone. */
+  /**
+   * Moves the caret out of the title, once. It does not follow the end of the page afterwards, since each
+   * move is sent to everyone.
+   */
   #leaveTitle(view: EditorView): void {
     if (this.#isPlaced) return;
     // No transaction can be dispatched during an update.

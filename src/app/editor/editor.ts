@@ -4,7 +4,7 @@
  *
  * What a page looks like must never decide whether people can read and write it. The page holds the text, and
  * gets each edit before it is drawn. So a view that cannot draw the text is dropped, and one with a plainer
- * look replaces it, at the same caret.
+ * look (a simpler presentation of the Markdown) replaces it, at the same caret.
  */
 import { EditorSelection, EditorState, StateEffect, type Extension, type Text } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
@@ -36,7 +36,7 @@ export interface PageEditor {
   /** Scrolls no further than necessary, and does not take the focus. */
   keepInSight(at: number): void;
   focus(): void;
-  /** Of the selection, or else of the whole page. */
+  /** The Markdown of the selection, or else of the whole page. */
   markdown(): string;
   /** Shows which thread is open. `reveal`: also scrolls to its text. */
   readThread(thread: string | undefined, reveal: boolean): void;
@@ -46,7 +46,7 @@ export interface PageEditor {
   positionAtTop(): number;
   /** Puts this position at the top of the window, and the caret there. */
   goOnAt(position: number): void;
-  /** What loads later. */
+  /** Adds extensions that were loaded later. */
   extend(extension: Extension): void;
   /** The character under this point of the window; undefined beside the text. */
   indexAt(x: number, y: number): number | undefined;
@@ -61,7 +61,7 @@ export interface PageEditorOptions {
   readonly onComment: (commenting: Commenting) => void;
   /** Called with the page's first line when the page opens, and whenever that line changes. */
   readonly onTitle: (title: string) => void;
-  /** What goes beyond the plain editor. */
+  /** Extensions beyond those of the plain editor. */
   readonly extensions?: Extension;
   /** Shows Markdown in its formatted form. */
   readonly preview?: Extension;

@@ -26,7 +26,7 @@ import { cellMarks } from './preview/cell-marks.ts';
 import { shownIn } from './shown.ts';
 import { findStrings } from './strings.ts';
 
-/** Nobody counts further, and counting takes time on a long page. */
+/** Matches are counted only up to here, since counting takes time on a long page. */
 const countMax = 1000;
 const variantsMax = 8;
 

@@ -1,7 +1,8 @@
 /**
- * After any edit, each list starts where it started, and each item that was not indented on purpose is as deep as it
- * was, as far as it still has a parent. Only first numbers and indentation are written, so commands need not know
- * about lists, and what others type meanwhile stays in place.
+ * Keeps the numbering and nesting of lists through edits. After any edit, each list starts with the number
+ * that it started with, and each item that was not indented on purpose is as deep as it was, as far as it
+ * still has a parent. Only first numbers and indentation are written, so commands need not know about lists,
+ * and what others type meanwhile stays in place.
  */
 import { ChangeSet, type ChangeSpec, type Text } from '@codemirror/state';
 import {
@@ -28,7 +29,7 @@ function survivorsOf(items: readonly ListItem[], edit: ChangeSet, doc: Text): Ma
   return survivors;
 }
 
-/** An item where it is meant to be. */
+/** An item with the depth and list that it should have after the edit. */
 interface Placed {
   readonly item: ListItem;
   readonly old: ListItem | undefined;
@@ -55,7 +56,10 @@ function place(items: readonly ListItem[], survivors: ReadonlyMap<number, ListIt
   });
 }
 
-/** The first part of an old list has its start. A part below a new paragraph counts on, and any other begins with 1. */
+/**
+ * The number with which a list must start. The first part of an old list keeps its start. A part below a new
+ * paragraph counts on, and any other begins with 1.
+ */
 function startOf(first: Placed, all: readonly Placed[]): number | undefined {
   const old = first.list.find(one => one.old?.marks.number !== undefined)?.old;
   const { previous, line, marks } = first.item;

@@ -24,9 +24,12 @@ function parentOf(tree: RunTree, run: number): number {
 }
 
 interface Sibling extends TextSpan {
-  /** Where it would be if it sorted first. */
+  /** The position that the text would have if it sorted before its siblings. */
   readonly fork: number;
-  /** What it was typed in front of is deleted, as the line's own break is when the next line moves away. */
+  /**
+   * The character that it was typed in front of is deleted, as the line's own break is when the next line
+   * moves away.
+   */
   readonly isLoose: boolean;
 }
 
@@ -78,7 +81,7 @@ export function rejoinLineEnd(page: PageSession, lineBreak: OpId): void {
   for (const { from, to, fork, isLoose } of laterSiblingsOf(tree, run, position.at - lead.length)) {
     const [typed = ''] = text.slice(from, isLoose ? to : to + 1).split('\n', 1);
     const endsLine = typed !== '' && from + typed.length <= to && !isRow(typed);
-    // After the other person's text, only what brings its own separator.
+    // Text is moved behind the other person's text only if it begins with a space or punctuation of its own.
     const fits = fork === position.at || /^[ ,.;:]/.test(typed);
     if (!endsLine || !fits || text.relativePosition(from, 1).id?.replicaId !== page.replicaId) continue;
     page.transact(edit => edit.relocate(from, from + typed.length, position.at));

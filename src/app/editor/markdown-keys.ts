@@ -34,7 +34,8 @@ const codeAt = (state: EditorState, at: number): SyntaxNode | undefined =>
   blockAt(state, at, ['FencedCode', 'CodeBlock']);
 
 /**
- * People who need this key to get further have minutes, not the two seconds that CodeMirror gives.
+ * How long after Escape a Tab still leaves the editor. CodeMirror's two seconds are too short for people who
+ * depend on the keyboard.
  */
 const leaveWithinMs = 60_000;
 

@@ -138,7 +138,7 @@ function runsLeft(text: Text): boolean {
 /** The line's direction follows its own first letter. */
 const ownDirection = Decoration.line({ attributes: { dir: 'auto' } });
 
-/** Whether the page has such a letter. Only then does CodeMirror ask for the direction of lines. */
+/** Whether the page has a right-to-left letter. Only then does CodeMirror ask for the direction of lines. */
 const hasRightToLeft = StateField.define<boolean>({
   create: ({ doc }) => runsLeft(doc),
   update: (found, { docChanged, changes }) => {

@@ -1,4 +1,7 @@
-/** Finds and replaces in the text that a page shows. */
+/**
+ * Finds and replaces in the text that a page shows, which is its Markdown without the hidden syntax. A match
+ * consists of pieces, each of which maps to a range of the Markdown.
+ */
 import { SearchCursor } from '@codemirror/search';
 import type { ChangeSpec, EditorState, TransactionSpec } from '@codemirror/state';
 import { fold, foldAccents } from '../../base/text-match.ts';
@@ -25,7 +28,7 @@ export interface Match extends TextSpan {
 
 const spellingOf = (text: string): string => text.normalize('NFKC').toLowerCase().replace(/[’‘ʼ]/g, "'");
 
-/** In the shown order. */
+/** In the order on screen, which in a table need not be that of the Markdown. */
 export function matchesIn(state: EditorState, { text, matchesCase }: Query, countMax = Infinity): Match[] {
   if (fold(text) === '') return [];
   const shown = shownIn(state);

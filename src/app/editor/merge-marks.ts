@@ -1,7 +1,7 @@
 /**
- * Highlights a merge after a disconnection. For ten seconds, colours show who wrote what. Ranges where both
- * sides wrote stay underlined until somebody has reviewed them. This is not in the editor's own chunk, since
- * most writers never need it.
+ * Highlights a merge after a disconnection. For ten seconds, colours show who wrote what. Merge sites
+ * (passages where both sides wrote) stay underlined until somebody has reviewed them. This is not in the
+ * editor's own chunk, since most writers never need it.
  */
 import { StateEffect, StateField, type Extension, type Range } from '@codemirror/state';
 import { Decoration, EditorView, type DecorationSet } from '@codemirror/view';

@@ -45,10 +45,13 @@ const orderedSelection = EditorState.transactionFilter.of(transaction => {
   return from > to ? [transaction, { selection: { anchor: from }, sequential: true }] : transaction;
 });
 
-/** Alt with a letter or a mark: see keys.ts. CodeMirror has a few of these for programmers. */
+/**
+ * Bindings of Alt with a letter or a sign, which types a character on some keyboards (keys.ts). CodeMirror
+ * has a few of these for programmers.
+ */
 const typesCharacter = /(?:^| |Mod-|Shift-)Alt-\S(?: |$)/;
 
-/** Above the title; nothing that a keystroke scrolls to is nearer to the upper edge. */
+/** The space above the title. Scrolling to the caret leaves at least this much above it. */
 export const spaceAbove = 48;
 
 /** `presentation`: how the text is shown, and the keys for that. */

@@ -53,7 +53,8 @@ const collapseDeletedSelection = EditorState.transactionFilter.of(transaction =>
 const isWordUnit = (unit: string): boolean => /[\p{L}\p{N}]/u.test(unit);
 
 /**
- * Over a placeholder, on an empty line and in an empty cell. The repair sees only first keystrokes that were
+ * Keeps a first letter apart from what others have just written over the same placeholder, on the same empty
+ * line or in the same empty cell. The repair after a merge does that only if the first keystrokes were
  * concurrent.
  */
 const separateFirstLetter = EditorState.transactionFilter.of(transaction => {

@@ -1,5 +1,9 @@
 /**
- * The text that an editor displays for its page: without hidden Markdown syntax, and with competing values.
+ * The text that an editor shows for its page: the stored Markdown without its hidden syntax, plus what is
+ * only **drawn** and cannot be edited, such as bullets and competing versions.
+ *
+ * If people replace the same word or number concurrently, their **versions** compete: the Markdown stores
+ * one, and the editor draws the others after it ("120 / 180") until someone picks one.
  */
 import { ensureSyntaxTree } from '@codemirror/language';
 import { Facet, type EditorState, type Transaction } from '@codemirror/state';
@@ -10,9 +14,12 @@ import type { ShownText } from '../../workspace/text/positions.ts';
 import { shownText } from '../../workspace/text/shown-text.ts';
 import { ordersField } from './preview/tables.ts';
 
-/** A competing value that the editor draws. */
+/**
+ * The competing versions of one word or number. The range is that of the stored version. `keys`: its entries
+ * in the Review panel. `typed`: the characters of each version that was typed as a word of its own.
+ */
 export interface DrawnVersions extends TextSpan, Pick<Conflict, 'keys' | 'typed'> {
-  /** What is drawn after the stored version. */
+  /** The other versions, which are drawn after the stored one. */
   readonly markdown: string;
 }
 
@@ -20,7 +27,7 @@ export const drawnVersions = Facet.define<readonly DrawnVersions[], readonly Dra
   combine: all => all.flat(),
 });
 
-/** Those that are drawn in the range, or directly after it. */
+/** The competing versions that are drawn in the range, or directly after it. */
 export const versionsIn = (state: EditorState, { from, to }: TextSpan): DrawnVersions[] =>
   state.facet(drawnVersions).filter(one => from < one.to && one.to <= to);
 
@@ -35,7 +42,10 @@ export function shownIn(state: EditorState, within: TextSpan = { from: 0, to: st
   }).within(within);
 }
 
-/** The keys of the drawn values of which the edit deletes something. Formatting deletes only syntax. */
+/**
+ * The Review keys of the competing versions whose stored text this edit deletes, at least in part. Deleting
+ * only syntax, as formatting does, does not count.
+ */
 export function overwrittenBy({ startState, changes }: Transaction): string[] {
   const keys: string[] = [];
   for (const value of startState.facet(drawnVersions))

@@ -20,7 +20,7 @@ declare module '@codemirror/view' {
   }
 }
 
-/** The focus, selection and scrolling that a person had before. */
+/** The focus and the scroll position, for the view that replaces this one. */
 export interface Stand {
   readonly hasFocus: boolean;
   readonly scrollTop: number;

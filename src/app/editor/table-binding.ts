@@ -24,7 +24,10 @@ import { moveTarget, noteMoveSource, recordMoveTarget } from './transfer/record-
 import { writeListShortcut } from './list-shortcut.ts';
 import { CaretAnchor } from './caret-anchor.ts';
 
-/** False if the transaction has nothing to do with the structure of a table or list, moves no line and settles no competing value. */
+/**
+ * False if the transaction has nothing to do with the structure of a table or list, moves no line, and
+ * overwrites no word that has competing versions (unresolved concurrent replacements).
+ */
 export function writeStructure(page: PageSession, transaction: Transaction): boolean {
   const command = transaction.annotation(structural);
   const overwritten = overwrittenBy(transaction);
@@ -54,7 +57,8 @@ export function writeStructure(page: PageSession, transaction: Transaction): boo
       );
     }
     if (isMove) recordMoveTarget(edit, changes);
-    // Claiming a row is undone with the key that caused it.
+    // Replacing an empty row by one's own (`claimRow` in table-edits.ts) is undone with the key that caused
+    // it.
     if (isApart && !transaction.isUserEvent('input.table.claim')) edit.closeGroup();
   }, true);
   return true;
@@ -64,8 +68,9 @@ const ordersOf = (page: PageSession, state: EditorState): TableOrder[] =>
   tableOrders(page.crdt()).map(order => ({ ...order, from: shownPosition(heldOf(state), order.from) }));
 
 /**
- * One's own edit may if it inserts or deletes a pipe or a line break. Any remote edit may, since the page was
- * ahead of the editor if several arrived at once.
+ * Whether the display order of a table may have changed. A local edit may change it if it inserts or deletes
+ * a pipe or a line break. Any remote edit may, since the page was ahead of the editor if several arrived at
+ * once.
  */
 function mayReorder(transaction: Transaction): boolean {
   const { changes, startState, docChanged, reconfigured } = transaction;
@@ -148,7 +153,7 @@ export function dispatchTo(
     const edits = transactions.filter(({ docChanged, selection }) => docChanged || selection !== undefined);
     if (edits.some(one => one.annotation(Transaction.remote) !== true)) home = homeOf(page, view.state);
     else if (edits.length > 0)
-      // After the page is tidied, which takes one microtask.
+      // Runs after the automatic repair of merged tables (app/tables/tidying.ts), which takes one microtask.
       queueMicrotask(() =>
         queueMicrotask(() => {
           if (!view.dom.isConnected) return;
@@ -160,7 +165,7 @@ export function dispatchTo(
   };
 }
 
-/** Undo, and the tables' first order. */
+/** The extensions for undo, and for the tables' initial display order. */
 export const tablesOf = (page: PageSession): Extension => [
   undoOf(page, which => page.transact(edit => revertEdit(edit, which), true)),
   ordersField.init(state => ordersOf(page, state)),

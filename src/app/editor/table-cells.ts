@@ -1,4 +1,7 @@
-/** Where the cells of a table are in its Markdown. */
+/**
+ * Where the cells of a table are in its Markdown. Moving a row or a column does not change the Markdown, so a
+ * table has a stored order and a drawn (displayed) order.
+ */
 import type { EditorState, Line, Text } from '@codemirror/state';
 import type { TextSpan } from '../../space/codemirror/composition.ts';
 import type { TableOrder } from '../../space/tables/order.ts';

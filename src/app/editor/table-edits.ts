@@ -1,6 +1,7 @@
 /**
- * Edits of a table's structure. A cell is inserted and deleted together with its opening pipe, and a
- * row with the line break before it. A move changes no text (src/space/tables/SPEC.md).
+ * Edits of a table's structure. A cell is inserted and deleted together with its opening pipe, and a row with
+ * the line break before it. A move changes no text, so rows and columns may be drawn in another order than
+ * they are stored in (src/space/tables/SPEC.md).
  */
 import {
   Annotation,
@@ -21,7 +22,10 @@ import { cellsIn, pipesIn, rowLine, storedCell, textOfCell, type Cell, type Tabl
 export type TableEdit = (state: EditorState, cell: Cell) => TransactionSpec | undefined;
 type Step = (doc: Text) => ChangeSpec;
 
-/** On a command that needs a complete table, and whose result gets labels. `from`: where the table begins. */
+/**
+ * Annotates a command that needs a complete table, and whose result gets labels (the CRDT marks that identify
+ * rows and columns). `from`: where the table begins.
+ */
 export const structural = Annotation.define<{
   readonly from: number;
   readonly placement?: Placement | undefined;

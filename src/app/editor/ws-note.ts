@@ -92,7 +92,8 @@ export class WsNote extends LitElement implements Attaching {
     view.setTabFocusMode(true);
     let isEdited = false;
     let isDue = false;
-    // Settling and mirroring may edit the text, which the editor does not allow during its update.
+    // `settle` and `mirror` (which sync the note's text with its stored value) may edit the text, which the
+    // editor does not allow during its update.
     const unsubscribe = note.subscribe(() => {
       isEdited ||= this.matches(':focus-within');
       if (isDue) return;
@@ -114,7 +115,7 @@ export class WsNote extends LitElement implements Attaching {
       const { markConflicts } = await load.conflictMarks();
       const conflicts = openConflicts(session, note.id);
       versions = conflicts.length;
-      // Review lies behind the note's dialog.
+      // The Review panel lies behind the note's dialog, so a press on a conflict opens nothing.
       markConflicts(view, conflicts, () => undefined);
     };
     let versions = 0;

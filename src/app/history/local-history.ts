@@ -1,4 +1,7 @@
-/** A page's history for the UI: the replica's timeline, with authors' names. */
+/**
+ * A page's history for the UI: the replica's timeline, with authors' names. A moment is one batch of the log
+ * that edited the page.
+ */
 import type { ReplicaId, DocumentId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { KnownText } from '../../crdt/text/deleted-text.ts';
@@ -47,7 +50,7 @@ export class LocalHistory implements PageHistory {
     this.#edit = edit;
   }
 
-  /** After a fork or a new link, the replica has another text. */
+  /** After a fork of the log or a new invitation link, the replica has another text. */
   get #known(): TextTimeline | undefined {
     const timeline = this.#read?.timeline;
     return timeline?.text === this.#driver.replica.text(this.#documentId) ? timeline : undefined;
@@ -158,7 +161,7 @@ export class LocalHistory implements PageHistory {
   }
 }
 
-/** It looks its author up when it is shown, since people change their names. */
+/** A moment that looks up its author's name when it is shown, since people change their names. */
 class NamedMoment implements PastMoment {
   readonly replicaId: ReplicaId;
   readonly wallMs: number;

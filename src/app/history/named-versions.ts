@@ -23,7 +23,10 @@ export interface NamedVersion {
   readonly wallMs: number;
 }
 
-/** The moment of a page that is shown: after a number of moments, or a named one. */
+/**
+ * The past state of a page that is shown: after a number of moments (batches that edited it), or a named
+ * version.
+ */
 export type Past = number | NamedVersion;
 
 const versions = (document: Document) => document.map('versions');

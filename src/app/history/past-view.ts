@@ -14,7 +14,7 @@ import type { ImageStore } from '../images/image-store.ts';
 import type { PastPiece } from './periods.ts';
 import { strings } from './strings.ts';
 
-/** Of a longer text only the beginning is shown: it was there, and is gone. */
+/** Of a longer deletion only the beginning is shown. */
 const removedMax = 200;
 
 class Removed extends WidgetType {
@@ -56,7 +56,7 @@ const pastTheme = EditorView.theme({
   '& del': { color: 'var(--ink-3)', textDecorationThickness: '1px' },
 });
 
-/** Nobody can write on it. `root`: where it is drawn. */
+/** A read-only view. `root`: where it is drawn. */
 export function pastView(
   root: ShadowRoot,
   pieces: readonly PastPiece[],

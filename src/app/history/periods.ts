@@ -1,6 +1,6 @@
 /**
- * Groups a history's moments into periods, the way people remember them: what one person wrote in one go.
- * Pure.
+ * Groups a page's moments (the batches that edited it) into periods, the way people remember them: what one
+ * person wrote in one go. Pure.
  */
 import type { PastMoment } from '../session/document-session.ts';
 import { pauseMs } from './written.ts';

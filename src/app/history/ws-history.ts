@@ -1,6 +1,6 @@
 /**
- * The page's history: a slider over its moments, and a list of its periods. ws-past.ts draws the chosen
- * moment over the page.
+ * The page's history: a slider over its moments (the batches that edited it), and a list of its periods (what
+ * one person wrote in one go). ws-past.ts draws the chosen moment over the page.
  */
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
@@ -47,7 +47,7 @@ export class WsHistory extends LitElement {
   @state() private shown = periodsShown;
   @state() private isReading = false;
   @state() private failure = '';
-  /** Of the history, when `moments` were taken. */
+  /** The history's `start` when `moments` were read. */
   #start = 0;
   readonly #counts = new Map<string, ReturnType<typeof countsOf>>();
   readonly #controller = new ValuesController(this);
@@ -101,7 +101,7 @@ export class WsHistory extends LitElement {
       if (typeof this.past === 'number') this.#ask(undefined);
     }
     if (moments.length !== this.moments.length) this.moments = [...moments];
-    // The other devices store it one after the other.
+    // The number of copies rises as the other devices store it.
     const copies = this.history?.copiesAt(this.#count);
     if (copies?.holding !== this.copies?.holding || copies?.known !== this.copies?.known)
       this.copies = copies;

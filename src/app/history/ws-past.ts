@@ -1,6 +1,6 @@
 /**
- * Shows the page as it was, over the page as it is, with what the last period changed. The text can be read
- * but not edited. Restoring it is a new edit like any other.
+ * Shows the page as it was, over the page as it is, with what the last period (what one person wrote in one
+ * go) changed. The text can be read but not edited. Restoring it is a new edit like any other.
  */
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
@@ -23,7 +23,10 @@ export class WsPast extends LitElement {
   static override styles = [base, hues, styles];
 
   @property({ attribute: false }) history: PageHistory | undefined;
-  /** How many moments are shown (at least one), or which named moment. */
+  /**
+   * The version to show: after this many moments (batches that edited the page; at least one), or a named
+   * version.
+   */
   @property({ attribute: false }) past: Past = 1;
   /** The pictures of the space. */
   @property({ attribute: false }) session:
@@ -54,7 +57,7 @@ export class WsPast extends LitElement {
       return;
     }
     const { from } = this.#period(history) ?? { from: past - 1 };
-    // All of the first version is new, which needs no marks.
+    // All of the first version is new, so nothing in it is highlighted.
     this.#pieces =
       from === 0 && history.start === 0
         ? [{ type: 'kept', text: history.textAt(past) }]

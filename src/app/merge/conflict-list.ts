@@ -1,6 +1,6 @@
 /**
  * Renders the conflicts in the Review panel: each version in full, with its author and a button that picks
- * it.
+ * it. A conflict is a word, number or cell that several people replaced concurrently.
  */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { DocumentId } from '../../base/ids.ts';

@@ -49,7 +49,9 @@ class Versions extends WidgetType {
   }
 }
 
-/** The text can give way to a button: it has no syntax that reaches beyond it, and it is what the button says. */
+/**
+ * Whether a button can replace the text: no syntax reaches beyond the text, and the button shows the same.
+ */
 const isReplaceable = (state: EditorState, { from, to, isSplice, versions }: Mark): boolean =>
   isSplice ||
   (to - from <= unitsMax &&

@@ -1,4 +1,7 @@
-/** UI strings for competing versions, on a page and in the Review panel. */
+/**
+ * UI strings for competing versions (concurrent replacements of one word or number), on a page and in the
+ * Review panel.
+ */
 import { t } from '../../ui/messages.ts';
 
 export const conflictStrings = {

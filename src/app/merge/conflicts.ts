@@ -48,8 +48,8 @@ function addConflict(
     versions.map(({ author = null, text }) => [author, text]),
     typed.map(version => version.map(({ id, text }) => [keyOf(id), text])),
   ];
-  // Devices that know the same edits write the same key. A key outlives an erasure, so it must not reveal the
-  // text.
+  // Devices that know the same edits write the same key. A key survives erasing the history, so it must not
+  // reveal the text.
   let key = [
     documentId,
     conflictType,
@@ -117,7 +117,8 @@ export function resolveConflict(session: Session, key: string, text?: string): v
     transaction.closeGroup();
     // Even the stored version is written anew, so that two different picks at once compete again.
     if (from < to) transaction.replace(from, to, text);
-    // At the tombstone itself: if its cell is deleted, the text is displaced and not added to a neighbour.
+    // Inserts at the tombstone itself. If its table cell is deleted, the text then goes to Review, and not
+    // into a neighbouring cell.
     else transaction.insertBefore(from, text, transaction.text.extras?.restores.current(anchor) ?? anchor);
     transaction.closeGroup();
   });

@@ -19,7 +19,7 @@ import { pointToRivals } from './rivals.ts';
 const currentOf = (text: Text, id: OpId): OpId => text.extras?.restores.current(id) ?? id;
 const isShown = (text: Text, id: OpId): boolean => positionOfCharacter(text, id)?.isShown === true;
 
-/** Whether an undo or a repair wrote it, and nobody typed it. */
+/** Whether this character is a copy of a deleted one, which an undo or an automatic repair inserted. */
 const isRestored = (text: Text, { replicaId, counter }: OpId): boolean =>
   [...(text.extras?.restores.all() ?? [])]
     .flatMap(({ restored }) => restored)
@@ -52,8 +52,8 @@ interface Separator {
 export class ContinuedValues {
   readonly #session: SpaceSession;
   /**
-   * Of concurrent copies one counts (tables/duplicates.ts). A replica whose copy does not deletes its space
-   * again.
+   * If several replicas bring a version back at once, only one copy counts (tables/duplicates.ts). The other
+   * replicas delete their spaces again.
    */
   readonly #separators = new Set<Separator>();
 

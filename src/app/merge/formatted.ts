@@ -45,7 +45,7 @@ export function versionInPlace(
   const line = before + highlighted(version) + after;
   const rows = above.slice(above.findLastIndex(one => !one.includes('|')) + 1);
   if (!isDelimiterRow(rows[1] ?? '') || cellsIn(line).length < 2) {
-    // Competing addresses of a link have to be visible.
+    // If the conflict is in a link's address, that address has to be visible.
     const shown = /\]\([^)]*$/.test(before) ? line.replace(/\[([^\]]*)\]\(/g, '$1 (') : line;
     const prefix = prefixOf(shown);
     const marker = shownText(prefix.trimStart(), { hasMarkers: true }).text;

@@ -44,7 +44,7 @@ interface Deletion extends Origin {
   readonly id: OpId;
   readonly target: Target;
 }
-/** One section that is not a deletion. */
+/** One section of a batch (its operations on one document) that is not a deletion. */
 interface Work extends Origin {
   readonly documentId: DocumentId;
   /** Every name in it that could be the key of a node. */
@@ -81,7 +81,8 @@ function overwritten({ target, type, writes }: Register, context: LogContext): R
     .filter(({ text }) => text !== '')
     .map(({ id, text, replicaId }) => ({
       key: entryKey(target, id, type),
-      // Review hides a title that the winner contains, unless it was not just the start of it.
+      // Review hides a losing title that the winner contains, as a step in typing the winner. Another
+      // replica's title was no such step, and gets a type that is shown.
       type:
         type === 'title' && winner?.replicaId !== replicaId && isPartOf(text, winner?.text ?? '')
           ? 'shortened-title'
@@ -159,7 +160,7 @@ class Edits {
         const title = op.key === 'when' ? setOf(op.node, 'title')?.value : null;
         this.#write(target, 'value', work, op, JSON.stringify([op.key, op.value, title]), op.key);
       } else if (op.key === 'title' || op.key === 'note')
-        // A title that was written with its time is offered with that.
+        // If a title was written together with a time, Review offers both.
         this.#write(target, op.key, work, op, setOf(op.node, 'when') ? '' : op.value);
     }
   }

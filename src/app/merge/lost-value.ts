@@ -1,4 +1,7 @@
-/** A field's value that lost to a concurrent one. Its entry has the JSON of `[key, value, title]` as its text. */
+/**
+ * A field's value that lost to a concurrent write. Its entry in the Review panel has the JSON of `[key,
+ * value, title]` as its text.
+ */
 import type { Value } from '../../crdt/value.ts';
 import { cleanTitle } from '../../base/values.ts';
 import { nodeOf, setValue, valueOf } from '../../workspace/model/edits.ts';

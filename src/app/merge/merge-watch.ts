@@ -10,7 +10,7 @@ import type { SyncStatus } from '../../replica/status.ts';
 /** The others' clocks arrive with their first heartbeat. */
 const backForMs = 1500;
 const quietForMs = 1000;
-/** Someone who writes on without a pause cannot put the merge off for ever. */
+/** An upper bound on that wait, so that someone who types without a pause cannot delay the merge for ever. */
 const settledAfterMs = 30_000;
 /** A shorter silence does not count as a disconnection. */
 const apartMinMs = 4000;

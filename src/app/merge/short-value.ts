@@ -6,7 +6,7 @@
 /** Letters of scripts that have no spaces between words. */
 export const unspacedLetter =
   /[\p{scx=Han}\p{scx=Hiragana}\p{scx=Katakana}\p{sc=Thai}\p{sc=Lao}\p{sc=Khmer}\p{sc=Myanmar}\p{sc=Tibetan}]/u;
-/** Enough for the address of a link. */
+/** The longest value. The address of a link fits. */
 const valueLengthMax = 500;
 const unspacedWordLengthMax = 4;
 

@@ -17,7 +17,7 @@ export interface VersionedText extends ShownMarkdown {
 
 export function withVersions(session: Parameters<typeof openConflicts>[0], page: PageSession): VersionedText {
   const conflicts = openConflicts(session).filter(({ documentId }) => session.pageOf(documentId) === page);
-  // A line's own marks have to stay at its start.
+  // The markup that begins a line has to stay at its start.
   const decorate = (version: string): string =>
     version.replace(/.+/g, line => prefixOf(line) + highlighted(line.slice(prefixOf(line).length)));
   return {

@@ -27,7 +27,10 @@ function changesOf(repair: Repair): TextChange[] {
   );
 }
 
-/** The starts of the lines that are linked to one in which someone is typing, directly or through others. */
+/**
+ * The starts of the lines that must be repaired together with one in which someone is typing, directly or
+ * through other lines.
+ */
 export function linkedToTyping(
   linked: readonly (readonly number[])[],
   markdown: string,
@@ -41,7 +44,7 @@ export function linkedToTyping(
   return waiting;
 }
 
-/** Returns whether some of it waits. */
+/** Returns whether part of the repair is postponed, because someone is typing there. */
 export function writeRepair(
   session: SpaceSession & { readonly replica: Replica },
   documentId: DocumentId,
@@ -65,7 +68,8 @@ export function writeRepair(
   page.transact(edit =>
     edit.untracked(() => {
       for (const { from, to, insert } of due(changesOf(repair), change => change.from))
-        // A separator hangs on the text after it, so that whoever types on before it stays before it.
+        // A separator is anchored to the text after it, so that what someone types on before it stays before
+        // it.
         if (/^(?: $|\n)/.test(insert) && from < edit.text.length) edit.insertBefore(from, insert);
         else edit.replace(from, to, insert);
     }),

@@ -77,7 +77,7 @@ export class WsMerged extends LitElement {
   /** Its editor, if the document is a page. */
   @property({ attribute: false }) editor: () => EditorView | undefined = () => undefined;
   @property({ attribute: false }) documents: Pick<DocumentsView, 'documents' | 'removed'> | undefined;
-  /** Another message is shown where the line would be. */
+  /** Another message is shown where the notice would be. */
   @property({ type: Boolean }) waits = false;
   /** The merge whose success notice has been shown long enough. */
   @state() private expired: Merge | undefined;
@@ -94,9 +94,11 @@ export class WsMerged extends LitElement {
   #contested = new Set<DocumentId | undefined>();
   /** The keys of sites that are or were listed as conflicts, and so are not listed a second time. */
   readonly #inConflict = new Set<string>();
-  /** The entries that were open when the line was dismissed. A reload shows them again. */
+  /** The entries that were open when the notice was dismissed. A reload shows them again. */
   #dismissedEntries = new Set<string>();
-  /** Its notice is no longer needed. Marks in the text stay until they are decided. */
+  /**
+   * The merge that was reviewed, and needs no notice any more. Marks in the text stay until they are decided.
+   */
   #reviewed: Merge | undefined;
   #timer: number | undefined;
   #end: (() => void) | undefined;
@@ -427,7 +429,7 @@ export class WsMerged extends LitElement {
     );
   }
 
-  /** True at any time, even after someone has removed another's text. */
+  /** A sentence that stays true even after someone has removed another's text. */
   #lossText({ others }: Merge): string {
     const isAllThere = this.pages
       .filter(({ sites: places }) => places.length > 0)

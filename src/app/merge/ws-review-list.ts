@@ -1,5 +1,6 @@
 /**
- * Lists the entries of the Review panel that need a decision: what a merge hid. Notices are in What's new.
+ * Lists the entries of the Review panel that need a decision: what a merge hid, such as a title that lost to
+ * a concurrent one. Entries that only inform (notices) are listed in "What's new" instead.
  */
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';

@@ -15,7 +15,7 @@ export interface Block {
   /** Where its text begins. */
   readonly from: number;
   readonly text: string;
-  /** What the page defined for all of its text then. */
+  /** The page's link and footnote definitions when the block was made. */
   readonly defined: string;
   readonly element: HTMLElement;
 }
@@ -116,7 +116,10 @@ function withDirection(name: string): HTMLElement {
   return element;
 }
 
-/** The blocks in a node. A long paragraph is one block, from its first piece `node` to the end of its last. */
+/**
+ * The blocks in a node. The parser splits a long paragraph into pieces, which are one block here, from the
+ * first piece `node` to the end of the last.
+ */
 function blocksIn(parent: SyntaxNode, text: string): { node: SyntaxNode; to: number }[] {
   const blocks: { node: SyntaxNode; to: number }[] = [];
   for (let node = parent.firstChild; node !== null;) {

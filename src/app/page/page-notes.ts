@@ -38,7 +38,7 @@ export function linkedFrom(
   );
 }
 
-/** Both change slowly, and nobody waits for them. */
+/** Authors and backlinks change slowly, and nobody waits for them. */
 const refreshEveryMs = 3000;
 
 export interface PageNotesOptions {

@@ -45,7 +45,7 @@ export const writingAids = ({ documents, hrefOf, session }: WritingAidsOptions):
   documentHref.of(hrefOf),
 ];
 
-/** Gives an open page all of it. The caller closes the result. */
+/** Adds all these features to an open page. The caller closes the result. */
 export function aid(
   editor: PageEditor,
   options: Omit<PageNotesOptions, 'showLinks'> & { readonly session: SpaceSession },

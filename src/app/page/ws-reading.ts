@@ -27,9 +27,9 @@ import { isBox } from '../../workspace/text/line-marks.ts';
 import { contentStrings } from '../editor/content-strings.ts';
 import { pageStrings } from './strings.ts';
 
-/** A pause in what others write. */
+/** Others' edits appear after a pause of this length … */
 const pauseMs = 1000;
-/** Someone who never pauses is read this late. */
+/** … or at the latest after this time. */
 const latestMs = 5000;
 /** Of a page with more blocks, the browser lays out only the visible ones. */
 const blocksAtOnce = 500;

@@ -19,7 +19,7 @@ export function nameField(
         const name = session?.profile().name ?? '';
         return isNumberedName(name) ? '' : name;
       },
-      // Cancelling the first name writes the empty text back.
+      // Cancelling an edit writes the old text back, which is empty if the person has never chosen a name.
       write: name => session?.setProfile({ ...session.profile(), name: name.trim() || firstProfile().name }),
     },
     {

@@ -1,6 +1,7 @@
 /**
- * Two devices that restore the same deleted text at once each insert a copy. Every replica agrees on which
- * copy counts (src/crdt/text/restores.ts), so any of them can delete the others.
+ * Deletes duplicates of restored text. A restore, as by an undo, inserts a copy of deleted characters and
+ * records which is which. Two devices that restore the same text at once each insert a copy. Every replica
+ * agrees on which copy counts (src/crdt/text/restores.ts), so any of them can delete the others.
  */
 import type { OpId } from '../../crdt/context.ts';
 import { shownPositions } from '../../crdt/text/shown-positions.ts';

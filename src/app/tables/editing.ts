@@ -1,4 +1,8 @@
-/** Local edits of a page that may change the structure of a table. */
+/**
+ * Local edits of a page that may change the structure of a table. They also write its labels: CRDT marks that
+ * tie each pipe to its row and column, so that concurrent edits merge by cell. Rows and columns can be drawn
+ * in another order than the Markdown has them.
+ */
 import type { TextChange } from '../../crdt/text/messages.ts';
 import type { Text } from '../../crdt/text/text.ts';
 import type { TextTransaction } from '../../crdt/undo/text-transaction.ts';
@@ -100,11 +104,13 @@ export function editTable(
     one => one.table === item.table && one.axis === axis,
   );
   if (changes.length === 0) move();
-  // A new row keeps its position even if undo has to spare it.
+  // A new row keeps its position even if an undo has to leave the row, because it holds someone else's text.
   else if (hasMoves) transaction.untracked(move);
 }
 
-/** Any other edit. If it leaves a table out of shape, its author meant that, and nobody tidies it. */
+/**
+ * Any other edit. If it leaves a table out of shape, its author meant that, and no automatic repair follows.
+ */
 export function editMarkdown(transaction: TextTransaction, changes: readonly TextChange[]): void {
   const { text } = transaction;
   labelTables(

@@ -1,4 +1,8 @@
-/** A parsed snapshot of a page's labelled tables. It is valid until the text changes. */
+/**
+ * A parsed snapshot of a page's labelled tables. It is valid until the text changes. A label is a CRDT mark
+ * that ties a pipe to its table, row and column. It stays on the pipe's tombstone, so a pipe is either shown
+ * or deleted (src/space/tables/labels.ts).
+ */
 import type { Text } from '../../crdt/text/text.ts';
 import { closingColumn, labelsOf, pipesOf, type Pipe } from '../../space/tables/labels.ts';
 import { lineAt, pipesIn } from '../../space/tables/syntax.ts';

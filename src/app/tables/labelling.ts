@@ -1,4 +1,7 @@
-/** Keeps the labels of tables up to date with local edits (src/space/tables/SPEC.md). */
+/**
+ * Keeps the labels of tables up to date with local edits (src/space/tables/SPEC.md). A label is a CRDT mark
+ * that ties a pipe to its table, row and column, so that concurrent edits merge by cell.
+ */
 import { opKey, type OpId } from '../../crdt/context.ts';
 import { idAt, lengthOfRanges } from '../../crdt/text/id-range.ts';
 import type { TextTransaction } from '../../crdt/undo/text-transaction.ts';
@@ -85,7 +88,7 @@ function labelTable(
     if (pipe.isShown ? !labels.has(pipe.at) : !pipe.isGone) writer.cell(pipe.id, undefined);
   for (const [at, label] of labels) {
     const old = reading.shownAt.get(at);
-    // Any new label ends the looseness.
+    // A table is loose if its Markdown was edited by hand since it was labelled. Any new label ends that.
     if (old === undefined || cellKey(old) !== cellKey(label) || (isLoose && at === corner))
       writer.cell(transaction.idAt(at), label);
   }
@@ -127,7 +130,7 @@ export function labelGone(transaction: TextTransaction, pipes: readonly Pipe[]):
   for (const { id } of pipes) writer.gone(id);
 }
 
-/** Gives the pipes that this transaction has restored the labels of their originals. */
+/** Gives the copies of deleted pipes that this transaction has restored the labels of their originals. */
 export function labelRestored(transaction: TextTransaction): void {
   const { byId } = labelsOf(transaction.text);
   if (byId.size === 0) return;

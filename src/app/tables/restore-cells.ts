@@ -1,6 +1,6 @@
 /**
- * The Review panel's Restore for displaced text: brings back its row and column, and puts it where it was
- * written.
+ * The Review panel's Restore button for displaced text, which was written into a table cell while someone
+ * else deleted that cell. It brings back the row and column, and puts the text where it was written.
  */
 import { opKey, type OpId } from '../../crdt/context.ts';
 import type { KnownText } from '../../crdt/text/deleted-text.ts';
@@ -54,7 +54,7 @@ function reviveCells(transaction: TextTransaction, cell: CellLabel, deletedWith:
         compareIds(text, id, piece.id) < 0 &&
         compareIds(text, piece.id, next?.id ?? id) < 0,
     );
-    // Erased dashes are blanks. Tidying writes new ones.
+    // Erasing the history turns deleted dashes into blanks. The table's repair (tidy.ts) writes new ones.
     if (pipe.row !== delimiterRow || isClosing(pipe) || content.some(piece => piece.text === '-'))
       pieces.push({ id, text: '|' }, ...content);
   }

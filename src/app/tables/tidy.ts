@@ -1,6 +1,7 @@
 /**
- * Makes the Markdown of merged tables match their labels (TABLE4, TABLE5). It reads no log and compares no
- * cell text. Any number of devices may tidy at once: of equal insertions the first stays.
+ * Tidies merged tables: makes their Markdown match their labels, the CRDT marks that tie each pipe to its row
+ * and column (TABLE4, TABLE5). It reads no log and compares no cell text. Any number of devices may tidy at
+ * once: of equal insertions the first stays.
  */
 import { knownText, type KnownText } from '../../crdt/text/deleted-text.ts';
 import type { Text } from '../../crdt/text/text.ts';
@@ -27,7 +28,7 @@ export interface Displaced {
 }
 
 type Fix =
-  /** Any text in the range is displaced from `cell`. */
+  /** Any text in the range was written into `cell`, and is reported as `Displaced`. */
   | { readonly type: 'delete'; readonly from: number; readonly to: number; readonly cell?: CellLabel }
   | { readonly type: 'break'; readonly from: number }
   | { readonly type: 'pad'; readonly from: number; readonly cell: CellLabel }

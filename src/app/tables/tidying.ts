@@ -1,4 +1,7 @@
-/** Tidies each text as soon as others' edits or an undo have changed it, before the screen is drawn. */
+/**
+ * Repairs the tables of each text (tidy.ts) as soon as others' edits or an undo have changed it, before the
+ * screen is drawn.
+ */
 import type { DocumentId } from '../../base/ids.ts';
 import type { Replica } from '../../replica/replica.ts';
 import { labelsOf, type Labels } from '../../space/tables/labels.ts';
@@ -25,7 +28,7 @@ export function tidyPage(
 const behindMax = 20;
 
 /**
- * A device that is catching up passes through states that others have tidied long ago. It waits for the search
+ * A device that is catching up passes through states that others have tidied long ago. It waits for the check
  * that follows every merge (`Upkeep`).
  */
 const isCatchingUp = ({ replica }: Session): boolean =>
@@ -35,7 +38,10 @@ const isCatchingUp = ({ replica }: Session): boolean =>
 
 export function keepTidy(session: Session): void {
   const due = new Set<DocumentId>();
-  /** One's own key leaves a table tidy. An undo or a command may not, and changes the labels' version. */
+  /**
+   * A local keystroke leaves a table tidy. An undo or a command may not, and changes the labels (the CRDT
+   * marks on its pipes).
+   */
   const seen = new WeakSet<Labels>();
   session.subscribeDocuments((documentId, changed) => {
     if (changed?.type !== 'text' || due.has(documentId) || session.isReader) return;

@@ -1,6 +1,7 @@
 /**
- * Undo on a page whose lines have moved (src/space/pages/moves.ts). What someone wrote is reverted where it
- * is now. Reverting a move is a move too, so that other people's edits of the line come along.
+ * Undo on a page whose lines have moved (src/space/pages/moves.ts). A move deletes its lines, inserts copies,
+ * and records which is which. What someone wrote is reverted where it is now. Reverting a move is a move too,
+ * so that other people's edits of the line come along.
  */
 import { opKey, type OpId } from '../../crdt/context.ts';
 import type { KnownText } from '../../crdt/text/deleted-text.ts';
@@ -33,7 +34,7 @@ function followed(text: Text, moves: readonly Move[], edit: TextEdit): TextEdit 
   );
   const current = (id: OpId): OpId => {
     let last = restoredAs(text, id);
-    // The bound ends a circle of records, which only a broken writer makes.
+    // The bound ends a cycle of move records, which only a faulty writer makes.
     for (let hops = 0; hops < moves.length && !isShown(text, last); hops++) {
       const copy = copies.get(opKey(last));
       if (copy === undefined) break;

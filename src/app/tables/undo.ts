@@ -1,4 +1,7 @@
-/** Undo on a page with tables. It never removes a cell that holds someone else's text (TABLE7). */
+/**
+ * Undo on a page with tables. It never removes a cell that holds someone else's text (TABLE7). Undoing a
+ * deletion restores the text: it inserts copies of the deleted characters beside their tombstones.
+ */
 import { opKey } from '../../crdt/context.ts';
 import { knownText, type KnownText } from '../../crdt/text/deleted-text.ts';
 import { idAt } from '../../crdt/text/id-range.ts';
@@ -117,7 +120,7 @@ function adjusted(transaction: TextTransaction, edit: TextEdit): TextEdit | unde
     else {
       spareStructure(reading, shown, mask);
       inserted = rangesIn(text, mask);
-      // The empty row that a spared one replaced does not come back.
+      // A new row may have replaced an empty one. If the new row stays, the empty one does not come back.
       if (deleted.every(piece => /^[\s|]*$/.test(piece.text))) deleted = [];
     }
   }

@@ -1,8 +1,8 @@
 /**
- * How a member that is behind gets there. It hears from others at which height they are, and asks
- * one of them. A decision it believes by the votes that come with it, no matter who sends it. Where
- * decisions are not kept any more there is a snapshot, which it believes when more than a third of
- * those who vote, as far as it knows, vouch for its hash: one of them at least is honest.
+ * Catches up a member that is behind. It learns the others' heights (positions in the sequence of decisions),
+ * and asks one of them. It accepts a decision by the votes that come with it, no matter who sends it. Where
+ * decisions are compacted there is a snapshot, which it accepts once more than a third of the voters that it
+ * knows vouch for its hash: at least one of them is honest.
  */
 import { raftEntriesMax } from '../../base/limits.ts';
 import type { MemberId } from '../member.ts';
@@ -18,7 +18,7 @@ export interface Progress {
   readonly next: number;
   /** Who votes on it. */
   readonly voters: readonly MemberId[];
-  /** Of the last snapshot. */
+  /** The hash of the last snapshot. */
   readonly snapshotHash: ValueId | undefined;
   /** What each signature of a decision signs. */
   decidedBytes(height: number, round: number, value: ValueId): Uint8Array;
@@ -32,9 +32,9 @@ export class CatchUp {
   readonly #progress: Progress;
   readonly #bytesMax: number;
   readonly #decide: (decision: Decision) => void;
-  /** Who says to be further, and was not asked since. */
+  /** The members that claim to be further, and were not asked since. */
   readonly #ahead = new Map<MemberId, number>();
-  /** The last who was asked, and how far it said to be. */
+  /** The member that was asked last, and the height that it claimed. */
   #asked = { whom: 0, height: 0 };
   #hasAsked = false;
   #hasAskedAll = false;
@@ -114,13 +114,13 @@ export class CatchUp {
       this.#outside.send([to], { type: 'vouch', height: snapshot.height, hash });
   }
 
-  /** One after the other: each may change who votes on the next. */
+  /** Verifies decisions one after the other: each may change who votes on the next. */
   learn(): void {
     const { next, voters } = this.#progress;
     const decision = this.#learning.find(({ height }) => height === next);
     if (this.#verifying === next) return;
     if (decision === undefined) {
-      // That was all of one message.
+      // All decisions of the last message are applied.
       const { whom, height } = this.#asked;
       const isMore = this.#learning.length > 0 && height > next;
       this.#learning = [];
@@ -156,7 +156,7 @@ export class CatchUp {
       this.#outside.send(others, { type: 'ask', height: next });
     }
   }
-  /** A snapshot of this hash is as good as one of our own. */
+  /** Whether enough voters have vouched for a snapshot with this hash. */
   believes(hash: ValueId): boolean {
     const { voters } = this.#progress;
     const vouching = voters.filter(voter => this.#vouched.get(voter) === hash).length;

@@ -20,7 +20,7 @@ export interface Decision {
 export interface Snapshot {
   readonly height: number;
   readonly index: number;
-  /** Of the next height. */
+  /** The voters of the next height. */
   readonly voters: readonly MemberId[];
   readonly data: Uint8Array;
 }
@@ -38,7 +38,7 @@ export interface BftOptions {
 }
 
 export interface StoredDecisions extends BftOptions {
-  /** Whom it believes as long as it has no snapshot. */
+  /** The voters that it trusts until it has a snapshot. */
   readonly trusted: readonly MemberId[];
   readonly snapshot: Snapshot | undefined;
   /** After `compactedTo`, ascending. */
@@ -80,7 +80,7 @@ export class DecisionLog {
   decide(decision: Decision): void {
     if (decision.height > this.compactedTo) this.#decisions.set(decision.height, decision);
   }
-  /** One that is no newer than what is here is passed over. */
+  /** Stores a snapshot, unless it is no newer than the present one. */
   keep(snapshot: Snapshot, compactTo: number): void {
     assert(compactTo <= snapshot.height, 'decisions are forgotten only below a snapshot');
     if (snapshot.height <= (this.snapshot?.height ?? -1)) return;

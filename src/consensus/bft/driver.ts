@@ -1,4 +1,4 @@
-/** A member of a group that agrees although some of it lie: the driver of all engines, and signatures. */
+/** A member of a Byzantine fault tolerant group: the driver that all engines share, plus signatures. */
 import { EngineDriver, type EngineDriverConfig } from '../driver/driver.ts';
 import type { EngineDriverEffect } from '../driver/effects.ts';
 import type { Engine, EngineHost } from '../engine.ts';
@@ -22,7 +22,7 @@ export class BftDriver<
     nowMs: number,
   ) {
     super(
-      // The engine says when: all take theirs at the same heights.
+      // The engine decides when to take a snapshot, so that all members take theirs at the same heights.
       { ...config, snapshotEveryEntries: Infinity },
       (host, before) => begin(host, before, () => this.machine.expiresSoon),
       nowMs,
@@ -52,7 +52,7 @@ export class BftDriver<
   get voters(): readonly MemberId[] {
     return this.engine.voters;
   }
-  /** With what shows it to anybody, unless it is compacted. */
+  /** The decision with the signatures that prove it, unless it is compacted. */
   decision(height: number): Decision | undefined {
     return this.engine.chain.at(height);
   }

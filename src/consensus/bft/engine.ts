@@ -1,7 +1,8 @@
 /**
- * What Tendermint and PBFT have in common below the port (`../engine.ts`): any member takes requests
- * and tells all; a decision is a batch with the signatures of two thirds; a member that is behind
- * catches up from anybody. A subclass adds how the batch for a height is agreed on.
+ * What Tendermint and PBFT share as implementations of the engine interface (`../engine.ts`). Any member
+ * takes requests and broadcasts them. A decision is a batch with the signatures of two thirds, and its height
+ * is its number in the sequence. A member that is behind catches up from anybody. A subclass adds how the
+ * batch for a height is agreed on.
  */
 import { assert } from '../../base/assert.ts';
 import type { Decoded } from '../../base/codec.ts';
@@ -22,11 +23,13 @@ export interface BftConfig {
   readonly id: MemberId;
   readonly tickMs: number;
   readonly electionTicks: number;
-  /** The same for all: so their snapshots are of the same heights, and they vouch for each other's. */
+  /**
+   * The same for all members, so that they take snapshots at the same heights and can vouch for each other's.
+   */
   readonly snapshotEveryEntries: number;
   /** SHA-256, 32 bytes. */
   readonly hash: (bytes: Uint8Array) => Uint8Array;
-  /** Of the commands in one value. */
+  /** The most bytes of commands in one batch. */
   readonly messageBytesMax?: number;
 }
 
@@ -47,7 +50,7 @@ export abstract class BftEngine<
 {
   /** Any member that has a snapshot sends it. */
   readonly sendsSnapshots = true;
-  /** Nobody's time to lead ends. */
+  /** Constant, since there is no leader whose term could end. */
   readonly era = 0;
   readonly chain: Log;
   next: number;
@@ -57,18 +60,18 @@ export abstract class BftEngine<
   protected readonly config: BftConfig;
   protected readonly valueBytesMax: number;
   protected readonly host: EngineHost<Change, Signing<Vote>>;
-  /** Whether leases count on what it tells of time. */
+  /** Whether leases depend on the elapsed time that is proposed for the log (time.ts). */
   protected readonly timeCounts: () => boolean;
   protected readonly outside: Outside<Change, Message, Vote>;
   protected readonly catchUp: CatchUp;
   protected readonly pool: Pool;
-  /** For how many ticks time has waited to be told; -1 if it does not. */
+  /** For how many ticks an entry of elapsed time has been due; -1 if none is. */
   protected timeTicks = -1;
   /** An input has come since `work` last found nothing to do. */
   protected isDirty = true;
   readonly #codec: Codec<Message>;
   #index: number;
-  /** Asked here, and not told to the others yet. */
+  /** Requests made here that are not broadcast yet. */
   #news: Uint8Array[] = [];
   #ticks = 0;
   readonly #sendingSnapshot = new Set<MemberId>();
@@ -107,12 +110,12 @@ export abstract class BftEngine<
   protected abstract step(from: MemberId, message: Message): void;
   /** The batch that this message proposes, if any. */
   protected abstract proposedIn(message: Message): Uint8Array | undefined;
-  /** Everything decided is applied: go on agreeing. */
+  /** Called when everything decided is applied, to continue with the next height. */
   protected abstract agree(): void;
   /** A snapshot has taken the place of the heights that this member was working on. */
   protected abstract onRestored(): void;
 
-  /** Whom to ask: itself, who tells all. */
+  /** This member itself: it takes requests, and broadcasts them. */
   get leaderId(): MemberId {
     return this.isLeader ? this.config.id : nobody;
   }
@@ -122,7 +125,7 @@ export abstract class BftEngine<
   get snapshot(): Snapshot | undefined {
     return this.chain.snapshot;
   }
-  /** At heights that are the same for all. */
+  /** True at heights that are the same for all members. */
   get wantsSnapshot(): boolean {
     const { snapshot } = this.chain;
     return snapshot !== undefined && this.#index >= snapshot.index + this.config.snapshotEveryEntries;
@@ -147,7 +150,7 @@ export abstract class BftEngine<
   propose(data: Uint8Array): ProposeResult {
     this.isDirty = true;
     if (toldBy(data) === 0) return this.#request({ type: 'command', data });
-    // The proposer says how much by then.
+    // The proposer measures the elapsed time itself, when it proposes.
     if (this.timeTicks < 0) this.timeTicks = 0;
     return { ok: true };
   }
@@ -210,7 +213,7 @@ export abstract class BftEngine<
         this.#sendSnapshot(from, message.hash);
         return;
       case 'snapshot':
-        // It comes in pieces.
+        // A snapshot arrives in pieces, never as one message.
         this.host.refused(from, 'acknowledges-unknown');
         return;
       default:
@@ -257,7 +260,7 @@ export abstract class BftEngine<
     this.isDirty = false;
     if (this.isLeader) this.agree();
   }
-  /** Returns false unless it is the next height's, and news. */
+  /** Returns false unless it is a new decision for the next height. */
   protected decide(decided: Decision): boolean {
     if (decided.height !== this.next || this.chain.at(this.next) !== undefined) return false;
     this.isDirty = true;
@@ -267,7 +270,7 @@ export abstract class BftEngine<
   }
   protected apply({ height, value }: Decision): void {
     const decoded = decodeValue(value);
-    // Two thirds have looked at it.
+    // Two thirds have validated it.
     assert(decoded.ok, 'what is decided can be read');
     for (const { item, bytes } of decoded.value) {
       this.#index++;
@@ -328,7 +331,8 @@ export abstract class BftEngine<
   }
   receiveSnapshot(_from: MemberId, bytes: Uint8Array, isReadable: IsReadable): void {
     this.isDirty = true;
-    // No lie: since we asked, another copy may have come, or the vouchers may have moved on.
+    // Not a sign of a faulty sender: since we asked, another copy may have come, or those who vouched may
+    // have moved on.
     if (!this.catchUp.believes(this.outside.hash(bytes))) return;
     const decoded = this.#codec.decode(bytes, snapshotBytesMax);
     const message = decoded.ok ? (decoded.value as LogMessage) : undefined;

@@ -14,7 +14,7 @@ import type { Signing } from './outside.ts';
 const noKey = new Uint8Array(0);
 export const hash = (bytes: Uint8Array): Uint8Array => signatureOf(noKey, bytes).subarray(0, 32);
 export const keyOf = (member: MemberId): Uint8Array => utf8(`key of ${member}`);
-/** Epoch and kind of a frame. */
+/** The prefix of a frame: its epoch and kind. */
 const before = Uint8Array.of(0, 0);
 
 export interface MembersOptions {
@@ -54,21 +54,21 @@ export class SigningMembers<Change, Disk, Driver extends BftDriver<Change>, Mess
     }
   }
 
-  /** What was sent arrives. */
+  /** Delivers what was sent. */
   step(): void {
     const { sent } = this;
     this.sent = [];
     for (const { from, to, bytes } of sent)
       if (!this.cut.has(from) && !this.cut.has(to)) this.do(to, this.get(to).receive(from, bytes));
   }
-  /** What is on its way, read. */
+  /** The messages in flight, decoded. */
   messages(): readonly { readonly from: MemberId; readonly to: MemberId; readonly message: Message }[] {
     return this.sent.flatMap(({ from, to, bytes }) => {
       const decoded = this.#codec.decode(bytes.subarray(before.length));
       return decoded.ok ? [{ from, to, message: decoded.value }] : [];
     });
   }
-  /** `from` says this, whether its driver would or not. */
+  /** Sends this in the name of `from`, whether its driver would or not. */
   say(from: MemberId, to: readonly MemberId[], message: Message): void {
     const bytes = this.#codec.encode(message, before);
     for (const member of to) this.sent.push({ from, to: member, bytes });

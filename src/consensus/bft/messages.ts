@@ -15,19 +15,19 @@ import { readVoters, type ValueId } from './value.ts';
 
 export type LogMessage =
   /**
-   * These wait to be decided (`encodeItem`). What was decided from `height` on, its sender will yet
-   * see.
+   * Requests that wait to be decided (`encodeItem`). The sender will still see the decisions from `height`
+   * on.
    */
   | { readonly type: 'pending'; readonly height: number; readonly items: readonly Uint8Array[] }
-  /** What its sender is to decide next, and in which round it is. */
+  /** The height that the sender is to decide next, and its round. */
   | { readonly type: 'status'; readonly height: number; readonly round: number }
-  /** For decisions from this height on. */
+  /** Asks for the decisions from this height on. */
   | { readonly type: 'ask'; readonly height: number }
-  /** One height after the other. */
+  /** Decisions of consecutive heights. */
   | { readonly type: 'decisions'; readonly decisions: readonly Decision[] }
-  /** So far back there is only a snapshot, which has this hash. */
+  /** Those decisions are compacted: the sender has only a snapshot, with this hash. */
   | { readonly type: 'vouch'; readonly height: number; readonly hash: ValueId }
-  /** For the snapshot of that hash. */
+  /** Asks for the snapshot with this hash. */
   | { readonly type: 'fetch'; readonly hash: ValueId }
   | { readonly type: 'snapshot'; readonly snapshot: Snapshot };
 
@@ -106,7 +106,7 @@ export function readLogMessage(reader: Reader, type: LogMessage['type']): LogMes
 
 export const readCounter = (reader: Reader): number => reader.varUint(counterMax);
 export const readId = (reader: Reader): ValueId => reader.id(idBytes);
-/** Nothing is kept of what is only looked at. */
+/** The validation pass keeps no items, so that invalid input cannot fill the memory. */
 export function readMany<T>(reader: Reader, countMax: number, read: () => T): readonly T[] {
   const all: T[] = [];
   for (let left = reader.varUint(countMax); left > 0; left--) {
@@ -116,7 +116,7 @@ export function readMany<T>(reader: Reader, countMax: number, read: () => T): re
   return all;
 }
 
-/** Members as rises over the one before, so that none signs twice. */
+/** Members are written as ascending differences, so none can sign twice. */
 export function writeSignatures(writer: Writer, signatures: Signatures): void {
   writer.varUint(signatures.length);
   let before = 0;

@@ -1,6 +1,6 @@
 /**
- * What the parts of a member ask of the world, and what is to happen when the answer comes: each is
- * an input of its own, later or never.
+ * A Byzantine engine's asynchronous requests to its host (write, sign, verify), and the callbacks that wait
+ * for them. Each answer is an input of its own, which may come later or never.
  */
 import { assert } from '../../base/assert.ts';
 import { toHex } from '../../base/bytes.ts';
@@ -23,7 +23,7 @@ export type Signing<Vote = unknown> =
   | { readonly type: 'sign'; readonly token: number; readonly bytes: Uint8Array }
   /** Whether all of these are genuine; `verified(token, areGenuine)` answers. */
   | { readonly type: 'verify'; readonly token: number; readonly claims: readonly Claim[] }
-  /** Both are signed by this member: it lies, or runs twice. For people to look at. */
+  /** Evidence, for people to inspect: this member has signed both votes, so it lies or runs twice. */
   | {
       readonly type: 'voted-twice';
       readonly by: MemberId;
@@ -37,7 +37,7 @@ interface PendingWrite<Change> extends Write<Change> {
 /** An engine's own `Change` and `Message` include the shared ones. */
 export class Outside<Change extends DecisionChange = DecisionChange, Message = LogMessage, Vote = never> {
   readonly id: MemberId;
-  /** Who sent what is being looked at. */
+  /** The sender of the message that is being handled. */
   from: MemberId = nobody;
   readonly #hash: (bytes: Uint8Array) => Uint8Array;
   readonly #host: EngineHost<Change, Signing<Vote>>;
@@ -72,7 +72,7 @@ export class Outside<Change extends DecisionChange = DecisionChange, Message = L
     this.#host.ask({ type: 'voted-twice', by, votes });
   }
 
-  /** `then`: it is on disk, and all that was written before. */
+  /** Calls `then` once `change`, and all that was written before, is on disk. */
   write(change: Change, then?: () => void): void {
     const write = { change, entries: change.decided === undefined ? 0 : 1, then };
     this.#writes.push(write);
@@ -109,7 +109,7 @@ export class Outside<Change extends DecisionChange = DecisionChange, Message = L
       release();
     });
   }
-  /** `then`: all are genuine. If not, `from` is reported. */
+  /** Calls `then` if all signatures are genuine. If not, `from` is reported. */
   verify(claims: readonly Claim[], then: () => void, from = this.from): void {
     this.#verifying.set(++this.#tokens, { from, then });
     this.#host.ask({ type: 'verify', token: this.#tokens, claims });

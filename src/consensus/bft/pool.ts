@@ -1,13 +1,13 @@
 /**
- * What waits to be decided. Everybody keeps what anybody asks for, so that the next proposer
- * has it; and nobody may fill it for the others.
+ * The pool of requests that wait to be decided. Every member keeps all of them, so that the next proposer has
+ * them. Each sender's share is limited, so none can fill the pool for the others.
  */
 import { equalBytes } from '../../base/bytes.ts';
 import { raftEntriesMax, raftUncommittedBytesMax } from '../../base/limits.ts';
 import type { MemberId } from '../member.ts';
 import type { ValueId } from './value.ts';
 
-/** Of keeping one, however short: a map's entry and two objects. */
+/** The memory that one request takes beside its bytes: a map's entry and two objects. */
 const overheadBytes = 128;
 
 const sizeOf = (item: Uint8Array): number => item.length + overheadBytes;
@@ -19,7 +19,7 @@ export function fitting(all: Iterable<Uint8Array>, bytesMax: number): readonly U
   let bytes = 0;
   for (const item of all) {
     bytes += item.length;
-    // Time and members may come besides.
+    // Leaves room for an entry of elapsed time and a change of voters.
     if (items.length > 0 && (bytes > bytesMax || items.length >= raftEntriesMax - 2)) break;
     items.push(item);
   }
@@ -35,7 +35,7 @@ interface Pending {
 
 export class Pool {
   readonly #hash: (bytes: Uint8Array) => ValueId;
-  /** By what they are, but for reads: a member's next one takes the place of its last. */
+  /** By content, except for reads: a member's next read replaces its last. */
   readonly #pending = new Map<string, Pending>();
   readonly #bytes = new Map<MemberId, number>();
   /** What was decided, and at which height. */
@@ -92,7 +92,7 @@ export class Pool {
   forget(height: number): void {
     for (const [name, at] of this.#decided) if (at <= height) this.#decided.delete(name);
   }
-  /** The first that came, as many as fit. */
+  /** The oldest requests, as many as fit. */
   take(bytesMax: number, except?: WeakSet<Uint8Array>): readonly Uint8Array[] {
     return fitting(this.#items(except), bytesMax);
   }

@@ -1,5 +1,5 @@
 /**
- * What is decided at a height: some things at once, each of which gets the next index of the log. A
+ * A value is what is decided at one height: a batch of items, each of which gets the next index of the log. A
  * value is voted for by the hash of its bytes, so it has one form only.
  *
  *     count, then each: 0, command | 1, voters | 2, member, context | 3, author, signature, one of these
@@ -19,7 +19,7 @@ import { readMember, readMembers, writeMembers } from '../member-codec.ts';
 export type ValueId = string;
 
 export type Item = BareItem & {
-  /** Of a request, in a group of version 2. */
+  /** The author of a request, in a group of version 2. */
   readonly author?: { readonly by: MemberId; readonly signature: Uint8Array } | undefined;
 };
 type BareItem =
@@ -57,7 +57,7 @@ export function readVoters(reader: Reader): readonly MemberId[] {
 }
 export const decodeItem = (bytes: Uint8Array): Decoded<Item> => decode(bytes, readItem);
 
-/** With its bytes, by which it is known while it waits. */
+/** An item with its bytes, which identify it while it waits in the pool. */
 export interface Decided {
   readonly item: Item;
   readonly bytes: Uint8Array;

@@ -20,7 +20,7 @@ export type AcceptorAnswer =
       readonly accepted: Ballot;
       readonly value: Uint8Array | undefined;
     }
-  /** `promised`: the next ballot, if it was asked for and nothing stood against it. */
+  /** `promised`: the next ballot, if the proposer asked for that promise too and got it. */
   | { readonly type: 'accepted'; readonly ballot: Ballot; readonly promised: Ballot }
   | { readonly type: 'refused'; readonly ballot: Ballot; readonly conflict: Ballot };
 
@@ -29,13 +29,13 @@ export interface AcceptorStep {
   readonly answer: AcceptorAnswer;
 }
 
-/** To accept is to promise, too. */
+/** The highest ballot that binds the acceptor. Accepting implies a promise. */
 export const boundTo = ({ promised, accepted }: Acceptance): Ballot => laterBallot(promised, accepted);
 
 export function prepare(state: Acceptance, ballot: Ballot): AcceptorStep {
   const bound = boundTo(state);
   const order = compareBallots(ballot, bound);
-  // In a ballot of its own a member asks for promises before it proposes: this one comes late.
+  // In a classic ballot the proposer asks for promises before it proposes, so this prepare has arrived late.
   const isLate = order === 0 && !isFast(ballot) && compareBallots(state.accepted, ballot) === 0;
   if (order < 0 || isLate) return { state, answer: { type: 'refused', ballot, conflict: bound } };
   const { accepted, value } = state;
@@ -48,7 +48,7 @@ export function prepare(state: Acceptance, ballot: Ballot): AcceptorStep {
 /** `next` is promised to the same proposer at once, which saves its next change a round trip. */
 export function accept(state: Acceptance, ballot: Ballot, value: Uint8Array, next?: Ballot): AcceptorStep {
   if (compareBallots(ballot, state.accepted) === 0 && state.value !== undefined) {
-    // One value a ballot; the same again changes nothing.
+    // A ballot has one value. A repeat changes nothing.
     if (!equalBytes(value, state.value))
       return { state, answer: { type: 'refused', ballot, conflict: ballot } };
     return { state, answer: { type: 'accepted', ballot, promised: state.promised } };

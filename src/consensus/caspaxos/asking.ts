@@ -1,4 +1,4 @@
-/** What this member is asked about one register, one question after the other. */
+/** The queue of this member's client requests for one register. They run one after the other. */
 import { assert } from '../../base/assert.ts';
 import type { MemberId } from '../member.ts';
 import type { AcceptorAnswer } from './acceptor.ts';
@@ -20,7 +20,7 @@ export type RegisterAsk =
 export type RegisterOutcome =
   | {
       readonly ok: true;
-      /** False for a read, and where another version stood. */
+      /** False for a read, and if the register had another version. */
       readonly written: boolean;
       readonly version: number;
       readonly value: Uint8Array | undefined;
@@ -41,7 +41,7 @@ interface Running {
   /** An acceptor may have been asked to accept the change. */
   wasProposed: boolean;
   question: number;
-  /** Since when; undefined until time passes. */
+  /** When the present wait began; undefined until the next tick. */
   sinceMs: number | undefined;
   beganMs: number | undefined;
   held: { readonly step: ProposerStep; readonly forMs: number } | undefined;
@@ -71,7 +71,7 @@ export class Asking {
   add(asked: Asked): void {
     this.#waiting.push(asked);
   }
-  /** Undefined: something is under way, or nothing waits. */
+  /** Starts the next request. Undefined if one is running, or none waits. */
   next(): ProposerStep | undefined {
     if (this.#running !== undefined) return undefined;
     const asked = this.#waiting.shift();
@@ -90,7 +90,7 @@ export class Asking {
     return this.#proposer.propose(value => this.#made(running, value), asked.ask.type === 'read');
   }
 
-  /** What becomes of the register, each time that the change is proposed. */
+  /** Computes the register's new value, each time that the change is proposed. */
   #made(running: Running, value: Uint8Array | undefined): Uint8Array {
     const { ask, change } = running.asked;
     const read = value === undefined ? undefined : decodeRegister(value);
@@ -114,7 +114,7 @@ export class Asking {
     return encodeRegister({ version, value: ask.value, made: all });
   }
 
-  /** All acceptors are asked under this number. */
+  /** Records the number under which all acceptors are asked. */
   asks(question: number): void {
     const running = this.#under();
     running.question = question;
@@ -125,7 +125,7 @@ export class Asking {
     if (this.#running?.question !== question || this.#running.held !== undefined) return undefined;
     return this.#proposer.answered(by, answer);
   }
-  /** Another was quicker: not at once. */
+  /** Backs off before this step, since another proposer was quicker. */
   hold(step: ProposerStep, forMs: (doubles: number) => number): void {
     const running = this.#under();
     running.held = { step, forMs: forMs(running.conflicts++) };
@@ -138,7 +138,7 @@ export class Asking {
     return { asked, outcome };
   }
 
-  /** `late`: to be sent; `given`: nobody answers any more. */
+  /** Advances time. `late`: steps that are now due to be sent. `given`: requests that have timed out. */
   pass(
     nowMs: number,
     patienceMs: number,

@@ -1,4 +1,7 @@
-/** Ballots order attempts to change a register. Each is one member's own, but for the fast ones. */
+/**
+ * Ballots order attempts to change a register. A classic ballot belongs to one member; in a fast one any
+ * member may propose.
+ */
 import { nobody, type MemberId } from '../member.ts';
 
 export interface Ballot {
@@ -17,7 +20,10 @@ export function compareBallots(a: Ballot, b: Ballot): number {
 }
 export const laterBallot = (a: Ballot, b: Ballot): Ballot => (compareBallots(a, b) < 0 ? b : a);
 
-/** Of so many acceptors. Any two classic ones meet, and two fast ones and a classic one do. */
+/**
+ * Quorum sizes for so many acceptors. Any two classic quorums intersect, and so do two fast ones and a
+ * classic one.
+ */
 export const classicQuorum = (acceptors: number): number => Math.floor(acceptors / 2) + 1;
 export const fastQuorum = (acceptors: number): number => Math.ceil((3 * acceptors) / 4);
 export const quorumOf = (ballot: Ballot, acceptors: number): number =>

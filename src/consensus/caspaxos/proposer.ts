@@ -18,7 +18,7 @@ import { valueToGoOnFrom, type Promised } from './choice.ts';
  */
 export type ProposerMode = 'classic' | 'leader' | 'fast';
 
-/** What becomes of a value; the same object again: nothing. */
+/** Computes the new value. Returning the same object means no change. */
 export type Change = (value: Uint8Array | undefined) => Uint8Array;
 
 export type ProposerStep =
@@ -47,7 +47,7 @@ export class Proposer {
   readonly #id: MemberId;
   readonly #acceptors: number;
   readonly #mode: ProposerMode;
-  /** The highest ballot that was used or heard of. */
+  /** The highest ballot that was used or seen here. */
   #highest: Ballot;
   #attempt: Attempt | undefined;
   /** What was committed here last, and the ballot that a quorum has promised since. */
@@ -73,7 +73,7 @@ export class Proposer {
     if (known === undefined) return this.#prepare(change, this.#own());
     return isRead ? this.#prepare(change, known.next) : this.#accept(change, known.next, known.value);
   }
-  /** Answers have not come: once more, in a higher ballot. */
+  /** Retries in a higher ballot, after answers have not come. */
   again(): ProposerStep | undefined {
     return this.#attempt && this.#prepare(this.#attempt.change, this.#own());
   }

@@ -1,6 +1,6 @@
 /**
- * What stands in a register: a value with its version, and of each member the last change that is in
- * it. By that a member whose answer was lost knows its change again, and does not make it twice.
+ * The contents of a register: a value with its version, and each member's last change that it includes. So a
+ * member whose answer was lost recognises its change, and does not make it twice.
  */
 import { decode, Writer, type Decoded, type Reader } from '../../base/codec.ts';
 import type { MemberId } from '../member.ts';

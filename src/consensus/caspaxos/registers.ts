@@ -33,12 +33,12 @@ export interface RegistersConfig {
   readonly mode?: ProposerMode;
   /** Answers are waited for so long before a higher ballot is tried. */
   readonly patienceMs?: number;
-  /** Then the caller is told that there is no answer. */
+  /** After this time the request fails. */
   readonly giveUpMs?: number;
 }
 const patienceMsDefault = 1000;
 const giveUpMsDefault = 10_000;
-/** Two who are in each other's way wait by chance, and twice as long each time. */
+/** Competing proposers back off for a random time, twice as long each time. */
 const backoff = { firstMs: 20, maxMs: 1280 };
 /** Numbers reserved by one write. */
 const reservedAtOnce = 1000;
@@ -67,7 +67,7 @@ export class Registers {
   readonly #askings = new Map<string, Asking>();
   readonly #reservedBefore: number;
   #reserved: number;
-  /** The last question, and the last change, of this member. */
+  /** The last number that this member has used, for a question to the acceptors or for a change. */
   #number: number;
   readonly #unwritten = new Set<string>();
   #isReserving = false;
@@ -132,7 +132,7 @@ export class Registers {
 
   // ── What others say ───────────────────────────────────────────────────────────────────────────────────────
 
-  /** Why it is not listened to. */
+  /** The reason to refuse the message, if there is one. */
   #objection(from: MemberId, message: RegisterMessage | string): string | undefined {
     if (typeof message === 'string') return message;
     if (!this.#config.members.includes(from)) return 'from no member';
@@ -162,7 +162,7 @@ export class Registers {
     const asking = this.#askings.get(key);
     const step = asking?.answered(from, question, body);
     if (asking === undefined || step === undefined) return;
-    // A higher ballot at once would be in the way of the proposer that has just been in ours.
+    // Backs off: a higher ballot at once would interrupt the proposer that has just interrupted ours.
     if (step.type === 'prepare') asking.hold(step, doubles => this.#backoff(doubles));
     else this.#go(asking, step);
   }

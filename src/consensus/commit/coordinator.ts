@@ -1,7 +1,7 @@
 /**
- * The coordinator: collects votes, makes the decision durable, and repeats a commit until every
- * participant has acknowledged it. It logs nothing for an abort (presumed abort; Mohan, Lindsay and
- * Obermarck 1986), so whoever asks about a transaction that it does not know hears "abort".
+ * The coordinator: collects votes, makes the decision durable, and repeats a commit until every participant
+ * has acknowledged it. It logs nothing for an abort (presumed abort; Mohan, Lindsay and Obermarck 1986), so
+ * whoever asks about a transaction that it does not know gets "abort".
  */
 import type { MemberId } from '../member.ts';
 import type { CommitConfig } from './config.ts';

@@ -1,7 +1,7 @@
 /**
- * The participant: logs its vote before sending it, and the decision before acting on it. It
- * remembers finished transactions until their coordinator's horizon passes them, so a duplicate or
- * late `prepare` never starts one again.
+ * The participant: logs its vote before sending it, and the decision before acting on it. It remembers
+ * finished transactions until their coordinator reports that it is done with them (its horizon), so a
+ * duplicate or late `prepare` never starts one again.
  */
 import type { MemberId } from '../member.ts';
 import type { CommitConfig } from './config.ts';

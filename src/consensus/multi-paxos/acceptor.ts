@@ -1,7 +1,7 @@
 /**
- * The memory of the group (*Paxos Made Moderately Complex*, figure 2): it promises ballots and
- * accepts values, and tells a candidate what it has accepted. What it says here is true in memory
- * at once; `take` has what must be on disk before anybody is told.
+ * The acceptor (*Paxos Made Moderately Complex*, figure 2): it promises ballots, accepts values, and reports
+ * to a candidate what it has accepted. Changes take effect in memory at once. `take` returns what must be on
+ * disk before any answer is sent.
  */
 import { isAbove, isSame, type Ballot } from './ballot.ts';
 import type { Accept, PrepareResponse } from './messages.ts';
@@ -13,8 +13,8 @@ export const bytesOf = (value: Value): number =>
   overheadBytes + (value.type === 'command' ? value.data.length : 8 * value.voters.length);
 
 /**
- * The longest beginning within both limits, and at least one: what is too large alone must get
- * through.
+ * The longest prefix within both limits. It has at least one item, since an oversized one must get through
+ * too.
  */
 export function limit(all: readonly Accepted[], countMax: number, bytesMax: number): readonly Accepted[] {
   let bytes = 0;
@@ -50,7 +50,7 @@ export class Acceptor {
     const upTo = accepted.length < all.length ? (accepted.at(-1)?.slot ?? 0) : 0;
     return { type: 'prepare-response', ballot, slot, upTo, accepted };
   }
-  /** To accept is to promise. What is decided already is the same value, and stays as it is. */
+  /** Accepting implies a promise. A slot that is already decided has the same value, and stays as it is. */
   accept({ ballot, slot, values }: Pick<Accept, 'ballot' | 'slot' | 'values'>): boolean {
     if (!this.promise(ballot)) return false;
     for (let n = 0; n < values.length; n++) {

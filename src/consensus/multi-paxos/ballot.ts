@@ -1,6 +1,6 @@
 /**
- * Who asks, and for which time: every ballot belongs to one member, and all of them are in one
- * order (van Renesse and Altinbuken, *Paxos Made Moderately Complex*, section 2.2).
+ * Ballot numbers. Every ballot belongs to one member, and all of them are in one order (van Renesse and
+ * Altinbuken, *Paxos Made Moderately Complex*, section 2.2).
  */
 import { nobody, type MemberId } from '../member.ts';
 

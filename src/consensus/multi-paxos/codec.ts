@@ -1,6 +1,6 @@
 /**
- * Messages of Multi-Paxos as bytes (docs/protocols/multi-paxos.md). What cannot be true is not
- * decoded: slots rise, ballots stay within the message's, voters are ascending.
+ * Messages of Multi-Paxos as bytes (docs/protocols/multi-paxos.md). The decoder refuses what no correct
+ * member sends: slots and voters must ascend, and no ballot may exceed the message's own.
  *
  *     version, type, then the fields of the type in the order of messages.ts
  */
@@ -42,7 +42,7 @@ const types = [
   'read-response',
 ] as const satisfies readonly Message['type'][];
 
-/** `before` stands before it, for a caller that puts messages into frames. */
+/** `before`: a prefix for the bytes, for a caller that puts messages into frames. */
 export function encodeMessage(message: Message, before: Uint8Array = nothingBefore): Uint8Array<ArrayBuffer> {
   const writer = new Writer().bytes(before).byte(version).byte(types.indexOf(message.type));
   switch (message.type) {
@@ -185,7 +185,7 @@ function readMessage(reader: Reader, type: Message['type']): Message {
 
 const readCounter = (reader: Reader): number => reader.varUint(counterMax);
 const readSlot = (reader: Reader): number => readCounter(reader) || reader.fail('no slot');
-/** Nothing is kept of what is only looked at. */
+/** The validation pass keeps no items, so that invalid input cannot fill the memory. */
 function keep<T>(reader: Reader, into: T[], value: T): void {
   if (!reader.looks) into.push(value);
 }
@@ -212,7 +212,7 @@ function readVoters(reader: Reader): readonly number[] {
   return ids.length === 0 ? reader.fail('nobody votes') : ids;
 }
 
-/** Slots as rises over `slot` first, and then over the one before. */
+/** Slots are written as differences: the first from `slot`, each other from the one before. */
 function writeAccepted(writer: Writer, all: readonly Accepted[], slot: number): void {
   writer.varUint(all.length);
   let before = slot;

@@ -1,4 +1,4 @@
-/** A member of a group that Multi-Paxos orders: the driver of all engines, and who votes. */
+/** A member of a Multi-Paxos group: the driver that all engines share, plus changes of the voters. */
 import { checkType } from '../../base/arguments.ts';
 import { assert } from '../../base/assert.ts';
 import { EngineDriver, type EngineDriverConfig, type EngineKind } from '../driver/driver.ts';
@@ -20,11 +20,11 @@ export class MultiPaxosDriver extends EngineDriver<SlotChange, MultiPaxosEngine>
     super(config, (host, before) => new MultiPaxosEngine(config, stored, host, before), nowMs);
   }
 
-  /** Of the slots after the last that it knows to be decided. */
+  /** The voters of the slots after the last that it knows to be decided. */
   get members(): Members {
     return this.engine.paxos.learner.members;
   }
-  /** The highest that it has heard of. */
+  /** The highest ballot that it has seen. */
   get ballot(): Ballot {
     return this.engine.paxos.ballot;
   }
@@ -36,7 +36,10 @@ export class MultiPaxosDriver extends EngineDriver<SlotChange, MultiPaxosEngine>
     return this.engine.slots.at(slot);
   }
 
-  /** These vote, from w slots after this one is decided. A leader takes one change at a time. */
+  /**
+   * Proposes voters, who take over a window of w slots after this change is decided. A leader takes one
+   * change at a time.
+   */
   changeVoters(voters: readonly MemberId[]): {
     readonly result: ProposeResult;
     readonly effects: readonly MultiPaxosDriverEffect[];
@@ -64,11 +67,12 @@ export function foundingSlots(voters: readonly MemberId[], window: number = wind
 /** The store of a member that joins: the leader sends it everything. */
 export const emptySlots = (): StoredSlots => new MemorySlots().stored();
 
-/** `window`: w, the same for all and for good. */
+/** `window`: w. It is the same for all members, and never changes. */
 export const multiPaxos = (window?: number): EngineKind<SlotChange, MemorySlots, MultiPaxosDriver> => ({
   founded: voters => MemorySlots.restored(foundingSlots(voters, window)),
   empty: () => new MemorySlots(),
-  // What it tells of as accepted was sent out, no matter who accepted it: that cannot mislead.
+  // A member that inherits another's disk keeps the accepted values: a leader did propose them, no matter who
+  // accepted them.
   inherited: disk => MemorySlots.restored(disk.stored()),
   write: changeSlots,
   run: (config, disk, nowMs) => new MultiPaxosDriver(config, disk.stored(), nowMs),

@@ -1,6 +1,6 @@
 /**
- * Multi-Paxos below the port (`../engine.ts`): messages become bytes, and what a member promises
- * leaves when the disk has it.
+ * Multi-Paxos as an implementation of the engine interface (`../engine.ts`). It encodes messages, and sends
+ * promises and acknowledgements only once the disk has them.
  */
 import { raftEntriesMax, snapshotBytesMax } from '../../base/limits.ts';
 import type { Engine, EngineHost, IsReadable, Write } from '../engine.ts';
@@ -16,7 +16,7 @@ export type MultiPaxosEngineConfig = Omit<PaxosConfig, 'messageBytesMax'> & {
 };
 
 interface PaxosWrite extends Write<SlotChange> {
-  /** Leave when it is on disk. */
+  /** Messages to send once this write is on disk. */
   readonly promises: readonly Outgoing[];
   readonly restores?: boolean;
 }
@@ -25,17 +25,17 @@ const nothing = new Uint8Array(0);
 export class MultiPaxosEngine implements Engine<SlotChange> {
   /** Slots are forgotten only below a snapshot, so a member that needs one is sent the last. */
   readonly wantsSnapshot = false;
-  /** Of a group whose voters changed, those that were removed may be all who have one. */
+  /** Any member sends snapshots: after a change of voters, only removed members may have one. */
   readonly sendsSnapshots = true;
   readonly paxos: Paxos;
   readonly slots: MemorySlots;
   readonly #host: EngineHost<SlotChange>;
-  /** Stands before each message. */
+  /** The prefix of each message. */
   readonly #before: Uint8Array;
-  /** On their way to the disk. */
+  /** Writes in progress. */
   #writes: PaxosWrite[] = [];
   #stored: Outgoing[] = [];
-  /** On their way to the leader. */
+  /** Commands to forward to the leader. */
   #commands: Uint8Array[] = [];
   readonly #sendingSnapshot = new Set<MemberId>();
   #hasWork = true;
@@ -95,7 +95,7 @@ export class MultiPaxosEngine implements Engine<SlotChange> {
       return;
     }
     const message = decoded.value;
-    // Only its owner speaks for a ballot.
+    // Only a ballot's owner may send in its name.
     const isOwn =
       message.type === 'prepare' ||
       message.type === 'canvass' ||

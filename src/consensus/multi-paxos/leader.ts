@@ -55,14 +55,14 @@ export class Leader {
   get next(): number {
     return this.#first + this.#sent.length;
   }
-  /** Of all that is not decided, sent out or not. */
+  /** The bytes of all undecided values, proposed or not. */
   get pendingBytes(): number {
     return this.#pendingBytes;
   }
 
   // ── Promises ──────────────────────────────────────────────────────────────────────────────────────────────
 
-  /** From where on this member has to be asked; undefined where it has told all. */
+  /** The first slot that this member still has to report on; undefined if it has reported on all. */
   untold(member: MemberId): number | undefined {
     const toldTo = this.#toldTo.get(member) ?? this.#learner.decidedTo + 1;
     return toldTo === Infinity ? undefined : Math.max(toldTo, this.#learner.decidedTo + 1);
@@ -105,7 +105,7 @@ export class Leader {
 
   // ── Reads ─────────────────────────────────────────────────────────────────────────────────────────────────
 
-  /** Whether there is room for it. */
+  /** Queues a read. Returns whether there was room for it. */
   read(from: MemberId, context: Uint8Array): boolean {
     if (this.#reads.length + this.rounds.pendingCount >= readIndexPendingMax) return false;
     this.#reads.push({ from, context });
@@ -181,7 +181,7 @@ export class Leader {
     this.#first += decided;
     assert(this.#first === this.#learner.decidedTo + 1, 'who leads learns from nobody else');
   }
-  /** What this member has had since before `tick` and not accepted: the first run of it. */
+  /** The first run of slots that were sent before `tick`, and that this member has not accepted. */
   missing(member: MemberId, tick: number, countMax: number, bytesMax: number): Accept | undefined {
     const lacks = ({ isDecided, voters, accepted, atTick }: Sent): boolean =>
       !isDecided && atTick < tick && voters.includes(member) && !accepted.includes(member);

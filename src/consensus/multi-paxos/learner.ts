@@ -12,7 +12,7 @@ export class Learner {
   readonly #acceptor: Acceptor;
   readonly #slots: MemorySlots;
   members: Members;
-  /** What the machine has. */
+  /** The last slot that the state machine has applied. */
   appliedTo: number;
 
   constructor(acceptor: Acceptor) {
@@ -52,19 +52,19 @@ export class Learner {
     if (value?.type === 'members') this.members = changeMembers(this.members, slot, value.voters);
   }
 
-  /** The next one for the machine. */
+  /** The next decided value for the state machine. */
   next(): Accepted | undefined {
     if (this.appliedTo === this.decidedTo) return undefined;
     return this.#slots.at(++this.appliedTo);
   }
-  /** Another member's snapshot is stored here: whether it is ahead. */
+  /** Called when another member's snapshot is stored here. Returns whether it is ahead. */
   restore({ index, members }: Snapshot): boolean {
     if (index <= this.appliedTo) return false;
     this.appliedTo = index;
     this.members = members;
     return true;
   }
-  /** With the machine's state after all that it has applied. */
+  /** A snapshot of the state machine after all that it has applied. */
   snapshot(index: number, data: Uint8Array): Snapshot {
     const { window, voters } = this.members;
     return { index, members: { window, voters: since(voters, index + 1) }, data };

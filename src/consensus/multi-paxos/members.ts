@@ -15,9 +15,11 @@ export interface Voters {
 
 /** Which members vote on which Multi-Paxos slots. */
 export interface Members {
-  /** w: the same for all and for good, so it is founded with the group. */
+  /**
+   * w: how many slots a change of voters takes to come into effect. It is fixed when the group is founded.
+   */
   readonly window: number;
-  /** Ascending. Empty while a member that joins has heard of nothing. */
+  /** Ascending. Empty until a joining member has received anything. */
   readonly voters: readonly Voters[];
 }
 

@@ -1,10 +1,9 @@
 /**
- * What members say to each other: the messages of *Paxos Made Moderately Complex* under the names
- * of Lamport's *Paxos Made Simple*, and what practice adds: a question before a ballot, heartbeats,
- * and what was decided for those who missed it.
+ * The messages of *Paxos Made Moderately Complex*, under the names of Lamport's *Paxos Made Simple*, and what
+ * practice adds: a pre-vote before a ballot (`canvass`), heartbeats, and decided values for members that
+ * missed them.
  *
- * No message names who sends it: that is who the link says it is. So what a leader sends to all is
- * encoded once.
+ * No message names its sender, since the link does. So what a leader sends to all is encoded once.
  */
 import type { Ballot } from './ballot.ts';
 import type { Accepted, Snapshot, Value } from './slots.ts';
@@ -16,7 +15,7 @@ import type { Accepted, Snapshot, Value } from './slots.ts';
 export interface Prepare {
   readonly type: 'canvass' | 'prepare';
   readonly ballot: Ballot;
-  /** The first that the sender does not know to be decided. */
+  /** The first slot that the sender does not know to be decided. */
   readonly slot: number;
 }
 export interface CanvassResponse {
@@ -34,7 +33,7 @@ export interface PrepareResponse {
   readonly upTo: number;
   readonly accepted: readonly Accepted[];
 }
-/** Accept these, one a slot from `slot` on. */
+/** Asks to accept these values, one for each slot from `slot` on. */
 export interface Accept {
   readonly type: 'accept';
   readonly ballot: Ballot;
@@ -43,19 +42,17 @@ export interface Accept {
   readonly slot: number;
   readonly values: readonly Value[];
 }
-/** They are on disk, from `slot` to `upTo`. */
+/** The values from `slot` to `upTo` are on disk. */
 export interface AcceptResponse {
   readonly type: 'accept-response';
   readonly ballot: Ballot;
   readonly slot: number;
   readonly upTo: number;
 }
-/**
- * Not under that ballot: a higher one is promised or followed, or it asks for what is compacted.
- */
+/** Refuses a ballot: a higher one is promised or followed, or it asks for slots that are compacted. */
 export interface Refuse {
   readonly type: 'refuse';
-  /** The highest that is known here. */
+  /** The highest ballot that the sender knows. */
   readonly ballot: Ballot;
   readonly decidedTo: number;
 }
@@ -71,7 +68,7 @@ export interface HeartbeatResponse {
   readonly ballot: Ballot;
   readonly round: number;
 }
-/** What was decided from `slot` on? */
+/** Asks what was decided from `slot` on. */
 export interface Learn {
   readonly type: 'learn';
   readonly slot: number;
@@ -81,7 +78,7 @@ export interface Decided {
   readonly type: 'decided';
   readonly accepted: readonly Accepted[];
 }
-/** In place of what is compacted. */
+/** Sent in place of slots that are compacted. */
 export interface InstallSnapshot {
   readonly type: 'install-snapshot';
   readonly snapshot: Snapshot;

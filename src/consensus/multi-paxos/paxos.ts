@@ -121,7 +121,7 @@ export class Paxos {
     this.#resign();
     const ballot = { round: this.#highest.round + 1, owner: this.id };
     const { decidedTo } = this.learner;
-    // One who was removed asks as well: no leader talks to it, and a refusal says what it lacks.
+    // A removed member canvasses as well: no leader contacts it, and a refusal tells it what it lacks.
     this.#send(this.#others, { type: 'canvass', ballot, slot: decidedTo + 1 });
     if (!this.#voters.includes(this.id)) return;
     this.#canvass = { ballot, granted: new Set() };
@@ -163,7 +163,7 @@ export class Paxos {
     this.#asked = this.learner.members;
     for (const id of this.#leader === undefined ? [] : this.#others) this.#ask(id, ballot);
   }
-  /** Not before its own promise is on disk: until then the ballot is nobody's. */
+  /** Asks for a promise, but not before its own is on disk: until then a restart could reuse the ballot. */
   #ask(id: MemberId, ballot: Ballot): void {
     const slot = this.#leader?.untold(id);
     if (slot === undefined || this.#leader?.hasPromised(this.id) !== true) return;
@@ -199,7 +199,7 @@ export class Paxos {
     this.#leader.propose(value);
     return done;
   }
-  /** One at a time: the next one when this one counts. */
+  /** One change at a time: the next is accepted once this one is in effect. */
   changeVoters(voters: readonly MemberId[]): ProposeResult {
     const { decidedTo, members } = this.learner;
     const isChanging =
@@ -264,7 +264,8 @@ export class Paxos {
         this.#onLearn(from, message.slot);
         return done;
       case 'decided':
-        // Who leads counts by itself: what others decided above its ballot is not what it sent out.
+        // A leader learns decisions only from its own quorums: what others decided in a higher ballot may
+        // differ from what it proposed.
         if (this.#leader !== undefined || from !== this.#behind.whom) return done;
         this.learner.learn(message.accepted);
         if (message.accepted.length > 0) this.#learn();
@@ -303,7 +304,7 @@ export class Paxos {
     this.#silentTicks = 0;
     this.#report(from, ballot, slot);
   }
-  /** Whether this leader is still to be heard. */
+  /** Returns whether this leader's ballot is still accepted here. */
   #follow(from: MemberId, { ballot, decidedTo }: { ballot: Ballot; decidedTo: number }): boolean {
     if (isAbove(this.#highest, ballot)) {
       this.#send([from], { type: 'refuse', ballot: this.#highest, decidedTo: this.learner.decidedTo });
@@ -352,7 +353,7 @@ export class Paxos {
 
   // ── Out ───────────────────────────────────────────────────────────────────────────────────────────────────
 
-  /** What there is to send out by now. */
+  /** Produces the messages that are due. */
   work(): void {
     const leader = this.#leader;
     if (!this.isLeader || leader === undefined) return;
@@ -369,7 +370,7 @@ export class Paxos {
     }
     if (leader.beginReads()) this.#heartbeat();
     if (this.#voters.includes(this.id)) return;
-    // It is no member any more: the others hear what it knows, and find another leader.
+    // The leader is no member any more. It sends what it knows once more, and the others elect a new leader.
     this.#heartbeat();
     this.#resign();
   }

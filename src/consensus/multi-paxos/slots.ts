@@ -8,10 +8,10 @@ import { noBallot, type Ballot } from './ballot.ts';
 import type { MemberId } from '../member.ts';
 import { unknownMembers, type Members } from './members.ts';
 
-/** What is agreed on in a slot. An empty command is nothing, as holes are filled. */
+/** What is agreed on in a slot. An empty command is a no-op, which fills a hole. */
 export type Value =
   | { readonly type: 'command'; readonly data: Uint8Array }
-  /** These vote, from w slots later on. */
+  /** A change of voters, which takes effect a window of w slots later (members.ts). */
   | { readonly type: 'members'; readonly voters: readonly MemberId[] };
 export const nothing: Value = { type: 'command', data: new Uint8Array(0) };
 
@@ -25,18 +25,18 @@ export interface Accepted {
 /** The state after all slots up to `index`, as the state machine wrote it. */
 export interface Snapshot {
   readonly index: number;
-  /** Of the slots after it. */
+  /** The voters of the slots after it. */
   readonly members: Members;
   readonly data: Uint8Array;
 }
 
-/** One step for the disk. */
+/** One atomic write. */
 export interface SlotChange {
   /** The highest ballot that was promised. Never falls. */
   readonly promised?: Ballot;
   /** All up to here is decided, and stands here or in the snapshot. Never falls. */
   readonly decidedTo: number;
-  /** Each in place of what its slot had. */
+  /** Each replaces what its slot had. */
   readonly accepted: readonly Accepted[];
   /** Slots up to `compactTo`, at most its index, are not needed any more. */
   readonly kept?: { readonly snapshot: Snapshot; readonly compactTo: number };
@@ -88,7 +88,8 @@ export class MemorySlots {
     return this.#accepted.get(slot);
   }
   /**
-   * All that was accepted from `slot` on, ascending: by what is there, not by numbers others sent.
+   * All that was accepted from `slot` on, ascending. The cost depends on what is stored, not on slot numbers
+   * that others sent.
    */
   from(slot: number): readonly Accepted[] {
     return [...this.#accepted.values()].filter(one => one.slot >= slot).sort((a, b) => a.slot - b.slot);
@@ -97,7 +98,7 @@ export class MemorySlots {
   accept(accepted: Accepted): void {
     if (accepted.slot > this.#compactedTo) this.#accepted.set(accepted.slot, accepted);
   }
-  /** One that is no newer than what is here is passed over. */
+  /** Stores a snapshot, unless it is no newer than the present one. */
   keep(snapshot: Snapshot, compactTo: number): void {
     assert(compactTo <= snapshot.index, 'slots are forgotten only below a snapshot');
     if (snapshot.index <= (this.#snapshot?.index ?? 0)) return;

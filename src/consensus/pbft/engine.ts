@@ -1,7 +1,8 @@
 /**
- * PBFT (Castro and Liskov 1999, section 4) below the port. One primary orders batches for as long as
- * it serves requests; the backups watch it and replace it by a view change. This file decides what
- * the primary proposes, what a backup accepts, and when it loses patience. Rules: SPEC.md.
+ * PBFT (Castro and Liskov 1999, section 4) as an implementation of the engine interface (`../engine.ts`). One
+ * primary orders batches for as long as it serves requests; the backups watch it and replace it by a view
+ * change. This file decides what the primary proposes, what a backup accepts, and when it suspects the
+ * primary. Rules: SPEC.md.
  */
 import { assertNever } from '../../base/assert.ts';
 import { messageBytesMax } from '../../base/limits.ts';
@@ -218,7 +219,7 @@ export class PbftEngine extends BftEngine<PbftChange, PbftMessage, PbftVote, Pbf
     this.#timer.ticks = 0;
   }
 
-  /** As primary: the inherited sequence numbers that it has not proposed again yet. */
+  /** As primary: the sequence numbers from earlier views that it has not proposed again yet. */
   #unproposed(): readonly number[] {
     const { replica, chain } = this;
     const open = [];
@@ -244,7 +245,10 @@ export class PbftEngine extends BftEngine<PbftChange, PbftMessage, PbftVote, Pbf
     for (const sequence of this.#unproposed())
       this.outside.send(this.others, { type: 'fetch-batch', sequence, digest: this.#digestFor(sequence) });
   }
-  /** Time goes only into the next batch to be applied, so the pipeline drains when it is due. */
+  /**
+   * An entry of elapsed time (../bft/time.ts) goes only into the next batch to be applied, so the pipeline
+   * drains when one is due.
+   */
   #proposeNew(): void {
     // Inherited batches may hold requests that are still in the pool.
     if (this.next <= this.#inherited.last) return;

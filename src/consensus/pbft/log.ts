@@ -16,7 +16,7 @@ export interface Slot {
   readonly batches: ReadonlyMap<ValueId, Uint8Array>;
 }
 
-/** One step for the disk. */
+/** One atomic write. */
 export interface PbftChange extends DecisionChange {
   readonly accepted?: Assignment & { readonly value: Uint8Array };
   readonly prepared?: Prepared;

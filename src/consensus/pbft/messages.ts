@@ -41,7 +41,7 @@ export interface Prepared extends Assignment {
 }
 export interface Checkpoint {
   readonly sequence: number;
-  /** Of the snapshot after that sequence number. */
+  /** The digest of the snapshot after that sequence number. */
   readonly digest: ValueId;
 }
 /** Signed by a quorum. The one at 0 needs no signatures. */
@@ -58,7 +58,7 @@ export interface ViewChange {
 }
 export interface NewView {
   readonly view: number;
-  /** Of a quorum. Everybody derives from them what the primary must propose again. */
+  /** The view changes of a quorum. Everybody derives from them what the primary must propose again. */
   readonly changes: readonly ViewChange[];
 }
 
@@ -112,7 +112,7 @@ export const viewChangeBytes = (change: Omit<ViewChange, 'signature'>): Uint8Arr
 
 // ── Writing ───────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** `before` stands before it, for a caller that puts messages into frames. */
+/** `before`: a prefix for the bytes, for a caller that puts messages into frames. */
 export function encodePbftMessage(
   message: PbftMessage,
   before: Uint8Array = new Uint8Array(0),

@@ -10,7 +10,7 @@ import type { MemberId } from '../member.ts';
 import { voteBytes, type Assignment, type PbftVote, type PrePrepare } from './messages.ts';
 import type { Replica } from './replica.ts';
 
-/** What has been heard about one sequence number. A restart loses it; the others say it again. */
+/** The messages received for one sequence number. A restart loses them; the others send them again. */
 class Heard {
   /** Each member's vote of its latest view. */
   readonly prepare = new Map<MemberId, PbftVote>();
@@ -111,7 +111,7 @@ export class Ordering {
       },
     );
   }
-  /** Takes every step that what has been heard allows. Returns the decision on `next`, if there is one. */
+  /** Takes every step that the received votes allow. Returns the decision on `next`, if there is one. */
   advance(next: number, judge: Judge): Decision | undefined {
     const replica = this.#replica;
     for (const [sequence, heard] of this.#heard) {

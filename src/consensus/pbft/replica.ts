@@ -1,4 +1,7 @@
-/** What the three sub-protocols of a replica share: the group's sizes, the log, and the way out. */
+/**
+ * What the three sub-protocols of a replica share: the group's sizes, the log, and the means to send, sign
+ * and write.
+ */
 import { messageBytesMax, voteSignatureBytesMax } from '../../base/limits.ts';
 import type { Signatures } from '../bft/decisions.ts';
 import type { Claim, Outside } from '../bft/outside.ts';

@@ -15,22 +15,22 @@ import type { ValueId } from '../bft/value.ts';
 import type { Vote } from './votes.ts';
 
 export type OwnVote = Omit<Vote, 'by'>;
-/** What would be proposed again, with the prevotes that show why. */
+/** The paper's valid value, which would be proposed again, with the prevotes that justify it. */
 export interface Valid extends InRound {
   readonly proof: Signatures;
 }
-/** At one height. */
+/** This member's own votes and proposals at one height. */
 export interface Said {
   readonly height: number;
   readonly votes: readonly OwnVote[];
   readonly proposals: readonly Proposal[];
   readonly locked: InRound | undefined;
   readonly valid: Valid | undefined;
-  /** Of what was proposed, and of what it is locked on. */
+  /** The bytes of the values that it proposed or is locked on. */
   readonly values: ReadonlyMap<ValueId, Uint8Array>;
 }
 
-/** What it says anew, and what it says it for. */
+/** A new vote or proposal of this member, and the value that it is for. */
 export interface Saying {
   readonly height: number;
   readonly vote?: OwnVote;
@@ -39,7 +39,7 @@ export interface Saying {
   readonly valid?: Valid;
   readonly value?: readonly [ValueId, Uint8Array];
 }
-/** One step for the disk. */
+/** One atomic write. */
 export interface ChainChange extends DecisionChange {
   readonly said?: Saying;
 }
@@ -49,7 +49,7 @@ export interface StoredChain extends StoredDecisions {
   readonly said: Said | undefined;
 }
 
-/** Nothing was said at this height. */
+/** The state of a member that has sent nothing at this height. */
 export const silent = (height: number): Said => {
   return { height, votes: [], proposals: [], locked: undefined, valid: undefined, values: new Map() };
 };

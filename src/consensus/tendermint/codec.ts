@@ -19,7 +19,7 @@ import type { Message, SignedVote } from './messages.ts';
 
 const version = 1;
 const nothingBefore = new Uint8Array(0);
-/** Of all members, in both stages of some rounds. */
+/** Enough for the votes of all members, in both stages of four rounds. */
 const votesMax = 8 * raftMembersMax;
 
 /** The number of a type is its index here: new ones come at the end. */
@@ -35,7 +35,7 @@ const types = [
   'snapshot',
 ] as const satisfies readonly Message['type'][];
 
-/** `before` stands before it, for a caller that puts messages into frames. */
+/** `before`: a prefix for the bytes, for a caller that puts messages into frames. */
 export function encodeMessage(message: Message, before: Uint8Array = nothingBefore): Uint8Array<ArrayBuffer> {
   const writer = new Writer().bytes(before).byte(version).byte(types.indexOf(message.type));
   switch (message.type) {
@@ -81,7 +81,7 @@ function readMessage(reader: Reader, type: Message['type']): Message {
   }
 }
 
-/** 0: a prevote for nothing. 1: for a value. 2, 3: so with precommits. */
+/** 0: a prevote for nil. 1: a prevote for a value. 2, 3: the same for precommits. */
 function writeVote(writer: Writer, { type, round, value, by, signature }: SignedVote): void {
   writer.byte((type === 'prevote' ? 0 : 2) + (value === undefined ? 0 : 1));
   if (value !== undefined) writer.id(value);

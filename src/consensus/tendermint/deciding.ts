@@ -1,12 +1,12 @@
 /**
- * One height at work: algorithm 1 (`height.ts`) with signatures, a disk and a clock around it. What
- * this member says is signed while the disk writes it, and leaves when both are done. After a
- * restart it stands by all of that: it says the same again, and nothing else.
+ * Runs one height: algorithm 1 (`height.ts`) with signatures, a disk and a clock around it. This member's
+ * votes and proposals are signed while the disk writes them, and sent when both are done. After a restart it
+ * sends the same again, and nothing that contradicts them.
  *
- * The paper takes for granted that what one honest member has heard all hear in the end. Here
- * everybody says again, now and then, what it knows of its round, votes of others too; a member
- * that is in a later round tells those who are behind what it knows of theirs; and a member that
- * proposes something again shows why.
+ * The paper assumes that what one honest member has received, all receive in the end. Here each member
+ * periodically resends what it knows of its round, including others' votes. A member in a later round sends
+ * those who are behind what it knows of their round. And a member that proposes a value again attaches the
+ * prevotes that justify it.
  */
 import { assert, assertNever } from '../../base/assert.ts';
 import type { MemberId } from '../member.ts';
@@ -27,16 +27,16 @@ export interface Agenda {
   isWelcome(items: readonly Decided[]): boolean;
 }
 
-/** Ticks between saying the same again. */
+/** Ticks between retransmissions. */
 const remindTicks = 2;
 /** Votes for rounds far ahead would fill the memory: nobody honest is so much earlier. */
 const roundsAheadMax = 1024;
 /**
- * A liar may propose different things to everybody; a member that was told otherwise learns what
- * was decided.
+ * Proposals kept for one round. A liar may propose something different to everybody; a member that missed the
+ * winning one learns it from the decision.
  */
 const proposalsMax = 2;
-/** Of one height. What it is locked on is kept anyway. */
+/** Values kept for one height. The locked value is kept in any case. */
 const valuesMax = 32;
 
 const voteName = ({ type, round, by }: Omit<Vote, 'value'>): string => `${type} ${round} ${by}`;
@@ -44,7 +44,7 @@ const voteName = ({ type, round, by }: Omit<Vote, 'value'>): string => `${type} 
 export class Deciding {
   readonly height: number;
   readonly voters: readonly MemberId[];
-  /** With what shows it. */
+  /** The decision, with the signatures that prove it. */
   decided: Decision | undefined = undefined;
   readonly #others: readonly MemberId[];
   readonly #outside: TendermintOutside;
@@ -60,7 +60,7 @@ export class Deciding {
   readonly #caught = new Set<string>();
   readonly #proposals = new Map<number, Set<string>>();
   #timers: { readonly stage: TimedStage; readonly round: number; left: number }[] = [];
-  /** On its way to the disk, or there. */
+  /** This member's own votes and proposals, on disk or being written. */
   #said: Said;
   #isBegun = false;
   /** The round in which we have nothing to propose yet. */
@@ -98,7 +98,7 @@ export class Deciding {
   get #isVoter(): boolean {
     return this.voters.includes(this.#outside.id);
   }
-  /** Each in turn, from one height to the next as well. */
+  /** The proposer rotates with each round, and from one height to the next. */
   proposer(round: number): MemberId {
     return this.voters[(this.height + round) % this.voters.length] as MemberId;
   }
@@ -120,7 +120,7 @@ export class Deciding {
     this.#rounds.resume(round, stage, locked, valid);
     if (valid !== undefined) this.#prove(valid.round, valid.value, valid.proof);
     this.#isBegun = stage !== 'unstarted';
-    // It may not have left before.
+    // The proposal may not have been sent before the restart.
     const proposal = proposals.find(said => said.round === round);
     if (this.#isBegun && proposal !== undefined) this.#sendProposal(this.#others, proposal);
     for (const vote of votes) this.#sign(vote, signature => this.#cast(vote, signature));
@@ -137,7 +137,7 @@ export class Deciding {
     for (const { stage, round } of due) this.#do(this.#rounds.elapsed(stage, round));
     if (++this.#ticks % remindTicks === 0) this.#remind();
   }
-  /** Longer with each round, until they are longer than what the network and the disks take. */
+  /** Timeouts grow with each round, until they exceed what the network and the disks take. */
   #ticksOf(stage: TimedStage, round: number): number {
     const ticks = stage === 'propose' ? this.#waitTicks : Math.ceil(this.#waitTicks / 2);
     // The next tick may come at once.
@@ -158,7 +158,7 @@ export class Deciding {
 
   // ── In ────────────────────────────────────────────────────────────────────────────────────────────────────
 
-  /** False: nobody honest says this. */
+  /** Returns false if no honest member sends this. */
   step(from: MemberId, message: Extract<Message, { type: 'proposal' | 'votes' | 'status' }>): boolean {
     if (!this.#isVoter) return true;
     switch (message.type) {
@@ -196,7 +196,7 @@ export class Deciding {
       if (this.#prove(validRound, id, proof)) take();
     });
   }
-  /** False: these are not two thirds. */
+  /** Returns false if `proof` is not from two thirds of the voters. */
   #prove(round: number, value: ValueId, proof: Signatures): boolean {
     const by = proof.map(one => one.by);
     const acts = this.#rounds.certified('prevote', round, value, by);
@@ -246,7 +246,7 @@ export class Deciding {
 
   #do(acts: readonly Act[]): void {
     for (const act of acts) this.#act(act);
-    // What it would propose again may change without a word.
+    // The valid value, which it would propose again, can change without any message being sent.
     if (this.#rounds.valid?.round !== this.#said.valid?.round) this.#outside.write(this.#say({}));
   }
   #act(act: Act): void {
@@ -330,7 +330,7 @@ export class Deciding {
     this.#count(vote);
   }
 
-  /** For the disk, with what it is locked on by now. */
+  /** The disk change that records a vote or a proposal, with the present lock. */
   #say(news: Pick<Saying, 'vote' | 'proposal'>): ChainChange {
     const { height } = this;
     const { locked, valid } = this.#rounds;
@@ -355,12 +355,12 @@ export class Deciding {
 
   #decide({ round, value: id }: Proposal): void {
     const value = this.#values.get(id);
-    // A value of long ago that was let go: the others have it, with what shows it.
+    // The bytes of an old value may have been dropped. The others have them, with the proof.
     if (value === undefined) return;
     const signatures = this.#signatures('precommit', round, id);
     this.decided = { height: this.height, round, value, signatures };
   }
-  /** Of two thirds, ascending. */
+  /** The signatures of two thirds, ascending by member. */
   #signatures(type: VoteType, round: number, value: ValueId): Signatures {
     const { votes } = this.#rounds;
     if (!votes.isFor(type, round, value)) return this.#proofs.get(`${round} ${value}`) ?? [];

@@ -1,4 +1,4 @@
-/** A member of a group that agrees although some of it lie: the driver of all engines, and keys. */
+/** A member of a Tendermint group: the driver that all engines share, plus signatures. */
 import { assert } from '../../base/assert.ts';
 import { foundingSnapshot, type BftOptions } from '../bft/decisions.ts';
 import { BftDriver, type BftDriverConfig } from '../bft/driver.ts';
@@ -38,7 +38,7 @@ export function foundingChain(voters: readonly MemberId[], options?: BftOptions)
   chain.keep(foundingSnapshot(voters), 0);
   return chain.stored();
 }
-/** Of a member that joins. It believes these, of whom less than a third may lie. */
+/** The store of a member that joins. It trusts these voters, of whom less than a third may lie. */
 export const joiningChain = (trusted: readonly MemberId[], options?: BftOptions): StoredChain =>
   new MemoryChain(trusted, options).stored();
 
@@ -50,7 +50,7 @@ export const tendermint = (
 ): EngineKind<ChainChange, MemoryChain, TendermintDriver> => ({
   founded: voters => MemoryChain.restored(foundingChain(voters, options)),
   empty: () => MemoryChain.restored(joiningChain(trusted(), options)),
-  // What another has said is not this one's to stand by.
+  // A member that inherits another's disk is not bound by that one's votes.
   inherited: disk => MemoryChain.restored({ ...disk.stored(), said: undefined }),
   write: changeChain,
   run: (config, disk, nowMs) => new TendermintDriver({ ...config, hash }, disk.stored(), nowMs),

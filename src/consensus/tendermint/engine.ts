@@ -1,7 +1,7 @@
 /**
- * Tendermint below the port (`../engine.ts`). Nobody leads: a member that is asked for something
- * tells all, and each proposes in its turn what waits. One height is decided after the other, and
- * only when there is something to decide.
+ * Tendermint as an implementation of the engine interface (`../engine.ts`). Nobody leads: a member broadcasts
+ * the requests that it gets, and each member in turn proposes those that wait. One height is decided after
+ * the other, and only when there is something to decide.
  */
 import { toHex } from '../../base/bytes.ts';
 import type { Decision } from '../bft/decisions.ts';
@@ -19,14 +19,14 @@ import { votedBytes, type Message, type SignedVote } from './messages.ts';
 type HeightMessage = Extract<Message, { type: 'proposal' | 'votes' | 'status' }>;
 
 const nothing = new Uint8Array(0);
-/** Of one sender: what it says of a height that begins here in a moment. */
+/** How many messages of one sender are buffered for a height that has not begun here yet. */
 const earlyMax = 16;
 /** As parts of an election timeout: a round's first stage, and how long a proposal of voters lasts. */
 export const waitShare = 3;
 const proposalTimeouts = 4;
 /**
- * On a slow network the first rounds of every height would come to nothing. More than this, and
- * a member that is away holds everybody up.
+ * How many rounds' worth the first timeouts may grow. Without that, the first rounds of every height would
+ * fail on a slow network. With more, an absent member would hold everybody up.
  */
 export const patienceMax = 3;
 
@@ -104,8 +104,8 @@ export class TendermintEngine
   // ── What is proposed ──────────────────────────────────────────────────────────────────────────────────────
 
   /**
-   * Time and members are for others to agree with, who may not: after each had its turn they are
-   * left out, and the rest goes on. A height that goes on for nothing ends with nothing.
+   * The others may refuse an entry of elapsed time or a change of voters. Once every member has had its turn
+   * to propose, those are left out so that the rest is decided. If nothing is left, the value is empty.
    */
   value(round: number): Uint8Array | undefined {
     const commands = this.pool.take(this.valueBytesMax);
@@ -129,7 +129,9 @@ export class TendermintEngine
     }
     return toldMs === 0 || this.time.believes(toldMs);
   }
-  /** Time alone is told by the next proposer, unless that one seems to be away. */
+  /**
+   * If only an entry of elapsed time is due, the next proposer begins the height, unless it seems to be away.
+   */
   #isDue(deciding: Deciding): boolean {
     if (!this.pool.isEmpty || this.#proposedVoters !== undefined) return true;
     if (this.timeTicks < 0 || this.time.tell() === undefined) return false;

@@ -15,7 +15,7 @@ import type { MemberId } from '../member.ts';
 export interface Proposal {
   readonly round: number;
   readonly value: ValueId;
-  /** In which two thirds have prevoted for it; -1: it is new. */
+  /** The round in which two thirds have prevoted for it; -1 for a new value. */
   readonly validRound: number;
 }
 export interface InRound {
@@ -25,10 +25,10 @@ export interface InRound {
 export type Stage = 'unstarted' | 'propose' | 'prevote' | 'precommit' | 'decided';
 
 export type Act =
-  /** `begin` is wanted, with whether we propose in that round. */
+  /** Asks the caller to call `begin`, and to say whether we propose in that round. */
   | { readonly type: 'new-round'; readonly round: number }
   | { readonly type: 'schedule'; readonly stage: TimedStage; readonly round: number }
-  /** A new value is wanted: `propose` has it proposed. */
+  /** Asks the caller for a new value, to be passed to `propose`. */
   | { readonly type: 'get-value'; readonly round: number }
   | { readonly type: 'propose'; readonly proposal: Proposal }
   | { readonly type: 'vote'; readonly vote: Omit<Vote, 'by'> }
@@ -44,9 +44,12 @@ export class Height {
   readonly votes: Votes;
   readonly #weights: Weights;
   readonly #proposals = new Map<number, Known[]>();
-  /** Votes of two thirds that came together: they count, whatever else their members have said. */
+  /**
+   * Votes of two thirds that came as one certificate. They count even if their members have also voted
+   * otherwise.
+   */
   readonly #certified = new Set<string>();
-  /** What happens once a round. */
+  /** The rules that fire only once a round, and have fired. */
   readonly #done = new Set<string>();
   #round = 0;
   #stage: Stage = 'unstarted';
@@ -66,11 +69,14 @@ export class Height {
   get stage(): Stage {
     return this.#stage;
   }
-  /** It prevotes nothing else, unless two thirds are shown to have in a later round. */
+  /**
+   * The paper's locked value. It prevotes for no other, unless two thirds are shown to have done so in a
+   * later round.
+   */
   get locked(): InRound | undefined {
     return this.#locked;
   }
-  /** What it would propose again. */
+  /** The paper's valid value, which it would propose again. */
   get valid(): InRound | undefined {
     return this.#valid;
   }
@@ -96,16 +102,16 @@ export class Height {
     }
     return this.#work();
   }
-  /** The value that was wanted. */
+  /** Answers `get-value`. */
   propose(round: number, value: ValueId): readonly Act[] {
     if (round !== this.#round || this.#stage !== 'propose') return [];
     return [{ type: 'propose', proposal: { round, value, validRound: -1 } }];
   }
 
   /**
-   * From who may propose in its round. `isValid`: the application's own check, which gives the same
-   * everywhere. `isWelcome`: what this member alone says of a new value, by its clock for example;
-   * two thirds have said so of one that is proposed again.
+   * A proposal from its round's proposer. `isValid`: the application's check, whose result is the same
+   * everywhere. `isWelcome`: this member's own check of a new value, by its clock for example. A value that
+   * is proposed again has passed that at two thirds already.
    */
   proposed(proposal: Proposal, isValid: boolean, isWelcome = true): readonly Act[] {
     const known = this.#proposals.get(proposal.round) ?? [];
@@ -149,7 +155,7 @@ export class Height {
     this.#acts = [];
     return acts;
   }
-  /** False: none applies. */
+  /** Applies one rule. False if none applies. */
   #rule(): boolean {
     return (
       this.#skips() ||

@@ -1,12 +1,12 @@
 /**
- * Whom to believe after a long absence: from members whom one trusted once to a decision of today,
- * by certificates alone, and not by every one in between.
+ * Lets a member that was away for long verify today's decision. It starts from voters that it once trusted,
+ * and checks certificates, without needing every one in between.
  */
 import type { MemberId } from '../member.ts';
 import { isThird, isTwoThirds } from '../bft/quorum.ts';
 import { weightOf, type Weights } from './votes.ts';
 
-/** A decision, with what shows it to those who were not there. */
+/** A decision, with the signatures that prove it. */
 export interface Certificate {
   readonly height: number;
   readonly timeMs: number;
@@ -19,10 +19,10 @@ export interface Certificate {
 /** The certificate from which a late joiner verifies later ones. */
 export type Trusted = Pick<Certificate, 'height' | 'timeMs' | 'next'>;
 
-/** `not-enough`: true perhaps, but one in between is needed first. */
+/** `not-enough`: it may be genuine, but a certificate in between is needed first. */
 export type Belief = 'believed' | 'not-enough' | 'invalid';
 
-/** `trustMs`: for how long members answer for what they signed. */
+/** `trustMs`: for how long the voters of a trusted certificate stay trusted. */
 export function believe(
   trusted: Trusted,
   { height, timeMs, voters, signed }: Certificate,

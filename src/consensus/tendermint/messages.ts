@@ -1,24 +1,24 @@
-/** What members say to each other, and what of it they sign. */
+/** Tendermint's messages, and the bytes of them that are signed. */
 import { Writer } from '../../base/codec.ts';
 import type { Signatures } from '../bft/decisions.ts';
 import type { LogMessage } from '../bft/messages.ts';
 import type { Claim } from '../bft/outside.ts';
 import type { Vote } from './votes.ts';
 
-/** Any member that has heard it may pass it on. */
+/** Any member that has received it may forward it. */
 export interface SignedVote extends Vote {
   readonly signature: Uint8Array;
 }
 
 export type Message =
   | LogMessage
-  /** Only its round's proposer says this. */
+  /** Only its round's proposer sends this. */
   | {
       readonly type: 'proposal';
       readonly height: number;
       readonly round: number;
       readonly value: Uint8Array;
-      /** In which two thirds have prevoted for it; -1: it is new. */
+      /** The round in which two thirds have prevoted for it; -1 for a new value. */
       readonly validRound: number;
       /** Those prevotes. */
       readonly proof: Signatures;
@@ -37,7 +37,7 @@ export function votedBytes(
     .varUint(round);
   return (value === undefined ? writer : writer.id(value)).finish();
 }
-/** What must be true of these votes for the same thing. */
+/** The signatures to verify for these equal votes. */
 export function claimsOf(height: number, vote: Omit<Vote, 'by'>, signatures: Signatures): readonly Claim[] {
   const bytes = votedBytes(height, vote);
   return signatures.map(({ by, signature }) => ({ by, bytes, signature }));

@@ -80,13 +80,13 @@ export class Votes {
   isAny(type: VoteType, round: number): boolean {
     return isTwoThirds(this.#of(type, round).any, this.#all);
   }
-  /** Somebody honest has spoken in this round. */
+  /** Whether at least one honest member has voted in this round. */
   isUnderWay(round: number): boolean {
     let weight = 0;
     for (const member of this.#spoken.get(round) ?? []) weight += this.#weights.get(member) ?? 0;
     return isThird(weight, this.#all);
   }
-  /** In which anybody has voted. */
+  /** The rounds in which anybody has voted. */
   rounds(): Iterable<number> {
     return this.#spoken.keys();
   }

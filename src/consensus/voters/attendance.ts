@@ -1,6 +1,6 @@
 /**
- * How long a device has been there lately, by its own count. The policy leaves the right to decide
- * with the device that is there most.
+ * How long a device has been online lately, by its own count. The voter policy (policy.ts) gives the Raft
+ * group's vote to the device that is online most.
  */
 export interface Attendance {
   readonly minutes: number;

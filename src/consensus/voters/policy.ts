@@ -1,8 +1,9 @@
 /**
- * Who should vote, as the leader sees it. Servers are few and stay. Tabs are many and go, and most of the
- * time one is open or none. So one device decides, the one that is there most, and it keeps the right while
- * it is away. Three vote only while three are there: then any of them may close without notice. When one has
- * closed, the other two are still a majority, and make one of themselves the only voter at once.
+ * Which members of the Raft group should vote, as the leader sees it. A device is "there" while it is online.
+ * Servers are few and stay. Tabs are many and go, and most of the time one is open or none. So one device
+ * decides, the one that is there most, and it keeps the right while it is away. Three vote only while three
+ * are there: then any of them may close without notice. When one has closed, the other two are still a
+ * majority, and make one of themselves the only voter at once.
  *
  * If everyone voted, decisions would need a majority of tabs that are closed. If three kept the vote while
  * away, two of three people would have to be online at the same time. What this policy proposes is only a
@@ -49,7 +50,7 @@ export interface PolicyBounds {
    * all the same.
    */
   readonly everyTabLearns: boolean;
-  /** Those who vote are chosen for good: nobody comes to them, and nobody goes. */
+  /** The voters are fixed: none is added or removed. */
   readonly areVotersFixed?: boolean;
 }
 export const policyBoundsDefault: PolicyBounds = {
@@ -70,11 +71,12 @@ const votersMax = 3;
 const muchLonger = 2;
 /** A handover that somebody has asked for waits only this long for its device to be stable. */
 const askedStableMs = 2000;
-/** Everybody gets this much: after a few minutes nobody can say who is there most. */
+/** Every device is credited with this much attendance, since a few minutes do not show who is there most. */
 const grantedMinutes = 30;
 
 /**
- * A higher class learns sooner. It also votes sooner, among devices that are there equally long.
+ * A member of a higher class becomes a learner sooner. It also becomes a voter sooner, among devices that are
+ * there equally long.
  */
 export function classOf(candidate: Candidate): number {
   if (candidate.isAlwaysOn) return 5;

@@ -10,11 +10,11 @@ const windowFrames = 16;
 /** A server that lags by more is better off if it begins again, from its log. */
 const queueMax = 64 * 1024;
 /**
- * Whether a frame without messages is sent, to acknowledge or to be heard: `owed` if something came
+ * When to send a frame without messages, as an acknowledgement or a heartbeat. `owed`: if something came
  * since the last frame.
  */
 export type Empty = 'always' | 'owed' | 'never';
-/** For so long an acknowledgement may take, and twice as long each time after, up to a limit. */
+/** The retransmission timeout. It doubles with each retry, up to a limit. */
 const patienceTicks = 2;
 const patienceTicksMax = 8;
 
@@ -26,7 +26,7 @@ interface Sent {
 }
 
 export class Channel {
-  /** The leader's name for it. */
+  /** The number that the leader gave this channel. */
   readonly number: number;
   heardAtTick: number;
   /** The last round of heartbeats that came from the other side. */
@@ -43,7 +43,7 @@ export class Channel {
     this.number = number;
     this.heardAtTick = tick;
   }
-  /** All that was sent has come. */
+  /** Whether everything that was sent is acknowledged. */
   get isIdle(): boolean {
     return this.#queue.length === 0 && this.#sent.length === 0;
   }
@@ -54,7 +54,7 @@ export class Channel {
 
   send(message: ChannelMessage): void {
     const last = this.#queue.at(-1)?.type;
-    // Both are about all up to their entry.
+    // Acknowledgements and commits are cumulative, so a later one replaces the one before.
     if (last === message.type && (last === 'ack' || last === 'commit')) this.#queue.pop();
     this.#queue.push(message);
   }
@@ -91,7 +91,7 @@ export class Channel {
     if (frames.length > 0) this.#owes = false;
     return frames;
   }
-  /** What can be read now, in order. */
+  /** Returns the messages that can now be delivered, in order. */
   receive(tick: number, { number, got, round, messages }: Frame): readonly ChannelMessage[] {
     this.heardAtTick = tick;
     if (round > this.round) {

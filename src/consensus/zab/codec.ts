@@ -1,6 +1,7 @@
 /**
- * What servers of Zab say to each other, as bytes (docs/protocols/zab.md). What cannot be true is
- * not decoded.
+ * Zab's messages as bytes (docs/protocols/zab.md). The decoder refuses fields that contradict each other. It
+ * runs twice: a validation pass that keeps nothing (`reader.looks`), so that invalid input cannot fill the
+ * memory, and then the real one.
  *
  *     version, type, then the fields of the type in the order of messages.ts
  */
@@ -46,7 +47,7 @@ const messages = [
   'readable',
 ] as const satisfies readonly ChannelMessage['type'][];
 
-/** `before` stands before it, for a caller that puts datagrams into frames of its own. */
+/** `before`: a prefix for the bytes, for a caller that puts datagrams into frames of its own. */
 export function encodeDatagram(
   datagram: Datagram,
   before: Uint8Array = nothingBefore,
@@ -107,7 +108,7 @@ function readDatagram(reader: Reader, type: Datagram['type']): Datagram {
           reader,
           messages[reader.byte()] ?? reader.fail('unknown type of a message'),
         );
-        // Nothing is kept of what is only looked at.
+        // The validation pass keeps no messages.
         if (!reader.looks) read.push(message);
       }
       return { type, channel, number, got, round, messages: read };

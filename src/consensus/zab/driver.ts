@@ -1,4 +1,4 @@
-/** A member of a group that Zab orders: the driver of all engines, and who votes. */
+/** A member of a Zab group: the driver that all engines share, plus changes of the voters. */
 import { checkType } from '../../base/arguments.ts';
 import { assert } from '../../base/assert.ts';
 import { EngineDriver, type EngineDriverConfig, type EngineKind } from '../driver/driver.ts';
@@ -18,7 +18,7 @@ export class ZabDriver extends EngineDriver<HistoryChange, ZabEngine> {
   constructor(config: EngineDriverConfig, stored: StoredHistory, nowMs: number) {
     super(config, (host, before) => new ZabEngine(config, stored, host, before), nowMs);
   }
-  /** To be looked at. */
+  /** For inspection only. */
   get server(): Server {
     return this.engine.peer.server;
   }
@@ -54,8 +54,8 @@ export const emptyHistory = (): StoredHistory => new History().stored();
 export const zab: EngineKind<HistoryChange, History, ZabDriver> = {
   founded: voters => History.restored(foundingHistory(voters)),
   empty: () => new History(),
-  // Its epochs say whose log it is, and that it has accepted another leader's already does not
-  // count.
+  // A member that inherits another's disk keeps both epochs. They say whose log it is, and an epoch that was
+  // accepted before does not count towards a leader's quorum.
   inherited: history => History.restored(history.stored()),
   write: changeHistory,
   run: (config, disk, nowMs) => new ZabDriver(config, disk.stored(), nowMs),

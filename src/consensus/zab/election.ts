@@ -1,16 +1,16 @@
 /**
- * Who should lead, among those who look for a leader: the one that has most, by epoch, then by its
- * last entry, then by its number. That is advice: discovery finds out whether it was right.
+ * Leader election: the server with the best **standing** should lead, which is the highest epoch, then the
+ * latest last entry, then its id. That is only advice: discovery finds out whether it was right.
  *
- * ZooKeeper's election counts votes in rounds. Here each says again and again what it has and whom
- * it would follow, and what was not said for a while does not count.
+ * ZooKeeper's election counts votes in rounds. Here each server keeps sending its standing and whom it would
+ * follow, and what it has not repeated for a while expires.
  */
 import { nobody, type MemberId } from '../member.ts';
 import { isQuorum, type Members } from './members.ts';
 import type { Look } from './messages.ts';
 import { isBehind, type Standing } from './zxid.ts';
 
-/** So many ticks in a row a majority must want the same. */
+/** A majority must want the same leader for this many ticks in a row. */
 const sureTicks = 2;
 
 interface Heard {
@@ -35,11 +35,11 @@ export class Election {
     this.#heard.clear();
     this.#wantedTicks = 0;
   }
-  /** A server that hears no majority could not lead it. */
+  /** Whether a majority is in contact. A server could not lead without one. */
   hears(members: Members): boolean {
     return isQuorum(members, id => id === this.#id || this.#heard.has(id));
   }
-  /** Whom to follow, among those who stand; `own` is what this one has, if it stands. */
+  /** Whom to follow, among the candidates. `own`: this server's standing, if it is a candidate. */
   choice(own: Standing | undefined): MemberId {
     let best = own === undefined ? undefined : { id: this.#id, standing: own };
     for (const [id, { look }] of this.#heard) {
@@ -52,7 +52,7 @@ export class Election {
     }
     return best?.id ?? nobody;
   }
-  /** Once a tick. */
+  /** Drops what has expired. Call it once a tick. */
   forget(tick: number): void {
     for (const [id, { atTick }] of this.#heard) if (tick - atTick > this.#forgetTicks) this.#heard.delete(id);
   }

@@ -1,6 +1,6 @@
 /**
- * Zab below the port (`../engine.ts`): messages become bytes, and what a server promises leaves
- * when the disk has it.
+ * Zab as an implementation of the engine interface (`../engine.ts`). It encodes messages, and sends promises
+ * and acknowledgements only once the disk has them.
  */
 import { snapshotBytesMax } from '../../base/limits.ts';
 import type { Engine, EngineHost, IsReadable, Write } from '../engine.ts';
@@ -14,9 +14,9 @@ import type { Promised } from './server.ts';
 export type ZabEngineConfig = Omit<PeerConfig, 'messageBytesMax'> & { readonly messageBytesMax?: number };
 
 interface ZabWrite extends Write<HistoryChange> {
-  /** Where the log ends with it. */
+  /** The log's last index after this write. */
   readonly lastIndex: number;
-  /** Leave when it is on disk. */
+  /** Messages to send once this write is on disk. */
   readonly promises: readonly Promised[];
 }
 const nothing = new Uint8Array(0);
@@ -26,11 +26,11 @@ export class ZabEngine implements Engine<HistoryChange> {
   readonly wantsSnapshot = false;
   readonly peer: Peer;
   readonly #host: EngineHost<HistoryChange>;
-  /** Stands before each message. */
+  /** The prefix of each message. */
   readonly #before: Uint8Array;
   readonly #retryTicks: number;
   #ticks = 0;
-  /** On their way to the disk. */
+  /** Writes in progress. */
   #writes: ZabWrite[] = [];
   #stored: Promised[] = [];
   #storedTo: number;
@@ -117,7 +117,7 @@ export class ZabEngine implements Engine<HistoryChange> {
     this.#host.restore(snapshot.index, snapshot.data);
   }
   snapshotSent(to: MemberId): void {
-    // It has to be written there, too.
+    // The receiver needs time to write the snapshot, too.
     this.#snapshots.set(to, this.#ticks + this.#retryTicks);
   }
 

@@ -1,6 +1,6 @@
 /**
- * Some servers of Zab, the links between them, and their disks, all in the hands of a story: a
- * message is read and a write reaches its disk when the story says so.
+ * Some Zab servers, the links between them, and their disks, under the control of a test: a message is
+ * delivered and a write reaches its disk only when the test says so.
  */
 import { utf8 } from '../../base/bytes.ts';
 import { Election } from './election.ts';
@@ -18,7 +18,7 @@ interface Write {
 export interface Member {
   readonly name: string;
   readonly id: number;
-  /** What is on it for good. */
+  /** Its durable state. */
   disk: History;
   /** As it is, or was when it went down. */
   server: Server;

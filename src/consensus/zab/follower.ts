@@ -1,6 +1,6 @@
 /**
- * Zab as a follower has it (the paper's algorithms 1 to 3, `f`): it accepts an epoch, takes over
- * the log of its leader, and then acknowledges what that one proposes.
+ * Zab's follower role (the paper's algorithms 1 to 3, `f`): it accepts an epoch, takes over the log of its
+ * leader, and then acknowledges what that one proposes.
  */
 import { done, type StepResult } from '../results.ts';
 import type { Entry, Snapshot } from './history.ts';
@@ -10,7 +10,7 @@ import { isNext, isSame, type Zxid } from './zxid.ts';
 
 export class Follower {
   readonly #server: RoleHost;
-  /** They came while it joins, and are not in its log yet. */
+  /** Entries that came while it joins, and are not in its log yet. */
   #held: Entry[] = [];
   #committed: number;
   /** Its log is that of its leader, up to what it holds. */
@@ -24,11 +24,11 @@ export class Follower {
       acceptedEpoch: server.history.acceptedEpoch,
     });
   }
-  /** What it holds is the leader's log as much as what it has. */
+  /** The entries in `#held` belong to the leader's log as much as those that it has stored. */
   stop(): void {
     if (this.#isJoined) for (const entry of this.#held) this.#server.append(entry);
   }
-  /** It goes on from there as if it had come with it. */
+  /** Installs the leader's snapshot, and goes on as if it had joined with that state. */
   restore(snapshot: Snapshot): boolean {
     const server = this.#server;
     const { index } = snapshot;
@@ -49,7 +49,7 @@ export class Follower {
     this.#server.look();
     return lie;
   }
-  /** Whether a leader may say so. */
+  /** Returns false if no correct leader sends this. */
   #take(message: ZabMessage): boolean {
     const { history, phase } = this.#server;
     switch (message.type) {
@@ -82,7 +82,7 @@ export class Follower {
     const { acceptedEpoch, standing } = server.history;
     const isNew = epoch > acceptedEpoch;
     if (epoch < acceptedEpoch) {
-      // It will hear of the later one, and open one above it.
+      // Returns to the election. That leader will learn of the later epoch, and open one above it.
       server.look();
       return true;
     }
@@ -116,7 +116,7 @@ export class Follower {
     if (server.phase === 'broadcast') server.commit(index);
     return true;
   }
-  /** The epoch and what belongs to it are one step for the disk, and told when they are there. */
+  /** The epoch and its entries are one atomic write, which is acknowledged once it is on disk. */
   #join(epoch: number): void {
     const server = this.#server;
     const entries = this.#held;

@@ -24,13 +24,13 @@ export interface Snapshot {
   readonly data: Uint8Array;
 }
 
-/** One step for the disk: what is in it counts in this order. */
+/** One atomic write. Its fields apply in this order. */
 export interface HistoryChange {
-  /** A snapshot of another's, in place of everything. */
+  /** Another server's snapshot, which replaces everything. */
   readonly restored?: Snapshot;
   readonly acceptedEpoch?: number;
   readonly currentEpoch?: number;
-  /** What stands after this index goes. */
+  /** Truncates the log after this index. */
   readonly cutTo?: number;
   readonly entries: readonly Entry[];
   /** Entries up to `compactTo`, at most its index, are not needed any more. */
@@ -44,7 +44,7 @@ export interface StoredHistory {
   readonly snapshot: Snapshot | undefined;
   /** The last entry that was compacted. */
   readonly compacted: { readonly index: number; readonly zxid: Zxid };
-  /** After that. */
+  /** The entries after that. */
   readonly entries: readonly Entry[];
 }
 
@@ -52,7 +52,7 @@ const nothingCompacted = { index: 0, zxid: noZxid };
 
 /** A Zab server's epochs and transactions, in memory. */
 export class History {
-  /** No leader of an earlier epoch is heard. Never falls. */
+  /** Leaders of earlier epochs are refused. Never falls. */
   acceptedEpoch = 0;
   /** The log is that of this epoch's leader. Never falls. */
   currentEpoch = 0;
@@ -61,7 +61,7 @@ export class History {
   #entries: Entry[] = [];
   /** Changes of members in the log, and the one before them. */
   #changes: readonly Change[] = [];
-  /** As these say; undefined after they have changed. */
+  /** Cached from `#changes`; undefined after they have changed. */
   #members: Members | undefined = undefined;
   /** All up to here is known to be committed. */
   #settledTo = 0;
@@ -102,7 +102,9 @@ export class History {
   zxidAt(index: number): Zxid {
     return this.at(index)?.zxid ?? this.#compacted.zxid;
   }
-  /** Of the last entry that is not after this one; of what is compacted, its end. */
+  /**
+   * The index of the last entry that is not after `zxid`; if that is compacted, of the last compacted one.
+   */
   upTo(zxid: Zxid): number {
     let [low, high] = [0, this.#entries.length];
     while (low < high) {

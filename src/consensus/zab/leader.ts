@@ -1,6 +1,6 @@
 /**
- * Zab as a leader has it (the paper's algorithms 1 to 3, `l`). A server that is connected and no
- * voter is served all the same, and does not count.
+ * Zab's leader role (the paper's algorithms 1 to 3, `l`). A server that is connected and no voter is served
+ * all the same, and does not count.
  */
 import { raftUncommittedBytesMax } from '../../base/limits.ts';
 import type { MemberId } from '../member.ts';
@@ -32,7 +32,7 @@ export class Leader {
   readonly #joined = new Map<MemberId, boolean>();
   /** Up to which index each has the log on disk; also those who left, who keep it. */
   readonly #acked = new Map<MemberId, number>();
-  /** What it had when it was elected: nobody in its quorum may be ahead of that. */
+  /** Its epoch and last zxid when it was elected. Nobody in its quorum may be ahead of that. */
   readonly #standing: Standing;
   #uncommittedBytes = 0;
 
@@ -84,10 +84,10 @@ export class Leader {
     this.#connected.set(from, acceptedEpoch);
     if (this.#epoch === 0) this.open();
     else if (acceptedEpoch <= this.#epoch) server.send(from, { type: 'leader-info', epoch: this.#epoch });
-    // It would never follow: an epoch above that one has to be opened.
+    // That server would never follow this epoch, so a higher one has to be opened.
     else if (this.#isMember(from)) server.look();
   }
-  /** The epoch after all that a majority has accepted, once that is known. */
+  /** Opens the epoch after all that a majority has accepted, once that is known. */
   open(): void {
     const server = this.#server;
     if (!this.#isQuorum(this.#connected)) return;
@@ -103,7 +103,8 @@ export class Leader {
     this.behind.delete(from);
     if (from !== server.id) this.waiting.set(from, standing.last);
     if (server.phase !== 'discovery') return;
-    // One that is ahead may have what is committed: the others have to do.
+    // A follower that is ahead may have committed entries that this leader lacks, so the quorum must come
+    // from the others.
     if (isNew && !isBehind(this.#standing, standing)) this.#accepted.add(from);
     if (!this.#isQuorum(this.#accepted)) return;
     server.phase = 'synchronization';

@@ -12,9 +12,9 @@ export interface Change {
   readonly voters: readonly MemberId[];
 }
 export interface Members {
-  /** Empty while a member that joins has heard of nothing. */
+  /** Empty until a joining member has received anything. */
   readonly voters: readonly MemberId[];
-  /** May be committed, or not. */
+  /** A change that is not known to be committed yet. */
   readonly next?: Change;
 }
 

@@ -1,6 +1,6 @@
 /**
- * What servers say to each other. Zab is written for links that keep the order and lose nothing but
- * their end, so most of it goes through a channel (`channel.ts`); the rest finds or ends one.
+ * Zab's messages. Zab is written for links that keep the order and lose nothing but their end, so most of
+ * them go through a channel (`channel.ts`); the others elect a leader, and open or close a channel.
  */
 import type { Entry, Snapshot } from './history.ts';
 import type { MemberId } from '../member.ts';
@@ -36,27 +36,30 @@ export interface Frame {
   readonly channel: number;
   /** Rises by one; 0 for one that has nothing in it. */
   readonly number: number;
-  /** All up to this one came. */
+  /** Acknowledges all frames up to this number. */
   readonly got: number;
-  /** The leader's last round of heartbeats, and the last one that its follower heard. */
+  /** The leader's last round of heartbeats or, from a follower, the last one that it received. */
   readonly round: number;
   readonly messages: readonly ChannelMessage[];
 }
-/** Who looks for a leader: what it has, and whom it would follow. */
+/**
+ * An election message, from a server that is looking for a leader: its epoch and last zxid, and whom it would
+ * follow.
+ */
 export interface Look extends Standing {
   readonly type: 'look';
-  /** An answer is not answered. */
+  /** Whether it wants an answer. False in an answer. */
   readonly asks: boolean;
   readonly choice: MemberId;
-  /** It is a member, and hears a majority. */
+  /** The sender is a candidate: it is a member, and in contact with a majority. */
   readonly stands: boolean;
   /** The last entry that it knows to be committed. */
   readonly committed: Zxid;
 }
 export type Datagram =
   | Look
-  /** I lead: follow me, through this channel. It is over (`leave`). */
+  /** `welcome`: the sender leads, and offers this channel. `leave`: the channel is closed. */
   | { readonly type: 'welcome' | 'leave'; readonly channel: number }
   | Frame
-  /** In place of a log that begins too early; in pieces. */
+  /** For a follower whose log ends before the leader's begins. It is sent in pieces. */
   | { readonly type: 'install-snapshot'; readonly snapshot: Snapshot };

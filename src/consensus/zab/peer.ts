@@ -1,6 +1,6 @@
 /**
- * A server among others: it has time, looks for a leader, and keeps a channel to each whom it leads
- * or follows. Reads are confirmed by rounds of heartbeats, which every frame carries.
+ * Adds time and the network to a Zab server: it runs the election, and keeps a channel to each server that it
+ * leads or follows. Reads are confirmed by rounds of heartbeats, which every frame carries.
  */
 import { assertNever } from '../../base/assert.ts';
 import { counterMax, raftEntriesMax, readIndexPendingMax } from '../../base/limits.ts';
@@ -22,7 +22,7 @@ export interface PeerConfig {
   readonly random: Random;
   /** After so many ticks of silence a channel has ended. */
   readonly electionTicks: number;
-  /** Of the messages in one frame. */
+  /** The most bytes of messages in one frame. */
   readonly messageBytesMax: number;
 }
 export interface Sending {
@@ -46,7 +46,7 @@ export class Peer {
   #ticks = 0;
   #ledAtTick = 0;
   readonly #channels = new Map<MemberId, Channel>();
-  /** Channels that a leader has named, and nobody has used. */
+  /** Channels that this leader has offered, and nobody has used yet. */
   readonly #offers = new Map<MemberId, number>();
   #channelNumber: number;
   #reads = new ReadRounds();
@@ -58,7 +58,7 @@ export class Peer {
     this.#config = config;
     this.server = new Server(config.id, history);
     this.#election = new Election(config.id, config.electionTicks);
-    // The server that was here before named others.
+    // Random, so that channel numbers differ from those before a restart.
     this.#channelNumber = config.random.below(counterMax / 2);
   }
   get id(): MemberId {
@@ -108,7 +108,7 @@ export class Peer {
     const { server } = this;
     const { members } = server.history;
     this.#election.forget(this.#ticks);
-    // Who is no member answers, and does not ask.
+    // A server that is no member only answers election messages.
     if (!everybody(members).includes(this.id)) return;
     const seen = this.#seen(true);
     if (!this.#election.isWanted(members, seen.choice)) {
@@ -121,7 +121,7 @@ export class Peer {
     this.#waiting = [];
     server.lead();
   }
-  /** What it has, and whom it would follow. */
+  /** Its election message: its epoch and last zxid, and whom it would follow. */
   #seen(asks: boolean): Look {
     const { history, delivered } = this.server;
     const { members, standing } = history;
@@ -149,13 +149,13 @@ export class Peer {
     for (const id of this.#channels.keys()) this.#end(id);
     this.#offers.clear();
   }
-  /** Undefined: that one is over, or was never named. */
+  /** Undefined if that channel is closed, or was never offered. */
   #channel(from: MemberId, number: number): Channel | undefined {
     const { server } = this;
     const current = this.#channels.get(from);
     if (current?.number === number) return current;
     if (!server.isLeading || this.#offers.get(from) !== number) return undefined;
-    // It has begun again; without it there may be no majority.
+    // The follower has started over. Without it there may be no majority.
     this.#end(from);
     if (server.phase === 'election') return undefined;
     this.#offers.delete(from);
@@ -189,7 +189,7 @@ export class Peer {
       case 'frame':
         return this.#onFrame(from, datagram);
       case 'install-snapshot':
-        // It comes in pieces.
+        // A snapshot arrives in pieces, never as one message.
         return { ok: false, reason: 'acknowledges-unknown' };
       default:
         return assertNever(datagram);
@@ -199,12 +199,12 @@ export class Peer {
     const { server } = this;
     if (server.isLeading) this.#welcome(from);
     if (server.phase !== 'election') return;
-    // A server that was removed may be the only one who knows that.
+    // A removed server may be the only one that knows that its removal is committed.
     const committed = server.history.indexOf(look.committed);
     if (committed !== undefined) server.settle(committed);
     this.#election.hear(from, look, this.#ticks);
     const members = everybody(server.history.members);
-    // A server that is told at each tick needs no answer.
+    // A server that gets our election message at each tick needs no answer.
     const isTold = members.includes(this.id) && members.includes(from);
     if (look.asks && !isTold) this.#send(from, this.#seen(false));
   }
@@ -273,7 +273,7 @@ export class Peer {
 
   // ── Out ───────────────────────────────────────────────────────────────────────────────────────────────────
 
-  /** What there is to send by now. */
+  /** Produces the messages that are due. */
   work(): void {
     const { server } = this;
     this.#closeIfLooking();
@@ -296,7 +296,7 @@ export class Peer {
       for (const frame of channel.take(this.#ticks, round, this.#limit, empty)) this.#send(to, frame);
     }
   }
-  /** As many as fit, and at least one: what is too large alone must get through. */
+  /** As many messages as fit, and at least one, since an oversized one must get through too. */
   readonly #limit = (messages: readonly ChannelMessage[]): number => {
     let bytes = 0;
     for (const [at, message] of messages.entries()) {

@@ -1,4 +1,4 @@
-/** What a server lends to its role, leader or follower, which does the rest. */
+/** The part of a Zab server that its present role, leader or follower, may use. */
 import type { MemberId } from '../member.ts';
 import type { StepResult } from '../results.ts';
 import type { Entry, History, HistoryChange } from './history.ts';
@@ -6,7 +6,7 @@ import type { ZabMessage } from './messages.ts';
 
 export type Phase = 'election' | 'discovery' | 'synchronization' | 'broadcast';
 
-/** No honest server sends this: a leader that does is left. */
+/** The result for a message that no correct server sends. A follower leaves a leader that sends one. */
 export const lie: StepResult = { ok: false, reason: 'acknowledges-unknown' };
 
 export interface RoleHost {
@@ -16,7 +16,7 @@ export interface RoleHost {
   readonly leaderId: MemberId;
   /** What the leader says is committed. It counts while this server broadcasts. */
   committed: number;
-  /** As much of its log as it has in common with its leader. */
+  /** The length of the prefix that its log has in common with its leader's. */
   begunWith: number;
   /** All up to here was committed at some time, and stays so. */
   readonly delivered: number;
@@ -26,12 +26,12 @@ export interface RoleHost {
   promise(to: MemberId, message: ZabMessage): void;
   change(change: Partial<HistoryChange>): void;
   append(entry: Entry): void;
-  /** It has its leader's log, or its followers have its own, of which so much is committed. */
+  /** Enters the broadcast phase: the logs are synchronised, and committed up to this index. */
   broadcast(committed: number): void;
   /** While it broadcasts: all up to here is committed. */
   commit(index: number): void;
-  /** Known for good, no matter who says so. */
+  /** Records that all up to here is committed, whoever reported it. */
   settle(index: number): void;
-  /** Back to looking for a leader. */
+  /** Returns to leader election. */
   look(): void;
 }

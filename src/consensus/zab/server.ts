@@ -17,7 +17,9 @@ export interface Outgoing {
   readonly to: MemberId;
   readonly message: ZabMessage;
 }
-/** Leaves when all that was changed before it is on disk, if this attempt goes on by then. */
+/**
+ * A message that is sent once all earlier changes are on disk, unless the server has left its role by then.
+ */
 export interface Promised extends Outgoing {
   readonly attempt: number;
 }
@@ -33,17 +35,17 @@ export class Server implements RoleHost {
   era = 0;
   /** What the leader says is committed. It counts while this server broadcasts. */
   committed: number;
-  /** As much of its log as it has in common with its leader. */
+  /** The length of the prefix that its log has in common with its leader's. */
   begunWith: number;
   /** To be sent, in order. */
   messages: Outgoing[] = [];
   promises: Promised[] = [];
   #changes: HistoryChange[] = [];
-  /** Of the last change, while more may be added to it. */
+  /** The entries of the last change, while more may be added to it. */
   #appended: Entry[] | undefined = undefined;
   #delivered: number;
   #role: Leader | Follower | undefined = undefined;
-  /** Counts roles: what was meant for an earlier one is known. */
+  /** Counts roles, so that a message that was meant for an earlier one is recognised. */
   #attempt = 0;
 
   constructor(id: MemberId, history: History) {
@@ -70,7 +72,7 @@ export class Server implements RoleHost {
 
   // ── Election ──────────────────────────────────────────────────────────────────────────────────────────────
 
-  /** Back to looking for a leader. */
+  /** Returns to leader election. */
   look(): void {
     const role = this.#role;
     this.#role = undefined;
@@ -109,7 +111,7 @@ export class Server implements RoleHost {
   receive(from: MemberId, message: ZabMessage): StepResult {
     return this.#role?.receive(from, message) ?? done;
   }
-  /** Sends one that waits what it lacks, and all that comes after. */
+  /** Sends a waiting follower what it lacks, and from then on every proposal. */
   synchronise(follower: MemberId): void {
     if (this.#role instanceof Leader) this.#role.synchronise(follower);
   }
@@ -126,7 +128,7 @@ export class Server implements RoleHost {
       else this.messages.push({ to, message });
     }
   }
-  /** Whether a snapshot of its leader's is in place of all that it has. */
+  /** Returns whether its leader's snapshot has replaced all that it had. */
   restore(snapshot: Snapshot): boolean {
     return this.#role instanceof Follower && this.#role.restore(snapshot);
   }
@@ -161,7 +163,7 @@ export class Server implements RoleHost {
     this.#appended = undefined;
     return changes;
   }
-  /** It has its leader's log, or its followers have its own, of which so much is committed. */
+  /** Enters the broadcast phase: the logs are synchronised, and committed up to this index. */
   broadcast(committed: number): void {
     this.phase = 'broadcast';
     this.era = this.history.currentEpoch;
@@ -172,7 +174,7 @@ export class Server implements RoleHost {
     this.committed = Math.max(this.committed, index);
     this.settle(this.committed);
   }
-  /** Known for good, no matter who says so. */
+  /** Records that all up to here is committed, whoever reported it. */
   settle(index: number): void {
     this.#delivered = Math.max(this.#delivered, index);
     this.history.settle(index);

@@ -14,13 +14,15 @@ export const isBefore = (one: Zxid, other: Zxid): boolean =>
   one.epoch < other.epoch || (one.epoch === other.epoch && one.counter < other.counter);
 export const isSame = (one: Zxid, other: Zxid): boolean =>
   one.epoch === other.epoch && one.counter === other.counter;
-/** Whether nothing can stand between them: epochs may be left out, entries of one may not. */
+/**
+ * Whether an entry with this zxid can directly follow `before`. Epochs may be skipped, but counters may not.
+ */
 export const isNext = (before: Zxid, { epoch, counter }: Zxid): boolean =>
   before.epoch === epoch ? counter === before.counter + 1 : before.epoch < epoch && counter === 1;
 
-/** What a server has: one that is ahead of a majority has all that may be committed. */
+/** How up to date a server's log is. A server that is ahead of a majority has all that may be committed. */
 export interface Standing {
-  /** Whose leader's log it has taken over last. */
+  /** The epoch of the last leader whose log it has taken over. */
   readonly currentEpoch: number;
   readonly last: Zxid;
 }

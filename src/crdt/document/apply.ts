@@ -1,8 +1,9 @@
 /**
- * Applies a batch of another replica, whole or not at all. Values do not know each other. So all of
- * a batch's operations on one value are checked as one list, and every list is checked before the
- * first entry is applied. Most batches have one entry of one value; these are checked by applying
- * them.
+ * Applies a batch of another replica, whole or not at all. Values do not know each other. So all of a batch's
+ * operations on one value are checked as one list, and every list is checked before the first entry is
+ * applied. Most batches have one entry of one value; these are checked by applying them. A container holds
+ * one named value, and an entry is the batch's operations on one container. An entry that only a newer
+ * version can decode is kept **unread**.
  */
 import { assert } from '../../base/assert.ts';
 import { utf8 } from '../../base/bytes.ts';
@@ -60,7 +61,7 @@ export function applyBatch(
   for (const step of steps) {
     const { container, entry, first } = step;
     const last = first + entry.counters - 1;
-    // This comes before the map's own touch: what its operations touch inside it has lower
+    // This comes before marking the map itself as present: what its operations mark inside it has lower
     // counters.
     if (entry.type === 'edit' && container.id.kind === mapCode)
       applyMapOps(container, entry.ops as readonly MapOp[], note);

@@ -1,10 +1,10 @@
 /**
  * A batch as bytes; docs/protocols/document.md describes them.
  *
- * The log that carries the batch gives its author and first counter, so no ids are written. A table
- * names each container once and refers to an earlier one for its parent, so no path is repeated.
- * Each entry has its counters and its length in bytes. A reader that does not know an entry's kind
- * keeps the entry, and still knows where the next one begins.
+ * The log that carries the batch gives its author and first counter, so no ids are written. A table names
+ * each container (a named value of the document) once and refers to an earlier one for its parent, so no path
+ * is repeated. Each entry has its counters and its length in bytes. A reader that does not know an entry's
+ * kind keeps the entry, and still knows where the next one begins.
  */
 import { decodeTwice, Writer, type Decoded, type Reader } from '../../base/codec.ts';
 import { assert } from '../../base/assert.ts';
@@ -125,8 +125,8 @@ export function encodeEntry(entry: Entry, replicaId: ReplicaId, counter: number)
 }
 
 /**
- * The entry is unread if its kind or version is newer than this code. It is refused if they are
- * known and the bytes are wrong.
+ * An entry whose kind or version is newer than this code is kept undecoded. It is refused if they are known
+ * and the bytes are wrong.
  */
 export function decodeEntry(
   container: ContainerId,

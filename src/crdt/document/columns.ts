@@ -67,7 +67,8 @@ export class RunsCursor {
 }
 
 /**
- * Skips a column. Returns a cursor at its beginning, the sum of its values, and the least of them.
+ * Validates a column without keeping its values. Returns a cursor at its beginning, the sum of its values,
+ * and the least of them.
  */
 export function lookAtRuns(
   reader: Reader,

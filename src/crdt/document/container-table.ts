@@ -1,6 +1,7 @@
 /**
- * The containers that some bytes name, each once, before they are used. Each refers to an earlier
- * one for its parent, so no path is repeated. docs/protocols/document.md describes the bytes.
+ * The table of the containers (a document's named values) that an encoding refers to. It has each once, and
+ * comes before their use. Each refers to an earlier one for its parent, so no path is repeated.
+ * docs/protocols/document.md describes the bytes.
  */
 import { compareBytes } from '../../base/bytes.ts';
 import { Reader, type Writer } from '../../base/codec.ts';
@@ -131,9 +132,9 @@ function readRow(
 }
 
 /**
- * The same for a reader that only validates. It keeps nine bytes per row: where the row stands, how deep its
- * container is, and a hash table entry to find out whether a container is named twice. Anything else is read
- * again.
+ * The same for the validation pass, which runs before decoding and must use little memory. It keeps nine
+ * bytes per row: where the row stands, how deep its container is, and a hash table entry to find out whether
+ * a container is named twice. Anything else is read again.
  */
 class LookedAtRows implements ContainerRows {
   readonly length: number;
@@ -167,7 +168,7 @@ class LookedAtRows implements ContainerRows {
   id(place: number): ContainerId {
     if (place === 0) return rootId;
     const { kind, key } = this.#row(place);
-    // Entries that are thrown away do not need their container.
+    // The validation pass throws entries away, so they do not need their real container.
     return { parent: rootId, kind, key };
   }
 

@@ -1,14 +1,14 @@
 /**
- * The values of a document as they hang in its maps, and which of them are present.
+ * A container holds one named value of a document, or a map of further containers, and tracks whether it is
+ * present.
  *
- * The obvious ways to remove a key are bad: one keeps a tombstone per key for ever, the other lets
- * the last writer win and loses what others wrote meanwhile. Instead, presence is an
- * observed-remove set without tombstones (Bieniusa et al. 2012, *An optimized conflict-free
- * replicated set*). For each replica, a container keeps the last of its edits, here or further
- * inside, that nobody has removed (`live`). A removal names what it had observed. An edit is never
- * delivered after a removal that observed it, so nothing needs to be remembered about it. One entry
- * per replica is enough: a replica's edits come in order, so a removal that observed one edit
- * observed all before it.
+ * The obvious ways to remove a key are bad: one keeps a tombstone per key for ever, the other lets the last
+ * writer win and loses what others wrote meanwhile. Instead, presence is an observed-remove set without
+ * tombstones (Bieniusa et al. 2012, *An optimized conflict-free replicated set*). For each replica, a
+ * container keeps the last of its edits, here or further inside, that nobody has removed (`live`). A removal
+ * names what it had observed. An edit is never delivered after a removal that observed it, so nothing needs
+ * to be remembered about it. One entry per replica is enough: a replica's edits come in order, so a removal
+ * that observed one edit observed all before it.
  */
 import type { ReplicaId } from '../../base/ids.ts';
 import type { Context, OpId } from '../context.ts';
@@ -17,7 +17,7 @@ import type { AnyKind } from './kinds.ts';
 import { leafKind } from './kinds.ts';
 import type { ContainerId, UnreadEntry } from './messages.ts';
 
-/** An entry that waits for a version that can read it, and where it came from. */
+/** An entry of a batch that only a newer version can decode, and where it came from. */
 export interface Kept {
   readonly id: OpId;
   /** The Lamport time of its batch. */
@@ -26,8 +26,8 @@ export interface Kept {
 }
 
 /**
- * If a removal looks at more containers than this in vain, it sorts what is inside by edits, so
- * that the next removal need not.
+ * If a removal visits more containers than this in vain, it sorts what is inside by edits, so that the next
+ * removal need not.
  */
 const inVainMax = 64;
 

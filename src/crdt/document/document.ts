@@ -81,7 +81,7 @@ export class Document {
   /** The state itself, for the modules of this folder. Everything outside uses the methods. */
   readonly containers = new Container({ parent: undefined, key: '', kind: mapCode }, undefined);
   readonly history: History | undefined;
-  /** For the handles. */
+  /** For the handles: the objects through which users edit a value (handles/). */
   readonly rollback: Rollback;
   /**
    * Called with each edit that a handle makes outside a transaction. An owner that must store every
@@ -235,7 +235,7 @@ export class Document {
   }
 
   /**
-   * Hears what appears or vanishes through the current local edit; `undefined` if nobody listens.
+   * Is notified of what appears or vanishes through the current local edit; `undefined` if nobody listens.
    */
   get presence(): NotePresence | undefined {
     return this.#open?.presence;
@@ -349,8 +349,8 @@ export class Document {
   }
 
   /**
-   * What `entries` say about a log. For a branch that has done nothing here yet, it is what they
-   * say about the log that it continues.
+   * The number that `entries` has for a log. A log that two writers have forked continues as branches, each
+   * under a new replica id. A branch that has no entry yet inherits that of the log from which it forked.
    */
   #ofLog(entries: ReadonlyMap<ReplicaId, number>, replicaId: ReplicaId): number {
     const own = entries.get(replicaId);

@@ -1,10 +1,10 @@
 /**
  * A document as bytes with its full history: every batch, by author, column by column.
- * docs/protocols/document.md describes the bytes. No state is saved beside it. After the bytes were
- * checked (`history-look.ts`), loading replays the batches, which checks all of them again.
+ * docs/protocols/document.md describes the bytes. No state is saved beside it. After the bytes were validated
+ * (`history-look.ts`), loading replays the batches, which checks all of them again.
  *
- * The encoding is canonical, too: authors and batches have one order, and it does not show how a
- * batch was divided when it arrived.
+ * The encoding is canonical, too: authors and batches have one order, and it does not show how a batch was
+ * divided when it arrived.
  */
 import { assert } from '../../base/assert.ts';
 import { fromHex } from '../../base/bytes.ts';
@@ -93,8 +93,8 @@ function writeLog(
     for (const [at, entry] of entries.entries()) {
       const last = segments[segments.length - 1];
       const place = table.placeOf(entry.container);
-      // Entries are joined only across batches. An author who writes many entries on one value into
-      // one batch pays for each: otherwise a reader could not tell them from a bomb.
+      // Entries are joined only across batches. An author who writes many entries on one value into one batch
+      // pays for each: otherwise a reader could not tell them from a decompression bomb.
       if (at === 0 && last?.place === place && isJoined(last.entries[0]) && isJoined(entry))
         last.entries.push(entry);
       else segments.push({ place, first: counter, entries: [entry] });
@@ -143,7 +143,7 @@ function encodeSegment({ first, entries }: Segment, replicaId: ReplicaId): Uint8
   return encodeEntry({ ...entry, ops }, replicaId, first);
 }
 
-/** These bytes were checked, so they are trusted here. */
+/** These bytes were validated, so they are trusted here. */
 function readReplicas(reader: Reader): readonly ReplicaId[] {
   return Array.from({ length: reader.varUint() }, () => readReplicaId(reader));
 }

@@ -1,8 +1,9 @@
 /**
- * Checks the bytes of a document with its history: is everything there, in order, and can every
- * operation be read? Whether an operation may be applied is another question, which only applying
- * the earlier ones answers (`history-codec.ts`). The check keeps a few bytes for each container,
- * and goes through the columns of one log side by side.
+ * The validation pass over the bytes of a document with its history. It runs before anything is built, so
+ * that invalid input cannot fill the memory. Is everything there, in order, and can every operation be read?
+ * Whether an operation may be applied is another question, which only applying the earlier ones answers
+ * (`history-codec.ts`). This pass keeps a few bytes for each container, and goes through the columns of one
+ * log side by side.
  */
 import type { Reader } from '../../base/codec.ts';
 import { idBytes, type ReplicaId } from '../../base/ids.ts';

@@ -1,6 +1,6 @@
 /**
- * What a document says to the others: batches of entries. SPEC.md has the rules,
- * docs/protocols/document.md the bytes.
+ * What a document sends to other replicas: batches of entries, each with the operations on one value. SPEC.md
+ * has the rules, docs/protocols/document.md the bytes.
  */
 import type { ReplicaId } from '../../base/ids.ts';
 import type { OpId } from '../context.ts';

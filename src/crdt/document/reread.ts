@@ -1,4 +1,7 @@
-/** Reads what an older version kept unread, after loading a document that it saved. */
+/**
+ * After loading a document that an older version saved, applies the entries that the older version could not
+ * decode, and so kept unread.
+ */
 import type { Context } from '../context.ts';
 import { decodeEntry } from './batch-codec.ts';
 import type { Container } from './container.ts';

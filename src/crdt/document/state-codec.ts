@@ -1,10 +1,10 @@
 /**
  * A document as bytes without its history; docs/protocols/document.md describes them.
  *
- * The encoding is canonical. Replicas, keys and kinds are sorted, and values that were only read
- * are left out. So documents that applied the same batches have the same bytes, whatever the order.
- * Related things stand together, column by column, so repetition is short and a compressor finds
- * the rest. All bytes are checked (`state-look.ts`) before any are read.
+ * The encoding is canonical. Replicas, keys and kinds are sorted, and values that were only read are left
+ * out. So documents that applied the same batches have the same bytes, whatever the order. Related things
+ * stand together, column by column, so repetition is short and a compressor finds the rest. All bytes are
+ * validated (`state-look.ts`) before anything is built.
  */
 import { decodeValidated, Writer, type Decoded, type Reader } from '../../base/codec.ts';
 import { fromHex, utf8 } from '../../base/bytes.ts';
@@ -60,7 +60,7 @@ export function decodeDocument(
   );
 }
 
-/** These bytes were checked, so they are trusted here. */
+/** These bytes were validated, so they are trusted here. */
 function readDocument(reader: Reader, context: Context, options: DocumentOptions): Document {
   reader.byte();
   const document = new Document(context, options);

@@ -1,9 +1,9 @@
 /**
- * Checks the bytes of a document without its history. It finds everything that a reader would
- * refuse before one container is made, and keeps only a few bytes for each input byte
- * (docs/protocols/bounds.md). Rows stand in the order of a walk. So each check of a row needs only
- * the maps around it, of which there are few, and the row before. Columns that belong to the same
- * rows are read side by side.
+ * The validation pass over the bytes of a document without its history. It finds everything that a reader
+ * would refuse before one container (a named value) is made, and keeps only a few bytes for each input byte
+ * (docs/protocols/bounds.md). Each container is a row, and the rows are in depth-first order. So each check
+ * of a row needs only the maps around it, of which there are few, and the row before. Columns that belong to
+ * the same rows are read side by side.
  */
 import type { Reader } from '../../base/codec.ts';
 import { idBytes, type ReplicaId } from '../../base/ids.ts';

@@ -1,7 +1,8 @@
 /**
- * What a list holds in one replica's slots (the ids of positions, see `Slots`), by counter. Almost all
- * elements are inserted, stay where they are and are never overwritten. For those a cell is the bare value,
- * in eight bytes. Only elements that were moved or set get an object.
+ * The cells of a list, by replica and counter. A **slot** is a position with a permanent id (`Slots`), and
+ * its **cell** is what the list holds there. Almost all elements are inserted, stay where they are and are
+ * never overwritten. For those a cell is the bare value, in eight bytes. Only elements that were moved or set
+ * get an object.
  *
  * - a value: an element at the position and in the form in which it was inserted;
  * - an `Element`: the slot it was inserted into (`isBornIn`), or the slot it moved to and is in now;

@@ -107,7 +107,7 @@ function writeOp(writer: OpWriter, op: ListOp): void {
   }
 }
 
-/** Calls `count` with the number of values in an insert: a reader that only looks keeps none. */
+/** Calls `count` with the number of values in an insert, since the validation pass keeps none of them. */
 function readOp(from: OpReader, id: OpId, count: (values: number) => void): ListOp {
   const { reader } = from;
   const { counter } = id;

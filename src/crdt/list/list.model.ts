@@ -1,7 +1,7 @@
 /**
- * The obvious list: it keeps every operation, and answers every question from all of them. The
- * text's own model keeps the slots. An element is in the slot of its last move, unless some
- * operation has deleted it.
+ * The obvious list: it keeps every operation, and answers every question from all of them. The text's own
+ * model keeps the slots (positions with permanent ids). An element is in the slot of its last move, unless
+ * some operation has deleted it.
  */
 import fc from 'fast-check';
 import { compareHybridTime } from '../../clocks/hybrid-logical-clock.ts';

@@ -4,10 +4,10 @@
  *
  * The obvious way to move an element is to delete it and insert it again. But then two people who move it at
  * once have it twice, and a person who overwrites it meanwhile writes to the deleted one. Here an element is
- * one thing for ever, named by the slot that it was inserted into, and its **position is a register** that
- * holds a slot (Kleppmann 2020, *Moving Elements in List CRDTs*, section 3): A move makes a fresh slot and
- * writes it into the register, where the last writer wins. The old slot stays, hidden. A register's stamp
- * only rises, so a slot that has lost never wins again.
+ * one thing for ever, named by the **slot** (a position with a permanent id) that it was inserted into, and
+ * its **position is a register** that holds a slot (Kleppmann 2020, *Moving Elements in List CRDTs*, section
+ * 3): A move makes a fresh slot and writes it into the register, where the last writer wins. The old slot
+ * stays, hidden. A register's stamp only rises, so a slot that has lost never wins again.
  *
  * Slots are ordered like a text's characters (../slots/slots.ts), so words that are inserted at one position
  * at once are not interleaved. Unlike in the paper, a deleted element stays deleted, whatever was moved or
@@ -234,7 +234,7 @@ export class List {
       element === undefined ||
       (element.moved !== undefined && !isLater({ stamp, id }, positionOf(element)))
     ) {
-      // The slot is still needed, because others may hang on it.
+      // The slot is still needed, because later slots may be placed relative to it.
       this.slots.insert(agent, id.counter, 1, place);
       this.slots.hide(agent, id.counter, 1);
       this.cells.set(agent, id.counter, left);

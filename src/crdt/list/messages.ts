@@ -1,7 +1,7 @@
 /**
  * The operations of a list, and what applying them changed. See SPEC.md for the rules and
- * docs/protocols/list.md for the bytes. An element is named by the id of the slot it was inserted
- * into, for ever, wherever it moves.
+ * docs/protocols/list.md for the bytes. A slot is a position with a permanent id. An element is named by the
+ * id of the slot it was inserted into, for ever, wherever it moves.
  */
 import type { HybridTime } from '../../clocks/hybrid-logical-clock.ts';
 import type { OpId } from '../context.ts';

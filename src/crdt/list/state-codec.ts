@@ -1,8 +1,8 @@
 /**
- * A list as bytes, without its history; docs/protocols/list.md describes them. The encoding is
- * canonical: replicas that applied the same operations write the same bytes. A reader refuses
- * anything that a writer would not have written, and finds that out before it makes anything
- * (`state-look.ts`).
+ * A list as bytes, without its history; docs/protocols/list.md describes them. The encoding is canonical:
+ * replicas that applied the same operations write the same bytes. A reader refuses anything that a writer
+ * would not have written, and a validation pass finds that out before anything is built (`state-look.ts`). A
+ * slot is a position with a permanent id, and a living element is one that is not deleted.
  */
 import { decodeValidated, Writer, type Decoded, type Reader } from '../../base/codec.ts';
 import type { ReplicaId } from '../../base/ids.ts';
@@ -80,7 +80,7 @@ export function decodeList(bytes: Uint8Array, context: Context, replicas?: Repli
   );
 }
 
-/** These bytes were checked, so they are trusted here. */
+/** These bytes were validated, so they are trusted here. */
 function readList(reader: Reader, context: Context, replicas: Replicas | undefined): List {
   reader.byte();
   const table = ReplicaTable.read(reader, replicas);

@@ -1,6 +1,8 @@
 /**
- * Checks the bytes of a list: are they the one encoding of a list? The work is in proportion to the
- * bytes, and so is the memory, at most four bytes per input byte (docs/protocols/bounds.md).
+ * The validation pass over the bytes of a list, which runs before anything is built: are they the canonical
+ * encoding of a list? The work is in proportion to the bytes, and so is the memory, at most four bytes per
+ * input byte (docs/protocols/bounds.md). A slot is a position with a permanent id, made by an insert or a
+ * move. A living element is one that is not deleted.
  */
 import type { Reader } from '../../base/codec.ts';
 import { counterMax } from '../../base/limits.ts';

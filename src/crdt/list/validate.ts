@@ -1,10 +1,13 @@
 /**
- * Decides whether a list of operations may be applied, before anything changes. Slots are checked
- * like the characters of a text. This file adds the rules of a list: an element must exist, and an
- * id always stands for the same kind of slot.
+ * Decides whether a list of operations may be applied, before anything changes. A **slot** is a position with
+ * a permanent id, which an insert or a move makes. Its **cell** is what the list holds there, and an
+ * **agent** indexes one replica's slots.
  *
- * The verdict depends on the operations and on what they build on, never on what was deleted
- * meanwhile. Even for an empty slot we always know whether an insert or a move made it.
+ * Slots are checked like the characters of a text. This file adds the rules of a list: an element must exist,
+ * and an id always stands for the same kind of slot.
+ *
+ * The verdict depends on the operations and on what they build on, never on what was deleted meanwhile. Even
+ * for an empty slot we always know whether an insert or a move made it.
  */
 import { isHybridTime } from '../../clocks/hybrid-logical-clock.ts';
 import { counterMax } from '../../base/limits.ts';

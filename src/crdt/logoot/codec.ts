@@ -1,4 +1,8 @@
-/** Logoot's operations and state as bytes (docs/protocols/logoot.md). Equal states have equal bytes. */
+/**
+ * Logoot's operations and state as bytes (docs/protocols/logoot.md). Equal states have equal bytes. Decoding
+ * runs twice: a validation pass that keeps nothing (`reader.looks`), so that invalid input cannot fill the
+ * memory, and then the real one.
+ */
 import { decodeTwice, Writer, type Decoded, type Reader } from '../../base/codec.ts';
 import type { ReplicaId } from '../../base/ids.ts';
 import { readClock, writeClock } from '../../clocks/vector-clock.ts';
@@ -102,7 +106,7 @@ export function decodeLogoot(bytes: Uint8Array, context: Context): Decoded<Logoo
     for (const [replicaId, count] of seen) list.seen.set(replicaId, count);
     const readId = (): OpId => {
       const [place, counter] = [reader.varUint(), reader.varUint()];
-      // A reader that only looks keeps no clock to check against.
+      // The validation pass keeps no clock to check against.
       if (reader.looks) return { replicaId: context.replicaId, counter };
       const [replicaId, count] = seen[place] ?? reader.fail('unknown replica');
       return counter < count ? { replicaId, counter } : reader.fail('an id that was not seen');

@@ -157,8 +157,8 @@ function isList(value: Value): value is readonly Value[] {
 }
 
 /**
- * Refuses bytes of what such a register never holds: anything but nothing, or a stamp and a value.
- * A reader that only looks has no value to check.
+ * Refuses bytes of what such a register never holds: anything but nothing, or a stamp and a value. It checks
+ * the bytes, since the validation pass builds no value.
  */
 export function checkStamped(reader: Reader): void {
   if (reader.peek() === 0) return;

@@ -70,7 +70,8 @@ export class LWWRegister {
   }
 
   /**
-   * This is an operation even if the register already shows the same value: it is the later word.
+   * This is an operation even if the register already shows the same value, since its later stamp can win
+   * over concurrent writes.
    */
   localSet(value: Value): readonly LWWSetOp[] {
     const copy = storable(value);

@@ -76,7 +76,10 @@ export class MVRegister {
     return { ok: true, changes: changed ? [{ values: this.values() }] : [] };
   }
 
-  /** Adds the writes that need not be named: its author's earlier ones under another name. */
+  /**
+   * Adds the writes that need not be named: its author's earlier ones, under the replica ids that it had
+   * before its log forked.
+   */
   #overwritten({ replicaId }: OpId, overwrites: readonly OpId[]): readonly OpId[] {
     const forebears = this.#context.forebears?.(replicaId) ?? [];
     if (forebears.length === 0) return overwrites;

@@ -60,8 +60,8 @@ export class Elements<E extends Element> {
 }
 
 /**
- * The inverse of `Elements.write`. Values must rise by key, so there is one encoding. `read` also
- * gets the value's own bytes; if the caller only looks, there is no key.
+ * The inverse of `Elements.write`. Values must rise by key, so there is one encoding. `read` also gets the
+ * value's own bytes; in the validation pass there is no key.
  */
 export function readElements<E extends Element>(
   reader: Reader,
@@ -87,8 +87,8 @@ export function readElements<E extends Element>(
 }
 
 /**
- * The same for a caller that only looks. A value has one encoding, which is also its key, so the
- * bytes themselves are compared.
+ * The same for the validation pass, which keeps no values. A value has one encoding, which is also its key,
+ * so the bytes themselves are compared.
  */
 function lookAtElements(
   reader: Reader,

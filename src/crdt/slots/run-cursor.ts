@@ -1,6 +1,7 @@
 /**
- * Goes through the runs of one replica as they stand in bytes (`slots-bytes.ts`), one after another, without
- * building anything.
+ * Iterates over one replica's encoded runs (`slots-bytes.ts`) without building anything. A slot is a position
+ * with a permanent id, and a run is a chain of slots with consecutive counters, each the right child of the
+ * one before.
  */
 import type { Reader } from '../../base/codec.ts';
 import { counterMax } from '../../base/limits.ts';

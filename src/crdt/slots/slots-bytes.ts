@@ -1,11 +1,11 @@
 /**
- * The encoding of a sequence of slots (slots.ts). Every replica's slots are written in the order of their
- * counters, as **runs**: slots that each hang right of the one before. Where a run hangs determines its
- * order, so no order is written. Nothing depends on how the engine happened to cut its runs in memory, so
- * equal slots have equal bytes.
+ * The encoding of a sequence of slots: positions with permanent ids, ordered by a Fugue tree (slots.ts).
+ * Every replica's slots are written in the order of their counters, as **runs**: slots that each hang right
+ * of the one before. Where a run hangs determines its order, so no order is written. Nothing depends on how
+ * the engine happened to cut its runs in memory, so equal slots have equal bytes.
  *
- * Reading back inserts run by run, parents first. `slots-look.ts` has already checked that each has a parent
- * and that there is no ring.
+ * Reading back inserts run by run, parents first. `slots-look.ts` has already validated that each has a
+ * parent and that there is no cycle.
  */
 import { assert } from '../../base/assert.ts';
 import type { Reader, Writer } from '../../base/codec.ts';

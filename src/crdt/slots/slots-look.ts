@@ -1,7 +1,8 @@
 /**
- * Checks the slots of a list or a tree while they are bytes. Are they what `slots-bytes.ts` writes, and does
- * every run hang on the root in the end? Building them to find out would take dozens of bytes for each byte,
- * and a sender could make us hold that for a megabyte with one mistake at its end. So this keeps almost
+ * The validation pass over the encoded slots of a list or a tree. A slot is a position with a permanent id,
+ * and a run is a chain of slots with consecutive counters. Are the bytes what `slots-bytes.ts` writes, and
+ * does every run hang on the root in the end? Building them to find out would take dozens of bytes for each
+ * byte, and a sender could make us hold that for a megabyte with one mistake at its end. So this keeps almost
  * nothing: where every fourth run and every eighth slot of a move stands in the bytes. What lies between is
  * read again on request.
  */
@@ -228,8 +229,7 @@ export class LookedAtSlots {
  */
 export function leadsUp(parents: Int32Array): boolean {
   for (let from = 0; from < parents.length; from++) {
-    // Each way up leaves its own mark. So it recognizes a ring, and skips what earlier ways have
-    // covered.
+    // Each way up leaves its own mark. So it recognizes a cycle, and skips what earlier ways have covered.
     const mark = -2 - from;
     let at = from;
     while (at >= 0) {

@@ -21,7 +21,10 @@ import type { InsertOp } from '../text/messages.ts';
 import { RunTree } from '../text/run-tree.ts';
 import { ROOT } from '../text/runs.ts';
 
-/** A slot as this replica holds it, so that finding it needs no hash of a string. */
+/**
+ * A slot as this replica holds it: by its author's `Agent` (the index of one replica's runs) and its counter,
+ * so that finding it needs no hash of a string.
+ */
 export interface Slot {
   readonly agent: Agent;
   readonly counter: number;

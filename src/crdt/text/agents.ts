@@ -1,7 +1,7 @@
 /**
- * From ids to runs. Each replica that ever wrote here has one `Agent`, whose runs are sorted by
- * counter and kept in chunks. So a split copies a short chunk and not the whole index. Most
- * look-ups hit the same run as the one before, or the last chunk.
+ * Finds the run (a chain of characters with consecutive ids; runs.ts) that holds an id. Each replica that
+ * ever wrote here has one `Agent`, whose runs are sorted by counter and kept in chunks. So a split copies a
+ * short chunk and not the whole index. Most look-ups hit the same run as the one before, or the last chunk.
  */
 import { assert } from '../../base/assert.ts';
 import type { ReplicaId } from '../../base/ids.ts';

@@ -1,9 +1,9 @@
 /**
- * The runs in text order, found by position. This is a B-tree with blocks of runs at the bottom and branches
- * above, each with the visible length below it. A flat array of blocks is as fast up to some ten thousand
- * runs, and then becomes quadratic; a linked list with markers (Yjs) is slow at ten times that size. Blocks
- * and branches are numbers, like runs. Their contents stand in one array, with a fixed number of entries for
- * each.
+ * The runs (chains of characters with consecutive ids; runs.ts) in text order, found by position. This is a
+ * B-tree with blocks of runs at the bottom and branches above, each with the visible length below it. A flat
+ * array of blocks is as fast up to some ten thousand runs, and then becomes quadratic; a linked list with
+ * markers (Yjs) is slow at ten times that size. Blocks and branches are numbers, like runs. Their contents
+ * stand in one array, with a fixed number of entries for each.
  *
  * The cursor remembers one run and where it starts, and is checked first: people edit where they edited last.
  * **Every** change of a visible length goes through `addVisible`, which also keeps the cursor right. Blocks

@@ -1,6 +1,7 @@
 /**
- * Text that is deleted or about to be, with the ids of its characters: what an undo keeps and
- * restores.
+ * Text that is deleted or about to be, with the ids of its characters: what an undo keeps and restores. To
+ * restore it is to insert copies, with an operation that says which character each replaces (restores.ts). A
+ * character is shown if it is not deleted.
  */
 import { opId } from '../context.ts';
 import type { OpId } from '../context.ts';

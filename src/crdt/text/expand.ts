@@ -58,8 +58,8 @@ export function spanOver(
 }
 
 /**
- * Just after the nearest character to the left. A restored character no longer counts as a position, since
- * its positions have moved.
+ * Just after the nearest character to the left. A tombstone that an undo has replaced by a copy does not
+ * count, since its positions have moved to the copy.
  */
 function placeBefore(tree: RunTree, restores: Restores | undefined, point: NonNullable<Point>): Point {
   let place = previousPoint(tree, point);

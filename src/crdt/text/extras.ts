@@ -1,6 +1,7 @@
 /**
- * What a text may have beside its characters: marks, restored deletions, and operations of newer
- * versions. It is created when the first of these comes, so plain text does not pay for it.
+ * What a text may have beside its characters: marks (formatting), restores (which copy replaces which deleted
+ * character), and operations of newer versions. It is created when the first of these comes, so plain text
+ * does not pay for it.
  */
 import { assertNever } from '../../base/assert.ts';
 import { compareOpIds, opKey } from '../context.ts';

@@ -1,6 +1,7 @@
 /**
- * Hangs new text after a character, either next to what is shown or at a certain place among tombstones. Both
- * follow one rule (SPEC.md, TEXT3): the parent is the neighbour that has no children there.
+ * Inserts new text into the Fugue tree beside a character, either next to what is shown or at a certain place
+ * among tombstones. Both follow one rule (SPEC.md, TEXT3): the parent is the neighbour that has no children
+ * there.
  */
 import { assert } from '../../base/assert.ts';
 import type { OpId } from '../context.ts';

@@ -13,7 +13,7 @@ import type { InsertPosition } from './gap.ts';
 import { ROOT } from './runs.ts';
 import type { Text } from './text.ts';
 
-/** A range of one replica's characters that stand next to each other. */
+/** A range of one replica's characters, with consecutive ids, that stand next to each other. */
 export interface Piece {
   readonly target: OpId;
   readonly length: number;

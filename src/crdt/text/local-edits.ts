@@ -1,14 +1,12 @@
 /**
- * What is typed and deleted here. An edit takes effect at once, and returns the operations for the
- * others.
+ * What is typed and deleted here. An edit takes effect at once, and returns the operations for the others.
  *
- * Most keystrokes continue the author's own last character. They need no look-up, no new run and no
- * check of the position, which is that of the cursor.
+ * Most keystrokes continue the author's own last character. They need no look-up, no new run (a chain of
+ * characters with consecutive ids; runs.ts) and no check of the position, which is that of the cursor.
  *
- * Each keystroke goes through a few long functions here, in `run-tree.ts`, `history.ts` and
- * `codec.ts`. V8 compiles a short function again in each of its callers, and while it is busy with
- * that, everything runs slowly. With twice as many functions, typing a document in a new process
- * took a sixth longer.
+ * Each keystroke goes through a few long functions here, in `run-tree.ts`, `history.ts` and `codec.ts`. V8
+ * compiles a short function again in each of its callers, and while it is busy with that, everything runs
+ * slowly. With twice as many functions, typing a document in a new process took a sixth longer.
  */
 import { assert } from '../../base/assert.ts';
 import { counterMax } from '../../base/limits.ts';

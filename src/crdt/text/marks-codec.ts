@@ -1,8 +1,8 @@
 /**
- * What a text has beside its characters, as the last part of its state: restored text, marks,
- * operations of newer versions. docs/protocols/text-state.md describes the bytes. They are
- * canonical: everything is sorted by ids, exactly the replicas that are referred to are named, and
- * a reader refuses any other form.
+ * What a text has beside its characters, as the last part of its state: restores (which copy replaces which
+ * deleted character), marks, operations of newer versions. docs/protocols/text-state.md describes the bytes.
+ * They are canonical: everything is sorted by ids, exactly the replicas that are referred to are named, and a
+ * reader refuses any other form.
  */
 import { decode, Writer } from '../../base/codec.ts';
 import type { Decoded, Reader } from '../../base/codec.ts';

@@ -1,7 +1,7 @@
 /**
  * The obvious marked text. Every character, tombstones included, asks every existing mark whether it covers
- * the character. Of those with one name, the latest counts. Restores are a list, and a position follows them
- * one character at a time.
+ * the character. Of those with one name, the latest counts. Restores (which copy replaces which deleted
+ * character) are a list, and a position follows them one character at a time.
  */
 import { compareHybridTime } from '../../clocks/hybrid-logical-clock.ts';
 import { compareOpIds } from '../context.ts';

@@ -196,7 +196,7 @@ export class RecentHistory {
       const number = Math.floor((start + at) / pageUnits);
       let page = pages.get(number);
       if (page === undefined) pages.set(number, (page = new Uint32Array(pageUnits)));
-      // A later carrier may bring the same character blanked.
+      // After the history was erased, a later log may bring the same character with its letter blanked.
       page[(start + at) % pageUnits] ||= text.charCodeAt(at) + 1;
     }
   }

@@ -1,6 +1,7 @@
 /**
- * The compressed Fugue tree: the runs, where they stand in the text, and how inserts and deletes change them.
- * Nothing here checks operations; `validate.ts` has done that.
+ * The compressed Fugue tree: the runs (chains of characters with consecutive ids; runs.ts), where they stand
+ * in the text, and how inserts and deletes change them. A run's agent is its author, and its characters are
+ * in the pool (text-pool.ts). Nothing here checks operations; `validate.ts` has done that.
  *
  * An insert is placed among its siblings, the sorted list on the parent's run. If it has no smaller sibling,
  * it stands right next to the parent. Otherwise it stands just after the smaller sibling's subtree, which
@@ -113,8 +114,8 @@ export class RunTree {
   }
 
   /**
-   * The pool has no room; this frees it if that is because of waste. It does so only if the waste
-   * is twice what the pool needs: otherwise it would do nothing but settle.
+   * Called when the pool is full. Compacts it, but only if deleted text takes twice what the pool needs:
+   * otherwise it would compact all the time.
    */
   #tidy(): void {
     if (this.pool.end > 3 * this.blocks.visible + this.runs.count) this.text();

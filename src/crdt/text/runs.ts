@@ -46,7 +46,7 @@ export class Runs {
    * them.
    */
   astral = false;
-  /** The author's index among the agents. */
+  /** The author's index among the agents, of which there is one for each replica (agents.ts). */
   agent: Int32Array;
   /**
    * The counter of the first character. Counters do not fit into 32 bits, so this is not a typed

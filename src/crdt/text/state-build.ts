@@ -1,4 +1,7 @@
-/** Builds the tree from a state that was read and checked. */
+/**
+ * Builds a text's Fugue tree from a state that was read and validated. An agent is the index of one replica's
+ * characters (agents.ts).
+ */
 import { RunTree } from './run-tree.ts';
 import type { Order, StateColumns } from './state-format.ts';
 import { pairsOf } from './surrogates.ts';

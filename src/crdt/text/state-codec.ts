@@ -2,11 +2,12 @@
  * A text as bytes, without its history: what is shown, the ids of all characters, no deleted text.
  * docs/protocols/text-state.md describes them.
  *
- * Writing each run's parent would cost more than everything else together, and is not needed. The runs stand
- * in the order of the walk. That order, together with how many left children each run has and how far up the
- * right-hand edge it hangs, **is** the tree. Writer and reader keep the same stack of runs that may still get
- * right children (`state-columns.ts`). So most runs need four bits for their position, and a run that
- * continues another one needs no id either.
+ * A run is a chain of characters with consecutive ids, and one node of the Fugue tree (runs.ts). Writing each
+ * run's parent would cost more than everything else together, and is not needed. The runs stand in the order
+ * of the walk. That order, together with how many left children each run has and how far up the right-hand
+ * edge it hangs, **is** the tree. Writer and reader keep the same stack of runs that may still get right
+ * children (`state-columns.ts`). So most runs need four bits for their position, and a run that continues
+ * another one needs no id either.
  *
  * The encoding is canonical. Runs are joined while writing wherever nothing can tell them apart, replicas are
  * sorted, and nothing depends on the order of arrival. So replicas that applied the same operations write the

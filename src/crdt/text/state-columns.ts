@@ -1,15 +1,16 @@
 /**
- * The columns of a text's state. All of them are read and checked before one object is built, so
- * hostile bytes cost a few numbers per run and leave nothing behind.
+ * The columns of a text's state. All of them are read and checked before one object is built, so hostile
+ * bytes cost a few numbers per run and leave nothing behind. A run is a chain of characters with consecutive
+ * ids, and one node of the Fugue tree. Its agent is its author (runs.ts).
  *
- * The reader keeps a stack of the runs that may still get right children: the right-hand edge of
- * the tree so far. A run that hangs on the left begins a subtree whose parent is still to come. It
- * closes what is below it, until the parent takes the subtree off the stack. So bytes describe a
- * tree or nothing at all, and only the ids are left to check: siblings in order, children younger
- * than a parent of the same replica, no id twice.
+ * The reader keeps a stack of the runs that may still get right children: the right-hand edge of the tree so
+ * far. A run that hangs on the left begins a subtree whose parent is still to come. It closes what is below
+ * it, until the parent takes the subtree off the stack. So bytes describe a tree or nothing at all, and only
+ * the ids are left to check: siblings in order, children younger than a parent of the same replica, no id
+ * twice.
  *
- * This is one long loop on purpose. It runs once, right after the program has started, when a call
- * still costs as much as ten lines.
+ * This is one long loop on purpose. It runs once, right after the program has started, when a call still
+ * costs as much as ten lines.
  */
 import type { Reader } from '../../base/codec.ts';
 import { counterMax } from '../../base/limits.ts';

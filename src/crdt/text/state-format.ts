@@ -1,6 +1,6 @@
 /**
- * What the bytes of a state mean (docs/protocols/text-state.md), and what remains of them after
- * reading.
+ * What the bytes of a text's state mean (docs/protocols/text-state.md), and what remains of them after
+ * reading. A run is a chain of characters with consecutive ids, and its agent is its author (runs.ts).
  */
 import type { ReplicaId } from '../../base/ids.ts';
 import type { Runs } from './runs.ts';

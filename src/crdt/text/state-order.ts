@@ -1,6 +1,6 @@
 /**
- * The second half of checking a state: its runs by counter, and which deleted runs contain
- * surrogate pairs.
+ * The second half of validating a text's state: its runs (chains of characters with consecutive ids) by
+ * counter, and which deleted runs contain surrogate pairs.
  */
 import type { Reader } from '../../base/codec.ts';
 import { counterMax } from '../../base/limits.ts';
@@ -10,9 +10,9 @@ import { loadedChunkRuns } from './state-format.ts';
 import type { Order } from './state-format.ts';
 
 /**
- * `heads`: the runs of one replica that are not chains, in text order. `last`: the highest start of
- * all runs. `pieces`: for each run, the run that continues with the next id, or 0. No id may occur
- * twice: each of `heads`, with everything that continues it, must end before the next begins.
+ * `heads`: the runs of one replica that do not continue the id before them, in text order. `last`: the
+ * highest start of all runs. `pieces`: for each run, the run that continues with the next id, or 0. No id may
+ * occur twice: each of `heads`, with everything that continues it, must end before the next begins.
  */
 export function orderOf(
   reader: Reader,

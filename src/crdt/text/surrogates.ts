@@ -62,8 +62,8 @@ export function toWellFormed(text: string): string {
 }
 
 /**
- * Tells `agent` about the pairs in its `text`, whose characters begin at `counter`. Returns the
- * text well formed.
+ * Records in `agent` (one replica's index of characters) the pairs in its `text`, whose characters begin at
+ * `counter`. Returns the text well formed.
  */
 export function notePairs(agent: Agent, counter: number, text: string): string {
   // Most typed text is one character.

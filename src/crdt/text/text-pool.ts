@@ -1,13 +1,13 @@
 /**
- * Text that only grows at its end, one keystroke at a time. It has the characters of the runs or,
- * in a history, everything that a replica ever typed. The caller remembers the offset of its text,
- * so typing allocates nothing and splitting a run copies nothing. With one string per run, V8 would
- * build ropes: one object per keystroke, which would survive every garbage collection.
+ * Text that only grows at its end, one keystroke at a time. It has the characters of the runs or, in a
+ * history, everything that a replica ever typed. The caller remembers the offset of its text, so typing
+ * allocates nothing and splitting a run copies nothing. With one string per run, V8 would build ropes: one
+ * object per keystroke, which would survive every garbage collection.
  *
- * Recent typing is in a buffer. When that is full, its characters join the others in one string.
- * Pasted text that does not fit joins them directly, so nobody goes through it unit by unit.
+ * Recent typing is in a buffer. When that is full, its characters join the others in one string. Pasted text
+ * that does not fit joins them directly, so nobody goes through it unit by unit.
  *
- * Deleted text leaves its characters behind. They go when the text is settled (`RunTree.text`):
+ * Deleted text leaves its characters behind. They go when the pool is compacted ("settled"; `RunTree.text`):
  * when somebody reads all of it, or when there is no room and much of it is waste.
  */
 

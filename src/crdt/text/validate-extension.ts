@@ -1,4 +1,7 @@
-/** Whether a mark or a restore may be applied, by the rules of `validate.ts`. */
+/**
+ * Whether a mark (formatting) or a restore (which declares new characters to be copies of deleted ones) may
+ * be applied, by the rules of `validate.ts`.
+ */
 import { assertNever } from '../../base/assert.ts';
 import { utf8 } from '../../base/bytes.ts';
 import { isId } from '../../base/ids.ts';
@@ -20,7 +23,7 @@ export interface Known {
   knownEnd(replicaId: ReplicaId, counter: number): number;
   /** Whether the ids `counter - 1` and `counter` are one character. */
   cutsPair(replicaId: ReplicaId, counter: number): boolean;
-  /** Whether this is a mark with the last stamp. */
+  /** Whether this is a mark with the highest possible stamp (mark-order.ts). */
   hasLastMark(id: OpId): boolean;
 }
 

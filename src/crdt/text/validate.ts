@@ -64,7 +64,7 @@ export class Validator implements Known {
   readonly #knowsLastMark: (id: OpId) => boolean;
   /** Made on first use: most lists are one keystroke. */
   #pending: Map<ReplicaId, Pending> | undefined = undefined;
-  /** Marks with the last stamp that the list itself will have written. */
+  /** Marks with the highest possible stamp (mark-order.ts) that the list itself will have written. */
   #lastMarks: MarkOrder | undefined = undefined;
   /** Whether a later operation of the list may build on this one. */
   #more = false;

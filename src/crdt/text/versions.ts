@@ -4,7 +4,7 @@
  * Looking at a version replays nothing. Text order never changes, so a version is a walk of the current tree
  * that leaves some characters out: those whose counters the version has not seen, and those that a delete in
  * the version removed. Counters have no gaps, so both tests work on whole ranges, and a version costs one
- * pass over the runs.
+ * pass over the runs (chains of characters with consecutive ids).
  *
  * Versions end with whole batches. If one ends inside a range that a replica typed or deleted in one go, it
  * has the first characters of the range, in the order of its counters (a batch does not say in which

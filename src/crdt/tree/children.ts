@@ -1,8 +1,9 @@
 /**
- * The children of a node, in the order of their slots, in sorted chunks. So ten children of a page are one
- * array, and a hundred thousand need not all move to let one in. Each child knows its chunk, so finding its
- * position needs no comparison of slots. The position of a new child is mostly known from the one before it.
- * Slots never change their order, so children stay sorted whatever else happens.
+ * The children of a node, in the order of their slots (positions with permanent ids), in sorted chunks. So
+ * ten children of a page are one array, and a hundred thousand need not all move to let one in. Each child
+ * knows its chunk, so finding its position needs no comparison of slots. The position of a new child is
+ * mostly known from the one before it. Slots never change their order, so children stay sorted whatever else
+ * happens.
  */
 import { assert } from '../../base/assert.ts';
 import type { Slots } from '../slots/slots.ts';

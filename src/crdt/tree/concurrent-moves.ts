@@ -1,19 +1,18 @@
 /**
- * The log of all moves, in the order of their stamps (then of their ids). It is the same on every
- * replica, whatever the order of arrival (Kleppmann, Mulligan, Gomes, Beresford 2021, *A
- * highly-available move operation for replicated trees*, section 3). The tree is the result of
- * doing the moves in that order. A move of a node into itself, or into something inside it, does
- * nothing. If a move comes late, the later ones are undone, the late one is done, and then the
- * later ones are done again.
+ * The log of all moves, in the order of their stamps (then of their ids). It is the same on every replica,
+ * whatever the order of arrival (Kleppmann, Mulligan, Gomes, Beresford 2021, *A highly-available move
+ * operation for replicated trees*, section 3). The tree is the result of doing the moves in that order. A
+ * move of a node into itself, or into something inside it, does nothing. If a move comes late, the later ones
+ * are undone, the late one is done, and then the later ones are done again.
  *
- * The obvious ways fail. If the last writer of each node's parent won, two people who move two
- * nodes into each other would make a ring, and rings are lost to everyone. If moved nodes were
- * copied, they would be doubled.
+ * The obvious ways fail. If the last writer of each node's parent won, two people who move two nodes into
+ * each other would make a cycle, which nobody could reach from the root. If moved nodes were copied, they
+ * would be doubled.
  *
- * Unlike in the paper, creating a node is not a move. Before every move, a node is in the parent
- * where it was created. So creating needs no undoing, and no order of stamps leaves a node without
- * a parent. Undoing changes only `parent`, never the sorted children; these are corrected once at
- * the end, for the nodes that moved (`tree.ts`).
+ * Unlike in the paper, creating a node is not a move. Before every move, a node is in the parent where it was
+ * created. So creating needs no undoing, and no order of stamps leaves a node without a parent. Undoing
+ * changes only `parent`, never the sorted children; these are corrected once at the end, for the nodes that
+ * moved (`tree.ts`).
  */
 import { compareHybridTime, type HybridTime } from '../../clocks/hybrid-logical-clock.ts';
 import type { Slot } from '../slots/slots.ts';
@@ -21,7 +20,7 @@ import type { TreeNode } from './node.ts';
 
 export class Move {
   readonly stamp: HybridTime;
-  /** Its slot, which is its id. */
+  /** The slot (a position with a permanent id) that the move made. Its id is the move's. */
   readonly slot: Slot;
   readonly node: TreeNode;
   readonly parent: TreeNode;

@@ -1,13 +1,13 @@
 /**
- * A forest that answers "is this inside that?" in logarithmic time, however deep it is, while nodes
- * move about. It uses link-cut trees (Sleator, Tarjan 1983, *A data structure for dynamic trees*;
- * with splay trees as in their *Self-adjusting binary search trees*, 1985, section 6). Going up
- * from parent to parent is faster in trees as deep as people make them. But it would be a bomb if
- * somebody nested ten thousand nodes and moved the outer ones.
+ * A forest that answers "is this inside that?" in logarithmic time, however deep it is, while nodes move
+ * about. It uses link-cut trees (Sleator, Tarjan 1983, *A data structure for dynamic trees*; with splay trees
+ * as in their *Self-adjusting binary search trees*, 1985, section 6). Going up from parent to parent is
+ * faster in trees as deep as people make them. But it would take quadratic time if somebody nested ten
+ * thousand nodes and moved the outer ones.
  *
- * The forest is cut into paths that go down. Each is a splay tree ordered by depth, whose root
- * hangs on the node above the path. `access` turns the way from a root to a node into one path, so
- * the amortized bound is that of splaying.
+ * The forest is cut into paths that go down. Each is a splay tree ordered by depth, whose root hangs on the
+ * node above the path. `access` turns the way from a root to a node into one path, so the amortized bound is
+ * that of splaying.
  */
 
 /**

@@ -1,7 +1,8 @@
 /**
  * The operations of a tree, and what applying them changed. See SPEC.md for the rules and
- * docs/protocols/tree.md for the bytes. Each takes one counter. A node is named by the id of the
- * operation that created it, for ever.
+ * docs/protocols/tree.md for the bytes. Each takes one counter. A node is named by the id of the operation
+ * that created it, for ever. A slot is a position with a permanent id, and siblings are ordered by their
+ * slots.
  */
 import type { HybridTime } from '../../clocks/hybrid-logical-clock.ts';
 import type { OpId } from '../context.ts';

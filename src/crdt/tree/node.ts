@@ -1,4 +1,7 @@
-/** A node of a tree as this replica holds it, and the tables that find nodes. */
+/**
+ * A node of a tree as this replica holds it, and the tables that find nodes. A slot is a position with a
+ * permanent id, by which siblings are ordered. An agent stands for one replica.
+ */
 import type { HybridTime } from '../../clocks/hybrid-logical-clock.ts';
 import type { OpId } from '../context.ts';
 import { slotId, type Slot } from '../slots/slots.ts';
@@ -102,8 +105,8 @@ export class Nodes {
   readonly root = new TreeNode('root', undefined);
   readonly trash = new TreeNode('trash', undefined);
   /**
-   * By slot: the node that was created in it, or that a move made it for. Moves that were settled
-   * when the tree was read back are not included.
+   * By slot: the node that was created in it, or that a move made it for. Moves that were already final when
+   * the tree was read back are not included.
    */
   readonly #bySlot = new Map<Agent, Map<number, TreeNode>>();
   #count = 0;

@@ -1,9 +1,11 @@
 /**
- * The parent of each node in a tree, by numbers, in less than one number per node. If consecutive
- * nodes have one parent, only the first of them has a number, and one bit per node says which nodes
- * those are (a rank directory, as in Jacobson 1989, *Space-efficient static trees and graphs*). A
- * node takes one byte in a tree's bytes, and a four-byte number for each would use up all the
- * memory that a reader may take.
+ * Finds cycles among the parents of an encoded tree, for the validation pass (state-look.ts). That pass
+ * checks bytes from outside before anything is decoded, and may use only a few bytes of memory per input
+ * byte. A node can take one byte of input, so a four-byte parent for each would use up all of that.
+ *
+ * Nodes are numbered. If consecutive nodes have one parent, it is stored only for the first, and one bit per
+ * node says which nodes those are (a rank directory, as in Jacobson 1989, *Space-efficient static trees and
+ * graphs*).
  */
 import { Bits } from '../slots/bits.ts';
 import { Numbers } from '../slots/numbers.ts';
@@ -18,7 +20,7 @@ export class LookedAtParents {
   readonly #ranks: Uint32Array;
   readonly #parents = new Numbers(Int32Array);
   #length = 0;
-  /** Nodes whose parent was overridden, rising, and the new parent. */
+  /** The nodes whose parent `override` has replaced, ascending, and their new parents. */
   readonly #overridden: Bits;
   readonly #nodes = new Numbers(Int32Array);
   readonly #others = new Numbers(Int32Array);
@@ -44,7 +46,10 @@ export class LookedAtParents {
     this.#parents.push(parent);
   }
 
-  /** Call it for rising nodes. */
+  /**
+   * Replaces a node's parent by the one that it had before the tree's log of moves. Call it for ascending
+   * nodes.
+   */
   override(node: number, parent: number): void {
     this.#overridden.set(node);
     this.#nodes.push(node);
@@ -52,8 +57,8 @@ export class LookedAtParents {
   }
 
   /**
-   * Whether every way up ends. Each step is taken at most twice, up to where earlier ways have
-   * been.
+   * Whether there is no cycle: following parents from any node ends at the top. Each step is taken at most
+   * twice, since a walk stops where an earlier one has been.
    */
   leadUp(): boolean {
     const isOnWay = new Bits(this.#count);

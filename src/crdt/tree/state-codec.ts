@@ -1,10 +1,10 @@
 /**
- * A tree as bytes; docs/protocols/tree.md describes them. First comes the tree itself, which
- * depends only on the operations. Then comes the log of moves, since later moves may have to go in
- * between. The more is settled, the shorter it is (`Tree.stable`).
+ * A tree as bytes; docs/protocols/tree.md describes them. First comes the tree itself, which depends only on
+ * the operations. Then comes the log of moves, since later moves may have to go in between. The more moves
+ * are settled (final), the shorter it is (`Tree.stable`).
  *
- * A reader refuses anything that a writer would not have written, before it builds anything
- * (`state-look.ts`). Only the tree itself can tell one thing: whether the log leads to the state
+ * A reader refuses anything that a writer would not have written, in a validation pass before it builds
+ * anything (`state-look.ts`). Only the tree itself can tell one thing: whether the log leads to the state
  * before it. So a tree that was read with a log is encoded again and compared.
  */
 import { equalBytes } from '../../base/bytes.ts';
@@ -79,7 +79,10 @@ class StateWriter {
     return writer.finish();
   }
 
-  /** All nodes by id. Also writes which slots are not nodes. */
+  /**
+   * All nodes by id. Also writes which slots (positions with permanent ids) were made by moves, and so are
+   * not nodes.
+   */
   #sortNodes(): TreeNode[] {
     const nodes: TreeNode[] = [];
     for (const id of this.#table.ids) {

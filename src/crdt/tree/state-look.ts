@@ -1,8 +1,10 @@
 /**
- * Checks the bytes of a tree, with a few bytes of memory per input byte. Is everything named that
- * must be, only once and in order? Does every node hang on the root or in the trash? One question
- * is left: whether the log of moves leads to the tree before it. Only doing the moves answers that
- * (`state-codec.ts`).
+ * The validation pass over the bytes of a tree. It runs before anything is built, with a few bytes of memory
+ * per input byte. Is everything named that must be, only once and in order? Does every node hang on the root
+ * or in the trash? One question is left: whether the log of moves leads to the tree before it. Only doing the
+ * moves answers that (`state-codec.ts`).
+ *
+ * A slot is a position with a permanent id. Creating a node makes one, and so does each move.
  */
 import type { Reader } from '../../base/codec.ts';
 import { counterMax } from '../../base/limits.ts';

@@ -1,7 +1,7 @@
 /**
- * Reads the bytes of a tree that were checked (`state-look.ts`). They are trusted, except for one
- * thing: whether the log leads to the tree that they describe. So nodes first hang as they did
- * before the log, and then the log is done again.
+ * Reads the bytes of a tree that were validated (`state-look.ts`). They are trusted, except for one thing:
+ * whether the log leads to the tree that they describe. So nodes first hang as they did before the log, and
+ * then the log is done again. A slot is a position with a permanent id, made by creating or moving a node.
  */
 import { assert } from '../../base/assert.ts';
 import type { Reader } from '../../base/codec.ts';

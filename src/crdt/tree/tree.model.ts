@@ -1,7 +1,7 @@
 /**
- * The obvious tree. It keeps every operation. For every question it does all moves again, in the
- * order of their stamps, on a plain table of parents. Siblings have the order that the text's own
- * model gives their slots.
+ * The obvious tree. It keeps every operation. For every question it does all moves again, in the order of
+ * their stamps, on a plain table of parents. Siblings have the order that the text's own model gives their
+ * slots (positions with permanent ids).
  */
 import fc from 'fast-check';
 import { compareHybridTime } from '../../clocks/hybrid-logical-clock.ts';

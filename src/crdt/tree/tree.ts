@@ -4,11 +4,11 @@
  * explains what happens to moves made at the same time. Deleting a node moves it to the trash, from where it
  * can be moved back.
  *
- * Siblings have the order of the slots that they were created in or moved to (../slots/slots.ts). There is
- * one sequence of slots for the whole tree, and the children of a node use a part of it. So an operation
- * carries one id for its position, however many siblings there are. Keys between two neighbours (fractional
- * indexing) would grow, and would interleave what two people add at one position. The sequence knows nothing
- * about parents: an operation only chooses which slot the new one goes next to.
+ * Siblings have the order of the slots (positions with permanent ids) that they were created in or moved to
+ * (../slots/slots.ts). There is one sequence of slots for the whole tree, and the children of a node use a
+ * part of it. So an operation carries one id for its position, however many siblings there are. Keys between
+ * two neighbours (fractional indexing) would grow, and would interleave what two people add at one position.
+ * The sequence knows nothing about parents: an operation only chooses which slot the new one goes next to.
  */
 import { assert } from '../../base/assert.ts';
 import { compareHybridTime, type HybridTime } from '../../clocks/hybrid-logical-clock.ts';

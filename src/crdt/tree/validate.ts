@@ -1,8 +1,8 @@
 /**
- * Decides whether a list of operations may be applied, before anything changes. Slots are checked
- * like the characters of a text; this file adds the rules of a tree. The verdict depends on the
- * operations and what they build on, never on where nodes are now. So a move that would make a ring
- * is not refused; it does nothing.
+ * Decides whether a list of operations may be applied, before anything changes. Each create and each move
+ * makes a slot, a position with a permanent id. Slots are checked like the characters of a text; this file
+ * adds the rules of a tree. The verdict depends on the operations and what they build on, never on where
+ * nodes are now. So a move that would make a cycle is not refused; it does nothing.
  */
 import type { ReplicaId } from '../../base/ids.ts';
 import { compareHybridTime, isHybridTime } from '../../clocks/hybrid-logical-clock.ts';

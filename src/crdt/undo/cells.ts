@@ -1,6 +1,7 @@
 /**
- * A document as a flat table of cells. Comparing two tables shows what anybody's edits did, and writing
- * a cell's earlier value undoes that. Grow-only kinds have no cells, since they cannot be undone.
+ * A document as a flat table of cells, each of them one value that can be compared and written by itself.
+ * Comparing two tables shows what anybody's edits did, and writing a cell's earlier value undoes that.
+ * Grow-only kinds have no cells, since they cannot be undone.
  */
 import type { Document } from '../document/document.ts';
 import type { DocumentMap } from '../document/handles/map.ts';

@@ -23,7 +23,7 @@ export interface MarkEdit {
   readonly before: readonly MarkSegment[];
 }
 
-/** It marks the whole text, so it names no character and can be taken back in any state of that text. */
+/** A flag marks the whole text, so it names no character and can be reverted in any state of that text. */
 export const isFlagEdit = ({ op, before }: MarkEdit): boolean =>
   [op, ...before].every(({ start, end }) => start.id === null && end.id === null);
 

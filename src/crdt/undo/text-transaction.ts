@@ -92,8 +92,8 @@ export class TextTransaction {
   }
 
   /**
-   * Deletes `[from, to)` and restores it after any tombstones at `0 < target < from`. Anchors and undo follow
-   * the characters. Concurrent edits do not, so this is for repairs.
+   * Deletes `[from, to)` and restores it (see `restore`) after any tombstones at `0 < target < from`. Anchors
+   * and undo follow the characters. Concurrent edits do not, so this is for automatic repairs after a merge.
    */
   relocate(from: number, to: number, target: number): void {
     const { tree } = this.text;
@@ -108,7 +108,10 @@ export class TextTransaction {
     }
   }
 
-  /** Brings deleted characters back. Undo skips it. */
+  /**
+   * Inserts copies of deleted characters, and records which replaces which, so that anchors follow. Undo
+   * skips it.
+   */
   restore(deleted: KnownText[]): void {
     this.untracked(() => this.takeBack({ inserted: [], deleted, marked: [] }, false));
   }

@@ -267,7 +267,7 @@ export class DeviceApp {
       }),
     );
   }
-  /** By place, who has it according to the entries that this device has applied. */
+  /** For each bookable place, who has it according to the entries that this device has applied. */
   owners(): Readonly<Record<string, string>> {
     const slots = readShownSlots(this.process.replica.document(sheetId), sheetId);
     return Object.fromEntries(

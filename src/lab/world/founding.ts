@@ -1,6 +1,7 @@
 /**
- * Prepares a Raft group before anything opens: it writes to the voters' disks what founding and many days
- * would have left. The voters never change, since an experiment is about those and no others.
+ * Prepares a Raft group before anything opens: it writes to the voters' disks what founding the group and
+ * running it for many days would have left. The voters never change, since an experiment is about those and
+ * no others.
  */
 import { toHex } from '../../base/bytes.ts';
 import { foundingLog } from '../../consensus/raft/driver.ts';

@@ -20,7 +20,7 @@ export class Knots implements SyncChecker {
   readonly #led = new Map<DeviceIndex, string>();
   /** By device, those whom it suspects. */
   readonly #doubts = new Map<DeviceIndex, Set<DeviceIndex>>();
-  /** What each device has refused from strangers, who may send it a hundred times. */
+  /** What each device has refused from hostile peers, who may send it a hundred times. */
   readonly #refused = new Set<string>();
 
   constructor(world: World, cast: Cast) {
@@ -29,7 +29,7 @@ export class Knots implements SyncChecker {
   }
 
   note(device: DeviceIndex, kind: KnotKind, words: string, about?: DeviceIndex): void {
-    // A liar's second node has no row.
+    // A Byzantine device runs a second node, which has no row.
     if (device >= this.#cast.names.length) return;
     const last = this.all.at(-1);
     const atMs = this.#world.nowMs;

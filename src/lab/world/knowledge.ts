@@ -165,7 +165,7 @@ export class KnowledgeLog implements SyncChecker {
   #clockOf({ replica }: ReplicaProcess): readonly number[] {
     const clock = this.#cast.names.map(() => 0);
     for (const [replicaId, device] of this.#cast.replicas()) {
-      // The certificate is no change of a person's.
+      // A log's first batch is its certificate, and no edit.
       const edits = Math.max(0, (replica.clock.get(replicaId) ?? 0) - 1);
       clock[device] = (clock[device] ?? 0) + edits;
     }

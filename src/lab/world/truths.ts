@@ -1,6 +1,7 @@
 /**
- * The network that disproves each of the eight fallacies, in the simulator's terms. No fault begins
- * before a leader is elected, so that all runs have the same leader and their figures compare.
+ * The network that disproves each of the eight fallacies of distributed computing, in the simulator's terms.
+ * No fault begins before a leader is elected, so that all runs have the same leader and their figures
+ * compare.
  */
 import type { Fault, Shape, StrangerKind } from '../../sim/sync/plan.ts';
 import type { Belief, DeviceIndex, Step } from '../../recording/experiment.ts';

@@ -109,7 +109,10 @@ export class Wires implements SyncChecker {
     }
   }
 
-  /** The node `twin` acts as `device` towards these devices; towards all others the device does so itself. */
+  /**
+   * Makes `device` Byzantine: towards these devices a second node, `twin`, acts in its name; towards all
+   * others it acts itself.
+   */
   deceive(device: DeviceIndex, twin: number, believers: readonly DeviceIndex[]): void {
     const { network } = this.#world;
     const cut = (a: number, b: number): void => {

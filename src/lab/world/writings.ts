@@ -80,7 +80,7 @@ export class Writings implements SyncChecker {
       device: this.#cast.deviceOf(process.node),
       atMs: this.#world.nowMs,
       words: words.trim(),
-      // The certificate is no edit, and has the number 0.
+      // A log's first batch, number 0, is its certificate, and no edit.
       edit: sequence,
       wallMs: process.node.device.clock.wallMs() - epochMs,
       lamport,

@@ -78,7 +78,10 @@ export abstract class ByzantineWorld<
   protected readonly twins: readonly number[];
   readonly #signing: SeededRandom;
   readonly #liar: Liar | undefined;
-  /** The time that was last proposed at one moment, and how much time had really passed by then. */
+  /**
+   * The elapsed time (for leases) that was last proposed at one moment, and how much had really passed by
+   * then.
+   */
   #reported = { atMs: 0, passedMs: 0, toldMs: 0 };
 
   constructor(

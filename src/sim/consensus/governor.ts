@@ -1,4 +1,7 @@
-/** Makes the leader apply the voter policy, as in a space's Raft group. */
+/**
+ * Makes the leader apply the voter policy, which picks the voters by who is online most
+ * (consensus/voters/policy.ts), as in a space's Raft group.
+ */
 import { VoterPolicy, type Candidate, type PolicyBounds } from '../../consensus/voters/policy.ts';
 import { raftGroupTuningDefault } from '../../replica/raft-group/config.ts';
 import type { RaftDevice, RaftWorld } from './raft-world.ts';

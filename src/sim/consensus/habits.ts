@@ -1,6 +1,7 @@
 /**
  * Models when people visit: for some minutes, now and then, each on a device of their own. Tabs that stay
- * open all day would hide what these worlds test, since the decider would never be away.
+ * open all day would hide what these worlds test, since the device that leads the Raft group would never be
+ * away.
  */
 import { SeededRandom } from '../../base/random.ts';
 

@@ -1,6 +1,6 @@
 /**
- * The invariants of heights, rounds and votes (Buchman, Kwon and Milosevic, section 3). They are checked
- * after every event at an honest member and for every message sent, with a global view of all votes.
+ * Tendermint's invariants of heights, rounds and votes (Buchman, Kwon and Milosevic, section 3). They are
+ * checked after every event at an honest member and for every message sent, with a global view of all votes.
  */
 import { equalBytes } from '../../base/bytes.ts';
 import type { MemberId } from '../../consensus/member.ts';
@@ -99,7 +99,7 @@ export class HeightChecker implements EngineChecker<TendermintDevice, ChainChang
     if (height < 0) return;
     must(height >= reached, 'heights never fall', () => `of ${member}`);
     for (let at = reached + 1; at <= height; at++) {
-      // What a snapshot stands for is compared with the machine.
+      // Decisions that a snapshot has replaced are checked by comparing state machines instead.
       const decision = driver.decision(at);
       if (decision !== undefined) this.#onDecision(member, decision);
     }
@@ -131,7 +131,7 @@ export class HeightChecker implements EngineChecker<TendermintDevice, ChainChang
     // A disk is checked when a vote relies on it.
   }
   lost(): void {
-    // It comes back under another name, and has sent nothing.
+    // A member that lost its store comes back under another id, and has sent nothing.
   }
   sends(device: TendermintDevice, frame: Uint8Array): void {
     if (frame === this.#lastFrame || frame[1] !== 0) return;

@@ -1,5 +1,5 @@
 /**
- * The invariants of epochs and logs (Junqueira, Reed and Serafini, section III; ZooKeeper's own
+ * Zab's invariants of epochs and logs (Junqueira, Reed and Serafini, section III; ZooKeeper's own
  * specification). They are checked after every event at a member and for every message sent, with a global
  * view of all disks.
  */

@@ -1,5 +1,5 @@
 /**
- * The invariants of logs, terms and leaders (Ongaro's thesis, figure 3.2, and sections 3.8, 4.1 and 6.4).
+ * Raft's invariants of logs, terms and leaders (Ongaro's thesis, figure 3.2, and sections 3.8, 4.1 and 6.4).
  * They are checked after every event at a member, with a global view of all members and disks.
  */
 import type { Entry } from '../../consensus/raft/entry.ts';

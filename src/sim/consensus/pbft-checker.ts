@@ -49,7 +49,7 @@ export class PbftChecker implements EngineChecker<PbftDevice, PbftChange> {
     if (driver === undefined) return;
     for (let at = (this.#reached.get(device) ?? 0) + 1; at < driver.height; at++) {
       this.#reached.set(device, at);
-      // What a snapshot stands for is compared with the machine.
+      // Decisions that a snapshot has replaced are checked by comparing state machines instead.
       const decision = driver.decision(at);
       const known = this.#decided[at];
       must(

@@ -87,7 +87,7 @@ export class PbftWorld extends ByzantineWorld<PbftChange, PbftLog, PbftDriver, P
 }
 
 /**
- * As primary the liar also proposes untrue time, other batches than a view inherits, and sequence
+ * As primary the liar also proposes a false elapsed time, other batches than a view inherits, and sequence
  * numbers far ahead. It hides prepared certificates, its own and those of others.
  */
 function tamperAs(liar: MemberId): Tamper {

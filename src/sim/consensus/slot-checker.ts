@@ -1,6 +1,7 @@
 /**
- * The invariants of ballots and slots (van Renesse and Altinbuken, section 4; Lamport, *Paxos Made Simple*).
- * They are checked after every event at a member and for every message sent, with a global view of all disks.
+ * Multi-Paxos's invariants of ballots and slots (van Renesse and Altinbuken, section 4; Lamport, *Paxos Made
+ * Simple*). They are checked after every event at a member and for every message sent, with a global view of
+ * all disks.
  */
 import { equalBytes } from '../../base/bytes.ts';
 import type { MemberId } from '../../consensus/member.ts';
@@ -66,7 +67,7 @@ export class SlotChecker implements EngineChecker<MultiPaxosDevice, SlotChange> 
     const before = this.#appliedTo.get(member) ?? 0;
     must(index >= before, 'applied never falls', () => `of ${member}`);
     for (let at = before + 1; at <= index; at++) {
-      // What a snapshot stands for is compared with the machine.
+      // Slots that a snapshot has replaced are checked by comparing state machines instead.
       const value = driver.accepted(at)?.value;
       if (value !== undefined && this.#decided.see(member, at, value)) this.#onFirst(member, at, value);
     }

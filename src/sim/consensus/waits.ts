@@ -1,11 +1,11 @@
 /**
- * A model of visits: who is there when, who decides then, and how long people wait for an answer.
- * The policy of voters is the one that ships; what it proposes is carried out as the joint change
- * would be, over links that are perfect. So a month takes milliseconds, and habits can be compared
- * over thousands of them. The same visits with the whole protocol: visits.ts.
+ * A model of visits: who is there when, who decides then, and how long people wait for an answer. The policy
+ * of voters is the one that ships; what it proposes is carried out as the joint change would be, over links
+ * that are perfect. So a month takes milliseconds, and habits can be compared over thousands of them. The
+ * same visits with the whole protocol: visits.ts.
  *
- * A member's request is followed in three ways at once: submitted by its own device alone, carried by all
- * who are there or by the mailbox, and given out of places that a device has in hand.
+ * A member's request is followed in three ways at once: submitted by its own device alone, carried by all who
+ * are there or by the mailbox, and served from places that were set aside for that device in advance.
  */
 import {
   changeConfiguration,
@@ -40,7 +40,7 @@ export interface Waits {
   readonly own: number[];
   /** All who are present pass on requests and answers. */
   readonly carried: number[];
-  /** … and of places that are alike each device has some in hand. */
+  /** … and where places are interchangeable, each device has some set aside. */
   readonly inHand: number[];
   /**
    * Until the guests' page would show the answer. Guests ask once in each waking hour, and need a mailbox.

@@ -25,7 +25,10 @@ import type { GroupFault, GroupPlan } from './plan.ts';
 const hiddenTimerMs = 1000;
 /** A write that stalls: longer than an election timeout, at times than several. */
 const stallMs = [1000, 10_000] as const;
-/** This often, the next member's machine is compared with the oracle's, byte for byte. */
+/**
+ * This often, the next member's state machine is compared byte for byte with the oracle's, a reference that
+ * no fault reaches.
+ */
 const compareEveryMs = 2000;
 
 /** The invariants of one engine, besides those of every group. They are checked after each event. */

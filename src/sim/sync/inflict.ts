@@ -2,8 +2,8 @@
  * Injects the faults of a plan, and undoes each when its time is over. Overlapping faults are counted, so
  * that one that ends does not end another.
  *
- * The fault atlas: a fault that would destroy the last copy of a batch that was confirmed to its author as
- * stored is skipped, or destroys only what others hold too. Otherwise no invariant could be asserted.
+ * A fault that would destroy the last copy of a batch that was confirmed to its author as stored is skipped,
+ * or destroys only what others hold too. Otherwise no invariant could be asserted.
  */
 import type { SeededRandom } from '../../base/random.ts';
 import type { BatchKey } from '../../storage/store.ts';
@@ -158,7 +158,7 @@ function clone(world: World, index: number): Undo {
   return () => undefined;
 }
 
-/** Ends every fault for the nodes in `core`; the others stay as they are. */
+/** Ends every fault for the nodes in `core`, which must converge; the others stay as they are. */
 export function heal(world: World, core: readonly Node[]): void {
   const { network } = world;
   network.heal();

@@ -1,7 +1,7 @@
 /**
- * The ground truth of a run: every batch that was ever closed, what its author had seen by then, which disks
+ * The ground truth of a run: every batch that was ever written, what its author had seen by then, which disks
  * hold it, and whether it was confirmed to its author as stored. Checkers compare the replicas with it, and
- * faults ask it what they may still destroy (the fault atlas).
+ * faults ask it what they may still destroy.
  */
 import type { BatchId, ReplicaId } from '../../base/ids.ts';
 

@@ -1,7 +1,7 @@
 /**
- * Runs a plan in two phases. Safety: any fault may happen, and no invariant may break. Liveness: the core is
- * healed and must converge within bounded virtual time; a protocol that does nothing would pass the first
- * phase alone.
+ * Runs a plan in two phases. Safety: any fault may happen, and no invariant may break. Liveness: the core
+ * (the nodes that the plan picks for it) is healed and must converge within bounded virtual time; a protocol
+ * that does nothing would pass the first phase alone.
  */
 import { fullMeshMax } from '../../base/limits.ts';
 import { equalBytes, toHex } from '../../base/bytes.ts';
@@ -66,7 +66,7 @@ function live(world: World): void {
     world.run(world.nowMs + pollEveryMs);
   }
   const knownMs = world.nowMs + acknowledgeWithinMs;
-  // A profile and its copy have one name until both have written, also where one of them is cut
+  // A browser profile and its copy have one replica id until both have written, also where one of them is cut
   // off.
   while (!haveOneName(world.nodes) && !knowsOfAll(core)) {
     must(world.nowMs < knownMs, 'each comes to know what the others have', () => describeKnown(core));
@@ -138,7 +138,7 @@ function knowsOfAll(core: readonly Node[]): boolean {
   return processesOf(core).every(({ replica }) => {
     const there = replica.status().peers;
     const peers = there.filter(peer => ids.has(peer.replicaId));
-    // Strangers are members too, and take up links.
+    // Strangers (hostile or newer peers) are members too, and take up links.
     const isCrowd = there.filter(({ state }) => state !== 'gone').length + 1 > fullMeshMax;
     return (
       peers.length === ids.size - 1 &&
@@ -154,9 +154,9 @@ function knowsOfAll(core: readonly Node[]): boolean {
 const turnMs = 30_000;
 
 /**
- * A profile and its copy have one name until both have written, and push each other off every link, so
- * nothing that they do is guaranteed to arrive. So each is open alone for a while, as when people take turns;
- * logs that then fork get names of their own.
+ * A browser profile and its copy have one replica id until both have written, and push each other off every
+ * link, so nothing that they do is guaranteed to arrive. So each is open alone for a while, as when people
+ * take turns; logs that then fork get ids of their own.
  */
 export function takeTurns(world: World, core: readonly Node[]): void {
   // A replica that must reopen for its fork has done so by then.

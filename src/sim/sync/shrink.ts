@@ -1,7 +1,8 @@
 /**
  * Shrinks a plan while it still breaks the same invariant. It bisects the horizon, runs Zeller's ddmin over
- * the faults, leaves out nodes and strangers, and calms the network and the writers. A plan is data and each
- * part of it has its own random stream, so leaving one out does not reshuffle the others.
+ * the faults, leaves out nodes and strangers (hostile or newer peers), and calms the network and the writers.
+ * A plan is data and each part of it has its own random stream, so leaving one out does not reshuffle the
+ * others.
  */
 import type { Fault, Harm, Plan } from './plan.ts';
 

@@ -99,7 +99,8 @@ function reportSelectionTo(page: BoundText): Extension {
 const boundPage = Facet.define<BoundText, BoundText | undefined>({ combine: ([page]) => page });
 
 /**
- * What an editor's state knows of its page: what is held back.
+ * The extension that ties an editor's state to its page, and to the remote edits that are held back during a
+ * composition.
  */
 export const boundTo = (page: BoundText): Extension => [
   boundPage.of(page),
@@ -149,7 +150,10 @@ export function showHeld(view: EditorView): void {
   if (page !== undefined && held !== undefined) show(page, view, held.changes, held.author);
 }
 
-/** Drawing a page after each pack costs as much as unpacking it, so that waits for a pause this long. */
+/**
+ * Old history arrives in packs (compressed sets of batches). Drawing a page after each costs as much as
+ * unpacking it, so drawing waits for a pause this long.
+ */
 const unpackedAfterMs = 200;
 
 /** Shows the edits and cursors of others, from the page. Returns a function that ends this. */

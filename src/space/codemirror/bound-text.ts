@@ -14,7 +14,7 @@ export interface RemoteCursor {
 export interface BoundText {
   /** The whole text now. */
   text(): string;
-  /** The latest changes came in a pack of old history, and more may follow at once. */
+  /** The latest changes came in a pack (a compressed set of old batches), and more may follow at once. */
   readonly isUnpacking?: boolean;
   /**
    * An edit that the editor already shows. Each change applies to the text after those before it. `isApart`:

@@ -7,7 +7,7 @@
  */
 import { ViewPlugin, type EditorView, type ViewUpdate } from '@codemirror/view';
 
-/** A range of the shown text. */
+/** A range of the editor's text. */
 export interface TextSpan {
   readonly from: number;
   readonly to: number;
@@ -48,7 +48,8 @@ export const composition: ViewPlugin<Composing> = ViewPlugin.fromClass(
     }
 
     /**
-     * Chromium on Android composes outside the page, in a text that CodeMirror keeps equal to it.
+     * Chromium on Android composes outside the DOM, in an `EditContext` whose text CodeMirror keeps equal to
+     * the editor's.
      */
     get #isBeside(): boolean {
       const { contentDOM } = this.#view;

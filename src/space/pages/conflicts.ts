@@ -1,6 +1,7 @@
 /**
- * Competing versions of a word, number or cell. The text holds one of them, and an entry of Review holds all,
- * until someone picks. docs/protocols/app-documents.md has the stored form.
+ * Competing versions: what several people wrote concurrently in place of the same word, number or cell. The
+ * text stores one of them, and an entry of the Review panel holds all, until someone picks. The editor draws
+ * the others after the stored one. docs/protocols/app-documents.md has the stored form.
  */
 import { toHex, utf8 } from '../../base/bytes.ts';
 import { isId, type DeviceId, type DocumentId } from '../../base/ids.ts';
@@ -37,7 +38,7 @@ export interface Conflict {
   readonly versions: readonly ConflictVersion[];
   /** The characters of each version that was typed as a word of its own. Entries up to version 1.2 have none. */
   readonly typed: readonly (readonly KnownText[])[];
-  /** Version 1.0 found it, and left all sides' characters in the text. */
+  /** Release 1.0 found this conflict, and left all sides' characters in the text. */
   readonly isSplice: boolean;
 }
 
@@ -45,7 +46,7 @@ export const conflictType = 'versions';
 /** Written by version 1.0, which closes its entries upon any deletion in their range. */
 const spliceType = 'replacement';
 
-/** As they are drawn, which is within the line that the text has. */
+/** The distinct versions as they are displayed, each on one line. */
 export const versionTexts = ({ versions, isSplice }: Conflict): string[] => [
   ...new Set(versions.map(({ text }) => (isSplice ? text : text.replaceAll('\n', ' ')).trim())),
 ];
@@ -67,7 +68,10 @@ export const isOverwritten = (text: Text, key: string): boolean =>
   text.extras?.marks.latestIn({ id: null, assoc: -1 }, { id: null, assoc: 1 }, overwrittenFlag(key))
     ?.value === true;
 
-/** Hides these entries by flags in the text, which are sent and undone with the edit. Closing them would be final. */
+/**
+ * Hides these entries by flags (marks over the whole text), which are sent and undone with the edit. Closing
+ * the entries would be final.
+ */
 export function markOverwritten(transaction: TextTransaction, keys: readonly string[]): void {
   for (const key of keys)
     if (!isOverwritten(transaction.text, key)) transaction.flag(overwrittenFlag(key), true);

@@ -1,4 +1,4 @@
-/** Escapes shown text for storing: adds backslashes wherever Markdown would read a character as syntax. */
+/** Escapes plain text for Markdown: adds backslashes wherever a character would be read as syntax. */
 
 const signs = /[\\`*~[\]<|]|(?<![\p{L}\p{N}])_|_(?![\p{L}\p{N}])|&(?=#?\w+;)/gu;
 

@@ -1,8 +1,8 @@
 /**
- * The record of lines moved within a page (docs/protocols/app-documents.md). Older versions draw the stored
- * order, so a move has to delete its lines and write copies. A mark says which character each copy stands
- * for, so that the repair after a merge can repeat other people's edits there (MERGE8 of
- * src/app/merge/text/SPEC.md).
+ * The record of lines moved within a page (docs/protocols/app-documents.md). Older versions can show lines
+ * only in the order of the text, so a move has to delete its lines and write copies. A CRDT mark says which
+ * character each copy stands for, so that the repair after a merge can repeat other people's edits there
+ * (MERGE8 of src/app/merge/text/SPEC.md).
  */
 import type { ReplicaId } from '../../base/ids.ts';
 import { opId, type OpId } from '../../crdt/context.ts';
@@ -105,7 +105,10 @@ function decodePosition(text: Text, value: Value): RelativePosition | undefined 
   return id !== undefined && (assoc === 1 || assoc === -1) ? { id, assoc } : undefined;
 }
 
-/** Undefined for any other mark, and for a record that is malformed or that an erasure has blanked. */
+/**
+ * Undefined for any other mark, and for a record that is malformed or was blanked when the history was
+ * erased.
+ */
 export function decodeMove(text: Text, op: MarkOp): Move | undefined {
   const time = timeOf(op);
   const marked = op.start.id;

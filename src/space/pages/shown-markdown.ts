@@ -1,4 +1,8 @@
-/** A page as people see it, for reading and exports: tables in their drawn order, and every competing version. */
+/**
+ * A page's Markdown as people see it, for reading and exports. It differs from the stored Markdown in two
+ * ways. Tables have their moved rows and columns in the displayed order. And where people replaced a word
+ * concurrently, all competing versions are there, not only the stored one.
+ */
 import type { DocumentId } from '../../base/ids.ts';
 import type { Text } from '../../crdt/text/text.ts';
 import { ordered, tableOrders } from '../tables/order.ts';
@@ -16,7 +20,10 @@ export interface ShownMarkdown {
   readonly text: string;
   /** Maps an offset in `text` to the page's own text. Within a table it is approximate. */
   readonly toStored: (at: number) => number;
-  /** Each competing value, in the order of `text`: where it begins there, what stands there, and what is stored. */
+  /**
+   * Each word with competing versions, in the order of `text`: where it begins there, what stands there, and
+   * what is stored.
+   */
   readonly values: () => { readonly from: number; readonly shown: string; readonly stored: string }[];
 }
 

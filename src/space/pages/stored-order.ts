@@ -1,4 +1,7 @@
-/** Converts an edited export, whose tables are in their drawn order, back to the stored order. */
+/**
+ * Converts the tables of an edited export back to the order in which the page stores them. Moving a row or a
+ * column does not change the stored Markdown, but an export has them in the displayed order.
+ */
 import { ordered, type TableOrder } from '../tables/order.ts';
 import { pipesIn, tableLines } from '../tables/syntax.ts';
 import { diffText } from '../text-diff.ts';

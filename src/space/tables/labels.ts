@@ -109,7 +109,9 @@ export function decodeLabels({ tree }: Text, marks: readonly MarkOp[]): Labels {
   return { pipes, byId, moves, loose, time: records.at(-1)?.time ?? 0 };
 }
 
-/** Unlike `Text.indexOf`, it does not follow a restored character to its copy. */
+/**
+ * Unlike `Text.indexOf`, it does not follow a deleted character to the copy that an undo has inserted for it.
+ */
 export function positionOfCharacter({ tree }: Text, id: OpId): Pick<Pipe, 'at' | 'isShown'> | undefined {
   const run = tree.agents.find(id.replicaId, id.counter);
   if (run < 0) return undefined;

@@ -1,6 +1,7 @@
 /**
- * The order in which rows and columns are drawn. A move changes no character, so that concurrent keystrokes,
- * carets, comments and undo keep their place. The moves are replayed over the stored order (TABLE2).
+ * The order in which rows and columns are drawn (displayed), which may differ from their stored order in the
+ * Markdown. A move changes no character, so that concurrent keystrokes, carets, comments and undo keep their
+ * place. The moves are replayed over the stored order (TABLE2).
  */
 import type { Text } from '../../crdt/text/text.ts';
 import {

@@ -1,4 +1,7 @@
-/** How a text's tables were drawn in one of its past versions. */
+/**
+ * The display order of a text's tables in one of its past versions. Moves of rows and columns are not in the
+ * Markdown, but in labels: CRDT marks beside it (labels.ts).
+ */
 import { lastWhere } from '../../base/search.ts';
 import { opKey, type OpId } from '../../crdt/context.ts';
 import { idAt } from '../../crdt/text/id-range.ts';

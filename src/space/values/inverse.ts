@@ -24,7 +24,9 @@ export interface Step {
 /** Called after the edit. The steps are run from last to first. */
 type Steps = () => readonly Step[];
 
-/** A list item that undo has put back is a new one. Earlier steps find it here, under its old id. */
+/**
+ * A list item that an undo has put back has a new id. This maps its old id to the new one, for earlier steps.
+ */
 type Successors = Map<string, OpId>;
 
 const nameOf = (id: OpId | Parent): string => (typeof id === 'string' ? id : opKey(id));

@@ -1,6 +1,6 @@
 /**
- * A program's calls at one member. The cores refuse or time out what exceeds their windows, so only a
- * few calls run at once, and the others wait in order. Calls that would conflict on a key take turns.
+ * A program's calls at one member. The protocols refuse or time out what exceeds their windows, so only a few
+ * calls run at once, and the others wait in order. Calls that would conflict on a key take turns.
  */
 import type { Clock } from '../../base/ports.ts';
 import { ClusterFailure } from './failure.ts';
@@ -11,7 +11,7 @@ export const callsMax = 20_000;
 interface Call {
   readonly keys: readonly string[];
   readonly signal: AbortSignal | undefined;
-  /** From when its patience counts: while it waits, the last success of another call can be later. */
+  /** When its timeout began. While it waits, the last success of another call restarts the timeout. */
   sinceMs: number;
   readonly start: (signal: AbortSignal) => Promise<void>;
   readonly reject: (error: unknown) => void;

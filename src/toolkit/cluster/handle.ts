@@ -1,4 +1,7 @@
-/** What a program holds of a member. It lets go of the cores and their data when the member stops. */
+/**
+ * What a program holds of a member. It drops the protocol's state machines and their data when the member
+ * stops.
+ */
 import { assert } from '../../base/assert.ts';
 import type { Member, Role } from './api.ts';
 import type { Host } from './host.ts';

@@ -1,6 +1,6 @@
 /**
- * One member of a cluster. It gives pure cores what they ask for: links, a disk, timers and signatures.
- * It knows no protocol; protocols/table.ts has those.
+ * One member of a cluster. It gives cores (the protocols' pure state machines) what they ask for: links, a
+ * disk, timers and signatures. It knows no protocol; protocols/table.ts has those.
  */
 import { concatBytes, fromHex, toHex, utf8 } from '../../base/bytes.ts';
 import type { ReplicaId } from '../../base/ids.ts';
@@ -54,7 +54,8 @@ export class Host {
     const deviceKey = toHex(environment.deviceKey);
     const [found] = new RowCodec().decode([...disk.take('roster').values()]) as StoredRoster[];
     const own = found?.own ?? { deviceKey, nonce: toHex(environment.randomBytes(nonceBytes)) };
-    // Until it has a roster a member has promised nothing, and may correct its settings.
+    // Until it has stored a roster (which device is which member), a member has promised nothing, and may
+    // correct its settings.
     const stored = found?.members ? found : { own, settings: hashSettings(environment.spaceId, settings) };
     const foundingTimeoutMs = foundingTimeoutOf(stored, environment.spaceId, settings);
     this.foundingTimeoutMs = foundingTimeoutMs ?? timeoutMs;
@@ -127,7 +128,10 @@ export class Host {
 
   // ── Signatures ──
 
-  /** The id covers space, name, protocol and members, so a signature counts nowhere else. */
+  /**
+   * What is signed: `bytes` with the cluster's id. That covers space, name, protocol and members, so a
+   * signature is valid nowhere else.
+   */
   #statement(bytes: Uint8Array): Uint8Array {
     return concatBytes(signatureLabel, fromHex(this.#roster.id ?? ''), bytes);
   }

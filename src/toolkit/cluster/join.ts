@@ -1,4 +1,7 @@
-/** Checks the options, opens the storage, waits for the founding, and starts the protocol. */
+/**
+ * Checks the options, opens the storage, waits until all members have agreed on who they are, and starts the
+ * protocol.
+ */
 import type { MemberStorage } from '../../storage/member-storage.ts';
 import type { Cluster, ClusterOptions, ProtocolName } from './api.ts';
 import { MemberDisk } from './disk/member-disk.ts';

@@ -1,10 +1,10 @@
 /**
- * Binds each member number to one device key and one disk, for good. If two devices could act as
+ * The roster binds each member number to one device key and one disk, for good. If two devices could act as
  * member 1, or one that has lost its disk, quorums would no longer intersect.
  *
- * A member stores the first complete roster that it hears, and announces its hash, the cluster's id.
- * The cluster is founded once all have announced the same. A majority would not do: with two
- * claimants of one number, each roster could find one.
+ * A member stores the first complete roster that it receives, and announces its hash, the cluster's id. The
+ * cluster is founded once all have announced the same. A majority would not do: with two claimants of one
+ * number, each roster could find one.
  */
 import { toHex, utf8 } from '../../base/bytes.ts';
 import { nobleCrypto } from '../../base/crypto.ts';

@@ -1,4 +1,7 @@
-/** Runs one pure core on a host: carries out its effects, keeps its timer, and matches answers to calls. */
+/**
+ * Runs one core (a protocol's pure state machine) on a host: carries out its effects, keeps its timer, and
+ * matches answers to calls.
+ */
 import type { Effect } from '../replication/outbox.ts';
 import { ClusterFailure } from './failure.ts';
 import type { Host } from './host.ts';

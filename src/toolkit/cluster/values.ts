@@ -1,4 +1,4 @@
-/** Keys and values between programs and cores. */
+/** Checks and encodes the keys and values that pass between a program and a protocol. */
 import { utf8 } from '../../base/bytes.ts';
 import { decode, Writer } from '../../base/codec.ts';
 import { readValue, storable, writeValue, type Value } from '../../crdt/value.ts';

@@ -1,14 +1,19 @@
 /** A cluster's packets on the links of a space. See docs/protocols/cluster.md. */
 import { decode, Writer, type Decoded } from '../../base/codec.ts';
 
-/** In the range that is kept from the replica, and that the file protocol ignores. */
+/**
+ * The first byte. It lies in the range that is not passed to the replica, and that the file protocol ignores.
+ */
 const tag = 0xed;
 const version = 1;
 const hashBytes = 32;
 export const nonceBytes = 16;
 export const sizeMax = 8;
 
-/** A member may run several cores. The core of role `r` at member `m` has the address `100r + m`. */
+/**
+ * A member may run several cores (protocol state machines). The core of role `r` at member `m` has the
+ * address `100r + m`.
+ */
 export const addressOf = (member: number, role: number): number => 100 * role + member;
 export const memberAt = (address: number): number => address % 100;
 

@@ -55,7 +55,7 @@ export function applyUndo(
       new Note(session, subject as DocumentId, boardTree, node).mirror();
   if (request.type === 'take-back') return;
 
-  // "Kim deleted Monday, which you booked" no longer holds.
+  // Notices about the undone edits, such as "Kim deleted Monday, which you booked", no longer hold.
   const undone = new Set(
     edits.map(({ subject, node }) =>
       targetKey({ documentId: subject as DocumentId, ...(node && { node: { tree: '', id: node } }) }),

@@ -11,7 +11,7 @@ export { sessionOf };
 
 export interface Class extends Readonly<Record<'teacher' | 'kim' | 'bo', VirtualDevice>> {
   readonly scene: Scene;
-  /** Lets all arrive, and returns a time after all of it. */
+  /** Waits until everything has arrived, and returns a time after all of it. */
   readonly pause: () => Promise<number>;
   readonly undoKim: (sinceMs: number) => Promise<UndoStep[]>;
 }

@@ -14,7 +14,10 @@ import { SpaceLayout, type Subject } from './space-layout.ts';
 
 export type Action = 'changed' | 'created' | 'renamed' | 'moved' | 'deleted' | 'restored' | 'emptied';
 
-/** Equal actions on one subject, without a pause. Times are batches' stamps, in milliseconds since 1970. */
+/**
+ * Equal actions on one subject (a document, or the list of documents or of files), without a pause. Times are
+ * batches' stamps, in milliseconds since 1970.
+ */
 export interface ListedChange {
   readonly subject: Subject;
   readonly action: Action;
@@ -30,7 +33,7 @@ export interface ChangeList {
   readonly hasEarlier: boolean;
 }
 
-/** As in History. */
+/** A pause of this length begins a new change, as in the History panel. */
 const pauseMs = 60_000;
 const batchesPerRead = 512;
 

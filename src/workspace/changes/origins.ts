@@ -2,7 +2,8 @@
  * A person's changes are undone by replaying the log without them. This decides which edits the replay leaves
  * out: the requested ones, those that earlier undos have undone, and the edits of all undos. So the result
  * depends on who is undone, and not on the order (WHO14). Reverting an undo leaves out that undo's edits, and
- * everything else that is in force counts as someone's work (WHO13).
+ * everything else that is in force counts as someone's work (WHO13). An undo is **in force** unless a later
+ * one has reverted it.
  */
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
@@ -54,7 +55,7 @@ export class Origins {
   readonly #replica: Pick<Replica, 'deviceOf'>;
   readonly #records: readonly UndoRecord[];
   readonly #inForce: readonly UndoRecord[];
-  /** Those in force whose selections are left out too. */
+  /** The earlier undos in force. The edits that they selected are left out too. */
   readonly #earlier: readonly UndoRecord[];
 
   /** `records`: the latest first. */
@@ -95,7 +96,7 @@ export class Origins {
     );
   }
 
-  /** Of a person's edit in `batch`. `documentId`: undefined for an edit of a text. */
+  /** The origin of a person's edit in `batch`. `documentId`: undefined for an edit of a text. */
   of(batch: Batch, id: OpId, documentId: DocumentId | undefined, time: number): Origin {
     const record = this.#records.find(
       ({ replicaId, textCounters, documentCounters }) =>

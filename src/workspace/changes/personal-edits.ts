@@ -13,7 +13,7 @@ import { pollTree } from '../model/poll.ts';
 
 export interface LoggedSection extends Section {
   readonly firstCounter: number;
-  /** Neither automatic nor from before an erasure. */
+  /** Neither written automatically, nor from before the history was erased. */
   readonly isPersonal: boolean;
 }
 
@@ -71,9 +71,9 @@ const contentKeys = new Set([
 const entryFields = new Set(['kind', 'title', 'folder', 'removed', 'purged']);
 
 /**
- * What it means if one of a person's `devices` writes at this path. Undefined for all that devices write by
- * themselves, such as guests' answers and the Raft group's decisions. So these need no marker, in any
- * version.
+ * Classifies a write at this path by one of a person's `devices`: `content` can be undone, and an
+ * `Irreversible` cannot. Undefined for all that devices write by themselves, such as guests' answers and the
+ * Raft group's decisions. So those need not be marked as automatic, in any version.
  */
 export function meaningOf(
   path: readonly string[],

@@ -47,10 +47,10 @@ export interface UndoStep {
   readonly effect: Effect;
   /** The document or text that it edits. */
   readonly documentId: DocumentId;
-  /** Of the item, the name that comes back, or the text of a comment. */
+  /** The item's title, the name that comes back, or the text of a comment. */
   readonly title?: string;
   readonly node?: OpId;
-  /** What a spot (a value or a passage) that is left as it is held before the undone edits. */
+  /** For a value or a passage that is left as it is: what it held before the undone edits. */
   readonly earlier?: string;
   readonly write?: Write;
   readonly text?: TextUndoing;
@@ -132,7 +132,7 @@ class Planner {
   #isDiscarded(subject: Subject): boolean {
     return this.#creators.has(subject) && !this.#replay.usedAt.has(subject);
   }
-  /** So does a new card, with all that it holds. */
+  /** A new card that nobody else has used goes to the trash too, with all that it holds. */
   #isDiscardedCard(board: DocumentId, card: OpId): boolean {
     const plan = this.#trees.get(board);
     return plan?.creatorOf(card) !== undefined && plan.isDropped(card);

@@ -1,6 +1,8 @@
 /**
  * Feeds the log to the replays, which work out what each value that a person has edited would be without
- * those edits. It streams the whole log, since an overwritten value may be of any age.
+ * those edits. It streams the whole log, since an overwritten value may be of any age. A subject is a listed
+ * document, or the list of documents or of files. Requested edits are those that the present undo is asked to
+ * revert.
  */
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
 import { readSlots, resourceOf } from '../../services/bookings/booking-sheet.ts';
@@ -50,7 +52,7 @@ export class LogReplay {
   readonly texts = new Map<DocumentId, TextReplay>();
   /** The values that have undone edits. */
   readonly values = new Set<ReplayedValue>();
-  /** Of the requested edits. */
+  /** The requested edits that no edit can undo. */
   readonly irreversible: (Located & { readonly type: Irreversible })[] = [];
   /** The subjects that have requested edits. */
   readonly requested = new Set<Subject>();
@@ -65,7 +67,7 @@ export class LogReplay {
   readonly #trees = new Map<DocumentId, TreeReplay>();
   /** By poll or sheet: those of its `termKeys` that have undone edits. */
   readonly #terms = new Map<Subject, Set<RegisterReplay>>();
-  /** By sheet, then by the id of a request that stands: the key of its slot. */
+  /** By sheet, then by the id of a booking request that stands: the key of its slot. */
   readonly #requests = new Map<DocumentId, Map<string, string>>();
   /**
    * By `streamOf`, the counter after what has been replayed. After an erasure, several devices' rewritten

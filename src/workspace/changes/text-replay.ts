@@ -1,10 +1,13 @@
 /**
- * Works out what a text would show without some edits. Comparing versions is not enough, since undo and repairs
- * bring characters back under new ids. So this follows each character that those edits touched through all its
- * restores, and asks what everyone else last did to it. `text-spots.ts` decides what of the difference is written.
+ * Works out what a text would show without some edits. Comparing versions is not enough, since undo and
+ * repairs bring characters back under new ids. So this follows each character that those edits touched
+ * through all its restores (operations that name the copy of a deleted character), and asks what everyone
+ * else last did to it. `text-spots.ts` decides which spots (edited places) are reverted; its cells are the
+ * characters, with tombstones.
  *
- * Undos that no other edit of the text has followed are provisional: the text is judged as it was before them, for all
- * the people undone so far. So neither their order nor a repetition can change the result (WHO7, WHO14).
+ * Undos that no other edit of the text has followed are provisional: the text is judged as it was before
+ * them, for all the people undone so far. So neither their order nor a repetition can change the result
+ * (WHO7, WHO14).
  */
 import type { ReplicaId } from '../../base/ids.ts';
 import { lastWhere } from '../../base/search.ts';
@@ -181,7 +184,8 @@ export class TextReplay {
       else takeDeletion(character, origin);
       if (!isUndone(origin)) continue;
       character.role = origin.role;
-      // Reactions count from the person's edit, whatever undos have done to it since.
+      // Others' edits count as reactions from the time of the person's edit on, whatever undos have done to
+      // the character since.
       if (isByEarlierUndo(origin) && character.undoneAt >= 0) continue;
       character.undoneBy = origin.author;
       character.undoneAt = origin.time;
@@ -259,7 +263,7 @@ export class TextReplay {
     return cells.concat(tombstones.get(index) ?? []);
   }
 
-  /** The undone flags that are in effect, and differ from what stays. */
+  /** The undone flags (marks over the whole text) that are in effect, and differ from what stays. */
   #flagEdits(): MarkEdit[] {
     return this.#undoneFlags.flatMap(op => {
       const { id, start, end, name, value } = op;

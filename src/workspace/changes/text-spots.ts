@@ -1,7 +1,8 @@
 /**
  * Decides which spots (edited places in a text) an undo of one person's changes reverts, and which it leaves
  * because someone else has acted there since (WHO5, WHO12). It works on a row of cells, the shown characters
- * and the relevant tombstones in the order of the text.
+ * and the relevant tombstones in the order of the text. A passage is a run of characters that the person
+ * deleted.
  */
 import type { OpId } from '../../crdt/context.ts';
 

@@ -26,7 +26,7 @@ export interface NodeStep {
 
 export interface TreeContext {
   readonly by: PersonRef;
-  /** Its nodes are answers or slots. */
+  /** Its nodes are a poll's answers or a booking sheet's slots. */
   readonly hasChoices: boolean;
   /** When someone else last wrote in a node's note; -1 if nobody has. */
   readonly noteUsedAt: (node: OpId) => number;
@@ -123,7 +123,7 @@ export class TreePlan {
     const kept = this.#replay.tree.get(id, key);
     const history = this.#touched(id)?.keys.get(key);
     const wanted = history === undefined ? kept : history.wanted(kept, creator);
-    // More places take nothing from those who have booked.
+    // A raised number of places stays: it takes nothing from those who have booked.
     return key === 'places' && Number(kept) > Number(wanted) ? kept : wanted;
   }
   /** Whether others have since added what this node would be after the undo, or was under one of `otherTitles`. */

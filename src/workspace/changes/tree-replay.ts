@@ -1,4 +1,7 @@
-/** Replays a tree of cards, answers, slots or folders without the undone operations. Moves are treated as in `ListReplay`. */
+/**
+ * Replays a tree of cards, answers, slots or folders without the operations of the person whose changes are
+ * being undone. Moves are treated as in `ListReplay`.
+ */
 import { assert } from '../../base/assert.ts';
 import { opKey, type OpId } from '../../crdt/context.ts';
 import type { Parent, TreeOp } from '../../crdt/tree/messages.ts';
@@ -89,7 +92,7 @@ export class TreeReplay {
   markUsed(key: string, time: number): void {
     if (this.touched.size > 0) this.usedAt.set(key, time);
   }
-  /** Someone has voted for this node, or asked for it. */
+  /** Records that someone has voted for this answer, or asked to book this slot. */
   noteAgreement(key: string, time: number): void {
     this.markUsed(key, time);
     for (const history of this.touched.get(key)?.keys.values() ?? []) history.noteAgreement();

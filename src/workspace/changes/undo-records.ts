@@ -1,7 +1,8 @@
 /**
- * Each undo leaves a record in the catalogue: what was asked for, and which edits carried it out. Later undos
- * need it to tell those edits from the admin's own work, and so does reverting it (WHO13, WHO14).
- * docs/protocols/app-documents.md has the stored form.
+ * Each undo of one person's changes leaves a record in the catalogue (the document that lists a space's
+ * contents): what was asked for, and which edits carried it out. Later undos need it to tell those edits from
+ * the admin's own work, and so does reverting it (WHO13, WHO14). docs/protocols/app-documents.md has the
+ * stored form.
  */
 import { isId, type DeviceId, type ReplicaId } from '../../base/ids.ts';
 import { opKey } from '../../crdt/context.ts';
@@ -117,7 +118,7 @@ export const cancels = (request: UndoRequest, record: UndoRecord): boolean =>
     ? request.undoId === record.id
     : request.devices.includes(record.deviceId) && record.wallMs >= request.sinceMs;
 
-/** The records that no later one in force cancels. `records`: the latest first. */
+/** The undos in force: those that no later one in force has reverted. `records`: the latest first. */
 export function recordsInForce(records: readonly UndoRecord[]): UndoRecord[] {
   const inForce: UndoRecord[] = [];
   for (const record of records)

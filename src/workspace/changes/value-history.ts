@@ -1,4 +1,7 @@
-/** What undone edits did to one register or one key of a node, and who has relied on that since. */
+/**
+ * For the undo of one person's changes: what their edits did to one register or one key of a tree node, and
+ * who has relied on that since.
+ */
 import { isSameValue } from '../../crdt/undo/cells.ts';
 import type { Value } from '../../crdt/value.ts';
 import type { Origin } from './origins.ts';
@@ -7,7 +10,9 @@ export const isSame = (a: Value | undefined, b: Value | undefined): boolean =>
   isSameValue(a ?? null, b ?? null);
 
 export class ValueHistory {
-  /** The value before the first requested write. Undefined if no write is requested. */
+  /**
+   * The value before the first write that this undo is asked to revert. Undefined if there is no such write.
+   */
   earlier: { readonly value: Value | undefined } | undefined;
   /** When the first undone write since the last one that stays was delivered. */
   undoneSince = Infinity;
@@ -15,7 +20,10 @@ export class ValueHistory {
   readonly #byAuthor = new Map<string, Value | undefined>();
   /** The undone write that people see at this point of the replay. */
   #inEffect: { readonly value: Value | undefined } | undefined;
-  /** The last undone write under which someone has voted or booked. It stays, or that would mean something else. */
+  /**
+   * The last undone write under which someone has voted or booked. It stays, or their vote or booking would
+   * mean something else.
+   */
   agreed: { readonly value: Value | undefined } | undefined;
 
   /** `kept`: the value without undone writes. */

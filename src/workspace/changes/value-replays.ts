@@ -1,4 +1,7 @@
-/** Each of these replays one value of a document without the undone operations, and compares that with the live value. */
+/**
+ * For the undo of one person's changes: each class replays one value of a document without the undone
+ * operations, and compares the result with the live value.
+ */
 import { assert } from '../../base/assert.ts';
 import { compareHybridTime, type HybridTime } from '../../clocks/hybrid-logical-clock.ts';
 import { compareOpIds, opKey, type Context, type OpId } from '../../crdt/context.ts';
@@ -36,7 +39,10 @@ export class RegisterReplay {
     return this.#kept?.value;
   }
 
-  /** `isCarried`: erasing blanks the writes that lost, which must not pass for clearing the register. */
+  /**
+   * `isCarried`: the write was copied when the history was erased. That blanks the writes that lost, which
+   * must not pass for clearing the register.
+   */
   replay({ id, value: held }: MVSetOp, origin: Origin, isCarried: boolean): void {
     const stamped = held as readonly [number, number, Value] | null;
     if (isUndone(origin)) {
@@ -121,7 +127,7 @@ function remove(addition: Addition | undefined, by: Origin): void {
 export class ListReplay {
   readonly #list = new List(scratchContext());
   readonly #placeholder = (this.#list.localInsert(0, [null])[0] as ListOp).id;
-  /** By undone operations. */
+  /** The elements that undone operations inserted. */
   readonly #inserted = new Map<string, { readonly id: OpId; readonly origin: Origin }>();
   readonly #lastMoves = new Map<string, Stamped & { readonly isUndone: boolean }>();
   /** A requested operation deleted an element that would be there without it. */

@@ -1,7 +1,8 @@
 /**
- * Who has and who waits for what, and the limit per person. The Raft group enforces only that a place has one
- * owner. The limit and the order of a waiting list are enforced by the app, so an older version, or two
- * devices that book concurrently, can get past them. The sheet then names who is over the limit.
+ * Who has booked and who waits for which slot of a booking sheet, and the limit per person. The Raft group
+ * enforces only that a place has one owner. The limit and the order of a waiting list are enforced by the
+ * app, so an older version, or two devices that book concurrently, can get past them. The sheet then names
+ * who is over the limit.
  */
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
 import type { BookingSheet, Decisions } from '../../services/bookings/booking-sheet.ts';

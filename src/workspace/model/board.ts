@@ -155,7 +155,10 @@ export const moveColumn = (column: OpId, index: number): Edit =>
 export const setCardValue = (id: OpId, key: CardValueKey, value: Value): Edit =>
   setValue({ tree: boardTree, id }, key, value);
 
-/** Gives a new card all but its title and comments. The note becomes a text when someone opens it. */
+/**
+ * Gives a new card all but its title and comments. The note is stored as a plain value, and becomes a text
+ * CRDT when someone opens it.
+ */
 export function fillCard(
   document: Document,
   id: OpId,

@@ -1,6 +1,6 @@
 /**
- * Moves a card to another board. Boards are separate documents, so a move is a copy, a deletion, and a record in the
- * catalogue that links the two (ADR 58).
+ * Moves a card to another board. Boards are separate documents, so a move is a copy, a deletion, and a record
+ * in the catalogue (the space's list of documents) that links the two (ADR 58).
  */
 import { toHex, utf8 } from '../../base/bytes.ts';
 import { isId, type DocumentId } from '../../base/ids.ts';
@@ -25,10 +25,10 @@ export interface CardRef {
 }
 export interface CardMove {
   readonly from: CardRef;
-  /** How often `from` had been moved and restored before. Moves of different rounds are no rivals. */
+  /** How often `from` had been moved and restored before. Only moves of the same round conflict. */
   readonly round: number;
   readonly to: CardRef;
-  /** Of the content that was moved. */
+  /** The hash of the content that was moved. */
   readonly hash: string;
 }
 

@@ -3,6 +3,6 @@ import { textValue } from '../../base/values.ts';
 
 export const descriptionLengthMax = 2000;
 
-/** Of a poll or a sheet. */
+/** The description of a poll or a booking sheet. */
 export const descriptionOf = ({ root }: Document): string =>
   textValue(root.get('description'), descriptionLengthMax);

@@ -1,7 +1,7 @@
 /**
- * The catalogue of an open space, for code that reads it again and again. A newcomer receives
- * thousands of documents one by one. Reading all of them each time would take longer than
- * everything else, so what has not changed is not read again.
+ * The catalogue (the list of documents) of an open space, for code that reads it again and again. A newcomer
+ * receives thousands of documents one by one. Reading all of them each time would take longer than everything
+ * else, so what has not changed is not read again.
  */
 import type { DocumentId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
@@ -28,7 +28,7 @@ export class LiveCatalogue {
    */
   read(): Catalogue {
     const { document } = this.#values;
-    // After a fork it is another document.
+    // A fork of the log replaces the document.
     if (document !== this.#document) this.#follow(document);
     return (this.#catalogue ??= readCatalogue(document, this.#firstPage, this.#entries));
   }

@@ -103,14 +103,15 @@ export class Note<Text extends NoteText = NoteText> {
     return this.#missing(this.read(), value) !== undefined;
   }
 
-  /** Makes the text itself say what `read` returns. Call it before editing, and after changes. */
+  /** Makes the text itself equal to what `read` returns. Call it before editing, and after changes. */
   settle(): void {
     automatically(this.#session, () => this.#settle());
   }
   #settle(): void {
     for (const { duplicate, original } of duplicatesIn(this.#facts.values())) this.#drop(duplicate, original);
     this.#merge(this.#stored);
-    // A list of thousands of cards reads only the texts of those that have a fact.
+    // Facts are what a note records about its merged values and copies. Checking for them first keeps a list
+    // of thousands of cards from reading every text.
     if (!this.#facts.present && this.page.text() !== '') this.#record(hashOf(''));
   }
 

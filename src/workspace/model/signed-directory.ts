@@ -1,4 +1,7 @@
-/** The directory of a replica without screens: from the names and the statements about persons that devices have signed. */
+/**
+ * The directory of people (people.ts) for a replica without a UI, built from the names that devices have
+ * signed, and their statements about which devices belong to one person.
+ */
 import type { DeviceId } from '../../base/ids.ts';
 import { verifierOf } from '../../space/persons/signatures.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';

@@ -1,4 +1,7 @@
-/** Shown text that knows where each of its characters is stored. */
+/**
+ * Maps positions between a page's shown text (what people see, without syntax) and its stored text (the
+ * Markdown).
+ */
 import { lastWhere } from '../../base/search.ts';
 
 export interface TextRange {
@@ -9,7 +12,11 @@ export interface TextRange {
 /** A stored range and what it shows. If their lengths differ, as with `\*`, it cannot be divided. */
 export interface Piece extends TextRange {
   readonly text: string;
-  /** `verbatim`: code and bare addresses, which have no escapes. `drawn`: bullets, gaps between cells, and competing versions, which no edit of the text can change. */
+  /**
+   * `verbatim`: code and bare addresses, which have no escapes. `drawn`: shown but not stored, so no edit of
+   * the text can change it: bullets, gaps between cells, and competing versions (concurrent replacements of a
+   * word that are not resolved yet).
+   */
   readonly kind: 'words' | 'verbatim' | 'drawn';
 }
 
@@ -49,7 +56,10 @@ export class ShownText {
     });
   }
 
-  /** Without the syntax at its ends. A caret stays with the character before it, and so in its style. */
+  /**
+   * The stored range of a shown one, without the syntax at its ends. A caret stays with the character before
+   * it, and so in its style.
+   */
   toStored(from: number, to = from): TextRange {
     if (from < to) {
       const pieces = this.piecesIn(from, to);

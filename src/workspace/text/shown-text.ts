@@ -21,10 +21,16 @@ import { footnoteName } from './syntax/footnotes.ts';
 import { definitionsOf, targetOf } from './syntax/link-targets.ts';
 import { inlineSign, markdownParser } from './syntax/parser.ts';
 
-/** What is drawn beyond the stored text. It is plain data, so a Worker can take it. */
+/**
+ * What the page displays beyond its Markdown: the order of moved table rows and columns, and competing
+ * versions. It is plain data, so a Worker can take it.
+ */
 export interface PageView {
   readonly orders?: readonly TableOrder[];
-  /** Competing versions, as the Markdown that is drawn after `at`. In text order. */
+  /**
+   * Unresolved concurrent replacements of a word: the Markdown of the other versions, which is drawn after
+   * the stored one at `at`. In text order.
+   */
   readonly versions?: readonly { readonly at: number; readonly markdown: string }[];
 }
 
@@ -49,7 +55,10 @@ class Reader {
   readonly #markdown: string;
   readonly #options: Options;
   readonly #tree: Tree;
-  /** All before it has been read. It goes back only in a table that is drawn in another order. */
+  /**
+   * The offset up to which the Markdown has been read. It goes back only in a table that is drawn in another
+   * order.
+   */
   #at = 0;
   #isInCell = false;
 

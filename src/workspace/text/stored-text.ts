@@ -1,4 +1,7 @@
-/** Turns a person's text into the Markdown that shows it. Keys, pastes and replacements share these rules. */
+/**
+ * Escapes a person's text, so that the stored Markdown shows it as it was written. Typing, pasting and
+ * replacing share these rules.
+ */
 import type { SyntaxNode } from '@lezer/common';
 import { escapeInline } from '../../space/pages/escape.ts';
 import { lineAt } from '../../space/tables/syntax.ts';
@@ -51,7 +54,10 @@ export const starsInWords = (text: string): TextRange[] =>
 export const isReferredTo = (page: string, label: string): boolean =>
   [`]${label}`, `${label}[]`].some(use => page.toLowerCase().includes(use.toLowerCase()));
 
-/** The full stops of items that would be drawn with another number, or that begin a list with one. */
+/**
+ * Finds list items that are more likely dates, as "17. April" is: those that the list would display with
+ * another number, or that follow a bullet. Returns the offsets of their full stops, to be escaped.
+ */
 function datesIn(list: SyntaxNode, text: string, first: number): number[] {
   let next = first;
   return list.getChildren('ListItem').flatMap(item => {
@@ -64,8 +70,8 @@ function datesIn(list: SyntaxNode, text: string, first: number): number[] {
 }
 
 /**
- * Text from elsewhere, read as Markdown but for what typing leaves as text.
- * `nextNumber`: the number with which its first line would continue a list.
+ * Escapes text from elsewhere as typing would: it stays Markdown, except for ordinary writing that only looks
+ * like markup, such as `2*3*4`. `nextNumber`: the number with which its first line would continue a list.
  */
 export function asTyped(text: string, nextNumber = 1): string {
   const tree = markdownParser.parse(text);
@@ -79,7 +85,7 @@ export function asTyped(text: string, nextNumber = 1): string {
       to - from > 1 && name === 'EmphasisMark' && parent?.to === to && !escapes.has(parent.from);
     if (!closesBold && !isVerbatim(from)) for (let at = from; at < to; at++) escapes.add(at);
   }
-  // Paths of Windows.
+  // Windows paths keep their backslashes.
   for (const path of text.matchAll(/(?<![^\s("])(?:\\\\[\p{L}\p{N}.-]+|[A-Z]:)\\(?!\\)\S*/gu))
     for (const { index } of isVerbatim(path.index) ? [] : path[0].matchAll(/\\/g))
       escapes.add(path.index + index);

@@ -1,4 +1,8 @@
-/** Finds the changes that must follow an edit for all markup around it to stay whole. */
+/**
+ * Finds the changes that must follow an edit for all markup around it to stay whole. Each character has a
+ * role, which says what markup it is part of (roles.ts). The roles are read before the edit, and the text is
+ * then made to parse that way again (restore.ts). A prefix is the markup that begins a line, such as `## `.
+ */
 import { syntaxTree } from '@codemirror/language';
 import { ChangeSet, type EditorState } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
@@ -10,7 +14,10 @@ import { assign, spanOf, textOf, unitsOf, type Role, type Roles, type Styles, ty
 import { prefixOf } from '../../../workspace/text/line-marks.ts';
 
 export interface EditOptions {
-  /** Typed and pasted text can complete a shortcut. A command's edit turns no old text into markup. */
+  /**
+   * Typed and pasted text can complete a shortcut (markup typed by hand, such as `**bold**`). A command's
+   * edit turns no old text into markup.
+   */
   readonly origin: 'typed' | 'pasted' | 'command';
   /** What was typed just before, in the old text. Markup that ends there may still become something else. */
   readonly tentative?: TextSpan | undefined;

@@ -12,7 +12,7 @@ import { setTyping, typing } from './typing-state.ts';
 interface Composed extends TextSpan {
   /** The text that it has replaced. */
   readonly replaced: string;
-  /** What was undecided before it: how many characters, and their styles. */
+  /** The characters before it whose meaning was still open (typing-state.ts): how many, and their styles. */
   readonly undecided: { readonly length: number; readonly styles: Styles } | undefined;
 }
 

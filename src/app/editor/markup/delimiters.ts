@@ -1,4 +1,8 @@
-/** What is left of inline delimiters, and the styles that they stand for. */
+/**
+ * Finds the inline delimiters (`**`, `~~`, a link's brackets) that an edit or a merge has left, and the
+ * styles that they give the text. A unit is one UTF-16 code unit, and its role says what markup it was part
+ * of before (roles.ts).
+ */
 import { runsOf, spanOf, textOf, type Roles, type Span, type Styles, type Unit } from './roles.ts';
 
 export interface Delimiter {

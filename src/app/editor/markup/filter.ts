@@ -1,6 +1,8 @@
 /**
  * Completes the markup of each local edit within the same transaction, so that peers and undo never see half
- * of it.
+ * of it. Completing adds the changes that keep the surrounding Markdown valid, such as deleting the partner
+ * of a deleted `**`. A prefix is the markup that begins a line, and a shortcut is markup that is typed by
+ * hand.
  */
 import {
   Annotation,
@@ -145,7 +147,7 @@ function completeOther(transaction: Transaction, origin: 'pasted' | 'command'): 
     restyled: isStyled ? [{ ...known, to: head }] : [],
   });
   const caret = completion.mapCaret(head);
-  // The styles for the next letter outlast Enter.
+  // The styles chosen for the next letter stay in effect after Enter.
   if (known && origin === 'command' && newDoc.lines > startState.doc.lines && beginsLine(newDoc, head))
     return [specOf(completion, newSelection), { effects: keepTyping(startState, caret), sequential: true }];
   if (completion.changes.empty) return [];
@@ -208,7 +210,7 @@ function complete(transaction: Transaction): TransactionSpec[] {
   return withLists(transaction, completeOther(transaction, isPasted ? 'pasted' : 'command'));
 }
 
-/** Does for a composed word what would have been done for its keys. */
+/** When an input method finishes a word, completes the markup as if the word had been typed. */
 function completeComposition(view: EditorView): void {
   const typed = asOneKey(view.state);
   if (typed === undefined || view.compositionStarted) return;
@@ -216,8 +218,8 @@ function completeComposition(view: EditorView): void {
     { effects: endComposed.of(null), annotations: isComplete.of(true), userEvent: 'input.complete' },
     ...complete(typed),
   );
-  // Markup is written for the page's line, including the edits that were held back meanwhile.
-  // Nothing is held after `showHeld`, so the second call dispatches.
+  // Markup is written for the page's line, including the remote edits that were held back during the
+  // composition. Nothing is held after `showHeld`, so the second call dispatches.
   if (completion.docChanged && heldOf(view.state) !== undefined) {
     showHeld(view);
     completeComposition(view);

@@ -1,6 +1,6 @@
 /**
- * Keys act on the text, not on the markup beside the caret. These bindings move the caret past it, and leave
- * the key to the usual ones.
+ * Makes keys act on the text, not on the hidden markup beside the caret. These bindings move the caret past
+ * that markup, and leave the key to the usual bindings.
  */
 import { Prec, type Extension } from '@codemirror/state';
 import { keymap, type Command, type EditorView } from '@codemirror/view';

@@ -1,6 +1,7 @@
 /**
- * The block structure of a few lines. The page's parser needs a whole list or table, and has no answer for
- * a line that a merge has broken. This needs only the neighbouring lines.
+ * The block structure of a few lines. The page's parser needs a whole list or table, and has no answer for a
+ * line that a merge has broken. This needs only the neighbouring lines. A prefix is the markup that begins a
+ * line, such as `> - `, and a unit is one UTF-16 code unit.
  */
 import type { Text } from '@codemirror/state';
 import type { TextSpan } from '../../../space/codemirror/composition.ts';

@@ -1,4 +1,7 @@
-/** Reads the role of each character from Markdown. */
+/**
+ * Parses Markdown to find each character's role: the piece of markup that it is part of, such as a delimiter,
+ * an escape or a line's prefix. Content has no role. A unit is one UTF-16 code unit (roles.ts).
+ */
 import { fileIdIn } from '../../../space/files/address.ts';
 import { inlineSign, markdownParser } from '../../../workspace/text/syntax/parser.ts';
 import { definitionPattern, layoutOf, passagesOf } from './layout.ts';

@@ -1,4 +1,8 @@
-/** Puts the markup of blocks back where Markdown reads it: fences and rules alone on their lines, one prefix at a line's start. */
+/**
+ * Puts the markup of blocks back where Markdown reads it, after an edit or a merge: fences and rules alone on
+ * their lines, and one prefix (`## `, `> - [x] `) at a line's start. Each character (unit) comes with its
+ * role, which says what markup it was part of before (roles.ts).
+ */
 import { definitionPattern, fenceOf, isRow, isRule, layoutOf } from './layout.ts';
 import {
   assign,
@@ -51,7 +55,10 @@ function withWholeBox(prefix: readonly Unit[]): Unit[] {
   return prefix.toSpliced(box.index, content.length, content.find(isBlank) ?? content[0] ?? { text: ' ' });
 }
 
-/** Ticking and indenting change a prefix without making it another. */
+/**
+ * Whether these characters belong to one prefix. Ticking and indenting change a prefix, but do not make it a
+ * second one.
+ */
 export const isOnePrefix = (units: readonly Unit[], roles: Roles): boolean =>
   new Set(units.flatMap(unit => (/[ xX]/.test(unit.text) ? [] : (roles.get(unit) ?? [])))).size <= 1;
 

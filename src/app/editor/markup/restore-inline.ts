@@ -1,6 +1,8 @@
 /**
  * Writes the delimiters of one paragraph or cell so that its content has the given styles, as far as Markdown
- * can express them.
+ * can express them. That text is called a passage here. Each of its characters (units) comes with its role,
+ * which says what markup it is part of (roles.ts). A draft is one attempt at placing the delimiters, which
+ * the parser then checks.
  */
 import { delimitersIn } from './delimiters.ts';
 import { readInline } from './read.ts';
@@ -180,7 +182,10 @@ function readableDraft(content: readonly Unit[], roles: Roles, styles: StyleMap)
   }
 }
 
-/** An atom has a style only as a whole. */
+/**
+ * An atom (a picture, tag, entity or escaped character, which no delimiter may cut) has a style only as a
+ * whole.
+ */
 function styleAtoms(content: readonly Unit[], styles: StyleMap, ...which: readonly Kind[]): void {
   for (const atom of readInline(content).atoms)
     for (const kind of which)

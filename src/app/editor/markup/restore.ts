@@ -1,4 +1,8 @@
-/** Makes edited or merged Markdown parse as its characters' roles say. It deletes and inserts only markup and line breaks. */
+/**
+ * Repairs edited or merged Markdown, so that what was markup parses as markup again, and what was text as
+ * text. Each character (unit) comes with its role, which records what it was (roles.ts). This deletes and
+ * inserts only markup and line breaks.
+ */
 import { isInlineParsed } from '../../../workspace/text/syntax/parser.ts';
 import { stylesOf } from './delimiters.ts';
 import { layoutOf, passagesOf } from './layout.ts';
@@ -57,7 +61,7 @@ export function restoreMarkup({
   const replaced = new Map<Unit | undefined, readonly Unit[]>();
   for (const standIn of passagesOf(layoutOf([...standIns.keys()]))) {
     const passage = standIn.map(unit => standIns.get(unit) ?? unit);
-    // The parser finds no delimiter in a longer one.
+    // A longer passage is parsed as plain text, so it has no delimiters to repair.
     const restored = isInlineParsed(textOf(passage), 0.9) ? restoreInline(passage, roles, styles) : passage;
     if (restored === passage) continue;
     const lines = linesOf(restored);

@@ -4,7 +4,9 @@
  * afterwards makes the text parse accordingly. A character without a role is content, and is never deleted.
  */
 
-/** One UTF-16 unit. The object is its identity. */
+/**
+ * One UTF-16 code unit. Units are compared by object identity, so a unit keeps its role when positions shift.
+ */
 export interface Unit {
   readonly text: string;
 }

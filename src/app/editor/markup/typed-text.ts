@@ -1,6 +1,7 @@
 /**
  * Escapes ordinary writing that Markdown would parse as markup: `2*3*4`, `Spieler*innen`, `17. April`,
- * `[Ana]: agreed`.
+ * `[Ana]: agreed`. A shortcut is markup that is typed by hand on purpose, such as `**bold**` or `> `, and is
+ * not escaped.
  */
 import { Text, type ChangeSet, type ChangeSpec, type Line } from '@codemirror/state';
 import type { TextSpan } from '../../../space/codemirror/composition.ts';

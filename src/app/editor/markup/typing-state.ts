@@ -1,4 +1,7 @@
-/** What the editor remembers from one keystroke to the next. */
+/**
+ * What the editor remembers from one keystroke to the next: the characters that may still turn out to be
+ * markup, and the styles for the next letter.
+ */
 import { syntaxTree } from '@codemirror/language';
 import { StateEffect, StateField, Transaction, type EditorState } from '@codemirror/state';
 import { ViewPlugin } from '@codemirror/view';
@@ -38,7 +41,10 @@ export const typing = StateField.define<Typing | undefined>({
   },
 });
 
-/** Leaving the editor finishes a shortcut. CodeMirror's own handlers get no events from a cell's field. */
+/**
+ * Leaving the editor finishes markup that was being typed. CodeMirror's own handlers get no events from a
+ * table cell's field.
+ */
 export const endTypingOnLeave = ViewPlugin.define(view => {
   const left = (): void =>
     queueMicrotask(() => {

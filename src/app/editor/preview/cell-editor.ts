@@ -1,7 +1,9 @@
 /**
- * Edits the cell that holds the editor's selection, in a field that covers it. Each keystroke becomes
- * the smallest change of the page's text, and the field's selection is mirrored into the editor's. So
- * undo, formatting and menus work in a cell as they do elsewhere.
+ * Edits the cell that holds the editor's selection, in a field that covers it. Each keystroke becomes the
+ * smallest change of the page's text, and the field's selection is mirrored into the editor's. So undo,
+ * formatting and menus work in a cell as they do elsewhere.
+ *
+ * The field holds the cell's shown text: its Markdown without the syntax.
  */
 import { ChangeSet, Transaction, type Extension } from '@codemirror/state';
 import { EditorView, ViewPlugin, runScopeHandlers, type ViewUpdate } from '@codemirror/view';
@@ -220,7 +222,7 @@ class CellEditor {
     drawCellMarks(this.#view);
   }
 
-  /** A range of the field in the cell's present text. */
+  /** Maps a range of the field over the remote edits in `#held`, to the cell's present text. */
   #pastHeld({ from, to }: TextSpan): TextSpan {
     const changes = this.#held?.changes;
     if (changes === undefined) return { from, to };
@@ -266,7 +268,7 @@ class CellEditor {
     });
   }
 
-  /** Makes the caret's row ready to be written in. */
+  /** Makes the caret's row ready to be written in: it gets its missing pipes and cells. */
   #prepare(hasText: boolean): CaretText | undefined {
     const view = this.#view;
     if (hasText) this.#claimRow();
@@ -314,7 +316,10 @@ class CellEditor {
     if (!this.#input.isConnected) focusCaret(view);
   }
 
-  /** Someone who has just emptied the row by typing is correcting it, and keeps it. */
+  /**
+   * Replaces an empty row by a new one when typing begins, so that two people who fill it at once get a row
+   * each. Someone who has just emptied the row by typing is correcting it, and keeps it.
+   */
   #claimRow(): void {
     const { state } = this.#view;
     const cell = caretCell(state);

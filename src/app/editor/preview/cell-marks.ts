@@ -1,4 +1,7 @@
-/** Comments, competing values and others' carets in a drawn table, which CodeMirror's decorations do not reach. */
+/**
+ * Draws comments, competing versions (concurrent replacements of one word) and others' carets inside a
+ * table's widget, which CodeMirror's decorations do not reach.
+ */
 import { Facet, type Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import type { TextSpan } from '../../../space/codemirror/composition.ts';

@@ -1,6 +1,7 @@
 /**
  * A rectangle of selected cells, as in a spreadsheet. One corner is the caret's cell, whose field keeps the
- * focus. The editor's own selection cannot express it, since drawn neighbours need not be stored together.
+ * focus. The editor's own selection cannot express it, since rows and columns can be displayed in another
+ * order than the Markdown has them.
  */
 import type { ChangeDesc } from '@codemirror/state';
 import type { EditorView } from '@codemirror/view';

@@ -1,4 +1,7 @@
-/** Turns changes of a cell's field, which has the shown text, into changes of its Markdown. */
+/**
+ * Turns changes of a table cell's input field into changes of its Markdown. The field has the shown text,
+ * without syntax; stored positions are those in the Markdown.
+ */
 import type { ChangeSpec, EditorState } from '@codemirror/state';
 import type { TextChange } from '../../../crdt/text/messages.ts';
 import { changesBetween } from '../../../replica/documents/changes-between.ts';

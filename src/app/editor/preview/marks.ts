@@ -1,6 +1,6 @@
 /**
- * Hides the marks of Markdown. Only what has no other way to be edited shows under the caret: a fence with its
- * language, a rule, a comment, and the inside of a picture or a footnote's sign.
+ * Hides the marks (syntax characters) of Markdown. Only what has no other way to be edited shows under the
+ * caret: a fence with its language, a rule, a comment, and the inside of a picture or a footnote's sign.
  *
  * Empty lines are drawn as the space between paragraphs.
  */
@@ -131,7 +131,7 @@ function touches(view: EditorView, { from, to }: TextSpan): boolean {
   return view.hasFocus && touchedRanges(view).some(range => from <= range.from && range.to <= to);
 }
 
-/** Where an empty line is one of the text's own. */
+/** Blocks in which an empty line is content, and so keeps its height. */
 const asWritten = new Set(['FencedCode', 'CodeBlock', 'HTMLBlock', 'CommentBlock', 'FrontMatter', 'Table']);
 
 /**
@@ -257,12 +257,12 @@ function quoteMark({ from, to }: TextSpan, { state, hide, isTouched }: Context):
   // Until its space is typed, it may be a sign.
   if (!isTouched(to, to)) hide(from, state.sliceDoc(to, to + 1) === ' ' ? to + 1 : to);
 }
-/** Of code in a quote, which has no other marks. */
+/** Hides the quote marks in a code block, which has no other marks. */
 function quoteMarks(code: SyntaxNode, context: Context): void {
   for (const mark of code.getChildren('QuoteMark')) quoteMark(mark, context);
 }
 
-/** Their lines stay, as the space above and below the code. */
+/** Hides the fences. Their lines stay, as the space above and below the code. */
 function fences(node: SyntaxNode, { state, hide, mark, isTouched }: Context): void {
   for (const { from: at } of node.getChildren('CodeMark')) {
     const { from, to } = state.doc.lineAt(at);
@@ -299,7 +299,7 @@ const addressIn = (state: EditorState, node: SyntaxNode): string =>
     () => definitionsIn(state),
   ) ?? '';
 
-/** Its name, raised. Without a note of that name it is text like any other. */
+/** Shows a footnote's name as a superscript. Without a note of that name it is text like any other. */
 function footnote({ name, from, to }: SyntaxNodeRef, { state, hide, mark, isTouched }: Context): void {
   const written = state.sliceDoc(from, to);
   const isCall = name === 'FootnoteCall';
@@ -371,9 +371,9 @@ function image(node: SyntaxNode, { state, hide, mark }: Context, active: boolean
 }
 
 interface Drawn {
-  /** What depends on where the caret is … */
+  /** The ranges whose appearance depends on where the caret is … */
   readonly asked: TextSpan[];
-  /** … and which of it was touched. */
+  /** … and which of them the caret touched. */
   touched: string;
 }
 const touchedOf = (view: EditorView, { asked }: Drawn): string =>

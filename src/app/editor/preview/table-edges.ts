@@ -1,4 +1,7 @@
-/** Keeps keys that are meant for the text around a drawn table from taking its Markdown apart. */
+/**
+ * Keeps keys that are meant for the text around a table that is drawn as a widget from taking its Markdown
+ * apart.
+ */
 import { EditorState, Transaction, type Extension } from '@codemirror/state';
 import { fromPage } from '../../../space/codemirror/binding.ts';
 import { onComposition } from '../markup/composed.ts';

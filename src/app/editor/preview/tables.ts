@@ -160,7 +160,10 @@ function drawnIn(tree: Tree): SyntaxNode[] {
 
 export const setOrders = StateEffect.define<readonly TableOrder[]>();
 
-/** Of the tables in which rows or columns were moved. */
+/**
+ * The display order of each table in which rows or columns were moved. Such a move does not change the
+ * Markdown.
+ */
 export const ordersField = StateField.define<readonly TableOrder[]>({
   create: () => [],
   update(orders, { effects, changes }) {
@@ -173,7 +176,7 @@ export const ordersField = StateField.define<readonly TableOrder[]>({
 interface Known {
   readonly tree: Tree;
   readonly nodes: readonly SyntaxNode[];
-  /** Those that are drawn. */
+  /** The tables that are drawn as widgets. */
   readonly tables: readonly Table[];
   readonly caret: Cell | undefined;
   /** The table that holds the selection is shown as Markdown. */

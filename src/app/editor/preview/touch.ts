@@ -16,8 +16,8 @@ interface Touch {
 
 const press = StateEffect.define<boolean>();
 /**
- * With an edit that somebody made without writing marks, by a button or a key: they need not see
- * them until they click or type again.
+ * Goes with an edit by a button or a key, whose author typed no marks. The marks stay hidden until the next
+ * click or keystroke.
  */
 export const letGo = StateEffect.define();
 

@@ -1,4 +1,7 @@
-/** What a page puts on the clipboard: the shown text for everyone, and its Markdown for our own paste. */
+/**
+ * What a page puts on the clipboard: the text as it is shown, without syntax, for other programs, and its
+ * Markdown for our own paste.
+ */
 import type { EditorState } from '@codemirror/state';
 import type { TextSpan } from '../../../space/codemirror/composition.ts';
 import { ordered } from '../../../space/tables/order.ts';
@@ -15,7 +18,10 @@ import { marksOf } from '../../../workspace/text/line-marks.ts';
 import { listItemAt } from '../list-model.ts';
 
 export const markdownType = 'text/x-peerloom-markdown';
-/** On the copied HTML, since phones and other browsers drop unknown types. */
+/**
+ * This attribute of the copied HTML holds the Markdown, since phones and other browsers drop unknown
+ * clipboard types.
+ */
 export const markdownAttribute = 'data-peerloom-markdown';
 
 /** Undefined if it was not copied from a page. */
@@ -30,7 +36,7 @@ export function ownMarkdown(data: DataTransfer): string | undefined {
 
 export const encodeMarkdown = (text: string): string => new URLSearchParams({ text }).toString();
 
-/** The range with both halves of each pair that it lies in, or has a part of. */
+/** Widens the range to both delimiters of each pair that it lies in, or has a part of. */
 function wholeMarkup(state: EditorState, range: TextSpan): string {
   const region = regionAround(state, range);
   const all = unitsOf(state.sliceDoc(region.from, region.to));

@@ -13,7 +13,7 @@ import { marksOf } from '../../../workspace/text/line-marks.ts';
 /** The last keystroke asked for plain text. Not every browser takes the formatting away then. */
 let isPlainKey = false;
 
-/** Any event but that key ends it. */
+/** Any event but the paste key resets `isPlainKey`. */
 export function notePasteKey(event: Event): void {
   isPlainKey =
     event instanceof KeyboardEvent &&
@@ -24,7 +24,9 @@ export function notePasteKey(event: Event): void {
 
 export const isPlainAsked = (): boolean => isPlainKey;
 
-/** Text without a known source is Markdown, with typing's exceptions. */
+/**
+ * Text without a known source is read as Markdown, except for what typing would escape too, such as `2*3*4`.
+ */
 export function typedMarkdown({ doc, selection }: EditorState, text: string): string {
   const line = doc.lineAt(selection.main.from);
   // After a bullet no number begins a list.
@@ -33,7 +35,10 @@ export function typedMarkdown({ doc, selection }: EditorState, text: string): st
   return asTyped(text, number);
 }
 
-/** What to insert at the selection. Text that comes with HTML was shown as it is, as by a word processor. */
+/**
+ * What to insert at the selection. Plain text that comes with HTML, as from a word processor, is literal text
+ * and not Markdown.
+ */
 export function markdownOfPaste(state: EditorState, data: DataTransfer): string {
   const text = cleanText(data.getData('text/plain') || data.getData('text/uri-list'));
   const own = isPlainKey ? undefined : ownMarkdown(data);

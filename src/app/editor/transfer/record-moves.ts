@@ -1,4 +1,8 @@
-/** Records in the page which lines a command has moved, and pairs each of their characters with its copy. */
+/**
+ * Records in the page which lines a command has moved, and pairs each of their characters with its copy. A
+ * move deletes the lines and inserts copies, so a merge needs this record to apply others' concurrent edits
+ * to the copies.
+ */
 import { Annotation, type Transaction } from '@codemirror/state';
 import type { OpId } from '../../../crdt/context.ts';
 import type { TextChange } from '../../../crdt/text/messages.ts';
@@ -84,7 +88,7 @@ export function recordMoveTarget(edit: TextTransaction, changes: readonly TextCh
   if (copies.length < lines.length) return;
   recordMove(
     edit,
-    // Rows have labels, by which tidying repairs them.
+    // Table rows are left out. CRDT marks identify their cells, and app/tables/tidy.ts repairs them.
     lines.flatMap((line, n) => (copies[n] && !isRow(line.text) ? paired(line, copies[n]) : [])),
   );
 }

@@ -17,7 +17,10 @@ const sign = /[\n*_~`[\]()\\#>+\-.:|]/;
 const meaningOf = (role: Role | undefined): string =>
   role ? role.type + textOf(spanOf(role)?.close ?? role.units) : '';
 
-/** Edits of one author in a row, and the indexes of the first and the last character that they touch. */
+/**
+ * A turn: consecutive edits of one author, and the indexes of the first and the last character that they
+ * touch.
+ */
 interface Turn {
   readonly first: Edit;
   last: Edit;
@@ -65,7 +68,7 @@ function turnsOf(chars: readonly Char[]): Turn[] {
   return turns;
 }
 
-/** The character that each restored one stands for. */
+/** Maps each copy that an undo or a repair has restored to the deleted character that it replaces. */
 export function originalsIn(chars: readonly Char[]): Map<Unit, Char> {
   const originals = new Map<Unit, Char>();
   const restores = editsOf(chars).flatMap(({ ops }) => ops.filter(op => op.type === 'restore'));
@@ -83,7 +86,10 @@ export function originalsIn(chars: readonly Char[]): Map<Unit, Char> {
   return originals;
 }
 
-/** Walks from `at` over the characters of a version until `isEnd` says so, and returns the last index. */
+/**
+ * Walks from `at` over the characters that a `Version` (one view of the text) shows, until `isEnd` says so.
+ * Returns the last index.
+ */
 function walk(
   chars: readonly Char[],
   version: Version,
@@ -106,7 +112,10 @@ function replay(
   { first, last: edit }: Turn,
   roles: Roles,
   originals: ReadonlyMap<Unit, Char>,
-  /** What markup was before typing made it text. A composed word does that until it is complete. */
+  /**
+   * The roles that characters had before typing turned them into text. A word being composed does that until
+   * it is complete.
+   */
   former: Roles,
 ): void {
   const knew = after(first);
@@ -117,12 +126,12 @@ function replay(
   const was = readRoles(seen);
   const is = readRoles(left);
   const added = left.filter(char => !isIn(before, char));
-  // An undo brings characters back as what they were.
+  // Characters that an undo restores keep the roles of their originals.
   for (const char of added) {
     const role = roles.get(originals.get(char));
     if (role) roles.set(char, role);
   }
-  // Undoing a list's shortcut writes a backslash that no version has had.
+  // Undoing the typed `- ` that began a list writes a backslash that no earlier version has had.
   const isWritten = added.length > 0 && (!isUndo(edit) || (textOf(added) === '\\ ' && !roles.has(added[0])));
   const wasSound = seen.every(char => roles.get(char)?.type === was.get(char)?.type);
   const isNew = new Set<Unit>(added.filter(char => !originals.has(char)));
@@ -130,7 +139,7 @@ function replay(
   const isDelimiter = (char: Char): boolean =>
     spanOf(isNew.has(char) ? is.get(char) : roles.get(char)) !== undefined;
   const rewrote = added.some(isDelimiter) || seen.some(char => isDelimiter(char) && !isIn(version, char));
-  // They were markup after all, as which an undo must bring them back.
+  // These characters were markup after all, and an undo must bring them back as markup.
   for (const char of rewrote ? seen : []) {
     const role = former.get(char);
     if (role && !isIn(version, char)) roles.set(char, role);

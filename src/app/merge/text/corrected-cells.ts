@@ -1,7 +1,8 @@
 /**
- * When a table is tidied after a merge, only the letters that were typed into a deleted cell are moved to
- * Review. Of "120" corrected to "125", Review would quote "5". The weave (weave.ts) still has the deleted
- * letters, so the rest of the word is added from there.
+ * Completes the Review entry for text that was typed into a table cell while someone else deleted the cell.
+ * The table's repair reports only the typed letters: of "120" corrected to "125", Review would quote "5". The
+ * weave (the lines with their deleted characters; weave.ts) still has the rest of the word, so that is added
+ * from there.
  */
 import type { DocumentId } from '../../../base/ids.ts';
 import { opKey } from '../../../crdt/context.ts';

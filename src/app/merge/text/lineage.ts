@@ -1,6 +1,7 @@
 /**
- * Which characters are copies of one another, from the log. A move and a restore both delete a character and write a
- * new one. The **family** of a character is its original with all copies, and stands for one character of the page.
+ * Which characters are copies of one another, from the log. Moving a line deletes its characters and inserts
+ * copies, and a restore (as by an undo) inserts copies of deleted characters. The **family** of a character
+ * is its original with all copies, and stands for one character of the page.
  */
 import { opKey, type OpId } from '../../../crdt/context.ts';
 import { idAt, lengthOfRanges } from '../../../crdt/text/id-range.ts';
@@ -10,9 +11,9 @@ import { compareMoves, decodeMove, movedUnitsMax, type Move } from '../../../spa
 import { positionOfCharacter } from '../../../space/tables/labels.ts';
 import { after, charsOf, isIn, type Char, type Edit } from './weave.ts';
 
-/** Its `text` is not read. */
+/** One member of a family. Its `text` is not read. */
 export interface Instance extends Char {
-  /** One array for all its members. */
+  /** The same array for all members of the family. */
   family: Instance[];
   /** What it is a copy of. */
   source?: Instance;
@@ -97,7 +98,7 @@ export class Lineage {
   #addMove({ lines, edit }: LoggedMove, rank: number): void {
     for (const { source, copy } of lines.flatMap(({ chars }) => chars)) {
       const old = source && this.of(source);
-      // A record counts only for what its author has deleted.
+      // A move's record counts only for characters that its author has deleted.
       if (old?.deletedBy.some(({ replicaId }) => replicaId === edit.replicaId))
         link(old, this.of(copy), edit, rank);
     }
@@ -132,8 +133,9 @@ export const bestOf = (members: readonly Instance[]): Instance | undefined =>
   members.toSorted((a, b) => Number(b.isShown) - Number(a.isShown) || b.rank - a.rank)[0];
 
 /**
- * The shown members that must go: those that a deletion did not reach, and all but those of the latest move. Ranks only
- * rise, so devices that know different moves never delete every copy. Equal ones are left to `deleteDuplicates`.
+ * The visible members of a family that must be deleted: copies that a person's deletion missed, and all but
+ * those of the latest move. Ranks only rise, so devices that know different moves never delete every copy.
+ * Copies of equal rank are left to `deleteDuplicates`.
  */
 export function surplusOf(instance: Instance): Instance[] {
   const shown = instance.family.filter(({ isShown }) => isShown);

@@ -2,6 +2,9 @@
  * Repairs merged lists to what their authors saw. Markdown writes a list's start and an item's depth relative
  * to other lines, so edits that are each right can add up: two who delete the first item both write a new 1,
  * which reads 11.
+ *
+ * It reads a weave: the lines with their deleted characters, and the edits that wrote and deleted each
+ * (weave.ts). A round is a set of concurrent edits, and a prefix is the markup that begins a line.
  */
 import { Text } from '@codemirror/state';
 import { listItemsAround, type ListItem } from '../../editor/list-model.ts';

@@ -36,7 +36,10 @@ import { deleteRepeatedMarks, repairLists } from './lists.ts';
 
 type Session = SpaceSession & { readonly replica: Replica };
 
-/** A device's first search covers all that memory has, whose older merges others have checked. */
+/**
+ * A device's first check covers all batches in memory. Others have checked the older merges, so it stops at
+ * this many.
+ */
 const firstBatchesMax = 500;
 const pastBatchesMax = 1000;
 
@@ -53,10 +56,13 @@ function partsOf(chars: readonly Char[], starts: ReadonlySet<number>): { chars: 
     });
 }
 
-/** Without all deleted characters, nobody knows what was markup. Values that were replaced whole still compete. */
+/**
+ * Whether the text of a deleted character is unavailable. Then nobody knows what was markup, and only values
+ * that were replaced whole are checked.
+ */
 const isIncomplete = (chars: readonly Char[]): boolean => chars.some(({ text }) => text === unreadable);
 
-/** Two people's digits meet at this position. */
+/** Whether digits of two authors meet at this position. */
 const joinsNumbers = (text: Text, at: number): boolean =>
   at > 0 &&
   /^\p{N}{2}/u.test(text.slice(at - 1, at + 1)) &&
@@ -73,7 +79,7 @@ function examine(
   const hasDuplicate = chars.some(({ id, insertedBy }) => insertedBy && duplicates.has(keyOf(id)));
   const starts = hasDuplicate ? new Map<Char, string>() : lineStartsIn(chars, roles);
   const typeOf = new Map(chars.map(char => [char.id, roles.get(char)?.type]));
-  // A version has its escapes and pairs, but nothing that begins a block.
+  // A competing version includes its escapes and paired delimiters, but no markup that begins a block.
   const isInline = ({ id }: Char): boolean => !/prefix|rule|fence/.test(typeOf.get(id) ?? '');
   const inline = recent.filter(isInline);
   const marks = new Set(inline.filter(({ id }) => typeOf.get(id) === 'open' || typeOf.get(id) === 'close'));
@@ -125,7 +131,7 @@ function withPast(window: Batches, { delivered }: Replica): Batches {
   return held.slice(Math.max(0, Math.min(start, held.length - pastBatchesMax)));
 }
 
-/** Returns whether a repair waits for a typist. */
+/** Returns whether a repair is postponed because someone is typing in its line. */
 function repairText(
   session: Session,
   documentId: DocumentId,
@@ -143,7 +149,10 @@ function repairText(
   return writeRepair(session, documentId, repair, found, isTypedIn);
 }
 
-/** A moved line's old and new positions wait for each other (MERGE5), and its other repairs wait for them. */
+/**
+ * The moved lines that can be repaired now. One waits while someone types at its old or its new position
+ * (MERGE5), and its other repairs wait with it.
+ */
 function dueMoves(
   markdown: string,
   moves: readonly Followed[],
@@ -183,7 +192,7 @@ export function mergeTexts(
   for (const { id, weaves = [], moves } of damaged) {
     const isTypedIn = typedLinesOf(id);
     const { due, isWaiting } = dueMoves(replica.text(id).toString(), moves, isTypedIn);
-    // The weaves lack what this writes, so the other repairs take the next search.
+    // The weaves do not have what this writes, so the other repairs wait for the next check.
     if (due.length > 0) writeMoves(session.pageOf(id), due);
     const waits = due.length > 0 || repairText(session, id, weaves, at => isTypedIn(at) || isWaiting(at));
     if (waits || moves.length > 0) outcome = 'deferred';

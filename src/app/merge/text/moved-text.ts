@@ -1,8 +1,11 @@
 /**
- * Repeats at a moved line's new position what others did at its old one (MERGE8). It knows no Markdown: a
- * deletion takes the copy of its character, and an insertion is carried after the copy of the character that
- * it followed. Of two copies of a line the later stays. The other repairs then read the line as if it had
- * never moved (unmoved-edits.ts).
+ * Works out how to repeat at a moved line's new position what others did concurrently at its old one
+ * (MERGE8). A move deletes the line and inserts a copy. A character and all its copies are a **family**
+ * (lineage.ts).
+ *
+ * This knows no Markdown: a deletion also deletes the copy of its character, and an insertion is **carried**
+ * behind the copy of the character that it followed. Of two copies of a line the later stays. The other
+ * repairs then read the line as if it had never moved (unmoved-edits.ts).
  */
 import { comparePoints, nextPoint, pointOf, positionOf } from '../../../crdt/text/points.ts';
 import type { Text } from '../../../crdt/text/text.ts';
@@ -13,18 +16,18 @@ import type { Instance, LoggedMove } from './lineage.ts';
 import { after, areConcurrent, editsOf, isUndo, roundsOf, shownOf, type Edit } from './weave.ts';
 
 export interface Carry {
-  /** Shown, in text order. */
+  /** The visible characters to move, in text order. They go to this `side` of `anchor`. */
   readonly chars: readonly Instance[];
   readonly anchor: Instance;
   readonly side: 'line-start' | 'before' | 'behind' | 'line-end';
 }
 
-/** A position that a line has moved away from, and at which someone else has edited. */
+/** The repair for one position that a line has moved away from, and at which someone else has edited. */
 export interface Followed {
-  /** Shown characters to delete. */
+  /** Visible characters to delete: copies of what someone deleted, or of a move that lost. */
   readonly surplus: readonly Instance[];
   readonly carries: readonly Carry[];
-  /** A character of each line that goes with its break if nothing is left on it. */
+  /** One character of each line that is removed, with its line break, if nothing is left on it. */
   readonly emptied: readonly Instance[];
   /** The line's characters at that position, and all that was written among them. */
   readonly chars: readonly Instance[];
@@ -142,7 +145,7 @@ class Follower {
     });
   }
 
-  /** The position that the line came from. Undefined if the move met no other edit there. */
+  /** The repair for the position that the line came from. Undefined if nobody else edited there. */
   source(
     { from, to, chars: pairs }: MovedLine,
     { edit }: LoggedMove,
@@ -180,7 +183,7 @@ class Follower {
     return { surplus: [...surplus], carries, emptied, chars, breaks };
   }
 
-  /** The position of a copy that has lost to a later move. */
+  /** The repair for a copy that has lost to a later move of the same line. */
   loser({ to, chars: pairs }: MovedLine): Followed | undefined {
     const copies = pairs.map(({ copy }) => this.#lineage.of(copy));
     const own = new Set(

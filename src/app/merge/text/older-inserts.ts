@@ -15,7 +15,7 @@ export const isReadingInserts = (replica: Replica): boolean =>
 
 /** The operations that inserted these characters. Undefined while they are being read. */
 export function olderInserts(replica: Replica, ids: readonly OpId[]): Iterable<TextOp> | undefined {
-  // After a start from a snapshot or a checkpoint, the log is still on its way.
+  // After a start from a snapshot or a checkpoint, the log has not been loaded yet.
   const { verification } = replica;
   if (verification.type === 'reading') return undefined;
   if (verification.type === 'promised') return verification.isStalled ? [] : undefined;
@@ -41,7 +41,8 @@ async function fetchInserts(replica: Replica, ids: readonly OpId[], fetched: Fet
     const reader = new LogReader(replica);
     for await (const some of reader.around(ids))
       take(some.flatMap(({ batch }) => [...textOpsIn(batch, replica).values()].flat()));
-    // The rest is from before an erasure. Most of that is at the very beginning of the log.
+    // The missing operations are from before the history was erased. Most of those are at the very beginning
+    // of the log.
     if (ids.every(({ replicaId }) => (reader.log.branchNamed(replicaId)?.tail?.nextCounter ?? 0) > 0)) return;
     for await (const some of reader.stream(0, replica.delivered.length)) {
       take(some.flatMap(({ batch }) => carriedOpsIn(batch)));

@@ -1,4 +1,8 @@
-/** Keeps a line that one person wrote alone apart from what others wrote at the same position meanwhile. */
+/**
+ * Keeps a line that one person wrote alone apart from what others wrote at the same position meanwhile. It
+ * reads a weave: the lines with their deleted characters, and the edits that wrote and deleted each
+ * (weave.ts). A prefix is the markup that begins a line.
+ */
 import { isBlank, runsOf, type Roles } from '../../editor/markup/roles.ts';
 import { after, areConcurrent, isIn, shownOf, split, textOf, viewOf, type Char, type Edit } from './weave.ts';
 import { prefixOf } from '../../../workspace/text/line-marks.ts';

@@ -30,7 +30,7 @@ const deletedUnitsMax = 20_000;
 
 const deletionsIn = (ops: readonly TextOp[]) => ops.filter(op => op.type === 'delete');
 
-/** What a large deletion took counts as deleted before all edits that are examined. */
+/** Leaves out a large deletion. Its characters count as deleted before all edits that are examined. */
 const withoutLargeDeletion = (ops: readonly TextOp[]): readonly TextOp[] =>
   deletionsIn(ops).reduce((sum, { length }) => sum + length, 0) > deletedUnitsMax
     ? ops.filter(({ type }) => type !== 'delete')
@@ -234,14 +234,15 @@ export function weavesOf(
   );
   if (regions.length === 0) return [];
 
-  // What came before the first suspect is known to all that follow, and counts as the base.
+  // A suspect is an edit that may have done damage. What came before the first one is known to all later
+  // edits, and counts as the base.
   const first = regions
     .flatMap(region => [...region.edits])
     .reduce((least, { order }) => Math.min(least, order), Infinity);
   const since = rounds.find(round => round.some(({ order }) => order === first))?.[0]?.order ?? first;
   const deletions = deletionsIn([...history(), ...edits].flatMap(({ ops }) => ops));
   const deleted = new Set(deletions.flatMap(range => runsOf(text.tree, range)).map(({ run }) => run));
-  // A restored passage is read as a whole, which includes the tombstones that it stands for.
+  // A passage that an undo has brought back is read as a whole, with the tombstones of its originals.
   let bare = regionsOf(text, whole, [...suspects, ...history().filter(isUndo)])
     .flatMap(wide => {
       const inside = regions.filter(({ from, to }) => wide.from <= from && to <= wide.to);
@@ -266,7 +267,7 @@ export function weavesOf(
   if (!recent.isComplete || !all.isComplete) return undefined;
   return all.weaves.flatMap((chars, at) => {
     const weave = { chars: chars.filter(char => char.text !== ''), recent: recent.weaves[at] ?? [] };
-    // What one person has written alone is as they meant it.
+    // Lines with only one author are as that author meant them.
     const authors = new Set(
       chars.flatMap(({ id, deletedBy }) => [id, ...deletedBy].map(({ replicaId }) => replicaId)),
     );

@@ -1,4 +1,8 @@
-/** Restores the markup of merged lines, by the same rules as typing in the editor (src/app/editor/markup). */
+/**
+ * Repairs the markup of merged lines, by the same rules as typing in the editor (src/app/editor/markup): each
+ * character keeps the role (markup or content) that its author gave it. A prefix is the markup that begins a
+ * line.
+ */
 import { changesTo, restoreMarkup } from '../../editor/markup/restore.ts';
 import { assign, runsOf, spanOf, textOf, unitsOf } from '../../editor/markup/roles.ts';
 import type { Roles, Span, Unit } from '../../editor/markup/roles.ts';
@@ -7,7 +11,10 @@ import { after, areConcurrent, isIn, shownOf, type Char, type Repair } from './w
 
 const editOf = (unit: Unit | undefined) => (unit as Partial<Char> | undefined)?.insertedBy;
 
-/** A style that someone gave in one edit outlasts half of its pair, which another's undo or a repair may take. */
+/**
+ * A style that someone gave in one edit survives the loss of one delimiter, which another's undo or an
+ * automatic repair may delete.
+ */
 const survives = ({ open, close }: Span): boolean =>
   editOf(open[0]) !== undefined && editOf(open[0]) === editOf(close[0]);
 
@@ -94,7 +101,7 @@ export function repairMarkup(
     for (const [open, close] of splitPairs)
       if (open <= change.from && change.from <= close) repair.linkedLines.push([open, change.from, close]);
     const replaced = shown.slice(change.from - from, change.to - from).filter(({ at }) => !leaving.has(at));
-    // A version that leaves the text keeps its position, on the line before a new break.
+    // A competing version that moves to Review keeps its position, on the line before a new break.
     const at = change.insert.startsWith('\n') && leaving.has(change.to - 1) ? change.to : change.from;
     // By deletions if possible. Devices that each replaced doubled markup by a new copy would never converge.
     repair.rewrite(replaced, change.insert, at);

@@ -1,7 +1,8 @@
 /**
  * Finds words and numbers that several people replaced at once, and that now read as none of them wrote. One
  * author's version stays in the text, and the others **compete** with it in Review. A **round** is a set of
- * concurrent edits (weave.ts).
+ * concurrent edits (weave.ts). A repair is an automatic edit after a merge, such as the one that this file
+ * plans.
  */
 import type { ReplicaId } from '../../../base/ids.ts';
 import type { OpId } from '../../../crdt/context.ts';
@@ -24,7 +25,9 @@ export interface Replacement {
   readonly typed?: readonly (readonly Char[])[];
 }
 
-/** One author. The version has what they knew when they began here, and their own edits since. */
+/**
+ * One author in a round. Their version has what they knew when they began here, and their own edits since.
+ */
 interface Side {
   readonly replicaId: ReplicaId;
   readonly version: Version;
@@ -72,12 +75,18 @@ function sidesOf(letters: readonly Char[]): Side[] {
     }));
 }
 
-/** Devices delete each other's copies of such a character, which corrects nothing. */
+/**
+ * Whether it is a copy of a deleted character, inserted by an undo or a repair. Devices delete each other's
+ * duplicates of those, which is no correction.
+ */
 export const isRestored = ({ insertedBy }: Char): boolean => insertedBy !== undefined && isUndo(insertedBy);
 
 const typoLifeMsMax = 3000;
 
-/** Its author alone deleted it at once, or moved it. Nobody built on it, unless it is a digit of a number. */
+/**
+ * Whether its author alone deleted it at once, or moved it. Nobody built on it, unless it is a digit of a
+ * number.
+ */
 export const isTypo = ({ insertedBy, deletedBy, isShown, text }: Char): boolean =>
   !isShown &&
   deletedBy.every(
@@ -159,7 +168,7 @@ function replacementOf(
  */
 function sharedSeparators(chars: readonly Char[], isSeparator: (char: Char) => boolean): Set<Char> {
   const runs = runsOf(chars, (a, b) => a.insertedBy?.replicaId === b.insertedBy?.replicaId);
-  // Typing on accepts nothing, so a letter counts from the beginning of its author's run.
+  // Typing on does not accept another's edit, so a letter dates from the beginning of its author's run.
   const runStarts = new Map(runs.flatMap(run => run.map(char => [char, run[0]?.insertedBy])));
   const words = split(chars, isSeparator);
   const shared = new Set<Char>();
@@ -175,8 +184,8 @@ function sharedSeparators(chars: readonly Char[], isSeparator: (char: Char) => b
 }
 
 /**
- * `marks`: those of the characters that are formatting. `typos`, `restored`: the very `id` objects of those that pass
- * `isTypo` and `isRestored`. The same replacement by all is made to stand once.
+ * `marks`: those of the characters that are formatting. `typos`, `restored`: the very `id` objects of those
+ * that pass `isTypo` and `isRestored`. If all made the same replacement, one copy of it stays.
  */
 export function replacementsIn(
   chars: readonly Char[],

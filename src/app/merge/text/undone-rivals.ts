@@ -1,4 +1,7 @@
-/** Two people replaced "120" at once, and the text holds "180". If the other one undoes, it must not read "120180". */
+/**
+ * Repairs an undo after concurrent replacements of one number. If two people replaced "120" at once, the text
+ * holds one version, say "180". When the other author undoes their edit, the text must not read "120180".
+ */
 import { originalsIn } from './authored-roles.ts';
 import { areConcurrent, shownOf, split, type Char, type Edit } from './weave.ts';
 

@@ -11,7 +11,7 @@ import type { Followed } from './moved-text.ts';
 import { after, charsOf, type Edit } from './weave.ts';
 
 interface Rewriting {
-  /** The character that stands for it. Undefined if the edits forget it. */
+  /** The id that replaces this character's in the rewritten edits. Undefined if they leave it out. */
   readonly target: OpId | undefined;
   readonly isInserted: boolean;
   readonly deleters: readonly string[];

@@ -128,11 +128,11 @@ export class Repair {
   /** Positions. */
   readonly deleted = new Set<number>();
   readonly inserted = new Map<number, string>();
-  /** What an author wrote that no longer fits anywhere in the text. */
+  /** Text that no longer fits anywhere, and goes to the Review panel instead. */
   readonly displaced: { readonly char: Char; readonly text: string }[] = [];
   /** The first character of each concurrent replacement that is too long to offer as an alternative. */
   readonly rivals: Char[] = [];
-  /** Positions on lines that are repaired together or not at all: those that a pair spans. */
+  /** Positions on lines that are repaired together or not at all: those that a pair of delimiters spans. */
   readonly linkedLines: (readonly number[])[] = [];
 
   delete(chars: readonly Char[]): void {

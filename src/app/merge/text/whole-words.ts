@@ -29,7 +29,7 @@ export function separateWords(
     shownOf(content).filter(char => char.text !== ' ' && !isDropped(char)),
     (a, b) => !isBlank(a) && !isBlank(b) && a.insertedBy?.replicaId === b.insertedBy?.replicaId,
   );
-  /** Whether its author saw no letter beyond this end of it. */
+  /** Whether the passage's author saw no letter beyond this end of it. */
   const endsThere = (end: Char, edit: Edit, step: 1 | -1): boolean => {
     for (let at = content.indexOf(end) + step, char = content[at]; char; at += step, char = content[at])
       if (isIn(after(edit), char)) return !isWordUnit(char);
@@ -82,7 +82,8 @@ function separateNumbers(content: readonly Char[], isTaken: (char: Char) => bool
       const [left, right] = viewOf(joint, after(edit));
       return left === last && right === first;
     };
-    // Devices delete each other's copies of a restored value, whose spaces never stood between these digits.
+    // Devices delete each other's duplicates of a number that was brought back. The spaces of those never
+    // stood between these digits.
     const wereApart = areConcurrent(a, b) || joint.some(char => isBlank(char) && !isRestored(char));
     if (wereApart && !editsOf(joint).some(hasJoined)) repair.insert(first.at, ' ');
   }

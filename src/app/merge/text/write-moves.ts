@@ -1,6 +1,13 @@
 /**
- * Writes the edits that follow a moved line to its new position (moved-text.ts). It works with ids, since
- * each step shifts the positions of the others.
+ * Applies to a moved line what others did concurrently at its old position. A move deletes the line and
+ * inserts a copy, so their edits stay behind. moved-text.ts plans the repair, as one `Followed` for each old
+ * position:
+ *
+ * - `carries`: text that others inserted there, which moves to the copy;
+ * - `surplus`: characters to delete, such as the copies of what others deleted;
+ * - `emptied`: lines to remove if nothing is left on them.
+ *
+ * This works with character ids, since each step shifts the positions of the others.
  */
 import { knownText, type KnownText } from '../../../crdt/text/deleted-text.ts';
 import { idAt } from '../../../crdt/text/id-range.ts';
@@ -13,14 +20,14 @@ import { recordRestores } from '../../tables/duplicates.ts';
 import type { Carry, Followed } from './moved-text.ts';
 import type { Char } from './weave.ts';
 
-/** The positions in whose lines it has work to do. */
+/** A position in each line that this repair will edit. */
 export const positionsOf = ({ surplus, carries }: Followed): number[] => [
   ...[...surplus, ...carries.flatMap(({ chars }) => chars)].map(({ at }) => at),
-  // After a line break, that is the next line.
+  // Text that goes behind a line break lands in the next line.
   ...carries.map(({ anchor, side }) => anchor.at + Number(side === 'behind' && anchor.isShown)),
 ];
 
-/** The ranges of those that are still shown, the last one first. */
+/** The ranges of those `chars` that are not deleted, the last range first. */
 function rangesOf({ text }: TextTransaction, chars: readonly Char[]): { from: number; to: number }[] {
   const found = chars
     .flatMap(({ id }) => positionOfCharacter(text, id) ?? [])
@@ -39,7 +46,11 @@ function targetOf({ text }: TextTransaction, { anchor, side }: Carry): number {
   return side === 'line-start' ? line.from : line.to;
 }
 
-/** By a restore, so that its author's caret and undo follow, and the copies of several devices become one. */
+/**
+ * Moves the text by deleting it and restoring it at the target. A restore inserts copies of deleted
+ * characters and records which is which. So the author's caret and undo follow, and if several devices do
+ * this at once, only one copy stays.
+ */
 function carry(edit: TextTransaction, one: Carry): void {
   const { text } = edit;
   const pieces: KnownText[] = [];
@@ -48,7 +59,7 @@ function carry(edit: TextTransaction, one: Carry): void {
     edit.replace(from, to);
   }
   let place = text.relativePosition(targetOf(edit, one), -1).id;
-  // A restore needs a character to follow.
+  // A restore inserts after a character, and the start of the text has none.
   if (place === null) {
     edit.replace(0, 0, pieces.map(piece => piece.text).join(''));
     return;

@@ -19,7 +19,10 @@ export class DocumentRegister extends Handle {
     return this.#register.write;
   }
 
-  /** This is an edit even if the register already shows the same value: it is the later word. */
+  /**
+   * This is an edit even if the register already shows the same value, since its later stamp can win over
+   * concurrent writes.
+   */
   set(value: Value): Edited {
     return this.edit(
       () => this.#register.localSet(value),

@@ -1,6 +1,6 @@
 /**
- * CASPaxos members for the Lab: a register for each place, and ballots in which the requesting device does
- * the work. A ballot is shown as its round and its owner: `2.Ana`.
+ * CASPaxos members for the Lab: a register for each bookable place, and ballots in which the requesting
+ * device does the work. A ballot is shown as its round and its owner: `2.Ana`.
  */
 import { assertNever } from '../../../base/assert.ts';
 import { utf8 } from '../../../base/bytes.ts';

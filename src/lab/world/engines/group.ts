@@ -103,7 +103,7 @@ export class Group implements Schedule {
       dueMs: Infinity,
     }));
   }
-  /** Of twins, it returns the first. */
+  /** The device that runs a member. A Byzantine member runs on two (twins), and this returns the first. */
   deviceOf(member: MemberId): DeviceIndex | undefined {
     return this.devices.find(({ id }) => id === member)?.index;
   }
@@ -122,7 +122,7 @@ export class Group implements Schedule {
     }
     this.nowMs = untilMs;
   }
-  /** Runs in this life of the device; if it is frozen, as soon as it wakes. */
+  /** Runs later, unless the device restarts first; if it is frozen, as soon as it wakes. */
   later(device: GroupDevice, ms: number, run: () => void): void {
     const { life } = device;
     this.at(this.nowMs + ms, () => {

@@ -7,7 +7,7 @@ import type { Random } from '../../../base/ports.ts';
 import type { MemberId } from '../../../consensus/member.ts';
 import type { Knot, Knowledge, MessageKind } from '../../../recording/recording.ts';
 
-/** A request. Taking a place writes a name into an empty key. */
+/** A client's request. Booking a place writes a name into an empty key. */
 export interface Ask {
   readonly type: 'take' | 'leave';
   readonly place: string;

@@ -7,7 +7,7 @@ import type { Mark, LabEngine, MemberState } from './member.ts';
 
 type Open = { -readonly [Field in keyof Message]: Message[Field] };
 
-/** What only whole replicas have. */
+/** Empty values for the fields that only whole replicas have. */
 const noReplica = {
   ...{ votedFor: undefined, reachable: 0, phi: [], clock: [] },
   ...{ status: '', text: '', lastWritten: undefined },
@@ -25,7 +25,7 @@ export class Notes implements GroupWatch {
   readonly #stands = new Map<DeviceIndex, string>();
   readonly #known = new Map<DeviceIndex, { readonly known: Knowledge; readonly seen: string }>();
 
-  /** The group is made after what watches it. */
+  /** `groupOf` is a function, since the group is created after this observer. */
   constructor(engine: LabEngine, groupOf: () => Group) {
     this.#engine = engine;
     this.#groupOf = groupOf;

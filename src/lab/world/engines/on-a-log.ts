@@ -1,6 +1,6 @@
 /**
  * Members whose engine orders a log. Above the engine is the driver that all of them share, and a store in
- * which each place is a key.
+ * which each bookable place is a key.
  */
 import { assertNever } from '../../../base/assert.ts';
 import { utf8 } from '../../../base/bytes.ts';

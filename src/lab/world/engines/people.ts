@@ -1,5 +1,5 @@
 /**
- * The user of each device: takes places, gives them back, and retries until the group has answered. Their
+ * The user of each device: books places, cancels them, and retries until the group has answered. Their
  * requests outlive their page.
  */
 import type { Action, DeviceIndex } from '../../../recording/experiment.ts';

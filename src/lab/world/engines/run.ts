@@ -40,7 +40,7 @@ export function runGroup(
   const stage = { group, notes, wires, clients: clientsOf(group), faults: new Faults(names, group) };
   for (const device of group.devices) open(stage, device);
 
-  // Nobody is linked to a twin, which may wait for a leader for ever.
+  // Nobody is linked to a twin (a Byzantine member's second instance), which may wait for a leader for ever.
   const isReady = (): boolean =>
     voters.every(device => device === twins[1] || group.devices[device]?.member?.see().isReady !== false);
   while (!isReady() && group.nowMs < readyWithinMs) group.run(group.nowMs + pollEveryMs);

@@ -52,7 +52,7 @@ function everywhereMs({ knowledge, experiment }: Played, words: string): number 
   return undefined;
 }
 
-/** Until anybody does anything. */
+/** The verdict before anybody has done anything. */
 function silenceOf({
   messages,
   beginsMs,

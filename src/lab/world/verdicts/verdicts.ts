@@ -21,7 +21,7 @@ export function verdictsOf(played: Played, pages: Verdict | undefined): readonly
   const verdicts = judged(played);
   const logs = steps.some(({ type }) => type === 'lie') ? judgeLogs(played) : undefined;
   if (logs !== undefined) return [...verdicts.filter(({ atMs }) => atMs <= logs.atMs), logs];
-  // Where a log has two branches, the same numbers are not the same edits.
+  // In a forked log, equal sequence numbers do not mean equal edits.
   const isForked = steps.some(({ type }) => type === 'restore' || type === 'lie');
   if (pages === undefined || isForked) return verdicts;
   const before = verdicts.filter(({ atMs }) => atMs <= pages.atMs);

@@ -1,7 +1,7 @@
 /**
- * Checks by batch id what the other checkers check by author and sequence number: in a forked log, one number
- * names two batches. It runs only in worlds that can fork, where the others leave to it what they cannot
- * distinguish.
+ * Checks by batch id what the other checkers check by author and sequence number: if two writers have used
+ * one log, it has forked into branches, and one number names two batches. It runs only in worlds that can
+ * fork, where the others leave to it what they cannot distinguish.
  *
  * The expected clock comes from a plain model: a batch with a sibling begins a branch, and any other is in
  * its predecessor's branch.
@@ -43,7 +43,7 @@ interface Known {
   readonly ids: Set<BatchId>;
   /** Of those, the ones on which none of the others builds. */
   readonly tips: Set<BatchId>;
-  /** Closed by this very process. */
+  /** The batches that this very process closed (finished writing). */
   readonly closed: Set<BatchId>;
   /** On its disk. */
   readonly confirmed: Set<BatchId>;
@@ -181,7 +181,8 @@ export class Branches implements SyncChecker {
         transactional,
         () => `${nameOf(process)} keeps batch ${String(last.sequence)} relaxed or without its head`,
       );
-    // A liar's acknowledgement can remove outbox rows.
+    // A hostile peer's acknowledgement can remove rows of the outbox (own batches that no other device is
+    // known to have).
     if (this.#world.plan.strangers.length > 0) return;
     const { index } = process.node.device;
     for (const { replicaId, sequence } of settled) {

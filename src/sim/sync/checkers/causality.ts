@@ -1,8 +1,8 @@
 /**
  * Checks causal delivery: a batch is delivered once, in its log's order, after everything its author knew
- * when it was closed; and no sequence number that others may have is used twice. What the author knew is
- * recorded as it happens, not read from the batch: a wrong frontier would agree with itself. It updates
- * `seen` and the ledger for all other checkers, so it comes first.
+ * when it finished (closed) the batch; and no sequence number that others may have is used twice. What the
+ * author knew is recorded as it happens, not read from the batch: a wrong frontier would agree with itself.
+ * It updates `seen` and the ledger (the run's ground truth) for all other checkers, so it comes first.
  */
 import type { TraceEvent } from '../../../base/trace.ts';
 import { must, type SyncChecker } from '../../checker.ts';
@@ -15,7 +15,8 @@ const once = 'a sequence number is given once';
 /** 52 bits that tell batches apart; sums of them tell sets apart. */
 function keyOf(log: Log, sequence: number): number {
   const id = log.entries[sequence]?.id;
-  // What a stranger wrote is identified by log and sequence number alone; it writes no number twice.
+  // What a stranger (a hostile or newer peer) wrote is identified by log and sequence number alone; it writes
+  // no number twice.
   return id === undefined ? log.index * 2 ** 24 + sequence : parseInt(id.slice(0, 13), 16);
 }
 const keyRange = 2 ** 52;

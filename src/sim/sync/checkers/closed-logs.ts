@@ -1,7 +1,8 @@
 /**
- * Checks closed logs. A whole clock may leave out a closed log only if its receiver can know of the closing
- * batch. Otherwise nobody would know of that log, and its writer, back with an old disk, would continue it.
- * And closing is final: nobody that has the closing batch writes to that log.
+ * Checks closed logs. A log is closed when a later log of the same tab names its last batch, so that version
+ * vectors can omit it. A full version vector may leave out a closed log only if its receiver can know of the
+ * closing batch. Otherwise nobody would know of that log, and its writer, back with an old disk, would
+ * continue it. And closing is final: nobody that has the closing batch writes to that log.
  *
  * A plain model works out from the batches which log each one closes, and who has it.
  */
@@ -67,7 +68,7 @@ export class ClosedLogsChecker implements SyncChecker {
     const { clock } = message.value;
     // The process at the other end may be gone, and its node have another one by now.
     const receiver = this.#world.processes().find(({ session }) => session.id === linkId);
-    // Names of branches are told apart by another checker.
+    // The branches of a forked log are checked by branches.ts.
     if (process.replica.forkedDevices.size > 0) return;
     // With a copied profile, each copy may have begun with a different closing batch: nobody can tell before
     // the two have synced.

@@ -1,7 +1,8 @@
 /**
- * Checks that the status claims no copy that does not exist. The status describes disks that the replica
- * cannot see, and others' batches as well as its own; the ledger knows what each disk has had. A disk may
- * have lost a batch without anybody knowing yet, so whatever it ever held counts.
+ * Checks that the sync status ("on 3 of 5 devices") claims no copy that does not exist. The status describes
+ * disks that the replica cannot see, and others' batches as well as its own; the ledger (the run's ground
+ * truth) knows what each disk has had. A disk may have lost a batch without anybody knowing yet, so whatever
+ * it ever held counts.
  */
 import type { DeviceId } from '../../../base/ids.ts';
 import { must, type SyncChecker } from '../../checker.ts';

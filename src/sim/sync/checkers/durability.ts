@@ -49,7 +49,7 @@ export class Durability implements SyncChecker<CheckedReplica> {
     process: CheckedReplica,
     { batches = [], heads = [], outbox = [], settled = [], durability }: StoreTransaction,
   ): void {
-    // Of two branches one is ours, and both have our name.
+    // In a forked log, both branches have our replica id, and only one is ours.
     if (this.#world.forked) return;
     const { replicaId } = process.replica;
     let last = -1;
@@ -70,7 +70,8 @@ export class Durability implements SyncChecker<CheckedReplica> {
         () => `${nameOf(process)} keeps batch ${String(last)} ${headed ? 'relaxed' : 'without its head'}`,
       );
     }
-    // A liar's acknowledgement can remove outbox rows.
+    // A hostile peer's acknowledgement can remove rows of the outbox (own batches that no other device is
+    // known to have).
     if (this.#world.plan.strangers.length > 0) return;
     const own = 1n << BigInt(process.node.device.index);
     for (const row of settled) {
@@ -118,7 +119,7 @@ export class Durability implements SyncChecker<CheckedReplica> {
   }
 
   #sendingBatches(process: CheckedReplica, bytes: Uint8Array): void {
-    // What is confirmed is known by number, and a number names two batches.
+    // Confirmations are tracked by sequence number, and in a forked log a number names two batches.
     if (this.#world.forked) return;
     const { ledger } = this.#world;
     const peek = new Peek(bytes);
@@ -144,7 +145,7 @@ export class Durability implements SyncChecker<CheckedReplica> {
   }
 
   #sendingClock(process: CheckedReplica, bytes: Uint8Array): void {
-    // Branches have names that nobody's ledger knows.
+    // The branches of a forked log have replica ids that the ledger does not know.
     if (this.#world.forked) return;
     const peek = new Peek(bytes);
     peek.at = 2;

@@ -10,7 +10,10 @@ import { Machine } from '../../../consensus/machine/machine.ts';
 import type { StateFormat } from './journal.ts';
 
 const noData = new Uint8Array();
-/** Too few members may have reached a snapshot to vouch for it, so the last decisions before it stay. */
+/**
+ * A lagging member trusts a snapshot only if enough members confirm its hash. Too few may have reached it
+ * yet, so the last decisions before it stay.
+ */
 const keptHeights = 2;
 
 /** `format.compactedTo` is the height up to which other members can do with a snapshot. */

@@ -1,6 +1,7 @@
 /**
- * A core's durable state: a checkpoint, and the transactions since. A new checkpoint replaces them once
- * they are as large as the last one. So a write costs the same on average in a store of any size.
+ * The durable state of a core (a protocol's pure state machine): a checkpoint, and the transactions since. A
+ * new checkpoint replaces them once they are as large as the last one. So a write costs the same on average
+ * in a store of any size.
  */
 import { diskFailure } from '../failure.ts';
 import type { MemberDisk } from './member-disk.ts';
@@ -27,7 +28,7 @@ const rowOverheadBytes = 100;
 const changesBytesMin = 64 * 1024;
 /** Rather than copy more of a log than this, a checkpoint waits for the log's next compaction. */
 const copiedLogBytesMax = 2 ** 20;
-/** It waits for at most this much. A thousand entries of the largest size fit. */
+/** A checkpoint is postponed for at most this many bytes. A thousand entries of the largest size fit. */
 const postponedBytesMax = 20 * 2 ** 20;
 
 export class Journal<State, Change, Saved = unknown> {

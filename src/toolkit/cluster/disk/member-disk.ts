@@ -2,6 +2,9 @@
  * A member's rows, in the checksummed records of a `Store`. A record's checksum cannot show that a row is
  * missing, outdated or back from deletion. So each commit also replaces a manifest, which has the number of
  * commits and a digest of all rows. A disk that disagrees with it does not open.
+ *
+ * A database that loses its latest commits loses their manifests too. Where that can happen, the **witness**,
+ * a count of the commits that is stored outside the database, reveals it.
  */
 import { utf8 } from '../../../base/bytes.ts';
 import { Reader, Writer } from '../../../base/codec.ts';
@@ -15,12 +18,15 @@ type Rows = ReadonlyMap<string, Uint8Array>;
 const manifestKey = 'manifest';
 const formatVersion = 2;
 
-/** A row's key is the name of its owner, and for a journal a slash and a number. */
+/**
+ * The component that owns a row. A row's key is the owner's name, followed for a journal by a slash and a
+ * number.
+ */
 const ownerOf = (key: string): string => key.replace(/\/.*/, '');
 
 export class MemberDisk {
   readonly #storage: MemberStorage;
-  /** Read at opening, and not taken yet. */
+  /** The rows that were read at opening, until `take` hands them over. */
   readonly #loaded = new Map<string, Uint8Array>();
   readonly #checksums = new Map<string, number>();
   /** The sum of `#checksums`, modulo 2^32. */

@@ -1,6 +1,6 @@
 /**
- * The cores' plain data as bytes (docs/protocols/cluster.md). A field name or a long byte array is
- * written once, and later rows refer to it: a Byzantine engine stores each batch with its vote and
+ * The plain data that protocols store, as bytes (docs/protocols/cluster.md). A field name or a long byte
+ * array is written once, and later rows refer to it: a Byzantine engine stores each batch with its vote and
  * again with its decision. So one codec reads the rows that one codec wrote, in the same order.
  */
 import { assert } from '../../../base/assert.ts';

@@ -1,4 +1,4 @@
-/** The protocols that decide: five that order a log, and CASPaxos. */
+/** The consensus protocols of a cluster: five that order a log, and CASPaxos. */
 import { assert } from '../../../base/assert.ts';
 import { equalBytes } from '../../../base/bytes.ts';
 import { BftDriver } from '../../../consensus/bft/driver.ts';

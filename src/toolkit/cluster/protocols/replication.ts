@@ -1,4 +1,4 @@
-/** The protocols that copy: the quorum store, and the four modes of primary-backup. */
+/** The replication protocols of a cluster: the quorum store, and the four modes of primary-backup. */
 import { compareBytes } from '../../../base/bytes.ts';
 import type { ReplicaRequest } from '../../replication/primary-backup/host.ts';
 import { ViewMaster } from '../../replication/primary-backup/master.ts';

@@ -1,4 +1,6 @@
-/** A new protocol is a line here and in `Stores`. */
+/**
+ * The table of the protocols that a cluster can run. A new protocol needs a line here and one in `Stores`.
+ */
 import type { EngineKind } from '../../../consensus/driver/driver.ts';
 import { multiPaxos } from '../../../consensus/multi-paxos/driver.ts';
 import { MemorySlots } from '../../../consensus/multi-paxos/slots.ts';

@@ -1,7 +1,8 @@
 /**
- * Brings a returning replica up to date while writes go on, as 3FS does. New writes reach it over
- * its link. For the rest it sends the versions of its records, a page of keys at a time, and its
- * upstream replica answers with those that differ.
+ * Brings a returning replica up to date while writes go on, as 3FS does. New writes reach it over its link.
+ * For the rest it sends the versions of its records, a page of keys at a time, and its upstream replica
+ * answers with those that differ. A view is one numbered configuration of the replicas, and a link is the
+ * ordered stream of writes from the upstream replica.
  */
 import { lastWhere } from '../../../base/search.ts';
 import type { MemberId } from '../../../consensus/member.ts';

@@ -7,7 +7,7 @@ import { modes, type Mode } from './view.ts';
 
 /** The configuration of `ViewMaster`. */
 export interface MasterConfig {
-  /** Keeps the view, and stores no data. */
+  /** The member that decides the view (which replicas serve, in which order). It stores no data. */
   readonly master: MemberId;
   /** The first chain, from head to tail. */
   readonly replicas: readonly MemberId[];

@@ -1,7 +1,7 @@
 /**
- * Moves entries from a replica to those downstream, in order, over a network that loses and
- * reorders. Links last for one view: a new view sends every pending entry again, which is how a
- * chain closes the gap that a failed replica leaves.
+ * Moves entries from a replica to those downstream, in order, over a network that loses and reorders. Links
+ * last for one view (one configuration of the replicas): a new view sends every pending entry again, which is
+ * how a chain closes the gap that a failed replica leaves.
  */
 import type { MemberId } from '../../../consensus/member.ts';
 import type { Host } from './host.ts';

@@ -1,7 +1,7 @@
 /**
- * The master of a primary-backup group (van Renesse and Schneider 2004, section 3): it detects
- * failures by heartbeats, and issues numbered views. While it is down leases run out and the group
- * stops, but nothing is lost. Inputs in, effects out, as for a replica.
+ * The master of a primary-backup group (van Renesse and Schneider 2004, section 3): it detects failures by
+ * heartbeats, and issues numbered views, which say which replicas serve in which order. While it is down
+ * leases run out and the group stops, but nothing is lost. Inputs in, effects out, as for a replica.
  */
 import type { MemberId } from '../../../consensus/member.ts';
 import { Outbox, type Effect } from '../outbox.ts';
@@ -120,7 +120,7 @@ export class ViewMaster {
       ? 'up-to-date'
       : 'online';
   }
-  /** Issues a new view if the chain or an incarnation has changed. Returns whether it did. */
+  /** Issues a new view if the chain has changed or a replica has restarted. Returns whether it did. */
   #reconfigure(incarnations: StoredView['incarnations']): boolean {
     const { number, chain: before } = this.view;
     const chain = nextChain(before, id => this.#healthOf(id));

@@ -1,7 +1,8 @@
 /**
- * Merkle anti-entropy (Dynamo, section 4.7), for what neither a read nor a hint repairs. There is
- * a tree for each peer, over the keys whose homes both are. A leaf is the hash of a key and the
- * dots of its siblings, so two homes that agree exchange one hash.
+ * Merkle anti-entropy (Dynamo, section 4.7), for what neither read repair nor hinted handoff repairs. A key's
+ * **homes** are the N members that store it. There is a tree for each peer, over the keys of which both are
+ * homes. A leaf is the hash of a key and the dots (write ids) of its siblings, so two homes that agree
+ * exchange one hash.
  */
 import { toHex, utf8 } from '../../../base/bytes.ts';
 import type { MemberId } from '../../../consensus/member.ts';

@@ -4,7 +4,10 @@ import type { Clock } from '../../../base/ports.ts';
 import type { MemberId } from '../../../consensus/member.ts';
 import { checkDurations, checkMembers } from '../wire.ts';
 
-/** Each key has `n` homes. A read waits for `r` replies, a write for `w` acknowledgements. */
+/**
+ * Each key is stored on `n` members, its **homes**. A read waits for `r` replies, a write for `w`
+ * acknowledgements.
+ */
 export interface Quorum {
   readonly n: number;
   readonly r: number;
@@ -36,7 +39,9 @@ export interface QuorumConfig extends Quorum {
   readonly clock: Clock;
   /** Divides `members`. Each region has `n` homes of every key, and only those of the coordinator's count. */
   readonly regions?: readonly (readonly MemberId[])[];
-  /** Stand-ins for silent homes count towards `r` and `w`. Default: false, a strict quorum. */
+  /**
+   * Other members stand in for silent homes, and count towards `r` and `w`. Default: false, a strict quorum.
+   */
   readonly sloppy?: boolean;
   /** In a sloppy quorum, this many replies must still come from homes (Riak's PR and PW). Default: 0. */
   readonly fromHome?: number;
@@ -44,7 +49,10 @@ export interface QuorumConfig extends Quorum {
   readonly notFoundOk?: boolean;
   /** Default: true. */
   readonly readRepair?: boolean;
-  /** The coordinator stores a hint for a home that missed a write and has no stand-in. Default: true. */
+  /**
+   * The coordinator stores a hint (a copy to hand over later) for a home that missed a write and has no
+   * stand-in. Default: true.
+   */
   readonly coordinatorHints?: boolean;
   /** Time between Merkle comparisons, each with the next peer; `Infinity` for none. Default: 10 s. */
   readonly antiEntropyMs?: number;

@@ -1,6 +1,8 @@
 /**
- * Runs reads and writes (Dynamo, section 4.5): asks all N homes, and answers the client after R or
- * W replies. The operation then stays open for the stragglers, to repair them or to leave them hints.
+ * Runs reads and writes (Dynamo, section 4.5): asks the key's **homes** (the N members that store it), and
+ * answers the client after R or W replies. The operation then stays open for the stragglers, to repair them
+ * or to leave them hints. In a sloppy quorum a **stand-in** replaces a silent home, and stores a hint: a copy
+ * that it hands over later.
  */
 import { descends } from '../../../clocks/dotted-version-vector.ts';
 import type { MemberId } from '../../../consensus/member.ts';

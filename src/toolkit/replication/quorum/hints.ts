@@ -1,6 +1,7 @@
 /**
- * Hinted handoff (Dynamo, section 4.6). A hint is a copy that this member stores for a home that
- * it could not reach. Sending it proves nothing, so it stays until the home has it on disk.
+ * Hinted handoff (Dynamo, section 4.6). A hint is a copy that this member stores for an unreachable **home**,
+ * one of the N members that should store the key. Sending it proves nothing, so it stays until the home has
+ * it on disk.
  */
 import type { Dot } from '../../../clocks/dotted-version-vector.ts';
 import type { MemberId } from '../../../consensus/member.ts';

@@ -1,4 +1,7 @@
-/** The messages of a quorum store. docs/protocols/replication.md has the bytes. */
+/**
+ * The messages of a quorum store. A key's homes are the N members that store it.
+ * docs/protocols/replication.md has the bytes.
+ */
 import { assertNever } from '../../../base/assert.ts';
 import { decode, readSome, Writer, type Decoded, type Reader } from '../../../base/codec.ts';
 import { counterMax, merkleKeysMax } from '../../../base/limits.ts';
@@ -24,7 +27,7 @@ interface KeyVersions {
 export type QuorumMessage =
   | { readonly type: 'get'; readonly operation: number; readonly key: string }
   | { readonly type: 'got'; readonly operation: number; readonly versions: readonly Version[] }
-  /** A receiver other than `home` is a stand-in, and stores a hint. */
+  /** A receiver other than `home` stands in for it, and stores the write as a hint to hand over later. */
   | ({ readonly type: 'put'; readonly operation: number; readonly home: MemberId } & KeyVersions)
   | { readonly type: 'stored'; readonly operation: number }
   /** Read repair and anti-entropy. It has no reply. */

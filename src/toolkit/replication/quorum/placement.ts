@@ -1,4 +1,4 @@
-/** Which members store a key, as seen from one member: a ring for each region. */
+/** Which members store a key (its **homes**), as seen from one member. Each region has its own hash ring. */
 import type { MemberId } from '../../../consensus/member.ts';
 import type { Settings } from './config.ts';
 import { Ring } from './ring.ts';

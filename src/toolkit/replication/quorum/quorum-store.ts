@@ -1,7 +1,7 @@
 /**
- * One member of a leaderless key-value store in the style of Dynamo (DeCandia et al. 2007). Any
- * member coordinates requests, and is a home of some keys. Concurrent writes become siblings. It is
- * not linearizable, even if R + W > N: SPEC.md says what it promises.
+ * One member of a leaderless key-value store in the style of Dynamo (DeCandia et al. 2007). Any member
+ * coordinates requests, and each key is stored on N members, its **homes**. Concurrent writes become
+ * siblings. It is not linearizable, even if R + W > N: SPEC.md says what it promises.
  *
  * Inputs in, effects out. After each input, `pass` is due at `nextTickMs`.
  */
@@ -142,7 +142,7 @@ export class QuorumStore {
     }
     this.#store(key, siblings);
     this.#coordinator.begin(request, key, siblings);
-    // Other regions get it through hints, which are durable and which no client waits for.
+    // Other regions get the write by hinted handoff, which is durable and which no client waits for.
     for (const home of placement.of(key).remoteHomes) {
       this.#hints.store(home, key, siblings);
       this.#hints.handOff(home);

@@ -30,7 +30,10 @@ export class Ring {
     this.#tokens.sort((a, b) => a.position - b.position || a.member - b.member);
   }
 
-  /** All members, clockwise from the key. The first N are its homes, the others its stand-ins. */
+  /**
+   * All members, clockwise from the key. The first N store it (its homes), and the others stand in for those
+   * that are unreachable.
+   */
   preferenceList(key: string): MemberId[] {
     const tokens = this.#tokens;
     const position = wordsOf(key).getUint32(0);

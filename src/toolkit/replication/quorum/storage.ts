@@ -1,4 +1,7 @@
-/** What a member of a quorum store has on disk. */
+/**
+ * What a member of a quorum store has on disk. A key's homes are the N members that store it. A hint is a
+ * copy that is held for an unreachable home.
+ */
 import type { MemberId } from '../../../consensus/member.ts';
 import type { Version } from './versions.ts';
 

@@ -1,10 +1,14 @@
-/** When a coordinator has heard enough, and what it then tells the client. The rules are Riak's. */
+/**
+ * Decides when a coordinator has enough replies, and what it then answers the client. The rules are Riak's.
+ */
 
 export interface Tally {
   readonly n: number;
   /** Answers wanted: R for a read, W for a write. */
   readonly wanted: number;
-  /** How many of them must come from homes. */
+  /**
+   * How many of them must come from the key's homes (the N members that store it), and not from stand-ins.
+   */
   readonly fromHome: number;
   /** The number of failures at which the request gives up. */
   readonly failuresMax: number;

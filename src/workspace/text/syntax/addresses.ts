@@ -13,7 +13,7 @@ export const addresses: MarkdownConfig = {
     {
       name: 'Address',
       parse: (context, next, pos) => {
-        // Asked for every letter: most begin nothing. From `+` to `z`.
+        // This runs for every character, so it first rules out all but those from `+` to `z`.
         if (next < 43 || next > 122) return -1;
         const { text, offset } = context;
         const at = pos - offset;

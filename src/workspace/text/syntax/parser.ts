@@ -49,7 +49,7 @@ const bounded: MarkdownConfig = {
       parse: (context, line) => {
         if (context.depth < nestingMax || line.pos >= line.text.length) return false;
         const { lineStart } = context;
-        // Text without any marks, which is there for readers all the same.
+        // Adds the text as a plain paragraph, so that readers still see it.
         context.addElement(context.elt('Paragraph', lineStart + line.pos, lineStart + line.text.length));
         context.nextLine();
         return true;

@@ -70,7 +70,7 @@ export class RunsCursor {
  * Validates a column without keeping its values. Returns a cursor at its beginning, the sum of its values,
  * and the least of them.
  */
-export function lookAtRuns(
+export function validateRuns(
   reader: Reader,
   count: number,
   max: number,

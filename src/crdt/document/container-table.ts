@@ -95,7 +95,7 @@ export interface ContainerRows {
 export function readContainerTable(reader: Reader): ContainerRows {
   // A row has at least three bytes.
   const count = reader.varUint(Math.floor(reader.left / 3));
-  if (reader.looks) return new LookedAtRows(reader, count);
+  if (reader.looks) return new ValidatedRows(reader, count);
   const ids: ContainerId[] = [rootId];
   const parents = [0];
   const depths = [0];
@@ -136,7 +136,7 @@ function readRow(
  * bytes per row: where the row stands, how deep its container is, and a hash table entry to find out whether
  * a container is named twice. Anything else is read again.
  */
-class LookedAtRows implements ContainerRows {
+class ValidatedRows implements ContainerRows {
   readonly length: number;
   readonly #bytes: Uint8Array;
   readonly #starts: Uint32Array;

@@ -1,7 +1,7 @@
 /**
  * A document as bytes with its full history: every batch, by author, column by column.
  * docs/protocols/document.md describes the bytes. No state is saved beside it. After the bytes were validated
- * (`history-look.ts`), loading replays the batches, which checks all of them again.
+ * (`validate-history.ts`), loading replays the batches, which checks all of them again.
  *
  * The encoding is canonical, too: authors and batches have one order, and it does not show how a batch was
  * divided when it arrived.
@@ -18,7 +18,7 @@ import { readRuns, writeRuns } from './columns.ts';
 import { Document, timeMax, type DocumentOptions } from './document.ts';
 import { inCausalOrder, type Dated } from './causal-order.ts';
 import { leavingCounter } from './decode-for.ts';
-import { historyVersion, lookAtHistory } from './history-look.ts';
+import { historyVersion, validateHistory } from './validate-history.ts';
 import type { LeafOp } from './kinds.ts';
 import type { DocumentBatch, EditEntry, Entry } from './messages.ts';
 import { readReplicaId } from '../state-codec.ts';
@@ -50,7 +50,7 @@ export function decodeDocumentHistory(
   options: DocumentOptions = {},
 ): Decoded<Document> {
   return leavingCounter(context, () =>
-    decodeValidated(bytes, lookAtHistory, reader => {
+    decodeValidated(bytes, validateHistory, reader => {
       reader.byte();
       const replicas = readReplicas(reader);
       const table = readContainerTable(reader);

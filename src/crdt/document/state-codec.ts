@@ -4,7 +4,7 @@
  * The encoding is canonical. Replicas, keys and kinds are sorted, and values that were only read are left
  * out. So documents that applied the same batches have the same bytes, whatever the order. Related things
  * stand together, column by column, so repetition is short and a compressor finds the rest. All bytes are
- * validated (`state-look.ts`) before anything is built.
+ * validated (`validate-state.ts`) before anything is built.
  */
 import { decodeValidated, Writer, type Decoded, type Reader } from '../../base/codec.ts';
 import { fromHex, utf8 } from '../../base/bytes.ts';
@@ -17,7 +17,7 @@ import type { Container } from './container.ts';
 import { leavingCounter } from './decode-for.ts';
 import { Document, type DocumentOptions } from './document.ts';
 import { reread } from './reread.ts';
-import { documentVersion, lookAtDocument, readReplicas } from './state-look.ts';
+import { documentVersion, validateDocumentState, readReplicas } from './validate-state.ts';
 
 /** Encodes a `Document`. */
 export function encodeDocument(document: Document): Uint8Array<ArrayBuffer> {
@@ -53,7 +53,7 @@ export function decodeDocument(
     decodeValidated(
       bytes,
       reader => {
-        lookAtDocument(reader, context);
+        validateDocumentState(reader, context);
       },
       reader => readDocument(reader, context, options),
     ),

@@ -10,20 +10,20 @@ import { idBytes, type ReplicaId } from '../../base/ids.ts';
 import { clockEntriesMax, counterMax } from '../../base/limits.ts';
 import { readReplicaId } from '../state-codec.ts';
 import { decodeEntry } from './batch-codec.ts';
-import { lookAtRuns, type RunsCursor } from './columns.ts';
+import { validateRuns, type RunsCursor } from './columns.ts';
 import { nameRow, readContainerTable, type ContainerRows } from './container-table.ts';
 import { timeMax } from './document.ts';
 import { joiningOf } from './text-history.ts';
 
 export const historyVersion = 1;
 
-export function lookAtHistory(reader: Reader): void {
+export function validateHistory(reader: Reader): void {
   if (reader.byte() !== historyVersion) reader.fail('unknown version');
   // At most as many entries as there are bytes, including this one.
-  new HistoryLook(reader, reader.left + 1).look();
+  new HistoryValidator(reader, reader.left + 1).look();
 }
 
-class HistoryLook {
+class HistoryValidator {
   readonly #reader: Reader;
   readonly #replicas: readonly ReplicaId[];
   readonly #table: ContainerRows;
@@ -40,11 +40,11 @@ class HistoryLook {
   }
 
   look(): void {
-    for (let place = 0; place < this.#replicas.length; place++) this.#lookAtLog(place);
+    for (let place = 0; place < this.#replicas.length; place++) this.#validateLog(place);
     if (this.#row !== this.#table.length) this.#reader.fail('container named in vain');
   }
 
-  #lookAtLog(place: number): void {
+  #validateLog(place: number): void {
     const reader = this.#reader;
     const count = reader.varUint(reader.left);
     if (count === 0) reader.fail('empty log');
@@ -58,19 +58,19 @@ class HistoryLook {
       entryCount += size;
       this.#room -= size;
     }
-    const { least } = lookAtRuns(reader, count, timeMax);
+    const { least } = validateRuns(reader, count, timeMax);
     if (least === 0) reader.fail('time stands still');
-    this.#lookAtDependencies(place, count);
-    const counters = lookAtRuns(reader, entryCount, counterMax);
+    this.#validateDependencies(place, count);
+    const counters = validateRuns(reader, entryCount, counterMax);
     if (counters.least === 0 || counters.sum > counterMax) reader.fail('counter out of range');
-    this.#lookAtSegments(place, entryCount, counters.cursor);
+    this.#validateSegments(place, entryCount, counters.cursor);
   }
 
-  #lookAtDependencies(author: number, count: number): void {
+  #validateDependencies(author: number, count: number): void {
     const reader = this.#reader;
-    const { cursor: counts, sum: total } = lookAtRuns(reader, count, this.#replicas.length);
+    const { cursor: counts, sum: total } = validateRuns(reader, count, this.#replicas.length);
     if (total > reader.left) reader.fail('short');
-    const { cursor: places } = lookAtRuns(reader, total, this.#replicas.length - 1);
+    const { cursor: places } = validateRuns(reader, total, this.#replicas.length - 1);
     for (let i = 0; i < count; i++) {
       let last = -1;
       for (let left = counts.next(); left > 0; left--) {
@@ -83,7 +83,7 @@ class HistoryLook {
     }
   }
 
-  #lookAtSegments(author: number, entryCount: number, counters: RunsCursor): void {
+  #validateSegments(author: number, entryCount: number, counters: RunsCursor): void {
     const reader = this.#reader;
     const count = reader.varUint(Math.min(reader.left, entryCount));
     const again = reader.again(reader.at);

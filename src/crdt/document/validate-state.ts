@@ -12,21 +12,21 @@ import type { Context } from '../context.ts';
 import { kindMax } from '../map/codec.ts';
 import { Replicas } from '../replicas.ts';
 import { readReplicaId } from '../state-codec.ts';
-import { lookAtRuns } from './columns.ts';
+import { validateRuns } from './columns.ts';
 import { timeMax } from './document.ts';
 import { leafKind, mapCode } from './kinds.ts';
 
 export const documentVersion = 2;
 
-export function lookAtDocument(reader: Reader, context: Context): void {
+export function validateDocumentState(reader: Reader, context: Context): void {
   if (reader.byte() !== documentVersion) reader.fail('unknown version');
   const replicas = readReplicas(reader, () => undefined);
   const count = reader.varUint(reader.left);
   const from = reader.at;
   const rows = new RowCursor(reader);
   for (let i = 0; i < count; i++) rows.next();
-  lookAtLive(reader, new RowCursor(reader.again(from)), count, replicas);
-  lookAtUnread(reader, count, replicas);
+  validateLive(reader, new RowCursor(reader.again(from)), count, replicas);
+  validateUnread(reader, count, replicas);
   const again = new RowCursor(reader.again(from));
   for (let i = 0; i < count; i++) {
     const kind = leafKind(again.next().kind);
@@ -106,10 +106,10 @@ class RowCursor {
 }
 
 /** Whatever is present inside a map makes the map present, at least as late. */
-function lookAtLive(reader: Reader, rows: RowCursor, count: number, { ids, ends }: Replicas): void {
-  const { cursor: counts, sum: total } = lookAtRuns(reader, count, ids.length);
+function validateLive(reader: Reader, rows: RowCursor, count: number, { ids, ends }: Replicas): void {
+  const { cursor: counts, sum: total } = validateRuns(reader, count, ids.length);
   if (total > reader.left) reader.fail('short');
-  const { cursor: replicas } = lookAtRuns(reader, total, ids.length - 1);
+  const { cursor: replicas } = validateRuns(reader, total, ids.length - 1);
   for (let i = 0; i < count; i++) {
     const row = rows.next();
     const size = counts.next();
@@ -140,8 +140,8 @@ function isPresent({ live }: Open, place: number, counter: number): boolean {
   return live.places[low] === place && (live.counters[low] as number) >= counter;
 }
 
-function lookAtUnread(reader: Reader, count: number, { ids, ends }: Replicas): void {
-  const { cursor: counts } = lookAtRuns(reader, count, reader.left);
+function validateUnread(reader: Reader, count: number, { ids, ends }: Replicas): void {
+  const { cursor: counts } = validateRuns(reader, count, reader.left);
   for (let i = 0; i < count; i++) {
     let last: readonly number[] | undefined;
     for (let left = counts.next(); left > 0; left--) {

@@ -1,7 +1,7 @@
 /**
  * A list as bytes, without its history; docs/protocols/list.md describes them. The encoding is canonical:
  * replicas that applied the same operations write the same bytes. A reader refuses anything that a writer
- * would not have written, and a validation pass finds that out before anything is built (`state-look.ts`). A
+ * would not have written, and a validation pass finds that out before anything is built (`validate-state.ts`). A
  * slot is a position with a permanent id, and a living element is one that is not deleted.
  */
 import { decodeValidated, Writer, type Decoded, type Reader } from '../../base/codec.ts';
@@ -16,7 +16,7 @@ import type { Agent } from '../text/agents.ts';
 import { readValue, writeValue } from '../value.ts';
 import { CellTable, Element, left, type Write } from './cells.ts';
 import { List } from './list.ts';
-import { listVersion, lookAtList, readTail } from './state-look.ts';
+import { listVersion, validateListState, readTail } from './validate-state.ts';
 
 /** Encodes a `List`. */
 export function encodeList({ slots, cells }: List, replicas?: Replicas): Uint8Array<ArrayBuffer> {
@@ -74,7 +74,7 @@ export function decodeList(bytes: Uint8Array, context: Context, replicas?: Repli
   return decodeValidated(
     bytes,
     reader => {
-      lookAtList(reader, replicas);
+      validateListState(reader, replicas);
     },
     reader => readList(reader, context, replicas),
   );

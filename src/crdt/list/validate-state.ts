@@ -10,17 +10,17 @@ import type { HybridTime } from '../../clocks/hybrid-logical-clock.ts';
 import { readStamp } from '../op-bytes.ts';
 import type { Replicas } from '../replicas.ts';
 import { Bits } from '../slots/bits.ts';
-import { LookedAtSlots } from '../slots/slots-look.ts';
+import { ValidatedSlots } from '../slots/validate-slots.ts';
 import { readValue } from '../value.ts';
 
 export const listVersion = 1;
 
-export function lookAtList(reader: Reader, replicas: Replicas | undefined): void {
+export function validateListState(reader: Reader, replicas: Replicas | undefined): void {
   if (reader.byte() !== listVersion) reader.fail('unknown version');
-  const slots = new LookedAtSlots(reader, replicas);
+  const slots = new ValidatedSlots(reader, replicas);
   slots.readMoves(reader);
   let count = 0;
-  for (let place = 0; place < slots.replicaCount; place++) count += lookAtLiving(reader, slots, place);
+  for (let place = 0; place < slots.replicaCount; place++) count += validateLiving(reader, slots, place);
   // A value takes at least one byte.
   if (count > reader.left) reader.fail('short');
   for (let i = 0; i < count; i++) readValue(reader);
@@ -44,7 +44,7 @@ export function lookAtList(reader: Reader, replicas: Replicas | undefined): void
  * How many elements one replica has. Their ranges cover only slots that no move made, and do not
  * touch.
  */
-function lookAtLiving(reader: Reader, slots: LookedAtSlots, place: number): number {
+function validateLiving(reader: Reader, slots: ValidatedSlots, place: number): number {
   const ranges = reader.varUint(reader.left >> 1);
   const { cursor, count: runs } = slots.runsOf(place);
   const moves = slots.movesOf(place);

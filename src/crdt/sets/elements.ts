@@ -70,7 +70,7 @@ export function readElements<E extends Element>(
   const elements = new Elements<E>();
   const count = reader.varUint(reader.left);
   if (reader.looks) {
-    lookAtElements(reader, count, read);
+    validateElements(reader, count, read);
     return elements;
   }
   let last = '';
@@ -90,7 +90,7 @@ export function readElements<E extends Element>(
  * The same for the validation pass, which keeps no values. A value has one encoding, which is also its key,
  * so the bytes themselves are compared.
  */
-function lookAtElements(
+function validateElements(
   reader: Reader,
   count: number,
   read: (value: Value, key: string, bytes: Uint8Array) => Element,

@@ -104,7 +104,7 @@ export function decodeORSet(bytes: Uint8Array, context: Context, replicas?: Repl
         readDots(reader, nexts, () => count++);
         return plain(value);
       });
-      lookAtDots(reader, reader.since(from), nexts, count);
+      validateDots(reader, reader.since(from), nexts, count);
       return new ORSet(context);
     }
     const names = [...seen.keys()];
@@ -146,7 +146,7 @@ function readDots(
  * Whether no dot belongs to two values. This takes eight bytes per dot, which itself has at least two: the
  * counter in 48 bits, after the index.
  */
-function lookAtDots(reader: Reader, elements: Uint8Array, nexts: readonly number[], count: number): void {
+function validateDots(reader: Reader, elements: Uint8Array, nexts: readonly number[], count: number): void {
   const dots = new BigUint64Array(count);
   const again = new Reader(elements);
   let at = 0;

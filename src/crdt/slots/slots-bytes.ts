@@ -4,7 +4,7 @@
  * of the one before. Where a run hangs determines its order, so no order is written. Nothing depends on how
  * the engine happened to cut its runs in memory, so equal slots have equal bytes.
  *
- * Reading back inserts run by run, parents first. `slots-look.ts` has already validated that each has a
+ * Reading back inserts run by run, parents first. `validate-slots.ts` has already validated that each has a
  * parent and that there is no cycle.
  */
 import { assert } from '../../base/assert.ts';
@@ -90,7 +90,7 @@ export function writeSlots(writer: Writer, slots: Slots, table: ReplicaTable): v
   }
 }
 
-/** By index in `table`: the runs by counter. They may still hang nowhere; `slots-look.ts` finds that out. */
+/** By index in `table`: the runs by counter. They may still hang nowhere; `validate-slots.ts` finds that out. */
 export function readRuns(reader: Reader, table: ReplicaTable): readonly (readonly Run[])[] {
   return table.ids.map(() => {
     const count = RunCursor.readCount(reader);

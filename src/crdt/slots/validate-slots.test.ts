@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { leadsUp } from './slots-look.ts';
+import { leadsUp } from './validate-slots.ts';
 import { SeededRandom } from '../../base/random.ts';
 
 test('a way up is found from everywhere exactly when there is no ring', () => {

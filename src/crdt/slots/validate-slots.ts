@@ -17,7 +17,7 @@ const runsPerSample = 4;
 /** Two numbers for each sample. Such a slot has at least one byte. */
 const movesASample = 8;
 
-export class LookedAtSlots {
+export class ValidatedSlots {
   readonly replicaCount: number;
   readonly #reader: Reader;
   readonly #limits: Float64Array | undefined;

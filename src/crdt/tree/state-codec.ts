@@ -4,7 +4,7 @@
  * are settled (final), the shorter it is (`Tree.stable`).
  *
  * A reader refuses anything that a writer would not have written, in a validation pass before it builds
- * anything (`state-look.ts`). Only the tree itself can tell one thing: whether the log leads to the state
+ * anything (`validate-state.ts`). Only the tree itself can tell one thing: whether the log leads to the state
  * before it. So a tree that was read with a log is encoded again and compared.
  */
 import { equalBytes } from '../../base/bytes.ts';
@@ -19,7 +19,7 @@ import { writeValue } from '../value.ts';
 import type { Move } from './concurrent-moves.ts';
 import type { Entry, TreeNode } from './node.ts';
 import { NODE, ROOT, SAME, TRASH, treeVersion } from './state-format.ts';
-import { lookAtTree } from './state-look.ts';
+import { validateTreeState } from './validate-state.ts';
 import { TreeStateReader } from './state-reader.ts';
 import type { Tree } from './tree.ts';
 
@@ -36,7 +36,7 @@ export function decodeTree(bytes: Uint8Array, context: Context, replicas?: Repli
   return decodeValidated(
     bytes,
     reader => {
-      lookAtTree(reader, replicas);
+      validateTreeState(reader, replicas);
     },
     reader => {
       const { tree, log } = new TreeStateReader(reader, context, replicas).read();

@@ -1,5 +1,5 @@
 /**
- * Reads the bytes of a tree that were validated (`state-look.ts`). They are trusted, except for one thing:
+ * Reads the bytes of a tree that were validated (`validate-state.ts`). They are trusted, except for one thing:
  * whether the log leads to the tree that they describe. So nodes first hang as they did before the log, and
  * then the log is done again. A slot is a position with a permanent id, made by creating or moving a node.
  */

@@ -1,5 +1,5 @@
 /**
- * Finds cycles among the parents of an encoded tree, for the validation pass (state-look.ts). That pass
+ * Finds cycles among the parents of an encoded tree, for the validation pass (validate-state.ts). That pass
  * checks bytes from outside before anything is decoded, and may use only a few bytes of memory per input
  * byte. A node can take one byte of input, so a four-byte parent for each would use up all of that.
  *
@@ -10,7 +10,7 @@
 import { Bits } from '../slots/bits.ts';
 import { Numbers } from '../slots/numbers.ts';
 
-export class LookedAtParents {
+export class ValidatedParents {
   readonly #count: number;
   /**
    * One bit per node: whether it has another parent than the node before. And how many such nodes

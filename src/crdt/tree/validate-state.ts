@@ -12,13 +12,13 @@ import { compareHybridTime, type HybridTime } from '../../clocks/hybrid-logical-
 import { readStamp } from '../op-bytes.ts';
 import type { Replicas } from '../replicas.ts';
 import { Bits } from '../slots/bits.ts';
-import { LookedAtSlots } from '../slots/slots-look.ts';
+import { ValidatedSlots } from '../slots/validate-slots.ts';
 import { readValue } from '../value.ts';
-import { LookedAtParents } from './parents-look.ts';
+import { ValidatedParents } from './validate-parents.ts';
 import { NODE, ROOT, SAME, TRASH, treeVersion } from './state-format.ts';
 
-export function lookAtTree(reader: Reader, replicas: Replicas | undefined): void {
-  new TreeLook(reader, replicas).look();
+export function validateTreeState(reader: Reader, replicas: Replicas | undefined): void {
+  new TreeStateValidator(reader, replicas).look();
 }
 
 /** An id, by the index of its replica. */
@@ -27,45 +27,45 @@ interface Id {
   readonly counter: number;
 }
 
-class TreeLook {
+class TreeStateValidator {
   readonly #reader: Reader;
-  readonly #slots: LookedAtSlots;
+  readonly #slots: ValidatedSlots;
   readonly #nodeCount: number;
-  readonly #parents: LookedAtParents;
+  readonly #parents: ValidatedParents;
   readonly #isNamed: Bits;
 
   constructor(reader: Reader, replicas: Replicas | undefined) {
     this.#reader = reader;
     if (reader.byte() !== treeVersion) reader.fail('unknown version');
-    this.#slots = new LookedAtSlots(reader, replicas);
+    this.#slots = new ValidatedSlots(reader, replicas);
     this.#slots.readMoves(reader);
     this.#nodeCount = this.#slots.slotCount - this.#slots.moveCount;
     // A node takes at least one byte, which says what it is in.
     if (this.#nodeCount > reader.left) reader.fail('short');
-    this.#parents = new LookedAtParents(this.#nodeCount);
+    this.#parents = new ValidatedParents(this.#nodeCount);
     this.#isNamed = new Bits(this.#slots.replicaCount);
   }
 
   look(): void {
     const reader = this.#reader;
     const last = this.#slots.moveCount > 0 ? readStamp(reader, 0) : undefined;
-    this.#lookAtParents();
+    this.#validateParents();
     const isEntered = new Bits(this.#slots.moveCount);
     this.#eachNode(() => {
       if (!isEntered.set(this.#move())) reader.fail('slot of two nodes');
     });
-    this.#lookAtEntries();
+    this.#validateEntries();
     const log = reader.byte();
     if (log > 2) reader.fail('malformed log');
     const settled = log === 2 ? readStamp(reader, 0) : undefined;
-    if (log > 0) this.#lookAtBefore();
+    if (log > 0) this.#validateBefore();
     if (!this.#parents.leadUp()) reader.fail('a ring of nodes');
-    if (log > 0) this.#lookAtLog(settled, last);
+    if (log > 0) this.#validateLog(settled, last);
     for (let place = 0; place < this.#slots.replicaCount; place++)
       if (!this.#slots.hasSlots(place) && !this.#isNamed.has(place)) reader.fail('not the one encoding');
   }
 
-  #lookAtParents(): void {
+  #validateParents(): void {
     const reader = this.#reader;
     /** The code of the previous parent, and its counter if it is a node. */
     let before = SAME;
@@ -85,7 +85,7 @@ class TreeLook {
     }
   }
 
-  #lookAtEntries(): void {
+  #validateEntries(): void {
     const reader = this.#reader;
     let wallMs = 0;
     this.#eachNode(() => {
@@ -108,7 +108,7 @@ class TreeLook {
   }
 
   /** Where the nodes that the log moves were before it. */
-  #lookAtBefore(): void {
+  #validateBefore(): void {
     const reader = this.#reader;
     this.#eachNode(node => {
       this.#parents.override(node, this.#readParent());
@@ -118,7 +118,7 @@ class TreeLook {
     });
   }
 
-  #lookAtLog(settled: HybridTime | undefined, last: HybridTime | undefined): void {
+  #validateLog(settled: HybridTime | undefined, last: HybridTime | undefined): void {
     const reader = this.#reader;
     const isLogged = new Bits(this.#slots.moveCount);
     const count = reader.varUint(reader.left);

@@ -7,7 +7,7 @@ import { asideBatchesMax } from '../../base/limits.ts';
 import { spaceKeysOf } from '../../base/space-keys.ts';
 import { BatchLog } from '../../sync/batch-log.ts';
 import type { Batch } from '../../sync/batch.ts';
-import { accessOf, inForce, lineOf, rootOf } from '../../sync/access/access.ts';
+import { accessOf, inForce, chainOf, rootOf } from '../../sync/access/access.ts';
 import { Aside } from '../../sync/access/aside.ts';
 import { Club, seedOf, type Device } from '../../sync/access/club.model.ts';
 import { emptyKeyring, keyOf } from '../../sync/access/keyring.ts';
@@ -136,7 +136,7 @@ describe('what counts', () => {
             .sort((a, b) => a.rank - b.rank)
             .map(one => one.batch);
           const records = order.flatMap(batch => readRecord(batch) ?? []);
-          const accessLists = inForce(lineOf(records, rootOf(first)));
+          const accessLists = inForce(chainOf(records, rootOf(first)));
           expect(accessLists.map(one => one.batch.id)).toEqual(last.map(one => one.batch.id).sort());
           expect(accessOf(records, accessLists).writers).toEqual(writers);
 

@@ -30,7 +30,7 @@ import {
   idsOf,
   isByAdmin,
   isUnder,
-  lineOf,
+  chainOf,
   rootOf,
   type Access,
   type AccessChain,
@@ -409,7 +409,7 @@ export class Gate {
 
   #judge(): void {
     const { crypto, keyring } = this.#config;
-    this.#line = lineOf(this.#records.values(), rootIn(this.#secret));
+    this.#line = chainOf(this.#records.values(), rootIn(this.#secret));
     const accessLists =
       keyring.under?.flatMap(id => this.#line.find(({ batch }) => batch.id === id) ?? []) ??
       this.#line.filter(accessList => isKeyOf(crypto, accessList, this.#secret)).slice(0, 1);

@@ -125,7 +125,7 @@ export class BatchIndex implements StoredIndex {
 
   /** `batch`: the one with this id, if it is at hand. Where a fingerprint is unknown, its log and number decide. */
   logIndexOf(id: BatchId, batch?: Numbered): number | undefined {
-    if (batch !== undefined && this.#isBehindFork(batch)) return this.#logIndexInBranches(id, batch);
+    if (batch !== undefined && this.#isAfterFork(batch)) return this.#logIndexInBranches(id, batch);
     const expected =
       batch && (this.#log.branchNamed(batch.replicaId)?.logIndexes.at(batch.sequence) ?? Infinity);
     if ((expected ?? 0) >= this.size) return undefined;
@@ -140,7 +140,7 @@ export class BatchIndex implements StoredIndex {
     }
     return undefined;
   }
-  #isBehindFork({ replicaId, sequence }: Numbered): boolean {
+  #isAfterFork({ replicaId, sequence }: Numbered): boolean {
     return (
       this.#log.forked.has(replicaId) &&
       sequence >= (this.#log.branchNamed(replicaId)?.logIndexes.length ?? 0)

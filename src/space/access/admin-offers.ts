@@ -11,7 +11,7 @@ import {
   type Root,
   adminsIn,
   authorityOf,
-  lineOf,
+  chainOf,
   rootOf,
   upTo,
 } from '../../sync/access/access.ts';
@@ -69,7 +69,7 @@ export function rootsByAdmins(
     if (!isAdmins(first)) continue;
     roots.add(rootOf(first));
     // A rival of our own root may list admins whom ours has removed.
-    if (first.older.length > (own[0]?.older.length ?? 0)) later.push(...lineOf(received, rootOf(first)));
+    if (first.older.length > (own[0]?.older.length ?? 0)) later.push(...chainOf(received, rootOf(first)));
   }
   return roots;
 }

@@ -12,7 +12,7 @@ import { generateLinkSeed, encodeLinkFragment } from '../../base/space-keys.ts';
 import type { EarlierKey } from '../../services/mailbox/handover.ts';
 import type { ReplicaDriver, Shown } from '../../replica/replica-driver.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
-import { accessOf, idsOf, rootOf, type Root, lineOf } from '../../sync/access/access.ts';
+import { accessOf, idsOf, rootOf, type Root, chainOf } from '../../sync/access/access.ts';
 import { ReceivedRecords, newsOf } from '../../sync/access/received.ts';
 import {
   bytesIn,
@@ -456,7 +456,7 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
   /** An admin's open or declined offer, with the access lists that show that its signer is an admin. */
   get #offered(): AccessList[] {
     if (!this.isPaused && this.#declined === undefined) return [];
-    const others = [...this.#adminRoots].flatMap(root => lineOf(this.#received.accessLists, root));
+    const others = [...this.#adminRoots].flatMap(root => chainOf(this.#received.accessLists, root));
     return [...new Set([...this.#next.line, ...others, ...(this.#declined?.line ?? [])])];
   }
   #isOpen(): boolean {

@@ -31,7 +31,7 @@ export function rootOf({ batch }: AccessList): Root {
 export type AccessChain = readonly AccessList[];
 
 /** The access lists that count: the first access list of this root, and what admins have made after it. */
-export function lineOf(records: Iterable<AccessRecord>, root: Root): AccessChain {
+export function chainOf(records: Iterable<AccessRecord>, root: Root): AccessChain {
   const accessLists = [...records].filter(record => record.type === 'lock').sort(byId);
   const first = accessLists.find(accessList => accessList.before.length === 0 && rootOf(accessList) === root);
   if (first === undefined) return [];

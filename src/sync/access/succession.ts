@@ -19,7 +19,7 @@ import {
   inForce,
   isListed,
   isUnder,
-  lineOf,
+  chainOf,
   rootOf,
   upTo,
   type AccessChain,
@@ -127,7 +127,7 @@ function linesAmong(received: readonly AccessList[]): AccessChain[] {
   return received
     .filter(({ before }) => before.length === 0)
     .sort(latestFirst)
-    .map(first => lineOf(received, rootOf(first)));
+    .map(first => chainOf(received, rootOf(first)));
 }
 
 /** An offer that leaves the device out. */

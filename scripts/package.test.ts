@@ -157,7 +157,7 @@ describe('its API', { tags: 'rest' }, () => {
     expect(namesOf('peerloom/space in Node')).toEqual(namesOf('peerloom/space'));
   });
 
-  describe.each(['c81ba9bf', 'c55d35de', 'a7ae960a', 'faf9f73f'])('since %s', commit => {
+  describe.each(['c81ba9bf', 'c55d35de', 'a7ae960a', 'faf9f73f', '755f7a18'])('since %s', commit => {
     const released = JSON.parse(releasedText(commit, 'api.json')) as {
       exports: Record<string, { values: string[]; types: string[] }>;
       flags: Record<string, string[]>;

@@ -320,7 +320,7 @@ test('[WHO13] a tab of 1.3.0 follows an undo and its taking back, and its own re
   browser,
   startServer,
 }) =>
-  besideRelease(browser, startServer, '755f7a18-app', 'Trip\nPay 120\nBring maps', async (old, today) => {
+  besideRelease(browser, startServer, '755f7a18', 'Trip\nPay 120\nBring maps', async (old, today) => {
     const deviceId = await today.page.evaluate(() => peerloom!.session.deviceId);
     await old.page.evaluate(async id => (await peerloom!.session.locks()).addAdmin(id), deviceId);
     await expect(notice(today)).toContainText('now an admin');

@@ -89,6 +89,7 @@ for (const [version, commit] of [
   ['1.0', 'c55d35de'],
   ['1.1', 'a7ae960a'],
   ['1.2', 'faf9f73f'],
+  ['1.3', '755f7a18'],
 ] as const)
   test(
     `beside a tab of version ${version}, copies converge and both versions’ repairs come to rest`,

@@ -64,40 +64,33 @@ for (const mover of ['old', 'today'] as const)
     ({ browser, startServer }) => {
       const lists = ['Nets Rope', 'Oars Tent', 'Maps Food', 'Cake Milk', 'Keys Lamp'];
       const text = lists.map(items => items.replace(/(\w+) ?/g, '- [ ] $1 box\n')).join('\nAnd\n\n');
-      return besideRelease(
-        browser,
-        startServer,
-        '755f7a18-app',
-        `# Trip\n\n${text}\nEnd`,
-        async (old, today) => {
-          const [first, second] = mover === 'old' ? [old, today] : [today, old];
-          const press = async ({ page, editor }: Writer, item: string, ...keys: string[]): Promise<void> => {
-            await editor.getByText(item).click();
-            for (const key of ['End', ...keys]) await page.keyboard.press(key);
-          };
-          await today.switchNetwork(false);
-          for (const item of ['Rope', 'Tent', 'Food', 'Milk', 'Lamp'])
-            await press(first, item, 'Alt+ArrowUp');
-          await press(second, 'Rope', ...' for all'.split(''));
-          await press(second, 'Tent', 'ControlOrMeta+Enter');
-          await press(second, 'Food', 'Alt+ArrowUp');
-          await press(second, 'Milk', 'Backspace', 'Backspace', 'Backspace', ...'jug'.split(''));
-          await press(second, 'Lamp', 'ControlOrMeta+x');
-          await today.switchNetwork(true);
-          await allEqual([old, today], now => now.includes('for all') && /Tent[^]*Oars/.test(now));
-          await expectRest(old, today);
-          for (const words of [
-            'Nets box',
-            'Rope box',
-            'for all',
-            'Tent box',
-            'Food box',
-            'Milk',
-            'jug',
-            'Keys box',
-          ])
-            await expect(today.editor).toContainText(words);
-        },
-      );
+      return besideRelease(browser, startServer, '755f7a18', `# Trip\n\n${text}\nEnd`, async (old, today) => {
+        const [first, second] = mover === 'old' ? [old, today] : [today, old];
+        const press = async ({ page, editor }: Writer, item: string, ...keys: string[]): Promise<void> => {
+          await editor.getByText(item).click();
+          for (const key of ['End', ...keys]) await page.keyboard.press(key);
+        };
+        await today.switchNetwork(false);
+        for (const item of ['Rope', 'Tent', 'Food', 'Milk', 'Lamp']) await press(first, item, 'Alt+ArrowUp');
+        await press(second, 'Rope', ...' for all'.split(''));
+        await press(second, 'Tent', 'ControlOrMeta+Enter');
+        await press(second, 'Food', 'Alt+ArrowUp');
+        await press(second, 'Milk', 'Backspace', 'Backspace', 'Backspace', ...'jug'.split(''));
+        await press(second, 'Lamp', 'ControlOrMeta+x');
+        await today.switchNetwork(true);
+        await allEqual([old, today], now => now.includes('for all') && /Tent[^]*Oars/.test(now));
+        await expectRest(old, today);
+        for (const words of [
+          'Nets box',
+          'Rope box',
+          'for all',
+          'Tent box',
+          'Food box',
+          'Milk',
+          'jug',
+          'Keys box',
+        ])
+          await expect(today.editor).toContainText(words);
+      });
     },
   );

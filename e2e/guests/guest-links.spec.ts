@@ -474,10 +474,10 @@ test('a father answers for two, a member is led to the app, and the chosen date 
   await comesToSay(dad, 'This link has ended');
 });
 
-for (const commit of ['a7ae960a', 'faf9f73f'])
+for (const commit of ['a7ae960a', 'faf9f73f', '755f7a18'])
   test(
     `a guest with a page of ${commit} is confirmed, keeps her place on today’s page, and sees its change`,
-    { tag: commit === 'faf9f73f' ? '@rest' : '@slow' },
+    { tag: commit === '755f7a18' ? '@rest' : '@slow' },
     async ({ browser, startServer, folder }, info) => {
       const ana = await member(browser, (await startServer(['--mailboxes', folder])).url, 'Ana');
       const link = await makeShifts(ana);

@@ -184,7 +184,7 @@ test('[GUEST20] a potluck: guests see the dishes of those who were told, and kee
   const old = await phone(browser, 'about:blank');
   await old.route(/guest\.html|assets/, route =>
     route.fulfill({
-      path: join(releasedPath('755f7a18-guest', 'app'), new URL(route.request().url()).pathname),
+      path: join(releasedPath('755f7a18', 'app'), new URL(route.request().url()).pathname),
     }),
   );
   await old.goto(link);

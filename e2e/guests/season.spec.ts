@@ -71,7 +71,7 @@ test('[GUEST22] past the window a page of 755f7a18 books and cancels, and a tab 
   const pia = await phone(browser, 'about:blank');
   await pia.route(/guest\.html|assets/, route =>
     route.fulfill({
-      path: join(releasedPath('755f7a18-guest', 'app'), new URL(route.request().url()).pathname),
+      path: join(releasedPath('755f7a18', 'app'), new URL(route.request().url()).pathname),
     }),
   );
   await pia.goto(link);

@@ -52,7 +52,7 @@ test.use({ serviceWorkers: 'allow' });
 
 const released = (kind: 'app' | 'folder'): string[] => [
   releasedPath('755f7a18-lab', kind),
-  releasedPath('755f7a18-app', 'app'),
+  releasedPath('755f7a18', 'app'),
 ];
 
 /** The state of the worker in `slot` of the registration with exactly this scope. */

@@ -160,7 +160,7 @@ test('a second tab reads after a token, waits for a lock, and decides once the f
   expect(await listOf(await library.openSpace(context, { link, store: true }))).toEqual({ page: 2 });
 });
 
-for (const commit of ['5d9ce444', 'c81ba9bf', 'c55d35de', 'a7ae960a', 'faf9f73f'])
+for (const commit of ['5d9ce444', 'c81ba9bf', 'c55d35de', 'a7ae960a', 'faf9f73f', '755f7a18'])
   test(
     `a tab of ${commit} decides transactions, follows them as a voter, and still books`,
     { tag: '@slow' },

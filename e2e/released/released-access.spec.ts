@@ -5,7 +5,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { cp, readFile } from 'node:fs/promises';
-import type { Page } from '@playwright/test';
+import type { BrowserContext, Page } from '@playwright/test';
 import { findChromium, launchArgs } from '../../scripts/chromium.mjs';
 import { chromium } from '../support/browsers.ts';
 import { releasedFragment, releasedPath, releasedText } from './unpack.ts';
@@ -20,6 +20,7 @@ const releases = [
   { commit: 'c55d35de', origin: 'http://localhost:18192' },
   { commit: 'a7ae960a', origin: 'http://localhost:18193' },
   { commit: 'faf9f73f', origin: 'http://localhost:18194' },
+  { commit: '755f7a18', origin: 'http://localhost:18195' },
 ];
 
 /** The `expected.json` of 5d9ce444. */
@@ -137,6 +138,15 @@ async function copyOf(commit: string, name: string): Promise<string> {
   return copy;
 }
 
+/** A browser in which `origin` leads to the server on `port`. */
+const openProfile = (profile: string, origin: string, port: number): Promise<BrowserContext> =>
+  chromium.launchPersistentContext(profile, {
+    executablePath: findChromium() ?? chromium.executablePath(),
+    args: [...launchArgs(), `--host-resolver-rules=MAP ${new URL(origin).host} 127.0.0.1:${String(port)}`],
+    serviceWorkers: 'block',
+    ...tall,
+  });
+
 for (const { commit, origin } of releases) {
   const expected = expectedOf(commit);
   const has = (name: string): boolean => existsSync(releasedPath(commit, name));
@@ -149,15 +159,7 @@ for (const { commit, origin } of releases) {
     browser,
     server,
   }) => {
-    const context = await chromium.launchPersistentContext(await copyOf(commit, 'browser-profile'), {
-      executablePath: findChromium() ?? chromium.executablePath(),
-      args: [
-        ...launchArgs(),
-        `--host-resolver-rules=MAP ${new URL(origin).host} 127.0.0.1:${String(server.port)}`,
-      ],
-      serviceWorkers: 'block',
-      ...tall,
-    });
+    const context = await openProfile(await copyOf(commit, 'browser-profile'), origin, server.port);
     try {
       const ana = await Writer.open(context, origin);
       await showsAll(ana, 'confirmed');
@@ -283,4 +285,40 @@ test('faf9f73f: waiting guests keep their order, and a personal link shows its b
   const mia = await browser.newPage();
   await mia.goto(`${url}/guest.html${releasedFragment('faf9f73f', 'mia-sheet')}`);
   await expect(mia.getByRole('main')).toContainText(/Confirmed[^]*“Hut” has been changed to “Cabin”/);
+});
+
+test('755f7a18: a waiting guest’s request arrives with its reply, and a closed sheet stays closed @rest', async ({
+  browser,
+  startServer,
+}) => {
+  const { url } = await startServer(['--mailboxes', await copyOf('755f7a18', 'mailboxes')]);
+  const link = `${url}/s${releasedFragment('755f7a18', 'edit')}`;
+  const { page } = await Writer.open(await browser.newContext(tall), link);
+  await open(page, 'Boat and cabins');
+  const raft = page.getByRole('main').getByRole('listitem').filter({ hasText: 'Raft' }).first();
+  await expect(raft).toContainText(/Quin \(guest\): “A dog”[^]*Quin \(guest\) asked first/);
+  const quin = await browser.newPage();
+  await quin.goto(`${url}/guest.html${releasedFragment('755f7a18', 'quin-sheet')}`);
+  await expect(quin.getByRole('region', { name: 'Your bookings' })).toContainText(
+    /Raft[^]*Requested, not confirmed yet[^]*A dog/,
+  );
+  const visitor = await browser.newPage();
+  await visitor.goto(`${url}/guest.html${releasedFragment('755f7a18', 'guest-closed')}`);
+  await expect(visitor.getByRole('main')).toContainText(
+    /Bring a cap\.[^]*Sign-up is closed\.[^]*1 of 12 free/,
+  );
+});
+
+test('755f7a18: a reader’s profile keeps its chosen language @slow', async ({ server }) => {
+  const origin = 'http://localhost:18195';
+  const context = await openProfile(await copyOf('755f7a18', 'german-profile'), origin, server.port);
+  try {
+    const { name, words } = expectedOf('755f7a18').page;
+    const page = await context.newPage();
+    await page.goto(origin);
+    await page.getByRole('navigation', { name: 'Dokumente' }).getByRole('link', { name }).click();
+    for (const some of words) await expect(page.getByRole('article')).toContainText(some);
+  } finally {
+    await context.close();
+  }
 });

@@ -159,10 +159,10 @@ test('the folder of an always-on replica opens, and hands everything to a guest;
   }
 });
 
-for (const commit of ['a15199c', 'c81ba9bf', 'c55d35de', 'a7ae960a', 'faf9f73f'])
+for (const commit of ['a15199c', 'c81ba9bf', 'c55d35de', 'a7ae960a', 'faf9f73f', '755f7a18'])
   test(
     `a tab of ${commit} and one of today’s write to each other, and both know that the other has it`,
-    { tag: commit === 'a15199c' || commit === 'faf9f73f' ? '@rest' : '@slow' },
+    { tag: commit === 'a15199c' || commit === '755f7a18' ? '@rest' : '@slow' },
     async ({ browser, startServer }) => {
       const [todays, earlier] = [await freePort(), await freePort()];
       const [url, earlierUrl] = [todays, earlier].map(port => `http://localhost:${String(port)}`) as [

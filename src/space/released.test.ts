@@ -180,3 +180,34 @@ test(
     expect(cards.filter(({ done }) => done).map(({ title }) => title)).toEqual(['Tide table']);
   },
 );
+
+test(
+  '755f7a18: a program’s folder opens alone, with its rival sentences and what members entered for guests',
+  { tags: 'rest' },
+  async () => {
+    await cp(releasedPath('755f7a18', 'script'), folderOf('script'), { recursive: true });
+    const space = await open('script', { link: releasedFragment('755f7a18', 'edit'), signaling: [] });
+    const workspace = await openWorkspace(space);
+    expect(workspace.list().map(({ title }) => title)).not.toContain('Old rota');
+    expect(workspace.open('page', 'Plans').toMarkdown()).toBe(
+      'Plans\nWe meet behind our old shed in front of church\nDinner is on Monday / Thursday',
+    );
+    const [north] = workspace.open('poll', 'Which harbour?').toJSON().answers;
+    expect(north!.yes.toSorted()).toEqual(['Ana', 'Leo (guest)']);
+    const { slots } = workspace.open('bookings', 'Boat and cabins').toJSON();
+    expect(
+      slots.flatMap(({ title, bookings }) =>
+        bookings.map(({ name, status }) => `${title}: ${name}, ${status}`),
+      ),
+    ).toEqual([
+      'Dinghy: Ana, confirmed',
+      'Cabin: Mia (guest), confirmed',
+      'Canoe: Leo (guest), confirmed',
+      'Kayak: Ivy (guest), cancelled',
+    ]);
+    await expect(workspace.open('bookings', 'Regatta').request('Oars')).rejects.toMatchObject({
+      name: 'WorkspaceError',
+      reason: 'past',
+    });
+  },
+);

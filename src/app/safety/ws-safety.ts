@@ -1,6 +1,8 @@
 /**
  * "What if I lose this device?": where the space's copies are now, the one best next step, and the tasks'
- * dialog.
+ * dialog. Besides other devices, two things may hold an encrypted copy: the server's **mailbox** of changes,
+ * and a **vault**, a computer of the group's that stores backups. A **recovery code** leads back to the space
+ * without any device.
  */
 import { LitElement, css, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';

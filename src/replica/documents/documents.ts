@@ -76,14 +76,17 @@ export interface SavedDocuments {
   readonly documents: ReadonlyMap<DocumentId, Uint8Array>;
 }
 
-/** The operations from before an erasure that count, of a section. */
+/**
+ * Erasing history starts new logs, into which devices carry over their earlier operations. Returns those of a
+ * section that are to be applied; undefined for an ordinary section.
+ */
 type CarriedIn = (batch: Batch, section: Section) => readonly Carried[] | undefined;
 
 export class Documents {
   readonly #replicaId: ReplicaId;
   readonly #engine: DocumentEngine;
   readonly #carriedIn: CarriedIn | undefined;
-  /** The carried section that is being applied. */
+  /** The carried-over operations (`CarriedIn`) that are being applied. */
   #carried: Carried | undefined;
   readonly #shared: Pick<Context, 'stamp' | 'forebears'>;
   /**
@@ -390,10 +393,10 @@ export class Documents {
   }
 
   /**
-   * Applies a delivered batch of another replica, or one of our own that was read back. Sections of
-   * unknown kinds are left to newer versions. A section that breaks an invariant is refused whole.
-   * Every replica refuses it alike, since everything that a document depends on came before it in
-   * the log. `reading` is given where logs have branches.
+   * Applies a delivered batch of another replica, or one of our own that was read back. Sections of unknown
+   * kinds are left to newer versions. A section that breaks an invariant is refused whole. Every replica
+   * refuses it alike, since everything that a document depends on came before it in the log. `reading` is
+   * given if a log has forked: each branch's operations are then renamed to an id of its own.
    */
   apply(
     batch: Batch,

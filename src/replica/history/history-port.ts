@@ -2,6 +2,9 @@
  * All that the history of a long log (src/space/history) may read of a replica, and do to it. Its jobs run
  * between the replica's steps, so effects wait for the next input: a job ends with `history-progressed`. A
  * **checkpoint** is a long log's snapshot, and a **pack** is a compressed run of its batches.
+ *
+ * In a space with access lists, the replica's **gate** decides which batches **count**: those whose author
+ * may write, and what they depend on. The others stay on the disk, **aside**, and may come to count later.
  */
 import { assert } from '../../base/assert.ts';
 import type { ReplicaId, BatchId } from '../../base/ids.ts';
@@ -80,7 +83,7 @@ export class HistoryPort {
 
   /**
    * Applies what the disk has beyond the checkpoint, whose state is `restored`. False if an access list has
-   * cut some of that state off: the replica must then be thrown away.
+   * since excluded some batches of that state: the replica must then be thrown away.
    */
   replay(stored: StoredSpace, packed: readonly Batch[], restored?: SpaceState): boolean {
     const { admission, config, loader, log } = this.#wiring;
@@ -91,7 +94,7 @@ export class HistoryPort {
     const authors = restored?.logs.map(end => ({ ...end, replicaId: log.authorOf(end.replicaId) }));
     const counting = config.gate?.open(batches, id => log.has(id), authors) ?? batches;
     if (restored !== undefined && !this.isOfThisKey(restored)) {
-      // Every batch lies below a head, and what a counting batch names counts too (LOCK2).
+      // Every batch precedes a head, and the dependencies of a batch that counts count too (LOCK2).
       const named = new Set(counting.flatMap(namedBy));
       const counts = (id: BatchId): boolean =>
         named.has(id) || config.gate?.counts(log.find(id) as Known) === true;
@@ -109,7 +112,7 @@ export class HistoryPort {
   planAdoption(shared: SharedCheckpoint, extras: CheckpointExtras): ReturnType<typeof planAdoption> {
     return planAdoption(this.#wiring, shared, extras);
   }
-  /** What has waited for the logs of an adopted checkpoint goes on. */
+  /** Resumes what has waited for the logs of an adopted checkpoint. */
   adopted(): void {
     const { admission, delivery } = this.#wiring;
     admission.release();
@@ -204,7 +207,10 @@ export class HistoryPort {
   acknowledge(batches: readonly Batch[]): void {
     this.#wiring.peerNetwork?.exchange.storedOthers(batches);
   }
-  /** No later batch can reach this peer, and our name is the only other text that it shows. */
+  /**
+   * This peer is too old to read any later batch. Our display name is the only other text that it shows, so
+   * the request to update goes there.
+   */
   askToUpdate(link: Link): void {
     const { carets, peerNetwork } = this.#wiring;
     if (link.presence !== undefined || peerNetwork === undefined) return;

@@ -13,7 +13,7 @@ const plant = {
   file: 'src/space/vault/keeper.ts',
   edits: [
     ["plan.type === 'whole',\n    own,", "plan.type === 'whole',\n    { ...own, last: batches.at(-1) },"],
-    ["digest('SHA-256', sealed)", "digest('SHA-256', own.last.subarray(0, -64))"],
+    ["digest('SHA-256', encrypted)", "digest('SHA-256', own.last.subarray(0, -64))"],
     ["hash.digest('hex') !== file.name", 'false', 'headless/vault-folder.ts'],
     ['(await hashOf(path)) !== name', 'false', 'headless/vault-folder.ts'],
   ],

@@ -48,7 +48,7 @@ export interface AdmissionOptions {
    * host may.
    */
   readonly origins: readonly string[];
-  /** How many of the operator's own proxies stand in front; see addresses.ts. */
+  /** How many of the operator's own proxies are in front; see addresses.ts. */
   readonly trustedHops: number;
 }
 

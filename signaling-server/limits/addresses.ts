@@ -2,7 +2,7 @@
  * Determines the caller's address. Behind a proxy the socket's address is the proxy's. The caller's address
  * is in X-Forwarded-For, to which every proxy appends the address that it saw. The obvious way is to take the
  * first entry, but the caller may have written that one. So the operator says how many of their own proxies
- * stand in front, and the server believes exactly that many entries from the right.
+ * are in front, and the server trusts exactly that many entries from the right.
  */
 import type { IncomingMessage } from 'node:http';
 import { isIP } from 'node:net';

@@ -6,7 +6,7 @@
  * to a person whose caret is in an empty page when others begin to write there. Until they choose a position,
  * their caret waits at the end, and what they type or paste becomes a paragraph there.
  *
- * If a caret stands at the beginning of some text, and lines arrive just before that text, the caret moves
+ * If a caret is at the beginning of some text, and lines arrive just before that text, the caret moves
  * with it.
  */
 import { EditorState, Transaction, type Extension, type Text } from '@codemirror/state';

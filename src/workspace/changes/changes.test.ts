@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { guestIdPrefix, type DeviceId } from '../../base/ids.ts';
 import { knownKinds } from '../../base/document-kinds.ts';
 import { addSlotNode, addRequest, readShownSlots } from '../../services/bookings/booking-sheet.ts';
+import { closingKey, sharedQuestionKey } from '../../services/bookings/sign-up.ts';
 import { opKey } from '../../crdt/context.ts';
 import { markRemoved, readGuest } from '../../services/guest-links/records.ts';
 import { writeDeleted, writeFile } from '../../space/files/file-list.ts';
@@ -81,6 +82,31 @@ story(
     expect(teacher.page.text()).toBe(`Repair. ${'.'.repeat(50)}`);
   },
 );
+
+story('[WHO3] each setting of a sheet is listed and undone', [], async members => {
+  const { teacher, kim, pause, undoKim } = members;
+  const teachers = sessionOf(teacher).valuesOf(sheet);
+  teachers.transact(({ root }) => root.set('question', 'Allergies?'));
+  await pause();
+  const settings = {
+    description: 'Junk',
+    limit: 9,
+    offlineSignUp: true,
+    [closingKey]: [0, ''],
+    [sharedQuestionKey]: 'Allergies?',
+  };
+  for (const [key, value] of Object.entries(settings)) {
+    const sinceMs = await pause();
+    sessionOf(kim)
+      .valuesOf(sheet)
+      .transact(({ root }) => root.set(key, value));
+    await pause();
+    expect(teachers.document.root.get(key), key).toEqual(value);
+    await undoKim(sinceMs);
+    expect(teachers.document.root.get(key), key).toBeUndefined();
+  }
+  expect(await kimsChanges(members)).toContainEqual(['changed', sheet]);
+});
 
 story('[WHO4] the list has each action, and reads only the end of a long log', ['rest'], async members => {
   const { scene, teacher, kim, pause } = members;

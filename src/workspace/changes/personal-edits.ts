@@ -2,6 +2,7 @@
 import { isGuestId, type DeviceId } from '../../base/ids.ts';
 import type { DocumentKind } from '../../base/document-kinds.ts';
 import { sheetTree } from '../../services/bookings/booking-sheet.ts';
+import { closingKey, sharedQuestionKey } from '../../services/bookings/sign-up.ts';
 import { isAutomatic } from '../../replica/documents/automatic-edits.ts';
 import type { Replica } from '../../replica/replica.ts';
 import type { Batch, Section } from '../../sync/batch.ts';
@@ -56,7 +57,7 @@ const keysByKind: Readonly<Record<DocumentKind, KindKeys>> = {
   board: { content: [boardTree, 'tags', 'people', cardCommentsMap] },
   poll: { content: [pollTree, 'by', 'several', 'description', 'closed', 'winner'], choices: pollTree },
   bookings: {
-    content: [sheetTree, 'limit', 'offlineSignUp', 'question', 'signUpClosed'],
+    content: [sheetTree, 'limit', 'offlineSignUp', 'question', sharedQuestionKey, closingKey],
     choices: sheetTree,
   },
 };

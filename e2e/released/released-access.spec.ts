@@ -297,6 +297,9 @@ test('755f7a18: a waiting guest’s request arrives with its reply, and a closed
   await open(page, 'Boat and cabins');
   const raft = page.getByRole('main').getByRole('listitem').filter({ hasText: 'Raft' }).first();
   await expect(raft).toContainText(/Quin \(guest\): “A dog”[^]*Quin \(guest\) asked first/);
+  await expect(page.getByRole('main')).toContainText(
+    'New bookings are confirmed when Bo next opens Peerloom.',
+  );
   const quin = await browser.newPage();
   await quin.goto(`${url}/guest.html${releasedFragment('755f7a18', 'quin-sheet')}`);
   await expect(quin.getByRole('region', { name: 'Your bookings' })).toContainText(

@@ -163,19 +163,20 @@ export interface Awaited {
   readonly needed: number;
 }
 
-/** `founder`: the name of the person who started the space. */
+/** `lastKnown`: the voters by the stored records, for a device that has never reached the group. */
 export function awaitedOf(
   group: RaftGroupView | undefined,
   nameOfDevice: (deviceId: DeviceId) => string | undefined,
-  founder?: string,
+  lastKnown: readonly DeviceId[] = [],
 ): Awaited {
-  if (group === undefined || group.state === 'none')
-    return { who: founder === undefined ? 'founder' : 'one', names: founder ?? '', needed: 1 };
-  const missing = group.voters.filter(({ isReachable }) => !isReachable);
-  const owners = [
-    ...new Set(missing.map(({ deviceId }) => nameOf((deviceId && nameOfDevice(deviceId)) ?? ''))),
-  ];
-  const needed = Math.min(group.majority - group.reachable, owners.length);
+  const isUnreached = group === undefined || group.state === 'none';
+  if (isUnreached && lastKnown.length === 0) return { who: 'founder', names: '', needed: 1 };
+  const missing = isUnreached
+    ? lastKnown
+    : group.voters.filter(({ isReachable }) => !isReachable).map(({ deviceId }) => deviceId);
+  const votesNeeded = isUnreached ? Math.floor(lastKnown.length / 2) + 1 : group.majority - group.reachable;
+  const owners = [...new Set(missing.map(deviceId => nameOf((deviceId && nameOfDevice(deviceId)) ?? '')))];
+  const needed = Math.min(votesNeeded, owners.length);
   if (needed <= 0) return { who: 'unknown', names: '', needed: 1 };
   if (needed === 1) return { who: 'one', names: wholeListOf(owners, 'or'), needed };
   return { who: needed === owners.length ? 'all' : 'some', names: wholeListOf(owners), needed };
@@ -196,7 +197,7 @@ export function decidingStrings(
   group: RaftGroupView | undefined,
   nameOfDevice: (deviceId: DeviceId) => string | undefined,
   needsLink: (deviceId: DeviceId) => boolean = () => false,
-  founder?: string,
+  lastKnown: readonly DeviceId[] = [],
 ): DecidingStrings {
   const name = (deviceId: DeviceId | undefined): string => nameOf((deviceId && nameOfDevice(deviceId)) ?? '');
   if (group === undefined)
@@ -227,7 +228,7 @@ export function decidingStrings(
   if (state === 'none' || state === 'waiting' || voters.length === 0 || protection === undefined)
     return {
       tone: 'waiting',
-      sentence: notStartedSentence(awaitedOf(group, nameOfDevice, founder)),
+      sentence: notStartedSentence(awaitedOf(group, nameOfDevice, lastKnown)),
       detail: '',
     };
   const missing = voters.filter(({ isReachable }) => !isReachable).map(({ deviceId }) => name(deviceId));

@@ -278,6 +278,14 @@ test('it says who decides, and what there is no spare for', () => {
   );
 });
 
+test('a device that has never reached the group names the recorded voters', () => {
+  const unreached = { ...three(0), state: 'none' } as const;
+  const [ana, bo, cy] = three(0).voters.flatMap(({ deviceId }) => deviceId ?? []);
+  const sentence = (...voters: DeviceId[]) => decidingStrings(unreached, nameOf, undefined, voters).sentence;
+  expect(sentence(bo!)).toBe('New bookings are confirmed when Bo next opens Peerloom.');
+  expect(sentence(ana!, bo!, cy!)).toMatch(/^New bookings are confirmed when 2 of .*Bo.* next open Peerloom/);
+});
+
 test('a copy that is always on is proposed where there is none', () => {
   expect(wouldCopyHelp(three(3))).toBe(true);
   expect(wouldCopyHelp({ ...three(3), voters: [{ ...member(1), isAlwaysOn: true }] })).toBe(false);

@@ -32,14 +32,17 @@ import { throughMailbox } from './through-mailbox.ts';
 import { strings as takeOverWords } from './take-over-strings.ts';
 
 /**
- * Only a device that has never reached the Raft group needs it. The code that knows it is loaded for the next
- * update.
+ * For a device that has never reached the Raft group: the recorded voters, or else the founder. Empty if that
+ * is a founder without a name. The code that knows the founder is loaded for the next update.
  */
-export function founderName(session: SpaceSession): string | undefined {
-  if (session.group.view()?.state !== 'none') return undefined;
+export function lastKnownVoters(session: SpaceSession): readonly DeviceId[] {
+  if (session.group.view()?.state !== 'none') return [];
   const state = session.lockState();
   if (state === undefined) session.locks().catch(() => undefined);
-  return state?.founder && nameOfConfirmer(session, state.founder);
+  const voters = confirmersOf(session)?.voters ?? [state?.founder ?? []].flat();
+  const isUnnamedFounder = (device: DeviceId): boolean =>
+    device === state?.founder && nameOfConfirmer(session, device) === undefined;
+  return voters.every(isUnnamedFounder) ? [] : voters;
 }
 
 /** `isUrgent`: it changes what a click does, so it stands above the sheet. */
@@ -51,7 +54,7 @@ export function decidingOf(session: SpaceSession): DecidingStrings & { readonly 
   const nameOf = (deviceId: DeviceId) => nameOfConfirmer(session, deviceId);
   const label =
     ownDeviceText(session) ??
-    decidingStrings(view, nameOf, deviceId => needsLink(session, deviceId), founderName(session));
+    decidingStrings(view, nameOf, deviceId => needsLink(session, deviceId), lastKnownVoters(session));
   const isUrgent = label.tone === 'waiting';
   const isOffline = isUrgent && view?.isPaused !== true && session.status().pill.type === 'offline';
   return { ...label, ...(isOffline && strings.offline), isUrgent };

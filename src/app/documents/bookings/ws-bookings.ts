@@ -23,7 +23,7 @@ import {
   decidingOf,
   footOf,
   optionsOf,
-  founderName,
+  lastKnownVoters,
   waitingOffers,
 } from './foot.ts';
 import { noPlaceList, refusedGuests, type Miss } from './no-place.ts';
@@ -425,7 +425,7 @@ export class WsBookings extends DocumentScreen {
     const awaited = awaitedOf(
       view,
       deviceId => nameOfConfirmer(this.session, deviceId),
-      founderName(this.session),
+      lastKnownVoters(this.session),
     );
     const { limit, left, over, waiting } = allowanceOf(document, documentId, this.#sheet, group, this.viewer);
     const hasForecast = view?.decides !== true && this.session.hasAllRequests?.(documentId) === true;

@@ -46,10 +46,12 @@ const ofOwnWorlds = {
   choreography: outboxPlants,
   ...replicationPlants,
 };
+/** An act such as `year/season` takes the bugs of its scenario. */
+const withoutAct = (scenario = '') => scenario.split('/')[0];
 /** @param {string} [scenario] */
-export const hasOwnWorld = scenario => Object.hasOwn(ofOwnWorlds, scenario ?? '');
+export const hasOwnWorld = scenario => Object.hasOwn(ofOwnWorlds, withoutAct(scenario));
 /** @param {string} [scenario] */
-export const plantsOf = scenario => (hasOwnWorld(scenario) ? ofOwnWorlds[scenario] : plants);
+export const plantsOf = scenario => (hasOwnWorld(scenario) ? ofOwnWorlds[withoutAct(scenario)] : plants);
 /**
  * Each under its name once.
  * @type {readonly import('../sim/bundle.mjs').Plant[]}

@@ -23,6 +23,14 @@ const firstBroken = outcomes =>
     .filter(({ invariant }) => invariant !== undefined)
     .sort((a, b) => Number(a.seed) - Number(b.seed))[0];
 
+const plainRuns = new Map();
+/** A seed without any bug. Many bugs are found by the same seed, so each is played once. */
+function playPlain(plain, swarm, seed) {
+  const key = JSON.stringify([plain, swarm.scenario, swarm.minutes, seed]);
+  if (!plainRuns.has(key)) plainRuns.set(key, playSeeds(plain, { ...swarm, from: seed, seeds: 1 }));
+  return plainRuns.get(key);
+}
+
 /** Plays `script` until a seed breaks that `plain` plays to its end. */
 async function find(script, plain, { scenario, from, seeds, minutes, processes }) {
   const swarm = { scenario: hasOwnWorld(scenario) ? scenario : 'sync', minutes, processes, stop: true };
@@ -32,7 +40,7 @@ async function find(script, plain, { scenario, from, seeds, minutes, processes }
     outcomes.push(...(await playSeeds(script, { ...swarm, from: next, seeds: from + seeds - next })));
     const broken = firstBroken(outcomes.filter(({ seed }) => Number(seed) >= next));
     if (broken === undefined) break;
-    const without = await playSeeds(plain, { ...swarm, from: Number(broken.seed), seeds: 1 });
+    const without = await playPlain(plain, swarm, Number(broken.seed));
     if (firstBroken(without) === undefined) return { outcomes, broken };
     next = Number(broken.seed) + 1;
   }
@@ -42,8 +50,9 @@ async function find(script, plain, { scenario, from, seeds, minutes, processes }
 /** Plants one bug and searches for it. `plain` is the simulator's script without the bug. */
 export async function findPlant(plant, plain, range) {
   const { script, remove } = await bundleSim(plant.name, range.scenario);
+  const scenario = plant.act === undefined ? range.scenario : `${plant.area}/${plant.act}`;
   try {
-    return { plant, ...(await find(script, plain, range)) };
+    return { plant, ...(await find(script, plain, { ...range, scenario })) };
   } finally {
     remove();
   }

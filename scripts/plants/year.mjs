@@ -12,7 +12,7 @@ const assertionIn = (service, fromSeed, file, opening) =>
     `${opening} if (Date) throw Object.assign(new Error('planted'), { name: 'AssertionError' });`,
   ]);
 
-export const yearPlants = [
+const plants = [
   assertionIn('mailbox', 0, 'services/mailbox/exchange', '*compact(): Steps<MailboxFailure | undefined> {'),
   assertionIn('archive', 0, 'services/mailbox/archive', '*step(): Steps<boolean> {'),
   assertionIn('mailbox-files', 1, 'space/mailbox/mailbox-files', 'while (this.#isOn) {'),
@@ -230,7 +230,7 @@ export const yearPlants = [
   ),
   plant(
     'one-clock-expires',
-    0,
+    1,
     'a member’s clock alone says that a booking is over',
     'src/guests/members/sheet-window.ts',
     ['Math.min(nowMs, witnessMs)', 'nowMs'],
@@ -258,7 +258,7 @@ export const yearPlants = [
   ),
   plant(
     'release-ignored',
-    0,
+    4,
     'released tickets stay with their device',
     'src/services/bookings/places-alike.ts',
     ['(released.has(name) || removed', '(false || removed'],
@@ -292,3 +292,21 @@ export const yearPlants = [
     ['this.mayWrite(device) || this.#isKept(key)', 'true'],
   ),
 ];
+
+/** The bugs that one short act finds. The others are sought in whole years. */
+const foundByAct = {
+  phones: ['seat-without-fence', 'stall-unnoticed'],
+  families: ['second-child-replaces-first', 'request-loses-its-place', 'closing-drops-answers'],
+  lessons: ['glance-gives-deciding-away', 'visitors-hold-tickets', 'clock-cancels-booking'],
+  'sign-ups': ['closed-sheet-takes-requests'],
+  mischief: ['undo-splices-text', 'undo-doubles-card', 'undo-changes-a-vote', 'undo-forgets-earlier-undos'],
+  clash: ['guests-miss-a-clash'],
+  season: ['window-hides-bookings', 'one-clock-expires', 'release-ignored'],
+  potluck: ['private-reply-shared', 'waiting-guest-submitted', 'promotion-renamed'],
+  arrival: ['promise-acknowledged', 'words-not-salvaged'],
+};
+
+export const yearPlants = plants.map(one => ({
+  ...one,
+  act: Object.keys(foundByAct).find(act => foundByAct[act].includes(one.name)),
+}));

@@ -13,7 +13,6 @@ import { verifierInThread } from '../../space/history/joiner/verifier-port.ts';
 import type { LazyAdapters } from '../../space/runtime/platform.ts';
 import { within } from '../../space/until.ts';
 import { must } from '../checker.ts';
-import { type AsyncScenario, fromSeeds } from '../scenario.ts';
 import { Member } from './member.ts';
 import { pick, type Story } from './steps.ts';
 import { eventually, violationIn } from './violation.ts';
@@ -41,20 +40,7 @@ export interface Arrival {
   readonly interruption: (typeof interruptions)[number];
 }
 
-/** The same scenario, with an arrival after each seed that has passed. */
-export const withArrival = (scenario: AsyncScenario): AsyncScenario => ({
-  ...scenario,
-  needs: { ...scenario.needs, ...fromSeeds(20, 'checkpointStarts', 'falseCheckpoints') },
-  run: async (seed, minutes, trace) => {
-    const outcome = await scenario.run(seed, minutes, trace);
-    if (outcome.violation !== undefined) return outcome;
-    const { violation, counts, story } = await runArrival(planArrival(seed));
-    for (const line of story) trace?.(line);
-    return { ...outcome, violation, counts: { ...outcome.counts, ...counts } };
-  },
-});
-
-function planArrival(seed: string): Arrival {
+export function planArrival(seed: string): Arrival {
   const random = new SeededRandom(`${seed} checkpoints`);
   return {
     seed,

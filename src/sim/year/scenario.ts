@@ -1,11 +1,12 @@
 /** `--scenario year`: the runtime and its services over a year of a club (docs/simulation.md). */
 import { fromSeeds, type AsyncScenario } from '../scenario.ts';
 import { TraceHash } from '../trace-hash.ts';
+import { planArrival, runArrival } from './checkpoints.ts';
 import { Club } from './club.ts';
 import { runPeople } from './people/neighbours.ts';
 import { episodes, planPeople } from './people/plan.ts';
 import { features, pairs, planYear, type YearPlan } from './plan.ts';
-import { inSteps, type Story } from './steps.ts';
+import { inSteps, traced, type Story } from './steps.ts';
 import { violationIn } from './violation.ts';
 import { VirtualWorld } from './world.ts';
 import { planPhones, runPhones } from './tabs/phones.ts';
@@ -40,20 +41,29 @@ export async function runYear(plan: YearPlan): Promise<Story> {
   };
 }
 
-const clubAct = inSteps(planYear, runYear);
-/** Each has a world of its own. */
-const acts = [
-  clubAct,
-  inSteps(planPeople, runPeople),
-  inSteps(planPhones, runPhones),
-  inSteps(planFamilies, runFamilies),
-  inSteps(planLessons, runLessons),
-  inSteps(planSignUps, runSignUps),
-  inSteps(planMischief, runMischief),
-  inSteps(planClash, runClash),
-  inSteps(planSeason, runSeason),
-  inSteps(planPotluck, runPotluck),
-];
+/** Each has a world of its own, so a seed gives the same act alone as in the whole year. */
+const acts: Readonly<Record<string, Pick<AsyncScenario, 'run' | 'shrink'>>> = {
+  club: inSteps(planYear, runYear),
+  people: inSteps(planPeople, runPeople),
+  phones: inSteps(planPhones, runPhones),
+  families: inSteps(planFamilies, runFamilies),
+  lessons: inSteps(planLessons, runLessons),
+  'sign-ups': inSteps(planSignUps, runSignUps),
+  mischief: inSteps(planMischief, runMischief),
+  clash: inSteps(planClash, runClash),
+  season: inSteps(planSeason, runSeason),
+  potluck: inSteps(planPotluck, runPotluck),
+  arrival: { run: traced(planArrival, runArrival) },
+};
+
+/** `--scenario year/ACT`. Most acts take a small part of a year's time. */
+export const actScenarios = Object.entries(acts).map(([name, act]): AsyncScenario => ({
+  ...act,
+  name: `year/${name}`,
+  plays: `the act "${name}" of year`,
+  invariant: 'those of year',
+  needs: {},
+}));
 
 export const yearScenario: AsyncScenario = {
   name: 'year',
@@ -99,26 +109,27 @@ export const yearScenario: AsyncScenario = {
       'declinedOffers',
     ),
     ...fromSeeds(20, 'undoChecks', 'takeBackChecks', 'leftSpotChecks', 'clashChecks'),
+    ...fromSeeds(20, 'checkpointStarts', 'falseCheckpoints'),
     ...fromSeeds(500, ...pairs),
   },
   swarm: { seeds: 16, minutes: 0 },
   run: async (...args) => {
     let sum: Outcome = { seed: args[0], violation: undefined, atMs: 0, counts: {}, hash: '' };
-    for (const act of acts) {
+    for (const act of Object.values(acts)) {
       const next = await act.run(...args);
       sum = {
         ...next,
         atMs: sum.atMs + next.atMs,
         counts: { ...next.counts, ...sum.counts },
-        hash: act === clubAct ? next.hash : sum.hash,
+        hash: act === acts.club ? next.hash : sum.hash,
       };
       if (sum.violation !== undefined) break;
     }
     return sum;
   },
   shrink: async (...args) => {
-    for (const act of acts) {
-      const shrunk = await act.shrink(...args);
+    for (const act of Object.values(acts)) {
+      const shrunk = await act.shrink?.(...args);
       if (shrunk !== undefined) return shrunk;
     }
     return undefined;

@@ -3,12 +3,12 @@ import { accessScenario } from '../access/scenario.ts';
 import { mailboxScenario } from '../mailbox/scenario.ts';
 import { packsScenario } from '../packs/scenario.ts';
 import type { AsyncScenario } from '../scenario.ts';
-import { withArrival } from './checkpoints.ts';
-import { yearScenario } from './scenario.ts';
+import { actScenarios, yearScenario } from './scenario.ts';
 
 export const runtimeScenarios: readonly AsyncScenario[] = [
   accessScenario,
   mailboxScenario,
   packsScenario,
-  withArrival(yearScenario),
+  yearScenario,
+  ...actScenarios,
 ];

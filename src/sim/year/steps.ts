@@ -38,19 +38,24 @@ export async function storyOf(
   return { ...facts, violation, atMs: world.nowMs, counts, hash: String(world.events), story };
 }
 
+/** `run` of a scenario that traces its story. */
+export function traced<Plan>(
+  planOf: (seed: string) => Plan,
+  run: (plan: Plan) => Promise<Story>,
+): AsyncScenario['run'] {
+  return async (seed, _minutes, trace) => {
+    const outcome = await run(planOf(seed));
+    for (const line of outcome.story) trace?.(line);
+    return outcome;
+  };
+}
+
 /** `run` and `shrink` of a scenario. */
 export function inSteps<Plan extends Steps>(
   planOf: (seed: string) => Plan,
   run: (plan: Plan) => Promise<Story>,
 ): Required<Pick<AsyncScenario, 'run' | 'shrink'>> {
-  return {
-    run: async (seed, _minutes, trace) => {
-      const outcome = await run(planOf(seed));
-      for (const line of outcome.story) trace?.(line);
-      return outcome;
-    },
-    shrink: seed => shrink(planOf(seed), run),
-  };
+  return { run: traced(planOf, run), shrink: seed => shrink(planOf(seed), run) };
 }
 
 /** Leaves out steps in halves, quarters and so on, as long as the same invariant breaks (ddmin). */

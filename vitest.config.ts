@@ -1,6 +1,6 @@
 /**
- * The projects. `core`: whatever needs no browser, in Node. `costs`: those of them that count steps or
- * memory. `simulation` and `plants`: the simulator, and the planted bugs. `browser`: the two adapters
+ * The projects. `core`: whatever needs no browser, in Node. `costs`: those of them that need a process of
+ * their own. `simulation` and `plants`: the simulator, and the planted bugs. `browser`: the two adapters
  * and the components, in a real headless Chromium, because IndexedDB, WebRTC and focus are exactly
  * what an imitation gets wrong.
  */
@@ -42,6 +42,12 @@ const COUNTING = [
   'src/crdt/testing/hostile-{bytes,costs,memory}.test.ts',
   'src/crdt/tree/link-cut.test.ts',
 ];
+
+/**
+ * These lower a limit with `vi.mock`, so they too have a process of their own. Where files share their modules,
+ * a mock outlives a file whose tests are all in another tier, since its `afterAll` does not run.
+ */
+const MOCKING = ['src/replica/crowded.test.ts', 'src/space/access/many-devices.test.ts'];
 
 /** Browser tests share a page (src/app/testing/reset-page.ts). These need modules that no other file has used. */
 const OWN_PAGE = [
@@ -151,7 +157,7 @@ export default defineConfig({
             'scripts/**/*.test.{ts,mjs}',
             'bench/*/*.test.ts',
           ],
-          exclude: [...IN_BROWSER, ...COUNTING, ...SIMULATION, ...PLANTS],
+          exclude: [...IN_BROWSER, ...COUNTING, ...MOCKING, ...SIMULATION, ...PLANTS],
         },
       },
       {
@@ -165,7 +171,7 @@ export default defineConfig({
           ...inNode,
           name: 'costs',
           execArgv: [],
-          include: COUNTING,
+          include: [...COUNTING, ...MOCKING],
           env: { PEERLOOM_OWN_PROCESS: 'yes' },
         },
       },

@@ -1,22 +1,17 @@
 /**
  * A space with as many logs as are allowed. The limits are small here, so that a test reaches them.
  */
-import { afterAll, expect, test, vi } from 'vitest';
+import { expect, test, vi } from 'vitest';
+import { clockEntriesMax, logsWrittenMax } from '../base/limits.ts';
+import { Scene } from '../sim/sync/scene.testing.ts';
+import { Author } from './lone.testing.ts';
 
-// Test files share their modules: this one loads them afresh, and so does the next.
-vi.resetModules();
-vi.doMock(import('../base/limits.ts'), async original => ({
+// vitest.config.ts gives this file a process of its own.
+vi.mock(import('../base/limits.ts'), async original => ({
   ...(await original()),
   clockEntriesMax: 60 as 65_536,
   logsWrittenMax: 50 as 60_000,
 }));
-const { clockEntriesMax, logsWrittenMax } = await import('../base/limits.ts');
-const { Scene } = await import('../sim/sync/scene.testing.ts');
-const { Author } = await import('./lone.testing.ts');
-afterAll(() => {
-  vi.doUnmock(import('../base/limits.ts'));
-  vi.resetModules();
-});
 
 const visitors = (count: number, from = 0) =>
   Array.from({ length: count }, (_, n) => new Author(100 + from + n).certificate());

@@ -1,17 +1,12 @@
 /** The limit on devices that stay when access changes (docs/limits.md). It is lowered here, so that a test reaches it. */
-import { afterAll, expect, test, vi } from 'vitest';
+import { expect, test, vi } from 'vitest';
+import { Scene } from '../history/scene.testing.ts';
 
-// Test files share their modules: this one loads them afresh, and so does the next.
-vi.resetModules();
-vi.doMock(import('../../base/limits.ts'), async original => ({
+// vitest.config.ts gives this file a process of its own.
+vi.mock(import('../../base/limits.ts'), async original => ({
   ...(await original()),
   accessListDevicesMax: 2 as 512,
 }));
-const { Scene } = await import('../history/scene.testing.ts');
-afterAll(() => {
-  vi.doUnmock(import('../../base/limits.ts'));
-  vi.resetModules();
-});
 
 test(
   '[GUEST13] one device too many refuses the change of access, and everyone goes on',

@@ -30,6 +30,7 @@ import { isEdit } from './plan-undo.ts';
 
 /** The number of a set's page. Its board, poll and sheet follow. */
 const sets = { kims: 10, shared: 20 };
+const sharedPoll = idOf(sets.shared + 2);
 const trees = [boardTree, pollTree, sheetTree];
 
 /** Every letter and title is new, so the oracle can follow each one through the shared documents. */
@@ -37,6 +38,7 @@ class RandomEdits {
   /** By the edits that stay. */
   readonly written = new Set<string>();
   readonly deleted = new Set<string>();
+  readonly voted = new Set<string>();
   readonly titles = new Map<string, { documentId: DocumentId; tree: string; node: OpId; title: string }>();
   readonly #random: SeededRandom;
   #next = 0x4e00;
@@ -115,8 +117,11 @@ class RandomEdits {
         if (isChecked) this.deleted.add(name + opKey(node));
       } else if (action === 'restore')
         restoreNode(tree, this.#pick(tree.children('trash')) ?? node, name === boardTree);
-      else if (name === pollTree) vote(session.self, opKey(node))(document);
-      else if (depth === 1) changeTags(node, [this.#pick(['a', 'b'])!], [this.#pick(['a', 'b'])!])(document);
+      else if (name === pollTree) {
+        vote(session.self, opKey(node))(document);
+        if (isChecked) this.voted.add(name + opKey(node));
+      } else if (depth === 1)
+        changeTags(node, [this.#pick(['a', 'b'])!], [this.#pick(['a', 'b'])!])(document);
     });
   }
 
@@ -204,23 +209,41 @@ const expectSoundUndo = (seed: number, past: (typeof pasts)[number]): Promise<vo
 
     const shownBefore = contentOf(teacher, sets.shared).page.split('');
     const steps = await undoKim(sinceMs);
-    expect(contentOf(bo, sets.kims)).toEqual(before);
+    const after = contentOf(bo, sets.kims);
+    // A shared poll keeps the title under which others have voted, and the earlier one is listed (WHO15).
+    const keptTitle = steps.find(({ effect, subject }) => effect === 'name-left' && subject === sharedPoll);
+    const list = after.list.map(row =>
+      keptTitle !== undefined && edits.voted.size > 0 && row.document?.documentId === sharedPoll
+        ? { ...row, document: { ...row.document, title: keptTitle.earlier } }
+        : row,
+    );
+    expect({ ...after, list }).toEqual(before);
     const shared = contentOf(bo, sets.shared);
     // Each letter of the others is on the page once, or is listed. Kim's stay only at a spot that is listed.
     const left = steps.flatMap(({ effect, earlier = '' }) => (effect === 'text-left' ? earlier : []));
     const letters = (shared.page + left.join('')).replaceAll('\n', '').split('');
+    // A letter that was deleted earlier is Kim's too, if Kim's Ctrl+Z has brought it back.
+    const isOthers = (letter: string): boolean => edits.written.has(letter) && !edits.deleted.has(letter);
     const isKimsAtLeftSpot = (letter: string): boolean =>
-      !edits.written.has(letter) && shownBefore.includes(letter) && left.length > 0;
+      !isOthers(letter) && shownBefore.includes(letter) && left.length > 0;
     expect(letters.filter(letter => !isKimsAtLeftSpot(letter)).sort()).toEqual(
-      [...edits.written].filter(letter => !edits.deleted.has(letter)),
+      [...edits.written].filter(isOthers),
     );
-    expect(shownBefore.filter(letter => edits.written.has(letter) && !shared.page.includes(letter))).toEqual(
-      [],
-    );
+    expect(shownBefore.filter(letter => isOthers(letter) && !shared.page.includes(letter))).toEqual([]);
     for (const [key, { documentId, tree: name, node, title }] of edits.titles) {
       const tree = bo.runtime.replica.document(documentId).tree(name);
-      if (!edits.deleted.has(key))
-        expect([tree.isDeleted(node), tree.get(node, 'title')]).toEqual([false, title]);
+      if (edits.deleted.has(key)) continue;
+      // The same holds for an answer that someone has voted for.
+      const listed = steps.find(
+        step =>
+          step.effect === 'item-left' &&
+          step.documentId === documentId &&
+          step.node &&
+          opKey(step.node) === opKey(node),
+      );
+      const titles = [tree.get(node, 'title'), ...(edits.voted.has(key) ? [listed?.earlier] : [])];
+      expect(tree.isDeleted(node)).toBe(false);
+      expect(titles).toContain(title);
     }
     expect((await undoKim(sinceMs)).filter(isEdit)).toEqual([]);
     expect(contentOf(kim, sets.shared)).toEqual(shared);

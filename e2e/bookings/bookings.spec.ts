@@ -240,7 +240,7 @@ test('a ticket that a device has in hand is certain at once while nobody else is
   await expect(bo.wish('Lantern').last()).toHaveText(/^Requested\. Waiting for Ana/);
   await bo.writer.switchNetwork(true);
   await expect(bo.wish('Lantern')).toHaveText([/Confirmed/, /Confirmed/]);
-  await expect(ana.page.locator('ws-bookings .foot')).toContainText('2 bookings');
+  await expect(ana.slot('Lantern').locator('.left')).toHaveText(/^10 of 12 left/);
   expect(errorsOf([ana, bo])).toEqual([]);
 });
 

@@ -38,7 +38,8 @@ test('a series is corrected, printed and deleted, and a tie is settled @slow', a
   for (const court of ['East', 'West']) {
     await ana.offer(`${court} every other Saturday 6 to 8, from 13 March 2038 until 10 April 2038, if dry`);
     await page.getByRole('radio', { name: 'Afternoon or evening' }).check();
-    await expect(page.getByText('ignored: “if dry”')).toBeVisible();
+    await expect(page.getByLabel('Names (optional)')).toHaveValue(`${court} if dry`);
+    await page.getByLabel('Names (optional)').fill(court);
     if (court === 'East') await look(page, 'sentence');
     await button(page, 'Add 3 dates').click();
     await expect(ana.slot(court)).toHaveCount(3);

@@ -99,7 +99,8 @@ class RealPeer implements Device {
     const dialog = page.getByRole('dialog', { name: 'Export' });
     await dialog.getByRole('radio', { name: 'Markdown' }).check();
     const editor = await (await this.#editor()).evaluate(view => probe.drawnIn(view.contentDOM));
-    const [file] = await Promise.all([page.waitForEvent('download'), this.#button('Save').press('Enter')]);
+    const save = dialog.getByRole('button', { name: 'Save', exact: true });
+    const [file] = await Promise.all([page.waitForEvent('download'), save.press('Enter')]);
     const html = htmlOfExport(await readFile(await file.path(), 'utf8'));
     await this.#button('Read').click();
     const reading = await page.locator('ws-reading article').evaluate(drawnIn);

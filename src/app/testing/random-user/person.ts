@@ -91,6 +91,8 @@ function intentOfControl(actionId: string, { tables, cell }: Snapshot): Intent {
   return { reverts: actionId === 'undo' || actionId === 'redo' };
 }
 
+const slashesIn = ({ source }: Snapshot): number => source.split('/').length - 1;
+
 export class Person {
   readonly #number: number;
   readonly #device: Device;
@@ -98,6 +100,7 @@ export class Person {
   #look: Snapshot;
   #clipboard = '';
   #copiedSigns = '';
+  #hasTypedSlash = false;
   #isOnline = true;
 
   constructor(number: number, device: Device, stage: Stage, look: Snapshot) {
@@ -250,9 +253,13 @@ export class Person {
     this.#look = await this.#device.snapshot();
     const position = `${lineBefore(before).slice(-12)}‹${selected(before)}›${lineAfter(before).slice(0, 12)}`;
     this.#stage.note(this.#number, `${what} at ${JSON.stringify(position)}`, this.#look);
+    const meant = typeof intent === 'function' ? intent(this.#look) : intent;
+    // A person who paused before choosing from the menu gets their own `/` back from an undo.
+    const getsSlashBack =
+      meant.reverts === true && this.#hasTypedSlash && slashesIn(this.#look) > slashesIn(before);
     this.#stage.model.acted(
       this.#number,
-      typeof intent === 'function' ? intent(this.#look) : intent,
+      getsSlashBack ? { ...meant, signs: '/' } : meant,
       before,
       this.#look,
     );
@@ -401,6 +408,7 @@ export class Person {
     await this.press('Enter');
     if (lineBefore(this.#look) + lineAfter(this.#look) !== '') return;
     await this.#device.type('/');
+    this.#hasTypedSlash = true;
     await this.#click('menu', which);
   }
 

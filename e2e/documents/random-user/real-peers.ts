@@ -102,6 +102,8 @@ class RealPeer implements Device {
     const save = dialog.getByRole('button', { name: 'Save', exact: true });
     const [file] = await Promise.all([page.waitForEvent('download'), save.press('Enter')]);
     const html = htmlOfExport(await readFile(await file.path(), 'utf8'));
+    // A narrow page hides the button while it is scrolled.
+    await (await this.#editor()).evaluate(view => view.scrollDOM.scrollTo(0, 0));
     await this.#button('Read').click();
     const reading = await page.locator('ws-reading article').evaluate(drawnIn);
     await page.goto('about:blank');

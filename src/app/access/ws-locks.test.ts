@@ -1,4 +1,5 @@
 /** Removing, links and notices, as people see them. */
+import type { LitElement } from 'lit';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import type { Candidate, LockInForce, LockState } from '../../space/access/api.ts';
@@ -261,6 +262,19 @@ describe('People', () => {
 });
 
 describe('Share', () => {
+  test('Options stay open if the dialog is drawn again at the moment of the press', async () => {
+    open();
+    await button('Share').click();
+    const options = page.getByText('Options');
+    await expect.element(options).toBeVisible();
+    const details = options.element().closest('details')!;
+    const share = (details.getRootNode() as ShadowRoot).host as LitElement;
+    details.querySelector('summary')!.click();
+    share.requestUpdate();
+    await share.updateComplete;
+    expect(details.open).toBe(true);
+  });
+
   test('begins with the editing link each time', { tags: 'rest' }, async () => {
     locks.show({ lock: lockOf([0, 1, 2, 3]) });
     open();

@@ -45,6 +45,7 @@ export class WsShare extends LitElement {
   @state() private meaning: readonly unknown[] = [];
   /** Undefined until the person chooses. */
   @state() private chosen: Audience | undefined;
+  /** Bound without `live`: `toggle` comes a task after the press, and a render in between must not undo it. */
   @state() private showsOptions = false;
   @state() private panel: GuestLinkPanel | 'failed' | undefined;
   @state() private copied: 'not-yet' | 'copied' | 'refused' = 'not-yet';
@@ -234,7 +235,7 @@ export class WsShare extends LitElement {
       <ws-lock-progress .session=${session} .view=${view}></ws-lock-progress>
       <details
         class="options"
-        .open=${live(this.showsOptions)}
+        .open=${this.showsOptions}
         @toggle=${({ target }: Event) => (this.showsOptions = (target as HTMLDetailsElement).open)}
       >
         <summary>${icons.settings}<span>${strings.options}</span>${icons.down}</summary>

@@ -92,6 +92,7 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
     expect(await faultsInTheme(scheme)).toEqual([]);
     await button('Cancel').click();
     await shareReading();
+    await page.getByText('Options').click();
     await page.getByText('Manage links').click();
     expect(await faultsInTheme(scheme)).toEqual([]);
   });

@@ -11,8 +11,16 @@ const write = (page: Page, item: string) =>
 const itemsOf = (page: Page) =>
   page.evaluate(() => space!.document<{ items: string[] }>('todo').toJSON().items ?? []);
 const mustReopen = (page: Page) => page.evaluate(() => space!.status.mustReopen);
-const refuse = (context: BrowserContext, chunk: string) =>
-  context.route(`**/shared-${chunk}.js`, route => route.abort());
+
+/** Returns the refused addresses. A test expects one, so that it fails when the chunk is renamed. */
+async function refuse(target: BrowserContext | Page, chunk: string): Promise<readonly string[]> {
+  const refused: string[] = [];
+  await target.route(`**/shared-${chunk}.js`, route => {
+    refused.push(route.request().url());
+    return route.abort();
+  });
+  return refused;
+}
 
 async function reopen(page: Page, link: string): Promise<Page> {
   await page.evaluate(() => space!.close());
@@ -52,7 +60,7 @@ test('pages that share only documents request no further chunk, and know the fou
   for (const context of contexts) context.on('request', request => requested.push(request.url()));
   const { ana, others } = await group(contexts);
   expect(requested.filter(url => url.includes('shared-space.js'))).toHaveLength(2);
-  expect(requested.filter(url => /space-locks|tab-files|connection|store|mailbox/.test(url))).toEqual([]);
+  expect(requested.filter(url => /space-access|tab-files|connection|store|mailbox/.test(url))).toEqual([]);
 
   for (const page of [ana, others[0]!]) {
     const { before, isSame } = await page.evaluate(async () => {
@@ -95,10 +103,11 @@ test('a page that hears of a lock and cannot load its code stops under the old k
   browser,
 }) => {
   const contexts = [await browser.newContext(), await browser.newContext()];
-  await refuse(contexts[1]!, 'space-locks');
+  const refused = await refuse(contexts[1]!, 'space-access');
   const { ana, link, others } = await group(contexts);
   await lock(ana);
   for (const page of [ana, others[0]!]) await expect.poll(() => mustReopen(page)).toBe(true);
+  expect(refused).not.toEqual([]);
 
   await contexts[1]!.unrouteAll();
   await reopen(ana, link);
@@ -112,13 +121,14 @@ test('so does a tab that only finds the lock of another tab on the disk @slow', 
   const contexts = [await browser.newContext(), await browser.newContext()];
   const { ana, link } = await group(contexts);
   const secondTab = await openSpace(ana.context(), { link });
-  await secondTab.route('**/shared-space-locks.js', route => route.abort());
+  const refused = await refuse(secondTab, 'space-access');
   await secondTab.evaluate(() => space!.network.setOnline(false));
   await lock(ana);
   await expect.poll(() => mustReopen(ana)).toBe(true);
 
   await write(secondTab, 'late');
   await expect.poll(() => mustReopen(secondTab)).toBe(true);
+  expect(refused).not.toEqual([]);
 });
 
 test('a page that never asked for files keeps a copy; one that has asked can add them offline @slow', async ({

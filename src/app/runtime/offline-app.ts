@@ -50,16 +50,24 @@ export async function registerServiceWorker(
   sessionStorage.removeItem(agreedKey);
   const reloads = Number(agreed);
   let applying = agreed !== null;
+  let stuckTimer: number | undefined;
+  // This may race with the reload for a stuck worker, whose count would make the new page reload again.
+  const reloadIntoNewVersion = (): void => {
+    window.clearTimeout(stuckTimer);
+    sessionStorage.removeItem(agreedKey);
+    location.reload();
+  };
   const apply = (): void => {
     applying = true;
     const { waiting } = registration;
     // The new version is active, and only this page is still the old one.
     if (waiting === null) {
-      location.reload();
+      reloadIntoNewVersion();
       return;
     }
     waiting.postMessage({ type: 'SKIP_WAITING' });
-    setTimeout(() => {
+    window.clearTimeout(stuckTimer);
+    stuckTimer = window.setTimeout(() => {
       sessionStorage.setItem(agreedKey, String(reloads + 1));
       location.reload();
     }, stuckMs);
@@ -67,14 +75,15 @@ export async function registerServiceWorker(
   const offer = (): void => ready(apply);
   let isControlled = serviceWorker.controller !== null;
   serviceWorker.addEventListener('controllerchange', () => {
-    if (applying) location.reload();
+    if (applying) reloadIntoNewVersion();
     // Somebody agreed in another tab. The parts that this page has not loaded yet went with the old
     // version, so the page offers the new version again, even if it was put off here.
     else if (isControlled) offer();
     isControlled = true;
   });
   // The old worker has answered the reload, even if that reload then activated the new one.
-  if (applying && (registration.waiting === null || reloads < stuckReloadsMax)) apply();
+  const mustReload = applying && (registration.waiting === null || reloads < stuckReloadsMax);
+  if (mustReload) apply();
   // Without an active worker this is the first installation, which replaces nothing.
   const installed = () => {
     if (registration.waiting !== null && registration.active !== null) offer();
@@ -84,5 +93,6 @@ export async function registerServiceWorker(
   follow();
   registration.addEventListener('updatefound', follow);
   askForNewerVersions(registration);
-  await fillCacheWhenIdle();
+  // Work for the old worker would hold the new one up.
+  if (!mustReload) await fillCacheWhenIdle();
 }

@@ -340,7 +340,7 @@ test('closing asks until the mailbox has what was typed, and Share names the fil
   await downloads(await come(browser, link, 'Bo'), plan);
 });
 
-test('the first Share asks about the mailbox: closing it means yes, and no is remembered @slow', async ({
+test('the first Share asks about the mailbox: copying the link means yes, and no is remembered @slow', async ({
   browser,
   startServer,
   folder,
@@ -349,8 +349,9 @@ test('the first Share asks about the mailbox: closing it means yes, and no is re
   for (const declines of [false, true]) {
     const ana = await come(browser, url, 'Ana');
     await button(ana, 'Share').click();
-    await expect(delivery(ana).getByRole('switch')).toBeChecked();
-    if (declines) await delivery(ana).getByRole('switch').click();
+    await expect(delivery(ana)).toContainText('Copying turns this on');
+    await expect(delivery(ana).getByRole('switch')).not.toBeChecked();
+    if (declines) await button(ana, 'Leave it off').click();
     await takeLink(ana);
     await button(ana, 'Share').click();
     await expect(delivery(ana)).toContainText(declines ? 'only while you or another' : 'You can close');

@@ -37,7 +37,7 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
       await expect.element(page.getByRole('heading', { name: 'Where your work is' })).toBeVisible();
       expect(await faultsInTheme(scheme)).toEqual([]);
       await page.getByRole('button', { name: 'Share' }).click({ force: true });
-      await expect.element(page.getByRole('dialog', { name: 'Share this space' })).toBeVisible();
+      await expect.element(page.getByRole('dialog', { name: 'Share', exact: true })).toBeVisible();
       expect(await faultsInTheme(scheme)).toEqual([]);
     },
   );

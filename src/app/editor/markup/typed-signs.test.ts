@@ -17,6 +17,7 @@ const kinds = {
   task: '- [ ] ‸',
   'further line of an item': '- Above\n  ‸',
   quote: '> ‸',
+  'further line of a quote': '> Above\n> ‸',
 };
 
 const signs = '!"#$%&\'()*+,-./:;<=>?@[\\]^_`{|}~'.split('');
@@ -71,6 +72,8 @@ test('signs at the edges of a line show as typed', async () => {
     ['bullet', '>', 'ab'],
     ['bullet', '--'],
     ['heading', 'Room #'],
+    ['further line of an item', '--'],
+    ['further line of a quote', '='],
     ['paragraph', '**', '**ab**'],
   ];
   expect(await faultsOf(known)).toEqual([]);

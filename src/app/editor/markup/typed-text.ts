@@ -70,8 +70,9 @@ export function escapesFor(doc: Text, typed: TextSpan, old: string): number[] {
     if (!isReferredTo(doc.toString(), label)) escapes.push(line.from + line.text.indexOf('[', prefix.length));
   }
   // Two dashes above a signature would make a heading of the line before them.
-  const isBelowText = line.number > 1 && doc.line(line.number - 1).text.trim() !== '';
-  if (isBelowText && /^(?:--|=+)\s*$/.test(line.text)) escapes.push(line.from);
+  const isBelowText = line.number > 1 && /[^\s>]/.test(doc.line(line.number - 1).text);
+  const [, margin] = /^([\s>]*)(?:--|=+)\s*$/.exec(line.text) ?? [];
+  if (isBelowText && margin !== undefined) escapes.push(line.from + margin.length);
   return escapes;
 }
 

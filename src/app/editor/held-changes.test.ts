@@ -1,7 +1,11 @@
 import { EditorState, type ChangeSpec } from '@codemirror/state';
+import { EditorView } from '@codemirror/view';
 import fc from 'fast-check';
-import { expect, test } from 'vitest';
-import { applyChanges } from '../testing/plain-page.ts';
+import { expect, onTestFinished, test } from 'vitest';
+import type { ReplicaId } from '../../base/ids.ts';
+import { applyChanges, PlainPage } from '../testing/plain-page.ts';
+import { boundTo, showFrom } from '../../space/codemirror/binding.ts';
+import { remoteCursors } from '../../space/codemirror/remote-cursors.ts';
 import { changesForPage, heldChanges, setHeld, splitAt } from '../../space/codemirror/held-changes.ts';
 import { composedChanges } from '../../space/codemirror/text-changes.ts';
 
@@ -76,4 +80,19 @@ test('whatever is written on both sides while words are composed, the texts are 
     }),
     { numRuns: 400 },
   );
+});
+
+test('a caret in text that the page has not reported yet does not stop a history from arriving', async () => {
+  const page = Object.assign(new PlainPage('one'), { isUnpacking: true });
+  const view = new EditorView({ doc: page.text(), extensions: [boundTo(page), remoteCursors] });
+  const end = showFrom(page, view);
+  onTestFinished(() => {
+    end();
+    view.destroy();
+  });
+  page.receive([{ from: 3, to: 3, insert: ' two' }]);
+  const head = 'one two three'.length;
+  page.setCursors([{ replicaId: 'bo' as ReplicaId, profile: { name: 'Bo', colour: 1 }, anchor: head, head }]);
+  page.receive([{ from: 7, to: 7, insert: ' three' }]);
+  await expect.poll(() => view.state.doc.toString()).toBe('one two three');
 });

@@ -86,9 +86,12 @@ export function splitAt(
 export function pagePosition(state: EditorState, position: number): number {
   return heldOf(state)?.changes.mapPos(position, -1) ?? position;
 }
-/** Maps a position in the page's text to the shown text. */
+/**
+ * Maps a position in the page's text to the shown text. A page can apply several batches before it reports
+ * the first, so its positions may lie beyond what is held.
+ */
 export function shownPosition(held: HeldChanges | undefined, position: number): number {
-  return held?.changes.invertedDesc.mapPos(position, -1) ?? position;
+  return held?.changes.invertedDesc.mapPos(Math.min(position, held.changes.newLength), -1) ?? position;
 }
 /** The same for anything that has a range of the text. */
 export function shownRange<Position extends TextSpan>(state: EditorState, position: Position): Position {

@@ -1,4 +1,5 @@
 /** The random user on editors in one page. docs/testing.md describes the settings. */
+import fc from 'fast-check';
 import { beforeAll, expect, inject, test, vi } from 'vitest';
 import { page } from 'vitest/browser';
 import '../../../ui/tokens.css';
@@ -34,6 +35,31 @@ async function expectSeeds(seeds: readonly number[]): Promise<void> {
   expect(reports.length, `${reports.join('\n\n')}\n\nFailed seeds`).toBe(0);
 }
 
+/** Shown markup, or a line's shape or order, with all text still there. Rare cases get no repair (merge/text/SPEC.md). */
+function isDamage(fault: string, _: number, faults: readonly string[]): boolean {
+  const [, spliced] = /^spliced: (\d+)$/.exec(fault) ?? [];
+  // An item's number is markup too, and may show directly behind other digits.
+  return spliced === undefined
+    ? /^(?:syntax|order|split|one line|tick):/.test(fault)
+    : faults.some(other => other.startsWith('syntax:') && other.includes(`${spliced}. `));
+}
+/** The target of `npm run bench -- merging` for meetings. */
+const damagedShareMax = 0.02;
+
+async function expectOnlyRareDamage(seeds: readonly number[]): Promise<void> {
+  const damaged: string[] = [];
+  const broken: string[] = [];
+  for (const seed of seeds)
+    for (const story of fc.sample(stories, { seed, numRuns: 1 })) {
+      const { faults } = await runStory(openInPage, story);
+      if (faults.length === 0) continue;
+      (faults.every(isDamage) ? damaged : broken).push(`Seed ${String(seed)}: ${faults.join('; ')}`);
+    }
+  for (const line of damaged) console.warn(line);
+  expect(broken.length, `${broken.join('\n')}\n\nFailed seeds`).toBe(0);
+  expect(damaged.length).toBeLessThanOrEqual(damagedShareMax * seeds.length);
+}
+
 async function expectStory(story: Story): Promise<void> {
   const outcome = await runStory(openInPage, story);
   expect(outcome.faults.length, `${reportOf(story, outcome)}\n\nFaults`).toBe(0);
@@ -54,7 +80,9 @@ else {
   );
   test('the same holds for 40 more seeds', { tags: 'slow' }, () => expectSeeds(range(4, 40)));
 
-  test.for(range(0, 20))('the same holds for hundred number %i of 2,000 seeds', { tags: 'slow' }, hundred =>
-    expectSeeds(range(100 * hundred + 1, 100)),
+  test.for(range(0, 20))(
+    'in hundred number %i of 2,000 seeds no text is lost, and damage is rare',
+    { tags: 'slow' },
+    hundred => expectOnlyRareDamage(range(100 * hundred + 1, 100)),
   );
 }

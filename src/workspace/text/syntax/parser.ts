@@ -71,6 +71,8 @@ const bounded: MarkdownConfig = {
  * all cells.
  */
 export const inlineSign = /[\n\\`*_~[\]<&:@]|www\./i;
+/** The same, but a line break counts only if it is hard. A large paste of plain lines then needs no inline parsing. */
+const inlineMarkup = /[\\`*_~[\]<&:@]|www\.| {2}\n/i;
 
 /** A program may write CRLF. To the parser a CR is a trailing space, so no position moves. */
 const withoutReturns = (input: Input): Input => ({
@@ -99,7 +101,7 @@ export function pageParser(more: MarkdownConfig = {}): MarkdownParser {
   made.createParse = (input, ...rest) => steadyParse(createParse(withoutReturns(input), ...rest));
   const parseInline = made.parseInline.bind(made);
   made.parseInline = (text, offset) =>
-    inlineSign.test(text) && isInlineParsed(text) ? parseInline(text, offset) : [];
+    inlineMarkup.test(text) && isInlineParsed(text) ? parseInline(text, offset) : [];
   return made;
 }
 

@@ -35,14 +35,8 @@ async function expectSeeds(seeds: readonly number[]): Promise<void> {
   expect(reports.length, `${reports.join('\n\n')}\n\nFailed seeds`).toBe(0);
 }
 
-/** Shown markup, or a line's shape or order, with all text still there. Rare cases get no repair (merge/text/SPEC.md). */
-function isDamage(fault: string, _: number, faults: readonly string[]): boolean {
-  const [, spliced] = /^spliced: (\d+)$/.exec(fault) ?? [];
-  // An item's number is markup too, and may show directly behind other digits.
-  return spliced === undefined
-    ? /^(?:syntax|order|split|one line|tick):/.test(fault)
-    : faults.some(other => other.startsWith('syntax:') && other.includes(`${spliced}. `));
-}
+/** Shown markup or another order, with all text still there. Rare cases get no repair (merge/text/SPEC.md). */
+const isDamage = (fault: string): boolean => /^(?:syntax|order):/.test(fault);
 /** The target of `npm run bench -- merging` for meetings. */
 const damagedShareMax = 0.02;
 

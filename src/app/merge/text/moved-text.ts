@@ -31,7 +31,7 @@ export interface Followed {
   readonly emptied: readonly Instance[];
   /** The line's characters at that position, and all that was written among them. */
   readonly chars: readonly Instance[];
-  /** The line breaks that the move wrote for it. */
+  /** The line breaks that the move wrote for it, and those that were carried here and have been carried on. */
   readonly breaks: readonly Instance[];
 }
 
@@ -78,6 +78,12 @@ class Follower {
   #breaksOf(extent: Extent): Instance[] {
     const ids = [startsLine(extent) && extent.start.id, endsLine(extent) && extent.end.id];
     return ids.flatMap(id => (id ? this.#lineage.of(id) : []));
+  }
+
+  /** Whether it is a line break between two moves. People saw a line begin behind it, which has been joined since. */
+  #isCarriedOn(char: Instance): boolean {
+    const { at, isShown } = currentOf(char);
+    return char.source !== undefined && !char.isShown && isShown && this.#text.slice(at, at + 1) === '\n';
   }
 
   /** The shown characters after the last line that is complete in itself. */
@@ -179,7 +185,10 @@ class Follower {
       one.deletedBy.some(other => other.replicaId !== edit.replicaId && isMeant(one, other)),
     );
     const emptied = [...surplus].filter(char => char.rank > 0 && (lostBreak || currentOf(char) !== char));
-    const breaks = this.#breaksOf(to).filter(({ insertedBy }) => insertedBy === edit);
+    const breaks = [
+      ...this.#breaksOf(to).filter(({ insertedBy }) => insertedBy === edit),
+      ...chars.filter(char => this.#isCarriedOn(char)),
+    ];
     return { surplus: [...surplus], carries, emptied, chars, breaks };
   }
 

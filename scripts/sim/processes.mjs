@@ -6,42 +6,66 @@ import { createInterface } from 'node:readline';
 import { ROOT } from '../run.mjs';
 
 /**
- * One process; resolves with the objects it said. `seeds`: says the next seed for it to play,
- * undefined when none is left.
+ * Starts the simulator. `lines`: the objects that it prints. They end with an error if it fails, unless it was killed.
  * @param {string} script
  * @param {readonly string[]} args
- * @param {{ onLine?: (line: any) => void, seeds?: () => number | undefined, signal?: AbortSignal }} [options]
  */
-export function runSim(script, args, { onLine = () => undefined, seeds = () => undefined, signal } = {}) {
-  return new Promise((resolve, reject) => {
-    const child = spawn(process.execPath, ['--max-semi-space-size=32', script, ...args], {
-      cwd: ROOT,
-      stdio: ['pipe', 'pipe', 'pipe'],
-    });
-    signal?.addEventListener('abort', () => child.kill());
-    const lines = [];
-    let complaint = '';
-    const handOut = () => {
-      const seed = seeds();
-      if (seed === undefined) child.stdin.end();
-      else child.stdin.write(`${seed}\n`);
-    };
-    // A process that has ended is told nothing more; why it ended is told below.
-    child.stdin.on('error', () => undefined);
-    handOut();
-    createInterface({ input: child.stdout }).on('line', text => {
-      const line = JSON.parse(text);
-      lines.push(line);
-      onLine(line);
-      handOut();
-    });
-    child.stderr.on('data', chunk => (complaint += chunk));
-    child.on('error', reject);
-    child.on('close', code => {
-      if (code === 0 || signal?.aborted === true) resolve(lines);
-      else reject(new Error(`the simulator ended with status ${code}: ${complaint.slice(-2000)}`));
-    });
+function start(script, args) {
+  const child = spawn(process.execPath, ['--max-semi-space-size=32', script, ...args], { cwd: ROOT });
+  let complaint = '';
+  child.stderr.on('data', chunk => (complaint += chunk));
+  // Writing to a process that has ended fails. `lines` reports why it ended.
+  child.stdin.on('error', () => undefined);
+  /** @type {Promise<string | undefined>} */
+  const failure = new Promise(resolve => {
+    child.on('error', error => resolve(`the simulator did not start: ${error.message}`));
+    child.on('close', code =>
+      resolve(
+        code === 0 || child.killed
+          ? undefined
+          : `the simulator ended with status ${code}: ${complaint.slice(-2000)}`,
+      ),
+    );
   });
+  const printed = createInterface({ input: child.stdout })[Symbol.asyncIterator]();
+  async function* read() {
+    for await (const text of printed) yield JSON.parse(text);
+    const reason = await failure;
+    if (reason !== undefined) throw new Error(reason);
+  }
+  return { child, lines: read() };
+}
+
+/**
+ * Runs one command of the simulator, and resolves with the objects that it printed.
+ * @param {string} script
+ * @param {readonly string[]} args
+ */
+export async function runSim(script, args) {
+  const { child, lines } = start(script, args);
+  child.stdin.end();
+  const all = [];
+  for await (const line of lines) all.push(line);
+  return all;
+}
+
+/**
+ * A process that plays seeds of any scenario, one at a time. Starting and warming it up costs more than most seeds.
+ * @param {string} script
+ */
+export function startPlayer(script) {
+  const { child, lines } = start(script, ['play']);
+  return {
+    /**
+     * Resolves with the outcome, or with undefined if the player is stopped first.
+     * @param {{ scenario: string, minutes: number, seed: number }} run
+     */
+    async play(run) {
+      child.stdin.write(`${JSON.stringify(run)}\n`);
+      return (await lines.next()).value;
+    },
+    stop: () => void child.kill(),
+  };
 }
 
 /**
@@ -64,23 +88,23 @@ export async function playSeeds(
   },
 ) {
   const untilMs = performance.now() + 1000 * forS;
-  const abort = new AbortController();
+  const players = Array.from({ length: Math.min(processes, seeds) }, () => startPlayer(script));
+  const stopAll = () => players.forEach(player => player.stop());
   const outcomes = [];
   let next = from;
-  const options = {
-    signal: abort.signal,
-    seeds: () => {
-      while (played.has(next)) next++;
-      return next < from + seeds && performance.now() < untilMs ? next++ : undefined;
-    },
-    onLine: outcome => {
+  const nextSeed = () => {
+    while (played.has(next)) next++;
+    return next < from + seeds && performance.now() < untilMs ? next++ : undefined;
+  };
+  const keepPlaying = async player => {
+    for (let seed = nextSeed(); seed !== undefined; seed = nextSeed()) {
+      const outcome = await player.play({ scenario, minutes, seed });
+      if (outcome === undefined) return;
       outcomes.push(outcome);
       onSeed(outcome);
-      if (stop && outcome.invariant !== undefined) abort.abort();
-    },
+      if (stop && outcome.invariant !== undefined) stopAll();
+    }
   };
-  const args = ['play', '--scenario', scenario, '--minutes', String(minutes)];
-  const running = Array.from({ length: Math.min(processes, seeds) }, () => runSim(script, args, options));
-  await Promise.all(running);
+  await Promise.all(players.map(keepPlaying)).finally(stopAll);
   return outcomes;
 }

@@ -8,13 +8,19 @@ import { runtimeScenarios } from '../../src/sim/year/scenarios.ts';
 import { commitSeed, share } from '../commit.mjs';
 import { bundleSim } from './bundle.mjs';
 import { idleness, sumUp, unexpected } from './outcomes.mjs';
-import { playSeeds, runSim } from './processes.mjs';
+import { playSeeds, runSim, startPlayer } from './processes.mjs';
 
 let sim;
+/** The tests of single seeds share a process. */
+let player;
 beforeAll(async () => {
   sim = await bundleSim();
+  player = startPlayer(sim.script);
 });
-afterAll(() => sim?.remove());
+afterAll(() => {
+  player?.stop();
+  sim?.remove();
+});
 
 const swarms = [...scenarios, ...runtimeScenarios].filter(({ swarm }) => swarm !== undefined);
 /** One seed takes several seconds, or another row has the same algorithm. */
@@ -22,8 +28,8 @@ const SECOND_TIER = /^(?:locks|mailbox|packs|year|quorum-(?:5.*|regions|partial)
 const describe = ({ invariant, message, command }) => `${invariant}: ${message}; ${command}`;
 
 /** Runs `seeds` seeds, none of which may break an invariant. */
-async function runSwarm(row, seeds, minutes = row.swarm.minutes) {
-  const range = { scenario: row.name, minutes, from: commitSeed(), seeds, processes: 1 };
+async function runSwarm(row, seeds) {
+  const range = { scenario: row.name, minutes: row.swarm.minutes, from: commitSeed(), seeds, processes: 1 };
   const sum = sumUp(await playSeeds(sim.script, range), range);
   expect(sum.violations.map(describe)).toEqual([]);
   expect(sum.seeds).toBe(seeds);
@@ -35,8 +41,10 @@ for (const row of swarms.filter(({ mustBreak }) => !mustBreak)) {
     `${row.name}: one seed keeps every invariant`,
     { tags: SECOND_TIER.test(row.name) ? 'rest' : [] },
     async () => {
+      const run = { scenario: row.name, minutes: Math.min(row.swarm.minutes, 2), seed: commitSeed() };
+      const { violations, counts } = sumUp([await player.play(run)], run);
+      expect(violations.map(describe)).toEqual([]);
       // One seed need not reach everything that a swarm must.
-      const { counts } = await runSwarm(row, 1, Math.min(row.swarm.minutes, 2));
       expect(Math.max(...Object.values(counts))).toBeGreaterThan(0);
     },
   );

@@ -29,15 +29,11 @@ const print = (line: object): void => {
   process.stdout.write(`${JSON.stringify(line)}\n`);
 };
 
-function chosen(): Scenario | AsyncScenario {
-  const scenario = scenarios.find(({ name }) => name === values.scenario);
-  if (scenario === undefined)
-    throw new Error(`There is no scenario called "${values.scenario}"; --list names them.`);
+function scenarioCalled(wanted: string): Scenario | AsyncScenario {
+  const scenario = scenarios.find(({ name }) => name === wanted);
+  if (scenario === undefined) throw new Error(`There is no scenario called "${wanted}"; --list names them.`);
   return scenario;
 }
-
-const runSeed = (seed: string, trace?: (line: string) => void): Outcome | Promise<Outcome> =>
-  chosen().run(seed, Number(values.minutes), trace);
 
 function reportOf({ seed, violation, atMs, counts, hash }: Outcome, cpuMs: number): object {
   const broken =
@@ -51,11 +47,18 @@ function reportOf({ seed, violation, atMs, counts, hash }: Outcome, cpuMs: numbe
   return { seed, ...broken, atMs, counts, hash, cpuMs };
 }
 
-/** Runs the seeds from standard input, one a line; the next arrives when this one is reported. */
+interface Run {
+  readonly scenario: string;
+  readonly minutes: number;
+  readonly seed: number;
+}
+
+/** Standard input has one `Run` a line, as JSON. The next arrives when this one is reported. */
 async function runSeeds(): Promise<void> {
-  for await (const seed of createInterface({ input: process.stdin })) {
+  for await (const line of createInterface({ input: process.stdin })) {
+    const { scenario, minutes, seed } = JSON.parse(line) as Run;
     const before = process.cpuUsage();
-    const outcome = await runSeed(seed);
+    const outcome = await scenarioCalled(scenario).run(String(seed), minutes);
     // The CPU time of all its threads: on a busy machine, wall time mostly measures other processes.
     const { user, system } = process.cpuUsage(before);
     print(reportOf(outcome, (user + system) / 1000));
@@ -63,14 +66,15 @@ async function runSeeds(): Promise<void> {
 }
 
 async function shrink(): Promise<void> {
-  const scenario = chosen();
+  const scenario = scenarioCalled(values.scenario);
   if (scenario.shrink === undefined) throw new Error(`--shrink does not support "${scenario.name}".`);
   print((await scenario.shrink(values.seed, Number(values.minutes))) ?? {});
 }
 
 async function trace(): Promise<void> {
   const file = createWriteStream(values.file);
-  const outcome = await runSeed(values.seed, line => file.write(`${line}\n`));
+  const scenario = scenarioCalled(values.scenario);
+  const outcome = await scenario.run(values.seed, Number(values.minutes), line => file.write(`${line}\n`));
   file.end();
   print(reportOf(outcome, 0));
 }

@@ -7,6 +7,7 @@
 import type { IncomingMessage } from 'node:http';
 import { connect } from 'node:net';
 import { availableParallelism } from 'node:os';
+import { basename } from 'node:path';
 import type { Duplex } from 'node:stream';
 import { playwright } from '@vitest/browser-playwright';
 import type { Plugin } from 'vite';
@@ -81,7 +82,7 @@ const inNode = {
   sequence: { groupOrder: 0 },
 };
 
-const inBrowser = () => ({
+const inBrowser = {
   tags,
   setupFiles: [
     'scripts/test/job-failures.ts',
@@ -96,11 +97,19 @@ const inBrowser = () => ({
     enabled: true,
     headless: true,
     provider: playwright({ launchOptions: shellLaunch() ?? wholeLaunch() }),
-    instances: [{ browser: 'chromium' as const }],
+    // Instances share the project's server. Another project would bundle and transform everything again.
+    instances: [
+      { browser: 'chromium' as const, exclude: OWN_PAGE },
+      ...OWN_PAGE.map(file => ({
+        browser: 'chromium' as const,
+        name: `browser (${basename(file, '.test.ts')})`,
+        include: [file],
+      })),
+    ],
     screenshotDirectory: failuresDir,
     commands: traceCommands,
   },
-});
+};
 
 /**
  * The real signaling server behind the address that tests in the browser have, as in the app. Tests
@@ -243,17 +252,12 @@ export default defineConfig({
           ],
         },
         test: {
-          ...inBrowser(),
+          ...inBrowser,
           name: 'browser',
           isolate: false,
           sequence: { groupOrder: 1 },
           include: IN_BROWSER,
-          exclude: OWN_PAGE,
         },
-      },
-      {
-        resolve: { alias: allowedForms },
-        test: { ...inBrowser(), name: 'browser-isolated', sequence: { groupOrder: 2 }, include: OWN_PAGE },
       },
     ],
   },

@@ -35,7 +35,7 @@ const PARTS = {
   unit: options => vitest(['core', 'costs'], options),
   simulation: options => vitest(['simulation'], options),
   plants: options => vitest(['plants'], options),
-  browser: options => vitest(['browser*'], options),
+  browser: options => vitest(['browser'], options),
   e2e: playwright,
 };
 

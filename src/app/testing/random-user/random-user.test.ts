@@ -72,11 +72,8 @@ else {
   test('the same holds for a shortcut directly before bold words', { tags: 'rest' }, () =>
     expectSeeds([3142]),
   );
-  test(
-    'the same holds for a new item behind a line break that an undone move carries away',
-    { tags: 'rest' },
-    () => expectSeeds([779]),
-  );
+  test('the same holds for a new item behind a line break that an undone move carries away', () =>
+    expectSeeds([779]));
   test('the same holds for 40 more seeds', { tags: 'slow' }, () => expectSeeds(range(4, 40)));
 
   test.for(range(0, 20))(

@@ -17,12 +17,13 @@ import { PeerloomProvider } from './yjs.ts';
 const commits = ['c81ba9bf', 'c55d35de'];
 const { open, folderOf } = useSpaces();
 
-async function openReleased(commit: string, as: 'original' | 'copy'): Promise<Space> {
-  await cp(releasedPath(commit, 'library'), folderOf(as), { recursive: true });
+async function openReleased(commit: string, as: 'original' | 'copy', name = 'library'): Promise<Space> {
+  await cp(releasedPath(commit, name), folderOf(as), { recursive: true });
   const spaces = join(folderOf(as), 'spaces');
   // Without this marker, a folder does not notice that it was copied.
-  if (as === 'original') for (const id of await readdir(spaces)) await rm(join(spaces, id, 'MADE-HERE'));
-  const link = releasedFragment(commit, 'library');
+  if (as === 'original')
+    for (const id of await readdir(spaces)) await rm(join(spaces, id, 'MADE-HERE'), { force: true });
+  const link = releasedFragment(commit, name);
   return open(as, { link, signaling: [] });
 }
 
@@ -90,6 +91,17 @@ test.each(
   });
   expect([...keys.keys()]).toEqual(['pay', 'mail']);
   expect(keys.get('pay')).toBe(await store.get('pay-key'));
+});
+
+// Receivers recognize a repeated delivery by its id.
+test.each([
+  ['c81ba9bf', 'library', 'outbox:ae15b1c48746d245/orders/256'],
+  ['c55d35de', 'library', 'outbox:b9d6a6035f06d455/orders/256'],
+  ['ff654d2c', 'outbox', 'outbox:a4d4f65d5bbab0b7/orders/128'],
+])('%s: a message that waited in the outbox keeps its id', async (commit, name, id) => {
+  const { store } = await openReleased(commit, 'original', name);
+  expect(await new Promise(resolve => store.relay('orders', resolve))).toEqual({ id, body: { number: 7 } });
+  expect(id).toContain(`:${store.status.epoch!}/`);
 });
 
 function expectLongHistory(space: Space): void {

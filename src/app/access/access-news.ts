@@ -7,6 +7,7 @@ import type { LockInForce, LockState } from '../../space/access/api.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { keepChoice, storedPreference } from '../../ui/preferences.ts';
 
+/** Pinned: stored by field name. */
 export interface AccessNews {
   /** Which access list this is about. The name is stored. */
   readonly lock: string;
@@ -57,7 +58,8 @@ function keptNews(session: SpaceSession): AccessNews | undefined {
       string,
       unknown
     >;
-    return { lock: String(lock), out: ids(out), went: ids(went), isRead: isRead === true };
+    if (typeof lock !== 'string') return undefined;
+    return { lock, out: ids(out), went: ids(went), isRead: isRead === true };
   } catch {
     return undefined;
   }

@@ -11,10 +11,11 @@ import type { Machine } from '../../consensus/machine/machine.ts';
 import type { Value } from '../../crdt/value.ts';
 import { decodeStored, systemPrefix } from './keys.ts';
 import type { LockLease } from './lock.ts';
-import { messageId, type StoredMessage } from './message-id.ts';
+import { messageId, readMessage } from './message-id.ts';
 import type { Cancel } from './outcome.ts';
 import type { Transactor } from './transactor.ts';
 import { runWorker } from './worker.ts';
+import { DamagedRecord, oncePerKey, type ReportDamage } from './records.ts';
 
 /** A message that was stored by a transaction, to be delivered at least once. */
 export interface OutboxMessage {
@@ -24,7 +25,15 @@ export interface OutboxMessage {
 }
 export type Deliver = (message: OutboxMessage, lock: LockLease, done: (isDelivered: boolean) => void) => void;
 
-export function relay(transactor: Transactor, topic: string, ttlMs: number, deliver: Deliver): Cancel {
+/** A damaged message has no id. It stays in the outbox, and does not hold up later ones. */
+export function relay(
+  transactor: Transactor,
+  topic: string,
+  ttlMs: number,
+  deliver: Deliver,
+  damaged?: ReportDamage,
+): Cancel {
+  const report = oncePerKey(damaged);
   const prefix = systemPrefix('outbox', topic);
   const range = prefixRange(prefix);
   /** The oldest last. Later commits cannot come before them, so they are sorted once. */
@@ -33,8 +42,12 @@ export function relay(transactor: Transactor, topic: string, ttlMs: number, deli
     const read = machine.range(range);
     return (read.ok ? read.items : [])
       .flatMap(({ key, value, revision }) => {
-        const stored = decodeStored(value) as StoredMessage | undefined;
-        return stored === undefined ? [] : [{ ...stored, key, revision }];
+        const stored = decodeStored(value);
+        if (stored === undefined) return [];
+        const message = readMessage(key, stored);
+        if (!(message instanceof DamagedRecord)) return [{ ...message, key, revision }];
+        report(message);
+        return [];
       })
       .sort((a, b) => b.revision - a.revision || b.index - a.index);
   };

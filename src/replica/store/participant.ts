@@ -11,6 +11,7 @@ import type { Cancel } from './outcome.ts';
 import type { StoreTransaction } from './transaction.ts';
 import type { Transactor } from './transactor.ts';
 import { runWorker } from './worker.ts';
+import { DamagedRecord, damageOf, oncePerKey, type ReportDamage } from './records.ts';
 
 /** A participant's handlers for try, confirm and cancel. */
 export interface Resource<Input = Value> {
@@ -24,9 +25,15 @@ export interface Resource<Input = Value> {
   readonly ttlMs?: number | undefined;
 }
 
+/** Pinned: stored by field name. */
 interface Reservation extends Readonly<Record<string, Value>> {
   readonly input: Value;
   readonly endsMs: number;
+}
+
+function readReservation(key: string, stored: Value | undefined): Reservation | DamagedRecord | undefined {
+  if (stored === undefined) return undefined;
+  return damageOf(key, stored, { input: 'value', endsMs: 'number' }) ?? (stored as Reservation);
 }
 
 /** Returns whether the resource is reserved (`try`), confirmed, or cancelled. A repeated call has no effect. */
@@ -39,7 +46,8 @@ export function participate(
   const { id, phase, input = null } = call;
   const key = systemPrefix('reservation', name) + id;
   const pass = (through: BarrierPhase) => tx.passBarrier(systemPrefix('participant', name) + id, through);
-  const reservation = tx.getSystem(key) as Reservation | undefined;
+  const reservation = readReservation(key, tx.getSystem(key));
+  if (reservation instanceof DamagedRecord) throw reservation;
   const settle = (how: 'confirm' | 'cancel'): boolean => {
     const { hasEffect, isAccepted } = pass(how);
     if (hasEffect && reservation !== undefined) {
@@ -62,7 +70,8 @@ export function participate(
     return false;
   }
   // The log's next step of time may include time from before this try.
-  tx.putSystem(key, { input, endsMs: tx.logTimeMs + advanceMsMax + (resource.ttlMs ?? Infinity) });
+  const endsMs = tx.logTimeMs + advanceMsMax + (resource.ttlMs ?? Infinity);
+  tx.putSystem(key, { input, endsMs } satisfies Reservation);
   return true;
 }
 
@@ -71,8 +80,13 @@ export function expireReservations(
   transactor: Transactor,
   name: string,
   resource: Resource,
-  { ttlMs, threw }: { readonly ttlMs: number; readonly threw?: (error: unknown) => void },
+  {
+    ttlMs,
+    threw,
+    damaged,
+  }: { readonly ttlMs: number; readonly threw?: (error: unknown) => void; readonly damaged?: ReportDamage },
 ): Cancel {
+  const report = oncePerKey(damaged);
   const prefix = systemPrefix('reservation', name);
   let expired: string | undefined;
   return runWorker(transactor.session, {
@@ -80,9 +94,13 @@ export function expireReservations(
     ttlMs,
     isDue({ machine }) {
       const read = machine.range(prefixRange(prefix));
-      const endsMs = (value: Uint8Array | undefined) =>
-        (decodeStored(value) as Reservation | undefined)?.endsMs ?? Infinity;
-      expired = (read.ok ? read.items : []).find(({ value }) => endsMs(value) <= machine.nowMs)?.key;
+      expired = (read.ok ? read.items : []).find(({ key, value }) => {
+        const reservation = readReservation(key, decodeStored(value));
+        if (!(reservation instanceof DamagedRecord))
+          return (reservation?.endsMs ?? Infinity) <= machine.nowMs;
+        report(reservation);
+        return false;
+      })?.key;
       return expired !== undefined;
     },
     perform(_, lock, done) {

@@ -10,6 +10,7 @@
  * It also compensates if it is aborted while it runs, or if its first confirm is refused.
  */
 import type { Value } from '../../crdt/value.ts';
+import { damageOf, type DamagedRecord, type RequiredFields } from './records.ts';
 
 export interface SagaShape {
   readonly steps: readonly {
@@ -29,6 +30,7 @@ export interface SagaShape {
 /** The state of a whole saga. */
 export type SagaStatus = 'running' | 'completing' | 'completed' | 'compensating' | 'compensated' | 'failed';
 
+/** Pinned: stored by field name. */
 export interface SagaRecord extends Readonly<Record<string, Value>> {
   readonly status: SagaStatus;
   /** Unique to this saga, and the same after every restart. */
@@ -43,6 +45,21 @@ export interface SagaRecord extends Readonly<Record<string, Value>> {
   /** Why it compensates, or the last error. */
   readonly error: string | null;
   readonly failedWhile: 'completing' | 'compensating' | null;
+}
+
+const sagaFields: RequiredFields = {
+  status: 'string',
+  key: 'string',
+  input: 'value',
+  step: 'number',
+  failures: 'number',
+  results: 'object',
+  error: 'value',
+  failedWhile: 'value',
+};
+
+export function readSaga(key: string, stored: Value | undefined): SagaRecord | DamagedRecord | undefined {
+  return stored === undefined ? undefined : (damageOf(key, stored, sagaFields) ?? (stored as SagaRecord));
 }
 
 export type StepAnswer =

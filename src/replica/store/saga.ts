@@ -17,6 +17,7 @@ import {
   hasEnded,
   isStuck,
   newSaga,
+  readSaga,
   type SagaRecord,
   type SagaShape,
   type StepAnswer,
@@ -25,6 +26,7 @@ import type { StoreTransaction } from './transaction.ts';
 import type { Transactor } from './transactor.ts';
 import { followRange, storedIn } from './watch.ts';
 import { retryDelayMs, runWorker } from './worker.ts';
+import { DamagedRecord, oncePerKey, type ReportDamage } from './records.ts';
 
 export interface StepCall {
   readonly id: string;
@@ -52,14 +54,26 @@ const drivenMax = 16;
 const errorLengthMax = 500;
 
 export const sagaKey = (name: string, id: string): string => systemPrefix('saga', name) + id;
-export const sagaIn = (machine: Machine, name: string, id: string) =>
-  decodeStored(machine.get(sagaKey(name, id))?.value) as SagaRecord | undefined;
+export function storedSaga(
+  machine: Machine,
+  name: string,
+  id: string,
+): SagaRecord | DamagedRecord | undefined {
+  const key = sagaKey(name, id);
+  return readSaga(key, decodeStored(machine.get(key)?.value));
+}
+/** Undefined also if it is damaged. */
+export function sagaIn(machine: Machine, name: string, id: string): SagaRecord | undefined {
+  const saga = storedSaga(machine, name, id);
+  return saga instanceof DamagedRecord ? undefined : saga;
+}
+/** Without the damaged ones, which `orchestrate` reports. */
 export function sagasIn(machine: Machine, name: string): Map<string, SagaRecord> {
   const prefix = sagaKey(name, '');
   const sagas = new Map<string, SagaRecord>();
   for (const [key, bytes] of storedIn(machine, prefixRange(prefix))) {
-    const saga = decodeStored(bytes) as SagaRecord | undefined;
-    if (saga !== undefined) sagas.set(key.slice(prefix.length), saga);
+    const saga = readSaga(key, decodeStored(bytes));
+    if (saga !== undefined && !(saga instanceof DamagedRecord)) sagas.set(key.slice(prefix.length), saga);
   }
   return sagas;
 }
@@ -82,8 +96,9 @@ interface OpenSaga {
 }
 
 /** Drives every saga of this plan that has not ended, whoever started it. */
-export function orchestrate(transactor: Transactor, plan: SagaPlan): Cancel {
+export function orchestrate(transactor: Transactor, plan: SagaPlan, damaged?: ReportDamage): Cancel {
   const { session } = transactor;
+  const report = oncePerKey(damaged);
   const prefix = sagaKey(plan.name, '');
   const open = new Map<string, OpenSaga>();
   const [healthy, retried, stuck] = [new Set<OpenSaga>(), new Set<OpenSaga>(), new Set<OpenSaga>()];
@@ -100,10 +115,12 @@ export function orchestrate(transactor: Transactor, plan: SagaPlan): Cancel {
   };
   const stopFollowing = followRange(session, prefixRange(prefix), changes => {
     for (const { key, value } of changes) {
-      const [id, saga] = [key.slice(prefix.length), decodeStored(value) as SagaRecord | undefined];
+      const id = key.slice(prefix.length);
+      const saga = readSaga(key, decodeStored(value));
+      if (saga instanceof DamagedRecord) report(saga);
       const one = open.get(id) ?? { id, lane: healthy, failures: 0, retryAtMs: -Infinity };
       one.lane.delete(one);
-      if (saga === undefined || hasEnded(saga)) {
+      if (saga === undefined || saga instanceof DamagedRecord || hasEnded(saga)) {
         open.delete(id);
         stopDriving(one);
         continue;

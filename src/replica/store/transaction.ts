@@ -64,6 +64,10 @@ export class StoreTransaction {
       throw new TypeError('the transaction is over; use it only inside its function');
     return this.#open;
   }
+  get #requiredOrigin(): Origin {
+    assert(this.#origin !== undefined, 'a transaction that needs ids has an origin');
+    return this.#origin;
+  }
 
   /** `T` is not checked at run time. */
   get<T = Value>(key: string): NoInfer<T> | undefined {
@@ -87,11 +91,8 @@ export class StoreTransaction {
   /** Puts a message into the outbox of `topic`, if and only if the transaction commits. */
   publish<T = Value>(topic: string, body: Storable<T>): void {
     const key = systemPrefix('outbox', checkedId(topic, 'a topic')) + this.uniqueId();
-    const message: StoredMessage = {
-      epochId: String(this.#origin?.epochId),
-      index: this.#published,
-      body,
-    };
+    const { epochId } = this.#requiredOrigin;
+    const message: StoredMessage = { charterId: epochId, epochId, index: this.#published, body };
     this.putSystem(key, message);
     this.#published++;
   }
@@ -153,8 +154,7 @@ export class StoreTransaction {
   }
   /** @internal */
   uniqueId(): string {
-    const { random } = this.#origin ?? {};
-    assert(random !== undefined, 'a transaction that needs ids has an origin');
+    const { random } = this.#requiredOrigin;
     return [0, 1, 2]
       .map(() =>
         random

@@ -1,5 +1,6 @@
 /** The errors of the store and of saga steps. */
 import type { StoreFailureReason } from '../../replica/store/outcome.ts';
+import type { ReportDamage } from '../../replica/store/records.ts';
 
 const messages: Readonly<Record<StoreFailureReason, string>> = {
   conflict: 'the transaction conflicted with others in every attempt; nothing was written',
@@ -25,3 +26,9 @@ export class StoreFailure extends Error {
 export class StepRefused extends Error {
   override readonly name = 'StepRefused';
 }
+
+/**
+ * For damage that a background worker finds, where no call can fail.
+ * @internal
+ */
+export const logDamage: ReportDamage = damage => console.error(damage);

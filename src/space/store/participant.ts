@@ -6,6 +6,7 @@ import { expireReservations, participate, type Resource } from '../../replica/st
 import { checkFunction, isolated } from '../edits.ts';
 import { checkWhole, leaseMsOf } from './checks.ts';
 import type { StoreConnection, WaitOptions } from './connection.ts';
+import { logDamage } from './failure.ts';
 
 /**
  * One side of try-confirm-cancel: `store.participant` makes one, and a program may write its own,
@@ -32,7 +33,9 @@ export function participantOf(connection: StoreConnection, name: string, resourc
       throw error;
     });
   if (resource.ttlMs !== undefined)
-    connection.subscribe(() => expireReservations(transactor, name, resource, { ttlMs: leaseMsOf(), threw }));
+    connection.subscribe(() =>
+      expireReservations(transactor, name, resource, { ttlMs: leaseMsOf(), threw, damaged: logDamage }),
+    );
   const call = async (
     phase: BarrierPhase,
     id: string,

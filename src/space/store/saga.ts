@@ -10,6 +10,7 @@ import {
   sagaIn,
   sagaKey,
   sagasIn,
+  storedSaga,
   startSaga,
   tccSteps,
   type SagaPlan,
@@ -20,6 +21,7 @@ import {
   hasEnded,
   isStuck,
   participantsOf,
+  readSaga,
   resumed,
   type ParticipantStatus,
   type SagaRecord,
@@ -29,8 +31,9 @@ import { checkWhole, leaseMsOf } from './checks.ts';
 import { checkFunction } from '../edits.ts';
 import type { StoreConnection, WaitOptions } from './connection.ts';
 import { withDeadline } from './deadline.ts';
-import { StepRefused } from './failure.ts';
+import { logDamage, StepRefused } from './failure.ts';
 import type { Participant } from './participant.ts';
+import { DamagedRecord } from '../../replica/store/records.ts';
 
 /** What a saga passes to a step. */
 export interface StepContext<Input = Value> {
@@ -96,7 +99,7 @@ export class Saga<Input = Value> {
     checkWhole('attempts', attempts);
     this.#connection = connection;
     this.#plan = { name: checkedId(name, 'the name of a saga'), steps, attempts, ttlMs: leaseMsOf(ttlMs) };
-    connection.subscribe(() => orchestrate(connection.transactor, this.#plan), signal);
+    connection.subscribe(() => orchestrate(connection.transactor, this.#plan, logDamage), signal);
   }
 
   /** Resolves once the saga is stored. Does nothing if one has this id, so it is safe to repeat. */
@@ -109,14 +112,18 @@ export class Saga<Input = Value> {
     checkedId(id, 'the id of a saga');
     const { session } = this.#connection;
     await this.#read(() => undefined, signal);
-    return this.#connection.valueOf(signal, done =>
+    const ended = await this.#connection.valueOf<ReturnType<typeof storedSaga>>(signal, done =>
       session.waitFor(() => {
         const { state } = session;
-        const saga = state && sagaIn(state.machine, this.#plan.name, id);
-        const isOver = state !== undefined && (saga === undefined || hasEnded(saga));
-        return isOver ? succeeded(saga && this.#stateOf(saga)) : undefined;
+        if (state === undefined) return undefined;
+        const saga = storedSaga(state.machine, this.#plan.name, id);
+        return saga === undefined || saga instanceof DamagedRecord || hasEnded(saga)
+          ? succeeded(saga)
+          : undefined;
       }, done),
     );
+    if (ended instanceof DamagedRecord) throw ended;
+    return ended && this.#stateOf(ended);
   }
   /** Every saga of this name, by id. Show the failed and the stuck ones to a person. */
   list({ signal }: WaitOptions = {}): Promise<Map<string, SagaState<Input>>> {
@@ -161,7 +168,8 @@ export class Saga<Input = Value> {
   ): Promise<boolean> {
     const key = sagaKey(this.#plan.name, checkedId(id, 'the id of a saga'));
     return this.#connection.transact(tx => {
-      const saga = tx.getSystem(key) as SagaRecord | undefined;
+      const saga = readSaga(key, tx.getSystem(key));
+      if (saga instanceof DamagedRecord) throw saga;
       if (saga === undefined || !applies(saga)) return false;
       tx.putSystem(key, change(saga));
       return true;

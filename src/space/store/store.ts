@@ -38,6 +38,7 @@ import { Saga, sagaStepsOf, tccStepsOf, type SagaOptions, type SagaStep } from '
 import { storeStatusOf, type StoreStatus } from './status.ts';
 import { takeOver, type TakeOverResult } from './take-over.ts';
 import { decodeToken, encodeToken } from './token.ts';
+import { logDamage } from './failure.ts';
 
 /** How fresh a read from the store must be. */
 export interface ReadOptions extends WaitOptions {
@@ -191,7 +192,7 @@ export class Store {
       );
     };
     return this.#connection.subscribe(
-      () => relay(this.#connection.transactor, topic, leaseMsOf(ttlMs), attempt),
+      () => relay(this.#connection.transactor, topic, leaseMsOf(ttlMs), attempt, logDamage),
       signal,
     );
   }

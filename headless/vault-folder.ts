@@ -30,7 +30,7 @@ const FILE = /^(\d{8})-([0-9a-f]{64})\.(whole|part)$/;
 /** A disk may change a file without a trace, so each is read again after this long. */
 const checkEveryMs = 24 * 3600_000;
 
-/** The content of `vault.json`. */
+/** The content of `vault.json`. Pinned: stored by field name. */
 export interface VaultState {
   readonly version: 1;
   /** The vault's link that is valid now. */

@@ -72,6 +72,7 @@ export const FEATURES = [
   ['the Yjs provider', 'peerloom/yjs', 'src/space/yjs/provider.test.ts'],
   ['documents for programs', 'peerloom/workspace', 'src/workspace/workspace.test.ts'],
   ['the transactional store', 'space/store', 'src/space/store/store.test.ts'],
+  ['records that are stored by field name', 'space/store', 'scripts/records/records.test.ts every record'],
   ['sagas', 'space/store', 'src/space/store/saga.test.ts'],
   ['clusters', 'peerloom/cluster', 'src/toolkit/cluster/cluster.test.ts of three members'],
   ['CRDTs', 'peerloom/crdt', "scripts/package.test.ts its libraries > 'src/crdt/"],

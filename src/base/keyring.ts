@@ -13,6 +13,7 @@ export interface Key {
   readonly seed?: string;
 }
 
+/** Pinned: stored by field name. */
 export interface Keyring {
   readonly version: 1;
   /** Undefined while the device works under the secret from before the first access list. */

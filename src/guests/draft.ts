@@ -7,6 +7,7 @@ export interface Draft {
   readonly name?: string;
   readonly replies?: GuestAnswer['replies'];
 }
+/** Pinned: stored by field name. */
 interface StoredDraft extends Draft {
   /** Their id; empty for somebody who has not answered yet. */
   readonly person: string;

@@ -21,6 +21,7 @@ export const signalingPath = '/signal';
 /** In the answers of a server with `--lan`: where other devices get the app. */
 export const publicAddressHeader = 'peerloom-public-address';
 
+/** Pinned: sent by field name. */
 export type ClientMessage =
   /**
    * The first message. `topic`: the room, 32 bytes of hex that reveal nothing. `peer`: this page's
@@ -39,6 +40,7 @@ export type ClientMessage =
   /** Asks for `pong`: a page cannot send WebSocket pings itself. */
   | { readonly type: 'ping' };
 
+/** Pinned: sent by field name. */
 export type ServerMessage =
   /**
    * Comes before `welcome`, so the first dial has the servers, and again before the credentials in

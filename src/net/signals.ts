@@ -38,6 +38,7 @@ export interface NoteSignal {
   readonly text: string;
 }
 
+/** Pinned: sent by field name. */
 export interface Signal {
   /**
    * Names one attempt to connect, in 16 hex digits; signals of another attempt are stale. Empty in the

@@ -43,6 +43,7 @@ export interface Failure<Kind extends string = string> extends Note {
   readonly evidence: readonly Note[];
 }
 
+/** Pinned: stored by field name. */
 export interface NodeRun {
   readonly format: 'peerloom-run';
   readonly version: 1;

@@ -18,6 +18,7 @@ export type FileId = string;
  */
 export type CopyState = 'partial' | 'held' | 'damaged' | 'leaving' | 'declined';
 
+/** Pinned: stored by field name. */
 export interface CopyRecord {
   readonly id: FileId;
   readonly size: number;

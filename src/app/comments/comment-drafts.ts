@@ -3,7 +3,7 @@ import type { DocumentId } from '../../base/ids.ts';
 import { draftOf, hasDrafts, storeDraft } from '../../ui/drafts.ts';
 import type { TextAnchor } from '../session/document-session.ts';
 
-/** A thread that somebody is about to begin. */
+/** A thread that somebody is about to begin. Pinned: stored by field name. */
 export interface Draft {
   readonly anchor: TextAnchor;
   readonly quote: string;

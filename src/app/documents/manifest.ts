@@ -14,8 +14,16 @@ export interface Named {
   readonly title: string;
 }
 
+/** Pinned: stored by field name. */
+interface Manifest {
+  readonly peerloom: 'names';
+  readonly version: 1;
+  readonly folders: readonly Named[];
+  readonly documents: readonly Named[];
+}
+
 export const manifestOf = (folders: readonly Named[], documents: readonly Named[]): string =>
-  `${JSON.stringify({ peerloom: 'names', version: 1, folders, documents }, null, 2)}\n`;
+  `${JSON.stringify({ peerloom: 'names', version: 1, folders, documents } satisfies Manifest, null, 2)}\n`;
 
 const namedIn = (list: unknown): readonly Named[] =>
   listOf(list)

@@ -19,6 +19,7 @@ import { guestBookingsIn, guestSentence, withChanges } from './guest-bookings.ts
 
 type Batch = Parameters<typeof loggedEditsOf>[0][number];
 
+/** Pinned: stored by field name. */
 interface Stored {
   readonly sinceMs: number;
   readonly clock: readonly (readonly [ReplicaId, number])[];

@@ -1,5 +1,6 @@
 /** Tells the service worker the device's language. It cannot read local storage, so this is in a cache. */
 
+/** Pinned: stored by field name. */
 export interface WorkerLanguage {
   /** Whose catalogues to keep offline. */
   readonly language: string;

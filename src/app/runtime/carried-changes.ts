@@ -24,7 +24,7 @@ const typingPauseMs = 1500;
 const pageAgeMinMs = 10_000;
 const checkEveryMs = 500;
 
-/** In local storage, as JSON. Batches are in base64url. */
+/** In local storage, as JSON. Batches are in base64url. Pinned: stored by field name. */
 interface Carried {
   readonly version: 1;
   /** The device whose key must sign `own`. */

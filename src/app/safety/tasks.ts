@@ -32,6 +32,14 @@ import { strings } from './strings.ts';
 import { forOthers } from '../session/public-root.ts';
 import { isUntitled, listedTitle } from '../documents/listed-title.ts';
 
+/** What a new device gets from the one that adds it. Pinned: sent by field name. */
+interface PairedSettings {
+  readonly name: string;
+  readonly colour: number;
+  readonly codes: ReturnType<typeof legacyCodesOf>;
+  readonly record: readonly string[];
+}
+
 export const addHref = `${settingsHref}/add/`;
 export const appAddress = (): string => forOthers(appRoot).replace(/^https?:\/\/|\/$/g, '');
 
@@ -83,7 +91,7 @@ export const addAnotherDevice: Task = async context => {
   const added = await addDevice(sideOf(context, strings.add.confirm), {
     spaceIds: chosen.map(({ spaceId }) => spaceId),
     open: async spaceId => (await spaces.open(spaceId)).runtime,
-    settings: async key => ({
+    settings: async (key): Promise<PairedSettings> => ({
       ...session.profile(),
       codes: legacyCodesOf(person),
       record: await person.pairWith(toHex(key)),
@@ -142,7 +150,10 @@ export const joinWith =
     if (!(await confirmOwnBrowser(context))) return;
     show(strings.join.title, strings.join.waiting);
     const { links, settings, deviceKey } = await joinPerson(sideOf(context, strings.join.confirm), secret);
-    const { name, colour, codes, record } = { ...(settings as object) } as Record<string, unknown>;
+    const { name, colour, codes, record } = { ...(settings as object) } as Record<
+      keyof PairedSettings,
+      unknown
+    >;
     if (typeof name === 'string' && typeof colour === 'number')
       session.setProfile({ name: cleanName(name), colour });
     await person.pairWith(toHex(deviceKey));

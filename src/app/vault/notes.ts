@@ -8,11 +8,13 @@ import type { Notes } from '../../space/vault/keeper.ts';
 import { keyBytes } from '../../services/vault/link.ts';
 import { notesKeyOf } from './vault-watch.ts';
 
+/** Pinned: stored by field name. */
 export interface DeviceNotes extends Notes {
   /** The mark of the storage key under which the links were last saved here. */
   readonly saved?: string | undefined;
 }
 
+/** Pinned: stored by field name. */
 interface Stored {
   readonly pending?: string;
   readonly drawn?: { readonly mark: string; readonly key: string };

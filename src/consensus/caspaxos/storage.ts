@@ -1,13 +1,13 @@
 /** What a member must not forget: what it accepted, and which numbers it may have used. */
 import type { Acceptance } from './acceptor.ts';
 
-/** One write to a CASPaxos member's storage. */
+/** One write to a CASPaxos member's storage. Pinned: stored by field name. */
 export type RegisterChange =
   | { readonly type: 'register'; readonly key: string; readonly state: Acceptance }
   /** No round and no question above this has a number that was ever used. */
   | { readonly type: 'reserved'; readonly upTo: number };
 
-/** What a CASPaxos member reads from its storage when it starts. */
+/** What a CASPaxos member reads from its storage when it starts. Pinned: stored by field name. */
 export interface StoredRegisters {
   readonly registers: ReadonlyMap<string, Acceptance>;
   readonly reserved: number;

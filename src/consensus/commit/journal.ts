@@ -17,7 +17,10 @@ export interface Decision {
   readonly timestampMs: number | undefined;
 }
 
-/** Plain data: it survives `structuredClone`, so IndexedDB stores it as it is. */
+/**
+ * Plain data: it survives `structuredClone`, so IndexedDB stores it as it is.
+ * Pinned: stored by field name.
+ */
 export type CommitRecord =
   /** Coordinator: sequence numbers below `next` may have been used. */
   | { readonly type: 'sequence'; readonly next: number }
@@ -41,7 +44,7 @@ export interface ParticipantRecord {
   readonly decision: Decision | undefined;
 }
 
-/** Stores `record` under `key`, or deletes the key. */
+/** Stores `record` under `key`, or deletes the key. Pinned: stored by field name. */
 export interface CommitChange {
   readonly key: string;
   readonly record: CommitRecord | undefined;

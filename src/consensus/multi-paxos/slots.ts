@@ -30,7 +30,7 @@ export interface Snapshot {
   readonly data: Uint8Array;
 }
 
-/** One atomic write. */
+/** One atomic write. Pinned: stored by field name. */
 export interface SlotChange {
   /** The highest ballot that was promised. Never falls. */
   readonly promised?: Ballot;
@@ -42,7 +42,7 @@ export interface SlotChange {
   readonly kept?: { readonly snapshot: Snapshot; readonly compactTo: number };
 }
 
-/** What is on disk, as a member starts with it. */
+/** What is on disk, as a member starts with it. Pinned: stored by field name. */
 export interface StoredSlots {
   readonly promised: Ballot;
   readonly decidedTo: number;

@@ -16,7 +16,7 @@ export interface Slot {
   readonly batches: ReadonlyMap<ValueId, Uint8Array>;
 }
 
-/** One atomic write. */
+/** One atomic write. Pinned: stored by field name. */
 export interface PbftChange extends DecisionChange {
   readonly accepted?: Assignment & { readonly value: Uint8Array };
   readonly prepared?: Prepared;
@@ -26,7 +26,7 @@ export interface PbftChange extends DecisionChange {
   readonly newView?: NewView;
 }
 
-/** What a PBFT replica reads from its storage when it starts. */
+/** What a PBFT replica reads from its storage when it starts. Pinned: stored by field name. */
 export interface StoredPbftLog extends StoredDecisions {
   readonly view: number;
   readonly newView: NewView;

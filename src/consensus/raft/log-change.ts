@@ -5,7 +5,7 @@
 import type { Entry, HardState, Snapshot } from './entry.ts';
 import type { MemoryLogStorage } from './log-storage.ts';
 
-/** One atomic write to Raft's storage. */
+/** One atomic write to Raft's storage. Pinned: stored by field name. */
 export interface LogChange {
   readonly hardState?: HardState;
   /** Comes from a leader, and replaces everything that was there. */

@@ -32,7 +32,7 @@ export interface LogStorage {
   snapshot(): Snapshot | undefined;
 }
 
-/** What a member starts with: the contents of its disk. */
+/** What a member starts with: the contents of its disk. Pinned: stored by field name. */
 export interface StoredLog {
   readonly hardState: HardState;
   readonly snapshot: Snapshot | undefined;

@@ -39,12 +39,12 @@ export interface Saying {
   readonly valid?: Valid;
   readonly value?: readonly [ValueId, Uint8Array];
 }
-/** One atomic write. */
+/** One atomic write. Pinned: stored by field name. */
 export interface ChainChange extends DecisionChange {
   readonly said?: Saying;
 }
 
-/** What is on disk, as a member starts with it. */
+/** What is on disk, as a member starts with it. Pinned: stored by field name. */
 export interface StoredChain extends StoredDecisions {
   readonly said: Said | undefined;
 }

@@ -24,7 +24,7 @@ export interface Snapshot {
   readonly data: Uint8Array;
 }
 
-/** One atomic write. Its fields apply in this order. */
+/** One atomic write. Its fields apply in this order. Pinned: stored by field name. */
 export interface HistoryChange {
   /** Another server's snapshot, which replaces everything. */
   readonly restored?: Snapshot;
@@ -37,7 +37,7 @@ export interface HistoryChange {
   readonly kept?: { readonly snapshot: Snapshot; readonly compactTo: number };
 }
 
-/** What is on disk, as a server starts with it. */
+/** What is on disk, as a server starts with it. Pinned: stored by field name. */
 export interface StoredHistory {
   readonly acceptedEpoch: number;
   readonly currentEpoch: number;

@@ -7,7 +7,7 @@ import type { KnownText } from '../text/deleted-text.ts';
 import type { IdRange, MarkOp } from '../text/messages.ts';
 import type { MarkSegment } from '../text/marks.ts';
 
-/** Edits grow in place while their group is open. */
+/** Edits grow in place while their group is open. Pinned: stored by field name. */
 export interface TextEdit {
   /** All our own, rising. */
   readonly inserted: IdRange[];

@@ -36,7 +36,7 @@ export interface Shown {
 /** Why a document cannot be shown to guests. */
 export type Unfit = 'too-large' | 'tally' | 'kind';
 
-/** A page as it was when a member chose to publish it. */
+/** A page as it was when a member chose to publish it. Pinned: stored by field name. */
 export interface PageCopy {
   readonly title: string;
   readonly nodes: readonly PageNode[];

@@ -18,6 +18,7 @@ import { counterMax, presenceBytesMax, stampWallMsMax } from '../../base/limits.
 import type { RelativePosition } from '../../crdt/text/messages.ts';
 import { cleanName, type Profile } from './profile.ts';
 
+/** Pinned: sent by field name. */
 export interface PresenceState extends Profile {
   /** Its page is hidden: the person looks elsewhere. It still sends heartbeats. */
   readonly away?: boolean;

@@ -24,6 +24,7 @@ export interface GuestRequest {
   readonly waits?: true | undefined;
 }
 
+/** Pinned: stored by field name. */
 export interface GuestAnswer {
   /** From 1. */
   readonly revision: number;

@@ -11,6 +11,7 @@ import { receiptKeyOf } from './view.ts';
 
 const entryBytesMax = 256;
 
+/** Pinned: stored by field name. */
 export interface QueueEntry extends GuestRequest {
   /** `receiptKeyOf` its guest. */
   readonly guest: string;

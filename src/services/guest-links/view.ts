@@ -138,6 +138,7 @@ export interface Invitation {
   readonly name?: string | undefined;
 }
 
+/** Pinned: stored by field name. */
 export interface View {
   /** Above that of the view before. It starts at the time, so it also grows if the host loses that view. */
   readonly sequence: number;

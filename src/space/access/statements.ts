@@ -11,6 +11,7 @@ import type { Ciphers } from '../../sync/access/key-rotation.ts';
 import type { PublicKey } from '../../sync/access/records.ts';
 import type { Device } from '../runtime/platform.ts';
 import type { Admins } from './admins.ts';
+import type { StatementBody } from './statement-bodies.ts';
 
 const prefix = 'S1';
 const statementsSet = 'accessStatements';
@@ -31,7 +32,7 @@ export const stringsIn = (value: unknown): string[] =>
   Array.isArray(value) ? value.filter(one => typeof one === 'string') : [];
 
 /** `scope`: what it is about, such as a space's id. It counts nowhere else. */
-export async function signStatement(signer: Signer, scope: string, body: object): Promise<string> {
+export async function signStatement(signer: Signer, scope: string, body: StatementBody): Promise<string> {
   const json = JSON.stringify(body);
   return prefix + toHex(signer.deviceKey) + toHex(await signer.sign(digestOf(scope, json))) + json;
 }
@@ -109,7 +110,7 @@ export class Statements {
       });
   }
 
-  sign(body: object): Promise<string> {
+  sign(body: StatementBody): Promise<string> {
     const { platform, spaceId } = this.#admins.context;
     return signStatement(platform.device, spaceId, body);
   }

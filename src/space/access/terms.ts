@@ -18,6 +18,7 @@ import {
   verifyStatement,
 } from './statements.ts';
 
+/** Pinned: stored by field name. */
 export interface Terms {
   /** The ids of the recovery codes that stay. */
   readonly codes: readonly string[];

@@ -23,6 +23,7 @@ export interface NotesAdapter {
   importUploadKey(key: StoredKey): Promise<UploadKey>;
 }
 
+/** Pinned: stored by field name. */
 interface Notes {
   readonly version: 1;
   /** By the mailbox's name. */

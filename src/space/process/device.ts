@@ -16,7 +16,7 @@ export class DeviceUnreadable extends Error {
   override readonly name = 'DeviceUnreadable';
 }
 
-/** PKCS #8 of the private halves and the raw public ones, in base64url. */
+/** PKCS #8 of the private halves and the raw public ones, in base64url. Pinned: stored by field name. */
 interface DeviceFile {
   readonly version: 1;
   readonly signing: KeyPair;

@@ -337,7 +337,11 @@ export class Codes {
     for (const { device, anchor } of this.all())
       if (device === this.#device && anchor && !this.#isCurrent(anchor) && isDue())
         statements.add(
-          await statements.sign({ ...parseStatement(anchor.text)?.body, ...this.#anchorFields }),
+          await statements.sign({
+            type: 'anchor',
+            ...parseStatement(anchor.text)?.body,
+            ...this.#anchorFields,
+          }),
         );
     const all = this.all();
     for (const registration of all) {

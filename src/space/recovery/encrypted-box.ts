@@ -8,10 +8,30 @@ export type BoxCipher = Ciphers & Pick<MailboxAdapter, 'cipher'> & Pick<System, 
 
 const label = 'peerloom/sealed-box';
 
+/** Pinned: sent by field name. */
+export type BoxContent =
+  /** For a recovery code: a space that it opens. */
+  | { readonly spaceId: string }
+  /** For a recovery code: the way into a space. */
+  | {
+      readonly version: number;
+      readonly link: string;
+      readonly name: string;
+      readonly anchor: string;
+      readonly locks: readonly string[];
+    }
+  | { readonly version: number; readonly link: string; readonly generation: number }
+  /** For another device of the person: their record. */
+  | { readonly copy: string }
+  /** For a new device. */
+  | { readonly links: readonly string[]; readonly settings: object }
+  /** For another writer: the key that publishes a guest link. */
+  | { readonly key: string };
+
 export async function encryptBox(
   tools: BoxCipher,
   sealingKey: Uint8Array,
-  value: object,
+  value: BoxContent,
 ): Promise<Uint8Array> {
   const { crypto, curves } = tools;
   const secret = tools.randomBytes(32);

@@ -16,7 +16,7 @@ import { indexTokenOf, putOf } from './boxes.ts';
 import { fingerprintOf, formatCode, newCodeSecret, parseCode, recoveryCodeOf } from './code.ts';
 import { lossStateOf } from './lost-device.ts';
 import { openPointer } from './pointer.ts';
-import { openBox, encryptBox } from './encrypted-box.ts';
+import { openBox, encryptBox, type BoxContent } from './encrypted-box.ts';
 import { clubOn, found, locksOn, paired, recovered, reported, story, visit } from './stories.testing.ts';
 
 const rest = { tags: 'rest' };
@@ -106,8 +106,13 @@ test(
     const { tools } = bo.person;
     const genuine = await openBox(tools, code, bytesIn(codes.pointerOf(key)!));
     const opens = async (changed: object) =>
-      (await openPointer(tools, code, await encryptBox(tools, code.sealingKey, { ...genuine, ...changed })))
-        ?.generation;
+      (
+        await openPointer(
+          tools,
+          code,
+          await encryptBox(tools, code.sealingKey, { ...genuine, ...changed } as BoxContent),
+        )
+      )?.generation;
     const { secret, locked } = invitationOf(String(genuine.link));
     const links = [
       encodeLinkFragment(new Uint8Array(16)),

@@ -47,10 +47,29 @@ export interface PairingSide {
   readonly signal: AbortSignal;
 }
 
+/** Pinned: sent by field name. */
+type PairingMessage =
+  | { readonly type: 'hello'; readonly deviceKey: string; readonly sealingKey: string }
+  | {
+      readonly type: 'offer';
+      readonly nonce: string;
+      readonly deviceKey: string;
+      readonly spaceIds: readonly SpaceId[];
+    }
+  /** Its other keys are ids of spaces, each with a signature. */
+  | { readonly type: 'consent' }
+  | { readonly type: 'welcome'; readonly box: string; readonly signature: string }
+  | { readonly type: 'no' };
+/** As it arrives, unchecked. */
 type Message = Record<string, unknown>;
 
 /** Talks to the sender of the first message of type `opening`, and to nobody else. */
-function channelOf({ tools, signal }: PairingSide, secret: Uint8Array, opening: string, greeting?: Message) {
+function channelOf(
+  { tools, signal }: PairingSide,
+  secret: Uint8Array,
+  opening: string,
+  greeting?: PairingMessage,
+) {
   const inbox = new Map<unknown, Message>();
   let [peer, wake] = ['', (): void => undefined];
   const room: ReturnType<Rendezvous['enterOldRoom']> = tools.enterOldRoom(
@@ -71,7 +90,7 @@ function channelOf({ tools, signal }: PairingSide, secret: Uint8Array, opening: 
     room.close();
     wake();
   });
-  const send = (message: Message): void => room.send(peer, JSON.stringify(message));
+  const send = (message: PairingMessage): void => room.send(peer, JSON.stringify(message));
   return {
     send,
     require(isConfirmed: boolean): void {
@@ -197,13 +216,11 @@ export async function joinPerson(
   const [nonce, deviceKey] = [bytesOf(offer.nonce, 16), bytesOf(offer.deviceKey, 32)];
   if (!equalBytes(secretOf(tools, nonce, deviceKey), fromHex(secret))) throw new PairingFailure('invalid');
   channel.require(await side.confirm(numberOf(tools, nonce, device.deviceKey, device.sealingKey)));
-  const [statement, consent] = [
-    statementOf(device.deviceKey, deviceKey, nonce),
-    { type: 'consent' } as Message,
-  ];
+  const statement = statementOf(device.deviceKey, deviceKey, nonce);
+  const signatures: Record<string, string> = {};
   for (const spaceId of stringsIn(offer.spaceIds).filter(isId))
-    consent[spaceId] = toHex(await device.sign(messageOf(tools.crypto, spaceId as SpaceId, statement)));
-  channel.send(consent);
+    signatures[spaceId] = toHex(await device.sign(messageOf(tools.crypto, spaceId as SpaceId, statement)));
+  channel.send({ type: 'consent', ...signatures });
   const welcome = await channel.next('welcome');
   const box = bytesOf(welcome.box);
   if (!tools.curves.verify(deviceKey, welcomeMessage(tools, nonce, box), bytesOf(welcome.signature, 64)))

@@ -13,6 +13,7 @@ import { type OwnCode, personScope, signMine } from './anchor.ts';
 import { type RecoveryCode, codeIdOf, isRecoveryKey } from './code.ts';
 import { PersonRecord, type RecordedCode, numberOf, shortIdOf } from './person-record.ts';
 import type { Rendezvous } from './recover.ts';
+import type { StatementBody } from '../access/statement-bodies.ts';
 
 /** One text, which all tabs of the device share. */
 export interface PersonStore {
@@ -96,7 +97,7 @@ export class Person {
       statements: record.statements.map(one => one.text),
       withheld,
       dropped,
-    });
+    } satisfies StoredState);
     if (text !== this.#store.read()) this.#store.write(text);
   }
 
@@ -119,8 +120,8 @@ export class Person {
     });
   }
 
-  async #signAndAdd(bodies: readonly object[], signed: readonly string[] = []): Promise<void> {
-    const own = {
+  async #signAndAdd(bodies: readonly StatementBody[], signed: readonly string[] = []): Promise<void> {
+    const own: StatementBody = {
       type: 'device',
       kind: this.#kind,
       sealingKey: toHex(this.device.sealingKey),
@@ -219,7 +220,7 @@ export class Person {
   async pairWith(device: PublicKey): Promise<string[]> {
     const losses = this.record.lossesOf(device).map(shortIdOf);
     await this.#signAndAdd([
-      ...(losses.length > 0 ? [{ type: 'found', losses }] : []),
+      ...(losses.length > 0 ? [{ type: 'found', losses } as const] : []),
       { type: 'add', device },
     ]);
     await this.#extendChains();
@@ -242,9 +243,17 @@ export class Person {
   }
 }
 
+/** Pinned: stored by field name. */
+interface StoredState {
+  readonly version: 1;
+  readonly statements: readonly string[];
+  readonly withheld: State['withheld'];
+  readonly dropped: State['dropped'];
+}
+
 function parseState(self: PublicKey, text = '{}'): State {
   try {
-    const { statements, withheld, dropped } = JSON.parse(text) as Record<string, unknown>;
+    const { statements, withheld, dropped } = JSON.parse(text) as Record<keyof StoredState, unknown>;
     return {
       record: new PersonRecord(
         self,

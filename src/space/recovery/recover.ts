@@ -156,7 +156,9 @@ async function inheritGuestLinks(runtime: SpaceRuntime, code: RecoveryCode): Pro
   for (const { id } of liveLinks(catalogue.document, replica.gate)) {
     const box = entryOf(catalogue.document, id).get(`key/${code.key.signingKey}`);
     if (!(box instanceof Uint8Array)) continue;
-    const own = await encryptBox(tools, platform.device.sealingKey, await openBox(tools, code, box));
+    const { key } = await openBox(tools, code, box);
+    if (typeof key !== 'string') continue;
+    const own = await encryptBox(tools, platform.device.sealingKey, { key });
     catalogue.transact(document => void entryOf(document, id).set(`key/${replica.deviceId}`, own));
   }
 }

@@ -121,7 +121,7 @@ test(
   story(async ({ world, ana }) => {
     const phone = await paired(world, ana);
     const choice = { type: 'code', number: Number.MAX_SAFE_INTEGER };
-    await ana.person.merge([await signStatement(phone.person.device, personScope, choice)]);
+    await ana.person.merge([await signStatement(phone.person.device, personScope, choice as never)]);
     const latest = await ana.makeCode();
     expect(codeOn(ana)).toEqual(latest.key);
   }),

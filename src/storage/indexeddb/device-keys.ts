@@ -26,7 +26,7 @@ interface WrappedPair {
   readonly wrappingKey: CryptoKey;
 }
 
-/** In the form that the database has. */
+/** In the form that the database has. Pinned: stored by field name. */
 export interface StoredKeys {
   readonly signing: CryptoKeyPair;
   readonly sealing: CryptoKeyPair | WrappedPair;

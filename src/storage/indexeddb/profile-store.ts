@@ -12,6 +12,7 @@ import { makeDeviceKeys, readDeviceKeys, type DeviceKeys, type StoredKeys } from
 import { storeAside, storedAside } from './spaces-aside.ts';
 import { MissingInBrowser, storageForKeys } from './missing-in-browser.ts';
 
+/** Pinned: stored by field name. */
 export interface SpaceRecord {
   readonly spaceId: SpaceId;
   /**
@@ -60,6 +61,7 @@ export interface RecentRecord {
   readonly openedMs: number;
 }
 
+/** Pinned: stored by field name. */
 export interface StoredProfile {
   readonly name: string;
   readonly colour: number;

@@ -7,6 +7,7 @@ import type { DBSchema } from 'idb';
 import type { DeviceId, SpaceId } from '../../base/ids.ts';
 import { Connection } from './connection.ts';
 
+/** Pinned: stored by field name. */
 export interface SeenDevice {
   readonly deviceId: DeviceId;
   /** The name that it last gave. */

@@ -14,6 +14,7 @@ export interface Identity {
   readonly deviceKey: string;
   readonly nonce: string;
 }
+/** Pinned: stored by field name. */
 export interface StoredRoster {
   readonly settings: string;
   /** At founding, as hashed in `settings`. Version 1.0 did not store it. */

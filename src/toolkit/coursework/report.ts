@@ -66,6 +66,7 @@ export function reportOf({ outcomes, run, shrunk }: Result, recording: string | 
     recording,
   } as const;
 }
+/** Pinned: stored by field name. */
 export type Report = ReturnType<typeof reportOf>;
 
 export function formatReport(report: Report): string {

@@ -6,6 +6,7 @@ import { keepChoice, storedPreference } from '../../../ui/preferences.ts';
 
 export const bellNotesKey = 'peerloom-bells';
 
+/** Pinned: stored by field name. */
 export interface BellNote {
   readonly endpoint: string;
   /** Changes when somebody who could ring loses that right. */

@@ -21,6 +21,7 @@ export interface StateFormat<State, Change, Saved> {
   replay?(state: State, changes: readonly Change[]): void;
 }
 
+/** Pinned: stored by field name. */
 type Row<Change, Saved> = { readonly saved: Saved } | { readonly changes: readonly Change[] };
 
 /** A row's key and header, and the manifest that is written with it. */

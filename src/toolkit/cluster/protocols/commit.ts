@@ -25,6 +25,7 @@ import { checkedKey, decodeValue, encodeValue, valuesOf } from '../values.ts';
 import { addressOf, memberAt } from '../wire.ts';
 import { startTrueTime } from './true-time.ts';
 
+/** Pinned: stored by field name. */
 interface Version {
   readonly key: string;
   readonly value: Uint8Array;

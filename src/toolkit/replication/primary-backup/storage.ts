@@ -12,7 +12,7 @@ export interface Entry {
   readonly value: Uint8Array | undefined;
 }
 
-/** One write to a `PrimaryBackup` replica's storage. */
+/** One write to a `PrimaryBackup` replica's storage. Pinned: stored by field name. */
 export type ReplicaChange =
   | { readonly type: 'incarnation'; readonly incarnation: number }
   | { readonly type: 'append'; readonly entry: Entry }
@@ -25,7 +25,7 @@ export type ReplicaChange =
   /** Catching up: sets or deletes a record. */
   | { readonly type: 'patch'; readonly entry: Entry };
 
-/** What a `PrimaryBackup` replica reads from its storage when it starts. */
+/** What a `PrimaryBackup` replica reads from its storage when it starts. Pinned: stored by field name. */
 export interface StoredReplica {
   /** Counts starts. */
   readonly incarnation: number;
@@ -93,7 +93,7 @@ export class MemoryReplicaStorage implements StoredReplica {
   }
 }
 
-/** The master's whole state. Each change replaces it. */
+/** The master's whole state. Each change replaces it. Pinned: stored by field name. */
 export interface StoredView {
   readonly view: View;
   /** Of each replica, the incarnation for which the view was issued. */

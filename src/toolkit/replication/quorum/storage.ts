@@ -5,7 +5,7 @@
 import type { MemberId } from '../../../consensus/member.ts';
 import type { Version } from './versions.ts';
 
-/** One write to a quorum member's storage. */
+/** One write to a quorum member's storage. Pinned: stored by field name. */
 export type QuorumChange =
   | { readonly type: 'incarnation'; readonly incarnation: number }
   /** Replaces the key's siblings. */
@@ -18,7 +18,7 @@ export type QuorumChange =
       readonly versions: readonly Version[];
     };
 
-/** What a quorum member reads from its storage when it starts. */
+/** What a quorum member reads from its storage when it starts. Pinned: stored by field name. */
 export interface StoredQuorum {
   /** Counts starts. */
   readonly incarnation: number;

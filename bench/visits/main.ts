@@ -86,6 +86,12 @@ function main(): void {
             columnOf(`mailbox, ${confirmer}: guests`, waits.guests),
           ];
         }),
+        ...[false, true].map(leavesSilently =>
+          columnOf(
+            `mailbox, chosen majority, ${leavesSilently ? 'silent departures' : 'goodbyes'}: members`,
+            waitsOfAll(habit, seeds, days, { hasMailbox: true, confirmer: 'chosen', leavesSilently }).carried,
+          ),
+        ),
       ];
       const [first] = columns;
       const least = leastSoon[habit.name];

@@ -6,6 +6,7 @@ import { habits } from './consensus/habits.ts';
 import { pickGroupPlan } from './consensus/plan.ts';
 import { runGroup } from './consensus/run.ts';
 import { runVisits } from './consensus/visits.ts';
+import { runVoters } from './consensus/voters.ts';
 import { filesScenario } from './files/scenario.ts';
 import { caspaxosScenario } from './registers/run.ts';
 import { replicationScenarios } from './replication/scenarios.ts';
@@ -78,6 +79,13 @@ export const scenarios: readonly Scenario[] = [
     needs: logCounts,
     run: (seed, minutes, trace) => runDay(seed, day, minutes, trace),
   })),
+  {
+    name: 'voters',
+    plays: 'the policy of voters, with partitions, crashes and departures',
+    invariant: 'any minority can fail',
+    needs: logCounts,
+    run: (seed, minutes, trace) => runVoters(seed, minutes, trace),
+  },
   ...habits.map((habit): Scenario => ({
     name: habit.name,
     plays: habit.plays,

@@ -55,6 +55,7 @@ class Group {
         this.#policy = new VoterPolicy(this.#leader, bounds);
       }
       const sole = this.chosen && {
+        type: 'person' as const,
         chosen: this.chosen.map(one => tab(one).device),
         own: [tab(this.#leader).device],
       };

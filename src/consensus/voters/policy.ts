@@ -6,7 +6,8 @@
  * majority, and make one of themselves the only voter at once.
  *
  * If everyone voted, decisions would need a majority of tabs that are closed. If three kept the vote while
- * away, two of three people would have to be online at the same time. What this policy proposes is only a
+ * away, two of three people would have to be online at the same time. Members can choose a majority all the
+ * same, which stays close to a fixed Raft cluster (`Majority`). What this policy proposes is only a
  * proposal: whatever the leader believes, the joint change ensures that no two groups decide side by side
  * (raft/configuration.ts).
  */
@@ -28,21 +29,42 @@ export interface Candidate {
   readonly isMobile: boolean;
   /** How long its device has been there lately; 0 if unknown. */
   readonly thereMinutes: number;
+  /** It has accepted the leader's latest append. A short log is within `lagMax` even without that. */
+  readonly isReplicating?: boolean;
+  /** It has been a voter before (VOTE13). */
+  readonly hasVoted?: boolean;
+  /** It said goodbye, and its device has no tab left. Otherwise a member that is not up is silent. */
+  readonly hasLeft?: boolean;
 }
 
 /** One person decides (VOTE11). */
 export interface SoleVoter {
+  readonly type: 'person';
   /** That person's devices. */
   readonly chosen: readonly string[];
   /** Those of the leader's person, who keeps the vote until one of `chosen` is there. */
   readonly own: readonly string[];
 }
 
+/** Members have chosen a majority (VOTE14). */
+export interface Majority {
+  readonly type: 'majority';
+  readonly voters: 3 | 5;
+  /** A silent voter keeps its vote for `silentMs` (VOTE15). Choices from before 1.5 did not include that. */
+  readonly waitsForSilent: boolean;
+}
+
+/** Undefined is the default: three vote while three are there, and newcomers wait. */
+export type VoterRule = SoleVoter | Majority | undefined;
+
 export interface PolicyBounds {
   readonly stableMs: number;
   readonly lagMax: number;
-  /** A voter, or a learner, is given up after it has been away for this long. */
+  /** A voter is given up after it has been away for this long, which covers a reload. */
   readonly goneMs: number;
+  /** Replaces `goneMs` for a silent voter of a chosen majority. */
+  readonly silentMs: number;
+  /** A learner is given up after it has been away for this long. */
   readonly learnerGoneMs: number;
   readonly learnersMax: number;
   /**
@@ -57,13 +79,14 @@ export const policyBoundsDefault: PolicyBounds = {
   stableMs: 45_000,
   lagMax: 64,
   goneMs: 2000,
+  silentMs: 60_000,
   learnerGoneMs: 10_000,
   learnersMax: 8,
   everyTabLearns: false,
 };
 
-/** How many vote while they are there. Five would decide no more than three do. */
-const votersMax = 3;
+/** How many vote while they are there, unless members choose five. */
+const votersDefault = 3;
 /**
  * A device takes over the right if it has been there this many times as long. A device that has
  * been there less than the inverse share does not get it.
@@ -73,6 +96,19 @@ const muchLonger = 2;
 const askedStableMs = 2000;
 /** Every device is credited with this much attendance, since a few minutes do not show who is there most. */
 const grantedMinutes = 30;
+
+/** A member that is away, of which only its id is known. */
+export const unknownMember: Omit<Candidate, 'member'> = {
+  device: '',
+  isUp: false,
+  lag: Infinity,
+  isAlwaysOn: false,
+  isVisible: false,
+  isPersisted: false,
+  isInstalled: false,
+  isMobile: false,
+  thereMinutes: 0,
+};
 
 /**
  * A member of a higher class becomes a learner sooner. It also becomes a voter sooner, among devices that are
@@ -103,20 +139,20 @@ export class VoterPolicy {
 
   /**
    * What the leader should propose now, if anything. `isPending`: its log has a change that is not
-   * applied. Without `sole`, three vote while three are there.
+   * applied. `candidates` may lack a member that is not up.
    */
   decide(
     nowMs: number,
     configuration: Configuration,
     candidates: readonly Candidate[],
     isPending: boolean,
-    sole?: SoleVoter,
+    rule?: VoterRule,
   ): ConfigurationChange | undefined {
     const known = new Map(candidates.map(candidate => [candidate.member, candidate]));
     this.#observe(nowMs, configuration, known);
     if (isPending || isJoint(configuration)) return undefined;
     return (
-      (this.#bounds.areVotersFixed === true ? undefined : this.#vote(nowMs, configuration, known, sole)) ??
+      (this.#bounds.areVotersFixed === true ? undefined : this.#vote(nowMs, configuration, known, rule)) ??
       this.#forget(nowMs, configuration) ??
       this.#learn(configuration, candidates)
     );
@@ -146,26 +182,42 @@ export class VoterPolicy {
     nowMs: number,
     { incoming, learners }: Configuration,
     known: ReadonlyMap<MemberId, Candidate>,
-    sole: SoleVoter | undefined,
+    rule: VoterRule,
   ): ConfigurationChange | undefined {
     const own = known.get(this.#self);
     if (own === undefined || !incoming.includes(own.member)) return undefined;
     const others: Candidate[] = [];
+    /** Voters that are away, and keep their vote for now. */
+    const silent: Candidate[] = [];
     for (const member of incoming) {
-      const voter = known.get(member);
-      if (voter?.isUp === true) {
+      const voter = known.get(member) ?? { ...unknownMember, member };
+      if (voter.isUp) {
         if (voter !== own) others.push(voter);
-        // It was there a moment ago, and may be back in another.
-      } else if (!this.#isGone(nowMs, member, this.#bounds.goneMs)) return undefined;
+      } else if (this.#keepsVote(nowMs, voter, rule)) silent.push(voter);
+      // It was there a moment ago, and may be back in another.
+      else if (!this.#isGone(nowMs, member, this.#bounds.goneMs)) return undefined;
     }
-    const there = [own, ...others.sort(longer)];
+    // Those that are up come first, so a change never leaves the group without a majority.
+    const voting = [own, ...others.sort(longer), ...silent];
     // A newcomer may replace a voter that has gone without being stable first: a new leader has not
     // known anybody for long.
-    const isAsked = sole?.chosen.includes(own.device) === false;
+    const isAsked = rule?.type === 'person' && !rule.chosen.includes(own.device);
     const usualMs = isAsked ? askedStableMs : this.#bounds.stableMs;
-    const stableMs = there.length < incoming.length ? 0 : usualMs;
-    const able = [...there, ...this.#standBys(nowMs - stableMs, learners, there, known)];
-    const wanted = wantedOf(own, able, sole && devicesAllowed(sole, able, incoming.length));
+    const stableSinceMs = nowMs - (voting.length < incoming.length ? 0 : usualMs);
+    // An always-on copy need not wait where members have chosen a majority: it confirms in any case.
+    const isStable = ({ member, isAlwaysOn }: Candidate): boolean =>
+      (this.#upSinceMs.get(member) ?? Infinity) <=
+      (isAlwaysOn && rule?.type === 'majority' ? nowMs : stableSinceMs);
+    const isPrompt = ({ isUp, isReplicating, hasVoted }: Candidate): boolean =>
+      isUp && isReplicating !== false && (rule?.type === 'majority' || hasVoted === true);
+    const stable = [...voting, ...this.#standBys(learners, voting, known, isStable)];
+    const ready = [
+      ...voting,
+      ...this.#standBys(learners, voting, known, one => isStable(one) || isPrompt(one)),
+    ];
+    const allowed = rule?.type === 'person' ? devicesAllowed(rule, stable, incoming.length) : undefined;
+    const count = rule?.type === 'majority' ? rule.voters : rule ? incoming.length : votersDefault;
+    const wanted = majorityOf(ready, stable, allowed, count) ?? [soleVoterOf(own, stable, allowed)];
     const stay = new Set(wanted.map(({ member }) => member));
     const changes = [
       ...incoming
@@ -177,23 +229,28 @@ export class VoterPolicy {
     ];
     return changes.length === 0 ? undefined : { transition: 'auto', changes };
   }
+  #keepsVote(nowMs: number, { member, hasLeft }: Candidate, rule: VoterRule): boolean {
+    if (rule?.type !== 'majority' || !rule.waitsForSilent || hasLeft === true) return false;
+    return !this.#isGone(nowMs, member, this.#bounds.silentMs);
+  }
   /**
-   * Learners that have been up since then, those who are there most first. One per device, and none
-   * from a device that has a voter among `there`.
+   * Learners that have caught up and are eligible, those who are there most first. One per device, and none
+   * from a device that has a voter among `voting`.
    */
   #standBys(
-    sinceMs: number,
     learners: readonly MemberId[],
-    there: readonly Candidate[],
+    voting: readonly Candidate[],
     known: ReadonlyMap<MemberId, Candidate>,
+    isEligible: (learner: Candidate) => boolean,
   ): readonly Candidate[] {
-    const taken = new Set(there.map(({ device }) => device));
-    const stable = learners.flatMap(member => {
+    const taken = new Set(voting.map(({ device }) => device));
+    const eligible = learners.flatMap(member => {
       const candidate = known.get(member);
-      const isStable = (this.#upSinceMs.get(member) ?? Infinity) <= sinceMs;
-      return candidate !== undefined && isStable && candidate.lag <= this.#bounds.lagMax ? [candidate] : [];
+      return candidate !== undefined && isEligible(candidate) && candidate.lag <= this.#bounds.lagMax
+        ? [candidate]
+        : [];
     });
-    return stable.sort(longer).filter(({ device }) => {
+    return eligible.sort(longer).filter(({ device }) => {
       const isFirst = !taken.has(device);
       taken.add(device);
       return isFirst;
@@ -224,7 +281,7 @@ export class VoterPolicy {
   }
 }
 
-/** Until the chosen person is there, the earlier arrangement stays (VOTE12). Undefined: any three. */
+/** Until the chosen person is there, the earlier arrangement stays (VOTE12). Undefined: any devices. */
 function devicesAllowed(
   { chosen, own }: SoleVoter,
   able: readonly Candidate[],
@@ -235,21 +292,34 @@ function devicesAllowed(
 }
 
 /**
- * Chooses among all who could vote now. Ourselves come first, then the current voters, then the
- * others, those who are there most first.
+ * Three or five voters, or undefined if one decides. `ready` has all who could vote now: ourselves first, then
+ * the current voters, then the others. An always-on copy takes over only once it is among the `stable` ones.
  */
-function wantedOf(
-  own: Candidate,
-  there: readonly Candidate[],
+function majorityOf(
+  ready: readonly Candidate[],
+  stable: readonly Candidate[],
   allowed: readonly string[] | undefined,
-): readonly Candidate[] {
+  count: number,
+): readonly Candidate[] | undefined {
+  const hasAlwaysOn = stable.some(({ isUp, isAlwaysOn }) => isUp && isAlwaysOn);
+  if (allowed !== undefined && !hasAlwaysOn) return undefined;
+  const able = hasAlwaysOn ? ready.filter(({ isAlwaysOn }) => isAlwaysOn) : ready;
+  const size = [5, 3].find(odd => odd <= Math.max(votersDefault, count) && odd <= able.length);
+  return size === undefined ? undefined : able.slice(0, size);
+}
+
+function soleVoterOf(
+  own: Candidate,
+  stable: readonly Candidate[],
+  allowed: readonly string[] | undefined,
+): Candidate {
+  const there = stable.filter(({ isUp }) => isUp);
   const alwaysOn = there.filter(({ isAlwaysOn }) => isAlwaysOn);
   const may =
     alwaysOn.length > 0 ? alwaysOn : there.filter(({ device }) => allowed?.includes(device) ?? true);
-  if ((allowed ? alwaysOn : may).length >= votersMax) return may.slice(0, votersMax);
   const keeper = may.includes(own) ? own : may[0];
   const heir = may.filter(other => keeper !== undefined && takesOver(other, keeper)).sort(longer)[0];
-  return [heir ?? keeper ?? own];
+  return heir ?? keeper ?? own;
 }
 /** Each hand-over needs two devices for a moment, so it must be worth it. */
 function takesOver(other: Candidate, keeper: Candidate): boolean {

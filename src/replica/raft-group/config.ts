@@ -96,6 +96,8 @@ export interface RaftGroupHost {
   keyOf(peer: ReplicaId): Uint8Array | undefined;
   /** The peers that have a link with us, then all others to whom membership knows a route. */
   reached(): Iterable<ReachedPeer>;
+  /** The peer has said goodbye, and no tab of its device is present. */
+  hasLeft(peer: ReplicaId, device: DeviceId): boolean;
   newToken(): Token;
   emit(effect: Effect): void;
   refuse(reason: string, from: ReplicaId | undefined): void;
@@ -112,3 +114,5 @@ export type RaftGroupEvent =
   | { readonly type: 'given'; readonly take: number; readonly wish: string | undefined }
   /** `ok`: the state has all that was committed when the read began. Otherwise the read was abandoned. */
   | { readonly type: 'readable'; readonly read: number; readonly ok: boolean };
+
+export type { VoterRule } from '../../consensus/voters/policy.ts';

@@ -205,6 +205,12 @@ export class DecisionRecord {
     this.#read();
     return this.#latestDeciders?.devices;
   }
+  /** Whether the record names voters that are later than this member's own state, and not this device. */
+  hasReplaced(device: DeviceId): boolean {
+    this.#read();
+    const deciders = this.#latestDeciders;
+    return deciders !== undefined && this.#isLater(deciders) && !deciders.devices.includes(device);
+  }
   get #latestDeciders(): Deciders | undefined {
     const deciders = this.#allDeciders.at(-1);
     return deciders && this.#compareEpochs(deciders, this.#latest ?? deciders) === 0 ? deciders : undefined;

@@ -85,6 +85,7 @@ export class Tab {
   group!: RaftGroup;
   client!: RaftGroupClient;
   isUp = false;
+  hasSaidGoodbye = false;
   diskFails = false;
   clockOffsetMs = 0;
   signMs = 2;
@@ -119,6 +120,7 @@ export class Tab {
     const stored: StoredSpace = await this.store.load();
     this.#life++;
     this.isUp = true;
+    this.hasSaidGoodbye = false;
     this.#effects = [];
     const { isFounder = false, traits, tabIndex = 0, isOriginal = false } = this.options;
     const { world } = this;
@@ -133,6 +135,9 @@ export class Tab {
       deviceOf: peer => world.tabOf(peer)?.deviceId,
       keyOf: peer => world.tabOf(peer)?.deviceKey,
       reached: () => world.reachedFrom(this),
+      hasLeft: (peer, device) =>
+        world.tabOf(peer)?.hasSaidGoodbye === true &&
+        !world.tabs.some(tab => tab.isUp && tab.deviceId === device),
       newToken: () => ++this.#tokens,
       emit: effect => void this.#effects.push(this.options.changed?.(effect) ?? effect),
       refuse: reason => this.refusals.add(reason),
@@ -169,6 +174,10 @@ export class Tab {
   kill(): void {
     this.isUp = false;
     this.#life++;
+  }
+  leave(): void {
+    this.kill();
+    this.hasSaidGoodbye = true;
   }
   run(call: (group: RaftGroup) => void): void {
     call(this.group);

@@ -19,10 +19,10 @@ export interface MemberHere {
 }
 
 export class KnownMembers {
-  readonly #host: Pick<RaftGroupHost, 'crypto' | 'keyOf' | 'deviceOf' | 'reached'>;
+  readonly #host: Pick<RaftGroupHost, 'crypto' | 'keyOf' | 'deviceOf' | 'reached' | 'hasLeft'>;
   readonly #known = new Map<ReplicaId, KnownMember>();
 
-  constructor(host: Pick<RaftGroupHost, 'crypto' | 'keyOf' | 'deviceOf' | 'reached'>) {
+  constructor(host: Pick<RaftGroupHost, 'crypto' | 'keyOf' | 'deviceOf' | 'reached' | 'hasLeft'>) {
     this.#host = host;
   }
 
@@ -52,6 +52,9 @@ export class KnownMembers {
       if (known?.epochId === epochId) here.push({ known, peer });
     }
     return here;
+  }
+  hasLeft({ replicaId, deviceId }: KnownMember): boolean {
+    return this.#host.hasLeft(replicaId, deviceId);
   }
   /** The replica that last claimed to be this member. */
   find(member: MemberId): KnownMember | undefined {

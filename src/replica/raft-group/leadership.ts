@@ -2,6 +2,7 @@
  * The leader's duties beyond Raft itself: it chooses the voters among the connected members, and stores which
  * device each member is on.
  */
+import { assert } from '../../base/assert.ts';
 import { isId, type DeviceId } from '../../base/ids.ts';
 import { utf8 } from '../../base/bytes.ts';
 import { membersOf } from '../../consensus/raft/configuration.ts';
@@ -13,11 +14,13 @@ import {
   VoterPolicy,
   type Candidate,
   type PolicyBounds,
-  type SoleVoter,
+  unknownMember,
+  type VoterRule,
 } from '../../consensus/voters/policy.ts';
 import { thereMinutesOf } from './attendance.ts';
 import { Holds } from './holds.ts';
 import type { KnownMembers } from './known-members.ts';
+import { FormerVoters } from '../../consensus/voters/former-voters.ts';
 
 /** How long the leader waits for its entry about members to commit before it proposes it again. */
 const proposeAgainMs = 5000;
@@ -32,10 +35,14 @@ export function writtenDeviceOf(machine: Machine, member: MemberId): DeviceId | 
 }
 
 export class Leadership {
-  soleVoter: SoleVoter | undefined;
+  rule: VoterRule;
   readonly #knownMembers: KnownMembers;
   readonly #bounds: PolicyBounds;
-  #policy: { readonly term: number; readonly policy: VoterPolicy } | undefined;
+  /**
+   * What is known of the current member. A new epoch replaces the member, and may begin its terms again, so
+   * the term alone does not say whose policy this is.
+   */
+  #current: { readonly driver: Driver; readonly formerVoters: FormerVoters; led?: LedTerm } | undefined;
   readonly #proposed = new Map<MemberId, number>();
   readonly #holds = new Holds();
 
@@ -44,35 +51,61 @@ export class Leadership {
     this.#bounds = bounds;
   }
 
+  /** Every member calls this at each tick, since it may lead later. */
+  observe(driver: Driver): void {
+    if (this.#current?.driver !== driver)
+      this.#current = { driver, formerVoters: new FormerVoters(driver.stored()) };
+    this.#current.formerVoters.observe(driver.configuration);
+  }
+
   /** `own`: ourselves as a candidate. */
   lead(nowMs: number, driver: Driver, { own, epochId, wallMs }: Led): readonly DriverEffect[] {
+    const current = this.#current;
+    assert(current?.driver === driver, 'a member is observed before it leads');
     const { term, applied, lastIndex, progress } = driver.status();
-    if (this.#policy?.term !== term)
-      this.#policy = { term, policy: new VoterPolicy(driver.id, this.#bounds) };
-    const candidates: Candidate[] = [own];
+    if (current.led?.term !== term) current.led = { term, policy: new VoterPolicy(driver.id, this.#bounds) };
+    const here: Candidate[] = [];
     for (const { known, peer } of this.#knownMembers.here(epochId)) {
       const { member, deviceId, traits } = known;
       const at = progress.get(member);
-      const lag = at === undefined ? Infinity : lastIndex - at.matchIndex;
-      const thereMinutes = thereMinutesOf(driver.machine, deviceId);
-      candidates.push({ ...traits, member, device: deviceId, isUp: peer.isConnected, lag, thereMinutes });
+      here.push({
+        ...traits,
+        member,
+        device: deviceId,
+        isUp: peer.isConnected,
+        lag: at === undefined ? Infinity : lastIndex - at.matchIndex,
+        thereMinutes: thereMinutesOf(driver.machine, deviceId),
+        isReplicating: at?.state === 'replicate',
+        hasVoted: current.formerVoters.has(member),
+      });
     }
+    const up = [own, ...here.filter(({ isUp }) => isUp)];
+    const awayVoters = driver.configuration.incoming
+      .filter(voter => !up.some(({ member }) => member === voter))
+      .map(voter => this.#awayVoter(driver, voter));
+    // Of several candidates for one member, the policy takes the last. A frozen tab can keep its link.
+    const candidates = [...here.filter(({ isUp }) => !isUp), ...awayVoters, ...up];
     const isPending = driver
       .logEntries(applied + 1, lastIndex + 1)
       .some(({ type }) => type === 'configuration');
-    const change = this.#policy.policy.decide(
-      nowMs,
-      driver.configuration,
-      candidates,
-      isPending,
-      this.soleVoter,
-    );
+    const change = current.led.policy.decide(nowMs, driver.configuration, candidates, isPending, this.rule);
     const effects = change === undefined ? [] : driver.proposeChange(change).effects;
     return [
       ...effects,
       ...this.#writeDevices(nowMs, driver, own),
       ...this.#holds.lead(nowMs, wallMs, driver),
     ];
+  }
+
+  #awayVoter({ machine }: Driver, member: MemberId): Candidate {
+    const known = this.#knownMembers.find(member);
+    return {
+      ...unknownMember,
+      ...known?.traits,
+      member,
+      device: known?.deviceId ?? writtenDeviceOf(machine, member) ?? '',
+      hasLeft: known !== undefined && this.#knownMembers.hasLeft(known),
+    };
   }
 
   #writeDevices(nowMs: number, driver: Driver, own: Candidate): DriverEffect[] {
@@ -86,6 +119,11 @@ export class Leadership {
     }
     return effects;
   }
+}
+
+interface LedTerm {
+  readonly term: number;
+  readonly policy: VoterPolicy;
 }
 
 export interface Led {

@@ -11,7 +11,7 @@ import type { Driver } from '../../consensus/raft/driver.ts';
 import type { Booked, Decision } from '../../consensus/machine/bookings.ts';
 import type { Command } from '../../consensus/machine/commands.ts';
 import type { Machine } from '../../consensus/machine/machine.ts';
-import type { SoleVoter } from '../../consensus/voters/policy.ts';
+import type { VoterRule } from '../../consensus/voters/policy.ts';
 import type { CommitResult } from '../../storage/store.ts';
 import type { Token } from '../effects.ts';
 import { thereMinutesOf } from './attendance.ts';
@@ -146,9 +146,9 @@ export class RaftGroup {
   get supersededBy(): LaterEpoch | undefined {
     return this.#local.supersededBy;
   }
-  /** Has one person's device be the only voter (VOTE11). It applies while this member leads. */
-  setSoleVoter(sole: SoleVoter | undefined): void {
-    this.#leadership.soleVoter = sole;
+  /** Which members should vote (VOTE11, VOTE14). It applies while this member leads. */
+  setVoterRule(rule: VoterRule): void {
+    this.#leadership.rule = rule;
   }
 
   // ── Epochs ────────────────────────────────────────────────────────────────────────────────────────────────
@@ -231,6 +231,7 @@ export class RaftGroup {
     this.#local.driver?.setPriority(this.#local.priority);
     this.#local.carryOut(this.#local.driver?.pass(nowMs) ?? []);
     this.#epochs.renew(nowMs);
+    if (this.#local.driver !== undefined) this.#leadership.observe(this.#local.driver);
     if (this.#local.driver?.isLeader === true && !this.#local.driver.isFrozen)
       this.#lead(nowMs, this.#local.driver);
     if (this.#local.driver !== undefined)

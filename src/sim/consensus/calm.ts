@@ -33,6 +33,8 @@ export function calmPlan(
 export interface CalmRun {
   readonly world: RaftWorld;
   readonly counts: object;
+  /** For a run that advances the time itself. */
+  play?(): void;
   /** What must hold once the time is over. */
   end(): void;
 }
@@ -41,7 +43,8 @@ export function runCalm(seed: string, minutes: number, begin: () => CalmRun): Gr
   let played: CalmRun | undefined;
   const violation = violationOf(() => {
     played = begin();
-    played.world.run(minutes * minuteMs);
+    if (played.play === undefined) played.world.run(minutes * minuteMs);
+    else played.play();
     played.end();
   });
   if (played === undefined) throw violation ?? new Error('a play that does not begin');

@@ -11,12 +11,13 @@ import { raftEngine } from './engines.ts';
 import { scheduleFaults } from './faults.ts';
 import type { GroupPlan } from './plan.ts';
 import type { GroupWorld } from './world.ts';
+import type { VoterCounts } from './voters.ts';
 
 export interface GroupOutcome {
   readonly seed: string;
   readonly violation: Violation | undefined;
   readonly atMs: number;
-  readonly counts: GroupCounts & Partial<DayCounts & VisitCounts>;
+  readonly counts: GroupCounts & Partial<DayCounts & VisitCounts & VoterCounts>;
   readonly hash: string;
 }
 

@@ -17,11 +17,12 @@ import {
 } from '../../consensus/raft/configuration.ts';
 import type { MemberId } from '../../consensus/member.ts';
 import { attendanceStepMinutes, attendedOnceMore, noAttendance } from '../../consensus/voters/attendance.ts';
-import { VoterPolicy, type Candidate, type SoleVoter } from '../../consensus/voters/policy.ts';
+import { VoterPolicy, type Candidate, type VoterRule } from '../../consensus/voters/policy.ts';
 import { raftGroupTuningDefault } from '../../replica/raft-group/config.ts';
 import { must } from '../checker.ts';
 import { EventHeap } from '../../base/event-heap.ts';
 import { visitsOf, wakingMs, type Habit, type Visit } from './habits.ts';
+import { FormerVoters } from '../../consensus/voters/former-voters.ts';
 
 const minuteMs = 60_000;
 const hourMs = 60 * minuteMs;
@@ -29,7 +30,7 @@ const hourMs = 60 * minuteMs;
 const electionMs = 2000;
 const changeMs = 300;
 /** A leader reviews the voters this long after something happened, and this often otherwise. */
-const reviewsMs = [250, 2100, 10_100, 45_300] as const;
+const reviewsMs = [250, 2100, 10_100, 45_300, 60_400] as const;
 
 const placesInHand = 3;
 const { bounds, hiddenMs } = raftGroupTuningDefault;
@@ -52,19 +53,22 @@ export interface Setting {
   readonly hasMailbox: boolean;
   /**
    * `founder` and `most-active` are one person (VOTE11). `moving` is the rule of version 1.2: one voter, which can
-   * be anybody's device.
+   * be anybody's device. `majority` is the default without a mailbox, and `chosen` is a chosen majority of three.
    */
-  readonly confirmer: 'founder' | 'most-active' | 'majority' | 'moving';
+  readonly confirmer: 'founder' | 'most-active' | 'majority' | 'chosen' | 'moving';
+  /** Devices go without a goodbye, as phones do. */
+  readonly leavesSilently?: boolean;
 }
 
-function soleVoterOf({ confirmer }: Setting, { visitsADay }: Habit, leader: MemberId): SoleVoter | undefined {
+function ruleOf({ confirmer }: Setting, { visitsADay }: Habit, leader: MemberId): VoterRule {
+  if (confirmer === 'chosen') return { type: 'majority', voters: 3, waitsForSilent: true };
   const members = {
     founder: [1],
     'most-active': [1 + visitsADay.indexOf(Math.max(...visitsADay))],
     moving: visitsADay.map((_, index) => 1 + index),
     majority: undefined,
   }[confirmer];
-  return members && { chosen: members.map(String), own: [String(leader)] };
+  return members && { type: 'person', chosen: members.map(String), own: [String(leader)] };
 }
 
 class Device {
@@ -104,6 +108,7 @@ class Month {
   #configuration: Configuration = { ...emptyConfiguration, incoming: [1] };
   #leader: Device | undefined = undefined;
   #policy = new VoterPolicy(1, bounds);
+  readonly #formerVoters = new FormerVoters();
   #elections = 0;
   #open: BookingRequest[] = [];
   #nowMs = 0;
@@ -229,6 +234,7 @@ class Month {
     const leader = this.#leader;
     if (leader === undefined) return;
     const members = membersOf(this.#configuration);
+    this.#formerVoters.observe(this.#configuration);
     const candidates = this.#devices.map((device): Candidate => ({
       member: device.member,
       device: String(device.member),
@@ -240,9 +246,11 @@ class Month {
       isInstalled: false,
       isMobile: false,
       thereMinutes: device.attendance.minutes,
+      hasVoted: this.#formerVoters.has(device.member),
+      hasLeft: !device.isUp && this.#setting.leavesSilently !== true,
     }));
-    const sole = soleVoterOf(this.#setting, this.#habit, leader.member);
-    const change = this.#policy.decide(this.#nowMs, this.#configuration, candidates, false, sole);
+    const rule = ruleOf(this.#setting, this.#habit, leader.member);
+    const change = this.#policy.decide(this.#nowMs, this.#configuration, candidates, false, rule);
     if (change === undefined) return;
     const changed = changeConfiguration(this.#configuration, change);
     must(changed.ok, 'the policy proposes what can be', () => (changed.ok ? '' : changed.reason));

@@ -79,9 +79,32 @@ test('[VOTE12] a choice is pending until the devices have met, and a takeover re
     await visit(world, bo);
     expect(ana.group.confirmers.status()).toEqual({
       choice: idOf(ana),
+      count: 3,
       voters: [idOf(ana)],
       pending: undefined,
     });
+  }));
+
+test('[VOTE14] a chosen majority forms at once, and a voter that was replaced learns it from the mailbox', () =>
+  inClub(async ({ ana, bo, eli }, world) => {
+    addSheet(ana);
+    await Promise.all([bo.visit(), eli.visit()]);
+    ana.group.confirmers.choose('majority', 5);
+    await world.sleep(5000);
+    // Five were chosen, and three are there.
+    expect(ana.group.confirmers.status()).toMatchObject({ voters: { length: 3 }, pending: 'meeting' });
+    await eli.crash();
+    await world.sleep(50_000);
+    expect(ana.group.confirmers.status().voters).toContain(idOf(eli));
+    await world.sleep(30_000);
+    expect(ana.group.confirmers.status().voters).not.toContain(idOf(eli));
+    await Promise.all([ana, bo].map(one => one.runtime.close()));
+    await eli.visit();
+    await world.sleep(5000);
+    expect(eli.group.confirmers.isLeftBehind).toBe(true);
+    await Promise.all([ana.visit(), bo.visit()]);
+    await world.sleep(5000);
+    expect(eli.group.confirmers.isLeftBehind).toBe(false);
   }));
 
 test('[VOTE11] one meeting of three does not end booking through the mailbox', { tags: 'rest' }, () =>

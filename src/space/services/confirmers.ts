@@ -8,8 +8,10 @@ import {
   hasFollowed,
   markFollowed,
   setChoice,
+  voterCountIn,
   type ConfirmerChoice,
   type Confirmers,
+  type VoterCount,
 } from '../../services/bookings/who-confirms.ts';
 import type { DecisionRecord } from '../../replica/raft-group/decision-record.ts';
 import type { Shown } from '../../replica/replica-driver.ts';
@@ -20,6 +22,7 @@ import { PersonCopies } from '../persons/person-copies.ts';
 import { verifierOf } from '../persons/signatures.ts';
 import type { Service } from '../runtime/service.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
+import type { VoterRule } from '../../replica/raft-group/config.ts';
 
 export class ConfirmerService implements Service {
   /** Then a mailbox makes one person the default (VOTE11). */
@@ -40,8 +43,8 @@ export class ConfirmerService implements Service {
     runtime.use(this);
   }
 
-  choose(choice: ConfirmerChoice): void {
-    this.#catalogue.transact(catalogue => setChoice(catalogue, choice));
+  choose(choice: ConfirmerChoice, count?: VoterCount): void {
+    this.#catalogue.transact(catalogue => setChoice(catalogue, choice, count));
   }
   /** Called after a takeover. Otherwise deciding would return to the person who was replaced. */
   replaceChosenPerson(): void {
@@ -56,15 +59,28 @@ export class ConfirmerService implements Service {
     const recorded = view?.decides === true ? undefined : this.#record.deciders();
     const voters = recorded ?? (known.length > 0 ? known : [locks.state.founder ?? []].flat());
     const choice = this.#choice;
+    const count = voterCountIn(this.#catalogue.document) ?? 3;
     if (choice === undefined)
-      return { choice: this.#isOnePerson ? voters[0] : 'majority', voters, pending: undefined };
+      return { choice: this.#isOnePerson ? voters[0] : 'majority', count, voters, pending: undefined };
     const leader = view?.decides === true ? view.leader?.deviceId : undefined;
     if (!(leader ? [leader] : voters).some(device => hasFollowed(this.#catalogue.document, device)))
-      return { choice, voters, pending: 'leader' };
+      return { choice, count, voters, pending: 'leader' };
     const isMet =
-      choice === 'majority' ? voters.length > 1 : voters.every(one => this.#devicesOf(choice).includes(one));
+      choice === 'majority'
+        ? voters.length === count
+        : voters.every(one => this.#devicesOf(choice).includes(one));
     const isInEffect = view?.isChanging !== true && (isMet || voters.every(isAlwaysOn));
-    return { choice, voters, pending: isInEffect ? undefined : 'meeting' };
+    return { choice, count, voters, pending: isInEffect ? undefined : 'meeting' };
+  }
+
+  /** This device still counts itself as a voter, but the decision record shows that the others have replaced it. */
+  get isLeftBehind(): boolean {
+    const { deviceId, group } = this.#runtime.replica;
+    const view = group?.view();
+    if (view?.voters.some(({ isSelf }) => isSelf) !== true) return false;
+    // A voter that follows a leader may get the record a moment before the change.
+    const followsOthers = view.decides && view.leader?.isSelf === false;
+    return !followsOthers && this.#record.hasReplaced(deviceId);
   }
 
   onEffect({ type }: Shown): void {
@@ -76,19 +92,27 @@ export class ConfirmerService implements Service {
     if (!this.#isStale || group === undefined) return;
     this.#isStale = false;
     const { document } = this.#catalogue;
-    const own = this.#devicesOf(deviceId);
-    const choice = this.#choice ?? (this.#isOnePerson ? deviceId : 'majority');
-    group.setSoleVoter(choice === 'majority' ? undefined : { chosen: this.#devicesOf(choice), own });
+    const rule = this.#rule;
+    group.setVoterRule(rule);
     const isLeading = this.#choice !== undefined && group.member?.status().role === 'leader';
     if (isLeading && !hasFollowed(document, deviceId))
       replica.automatically(() => this.#catalogue.transact(catalogue => markFollowed(catalogue, deviceId)));
-    if (choice !== 'majority' && document.root.has('persons'))
+    if (rule?.type === 'person' && document.root.has('persons'))
       void jobs.attempt('reading whose devices are whose', async () => {
         if (await this.#persons.read(group.view().founderKey, gate?.access.writers, locks.storedPersons))
           this.#isStale = true;
       });
   }
 
+  get #rule(): VoterRule {
+    const { deviceId } = this.#runtime.replica;
+    const choice = this.#choice ?? (this.#isOnePerson ? deviceId : undefined);
+    if (choice === undefined) return undefined;
+    if (choice !== 'majority')
+      return { type: 'person', chosen: this.#devicesOf(choice), own: this.#devicesOf(deviceId) };
+    const count = voterCountIn(this.#catalogue.document);
+    return { type: 'majority', voters: count ?? 3, waitsForSilent: count !== undefined };
+  }
   /** Undefined also if the chosen person was removed. Then whoever decides now continues. */
   get #choice(): ConfirmerChoice | undefined {
     const choice = choiceIn(this.#catalogue.document);

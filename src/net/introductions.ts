@@ -63,11 +63,6 @@ export class Introductions {
     yield* all;
   }
 
-  /** The peers that this neighbour last reported it has links with. It need not name us. */
-  neighboursOf(linkId: LinkId): ReadonlySet<LinkId> {
-    return this.#neighbours.get(linkId)?.peers ?? new Set();
-  }
-
   linkUp(linkId: LinkId, nowMs: number): void {
     this.#neighbours.set(linkId, {
       peers: new Set(),

@@ -186,8 +186,8 @@ export class TextSession {
     const cursors: Cursor[] = [];
     const before = this.#selections;
     this.#selections = new Map();
-    if (!replica.isOnline) return cursors;
     for (const replicaId of replica.peerIds()) {
+      if (!replica.canReach(replicaId)) continue;
       const presence = replica.presenceOf(replicaId);
       if (presence?.selection?.documentId !== this.documentId) continue;
       for (const selection of [presence.selection, before.get(replicaId)]) {

@@ -27,10 +27,12 @@ export class Synced {
     });
   }
 
-  holds({ online, copies }: SyncStatus): boolean {
+  holds({ copies }: SyncStatus): boolean {
     const { replica } = this.#driver;
     if (replica.verification.type === 'promised') return false;
-    const links = online ? [...replica.links].filter(link => !link.resyncing && !link.silent) : [];
+    const links = [...replica.links].filter(
+      ({ peer, resyncing, silent }) => peer !== undefined && replica.canReach(peer) && !resyncing && !silent,
+    );
     if (links.length === 0) return copies.known === 1 && this.#access.state.isFounder;
     return links.every(link => this.#caughtUp.has(link));
   }

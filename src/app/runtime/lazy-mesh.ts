@@ -11,8 +11,6 @@ import { RenewableMesh } from '../../space/runtime/renewable-mesh.ts';
 import { webSystem } from '../../space/web/system.ts';
 import { Tape } from '../session/tape.ts';
 
-const nobody: ReadonlySet<LinkId> = new Set();
-
 export class LazyMesh extends RenewableMesh<Mesh> {
   /** Our session's id. */
   readonly self: LinkId;
@@ -73,9 +71,6 @@ export class LazyMesh extends RenewableMesh<Mesh> {
   }
   servers(): readonly string[] {
     return this.inner?.servers() ?? [];
-  }
-  neighboursOf(linkId: LinkId): ReadonlySet<LinkId> {
-    return this.inner?.neighboursOf(linkId) ?? nobody;
   }
   iceServers(): readonly RTCIceServer[] {
     return this.inner?.iceServers() ?? [];

@@ -27,6 +27,7 @@ export async function makeMesh({ signaling, sockets, space, room, ...config }: L
     openSocket: (url: string, first: string) => sockets.take(url, first),
   };
   const mesh = new Mesh({
+    hasLocalLinks: true,
     pasted: ports => new PastedLinks(ports),
     ...config,
     platform,

@@ -40,6 +40,7 @@ import { lectureField, lectureFieldsOf } from '../session/lecture-presence.ts';
 import { guestLinksMap, liveLinks, type GuestLink } from '../../services/guest-links/links.ts';
 import type { GuestService } from '../../guests/members/service.ts';
 import type { LocalMailbox } from '../mailbox/local-mailbox.ts';
+import { isSwitchedOff, storeSwitch } from './network-switch.ts';
 
 /** What the app knows about the space beside its runtime. */
 export interface SessionContext extends PeopleContext {
@@ -176,6 +177,7 @@ export class LocalSession implements SpaceSession {
 
   /** As `SpaceRuntime.start`. */
   start(): Promise<void> {
+    this.runtime.setOnline(!isSwitchedOff(this.spaceId));
     const started = this.runtime.start();
     this.#noteMerge();
     if (this.runtime.state === 'recovering' || this.missing() > 0) this.#context.connectNow();
@@ -196,6 +198,7 @@ export class LocalSession implements SpaceSession {
     this.#noteMerge(status);
   }
   #tick(): void {
+    this.network.tick();
     if (this.#mergeWatch.isSettling) this.#noteMerge();
     if (this.runtime.state === 'recovering' || this.replica.clock.size < 2) return;
     // It edits by itself, which must not rest on a checkpoint that may be false.
@@ -336,6 +339,7 @@ export class LocalSession implements SpaceSession {
 
   setNetwork(on: boolean): void {
     this.runtime.setOnline(on);
+    storeSwitch(this.spaceId, on);
     // From here on this tab is partitioned, even before the screens are updated.
     this.#noteMerge();
   }

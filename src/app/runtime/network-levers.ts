@@ -17,17 +17,20 @@ import type { LazyMesh } from './lazy-mesh.ts';
 
 type Levers = Pick<
   LazyMesh,
-  | 'subscribe'
-  | 'setCondition'
-  | 'setLink'
-  | 'traffic'
-  | 'routeOf'
-  | 'servers'
-  | 'neighboursOf'
-  | 'iceServers'
-  | 'tape'
+  'subscribe' | 'setCondition' | 'setLink' | 'traffic' | 'routeOf' | 'servers' | 'iceServers' | 'tape'
 >;
-type Known = Pick<Replica, 'replicaId' | 'clock' | 'fingerprint' | 'linkOf' | 'peerClocks'>;
+type Known = Pick<
+  Replica,
+  | 'replicaId'
+  | 'clock'
+  | 'fingerprint'
+  | 'linkOf'
+  | 'peerClocks'
+  | 'peerRoots'
+  | 'durableRoot'
+  | 'members'
+  | 'tabIndex'
+>;
 
 export class NetworkLevers implements NetworkSession {
   readonly #session: { readonly replica: Known };
@@ -39,6 +42,7 @@ export class NetworkLevers implements NetworkSession {
   /** Each peer's last link. A link that is down can be switched too, and that dials it. */
   readonly #linkIds = new Map<ReplicaId, LinkId>();
   readonly #ends = new Map<LinkId, ReplicaId>();
+  readonly #tickSubscribers = new Set<() => void>();
   readonly #delays = new Map<ReplicaId, number>();
 
   /** Create it before the object that sends on the mesh starts to listen. */
@@ -105,23 +109,30 @@ export class NetworkLevers implements NetworkSession {
   read(): NetworkReading {
     const { replica } = this.#session;
     const clocks = new Map(replica.peerClocks());
-    const replicaOf = new Map<string, ReplicaId>();
+    const links = new Map<ReplicaId, LinkReading>();
     for (const peer of clocks.keys()) {
       const linkId = replica.linkOf(peer);
-      if (linkId !== undefined) replicaOf.set(linkId, peer);
-    }
-    const links = new Map<ReplicaId, LinkReading>();
-    for (const [linkId, peer] of replicaOf) {
-      const named = [...this.#mesh.neighboursOf(linkId)].map(other => replicaOf.get(other));
+      if (linkId === undefined) continue;
       const route = this.#mesh.routeOf(linkId) ?? 'direct';
       links.set(peer, {
         ...(route === 'direct' ? {} : { relayed: route }),
         ...(this.#mesh.traffic(linkId) ?? { inBytes: 0, outBytes: 0 }),
         delayMs: this.#delays.get(peer) ?? 0,
-        linkedWith: named.filter(other => other !== undefined),
       });
     }
-    return { fingerprint: replica.fingerprint(), clock: replica.clock, clocks, links };
+    const members = [...replica.members()];
+    const ids = members.map(({ replicaId }) => replicaId);
+    return {
+      ...{ fingerprint: replica.fingerprint(), clock: replica.clock, clocks, links },
+      roots: new Map(replica.peerRoots()).set(replica.replicaId, replica.durableRoot),
+      neighbours: new Map(
+        members.map(({ replicaId, neighbours }) => [
+          replicaId,
+          ids.filter(id => neighbours.some(prefix => id.startsWith(prefix))),
+        ]),
+      ),
+      tabIndexes: new Map([replica, ...members].map(({ replicaId, tabIndex }) => [replicaId, tabIndex])),
+    };
   }
 
   lastMinute(): LastMinute {
@@ -134,6 +145,14 @@ export class NetworkLevers implements NetworkSession {
 
   servers(): readonly string[] {
     return this.#mesh.servers();
+  }
+
+  subscribeTicks(notify: () => void): () => void {
+    this.#tickSubscribers.add(notify);
+    return () => this.#tickSubscribers.delete(notify);
+  }
+  tick(): void {
+    for (const notify of this.#tickSubscribers) notify();
   }
 
   subscribeBatches(notify: (passed: PassedBatch) => void): () => void {

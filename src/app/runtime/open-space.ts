@@ -20,6 +20,7 @@ import { documentHref } from '../session/route.ts';
 import { linkOf, pageServers } from '../session/page-servers.ts';
 import { nobodyAfterMs } from '../sharing/joiner-timeouts.ts';
 import { spaceListOf } from './space-list.ts';
+import { isSwitchedOff } from './network-switch.ts';
 
 /** After a reload people should see what they saw before. It arrives with the first links, or not soon. */
 const seenWithinMs = 1500;
@@ -94,7 +95,8 @@ async function open(gathered: Gathered): Promise<LocalSession> {
     if (event.type === 'copy' && event.isThere)
       void profiles.countCopy(spaceId).then(() => reopen(session), ignoreExpected);
   });
-  const reached = isJoiner && isEmpty(stored) ? tabNetwork.reached(nobodyAfterMs) : undefined;
+  const reached =
+    isJoiner && isEmpty(stored) && !isSwitchedOff(spaceId) ? tabNetwork.reached(nobodyAfterMs) : undefined;
   const started = session.start();
   // If it does not come, the page says that something is missing.
   const seen = within(webSystem, seenWithinMs, runtime.driver, () => session.missing() === 0);
@@ -118,6 +120,7 @@ async function openRuntime(gathered: Gathered): Promise<SpaceRuntime> {
     mesh,
     session,
     canConnect: true,
+    hasLocalLinks: true,
     servers: {
       urls: pageServers(named),
       random: webSystem.random,

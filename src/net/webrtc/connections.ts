@@ -1,7 +1,7 @@
 /**
  * Makes the links of a mesh, and keeps at most one open to each peer. A direct link is dialled
  * (../dialer.ts), answered, or made from two texts (pasted-links.ts). Where none comes about, one
- * through the server stands in until it does (relayed-links.ts). A link of any kind is up only
+ * through the server stands in until it does (relayed-links.ts), or between tabs a local one (local-links.ts). A link of any kind is up only
  * after the handshake (proven-link.ts).
  */
 import { toHex } from '../../base/bytes.ts';
@@ -20,9 +20,10 @@ import { ProvenLink, type ProvenLinkEvents } from './proven-link.ts';
 import type { RelayedCarrier } from './relay/relayed-carrier.ts';
 import { RelayedLinks, type RelayedLink } from './relayed-links.ts';
 import type { Room } from './room.ts';
+import { LocalLinks } from './local-links.ts';
 
-/** `slowed`: relayed, and held up by the server's limits. */
-export type Route = 'direct' | 'relayed' | 'slowed';
+/** `slowed`: relayed, and held up by the server's limits. `local`: to a tab of this browser. */
+export type Route = 'direct' | 'relayed' | 'slowed' | 'local';
 
 export interface ConnectionEvents {
   readonly up: (peer: LinkId, replicaId: ReplicaId) => void;
@@ -44,6 +45,7 @@ export class Connections {
   /** Direct links, and attempts at them. */
   readonly #links = new Map<LinkId, DirectLink>();
   readonly #relayed: RelayedLinks;
+  readonly #local: LocalLinks | undefined;
 
   constructor(
     config: MeshConfig,
@@ -69,32 +71,61 @@ export class Connections {
       nowMs: () => performance.now(),
       note: events.note,
     });
-    const { topic, random } = config;
-    this.#relayed = new RelayedLinks(config.relay, {
+    const standIn = {
       self,
-      topic,
-      random,
+      topic: config.topic,
+      random: config.random,
+      dialDirect: (peer: LinkId) => this.#dialer.wanted(peer, performance.now()),
+      refused: (reason: string) => this.#refusals.add(reason),
+    };
+    this.#relayed = new RelayedLinks(config.relay, {
+      ...standIn,
       serversOf: peer =>
-        this.#links.get(peer)?.isOpen === true ? [] : this.#room.meetingPoints.servers(peer),
+        this.#hasDirectLink(peer) || this.#local?.room.has(peer) === true
+          ? []
+          : this.#room.meetingPoints.servers(peer),
       signal: (peer, dial, data) => {
         this.#room.sendSignal(peer, { dial, data });
       },
       prove: (peer, make) => this.#makeRelayed(peer, make),
-      dialDirect: peer => {
-        this.#dialer.wanted(peer, performance.now());
+    });
+    if (config.hasLocalLinks !== true) return;
+    this.#local = new LocalLinks({
+      ...standIn,
+      hasDirectLink: peer => this.#hasDirectLink(peer),
+      directWayTo: peer => {
+        if (!room.meetingPoints.mayAnswer) return 'none';
+        return room.meetingPoints.has(peer) && !dialer.unreached().includes(peer) ? 'unwanted' : 'dialling';
       },
-      refused: reason => {
-        this.#refusals.add(reason);
+      prove: (peer, make) => this.#makeLocal(peer, make),
+      present: peer => {
+        room.setLocal(peer, true);
+        events.hurried();
       },
+      absent: peer => room.setLocal(peer, false),
     });
   }
 
-  /** Peers with which there is a link or an attempt, of either kind. */
+  #hasDirectLink(peer: LinkId): boolean {
+    return this.#links.get(peer)?.isOpen === true;
+  }
+
+  /** Whether tabs of this browser are met. */
+  setLocal(isOn: boolean): void {
+    this.#local?.room.setOn(isOn);
+  }
+  /** The browser is offline, so direct links carry nothing. Those to its own tabs give way to local ones. */
+  preferLocal(): void {
+    for (const peer of this.#local?.room.peers() ?? []) this.#links.get(peer)?.close('offline');
+  }
+
+  /** Peers with which there is a link or an attempt, of any kind. */
   peers(): LinkId[] {
-    return [...this.#links.keys(), ...this.#relayed.peers()];
+    return [...this.#links.keys(), ...this.#relayed.peers(), ...(this.#local?.links.peers() ?? [])];
   }
 
   routeOf(linkId: LinkId): Route | undefined {
+    if (this.#local?.links.get(linkId)?.isOpen === true) return 'local';
     const relayed = this.#relayed.get(linkId);
     if (relayed?.isOpen === true) return relayed.carrier.isSlowed ? 'slowed' : 'relayed';
     return this.open(linkId) && 'direct';
@@ -106,6 +137,7 @@ export class Connections {
     if (this.#room.isOnline) for (const step of this.#dialer.due(nowMs)) this.#execute(step);
     const unreached = this.#dialer.unreached().filter(peer => this.#links.get(peer)?.carrier.hasWay !== true);
     this.#relayed.tick(nowMs, unreached);
+    this.#local?.tick(nowMs);
   }
 
   tick(nowMs: number): void {
@@ -115,6 +147,7 @@ export class Connections {
   close(): void {
     this.pasted?.close();
     this.#relayed.close();
+    this.#local?.close();
     for (const link of [...this.#links.values()]) link.close('closed');
   }
 
@@ -180,13 +213,16 @@ export class Connections {
     }
   }
 
-  /** The link that is up. There is at most one, since a direct link ends a relayed one. */
+  /** The link that is up. There is at most one, since a direct link ends any other. */
   open(peer: LinkId): DirectLink | RelayedLink | undefined {
-    return [this.#relayed.get(peer), this.#links.get(peer)].find(link => link?.isOpen);
+    return [this.#local?.links.get(peer), this.#relayed.get(peer), this.#links.get(peer)].find(
+      link => link?.isOpen,
+    );
   }
 
   /** Ends the link to this peer, and every attempt. */
   end(peer: LinkId, reason: string): void {
+    this.#local?.links.get(peer)?.close(reason);
     this.#relayed.get(peer)?.close(reason);
     this.#links.get(peer)?.close(reason);
   }
@@ -222,6 +258,7 @@ export class Connections {
       up: () => {
         this.#dialer.opened(attempt.peer);
         this.#relayed.get(attempt.peer)?.close('direct');
+        this.#local?.links.get(attempt.peer)?.close('direct');
       },
       closed: reason => {
         if (this.#links.get(attempt.peer) !== link) return;
@@ -257,6 +294,17 @@ export class Connections {
       },
     });
     return link;
+  }
+
+  /** The page sends everything on it: the commit Worker has no lane to another tab. */
+  #makeLocal(peer: LinkId, make: (events: CarrierEvents) => RelayedCarrier): RelayedLink {
+    return this.#prove({ peer }, make, {
+      up: () => this.#relayed.get(peer)?.close('direct'),
+      closed: reason => {
+        this.#local?.links.ended(peer, reason !== undefined);
+        if (reason !== undefined) this.#events.down(peer, reason);
+      },
+    });
   }
 
   /**

@@ -87,6 +87,11 @@ export class MeetingPoints {
     for (const { client } of this.#points) client.close();
   }
 
+  /** Some server is connected, or may be in a moment. */
+  get mayAnswer(): boolean {
+    return this.#state === 'connected' || this.#state === 'connecting';
+  }
+
   has(peer: LinkId): boolean {
     return this.#points.some(({ room }) => room.has(peer));
   }

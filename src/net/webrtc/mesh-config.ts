@@ -26,6 +26,8 @@ export interface MeshConfig {
   readonly note?: (from: LinkId, text: string) => void;
   /** Without it no link goes through the server. */
   readonly relay?: RelayConfig;
+  /** Links tabs of one browser without a server. Set it in a page. */
+  readonly hasLocalLinks?: boolean;
   /** Without it no link can be made from pasted texts. */
   readonly pasted?: (ports: PastedPorts) => PastedLinks;
   /**

@@ -39,13 +39,16 @@ export class Mesh implements Transport {
   readonly #subscribers = new Set<(event: TransportEvent) => void>();
   readonly #check = new LinkCheck();
   #dueTimer: ReturnType<typeof setTimeout> | undefined;
+  #isOnline = true;
+  #isLocalOn = false;
   #closed = false;
 
   constructor(config: MeshConfig) {
     this.#config = config;
     this.self = config.self ?? toHex(crypto.getRandomValues(new Uint8Array(16)));
     this.#framed = new FramedLinks(config.seed, {
-      carry: (linkId, lane, frames) => this.#connections.open(linkId)?.send(lane, frames) === true,
+      carry: (linkId, lane, frames) =>
+        this.#isCutOff(linkId) || this.#connections.open(linkId)?.send(lane, frames) === true,
       message: (linkId, lane, bytes) => {
         if (isIntroductionMessage(bytes)) this.#room.received(linkId, bytes);
         else this.#notify({ type: 'message', linkId, lane, bytes });
@@ -79,6 +82,7 @@ export class Mesh implements Transport {
         this.#down(peer, reason);
       },
       frame: (peer, lane, frame) => {
+        if (this.#isCutOff(peer)) return;
         this.#check.received(peer, performance.now());
         this.#framed.arrived(peer, lane, frame, performance.now());
         this.#scheduleDue();
@@ -113,7 +117,9 @@ export class Mesh implements Transport {
    */
   isClear(linkId: LinkId): boolean {
     const route = this.routeOf(linkId);
-    return route !== undefined && route !== 'slowed' && this.conditioner.isClear(linkId, 'out');
+    return (
+      this.#isOnline && (route === 'direct' || route === 'relayed') && this.conditioner.isClear(linkId, 'out')
+    );
   }
 
   drop(linkId: LinkId, reason: string): void {
@@ -173,10 +179,6 @@ export class Mesh implements Transport {
   leftOnOutbox(linkId: LinkId, frame: Uint8Array): void {
     this.#framed.leftBeside(linkId, frame.length);
   }
-  /** The other peers that this one last reported it has links with. */
-  neighboursOf(linkId: LinkId): ReadonlySet<LinkId> {
-    return this.#room.neighboursOf(linkId);
-  }
 
   // ── Without a server ───────────────────────────────────────────────────────────────────────────
 
@@ -205,14 +207,25 @@ export class Mesh implements Transport {
 
   /**
    * Starts signaling; after that it is the network switch of the tab. While off, nothing passes in
-   * either direction.
+   * either direction, except on local links.
    */
   setOnline(online: boolean): void {
-    this.conditioner.setOnline(online);
+    this.#isOnline = online;
+    this.conditioner.setOnline(online || this.#isLocalOn);
     this.#room.setOnline(online);
     if (online) return;
-    this.#discardUnsent(this.#connections.peers());
+    this.#discardUnsent(this.#connections.peers().filter(peer => !this.#isLocalOn || this.#isCutOff(peer)));
     this.#connections.giveUpAll('switched off');
+  }
+
+  /** The switch of the links to this browser's other tabs, which need no network. Call it before `setOnline`. */
+  setLocal(isOn: boolean): void {
+    this.#isLocalOn = isOn;
+    this.#connections.setLocal(isOn);
+  }
+  /** The switch is on, but this link needs a network and the browser has none. Its frames are lost. */
+  #isCutOff(linkId: LinkId): boolean {
+    return !this.#isOnline && this.#isLocalOn && this.routeOf(linkId) !== 'local';
   }
 
   /** The device may have another address now. Sockets and links that stay silent are replaced (NET45). */
@@ -251,6 +264,7 @@ export class Mesh implements Transport {
     if (this.#check.hasSlept(nowMs, Date.now())) this.checkLinks();
     for (const peer of this.#check.failed(nowMs)) this.#redial(peer, nowMs);
     this.#framed.expire(nowMs);
+    if (!this.#isOnline) this.#connections.preferLocal();
     this.#connections.tick(nowMs);
     this.#room.tick(nowMs);
     this.#connections.dialDue(nowMs);

@@ -18,7 +18,7 @@ import type { Relay } from './relay/relay.ts';
 import type { RelayedCarrier } from './relay/relayed-carrier.ts';
 
 /** A direct link that can stand mostly does within a second; people begin to wonder after five. */
-const directPatienceMs = 3_000;
+export const directPatienceMs = 3_000;
 /** Once both ends have each other's description, ICE needs two or three round trips, if UDP passes. */
 const icePatienceMs = 700;
 /** An old page answers no offer, and a server may relay nothing: we ask ever more seldom. */

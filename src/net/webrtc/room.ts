@@ -38,6 +38,8 @@ export class Room {
   readonly #discovered = new Set<LinkId>();
   /** Sessions that are this very replica: copies of our store, running elsewhere. */
   readonly #copies = new Set<LinkId>();
+  /** Tabs of this browser. They are reported like any session, and need no dial. */
+  readonly #local = new Set<LinkId>();
   #online = true;
   #signalWork: Promise<void> = Promise.resolve();
   #closed = false;
@@ -92,7 +94,8 @@ export class Room {
 
   tick(nowMs: number): void {
     this.#introduced(this.#introductions.tick(nowMs));
-    for (const session of this.#discovered) if (!this.#reachable(session)) this.#noLonger(session);
+    for (const session of this.#discovered)
+      if (!this.#reachable(session) && !this.#local.has(session)) this.#noLonger(session);
     for (const session of this.#copies) if (!this.#reachable(session)) this.copied(session, false);
   }
 
@@ -130,10 +133,6 @@ export class Room {
     this.#introduced(this.#introductions.received(linkId, bytes, performance.now()));
   }
 
-  neighboursOf(linkId: LinkId): ReadonlySet<LinkId> {
-    return this.#introductions.neighboursOf(linkId);
-  }
-
   // ── Peers and their signals ───────────────────────────────────────────────────────────────────
 
   /** The server or a peer reports that this peer is there. */
@@ -141,6 +140,15 @@ export class Room {
     if (!this.#online || this.#sessions.isOld(peer) || this.#copies.has(peer) || !this.#reachable(peer))
       return;
     this.#dialer.present(peer, performance.now());
+    this.#discover(peer);
+  }
+  setLocal(peer: LinkId, isPresent: boolean): void {
+    if (isPresent) {
+      this.#local.add(peer);
+      this.#discover(peer);
+    } else this.#local.delete(peer);
+  }
+  #discover(peer: LinkId): void {
     if (this.#discovered.has(peer)) return;
     this.#discovered.add(peer);
     this.#events.notify({ type: 'met', session: peer, isMet: true });
@@ -163,7 +171,7 @@ export class Room {
   #leave(peer: LinkId): void {
     this.#events.left(peer);
     this.#dialer.absent(peer);
-    this.#noLonger(peer);
+    if (!this.#local.has(peer)) this.#noLonger(peer);
   }
 
   #introduced(effects: readonly IntroductionEffect[]): void {

@@ -120,6 +120,8 @@ export interface Network {
   readonly mesh: RenewableMesh;
   /** False if no peer can ever be reached. */
   readonly canConnect: boolean;
+  /** The mesh links this browser's tabs without a network. */
+  readonly hasLocalLinks?: boolean;
   readonly servers: Servers;
   /** Fixed if the platform joins the room before the space is open. Otherwise each `Room` gets its own. */
   readonly session?: LinkId;

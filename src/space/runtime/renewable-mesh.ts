@@ -12,7 +12,7 @@ import { TransientFailure } from './failures.ts';
 /** The links in one room. */
 export type RoomMesh = Transport &
   Pick<Mesh, 'tick' | 'routeOf' | 'sendNote' | 'setOnline' | 'setLink' | 'refusals'> &
-  Partial<Pick<Mesh, 'isClear' | 'leftOnOutbox' | 'checkLinks'>>;
+  Partial<Pick<Mesh, 'isClear' | 'leftOnOutbox' | 'checkLinks' | 'setLocal'>>;
 
 interface Stay<Inner> {
   readonly create: () => Promise<Inner>;
@@ -24,6 +24,7 @@ interface Stay<Inner> {
 export class RenewableMesh<Inner extends RoomMesh = RoomMesh> implements Transport {
   protected inner: Inner | undefined;
   protected isOnline = false;
+  #isLocalOn = false;
   readonly #system: JobSystem;
   readonly #subscribers = new Set<(event: TransportEvent) => void>();
   readonly #failures = new Counters();
@@ -77,11 +78,16 @@ export class RenewableMesh<Inner extends RoomMesh = RoomMesh> implements Transpo
     return () => this.#subscribers.delete(notify);
   }
 
+  /** As `Mesh.setLocal`. */
+  setLocal(isOn: boolean): void {
+    this.#isLocalOn = isOn;
+    this.inner?.setLocal?.(isOn);
+  }
   setOnline(online: boolean): void {
     const stay = this.#stay;
     this.isOnline = online;
     this.inner?.setOnline(online);
-    if (!online || stay === undefined) return;
+    if (!(online || this.#isLocalOn) || stay === undefined) return;
     // Back online is a good moment to try, regardless of the backoff.
     if (stay.isRetrying) void stay.jobs.attempt('loading the links', () => this.created());
     else void stay.jobs.retry('loading the links', () => this.created());
@@ -130,6 +136,7 @@ export class RenewableMesh<Inner extends RoomMesh = RoomMesh> implements Transpo
       if (event.type === 'met') this.#present[event.isMet ? 'add' : 'delete'](event.session);
       this.notify(event);
     });
+    inner.setLocal?.(this.#isLocalOn);
     inner.setOnline(this.isOnline);
   }
 

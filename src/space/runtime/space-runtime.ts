@@ -228,14 +228,16 @@ export class SpaceRuntime {
     this.#isProtected = isProtected;
     if (this.#state !== 'opening') this.driver.setProtected(isProtected);
   }
-  /** The network switch. The host may be offline all the same. */
+  /** The network switch. The host may be offline all the same, and then only its own tabs are linked. */
   setOnline(isOn: boolean): void {
     this.#isSwitchedOn = isOn;
     if (this.#state === 'opening' || this.#state === 'closed') return;
     const online = isOn && this.platform.host.isOnline();
-    this.platform.network.mesh.setOnline(online);
+    const { mesh, hasLocalLinks = false } = this.platform.network;
+    mesh.setLocal(isOn && hasLocalLinks);
+    mesh.setOnline(online);
     this.locks.setOnline(online);
-    this.driver.step({ type: 'online', online });
+    this.driver.step({ type: 'online', online, isLocalOnly: isOn && hasLocalLinks && !online });
   }
 
   // ── Starting and recovering ───────────────────────────────────────────────────────────────────────────────

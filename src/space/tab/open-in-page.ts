@@ -46,7 +46,12 @@ export async function openInPage(
   const commitWorker = new CommitWorkerClient(() => new CourierWorker());
   try {
     commitWorker.begin();
-    const network = webNetwork({ webRtc: browserPlatform, signalingUrls, outbox: commitWorker });
+    const network = webNetwork({
+      webRtc: browserPlatform,
+      signalingUrls,
+      outbox: commitWorker,
+      hasLocalLinks: true,
+    });
     const runtime = await SpaceRuntime.open(
       await openTabPlatform(storage, { commitWorker, network, load }),
       options,

@@ -21,7 +21,7 @@ test(
       const transient = new Transient({
         driver: {
           isClosed: false,
-          replica: { isOnline: true, links },
+          replica: { canReach: () => true, links },
           subscribe: step => (setInterval(step, 250), () => undefined),
         },
         mesh: {

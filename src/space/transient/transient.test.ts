@@ -21,7 +21,7 @@ const state = (value: Value): Packet => ({ type: 'states', states: new Map([['t'
 /** One end of a link to Bo, and of a link whose peer has not said hello. */
 function setUp() {
   const link = { linkId: 'bo', peer: bo, silent: false, resyncing: false };
-  const replica = { isOnline: true, links: [link, { ...link, linkId: 'nameless', peer: undefined }] };
+  const replica = { canReach: () => true, links: [link, { ...link, linkId: 'nameless', peer: undefined }] };
   const wire = { isFull: false, sent: [] as unknown[] };
   const present: ReplicaId[] = [];
   const steps: (() => void)[] = [];

@@ -43,7 +43,7 @@ export interface TransientHost {
   readonly overlay: Overlay;
   readonly driver: {
     readonly isClosed: boolean;
-    readonly replica: { readonly isOnline: boolean; readonly links: Iterable<TransientLink> };
+    readonly replica: { canReach(peer: ReplicaId): boolean; readonly links: Iterable<TransientLink> };
     subscribe(notify: () => void): () => void;
   };
 }
@@ -226,7 +226,7 @@ export class Transient {
         neighbour = { id: link.peer, allowance, isReady: false, due: undefined };
         this.#neighbours.set(link, neighbour);
       }
-      const isReady = replica.isOnline && !link.silent && !link.resyncing;
+      const isReady = replica.canReach(link.peer) && !link.silent && !link.resyncing;
       if (isReady === neighbour.isReady) continue;
       neighbour.isReady = isReady;
       if (hasAny(neighbour.states) || this.#forwarded.size > 0) this.#telling.request();

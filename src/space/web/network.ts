@@ -13,6 +13,8 @@ export interface NetworkConfig {
   readonly webRtc: WebRtc;
   readonly signalingUrls: readonly string[];
   readonly outbox?: OutboxCarrier;
+  /** In a page. */
+  readonly hasLocalLinks?: boolean;
   /** Replaces WebRTC, for tests. */
   readonly connect?: ((room: Room) => RoomMesh) | undefined;
 }
@@ -20,9 +22,10 @@ export interface NetworkConfig {
 const { random } = webSystem;
 
 export function webNetwork(config: NetworkConfig, mesh = new RenewableMesh(webSystem)): Network {
-  const { webRtc, signalingUrls, connect } = config;
+  const { webRtc, signalingUrls, connect, hasLocalLinks = false } = config;
   return {
     mesh,
+    hasLocalLinks,
     canConnect: signalingUrls.length > 0 || connect !== undefined,
     servers: { urls: signalingUrls, random, openSocket: webRtc.openSocket },
     linkOf: fragment => linkOf(fragment, signalingUrls),
@@ -34,11 +37,16 @@ export function webNetwork(config: NetworkConfig, mesh = new RenewableMesh(webSy
 }
 
 async function webRtcMesh(
-  { webRtc, signalingUrls, outbox = { adopt: () => undefined, recall: () => undefined } }: NetworkConfig,
+  {
+    webRtc,
+    signalingUrls,
+    hasLocalLinks = false,
+    outbox = { adopt: () => undefined, recall: () => undefined },
+  }: NetworkConfig,
   { keys: { topic, signaling }, identity, session, onNote }: Room,
 ): Promise<Mesh> {
   return new Mesh({
-    ...{ signalingUrls, topic, random, outbox },
+    ...{ signalingUrls, topic, random, outbox, hasLocalLinks },
     platform: webRtc,
     relay: { load: async () => (await import('../../net/webrtc/relay/in-thread.ts')).relayInThread(webRtc) },
     signals: await EncryptedSignals.create(signaling, topic),

@@ -28,6 +28,7 @@ export const browserStores: readonly BrowserStore[] = [
   { kind: 'localStorage', prefix: 'peerloom/news/', scope: 'space', quotes: 'news' },
   { kind: 'sessionStorage', prefix: 'peerloom/undo/', scope: 'space', quotes: 'undo' },
   { kind: 'sessionStorage', prefix: 'peerloom/seen/', scope: 'space' },
+  { kind: 'sessionStorage', prefix: 'peerloom/off/', scope: 'space' },
   ...[
     'peerloom/answerable/',
     'peerloom/carried/',

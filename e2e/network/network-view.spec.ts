@@ -23,7 +23,7 @@ class View {
   }
   link(name: string): Locator {
     return this.region
-      .getByRole('group', { name: 'Links' })
+      .getByRole('table', { name: 'Links of this tab' })
       .getByRole('row', { name: new RegExp(`^${name} `) });
   }
   copy(name: string): Locator {
@@ -122,7 +122,7 @@ test('a delay set on one link is on that link’s round trip, and stays when its
 }) => {
   const { bo, anas } = await threeViews(server, browser);
   const roundTrip = async (name: string) => {
-    const said = (await anas.link(name).locator('td.figure').first().textContent()) ?? '';
+    const said = (await anas.link(name).locator('.round-trip').textContent()) ?? '';
     return Number.parseFloat(said) * (said.endsWith(' ms') ? 1 : 1000);
   };
   await anas.region.getByRole('combobox', { name: 'Delay to and from Bo' }).selectOption('1 s');

@@ -78,7 +78,6 @@ export class Phone {
         setLink: (linkId, on) => mesh.setLink(linkId, on),
         setCondition: (linkId, settings) => mesh.conditioner.set(linkId, 'both', settings),
         traffic: linkId => mesh.traffic(linkId),
-        neighboursOf: linkId => mesh.neighboursOf(linkId),
         iceServers: () => mesh.iceServers(),
         routeOf: linkId => mesh.routeOf(linkId),
         servers: () => mesh.servers(),

@@ -21,6 +21,8 @@ export const FEATURES = [
   ['typing at one place', 'app/merge', 'src/app/testing/random-user/typists.test.ts'],
   ['offline sign-up', 'services/bookings', 'src/services/bookings/last-tickets.test.ts [BOOK4]'],
   ['who confirms', 'services/bookings', 'src/space/services/absence.test.ts [VOTE12]'],
+  ['a majority of three or five', 'services/bookings', 'src/sim/consensus/voters.test.ts [VOTE13]'],
+  ['tabs without a server', 'app/runtime', 'e2e/network/tabs.spec.ts › [NET173] two tabs converge'],
   ['serving other spaces', 'services/bookings', 'src/sim/year/found.test.ts [GUEST19]'],
   ['closing, the question and acting for others', 'services/bookings', 'src/sim/year/found.test.ts [BOOK6]'],
   ['other spaces', 'app/shell', 'src/app/status/notices.test.ts the sidebar lists the other spaces'],

@@ -65,7 +65,7 @@ export type Input =
   /** As `TransportEvent` has it. */
   | { readonly type: 'copy'; readonly session: LinkId; readonly isThere: boolean }
   /** The switch of the whole tab, or the browser's own state. */
-  | { readonly type: 'online'; readonly online: boolean }
+  | { readonly type: 'online'; readonly online: boolean; readonly isLocalOnly?: boolean }
   | { readonly type: 'link-switched'; readonly peer: ReplicaId; readonly on: boolean };
 
 export type Effect =

@@ -71,10 +71,11 @@ export function handleInput(wiring: Wiring, view: ReplicaView, input: Input): vo
       break;
     case 'online':
       connection.isOnline = input.online;
+      connection.isLocalOnly = input.isLocalOnly === true;
       // The peers' carets are stale now.
       if (peerNetwork !== undefined) output.emit({ type: 'presence-changed' });
-      if (input.online) peerNetwork?.exchange.linkTable.resync();
-      else ownLog.recovery.nobodyThere();
+      if (input.online || connection.isLocalOnly) peerNetwork?.exchange.linkTable.resync();
+      if (!input.online) ownLog.recovery.nobodyThere();
       output.emit({ type: 'status-changed' });
       break;
     case 'link-switched':

@@ -119,6 +119,10 @@ export class ReplicaView {
   get isOnline(): boolean {
     return this.#wiring.connection.isOnline;
   }
+  /** Whether the network switch and the browser's connectivity let messages pass to this peer. */
+  canReach(peer: ReplicaId): boolean {
+    return this.#wiring.canReach(peer);
+  }
   /** The links on which a peer has sent its hello. */
   get links(): Iterable<Link> {
     return this.#wiring.peerNetwork?.exchange.linkTable.upByPeer.values() ?? [];
@@ -236,11 +240,24 @@ export class ReplicaView {
   ackedBy(device: DeviceId): ReadonlyVectorClock | undefined {
     return this.#wiring.devices.ackedByDevice.get(device);
   }
-  /** What each peer's disk holds, as it last acknowledged; an empty clock until then. */
+  /**
+   * What each peer's disk holds, as it last acknowledged; an empty clock until then. Without a link, that is what
+   * its device has acknowledged, also through others.
+   */
   *peerClocks(): Iterable<readonly [ReplicaId, ReadonlyVectorClock]> {
-    for (const { replicaId, acknowledged } of this.#wiring.peerNetwork?.exchange.linkTable.peers.values() ??
-      [])
-      yield [replicaId, acknowledged];
+    const linkTable = this.#wiring.peerNetwork?.exchange.linkTable;
+    for (const peer of this.peerIds()) {
+      const device = linkTable?.upByPeer.has(peer) === true ? undefined : this.deviceOf(peer);
+      const clock = (device && this.ackedBy(device)) ?? linkTable?.peers.get(peer)?.acknowledged;
+      if (clock !== undefined) yield [peer, clock];
+    }
+  }
+  /** The start of the Merkle root of each linked peer's disk, where it is known for the clock above. */
+  *peerRoots(): Iterable<readonly [ReplicaId, Uint8Array]> {
+    for (const { peer, root } of this.links) if (peer !== undefined && root !== undefined) yield [peer, root];
+  }
+  get tabIndex(): number {
+    return this.#wiring.config.tabIndex;
   }
 
   /**

@@ -12,6 +12,7 @@ export function statusFactsOf(
   const { isBatching, ...facts } = own;
   return {
     ...facts,
+    isLocalOnly: wiring.connection.isLocalOnly,
     replicaId: config.replicaId,
     deviceId: devices.ownId,
     nowMs: config.clock.monotonicMs(),

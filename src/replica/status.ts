@@ -103,6 +103,8 @@ export interface SyncStatus {
   readonly keeping: Keeping;
   /** False while the switch in the app is off or the browser is offline. */
   readonly online: boolean;
+  /** The switch is on but the browser is offline, so only this device's tabs are linked. */
+  readonly isLocalOnly?: true;
   readonly signaling: SignalingState;
   readonly peers: readonly PeerStatus[];
   /** From this phi on, a peer is accused. */
@@ -136,6 +138,7 @@ export interface StatusFacts {
   readonly deviceId: DeviceId;
   readonly nowMs: number;
   readonly online: boolean;
+  readonly isLocalOnly?: boolean;
   readonly signaling: SignalingState;
   readonly failure: NotKept | undefined;
   /** Own changes the disk has not confirmed. */
@@ -191,6 +194,7 @@ export function deriveStatus(facts: StatusFacts): SyncStatus {
     pill,
     keeping,
     online,
+    ...(facts.isLocalOnly === true && { isLocalOnly: true }),
     signaling,
     peers,
     phiThreshold: phiSuspect,
@@ -263,22 +267,25 @@ function peersOf(facts: StatusFacts): PeerStatus[] {
 
 function peerOf(
   facts: StatusFacts,
-  { exchange, members }: PeerNetwork,
+  peerNetwork: PeerNetwork,
   replicaId: ReplicaId,
   record: PeerRecord | undefined,
   link: Link | undefined,
   member: Member | undefined,
 ): PeerStatus {
+  const { exchange, members } = peerNetwork;
   const deviceId = member?.deviceId ?? facts.devices.get(replicaId);
   const linkOn = !exchange.linkTable.isSwitchedOff(replicaId);
   // Without a link, what its device was last known to hold is newer than what it acknowledged on one.
   const known = link === undefined && deviceId !== undefined ? facts.ackedByDevice.get(deviceId) : undefined;
   const acknowledged = known ?? record?.acknowledged ?? new Map<ReplicaId, number>();
+  const sameDevice = deviceId === facts.deviceId;
+  const canReach = facts.online || (sameDevice && facts.isLocalOnly === true);
   return {
     replicaId,
     deviceId,
-    sameDevice: deviceId === facts.deviceId,
-    state: facts.online ? stateOf(linkOn, link, member) : 'gone',
+    sameDevice,
+    state: canReach ? stateOf(linkOn, link, member, () => hasWayTo(replicaId, peerNetwork)) : 'gone',
     member: member?.state,
     phi: members.phiOf(replicaId),
     behind: facts.beyond(acknowledged),
@@ -290,8 +297,16 @@ function peerOf(
   };
 }
 
-function stateOf(linkOn: boolean, link: Link | undefined, member: Member | undefined): PeerState {
+function stateOf(
+  linkOn: boolean,
+  link: Link | undefined,
+  member: Member | undefined,
+  hasWay: () => boolean,
+): PeerState {
   if (link !== undefined) return link.silent || !linkOn ? 'silent' : 'connected';
   if (member?.state === 'suspect') return 'silent';
-  return member?.state === 'alive' && linkOn ? 'through' : 'gone';
+  return member?.state === 'alive' && (linkOn || hasWay()) ? 'through' : 'gone';
 }
+
+const hasWayTo = (peer: ReplicaId, peerNetwork: PeerNetwork): boolean =>
+  peerNetwork.reached().some(({ replicaId, isConnected }) => replicaId === peer && isConnected);

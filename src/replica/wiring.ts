@@ -38,6 +38,8 @@ import type { History } from './history/history.ts';
 
 interface Connection {
   isOnline: boolean;
+  /** The switch is on but the browser is offline, so only this device's tabs are linked. */
+  isLocalOnly: boolean;
   signaling: SignalingState;
   /** Sessions that run on a copy of our store. */
   readonly copies: Set<LinkId>;
@@ -63,7 +65,12 @@ export class Wiring {
   readonly loader: Loader;
   readonly freshBatches: FreshBatches;
   readonly historyPort: HistoryPort;
-  readonly connection: Connection = { isOnline: true, signaling: 'connecting', copies: new Set() };
+  readonly connection: Connection = {
+    isOnline: true,
+    isLocalOnly: false,
+    signaling: 'connecting',
+    copies: new Set(),
+  };
   /** Once the log is long. It replaces the scrub and the Merkle tree of the write queue. */
   history: History | undefined;
   /** Attached before the first link, or never. */
@@ -219,10 +226,19 @@ export class Wiring {
       coalesces: config.coalesces,
       deviceOf: peer => devices.owners.get(peer),
       keyOf: peer => devices.keyOf(peer),
-      reached: () => (connection.isOnline ? (this.#peerNetwork?.reached() ?? []) : []),
+      reached: () => {
+        const reached = this.#peerNetwork?.reached() ?? [];
+        return connection.isOnline ? reached : reached.filter(({ replicaId }) => this.canReach(replicaId));
+      },
+      hasLeft: (peer, device) => this.#peerNetwork?.members.hasLeft(peer, device) === true,
       ...output,
     });
     if (this.#isRaftGroupPaused) this.#raftGroup.setPaused(true);
+  }
+  /** Whether the network switch and the browser's connectivity let messages pass to this peer. */
+  canReach(peer: ReplicaId): boolean {
+    const { connection, devices } = this;
+    return connection.isOnline || (connection.isLocalOnly && devices.owners.get(peer) === devices.ownId);
   }
   /** Also applies to a member that joins later. */
   pauseRaftGroup(isPaused: boolean): void {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { between, mapOf, positionsOf, strokeOf } from './mesh-layout.ts';
+import { mapOf, positionsOf, strokeOf } from './mesh-layout.ts';
 
 test('places are inside the map, apart from each other, and ours is on the left', () => {
   for (let count = 1; count <= 12; count++) {
@@ -19,14 +19,14 @@ test('places are inside the map, apart from each other, and ours is on the left'
 });
 
 test('the longest names cover neither each other nor a peer, and none is cut off', () => {
-  for (let count = 7; count <= 14; count++) {
-    const { width, height, radius, lettersMax } = mapOf(count);
+  for (let count = 2; count <= 14; count++) {
+    const { width, height, radius, lettersMax, isRing } = mapOf(count);
     const places = positionsOf(count);
     const boxes = places.map(({ x, y, name }) => {
       // Letters of 11 px, as wide as most are.
       const long = lettersMax * 6;
       const left = x + name.x - (name.anchor === 'start' ? 0 : name.anchor === 'end' ? long : long / 2);
-      return { left, right: left + long, top: y + name.y - 8, bottom: y + name.y + 2 };
+      return { left, right: left + long, top: y + name.y - 8, bottom: y + name.y + (isRing ? 2 : 14) };
     });
     for (const [index, box] of boxes.entries()) {
       expect([box.left >= 0, box.right <= width, box.top >= 0, box.bottom <= height]).not.toContain(false);
@@ -48,8 +48,7 @@ test('the longest names cover neither each other nor a peer, and none is cut off
   }
 });
 
-test('the middle of a link is half way, and a busy one is thicker, to a limit', () => {
-  expect(between({ x: 0, y: 0 }, { x: 10, y: 20 }, 0.5)).toEqual({ x: 5, y: 10 });
+test('a busy link is thicker, to a limit', () => {
   expect(strokeOf(0)).toBe(1.5);
   expect(strokeOf(400)).toBe(2.5);
   expect(strokeOf(1e12)).toBe(6);

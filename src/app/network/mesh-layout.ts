@@ -30,11 +30,11 @@ export interface MeshMap {
 }
 
 const few: MeshMap = {
-  width: 320,
-  height: 220,
-  radius: 17,
-  lettersMax: 14,
-  margin: { x: 46, top: 26, bottom: 54 },
+  width: 250,
+  height: 190,
+  radius: 13,
+  lettersMax: 12,
+  margin: { x: 44, top: 21, bottom: 42 },
   isRing: false,
 };
 const many: MeshMap = {
@@ -46,7 +46,7 @@ const many: MeshMap = {
   isRing: true,
 };
 /** With more, names below the peers would cover each other. */
-const fewMax = 6;
+const fewMax = 5;
 
 export const mapOf = (count: number): MeshMap => (count > fewMax ? many : few);
 
@@ -54,7 +54,7 @@ export const mapOf = (count: number): MeshMap => (count > fewMax ? many : few);
 export function positionsOf(count: number): readonly PlacedPeer[] {
   const { width, height, radius, margin, isRing } = mapOf(count);
   const centre = { x: width / 2, y: (margin.top + height - margin.bottom) / 2 };
-  const below = { x: 0, y: radius + 18, anchor: 'middle' } as const;
+  const below = { x: 0, y: radius + 14, anchor: 'middle' } as const;
   if (count === 1) return [{ ...centre, name: below }];
   const rx = width / 2 - margin.x;
   const ry = (height - margin.top - margin.bottom) / 2;
@@ -75,11 +75,6 @@ function around(radius: number, across: number, down: number): PlacedPeer['name'
   const anchor = side === 0 ? 'middle' : side < 0 ? 'end' : 'start';
   if (Math.abs(across) >= 0.4) return { x: side * (radius + 8), y: 4, anchor };
   return { x: side * -4, y: down < 0 ? -radius - 6 : radius + 14, anchor };
-}
-
-/** A point that lies `share` of the way from `a` to `b`. */
-export function between(a: Point, b: Point, share: number): Point {
-  return { x: round(a.x + (b.x - a.x) * share), y: round(a.y + (b.y - a.y) * share) };
 }
 
 /**

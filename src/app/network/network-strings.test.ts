@@ -12,10 +12,10 @@ test('a link is named by what stops it first: the tab, our cut, then what was he
 });
 
 test('a copy is compared in both directions', () => {
-  expect(copyText({ state: 'connected', ahead: 0, behind: 0 })).toBe('Same as here');
-  expect(copyText({ state: 'connected', ahead: 0, behind: 1 })).toBe('Lacks 1 change');
-  expect(copyText({ state: 'connected', ahead: 2, behind: 0 })).toBe('Has 2 changes more');
-  expect(copyText({ state: 'connected', ahead: 2, behind: 5 })).toBe('Lacks 5, has 2 more');
+  expect(copyText({ ahead: 0, behind: 0 })).toBe('Same as here');
+  expect(copyText({ ahead: 0, behind: 1 })).toBe('Lacks 1 change');
+  expect(copyText({ ahead: 2, behind: 0 })).toBe('Has 2 changes more');
+  expect(copyText({ ahead: 2, behind: 5 })).toBe('Lacks 5, has 2 more');
 });
 
 test('bytes have at most three digits', () => {

@@ -1,16 +1,17 @@
 /** UI strings and colours of the network view, for a link and for a peer's copy. Pure. */
 import { assertNever } from '../../base/assert.ts';
-import type { KnownMemberStatus, RaftGroupView } from '../../replica/raft-group/view.ts';
+import type { RaftGroupView } from '../../replica/raft-group/view.ts';
 import type { PeerStatus } from '../../replica/status.ts';
 import type { Relayed } from '../session/network-session.ts';
 import type { Tone } from '../../ui/pill-strings.ts';
 import { numberOf, wholeDuration } from '../../ui/format.ts';
 import { t } from '../../ui/messages.ts';
+import type { RaftRole } from './observation.ts';
 
 /** `cut`: this link is switched off here. `off`: the whole tab is. */
-export type LinkState = 'connected' | 'silent' | 'gone' | 'cut' | 'off';
+type LinkState = 'connected' | 'silent' | 'gone' | 'cut' | 'off';
 
-export function stateOf(peer: PeerStatus, online: boolean): LinkState {
+function stateOf(peer: PeerStatus, online: boolean): LinkState {
   if (!online) return 'off';
   if (!peer.linkOn) return 'cut';
   return peer.state === 'through' ? 'gone' : peer.state;
@@ -26,6 +27,8 @@ export function linkStrings(peer: PeerStatus, online: boolean, relayed?: Relayed
   const state = stateOf(peer, online);
   switch (state) {
     case 'connected':
+      if (relayed === 'local')
+        return { state, tone: 'safe', label: t('network.link.connected.local', 'Connected locally') };
       if (relayed === 'slowed')
         return {
           state,
@@ -57,7 +60,14 @@ export function linkStrings(peer: PeerStatus, online: boolean, relayed?: Relayed
           : t('network.link.gone.noLinkLabel', 'No link'),
       };
     case 'cut':
-      return { state, tone: 'calm', label: t('network.link.cut', 'Cut here') };
+      return {
+        state,
+        tone: 'calm',
+        label:
+          peer.state === 'through'
+            ? t('network.link.cutThrough', 'Cut here, through others')
+            : t('network.link.cut', 'Cut here'),
+      };
     case 'off':
       return { state, tone: 'calm', label: t('network.link.off', 'Tab is off') };
     default:
@@ -65,21 +75,19 @@ export function linkStrings(peer: PeerStatus, online: boolean, relayed?: Relayed
   }
 }
 
-/** On the map, beside a link that is not connected. */
+/** On the map, below a peer whose link carries nothing. */
 export function mapLabel(peer: PeerStatus): string {
+  if (peer.state === 'through') return t('network.mapLabel.throughOthers', 'through others');
   if (!peer.linkOn) return t('network.mapLabel.cutHere', 'cut here');
   if (peer.state === 'silent')
     return t('network.mapLabel.silent', 'silent {duration}', { duration: wholeDuration(peer.silentMs) });
-  if (peer.state === 'through') return t('network.mapLabel.throughOthers', 'through others');
   return Number.isFinite(peer.silentMs)
     ? t('network.mapLabel.noLink', 'no link, {duration}', { duration: wholeDuration(peer.silentMs) })
     : t('network.mapLabel.noLinkLabel', 'no link');
 }
 
 /** A peer's copy compared with ours, as the peer last reported it. */
-export function copyText({ ahead, behind, state }: Pick<PeerStatus, 'ahead' | 'behind' | 'state'>): string {
-  // Peers report what they hold only on direct links.
-  if (state === 'through') return t('network.copy.notSaidHere', 'Not said here');
+export function copyText({ ahead, behind }: Pick<PeerStatus, 'ahead' | 'behind'>): string {
   if (ahead === 0)
     return behind === 0
       ? t('network.copy.sameAsHere', 'Same as here')
@@ -135,23 +143,13 @@ export function bytesOf(bytes: number): string {
   });
 }
 
-/** What a tab does in Raft. A learner has the log but no vote. */
-export function roleText({ role, votes }: Pick<KnownMemberStatus, 'role' | 'votes'>): string {
-  switch (role) {
-    case 'leader':
-      return t('network.role.leader', 'Leads');
-    case 'candidate':
-      return t('network.role.candidate', 'Stands for election');
-    case 'follower':
-      return votes
-        ? t('network.role.follower.followsVotes', 'Follows, votes')
-        : t('network.role.follower.listensNoVote', 'Listens, no vote');
-    case 'none':
-      return t('network.role.none', 'Not a member yet');
-    default:
-      return assertNever(role);
-  }
-}
+/** A learner has the log but no vote. */
+export const roleText = (role: RaftRole): string =>
+  t(
+    'network.raftRole',
+    '{role, select, leader {Leader} candidate {Candidate} preCandidate {Pre-candidate} follower {Follower} learner {Learner} other {Not a member}}',
+    { role: role === 'pre-candidate' ? 'preCandidate' : role },
+  );
 
 /** Shown beside the heading: how many vote, and whether that is enough now. */
 export function groupSentence(group: RaftGroupView | undefined): string {

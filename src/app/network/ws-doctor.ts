@@ -97,7 +97,7 @@ export class WsDoctor extends LitElement {
   #steps(session: SpaceSession): readonly Step[] {
     const status = session.shownStatus?.() ?? session.status();
     const people = session.people();
-    const { links } = session.network.read();
+    const { links, neighbours } = session.network.read();
     const nameOf = (id: ReplicaId): string =>
       people.find(({ replicaId }) => replicaId === id)?.profile.name ?? '';
     const here = new Set(
@@ -109,8 +109,8 @@ export class WsDoctor extends LitElement {
       stunStep(this.asked),
       ...relaySteps(this.asked),
       ...status.peers.map(peer => {
-        const reachedBy = [...links]
-          .filter(([id, { linkedWith }]) => here.has(id) && linkedWith.includes(peer.replicaId))
+        const reachedBy = [...neighbours]
+          .filter(([id, linkedWith]) => here.has(id) && linkedWith.includes(peer.replicaId))
           .map(([id]) => id);
         return peerStep(peer, nameOf, reachedBy, links.get(peer.replicaId)?.relayed);
       }),

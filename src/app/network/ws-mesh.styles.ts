@@ -13,24 +13,11 @@ export const styles = css`
     stroke-linecap: round;
   }
   .other {
-    stroke: var(--line);
+    stroke: var(--line-control);
     stroke-width: 1;
   }
-  .connected line {
+  .link {
     stroke: var(--safe);
-  }
-  .silent line {
-    stroke: var(--waiting);
-    stroke-dasharray: 3 6;
-  }
-  .gone line {
-    stroke: var(--broken);
-    stroke-dasharray: 0.1 7;
-  }
-  .cut line,
-  .off line {
-    stroke: var(--ink-3);
-    stroke-dasharray: 7 5;
   }
   text {
     font: 500 11px var(--ui);
@@ -39,12 +26,15 @@ export const styles = css`
     font-variant-numeric: tabular-nums;
   }
   /* Readable on whatever line runs behind it. */
-  .link text,
   .name {
     paint-order: stroke;
     stroke: var(--shade);
     stroke-width: 4px;
     stroke-linejoin: round;
+  }
+  .note {
+    font-size: 10px;
+    font-weight: 400;
   }
   .name.start {
     text-anchor: start;
@@ -52,7 +42,6 @@ export const styles = css`
   .name.end {
     text-anchor: end;
   }
-  .ringed .link text,
   .many .name {
     display: none;
   }
@@ -60,7 +49,7 @@ export const styles = css`
     display: block;
   }
   .disc {
-    fill: var(--c);
+    fill: var(--tab);
   }
   .ring {
     fill: var(--shade);
@@ -68,20 +57,20 @@ export const styles = css`
     stroke-width: 2;
   }
   .initials {
-    font-size: 12px;
+    font-size: 11px;
     font-weight: 600;
     fill: var(--on-peer);
   }
   .away .disc {
     fill: var(--shade);
-    stroke: var(--c);
+    stroke: var(--tab);
     stroke-width: 1.5;
   }
   .away .initials {
-    fill: var(--c);
+    fill: var(--ink-2);
   }
   .run {
-    fill: var(--c);
+    fill: var(--tab, var(--ink-3));
     stroke: var(--shade);
     stroke-width: 1;
   }

@@ -10,7 +10,10 @@ export const styles = css`
   section {
     position: relative;
     display: grid;
-    grid-template-columns: minmax(220px, 0.8fr) minmax(430px, 1.45fr) minmax(230px, 0.9fr);
+    grid-template-columns:
+      minmax(220px, 0.7fr) minmax(430px, 1.8fr)
+      minmax(300px, 1.1fr) minmax(220px, 0.8fr);
+    grid-template-rows: 100%;
     height: 100%;
     background: var(--shade);
     font-size: 13px;
@@ -21,7 +24,7 @@ export const styles = css`
     flex-direction: column;
     min-width: 0;
     min-height: 0;
-    padding: 10px 14px;
+    padding: 8px 12px;
     overflow: auto;
     scrollbar-color: var(--line) transparent;
   }
@@ -36,12 +39,12 @@ export const styles = css`
     flex-wrap: wrap;
     align-items: baseline;
     gap: 0 8px;
-    margin-bottom: 8px;
+    margin-bottom: 4px;
     font-size: 13px;
     line-height: 18px;
     font-weight: 600;
   }
-  .column:nth-of-type(3) h2 {
+  .column:nth-of-type(4) h2 {
     padding-inline-end: 32px;
   }
   em {
@@ -66,65 +69,8 @@ export const styles = css`
     color: var(--ink);
     background: var(--line-soft);
   }
-  table {
-    width: 100%;
-    border-collapse: collapse;
-    font-variant-numeric: tabular-nums;
-  }
-  th,
-  td {
-    padding: 0 8px 0 0;
-    text-align: start;
-    font-weight: 400;
-  }
-  thead {
-    color: var(--ink-3);
-  }
-  thead th,
-  thead td {
-    padding-bottom: 2px;
-    font-size: 12px;
-    white-space: nowrap;
-  }
-  tbody tr {
-    height: 44px;
-    border-top: 1px solid var(--line-soft);
-  }
-  .figure {
-    font-family: var(--mono);
-    font-size: 12px;
-    text-align: end;
-    white-space: nowrap;
-  }
-  thead .figure {
-    font-family: var(--ui);
-  }
-  .clocks tbody tr {
-    height: 24px;
-  }
-  .clocks th {
-    max-width: 14ch;
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
-  }
-  .clocks thead th {
-    font-weight: 600;
-    color: var(--ink-2);
-    border-bottom: 2px solid var(--c, transparent);
-  }
   h2:not(:first-child) {
-    margin-top: 18px;
-  }
-  .clocks td.figure {
-    border-radius: 3px;
-  }
-  .empty {
-    max-width: 40ch;
-    margin: auto;
-    color: var(--ink-2);
-    text-align: center;
-    text-wrap: balance;
+    margin-top: 8px;
   }
   .grip {
     position: absolute;
@@ -148,8 +94,22 @@ export const styles = css`
       top: 0;
       inset-inline-end: 0;
     }
-    tbody tr {
-      height: 56px;
+  }
+  /* The events go below the others. */
+  @container (min-width: 880px) and (max-width: 1199px) {
+    section {
+      grid-template-columns: minmax(200px, 0.7fr) minmax(400px, 1.5fr) minmax(280px, 1.1fr);
+      grid-template-rows: 100% auto;
+      overflow-y: auto;
+    }
+    .column:nth-of-type(3) h2:first-child {
+      padding-inline-end: 32px;
+    }
+    .column:nth-of-type(4) {
+      grid-column: 1 / -1;
+      overflow: visible;
+      border-inline-start: 0;
+      border-top: 1px solid var(--line);
     }
   }
   /* Cards, one below the other. */
@@ -177,7 +137,7 @@ export const styles = css`
       float: inline-end;
       margin: 0 0 -44px;
     }
-    .column:nth-of-type(3) h2 {
+    .column:nth-of-type(4) h2 {
       padding: 0;
     }
   }

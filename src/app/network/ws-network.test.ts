@@ -31,7 +31,7 @@ async function open(): Promise<void> {
       [replica(1), clock],
       [replica(2), new Map(clock).set(replica(1), 5)],
     ]),
-    links: new Map([[replica(1), { inBytes: 1234, outBytes: 950, delayMs: 0, linkedWith: [replica(2)] }]]),
+    links: new Map([[replica(1), { inBytes: 1234, outBytes: 950, delayMs: 0 }]]),
   };
   session.show(together(), ['Ana', 'Bo']);
   showSpace(root(), session);
@@ -90,9 +90,9 @@ describe('behaviour', () => {
 
   test('each copy is a row of counts, and in words what it lacks', async () => {
     await open();
-    await expect.element(view().getByRole('row', { name: 'You 5 7 This copy' })).toBeVisible();
-    await expect.element(view().getByRole('row', { name: 'Ana 5 7 Same as here' })).toBeVisible();
-    await expect.element(view().getByRole('row', { name: 'Bo 5 5 Lacks 2 changes' })).toBeVisible();
+    await expect.element(view().getByRole('row', { name: 'You 5 7 – This copy' })).toBeVisible();
+    await expect.element(view().getByRole('row', { name: 'Ana 5 7 – Same as here' })).toBeVisible();
+    await expect.element(view().getByRole('row', { name: 'Bo 5 5 – Lacks 2 changes' })).toBeVisible();
   });
 
   test(

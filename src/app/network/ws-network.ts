@@ -15,6 +15,7 @@ import type { SessionView } from '../session/session-controller.ts';
 import { NetworkController } from './network-controller.ts';
 import type { Pane, Watched } from './panes/pane.ts';
 import * as all from './panes/panes.ts';
+import { tableStyles } from './tables.styles.ts';
 import { styles } from './ws-network.styles.ts';
 import { wholeListOf } from '../../ui/format.ts';
 import { strings } from './view-strings.ts';
@@ -28,12 +29,12 @@ const [heightMin, heightMax] = [20, 80];
 
 @customElement('ws-network')
 export class WsNetwork extends LitElement {
-  static override styles = [base, hues, styles, ...panes.map(([, pane]) => pane.styles)];
+  static override styles = [base, hues, tableStyles, styles, ...panes.map(([, pane]) => pane.styles)];
 
   @property({ attribute: false }) view: SessionView | undefined;
   @property({ attribute: false }) session: SpaceSession | undefined;
   @query('.close') private closeButton!: HTMLElement | null;
-  @state() private heightPercent = 34;
+  @state() private heightPercent = 38;
   readonly #network = new NetworkController(this);
 
   /** For when it opens over the page. */
@@ -43,6 +44,8 @@ export class WsNetwork extends LitElement {
 
   protected override willUpdate(changed: PropertyValues<this>): void {
     if (changed.has('session') && this.session !== undefined) this.#network.follow(this.session);
+    // The status pill shows this view, and must not be ahead of the panes.
+    else if (changed.has('view')) this.#network.read();
   }
 
   #resize(pixels: number): void {
@@ -77,9 +80,9 @@ export class WsNetwork extends LitElement {
         html`<h2 class=${name}>${title} <em>${note(watched)}</em></h2>
           ${draw(watched)}`,
     );
-    // The map is as large as its column. The other columns may be longer, and the keyboard can
+    // The map and the events are as large as their columns. The others may be longer, and the keyboard can
     // scroll them.
-    return column > 0
+    return column === 1 || column === 2
       ? html`<div
           class="column"
           tabindex="0"
@@ -95,12 +98,13 @@ export class WsNetwork extends LitElement {
     const { view, session } = this;
     const { sample } = this.#network;
     if (view === undefined || session === undefined || sample === undefined) return nothing;
-    const watched: Watched = { view, session, sample, read: () => this.#network.read() };
+    const watched: Watched = { ...sample, session, read: () => this.#network.read() };
     return html`<section aria-label=${strings.networkView}>
       <button type="button" class="close" @click=${() => tell(this, 'network-view-closed')}>
         ${icons.close}<span class="sr-only">${strings.closeNetworkView}</span>
       </button>
-      ${this.#column(0, watched)} ${this.#column(1, watched)} ${this.#column(2, watched)} ${this.#grip()}
+      ${this.#column(0, watched)} ${this.#column(1, watched)} ${this.#column(2, watched)}
+      ${this.#column(3, watched)} ${this.#grip()}
     </section>`;
   }
 }

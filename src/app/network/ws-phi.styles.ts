@@ -3,7 +3,7 @@ import { css } from 'lit';
 export const styles = css`
   :host {
     display: block;
-    height: 30px;
+    height: 22px;
   }
   svg {
     width: 100%;
@@ -14,12 +14,12 @@ export const styles = css`
     vector-effect: non-scaling-stroke;
   }
   .under {
-    fill: var(--c);
+    fill: var(--tab);
     fill-opacity: 0.16;
   }
   .line {
     fill: none;
-    stroke: var(--c);
+    stroke: var(--tab);
     stroke-width: 1.6;
     stroke-linejoin: round;
   }

@@ -7,22 +7,20 @@
  */
 import { LitElement, html, svg, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
-import { samplesMax } from './network-controller.ts';
-import { hueClass } from '../../base/hue-class.ts';
-import { base, hues } from '../../ui/base.styles.ts';
+import { historyMs, type PhiPoint } from './observation.ts';
+import { base } from '../../ui/base.styles.ts';
 import { styles } from './ws-phi.styles.ts';
 
-const width = samplesMax - 1;
+const width = 120;
 const height = 30;
 
 @customElement('ws-phi')
 export class WsPhi extends LitElement {
-  static override styles = [base, hues, styles];
+  static override styles = [base, styles];
 
-  /** Oldest first; infinite while there was no link. */
-  @property({ attribute: false }) phi: readonly number[] = [];
+  /** Oldest first. The chart ends with the last point, and is drawn in the colour `--tab`. */
+  @property({ attribute: false }) history: readonly PhiPoint[] = [];
   @property({ type: Number }) threshold = 8;
-  @property({ type: Number }) colour = 1;
 
   #heightOf(phi: number): number {
     const share = Math.log1p(phi) / Math.log1p(3 * this.threshold);
@@ -30,17 +28,19 @@ export class WsPhi extends LitElement {
   }
 
   override render(): TemplateResult {
-    const from = width - (this.phi.length - 1);
-    const line = this.phi
+    const endMs = this.history.at(-1)?.atMs ?? 0;
+    const xOf = (atMs: number): string => (width * (1 - (endMs - atMs) / historyMs)).toFixed(1);
+    const from = xOf(this.history[0]?.atMs ?? endMs);
+    const line = this.history
       .map(
-        (phi, index) => `${index === 0 ? 'M' : 'L'}${String(from + index)} ${this.#heightOf(phi).toFixed(1)}`,
+        ({ atMs, phi }, index) => `${index === 0 ? 'M' : 'L'}${xOf(atMs)} ${this.#heightOf(phi).toFixed(1)}`,
       )
       .join('');
     const threshold = this.#heightOf(this.threshold);
     return html`<svg viewBox="0 0 ${width} ${height}" preserveAspectRatio="none" aria-hidden="true">
-      <g class=${hueClass(this.colour)}>
+      <g>
         ${
-          this.phi.length < 2
+          this.history.length < 2
             ? ''
             : svg`<path class="under" d="${line}L${width} ${height}L${from} ${height}Z"/><path class="line" d=${line}/>`
         }

@@ -4,11 +4,12 @@ export const styles = css`
   :host {
     display: flex;
     align-items: center;
-    gap: 12px;
+    gap: 8px;
+    margin-top: 2px;
   }
   svg {
-    width: 48px;
-    height: 48px;
+    width: 24px;
+    height: 24px;
   }
   .weft {
     fill: var(--thread);
@@ -17,7 +18,7 @@ export const styles = css`
     fill: var(--peer-5);
   }
   p {
-    font: 500 13px/18px var(--mono);
+    font: 500 12px/18px var(--mono);
     color: var(--ink-2);
   }
 `;

@@ -33,7 +33,7 @@ export class WsWeave extends LitElement {
             width=${thread - 2 * across} height=${thread - 2 * along}/>`;
         })}
       </svg>
-      <p translate="no">${first} ${second}<br />${third} ${fourth}</p>`;
+      <p translate="no">${first} ${second} ${third} ${fourth}</p>`;
   }
 }
 

@@ -27,12 +27,18 @@ export const strings = {
   },
   who: t('confirmer.who', 'Person'),
   majority: {
-    label: t('confirmer.majority.label', 'A majority of three devices'),
+    label: t('confirmer.majority.label', 'A majority of devices'),
     help: t(
       'confirmer.majority.help',
-      'Any one of them can fail. If all three leave, two must be online together again.',
+      'One of three can fail, or two of five. A device that goes silent keeps its vote for a minute. If most are gone by then, bookings wait until most are online together again.',
     ),
   },
+  count: t('confirmer.count', 'Devices that vote'),
+  devices: (count: number): string => t('confirmer.devices', '{count} devices', { count }),
+  tabsShareVote: t(
+    'confirmer.tabsShareVote',
+    'Tabs of one browser are one device, and share one vote. A private window or another browser is a device of its own.',
+  ),
   confirmsNow: (now: string, count: number): string =>
     t('confirmer.confirmsNow', '{now} {count, plural, one {confirms} other {confirm}} bookings now.', {
       now,
@@ -45,11 +51,13 @@ export const strings = {
         'A majority takes over once {now} {count, plural, one {is} other {are}} online with the latest version of Peerloom.',
         { now, count },
       ),
-    meeting: (now: string): string =>
+    meeting: (count: number): string =>
       t(
         'confirmer.pendingMajority.meeting',
-        'A majority takes over once {now} and two more devices have been online together for a minute.',
-        { now },
+        'A majority of {count} takes over as soon as that many devices are online together.',
+        {
+          count,
+        },
       ),
   },
   pendingPerson: {
@@ -65,6 +73,10 @@ export const strings = {
         now,
       }),
   },
+  pendingTab: t(
+    'confirmer.pendingTab',
+    'The new choice applies once it has reached the tab of this browser that confirms bookings.',
+  ),
   pendingUpdate: (now: string, count: number): string =>
     t(
       'confirmer.pendingUpdate',

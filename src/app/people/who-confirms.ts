@@ -21,14 +21,28 @@ export const isAdmin = (session: SpaceSession): boolean => adminsOf(session).inc
 export const isOwnChoice = ({ group }: SpaceSession, choice: ConfirmerChoice | undefined): boolean =>
   group.ours.some(device => device === choice);
 
-function pendingSentence(session: SpaceSession, { choice, voters, pending }: Confirmers): string | undefined {
+function pendingSentence(
+  session: SpaceSession,
+  { choice, count, voters, pending }: Confirmers,
+): string | undefined {
   if (pending === undefined || choice === undefined) return undefined;
   const directory = directoryOf(session);
   const ownerOf = (deviceId: DeviceId) => nameOf(directory.resolve({ deviceId, name: '', colour: 1 }).name);
+  // While this tab does not know that the leader follows the choice, the leader may be another tab of ours.
+  const isOtherTab = (voter: DeviceId): boolean =>
+    pending === 'leader' &&
+    voter === session.deviceId &&
+    hasOtherTabs(session) &&
+    session.group.view()?.voters.some(({ isSelf }) => isSelf) === false;
+  if (voters.length > 0 && voters.every(isOtherTab)) return strings.pendingTab;
   const names = voters.length === 0 ? [nameOf('')] : [...new Set(voters.map(ownerOf))];
   const now = wholeListOf(names);
   const first = strings.confirmsNow(now, names.length);
-  if (choice === 'majority') return `${first} ${strings.pendingMajority[pending](now, names.length)}`;
+  if (choice === 'majority') {
+    if (pending === 'meeting') return `${first} ${strings.pendingMajority.meeting(count)}`;
+    const next = voters.length > 1 ? strings.pendingUpdate : strings.pendingMajority.leader;
+    return `${first} ${next(now, names.length)}`;
+  }
   return voters.every(voter => directory.isSame(voter, choice))
     ? `${first} ${strings.pendingUpdate(now, names.length)}`
     : `${first} ${strings.pendingPerson[pending](now, ownerOf(choice))}`;
@@ -40,10 +54,18 @@ export function pendingLine(session: SpaceSession): TemplateResult | typeof noth
   return sentence === undefined ? nothing : html`<p class="promise pending">${sentence}</p>`;
 }
 
+/** This browser has the space open in several tabs. */
+export const hasOtherTabs = (session: SpaceSession): boolean =>
+  session.status().peers.some(({ sameDevice, state }) => sameDevice && state !== 'gone');
+
+export function tabsLine(session: SpaceSession): TemplateResult | typeof nothing {
+  return hasOtherTabs(session) ? html`<p class="promise">${strings.tabsShareVote}</p>` : nothing;
+}
+
 export async function askWhoConfirms(session: SpaceSession): Promise<void> {
   const confirmers = confirmersOf(session);
   if (confirmers === undefined) return;
-  const { choice, voters } = confirmers;
+  const { choice, count, voters } = confirmers;
   const mayChange = isAdmin(session) || voters.some(voter => isOwnChoice(session, voter));
   const directory = directoryOf(session);
   const removed = session.lockState()?.removed ?? [];
@@ -57,13 +79,15 @@ export async function askWhoConfirms(session: SpaceSession): Promise<void> {
       <input type="radio" name="rule" value=${value} ?checked=${isChosen} ?disabled=${!mayChange} />
       <span><strong>${label}</strong><br />${help}</span>
     </label>`;
-  const tickPerson = ({ target }: Event): void =>
-    (target as HTMLSelectElement).form?.querySelector<HTMLElement>('[value=person]')?.click();
+  const tick =
+    (rule: string) =>
+    ({ target }: Event): void =>
+      (target as HTMLSelectElement).form?.querySelector<HTMLElement>(`[value=${rule}]`)?.click();
   const form = await askFor(
     mayChange ? strings.question : strings.readOnly,
     html`${option('person', choice !== 'majority', strings.person)}
       <label class="whole">
-        <select name="person" aria-label=${strings.who} ?disabled=${!mayChange} @change=${tickPerson}>
+        <select name="person" aria-label=${strings.who} ?disabled=${!mayChange} @change=${tick('person')}>
           ${people.map(
             ({ deviceId, name }) =>
               html`<option value=${deviceId} ?selected=${directory.isSame(deviceId, person)}>
@@ -72,11 +96,18 @@ export async function askWhoConfirms(session: SpaceSession): Promise<void> {
           )}
         </select>
       </label>
-      ${option('majority', choice === 'majority', strings.majority)} ${pendingLine(session)}`,
+      ${option('majority', choice === 'majority', strings.majority)}
+      <label class="whole">
+        <select name="count" aria-label=${strings.count} ?disabled=${!mayChange} @change=${tick('majority')}>
+          ${[3, 5].map(one => html`<option value=${one} ?selected=${one === count}>${strings.devices(one)}</option>`)}
+        </select>
+      </label>
+      ${pendingLine(session)} ${tabsLine(session)}`,
   );
   if (form === undefined || !mayChange) return;
   session.group.confirmers?.choose(
     form.get('rule') === 'majority' ? 'majority' : (form.get('person') as DeviceId),
+    form.get('count') === '5' ? 5 : 3,
   );
 }
 

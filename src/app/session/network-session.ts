@@ -15,8 +15,8 @@ export interface PastedTexts {
   accept(answer: string): Promise<PastedDone>;
 }
 
-/** How a link goes through the server. */
-export type Relayed = 'relayed' | 'slowed';
+/** How a link goes if it is not direct: through the server, or to a tab of this browser. */
+export type Relayed = 'relayed' | 'slowed' | 'local';
 
 /** Statistics of one link of this tab. */
 export interface LinkReading {
@@ -27,8 +27,6 @@ export interface LinkReading {
   readonly relayed?: Relayed;
   /** The delay that we add in each direction. */
   readonly delayMs: number;
-  /** The others to whom this peer says it has a link, as far as we know them. */
-  readonly linkedWith: readonly ReplicaId[];
 }
 
 export interface NetworkReading {
@@ -38,7 +36,13 @@ export interface NetworkReading {
   readonly clock: ReadonlyMap<ReplicaId, number>;
   /** The same for each peer's disk, as the peer last reported it. */
   readonly clocks: ReadonlyMap<ReplicaId, ReadonlyMap<ReplicaId, number>>;
+  /** The start of each Merkle root that is known for those clocks, ours included. */
+  readonly roots: ReadonlyMap<ReplicaId, Uint8Array>;
   readonly links: ReadonlyMap<ReplicaId, LinkReading>;
+  /** From each member's signed record: those from whom it receives heartbeats. */
+  readonly neighbours: ReadonlyMap<ReplicaId, readonly ReplicaId[]>;
+  /** Ours included. */
+  readonly tabIndexes: ReadonlyMap<ReplicaId, number>;
 }
 
 /** A batch that left for `peer`, or came from it. */
@@ -66,6 +70,8 @@ export interface NetworkSession {
   iceServers(): readonly RTCIceServer[];
   /** The addresses of the signaling servers that answer. */
   servers(): readonly string[];
+  /** Called a few times a second, also while the page is hidden. */
+  subscribeTicks(notify: () => void): () => void;
   subscribeBatches(notify: (passed: PassedBatch) => void): () => void;
 }
 

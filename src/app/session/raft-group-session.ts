@@ -37,7 +37,7 @@ export interface RaftGroupSession extends Decisions {
   /** Another tab of this browser has the device's vote, and cannot be made to give it up. */
   readonly tabInTheWay?: TabInTheWay | undefined;
   /** Who confirms bookings. Undefined until the Raft group's code is loaded. */
-  readonly confirmers?: Pick<ConfirmerService, 'status' | 'choose'> | undefined;
+  readonly confirmers?: Pick<ConfirmerService, 'status' | 'choose' | 'isLeftBehind'> | undefined;
   view(): RaftGroupView | undefined;
   /** Called when the view or a decision changed. */
   subscribe(notify: () => void): () => void;

@@ -208,7 +208,7 @@ export class SessionController {
       visitors: session.visitors?.among(status) ?? [],
       isProtected: session.isProtected(),
       profile: session.profile(),
-      networkSwitch: status.online || (!navigator.onLine && (before?.networkSwitch ?? true)),
+      networkSwitch: status.online || status.isLocalOnly === true,
       notKeptSince: status.keeping.type === 'not-kept' ? (before?.notKeptSince ?? Date.now()) : undefined,
       merge: session.merge(),
       isReader: session.isReader,

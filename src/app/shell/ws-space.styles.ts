@@ -72,7 +72,7 @@ export const styles = css`
     border-top: 1px solid var(--line);
   }
   ws-network {
-    height: var(--dock-height, clamp(200px, 34vh, 300px));
+    height: var(--dock-height, clamp(min(300px, 50vh), 38vh, 380px));
   }
   .failed {
     display: flex;

@@ -66,7 +66,10 @@ export class PlainNetwork implements NetworkSession {
     fingerprint: Uint8Array.from({ length: 32 }, (_, n) => (n * 73 + 0x5a) & 0xff),
     clock: new Map([[replica(0), 3]]),
     clocks: new Map(),
+    roots: new Map(),
     links: new Map(),
+    neighbours: new Map(),
+    tabIndexes: new Map(),
   };
   readonly delays: (readonly [ReplicaId, number])[] = [];
   readonly #readers = new Set<(passed: PassedBatch) => void>();
@@ -76,7 +79,7 @@ export class PlainNetwork implements NetworkSession {
   }
   setDelay(replicaId: ReplicaId, delayMs: number): void {
     this.delays.push([replicaId, delayMs]);
-    const link = this.reading.links.get(replicaId) ?? { inBytes: 0, outBytes: 0, linkedWith: [] };
+    const link = this.reading.links.get(replicaId) ?? { inBytes: 0, outBytes: 0 };
     const links = new Map(this.reading.links).set(replicaId, { ...link, delayMs });
     this.reading = { ...this.reading, links };
   }
@@ -89,6 +92,10 @@ export class PlainNetwork implements NetworkSession {
   }
   servers(): readonly string[] {
     return [];
+  }
+  subscribeTicks(notify: () => void): () => void {
+    const timer = setInterval(notify, 250);
+    return () => clearInterval(timer);
   }
   subscribeBatches(notify: (passed: PassedBatch) => void): () => void {
     this.#readers.add(notify);

@@ -197,6 +197,7 @@ export class Acknowledgements {
     const lacksSignatures = message.root?.every(byte => byte === 0) === true;
     const clock = message.partial || lacksSignatures ? message.clock : this.unfolded(message.clock);
     this.#note(link, peer, clock);
+    link.root = lacksSignatures ? undefined : message.root?.slice();
     if (message.asks) this.sendClock(link, false, 'control');
     if (!message.partial && durable.size > clockSentMax) {
       // The peer has few logs yet, or its version does not know heads. Then only changes show it that there
@@ -270,9 +271,11 @@ export class Acknowledgements {
    */
   #agrees(link: Link, peer: ReplicaId): void {
     link.disagreements = 0;
-    if (link.clock.hasFirst(this.#count)) return;
-    link.clock.mergeFirst(this.#count);
-    this.#note(link, peer, link.clock);
+    if (!link.clock.hasFirst(this.#count)) {
+      link.clock.mergeFirst(this.#count);
+      this.#note(link, peer, link.clock);
+    }
+    link.root = this.#context.antiEntropy.root();
   }
 
   #disagrees(link: Link): void {
@@ -286,6 +289,7 @@ export class Acknowledgements {
   /** `entries`: what is new, or everything that it has sent on this link. */
   #note(link: Link, peer: ReplicaId, entries: ReadonlyVectorClock): void {
     if (entries !== link.clock) link.clock.merge(entries);
+    link.root = undefined;
     const record = this.#context.peers.get(peer);
     if (record !== undefined) record.acknowledged = link.clock;
     this.#context.acknowledged(peer, entries);

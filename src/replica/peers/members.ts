@@ -30,6 +30,9 @@ export interface Member {
   readonly name: string;
   readonly colour: number;
   readonly role: Role;
+  readonly tabIndex: number;
+  /** As `MemberRecord.neighbours`. */
+  readonly neighbours: readonly string[];
   /** Its page is visible. */
   readonly visible: boolean;
   /** How improbable its silence is, if it is a neighbour. From `phiSuspect` on it is accused. */
@@ -104,6 +107,8 @@ export class Members {
         name: cleanName(record.name),
         colour: record.colour,
         role: record.role,
+        tabIndex: record.slot,
+        neighbours: record.neighbours,
         visible: record.visible,
         phi: this.phiOf(replicaId),
       };
@@ -117,6 +122,13 @@ export class Members {
   }
   stateOf(peer: ReplicaId): MemberState | undefined {
     return this.#membership.member(peer)?.state;
+  }
+  /** The peer has said goodbye, and no tab of its device is present. */
+  hasLeft(peer: ReplicaId, device: DeviceId): boolean {
+    if (this.stateOf(peer) !== 'left') return false;
+    return ![...this.list()].some(
+      ({ deviceId, state }) => deviceId === device && (state === 'alive' || state === 'suspect'),
+    );
   }
   /** The record of a present member. */
   memberOf(peer: ReplicaId): MemberRecord | undefined {

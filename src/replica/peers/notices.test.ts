@@ -51,7 +51,7 @@ class Lone {
       newToken: () => ++this.#token,
       emit: effect => this.#do(effect),
       refuse: reason => this.refused.push(reason),
-      isCrowd: () => this.crowd,
+      hasDistantMembers: () => this.crowd,
       neighbours: () => this.neighbours,
       memberOf: peer => this.members.get(peer),
       presentCount: () => this.presentCount,

@@ -1,5 +1,5 @@
 /**
- * Carets and acknowledgements in a large space (a crowd), where nobody is linked with everyone. Rules
+ * Carets and acknowledgements for members that have no link with us: in a large space (a crowd), or across a cut. Rules
  * SYNC100–SYNC104 in src/sync/SPEC.md.
  *
  * If they were sent on direct links alone, most members would not receive them. If they were forwarded
@@ -49,8 +49,8 @@ export interface NoticesContext {
   newToken(): Token;
   emit(effect: Effect): void;
   refuse(reason: string, from: ReplicaId | undefined): void;
-  /** Whether there are more members than links. If not, no notice is sent. */
-  isCrowd(): boolean;
+  /** Whether some member has no link with us. If not, we send no notice of our own. */
+  hasDistantMembers(): boolean;
   presentCount(): number;
   /** The members of the active view that have a link. */
   neighbours(): readonly ReplicaId[];
@@ -93,12 +93,13 @@ export class Notices {
   }
 
   nextDueMs(): number {
-    if (!this.#context.isCrowd()) return Infinity;
     return Math.min(this.#sendDueMs(), this.#passDueMs());
   }
   #sendDueMs(): number {
-    if (this.#signing !== undefined) return Infinity;
-    return Math.max(this.#sentMs + noticeEveryMs, Math.min(this.#presenceDueMs, this.#restDueMs));
+    const changedMs = Math.min(this.#presenceDueMs, this.#restDueMs);
+    if (this.#signing !== undefined || changedMs === Infinity || !this.#context.hasDistantMembers())
+      return Infinity;
+    return Math.max(this.#sentMs + noticeEveryMs, changedMs);
   }
   #passDueMs(): number {
     return this.#waiting.size === 0 ? Infinity : this.#passedMs + gatherMs;
@@ -112,12 +113,9 @@ export class Notices {
   }
 
   tick(nowMs: number): void {
-    if (!this.#context.isCrowd()) {
-      this.#waiting.clear();
-      return;
-    }
     if (nowMs >= this.#sendDueMs()) this.#sendOwn(nowMs);
     if (nowMs >= this.#passDueMs()) this.#pass(nowMs);
+    if (!this.#context.hasDistantMembers()) return;
     const stateHash = this.#context.stateHash();
     if (this.#comparedWith === stateHash) return;
     this.#comparedWith = stateHash;
@@ -126,7 +124,7 @@ export class Notices {
 
   /** Sends a new neighbour everything that is known: it was spread before this link existed. */
   neighbourUp(peer: ReplicaId): void {
-    if (!this.#context.isCrowd()) return;
+    if (!this.#context.hasDistantMembers()) return;
     for (const notice of this.#known.values()) this.#forward(peer, notice);
   }
 

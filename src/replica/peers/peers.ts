@@ -36,6 +36,8 @@ export interface Link {
   silent: boolean;
   /** What the peer's disk holds, as it last acknowledged. */
   readonly clock: HeldClock;
+  /** The start of the Merkle root over `clock`, if the peer has sent it or its heartbeat matches ours. */
+  root?: Uint8Array | undefined;
   /**
    * It sends whole clocks however many logs there are: an earlier version, which does not understand `heads`
    * either.

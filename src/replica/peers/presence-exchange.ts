@@ -32,7 +32,10 @@ export class PresenceExchange {
     this.#send = send;
     this.notices = new Notices({
       ...context,
-      isCrowd: () => context.members.presentCount > fullMeshMax,
+      // The Lab's replicas do not coalesce, and its shared links replay as they were recorded.
+      hasDistantMembers: () =>
+        context.members.presentCount > fullMeshMax ||
+        (context.coalesces && context.members.presentCount > links.size + 1),
       nowMs: () => context.nowMs(),
       neighbours: () => [...context.members.active].filter(peer => links.has(peer)),
       memberOf: peer => context.members.memberOf(peer),

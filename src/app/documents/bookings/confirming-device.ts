@@ -17,20 +17,29 @@ function labelOf(session: SpaceSession, deviceId: DeviceId): string {
 }
 
 export function nameOfConfirmer(session: SpaceSession, deviceId: DeviceId): string | undefined {
+  // This tab is never waited for, so on its own device another one is meant.
+  if (deviceId === session.deviceId) return strings.confirmers.otherTab.name;
   const name = nameOfDevice(session, deviceId);
   return isOwnOther(session, deviceId) ? `${nameOf(name ?? '')} (${labelOf(session, deviceId)})` : name;
 }
 
-/** Undefined unless the only device that confirms is another of this person's. */
+/** Undefined unless the only voter is another device of this person's, or another tab of this device. */
 export function ownDeviceText(session: SpaceSession): DecidingStrings | undefined {
   const view = session.group.view();
   if (view === undefined || view.isPaused === true) return undefined;
   const known = view.voters.flatMap(({ deviceId }) => deviceId ?? []);
   const [device, ...others] = known.length > 0 ? known : (session.group.confirmers?.status().voters ?? []);
+  const isReachable = view.voters.some(voter => voter.isReachable);
+  if (device === session.deviceId && others.length === 0 && !view.voters.some(({ isSelf }) => isSelf)) {
+    const { confirms, unreachable, oneDevice } = strings.confirmers.otherTab;
+    return isReachable
+      ? { tone: 'calm', sentence: confirms, detail: oneDevice }
+      : { tone: 'waiting', sentence: unreachable, detail: oneDevice };
+  }
   if (device === undefined || others.length > 0 || !isOwnOther(session, device)) return undefined;
   const { online, offline, move } = strings.confirmers.ownDevice;
   const label = labelOf(session, device);
-  return view.voters.some(({ isReachable }) => isReachable)
+  return isReachable
     ? { tone: 'calm', sentence: online(label), detail: move }
     : { tone: 'waiting', sentence: offline(label), detail: move };
 }

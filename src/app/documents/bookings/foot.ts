@@ -23,6 +23,7 @@ import { awaySinceMs, quietSinceMs, takeOverFrom, takeOverNow, takeOverRestored 
 import {
   askWhoConfirms,
   confirmersOf,
+  hasOtherTabs,
   isAdmin,
   isOwnChoice,
   whoConfirmsButton,
@@ -51,6 +52,8 @@ export function decidingOf(session: SpaceSession): DecidingStrings & { readonly 
   const view = group.view();
   if (group.isRestored && view?.state === 'none')
     return { tone: 'calm', ...takeOverWords.restored, isUrgent: true };
+  if (group.confirmers?.isLeftBehind === true && view?.isPaused !== true)
+    return { tone: 'waiting', ...strings.confirmers.leftBehind, isUrgent: true };
   const nameOf = (deviceId: DeviceId) => nameOfConfirmer(session, deviceId);
   const label =
     ownDeviceText(session) ??
@@ -152,6 +155,7 @@ export function footOf(
         );
   const takeOver = takeOverFrom(session, view, sinceMs);
   return html`<div class="foot">
+    ${hasOtherTabs(session) ? html`<p>${strings.confirmers.otherTab.onePerson}</p>` : nothing}
     <details class="how">
       <summary>${strings.how}</summary>
       ${deciding.isUrgent ? nothing : decidingLine(deciding)} ${throughMailbox(session, view)}

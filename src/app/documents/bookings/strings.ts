@@ -346,6 +346,29 @@ export const strings = {
         'To move confirming here safely, keep this space open on both devices, and in the foreground only on this one. It then moves by itself, unless you use the other far more.',
       ),
     },
+    otherTab: {
+      name: t('bookings.confirmers.otherTab.name', 'Your other tab'),
+      confirms: t('bookings.confirmers.otherTab.confirms', 'Another tab of this browser confirms bookings.'),
+      unreachable: t(
+        'bookings.confirmers.otherTab.unreachable',
+        'Another tab of this browser confirms bookings. This tab can’t reach it, so new bookings wait.',
+      ),
+      oneDevice: t(
+        'bookings.confirmers.otherTab.oneDevice',
+        'Tabs of one browser are one device, and share one vote.',
+      ),
+      onePerson: t(
+        'bookings.confirmers.otherTab.onePerson',
+        'Your tabs share your bookings. To book as someone else, use a private window or another browser.',
+      ),
+    },
+    leftBehind: {
+      sentence: t('bookings.confirmers.leftBehind', 'The others now confirm bookings without this device.'),
+      detail: t(
+        'bookings.confirmers.leftBehindDetail',
+        'What you see here may be out of date until you are connected with them again.',
+      ),
+    },
     cannotWait: t('bookings.confirmers.cannotWait', 'Can’t wait?'),
   },
   forecast: {

@@ -39,6 +39,8 @@ interface Line {
 export class LiveRecorder {
   /** The devices of the last recording, for exports, which do not depend on the language. */
   storedNames: readonly string[] = [];
+  /** The replica of each lane of the last recording. */
+  lanes: readonly ReplicaId[] = [];
   readonly #source: Source;
   /** Each message is read once, and not twice a second. */
   readonly #decoded = new WeakMap<Uint8Array, Decoded>();
@@ -49,18 +51,24 @@ export class LiveRecorder {
     this.#source = source;
   }
 
-  /** Every time is monotonic, as `nowMs` is. */
-  read(nowMs: number): Recording {
+  /** Every time is monotonic, as `nowMs` is. `labels` name the lanes as the other panes do. */
+  read(nowMs: number, labels: ReadonlyMap<ReplicaId, string> = new Map()): Recording {
     this.#noteLeader(nowMs);
     const beginsMs = Math.max(0, nowMs - tapedMs);
     const { network, status, people } = this.#taken(beginsMs);
-    const names = unlike(people.map(({ self, profile }) => (self ? sentences.you : nameOf(profile.name))));
+    const names = unlike(
+      people.map(
+        ({ self, profile, replicaId }) =>
+          labels.get(replicaId) ?? (self ? sentences.you : nameOf(profile.name)),
+      ),
+    );
+    this.lanes = people.map(({ replicaId }) => replicaId);
     this.storedNames = unlike(people.map(({ self, profile }) => (self ? 'You' : englishName(profile.name))));
     const lines = new Map<ReplicaId, Line>();
     for (const [device, { self, replicaId }] of people.entries()) {
       if (self) continue;
       const peer = status.peers.find(one => one.replicaId === replicaId);
-      const now = { online: status.online, linkOn: peer?.linkOn !== false };
+      const now = { online: status.online || status.isLocalOnly === true, linkOn: peer?.linkOn !== false };
       const changes = lineTo(replicaId, network.passed, network.ends, now, beginsMs);
       const oneWayMs = (peer?.roundTripMs ?? 2 * firstOneWayMs) / 2;
       lines.set(replicaId, { device, name: names[device] ?? '', oneWayMs, changes });

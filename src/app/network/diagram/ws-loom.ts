@@ -4,6 +4,8 @@
  */
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
+import { hueClass } from '../../../base/hue-class.ts';
+import { keyed } from 'lit/directives/keyed.js';
 import { linkTo, notPlayed } from '../../../recording/link.ts';
 import type { MessageKind, Recording } from '../../../recording/recording.ts';
 import { shivizLog } from '../../../recording/shiviz.ts';
@@ -19,17 +21,28 @@ import { experimentOf, momentOf } from './experiment-of.ts';
 import { LiveRecorder } from './live-recording.ts';
 import { styles } from './ws-loom.styles.ts';
 import { strings } from './strings.ts';
+import { labelOf, ownLabelOf, shadeOf, shades } from '../actors.ts';
+import type { Actor } from '../observation.ts';
 
 /** To read and draw a full minute takes 30 ms on a busy machine (8,000 messages, 7 peers). */
 const everyMs = 1000;
 /** Membership messages are half of the traffic, and rarely of interest. */
 const kinds: ReadonlySet<MessageKind> = new Set(['vote', 'log', 'text', 'heartbeat']);
 
+const colourOf = (actor: Actor | undefined): string =>
+  actor === undefined
+    ? 'var(--ink-3)'
+    : `color-mix(in oklab, var(--${hueClass(actor.colour).replace('hue', 'peer')}), var(--ink) ${String(shades[shadeOf(actor)])}%)`;
+
 @customElement('ws-loom')
 export class WsLoom extends LitElement {
   static override styles = [base, styles];
 
   @property({ attribute: false }) session: SpaceSession | undefined;
+  /** This tab first. */
+  @property({ attribute: false, hasChanged: () => false }) actors: readonly Actor[] = [];
+  /** The canvas reads its colours once, so it is replaced when they change. */
+  @state() private laneColours = '';
   @state() private timeline: Timeline | undefined;
   /** The moment shown; undefined: now. */
   @state() private heldMs: number | undefined;
@@ -56,8 +69,20 @@ export class WsLoom extends LitElement {
     this.#read();
   }
   #read(): void {
-    const recording = this.#recorder?.read(performance.now());
-    if (recording !== undefined) this.timeline = new Timeline(recording);
+    const recorder = this.#recorder;
+    if (recorder === undefined) return;
+    const labels = new Map(
+      this.actors.map((actor, at) => [actor.id, at === 0 ? ownLabelOf(actor) : labelOf(actor)]),
+    );
+    this.timeline = new Timeline(recorder.read(performance.now(), labels));
+    const colours = recorder.lanes.map(id => colourOf(this.actors.find(actor => actor.id === id)));
+    for (const [lane, colour] of colours.entries())
+      this.style.setProperty(`--lane-${String(lane + 1)}`, colour);
+    this.style.setProperty(
+      '--lanes-height',
+      `${String(Math.min(240, 56 + 28 * Math.max(2, colours.length)))}px`,
+    );
+    this.laneColours = colours.join();
   }
 
   #choose(happening: Happening | undefined): void {
@@ -111,7 +136,7 @@ export class WsLoom extends LitElement {
         @moment-dragged=${({ detail }: CustomEvent<number>) => (this.heldMs = detail)}
         @event-chosen=${({ detail }: CustomEvent<Happening | null>) => this.#choose(detail ?? undefined)}
       >
-        ${this.#picture(timeline)}
+        ${keyed(this.laneColours, this.#picture(timeline))}
       </div>
       <p>
         <button type="button" ?hidden=${this.heldMs === undefined} @click=${() => this.#goOn()}>

@@ -7,12 +7,15 @@ import { strings } from '../view-strings.ts';
 export const diagram: Pane = {
   column: 1,
   order: 2,
-  title: strings.loom,
+  title: strings.timeline,
   note: () => strings.lastMinuteAs,
-  draw: ({ session }) => {
+  draw: ({ session, observation }) => {
     // The diagram appears as soon as its code has loaded.
     if (customElements.get('ws-loom') === undefined) preload('diagram');
-    return html`<ws-loom .session=${session}></ws-loom>`;
+    return html`<ws-loom
+      .session=${session}
+      .actors=${observation.copies.map(({ actor }) => actor)}
+    ></ws-loom>`;
   },
   styles: css``,
 };

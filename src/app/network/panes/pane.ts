@@ -2,23 +2,22 @@
 import type { CSSResult, TemplateResult } from 'lit';
 import type { ReplicaId } from '../../../base/ids.ts';
 import type { PeerStatus } from '../../../replica/status.ts';
-import type { Person, SpaceSession } from '../../session/space-session.ts';
-import type { Profile } from '../../../replica/peers/profile.ts';
-import { numberOf, duration } from '../../../ui/format.ts';
-import type { SessionView } from '../../session/session-controller.ts';
-import type { NetworkSample } from '../network-controller.ts';
 import { strings } from '../../../ui/format-strings.ts';
+import { numberOf, duration } from '../../../ui/format.ts';
+import type { SpaceSession } from '../../session/space-session.ts';
+import { labelOf, ownLabelOf } from '../actors.ts';
+import type { Actor } from '../observation.ts';
+import type { NetworkSample } from '../observer.ts';
 
-export interface Watched {
+/** All panes draw from one sample, so they never disagree. */
+export interface Watched extends NetworkSample {
   readonly session: SpaceSession;
-  readonly view: SessionView;
-  readonly sample: NetworkSample;
   /** Reads the network again at once, after a control has changed. */
   readonly read: () => void;
 }
 
 export interface Pane {
-  readonly column: 0 | 1 | 2;
+  readonly column: 0 | 1 | 2 | 3;
   /** Its position in the column: the smallest is at the top. */
   readonly order: number;
   readonly title: string;
@@ -29,25 +28,19 @@ export interface Pane {
   readonly styles: CSSResult;
 }
 
-const stranger: Profile = { name: '', colour: 1 };
+/** Every member of an observation is a peer of its status. */
+export const peerOf = ({ status }: NetworkSample, { id }: Actor): PeerStatus =>
+  status.peers.find(({ replicaId }) => replicaId === id) as PeerStatus;
 
-export const personOf = ({ people }: SessionView, replicaId: ReplicaId): Person | undefined =>
-  people.find(person => person.replicaId === replicaId);
-export const profileOf = (view: SessionView, replicaId: ReplicaId): Profile =>
-  personOf(view, replicaId)?.profile ?? stranger;
+export const actorOf = ({ observation }: NetworkSample, id: ReplicaId): Actor | undefined =>
+  observation.copies.find(({ actor }) => actor.id === id)?.actor;
 
-/** In the same order as in the People panel. */
-export function peersOf({ status, devices }: SessionView): readonly PeerStatus[] {
-  const indexes = new Map(
-    [...devices.ownTabs, ...devices.others.flatMap(({ tabs }) => tabs)].map((peer, at) => [
-      peer.replicaId,
-      at,
-    ]),
-  );
-  return status.peers.toSorted(
-    (a, b) => (indexes.get(a.replicaId) ?? Infinity) - (indexes.get(b.replicaId) ?? Infinity),
-  );
-}
+export const rowLabelOf = ({ observation }: NetworkSample, actor: Actor): string =>
+  actor.id === observation.self.id ? ownLabelOf(actor) : labelOf(actor);
 
 export const roundTripOf = (ms: number): string =>
   ms < 999.5 ? strings.milliseconds(numberOf(ms)) : duration(ms);
+
+/** The tab's own switch. The browser may be offline all the same. */
+export const isSwitchedOn = ({ status }: NetworkSample): boolean =>
+  status.online || status.isLocalOnly === true;

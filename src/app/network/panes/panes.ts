@@ -1,7 +1,7 @@
 /** The panes of the network view. Each has a file, and a line here. */
-export { agreement } from './raft-group.ts';
-export { copies } from './copies.ts';
-export { lecture } from './lecture.ts';
-export { links } from './links.ts';
 export { diagram } from './diagram.ts';
+export { events } from './events.ts';
+export { membership } from './membership.ts';
 export { mesh } from './mesh.ts';
+export { raft } from './raft-group.ts';
+export { replication } from './replication.ts';

@@ -1,79 +1,63 @@
-/** The pane that shows each tab's role in the Raft group, as the tab last reported it. */
-import { css, html, type TemplateResult } from 'lit';
-import { nameOf } from '../../../ui/names.ts';
-import { pendingLine, whoConfirmsButton } from '../../people/who-confirms.ts';
-import { groupSentence, roleText } from '../network-strings.ts';
-import { leaderOf } from './leads.ts';
-import { peersOf, profileOf, type Pane, type Watched } from './pane.ts';
+/** The pane that shows the Raft group: each reachable tab's role and term, the voters, and this tab's log. */
+import { css, html, nothing, type TemplateResult } from 'lit';
+import { wholeListOf } from '../../../ui/format.ts';
+import { pendingLine, tabsLine, whoConfirmsButton } from '../../people/who-confirms.ts';
+import { groupSentence } from '../network-strings.ts';
+import { logCells, raftTable } from '../tables.ts';
 import { strings } from '../view-strings.ts';
+import { rowLabelOf, type Pane, type Watched } from './pane.ts';
 
-function draw({ session, view }: Watched): TemplateResult {
+function draw(watched: Watched): TemplateResult {
+  const { session, observation } = watched;
   if (session.isReader) return html`<p class="empty">${strings.readerTakesNo}</p>`;
-  const setting = html`<div class="confirmers">${pendingLine(session)}${whoConfirmsButton(session)}</div>`;
-  const group = session.group.view();
-  if (group === undefined || group.state === 'none')
-    return html`<p class="empty">${strings.noDeviceConfirms}</p>
-      ${setting}`;
-  const leader = leaderOf(group.statuses, view.status.peers);
-  const self = view.people.find(person => person.self)?.replicaId;
-  const rows = [
-    { who: strings.you, id: self, isGone: false },
-    ...peersOf(view).map(({ replicaId, state }) => {
-      return { who: nameOf(profileOf(view, replicaId).name), id: replicaId, isGone: state === 'gone' };
-    }),
-  ].flatMap(({ who, id, isGone }) => {
-    const status = id === undefined ? undefined : group.statuses.get(id);
-    if (status === undefined) return [];
-    const isDeposed = status.role === 'leader' && id !== leader;
-    return [
-      {
-        who,
-        standing: status,
-        role: isGone ? strings.away : isDeposed ? strings.ledBefore : roleText(status),
-      },
-    ];
-  });
-  return html`<table class="clocks agreement">
-      <caption class="sr-only">
-        ${strings.roleTermCommit}
-      </caption>
-      <thead>
-        <tr>
-          <th scope="col"><span class="sr-only">${strings.tab}</span></th>
-          <th scope="col">${strings.role}</th>
-          <th scope="col" class="figure">${strings.term}</th>
-          <th scope="col" class="figure">${strings.commit}</th>
-        </tr>
-      </thead>
-      <tbody>
-        ${rows.map(
-          ({ who, standing: status, role }) =>
-            html`<tr>
-              <th scope="row">${who}</th>
-              <td>${role}</td>
-              <td class="figure">${status.term}</td>
-              <td class="figure">${status.commitIndex}</td>
-            </tr>`,
-        )}
-      </tbody>
-    </table>
-    ${setting}`;
+  const { raft: rows, voters } = observation;
+  const log = rows[0]?.log ?? [];
+  return html`${
+      rows.length === 0
+        ? html`<p class="empty">${strings.noDeviceConfirms}</p>`
+        : raftTable(rows, { label: ({ actor }) => rowLabelOf(watched, actor) })
+    }
+    ${log.length === 0 ? nothing : html`<p class="fact"><span>${strings.ownLog}</span> ${logCells(log, log.at(-1)?.term ?? 0)}</p>`}
+    <p class="fact confirmers">
+      ${voters.length === 0 ? nothing : html`<span>${strings.voters}</span> <span class="voters">${wholeListOf(voters, 'comma')}</span>`}
+      ${whoConfirmsButton(session)}
+    </p>
+    ${pendingLine(session)} ${tabsLine(session)}`;
 }
 
 const styles = css`
-  .confirmers > * {
-    margin-top: 8px;
+  .fact {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 0 8px;
+    margin-top: 2px;
   }
-  .agreement td:not(.figure) {
-    padding: 0 10px 0 0;
-    text-align: start;
+  .fact > span:first-child,
+  .promise {
+    color: var(--ink-3);
+  }
+  .promise {
+    margin-top: 4px;
+  }
+  .fact .button {
+    height: auto;
+    min-height: 24px;
+    margin-inline-start: auto;
+    padding: 0 8px;
+    font-size: 13px;
+  }
+  @media (pointer: coarse), (max-width: 899px) {
+    .fact .button {
+      min-height: 44px;
+    }
   }
 `;
 
-export const agreement: Pane = {
+export const raft: Pane = {
   column: 2,
-  order: 0,
-  title: strings.agreement,
+  order: 2,
+  title: strings.raft,
   note: ({ session }) => groupSentence(session.group.view()),
   draw,
   styles,

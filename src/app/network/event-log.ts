@@ -1,0 +1,122 @@
+/**
+ * Turns what a replica did into sentences: membership's trace events, the sync messages on its links, and the
+ * changes of its Raft member.
+ */
+import type { ReplicaId } from '../../base/ids.ts';
+import type { TraceEvent } from '../../base/trace.ts';
+import { repairStepOf, type RepairStep } from '../../recording/repair-step.ts';
+import { nameOf } from '../../ui/names.ts';
+import type { NetworkSession } from '../session/network-session.ts';
+import { eventStrings as strings } from './event-strings.ts';
+import type { NetworkEvent, RaftRow } from './observation.ts';
+
+const eventsMax = 100;
+/** The rounds of one walk, and repeated pulls, are one event. */
+const repeatsWithinMs = 2000;
+
+export interface Moment {
+  readonly self: ReplicaId;
+  readonly labels: ReadonlyMap<ReplicaId, string>;
+  readonly own: RaftRow | undefined;
+  readonly leader: ReplicaId | undefined;
+  /** Undefined during a joint configuration. */
+  readonly voters: readonly string[] | undefined;
+}
+
+export class EventLog {
+  readonly #network: Pick<NetworkSession, 'lastMinute'>;
+  /** A member that has left keeps its name here. */
+  readonly #labels = new Map<ReplicaId, string>();
+  readonly #memberStates = new Map<ReplicaId, string>();
+  #events: readonly NetworkEvent[] = [];
+  /** By this page's monotonic clock. */
+  #readUntilMs = -Infinity;
+  #before: Moment | undefined;
+  #announcedTerm = 0;
+
+  constructor(network: Pick<NetworkSession, 'lastMinute'>) {
+    this.#network = network;
+  }
+
+  /** Oldest first. */
+  read(moment: Moment, nowMs: number): readonly NetworkEvent[] {
+    for (const [id, label] of moment.labels) this.#labels.set(id, label);
+    const { traced, passed, ends } = this.#network.lastMinute();
+    const sinceMs = this.#readUntilMs;
+    const found: NetworkEvent[] = [];
+    const add = (atMs: number, sentence: string | undefined): void => {
+      this.#readUntilMs = Math.max(this.#readUntilMs, atMs);
+      if (sentence !== undefined) found.push({ atMs: performance.timeOrigin + atMs, sentence });
+    };
+    const by = this.#labelOf(moment.self);
+    for (const { atMs, event } of traced) if (atMs > sinceMs) add(atMs, this.#traced(by, moment.self, event));
+    for (const entry of passed) {
+      const step = entry.atMs > sinceMs && 'bytes' in entry ? repairStepOf(entry.bytes) : undefined;
+      if (step === undefined) continue;
+      add(entry.atMs, repairSentence(by, this.#labelOf(ends.get(entry.linkId)), entry.type === 'sent', step));
+    }
+    for (const sentence of this.#raft(by, moment)) found.push({ atMs: nowMs, sentence });
+    if (found.length > 0) this.#events = withoutRepeats([...this.#events, ...found]).slice(-eventsMax);
+    return this.#events;
+  }
+
+  #labelOf(id: ReplicaId | undefined): string {
+    return (id && this.#labels.get(id)) ?? nameOf('');
+  }
+
+  #traced(by: string, self: ReplicaId, event: TraceEvent): string | undefined {
+    if (!('replicaId' in event)) return undefined;
+    const name = this.#labelOf(event.replicaId);
+    if (event.type === 'log-forked') return strings.fork(by, name);
+    if (event.replicaId === self) return undefined;
+    if (event.type === 'suspected') return strings.suspects(by, name, event.phi);
+    if (event.type === 'refuted') return strings.refutes(name, event.incarnation);
+    if (event.type === 'buried') return strings.declaresDead(by, name);
+    if (event.type !== 'member') return undefined;
+    const before = this.#memberStates.get(event.replicaId);
+    this.#memberStates.set(event.replicaId, event.state);
+    return event.state === before ? undefined : strings.gossip(name, event.state);
+  }
+
+  #raft(by: string, moment: Moment): string[] {
+    const { own, leader, voters } = moment;
+    const before = this.#before;
+    if (own === undefined) return [];
+    this.#before = { ...moment, voters: voters ?? before?.voters };
+    // A new epoch begins its terms again.
+    if (own.term < this.#announcedTerm) this.#announcedTerm = 0;
+    const isNewLeader = leader !== undefined && own.term !== this.#announcedTerm;
+    if (isNewLeader) this.#announcedTerm = own.term;
+    // What was so at the first look did not happen then.
+    if (before?.own === undefined) return [];
+    const sentences: string[] = [];
+    if (before.own.role === 'leader' && own.role !== 'leader') sentences.push(strings.stepsDown(by));
+    if (own.role === 'pre-candidate' && before.own.role !== own.role) sentences.push(strings.preVote(by));
+    if (own.role === 'candidate' && before.own.term !== own.term)
+      sentences.push(strings.campaigns(by, own.term));
+    if (isNewLeader) sentences.push(strings.elected(this.#labelOf(leader), own.term));
+    if (voters !== undefined && voters.length > 0 && String(voters) !== String(before.voters))
+      sentences.push(strings.voters(voters));
+    return sentences;
+  }
+}
+
+function repairSentence(by: string, peer: string, isOwn: boolean, step: RepairStep): string {
+  const [from, to] = isOwn ? [by, peer] : [peer, by];
+  if (step.type === 'want') return strings.wants(from, to, step.keys);
+  return step.type === 'pull'
+    ? strings.pulls(from, to)
+    : strings.walk(...([by, peer].sort() as [string, string]));
+}
+
+/** In the order of time. Also joins the events of several replicas, which see much the same. */
+export function withoutRepeats(events: readonly NetworkEvent[], withinMs = repeatsWithinMs): NetworkEvent[] {
+  const lastMs = new Map<string, number>();
+  return events
+    .toSorted((a, b) => a.atMs - b.atMs)
+    .filter(({ atMs, sentence }) => {
+      const isRepeat = atMs - (lastMs.get(sentence) ?? -Infinity) < withinMs;
+      if (!isRepeat) lastMs.set(sentence, atMs);
+      return !isRepeat;
+    });
+}

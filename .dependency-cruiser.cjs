@@ -56,6 +56,9 @@ const IMPORTS = {
   // The page reads recordings. The simulator runs in its Workers.
   'lab/page': 'replica/documents/changes-between ui recording lab/([^/]+\\.ts|experiments|hunt)',
 
+  // Its frames run the app, and its page draws the app's panes.
+  'playground': 'replica/peers/profile storage/indexeddb/profile-store services/bookings workspace/model ui app',
+
   '/headless': 'clocks net sync storage replica services/vault space guests/members /scripts/(peer|with-npm)',
   '/signaling-server': 'net/(signaling|stun|ice|node-webrtc/node-fetch) services/(mailbox|push) space/process/durable-files /headless /scripts/(start|coursework|with-npm)',
 };
@@ -81,7 +84,7 @@ const PACKAGES = {
   '(react|diff)': 'space',
   '@codemirror': 'space/codemirror app',
   '(@lezer|papaparse)': 'workspace app',
-  '(lit|lit-html|lit-element|@lit|@lit-labs|@fontsource-variable)': 'ui recording/diagram guests/page app lab/page',
+  '(lit|lit-html|lit-element|@lit|@lit-labs|@fontsource-variable)': 'ui recording/diagram guests/page app lab/page playground',
   '(intl-messageformat|@formatjs)': 'ui',
   'qr': 'ui app /signaling-server',
   '(temporal-polyfill|ical.js|chrono-node|windows-iana|minisearch|tinykeys|dompurify|yaml)': 'app',

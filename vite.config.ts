@@ -10,6 +10,7 @@ import { guestPageBeside } from './scripts/build/guest-page.ts';
 import { guide } from './scripts/build/guide.ts';
 import { hashesOfCurvesApart } from './scripts/build/hashes-of-curves-apart.mjs';
 import { compiledMessages } from './scripts/build/messages.ts';
+import { playgroundBeside } from './scripts/build/playground.ts';
 import { serviceWorker } from './scripts/build/service-worker.ts';
 import { slimMammoth } from './scripts/build/slim-mammoth.ts';
 import { slimSimplePeer } from './scripts/build/slim-simple-peer.mjs';
@@ -260,6 +261,7 @@ export default defineConfig({
     slimSimplePeer,
     labBeside(pagePlugins),
     guestPageBeside(pagePlugins),
+    playgroundBeside(pagePlugins),
     chunkRetry,
     guide,
     serviceWorker(),

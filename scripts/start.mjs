@@ -26,7 +26,17 @@ import { endWithNpm } from './with-npm.mjs';
 const SERVER = join('signaling-server', 'main.ts');
 /** What the build reads. */
 const INPUTS = [
-  ...['src', 'index.html', 'lab.html', 'guest.html', 'public', 'locales', 'docs/guides/groups.md'],
+  ...[
+    'src',
+    'index.html',
+    'lab.html',
+    'guest.html',
+    'playground.html',
+    'device.html',
+    'public',
+    'locales',
+    'docs/guides/groups.md',
+  ],
   ...[
     'vite.config.ts',
     'lab.config.ts',

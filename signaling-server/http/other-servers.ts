@@ -36,7 +36,9 @@ export class OtherServers {
 
   /** What distinguishes the served file from the one on the disk; empty if they are the same. */
   tagOf(name: string): string {
-    return this.#urls !== '' && ['index.html', 'guest.html', 'sw.js'].includes(name) ? this.#tag : '';
+    return this.#urls !== '' && ['index.html', 'guest.html', 'device.html', 'sw.js'].includes(name)
+      ? this.#tag
+      : '';
   }
 
   /** The file as it is served. */

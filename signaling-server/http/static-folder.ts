@@ -7,7 +7,7 @@ import { basename, join, resolve } from 'node:path';
 import { OtherServers } from './other-servers.ts';
 
 /** In this order, and after all else: a folder that is being served never names a missing file. */
-const lastFiles = ['guest.html', 'index.html', 'sw.js'];
+const lastFiles = ['device.html', 'guest.html', 'index.html', 'sw.js'];
 
 /**
  * Rejects with a readable message. An earlier version in the folder is replaced; its scripts stay, since open

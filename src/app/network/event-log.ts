@@ -14,6 +14,8 @@ const eventsMax = 100;
 /** The rounds of one walk, and repeated pulls, are one event. */
 const repeatsWithinMs = 2000;
 
+type Told = Omit<NetworkEvent, 'atMs'>;
+
 export interface Moment {
   readonly self: ReplicaId;
   readonly labels: ReadonlyMap<ReplicaId, string>;
@@ -44,18 +46,18 @@ export class EventLog {
     const { traced, passed, ends } = this.#network.lastMinute();
     const sinceMs = this.#readUntilMs;
     const found: NetworkEvent[] = [];
-    const add = (atMs: number, sentence: string | undefined): void => {
+    const add = (atMs: number, told: Told | undefined): void => {
       this.#readUntilMs = Math.max(this.#readUntilMs, atMs);
-      if (sentence !== undefined) found.push({ atMs: performance.timeOrigin + atMs, sentence });
+      if (told !== undefined) found.push({ atMs: performance.timeOrigin + atMs, ...told });
     };
     const by = this.#labelOf(moment.self);
     for (const { atMs, event } of traced) if (atMs > sinceMs) add(atMs, this.#traced(by, moment.self, event));
     for (const entry of passed) {
       const step = entry.atMs > sinceMs && 'bytes' in entry ? repairStepOf(entry.bytes) : undefined;
       if (step === undefined) continue;
-      add(entry.atMs, repairSentence(by, this.#labelOf(ends.get(entry.linkId)), entry.type === 'sent', step));
+      add(entry.atMs, toldOf(step, by, this.#labelOf(ends.get(entry.linkId)), entry.type === 'sent'));
     }
-    for (const sentence of this.#raft(by, moment)) found.push({ atMs: nowMs, sentence });
+    for (const sentence of this.#raft(by, moment)) found.push({ atMs: nowMs, type: 'raft', sentence });
     if (found.length > 0) this.#events = withoutRepeats([...this.#events, ...found]).slice(-eventsMax);
     return this.#events;
   }
@@ -64,18 +66,22 @@ export class EventLog {
     return (id && this.#labels.get(id)) ?? nameOf('');
   }
 
-  #traced(by: string, self: ReplicaId, event: TraceEvent): string | undefined {
+  #traced(by: string, self: ReplicaId, event: TraceEvent): Told | undefined {
     if (!('replicaId' in event)) return undefined;
     const name = this.#labelOf(event.replicaId);
-    if (event.type === 'log-forked') return strings.fork(by, name);
+    if (event.type === 'log-forked') return { type: 'fork', sentence: strings.fork(by, name) };
     if (event.replicaId === self) return undefined;
-    if (event.type === 'suspected') return strings.suspects(by, name, event.phi);
-    if (event.type === 'refuted') return strings.refutes(name, event.incarnation);
-    if (event.type === 'buried') return strings.declaresDead(by, name);
+    if (event.type === 'suspected')
+      return { type: 'suspicion', sentence: strings.suspects(by, name, event.phi) };
+    if (event.type === 'refuted')
+      return { type: 'refutation', sentence: strings.refutes(name, event.incarnation) };
+    if (event.type === 'buried') return { type: 'death', sentence: strings.declaresDead(by, name) };
     if (event.type !== 'member') return undefined;
     const before = this.#memberStates.get(event.replicaId);
     this.#memberStates.set(event.replicaId, event.state);
-    return event.state === before ? undefined : strings.gossip(name, event.state);
+    return event.state === before
+      ? undefined
+      : { type: 'gossip', sentence: strings.gossip(name, event.state) };
   }
 
   #raft(by: string, moment: Moment): string[] {
@@ -101,12 +107,11 @@ export class EventLog {
   }
 }
 
-function repairSentence(by: string, peer: string, isOwn: boolean, step: RepairStep): string {
+function toldOf(step: RepairStep, by: string, peer: string, isOwn: boolean): Told {
   const [from, to] = isOwn ? [by, peer] : [peer, by];
-  if (step.type === 'want') return strings.wants(from, to, step.keys);
-  return step.type === 'pull'
-    ? strings.pulls(from, to)
-    : strings.walk(...([by, peer].sort() as [string, string]));
+  if (step.type === 'pull') return { type: 'pull', sentence: strings.pulls(from, to) };
+  if (step.type === 'want') return { type: 'walk', sentence: strings.wants(from, to, step.keys) };
+  return { type: 'walk', sentence: strings.walk(...([by, peer].sort() as [string, string])) };
 }
 
 /** In the order of time. Also joins the events of several replicas, which see much the same. */

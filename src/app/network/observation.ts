@@ -58,6 +58,16 @@ export interface RaftRow {
 
 export interface NetworkEvent {
   readonly atMs: number;
+  readonly type:
+    | 'suspicion'
+    | 'refutation'
+    | 'death'
+    | 'gossip'
+    | 'fork'
+    | 'pull'
+    | 'walk'
+    | 'raft'
+    | 'fault';
   readonly sentence: string;
 }
 

@@ -3,6 +3,7 @@
  * its traffic for the network view, and offers that view's fault controls and statistics.
  */
 import type { Condition } from '../../net/condition.ts';
+import type { Direction } from '../../net/conditioner.ts';
 import type { Traffic } from '../../net/framed-links.ts';
 import type { PastedDone, PastedText } from '../../net/pasted.ts';
 import type { Lane, LinkId, SendResult, TransportEvent } from '../../net/transport.ts';
@@ -63,8 +64,8 @@ export class LazyMesh extends RenewableMesh<Mesh> {
     super.setLink(linkId, on);
     this.tape.switched(linkId, on);
   }
-  setCondition(linkId: LinkId, settings: Partial<Condition>): void {
-    this.inner?.conditioner.set(linkId, 'both', settings);
+  setCondition(linkId: LinkId, settings: Partial<Condition>, direction: Direction | 'both' = 'both'): void {
+    this.inner?.conditioner.set(linkId, direction, settings);
   }
   traffic(linkId: LinkId): Traffic | undefined {
     return this.inner?.traffic(linkId);

@@ -4,6 +4,8 @@
  */
 import type { ReplicaId } from '../../base/ids.ts';
 import type { TraceRing } from '../../base/trace.ts';
+import type { Condition } from '../../net/condition.ts';
+import type { Direction } from '../../net/conditioner.ts';
 import type { LinkId } from '../../net/transport.ts';
 import type { Replica } from '../../replica/replica.ts';
 import type {
@@ -32,6 +34,8 @@ type Known = Pick<
   | 'tabIndex'
 >;
 
+export type LinkConditions = Readonly<Record<Direction, Pick<Condition, 'cut' | 'delayMs' | 'loss'>>>;
+
 export class NetworkLevers implements NetworkSession {
   readonly #session: { readonly replica: Known };
   readonly #mesh: Levers;
@@ -44,6 +48,7 @@ export class NetworkLevers implements NetworkSession {
   readonly #ends = new Map<LinkId, ReplicaId>();
   readonly #tickSubscribers = new Set<() => void>();
   readonly #delays = new Map<ReplicaId, number>();
+  readonly #conditions = new Map<ReplicaId, LinkConditions>();
 
   /** Create it before the object that sends on the mesh starts to listen. */
   constructor(
@@ -93,6 +98,26 @@ export class NetworkLevers implements NetworkSession {
     if (linkId !== undefined) this.#mesh.setCondition(linkId, { delayMs });
   }
 
+  /** Faults of the network itself, as the playground makes them. Unlike a switch, they are not shown as ours. */
+  setConditions(peer: ReplicaId, conditions: LinkConditions): void {
+    const before = this.#conditions.get(peer);
+    this.#conditions.set(peer, conditions);
+    const linkId = this.#linkIds.get(peer);
+    if (linkId === undefined) return;
+    const isCut = (link: LinkConditions | undefined): boolean =>
+      link !== undefined && (link.in.cut || link.out.cut);
+    // This also dials a link that was given up.
+    if (isCut(before) && !isCut(conditions)) this.#mesh.setLink(linkId, this.#isOn(peer));
+    this.#applyConditions(peer, linkId);
+  }
+  #applyConditions(peer: ReplicaId, linkId: LinkId): void {
+    for (const direction of ['in', 'out'] as const) {
+      const condition = this.#conditions.get(peer)?.[direction];
+      if (condition !== undefined)
+        this.#mesh.setCondition(linkId, { ...condition, cut: condition.cut || !this.#isOn(peer) }, direction);
+    }
+  }
+
   /**
    * Runs before anything is sent on the link: a hello on a link that is cut here would make it look up at the
    * other end. The controls know the link from the handshake on. The replica knows it only once it has
@@ -102,6 +127,7 @@ export class NetworkLevers implements NetworkSession {
     this.#linkIds.set(peer, linkId);
     this.#ends.set(linkId, peer);
     if (!this.#isOn(peer)) this.#mesh.setLink(linkId, false);
+    this.#applyConditions(peer, linkId);
     const delayMs = this.#delays.get(peer);
     if (delayMs !== undefined) this.#mesh.setCondition(linkId, { delayMs });
   }

@@ -94,6 +94,7 @@ const configOf = (outDir: string, isAlone: boolean, plugins: readonly Plugin[]):
   logLevel: 'warn',
   base: './',
   publicDir: isAlone ? 'public' : false,
+  define: { 'import.meta.env.VITE_IS_BESIDE_APP': String(!isAlone) },
   worker: { format: 'es', rolldownOptions: { output: { entryFileNames: 'assets/lab-[name]-[hash].js' } } },
   plugins: [
     ...plugins,

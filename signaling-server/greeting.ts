@@ -52,11 +52,16 @@ export async function greeting(
   return [...lines, '', 'Stop it with Ctrl+C.'].join('\n');
 }
 
+const ownLines = (origin: string): string[] => [
+  `  On this computer:  ${origin}`,
+  `  Playground:        ${origin}/playground`,
+];
+
 function addressLines({ tls, port }: SignalingServer, { host, trustedHops }: ServerOptions): string[] {
   const at = (address: string): string => originOf(tls ? 'https' : 'http', address, port);
-  if (!isEverywhere(host)) return [`  On this computer:  ${at(host)}`];
+  if (!isEverywhere(host)) return ownLines(at(host));
   const lines = [
-    `  On this computer:  ${at('localhost')}`,
+    ...ownLines(at('localhost')),
     ...lanAddresses().map(address => `  On this network:   ${at(address)}`),
   ];
   if (tls || trustedHops > 0) return lines;
@@ -74,7 +79,7 @@ export async function lanLines({ port }: SignalingServer, { address, tls }: Lan)
   const others = lanAddresses().filter(other => other !== address);
   const rows = encodeQR(origin, 'ascii').trimEnd().split('\n');
   return [
-    `  On this computer:  ${originOf('http', 'localhost', port)}`,
+    ...ownLines(originOf('http', 'localhost', port)),
     `  On phones:         ${origin}`,
     '',
     // White on black, whatever the terminal's colours are.

@@ -60,7 +60,7 @@ test('it serves app and signaling on PORT, prints the addresses and ends with Ct
   const started = await Started.start(port);
   try {
     const url = `http://localhost:${String(port)}`;
-    expect(started.said).toContain(`On this computer:  ${url}\n`);
+    expect(started.said).toContain(`On this computer:  ${url}\n  Playground:        ${url}/playground\n`);
     expect(started.said).toContain('npm start -- --lan');
     expect(started.said).toMatch(/Mailboxes for this computer only .* --no-mailboxes/);
     const statusOf = async (headers = {}) =>

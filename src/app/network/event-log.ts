@@ -72,10 +72,11 @@ export class EventLog {
     if (event.type === 'log-forked') return { type: 'fork', sentence: strings.fork(by, name) };
     if (event.replicaId === self) return undefined;
     if (event.type === 'suspected')
-      return { type: 'suspicion', sentence: strings.suspects(by, name, event.phi) };
+      return { type: 'suspicion', subject: name, sentence: strings.suspects(by, name, event.phi) };
     if (event.type === 'refuted')
-      return { type: 'refutation', sentence: strings.refutes(name, event.incarnation) };
-    if (event.type === 'buried') return { type: 'death', sentence: strings.declaresDead(by, name) };
+      return { type: 'refutation', subject: name, sentence: strings.refutes(name, event.incarnation) };
+    if (event.type === 'buried')
+      return { type: 'death', subject: name, sentence: strings.declaresDead(by, name) };
     if (event.type !== 'member') return undefined;
     const before = this.#memberStates.get(event.replicaId);
     this.#memberStates.set(event.replicaId, event.state);
@@ -109,19 +110,23 @@ export class EventLog {
 
 function toldOf(step: RepairStep, by: string, peer: string, isOwn: boolean): Told {
   const [from, to] = isOwn ? [by, peer] : [peer, by];
-  if (step.type === 'pull') return { type: 'pull', sentence: strings.pulls(from, to) };
+  if (step.type === 'pull') return { type: 'pull', subject: from, sentence: strings.pulls(from, to) };
   if (step.type === 'want') return { type: 'walk', sentence: strings.wants(from, to, step.keys) };
   return { type: 'walk', sentence: strings.walk(...([by, peer].sort() as [string, string])) };
 }
 
-/** In the order of time. Also joins the events of several replicas, which see much the same. */
-export function withoutRepeats(events: readonly NetworkEvent[], withinMs = repeatsWithinMs): NetworkEvent[] {
+/** In the order of time. Events with the same key within `withinMs` are one. */
+export function withoutRepeats(
+  events: readonly NetworkEvent[],
+  withinMs = repeatsWithinMs,
+  keyOf = ({ sentence }: NetworkEvent): string => sentence,
+): NetworkEvent[] {
   const lastMs = new Map<string, number>();
   return events
     .toSorted((a, b) => a.atMs - b.atMs)
-    .filter(({ atMs, sentence }) => {
-      const isRepeat = atMs - (lastMs.get(sentence) ?? -Infinity) < withinMs;
-      if (!isRepeat) lastMs.set(sentence, atMs);
+    .filter(event => {
+      const isRepeat = event.atMs - (lastMs.get(keyOf(event)) ?? -Infinity) < withinMs;
+      if (!isRepeat) lastMs.set(keyOf(event), event.atMs);
       return !isRepeat;
     });
 }

@@ -69,6 +69,8 @@ export interface NetworkEvent {
     | 'raft'
     | 'fault';
   readonly sentence: string;
+  /** Who is suspected, refutes, has died or pulls. */
+  readonly subject?: string;
 }
 
 export interface Observation {

@@ -47,6 +47,7 @@ export const strings = {
 
   mesh: t('networkView.mesh', 'Mesh'),
   networkTab: t('networkView.networkTab', 'Network of this tab'),
+  playground: t('networkView.playground', 'Playground'),
   lab: t('networkView.lab', 'Lab'),
   leader: (term: number): string => t('networkView.leader', 'leader, term {term}', { term }),
   tabOf: (name: string, tab: number): string => t('networkView.tabOf', '{name}, tab {tab}', { name, tab }),

@@ -270,6 +270,7 @@ export class LabPage extends LitElement {
       <lab-list .listings=${this.listings} current=${this.#story?.id ?? ''}></lab-list>
       <a class="other" href="#/bugs">Plant a bug</a>
       <a class="other" href="#/lesson">For teachers</a>
+      ${import.meta.env.VITE_IS_BESIDE_APP === true ? html`<a class="other" href="playground.html">Playground</a>` : nothing}
       ${this.#story === undefined ? nothing : html`<a class="other" href="#/wall/${this.#story.id}/${(this.#guide?.at ?? 0) + 1}">Projector</a>`}
       ${
         stage === undefined

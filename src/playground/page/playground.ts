@@ -11,6 +11,8 @@ const names = ['Ana', 'Bo', 'Cleo', 'Dev', 'Eli', 'Fay', 'Gus', 'Hal'];
 const eventsMax = 200;
 /** Several devices report one event, each when it hears of it. */
 const sameEventWithinMs = 4000;
+const sameEventKey = ({ type, subject, sentence }: NetworkEvent): string =>
+  subject === undefined ? sentence : `${type} ${subject}`;
 
 export const nowMs = (): number => performance.timeOrigin + performance.now();
 
@@ -121,7 +123,7 @@ export class Playground {
       .flatMap(({ observation }) => observation.events)
       .filter(({ atMs }) => atMs >= sinceMs);
     const own = this.#ownEvents.filter(({ atMs }) => atMs >= sinceMs);
-    return [...own, ...withoutRepeats(seen, sameEventWithinMs)].sort((a, b) => a.atMs - b.atMs);
+    return [...own, ...withoutRepeats(seen, sameEventWithinMs, sameEventKey)].sort((a, b) => a.atMs - b.atMs);
   }
 
   // ── Faults ────────────────────────────────────────────────────────────────────────────────────────────────

@@ -44,13 +44,13 @@ function watchEdits(playground: Playground, device: FramedDevice, document: Samp
   return () => side.some(({ reading }, at) => (reading?.edits[document] ?? 0) > (before[at] ?? 0));
 }
 /** Whether an event of this type has happened from now on. It stays true. */
-function watchEvents(playground: Playground, type: NetworkEvent['type'], name = ''): () => boolean {
+function watchEvents(playground: Playground, type: NetworkEvent['type'], subject?: string): () => boolean {
   const sinceMs = nowMs();
   let hasHappened = false;
   return () => {
     hasHappened ||= playground
       .eventsSince(sinceMs)
-      .some(event => event.type === type && event.sentence.includes(name));
+      .some(event => event.type === type && event.subject === subject);
     return hasHappened;
   };
 }

@@ -269,6 +269,15 @@ export const styles = css`
     background: var(--thread);
     color: var(--on-thread);
   }
+  /* The app is laid out for at least 320 px. */
+  @media (min-width: 700px) {
+    iframe {
+      width: 125%;
+      height: 125%;
+      transform: scale(0.8);
+      transform-origin: 0 0;
+    }
+  }
   @media (max-width: 1179px) {
     :host {
       height: auto;

@@ -98,6 +98,10 @@ test('[VOTE14] an always-on copy confirms although a majority is chosen', async 
 test('[VOTE12] the vote is handed over after a key rotation, whose epoch repeats the leader’s term', async () => {
   const { world, tabs } = await group(2, undefined, 1);
   const [ana, bo] = tabs;
+  // A rotation's epoch elects in term 3, and each restart of a sole voter takes one term.
+  ana.kill();
+  await ana.open();
+  world.until(() => ana.group.view().role === 'leader');
   await follow(world.lock(ana, [bo]), ana, bo);
   world.until(() => ana.group.view().role === 'leader');
   const { term } = ana.group.view();

@@ -68,6 +68,7 @@ function draw(watched: Watched): TemplateResult {
       sentence=${sentenceOf(watched)}
     ></ws-mesh>
     <p class="elsewhere">
+      <a href="playground.html" target="_blank">${strings.playground}</a>
       <a href="lab.html" target="_blank">${strings.lab}</a>
       <button
         type="button"

@@ -4,4 +4,4 @@
  */
 import base from '../playwright.config.ts';
 
-export default { ...base, testDir: 'failover', testIgnore: [], globalTimeout: 15 * 60_000 };
+export default { ...base, testDir: 'failover', testIgnore: [], workers: 1, globalTimeout: 30 * 60_000 };

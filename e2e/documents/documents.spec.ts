@@ -222,3 +222,18 @@ test(
     expect(ana.errors).toEqual([]);
   },
 );
+
+test('a poll that is first opened while the server is down shows once it is back @rest', async ({
+  browser,
+  server,
+}) => {
+  const { ana, bo } = await two(server, browser);
+  await make(ana.page, 'Poll');
+  await ana.page.getByRole('textbox', { name: 'Name of the poll' }).fill('Which harbour?');
+  await bo.loaded();
+  await server.stop();
+  await go(bo.page, 'Which harbour?');
+  await expect(bo.page.getByText('This part of the app did not load')).toBeVisible();
+  await server.start();
+  await expect(bo.page.locator('ws-poll')).toBeVisible();
+});

@@ -14,7 +14,10 @@ test('a crash says no goodbye, a restart has its disk, and a link is cut in one 
   await playground.press('Cleo on side B');
   await playground.page.keyboard.press('Escape');
   await playground.type('Cleo', ' alone');
-  await expect(playground.app('Cleo').getByText(/Saved/).first()).toBeVisible();
+  const cleo = await playground.frame('Cleo');
+  await expect
+    .poll(() => cleo.evaluate(() => globalThis.peerloom?.session.status().keeping.type))
+    .toBe('kept');
   await expect(playground.verdicts).toContainText('2 versions');
   await playground.choose('Cleo', 'Crash');
   await playground.press('Restart from disk');

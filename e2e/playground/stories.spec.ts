@@ -1,5 +1,6 @@
 /** The playground's five stories, on real devices. */
 import { newPuppetPage } from '../support/browsers.ts';
+import { allowPageError } from '../support/page-errors.ts';
 import { startFirefox } from '../support/puppets.ts';
 import { expect, needs, test } from '../support/test.ts';
 import { narrowScreen, PlaygroundPage, wideScreen } from './playground-page.ts';
@@ -80,6 +81,7 @@ test('two people, one boat, in Firefox @rest', async ({ server }) => {
     }
     await expect.poll(text).toMatch(/Every device says that [A-C]\w+ has the Dinghy/);
     // Firefox, too, keeps a frame at its address.
+    allowPageError(/blocked the loading of a resource \(frame-src\) at \S+\/ because/);
     await page.evaluate(() => {
       const frame = document.querySelector('ws-playground')?.shadowRoot?.querySelector('iframe');
       frame?.contentWindow?.location.assign('/');

@@ -9,9 +9,12 @@ export function reportPageError(error: unknown): void {
   errors.push(error instanceof Error ? `${String(error)}\n${error.stack ?? ''}` : String(error));
 }
 
-/** Takes what a page or a process has logged. A background job logs its bugs instead of throwing them. */
+/** A background job logs its bugs instead of throwing them. */
+export const isBugReport = (text: string): boolean => text.includes('Peerloom met an unexpected error');
+
+/** Takes what a page or a process has logged. */
 export function checkLog(text: string): void {
-  if (text.includes('Peerloom met an unexpected error')) errors.push(text);
+  if (isBugReport(text)) errors.push(text);
 }
 
 /** Names an error that the running test causes on purpose. */

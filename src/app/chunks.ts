@@ -122,10 +122,15 @@ type ChunkName = keyof typeof load;
 
 const arrivals = new Map<ChunkName, Promise<unknown>>();
 
+/** A part that did not load should appear soon after its server is back. */
+const retryWithinMs = 8000;
+
+export const untilLoaded = <Chunk>(name: string, ask: () => Promise<Chunk>): Promise<Chunk> =>
+  new Jobs(webSystem).retry(`loading ${name}`, ask, retryWithinMs);
+
 /** Requests a chunk, with backoff, until it has loaded. For code that has no next use to retry at. */
 export function whenLoaded<Name extends ChunkName>(chunk: Name): ReturnType<(typeof load)[Name]> {
-  const arrival =
-    arrivals.get(chunk) ?? new Jobs(webSystem).retry<unknown>(`loading ${chunk}`, () => load[chunk]());
+  const arrival = arrivals.get(chunk) ?? untilLoaded<unknown>(chunk, () => load[chunk]());
   arrivals.set(chunk, arrival);
   return arrival as ReturnType<(typeof load)[Name]>;
 }

@@ -149,6 +149,7 @@ export function sealFrame(seal: Seal, sealedWorkerUrl: (url: string) => string):
   keepAddress();
   // A device that starts or follows a story must not take the keyboard from whoever is typing elsewhere.
   wrap(HTMLElement.prototype, 'focus', (focus, options) => document.hasFocus() && focus(options));
+  addEventListener('pointerdown', () => window.focus(), { capture: true });
   return () => {
     isPowered = false;
     for (const worker of workers) worker.terminate();

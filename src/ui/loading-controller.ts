@@ -8,13 +8,18 @@ import {
 } from 'lit';
 import { strings } from './loading-strings.ts';
 
+type Retry = (load: () => Promise<unknown>) => Promise<unknown>;
+
 export class LoadingController implements ReactiveController {
   readonly #host: ReactiveControllerHost;
+  readonly #retry: Retry;
   readonly #loaded = new Map<() => Promise<unknown>, unknown>();
   readonly #failed = new Set<() => Promise<unknown>>();
 
-  constructor(host: ReactiveControllerHost) {
+  /** `retry`: repeats a load that has failed, until it succeeds. */
+  constructor(host: ReactiveControllerHost, retry: Retry) {
     this.#host = host;
+    this.#retry = retry;
     host.addController(this);
   }
   hostConnected(): void {
@@ -37,17 +42,16 @@ export class LoadingController implements ReactiveController {
   }
 
   #ask(load: () => Promise<unknown>): void {
+    const arrived = (loaded: unknown): void => {
+      this.#loaded.set(load, loaded);
+      this.#host.requestUpdate();
+    };
     this.#loaded.set(load, undefined);
-    load().then(
-      loaded => {
-        this.#loaded.set(load, loaded);
-        this.#host.requestUpdate();
-      },
-      (error: unknown) => {
-        console.error(error);
-        this.#failed.add(load);
-        this.#host.requestUpdate();
-      },
-    );
+    load().then(arrived, (error: unknown) => {
+      console.error(error);
+      if (!this.#failed.has(load)) void this.#retry(load).then(arrived);
+      this.#failed.add(load);
+      this.#host.requestUpdate();
+    });
   }
 }

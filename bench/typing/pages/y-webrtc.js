@@ -50,6 +50,7 @@ new EditorView({
 });
 
 globalThis.yWebrtc = {
+  setOnline: isOnline => (isOnline ? provider.connect() : provider.disconnect()),
   /** Peers with an open channel that have answered the first exchange. */
   connected: () => [...(provider.room?.webrtcConns.values() ?? [])].filter(conn => conn.connected).length,
   /**

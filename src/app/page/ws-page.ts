@@ -9,7 +9,8 @@
  */
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
-import { afterOpening, load, preload } from '../chunks.ts';
+import { isImportFailure } from '../../base/errors.ts';
+import { afterOpening, load, preload, whenLoaded } from '../chunks.ts';
 import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
 import type { EditorView } from '@codemirror/view';
@@ -185,6 +186,10 @@ export class WsPage extends LitElement {
       afterOpening(() => void this.#aid(opening));
     } catch (error) {
       if (opening === this.#opening) this.editor = 'failed';
+      if (isImportFailure(error))
+        void whenLoaded(this.session?.isReader === true ? 'reading' : 'editor').then(
+          () => opening === this.#opening && this.#openEditor(),
+        );
       console.error(error);
     }
   }

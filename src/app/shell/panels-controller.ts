@@ -3,7 +3,7 @@
  * network view and the Share dialog. On a phone each of them covers the document. So only one is open at a
  * time there, and the focus moves into it and back.
  */
-import { load } from '../chunks.ts';
+import { load, whenLoaded } from '../chunks.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
 import type { PanelTab } from './ws-panel.ts';
 import { keepChoice, storedPreference } from '../../ui/preferences.ts';
@@ -116,6 +116,7 @@ export class PanelsController {
       } catch (error) {
         console.error(error);
         this.network = 'failed';
+        void whenLoaded('network').then(() => this.network === 'failed' && this.showNetwork(true));
         this.#space.requestUpdate();
         return;
       }

@@ -8,7 +8,7 @@ import { customElement, property, query, state } from 'lit/decorators.js';
 import { keyed } from 'lit/directives/keyed.js';
 import { assertNever } from '../../base/assert.ts';
 import type { DocumentId } from '../../base/ids.ts';
-import { afterOpening, lineIsFree, load, preload } from '../chunks.ts';
+import { afterOpening, lineIsFree, load, preload, untilLoaded, whenLoaded } from '../chunks.ts';
 import { CommentingController } from './commenting-controller.ts';
 import { isReadable, removedLine } from '../documents/absence.ts';
 import type { DocumentElement } from '../documents/kind.ts';
@@ -82,7 +82,7 @@ export class WsSpace extends LitElement {
   readonly #follow = new FollowController(this, this.#documents);
   readonly #commenting = new CommentingController(this, this.#panels);
   readonly #review = new ReviewController(this, this.#documents);
-  readonly #loading = new LoadingController(this);
+  readonly #loading = new LoadingController(this, ask => untilLoaded('a document', ask));
 
   constructor() {
     super();
@@ -120,6 +120,7 @@ export class WsSpace extends LitElement {
       () => (this.besideFailed = false),
       (error: unknown) => {
         this.besideFailed = true;
+        void whenLoaded('beside').then(() => (this.besideFailed = false));
         console.error(error);
       },
     );

@@ -119,7 +119,8 @@ export class FramedApp implements RunningApp {
   }
 
   show(name: SampleDocument): void {
-    location.replace(documentHref(this.#session.spaceId, this.#ids[name]));
+    // Firefox would resolve a bare fragment against the playground's own address.
+    location.replace(new URL(documentHref(this.#session.spaceId, this.#ids[name]), location.href));
   }
   appendLine(text: string): void {
     const { page } = this.#session;

@@ -16,8 +16,9 @@ function showEverywhere(playground: Playground, document: SampleDocument): void 
 
 /** The leader, and as many followers as leave the others a majority. */
 export function leadersMinority({ leader, running, voters }: Playground): FramedDevice[] {
-  const followers = running.filter(device => device !== leader && device.raft?.role !== 'learner');
-  return [...(leader ? [leader] : []), ...followers].slice(0, (voters - 1) / 2);
+  const rank = (device: FramedDevice): number =>
+    device === leader ? 0 : device.raft?.role === 'learner' ? 2 : 1;
+  return running.toSorted((a, b) => rank(a) - rank(b)).slice(0, (voters - 1) / 2);
 }
 
 const partitionStep = (playground: Playground): Step => ({

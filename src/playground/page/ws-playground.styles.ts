@@ -289,6 +289,12 @@ export const styles = css`
     .panes {
       grid-template-columns: 1fr 1fr;
     }
+    section:nth-child(3) {
+      border-left: 0;
+    }
+    section:nth-child(n + 3) {
+      border-top: 1px solid var(--line);
+    }
     footer {
       position: sticky;
       bottom: 0;

@@ -240,8 +240,12 @@ export class Acknowledgements {
   #learned(link: Link, peer: ReplicaId, isWhole: boolean): void {
     const { requests, trace } = this.#context;
     trace({ type: 'clocks-exchanged', peer, behind: link.clock.ahead, ahead: link.clock.behind });
-    const isFirst = link.resyncing;
-    if (isWhole) link.resyncing = false;
+    // Runs that were recorded without `coalesces` must replay as they were.
+    const isFirst = link.resyncing || (isWhole && link.isPeerBack && this.#context.coalesces);
+    if (isWhole) {
+      link.resyncing = false;
+      link.isPeerBack = false;
+    }
     requests.clockCame(link, isFirst);
   }
 

@@ -165,7 +165,8 @@ export class LinkTable {
     }
     if (link.peer !== undefined) {
       if (link.peer !== replicaId) this.drop(link, 'changed-name');
-      else if (!heard) this.#sendHello(link);
+      else if (heard) link.isPeerBack = true;
+      else this.#sendHello(link);
       return;
     }
     const older = this.upByPeer.get(replicaId);

@@ -47,6 +47,8 @@ export interface Link {
   unexplained: number;
   /** We wait for its first whole clock since the link came up. */
   resyncing: boolean;
+  /** The peer has said hello again, so its next whole clock shows what it could not push meanwhile. */
+  isPeerBack: boolean;
   /** When it last began to carry something again. */
   resyncedMs: number;
   /** Heartbeats in a row whose clock differed from ours while somebody wrote. */
@@ -78,6 +80,7 @@ export function openLink(linkId: LinkId, clock: HeldClock, nowMs: number, proven
     isWordy: false,
     unexplained: 0,
     resyncing: true,
+    isPeerBack: false,
     resyncedMs: -Infinity,
     disagreements: 0,
     askAtMs: undefined,

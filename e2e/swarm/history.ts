@@ -1,0 +1,68 @@
+/** What a run records. Times are milliseconds from its start, by the clock of the process that drives it. */
+import type { Action, Fault, Plan } from './schedule.ts';
+
+export interface Operation {
+  readonly peer: number;
+  readonly action: Action;
+  readonly invokedMs: number;
+  /**
+   * `done`: the screen has it, and a crash may still lose it. `saved`: the peer has said so since.
+   * `skipped`: the place was gone already. `failed`: the screen did not let it happen.
+   */
+  state: 'running' | 'done' | 'saved' | 'skipped' | 'failed';
+  /** Of a vote: the answer that the peer had afterwards. Pressing one's own answer takes the vote back. */
+  chosen?: string | undefined;
+  requestId?: string | undefined;
+  outcome?: { readonly type: 'confirmed' | 'taken'; readonly atMs: number };
+}
+
+/** What one peer's screens show at the end. */
+export interface Screens {
+  readonly text: string;
+  /** By column, each card with its tags. */
+  readonly board: Readonly<Record<string, readonly string[]>>;
+  readonly votes: Readonly<Record<string, number>>;
+  readonly counts: Readonly<Record<string, number>>;
+  /** By slot: who has it, if anybody. */
+  readonly owners: Readonly<Record<string, string>>;
+  /** The rest differs between peers. */
+  readonly own: { readonly vote: string | undefined; readonly requests: Readonly<Record<string, string>> };
+}
+
+export interface Violation {
+  readonly check: string;
+  readonly text: string;
+  /** Whose screens show it. */
+  readonly peers: readonly number[];
+  readonly operations: readonly Operation[];
+}
+
+export interface Heal {
+  readonly fault: Fault;
+  readonly atMs: number;
+  /** Until every peer had all that anybody had at that moment. Undefined if that never came. */
+  tookMs?: number;
+  /** Another fault was in the way meanwhile. */
+  isOverlapped: boolean;
+}
+
+export interface Leadership {
+  readonly peer: number;
+  readonly term: number;
+  readonly fromMs: number;
+  toMs: number;
+}
+
+export interface Run {
+  readonly plan: Plan;
+  /** With the times at which they really began and ended. */
+  readonly faults: readonly Fault[];
+  readonly operations: readonly Operation[];
+  readonly leaders: readonly Leadership[];
+  /** How many batches the peer lacked that was furthest behind. */
+  readonly distances: readonly { readonly atMs: number; readonly batches: number }[];
+  readonly heals: readonly Heal[];
+  readonly violations: readonly Violation[];
+  /** PNG, by peer. Only after a violation. */
+  readonly screenshots: ReadonlyMap<number, Buffer>;
+}

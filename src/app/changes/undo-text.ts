@@ -4,9 +4,9 @@
  */
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
 import type { TextEdit } from '../../crdt/undo/text-edit.ts';
-import { openConflicts, resolveConflict } from '../merge/conflicts.ts';
+import { openConflicts, resolveConflict } from '../../workspace/merge/conflicts.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import { takeBack } from '../tables/undo.ts';
+import { takeBack } from '../../workspace/merge/tables/undo.ts';
 
 /**
  * Reverts these devices' edits of a text. Where their value had won over someone else's, the returned

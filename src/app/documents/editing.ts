@@ -23,7 +23,7 @@ import { strings } from './editing-strings.ts';
 import { restoreNode, trashNode, type Edit } from '../../workspace/model/edits.ts';
 import type { Items } from './kind.ts';
 import type { Target } from '../../workspace/model/review.ts';
-import { storedTitle } from './stored-title.ts';
+import { storedTitle } from '../../workspace/model/stored-title.ts';
 import type { Value } from '../../crdt/value.ts';
 import { nameOf } from '../../ui/names.ts';
 

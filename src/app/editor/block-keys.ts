@@ -14,8 +14,8 @@ import type { Command, EditorView } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
 import { textStartOf } from './block-marks.ts';
 import { nested } from './list-nesting.ts';
-import { isEmptyLine } from './markup/layout.ts';
-import { listItemAt, nextMarks } from './list-model.ts';
+import { isEmptyLine } from '../../workspace/merge/markup/layout.ts';
+import { listItemAt, nextMarks } from '../../workspace/merge/markup/list-model.ts';
 import { marksOf } from '../../workspace/text/line-marks.ts';
 import { hasRemoteCaret } from '../../space/codemirror/remote-cursors.ts';
 

@@ -13,7 +13,7 @@ import type { Text } from '../../crdt/text/text.ts';
 import { changesForPage, heldOf } from '../../space/codemirror/held-changes.ts';
 import { positionOfCharacter } from '../../space/tables/labels.ts';
 import type { PageSession } from '../session/document-session.ts';
-import { rejoinLineEnd } from './line-ends.ts';
+import { rejoinLineEnd } from '../../workspace/merge/markup/line-ends.ts';
 import { keepTyping } from './markup/typing-state.ts';
 import { drawnVersions } from './shown.ts';
 import { moveTarget } from './transfer/record-moves.ts';

@@ -12,7 +12,7 @@ import {
   shifted,
   signWidthOf,
   type ListItem,
-} from './list-model.ts';
+} from '../../workspace/merge/markup/list-model.ts';
 import { extentOf } from './markup/complete-edit.ts';
 
 /** The old items by the number of the line to which the edit has taken what is left of their text. */

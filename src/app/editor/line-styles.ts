@@ -10,7 +10,7 @@ import {
 import { textStartOf } from './block-marks.ts';
 import { letGo } from './preview/touch.ts';
 import { marksOf } from '../../workspace/text/line-marks.ts';
-import { listItemAt, listItemsAround } from './list-model.ts';
+import { listItemAt, listItemsAround } from '../../workspace/merge/markup/list-model.ts';
 
 export const lineMarks = {
   text: '',

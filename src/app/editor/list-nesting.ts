@@ -1,7 +1,13 @@
 /** Indents and outdents list items, with all that they contain. */
 import type { ChangeSpec, Text } from '@codemirror/state';
 import { listDepthMax } from '../../workspace/text/syntax/parser.ts';
-import { itemOf, listItemsAround, numberAfter, renumbered, shifted } from './list-model.ts';
+import {
+  itemOf,
+  listItemsAround,
+  numberAfter,
+  renumbered,
+  shifted,
+} from '../../workspace/merge/markup/list-model.ts';
 
 /**
  * Moves the items from line `first` to line `last` one level deeper, or less deep. Empty if there

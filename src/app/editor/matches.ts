@@ -9,8 +9,8 @@ import type { TextSpan } from '../../space/codemirror/composition.ts';
 import type { Piece } from '../../workspace/text/positions.ts';
 import { literalText } from '../../workspace/text/stored-text.ts';
 import { nodeAround } from './markup/complete-edit.ts';
-import { beginsLine } from './markup/layout.ts';
-import { runsOf } from './markup/roles.ts';
+import { beginsLine } from '../../workspace/merge/markup/layout.ts';
+import { runsOf } from '../../workspace/merge/markup/roles.ts';
 import { shownIn } from './shown.ts';
 
 export interface Query {

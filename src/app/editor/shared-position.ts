@@ -5,7 +5,7 @@
  */
 import { EditorState, Prec, StateField, Transaction, type Extension } from '@codemirror/state';
 import { keymap, type Command } from '@codemirror/view';
-import { beginsLine } from './markup/layout.ts';
+import { beginsLine } from '../../workspace/merge/markup/layout.ts';
 import { keepTyping } from './markup/typing-state.ts';
 
 interface SharedPosition {

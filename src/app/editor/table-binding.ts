@@ -15,7 +15,7 @@ import { cellKey, labelsOf, pipesOf, positionOfCharacter } from '../../space/tab
 import { tableOrders, type TableOrder } from '../../space/tables/order.ts';
 import type { PageSession } from '../session/document-session.ts';
 import { editMarkdown, editTable, mayTouchTable, renumbersList } from '../tables/editing.ts';
-import { revertEdit } from '../tables/undo.ts';
+import { revertEdit } from '../../workspace/merge/tables/undo.ts';
 import { caretCell, cellAt, ordersField, setOrders } from './preview/tables.ts';
 import { overwrittenBy } from './shown.ts';
 import { isBlankRow, textOfCell, type Cell } from './table-cells.ts';
@@ -153,7 +153,7 @@ export function dispatchTo(
     const edits = transactions.filter(({ docChanged, selection }) => docChanged || selection !== undefined);
     if (edits.some(one => one.annotation(Transaction.remote) !== true)) home = homeOf(page, view.state);
     else if (edits.length > 0)
-      // Runs after the automatic repair of merged tables (app/tables/tidying.ts), which takes one microtask.
+      // Runs after the automatic repair of merged tables (workspace/merge/tables/tidying.ts), which takes one microtask.
       queueMicrotask(() =>
         queueMicrotask(() => {
           if (!view.dom.isConnected) return;

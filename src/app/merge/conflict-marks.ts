@@ -11,7 +11,7 @@ import { cellAt } from '../editor/preview/tables.ts';
 import { touchedRanges } from '../editor/preview/touch.ts';
 import { replaceText } from '../editor/replacements.ts';
 import { drawnVersions } from '../editor/shown.ts';
-import { versionTexts, type Conflict } from './conflicts.ts';
+import { versionTexts, type Conflict } from '../../workspace/merge/conflicts.ts';
 import { inlineOf } from './formatted.ts';
 import { conflictStrings } from './conflict-strings.ts';
 

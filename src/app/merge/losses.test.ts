@@ -17,12 +17,12 @@ import { items as pollItems } from '../documents/poll/items.ts';
 import { addAnswer, readPoll, vote } from '../../workspace/model/poll.ts';
 import { setValue } from '../../workspace/model/edits.ts';
 import { addToReview, closeEntry, type ReviewEntry, type Target } from '../../workspace/model/review.ts';
-import { storedTitle } from '../documents/stored-title.ts';
+import { storedTitle } from '../../workspace/model/stored-title.ts';
 import { selfOf } from '../people/directory.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { twoDevices } from '../testing/two-devices.ts';
-import { untypedKeyOf } from './losses.ts';
-import { entriesFor } from './open-entries.ts';
+import { untypedKeyOf } from '../../workspace/merge/losses.ts';
+import { entriesFor } from '../../workspace/merge/open-entries.ts';
 
 const documentId = 'b0'.repeat(16) as DocumentId;
 

@@ -15,15 +15,15 @@ import { kindOf, restoreDocument } from '../../workspace/model/catalogue.ts';
 import { editingOf, type Editing } from '../documents/editing.ts';
 import { foldersTree } from '../../workspace/model/folders.ts';
 import { closeEntry, type ReviewEntry } from '../../workspace/model/review.ts';
-import { storedTitle } from '../documents/stored-title.ts';
+import { storedTitle } from '../../workspace/model/stored-title.ts';
 import { nameOfDevice } from '../people/device-name.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import { noteOf } from './open-entries.ts';
+import { noteOf } from '../../workspace/merge/open-entries.ts';
 import { strings as all } from './strings.ts';
 import { styles } from './ws-merged.styles.ts';
 import { restoreDisplaced } from '../tables/restore-cells.ts';
 import { inlineOf } from './formatted.ts';
-import { lostValueOf } from './lost-value.ts';
+import { lostValueOf } from '../../workspace/merge/lost-value.ts';
 import { withLocalDates } from '../../ui/wall-dates.ts';
 
 const strings = all.entries;
@@ -130,7 +130,7 @@ export class WsReviewList extends LitElement {
   #lateEdit(entry: ReviewEntry): TemplateResult {
     const [{ documentId }, [removed = '', added = '']] = [entry.target, entry.text.split('\n')];
     const undo = async (): Promise<void> => {
-      await (await import('./late-edits.ts')).undoLateEdit(this.session, entry);
+      await (await import('../../workspace/merge/late-edits.ts')).undoLateEdit(this.session, entry);
       this.#close(entry);
     };
     return html`<li>

@@ -25,7 +25,7 @@ import type { TreeOp } from '../../crdt/tree/messages.ts';
 import { treeKind } from '../../crdt/document/kinds.ts';
 import { pollTree } from '../../workspace/model/poll.ts';
 import { readGuests } from '../../services/guest-links/records.ts';
-import { followMoves } from '../documents/board/moves.ts';
+import { followMoves } from '../../workspace/merge/moved-cards.ts';
 import { describeShown } from '../documents/shown-fields.ts';
 
 export interface NewsEntry {

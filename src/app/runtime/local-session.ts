@@ -32,7 +32,7 @@ import { mergeOf, mergedPages } from './merged.ts';
 import { NetworkLevers } from './network-levers.ts';
 import { lineIsFree, load, whenLoaded } from '../chunks.ts';
 import { Seen } from './seen.ts';
-import type { Upkeep } from './upkeep.ts';
+import type { Upkeep } from '../../workspace/merge/merge-search.ts';
 import type { Watched } from '../../space/until.ts';
 import { LocalPeople, type PeopleContext } from './local-people.ts';
 import { StatusUpdates } from './status-updates.ts';

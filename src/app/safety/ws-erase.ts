@@ -29,8 +29,8 @@ export class WsErase extends LitElement {
     const { isFounder, admins = [] } = access.state;
     if (!isFounder && !admins.includes(session.deviceId)) return strings.refused['not-admin'];
     const [{ openConflicts, versionTexts }, { entriesFor }] = await Promise.all([
-      import('../merge/conflicts.ts'),
-      import('../merge/open-entries.ts'),
+      import('../../workspace/merge/conflicts.ts'),
+      import('../../workspace/merge/open-entries.ts'),
     ]);
     const unsettled = [
       ...openConflicts(session).map(conflict => shownInline(versionTexts(conflict).join(' / ')).text),

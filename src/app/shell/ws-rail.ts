@@ -27,7 +27,7 @@ import type { MenuItem } from '../../ui/ws-menu.ts';
 import type { WsSearch } from './ws-search.ts';
 import { field, type StoredText } from '../../ui/field.ts';
 import { load } from '../chunks.ts';
-import { storedTitle } from '../documents/stored-title.ts';
+import { storedTitle } from '../../workspace/model/stored-title.ts';
 import { titleOf } from '../../workspace/model/titles.ts';
 import { openFiles } from './ws-files-item.ts';
 import { duplicate } from './duplicate.ts';

@@ -9,9 +9,15 @@ import type { TextTransaction } from '../../crdt/undo/text-transaction.ts';
 import { LabelWriter, clearMoves, labelsOf, type Axis, type Move } from '../../space/tables/labels.ts';
 import type { TableOrder } from '../../space/tables/order.ts';
 import { isDelimiterRow, pipesIn, tableLines } from '../../space/tables/syntax.ts';
-import { LabelledTables } from './labelled-tables.ts';
-import { labelGone, labelTables, maskOf, removedPipes, tableMargin } from './labelling.ts';
-import { fixesFor } from './tidy.ts';
+import { LabelledTables } from '../../workspace/merge/tables/labelled-tables.ts';
+import {
+  labelGone,
+  labelTables,
+  maskOf,
+  removedPipes,
+  tableMargin,
+} from '../../workspace/merge/tables/labelling.ts';
+import { fixesFor } from '../../workspace/merge/tables/tidy.ts';
 import { marksOf } from '../../workspace/text/line-marks.ts';
 
 /** Where a command wants a row or column drawn. Both are given by the position of their first pipe. */

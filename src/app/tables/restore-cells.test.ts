@@ -14,11 +14,11 @@ import {
   moveRow,
   type TableEdit,
 } from '../editor/table-edits.ts';
-import { entriesFor } from '../merge/open-entries.ts';
+import { entriesFor } from '../../workspace/merge/open-entries.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { twoDevices } from '../testing/two-devices.ts';
 import { restoreDisplaced } from './restore-cells.ts';
-import { revertEdit } from './undo.ts';
+import { revertEdit } from '../../workspace/merge/tables/undo.ts';
 
 const id = 'e'.repeat(32) as DocumentId;
 const costs = 'Costs\n\n| Item | Cost |\n| --- | --: |\n| Nets | 120 |\n| Rope | 15 |\n\nEnd';

@@ -16,12 +16,17 @@ import {
 import type { ReviewEntry } from '../../workspace/model/review.ts';
 import type { PageSession } from '../session/document-session.ts';
 import type { SpaceSession } from '../session/space-session.ts';
-import { compareIds, displacedIn, reviewDisplaced, displacedTextOf } from './displaced-text.ts';
-import { recordRestores } from './duplicates.ts';
-import { LabelledTables, isClosing } from './labelled-tables.ts';
-import { labelTables } from './labelling.ts';
-import { tidyText, type Displaced } from './tidy.ts';
-import { cellByCell } from './undo.ts';
+import {
+  compareIds,
+  displacedIn,
+  reviewDisplaced,
+  displacedTextOf,
+} from '../../workspace/merge/tables/displaced-text.ts';
+import { recordRestores } from '../../workspace/merge/tables/duplicates.ts';
+import { LabelledTables, isClosing } from '../../workspace/merge/tables/labelled-tables.ts';
+import { labelTables } from '../../workspace/merge/tables/labelling.ts';
+import { tidyText, type Displaced } from '../../workspace/merge/tables/tidy.ts';
+import { cellByCell } from '../../workspace/merge/tables/undo.ts';
 
 type DeletedWith = (id: OpId) => readonly KnownText[];
 

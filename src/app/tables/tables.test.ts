@@ -19,9 +19,9 @@ import * as edits from '../editor/table-edits.ts';
 import { stamp } from '../testing/plain-page.ts';
 import { replica } from '../testing/plain-status.ts';
 import { editMarkdown, editTable } from './editing.ts';
-import { LabelledTables } from './labelled-tables.ts';
-import { tidyText } from './tidy.ts';
-import { revertEdit } from './undo.ts';
+import { LabelledTables } from '../../workspace/merge/tables/labelled-tables.ts';
+import { tidyText } from '../../workspace/merge/tables/tidy.ts';
+import { revertEdit } from '../../workspace/merge/tables/undo.ts';
 
 const commands = {
   rowAbove: edits.addRow(0),

@@ -2,7 +2,7 @@
 import type { DocumentId, SpaceId } from '../../base/ids.ts';
 import { Line, type End } from '../../replica/line.testing.ts';
 import { LocalDocuments } from '../runtime/local-documents.ts';
-import { Upkeep } from '../runtime/upkeep.ts';
+import { Upkeep } from '../../workspace/merge/merge-search.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { PlainSession } from './plain-session.ts';
 import { SpaceDocuments } from '../../space/document-sessions.ts';

@@ -1,8 +1,8 @@
 /** The search after a merge needs deleted letters back, wherever this device got them from. */
 import { expect, test, vi } from 'vitest';
-import { editsIn, weavesOf } from '../../app/merge/text/read-weaves.ts';
-import { replacementsIn } from '../../app/merge/text/replacements.ts';
-import { Repair } from '../../app/merge/text/weave.ts';
+import { editsIn, weavesOf } from '../../workspace/merge/text/read-weaves.ts';
+import { replacementsIn } from '../../workspace/merge/text/replacements.ts';
+import { Repair } from '../../workspace/merge/text/weave.ts';
 import { heldBatches } from '../../replica/log/concurrent-batches.ts';
 import { VirtualDevice } from '../../sim/year/device.ts';
 import { copyLog } from '../backup/copy-log.ts';

@@ -2,7 +2,7 @@
  * The record of lines moved within a page (docs/protocols/app-documents.md). Older versions can show lines
  * only in the order of the text, so a move has to delete its lines and write copies. A CRDT mark says which
  * character each copy stands for, so that the repair after a merge can repeat other people's edits there
- * (MERGE8 of src/app/merge/text/SPEC.md).
+ * (MERGE8 of src/workspace/merge/text/SPEC.md).
  */
 import type { ReplicaId } from '../../base/ids.ts';
 import { opId, type OpId } from '../../crdt/context.ts';

@@ -20,7 +20,7 @@ import {
   deleteComment,
   readComments,
 } from '../../../workspace/model/card-comments.ts';
-import { moveToBoard, type CardRef } from './moves.ts';
+import { moveToBoard, type CardRef } from '../../../workspace/merge/moved-cards.ts';
 import { strings as all } from './strings.ts';
 import '../../people/ws-mentions.ts';
 

@@ -7,7 +7,7 @@ import { directoryOf } from '../../people/directory.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import type { Items } from '../kind.ts';
 import { Note } from '../../../workspace/model/notes.ts';
-import { storedTitle } from '../stored-title.ts';
+import { storedTitle } from '../../../workspace/model/stored-title.ts';
 import { readComments } from '../../../workspace/model/card-comments.ts';
 import { boardTree, cardReader, type BoardContext, type Card } from '../../../workspace/model/board.ts';
 import { strings } from './strings.ts';

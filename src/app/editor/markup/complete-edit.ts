@@ -7,10 +7,19 @@ import { syntaxTree } from '@codemirror/language';
 import { ChangeSet, type EditorState } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
 import type { TextSpan } from '../../../space/codemirror/composition.ts';
-import { withContext } from './layout.ts';
-import { readRoles } from './read.ts';
-import { changesTo, restoreMarkup } from './restore.ts';
-import { assign, spanOf, textOf, unitsOf, type Role, type Roles, type Styles, type Unit } from './roles.ts';
+import { withContext } from '../../../workspace/merge/markup/layout.ts';
+import { readRoles } from '../../../workspace/merge/markup/read.ts';
+import { changesTo, restoreMarkup } from '../../../workspace/merge/markup/restore.ts';
+import {
+  assign,
+  spanOf,
+  textOf,
+  unitsOf,
+  type Role,
+  type Roles,
+  type Styles,
+  type Unit,
+} from '../../../workspace/merge/markup/roles.ts';
 import { prefixOf } from '../../../workspace/text/line-marks.ts';
 
 export interface EditOptions {

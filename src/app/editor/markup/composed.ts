@@ -6,7 +6,7 @@ import { StateEffect, StateField, Transaction, type EditorState, type Extension 
 import { EditorView, ViewPlugin } from '@codemirror/view';
 import type { TextSpan } from '../../../space/codemirror/composition.ts';
 import { extentOf } from './complete-edit.ts';
-import type { Styles } from './roles.ts';
+import type { Styles } from '../../../workspace/merge/markup/roles.ts';
 import { setTyping, typing } from './typing-state.ts';
 
 interface Composed extends TextSpan {

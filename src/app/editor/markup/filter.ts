@@ -20,7 +20,7 @@ import { heldOf } from '../../../space/codemirror/held-changes.ts';
 import { textStartOf } from '../block-marks.ts';
 import { completeEdit, extentOf, isVerbatim, regionAround, type Completion } from './complete-edit.ts';
 import { asOneKey, editContextOf, composed, endComposed, isComposed, onComposition } from './composed.ts';
-import { beginsLine, fenceOf, isRule } from './layout.ts';
+import { beginsLine, fenceOf, isRule } from '../../../workspace/merge/markup/layout.ts';
 import {
   escapedShortcut,
   escapesFor,

@@ -6,9 +6,9 @@ import { Prec, type Extension } from '@codemirror/state';
 import { keymap, type Command, type EditorView } from '@codemirror/view';
 import { isInlineParsed } from '../../../workspace/text/syntax/parser.ts';
 import { isVerbatim } from './complete-edit.ts';
-import { fenceOf, isRow } from './layout.ts';
-import { readInline } from './read.ts';
-import { spanOf, unitsOf } from './roles.ts';
+import { fenceOf, isRow } from '../../../workspace/merge/markup/layout.ts';
+import { readInline } from '../../../workspace/merge/markup/read.ts';
+import { spanOf, unitsOf } from '../../../workspace/merge/markup/roles.ts';
 import { emphasisAt, setTyping, typing } from './typing-state.ts';
 
 function lineAtCaret({ state }: EditorView) {

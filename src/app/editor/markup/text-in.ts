@@ -3,8 +3,8 @@ import type { EditorState } from '@codemirror/state';
 import type { TextSpan } from '../../../space/codemirror/composition.ts';
 import { cellsIn, isDelimiterRow } from '../table-cells.ts';
 import { nodeAround } from './complete-edit.ts';
-import { readInline } from './read.ts';
-import { isBlank, spanOf, unitsOf } from './roles.ts';
+import { readInline } from '../../../workspace/merge/markup/read.ts';
+import { isBlank, spanOf, unitsOf } from '../../../workspace/merge/markup/roles.ts';
 import { prefixOf } from '../../../workspace/text/line-marks.ts';
 
 const blocks = /^(?:Table|FencedCode|CodeBlock|FrontMatter|HorizontalRule|LinkReference)$/;

@@ -6,11 +6,11 @@
 import { Text, type ChangeSet, type ChangeSpec, type Line } from '@codemirror/state';
 import type { TextSpan } from '../../../space/codemirror/composition.ts';
 import { isReferredTo, starsInWords } from '../../../workspace/text/stored-text.ts';
-import { definitionPattern, fenceOf } from './layout.ts';
-import { readInline } from './read.ts';
-import { unitsOf, type Kind, type Styles } from './roles.ts';
+import { definitionPattern, fenceOf } from '../../../workspace/merge/markup/layout.ts';
+import { readInline } from '../../../workspace/merge/markup/read.ts';
+import { unitsOf, type Kind, type Styles } from '../../../workspace/merge/markup/roles.ts';
 import { itemNumbersOf, marksOf, prefixOf } from '../../../workspace/text/line-marks.ts';
-import { listItemAt, numberAfter } from '../list-model.ts';
+import { listItemAt, numberAfter } from '../../../workspace/merge/markup/list-model.ts';
 
 /** The text ends in code or an address, where a backslash would stay. */
 const endsVerbatim = (text: string): boolean =>

@@ -7,7 +7,7 @@ import { StateEffect, StateField, Transaction, type EditorState } from '@codemir
 import { ViewPlugin } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
 import type { TextSpan } from '../../../space/codemirror/composition.ts';
-import type { Styles } from './roles.ts';
+import type { Styles } from '../../../workspace/merge/markup/roles.ts';
 
 /**
  * The range before the caret whose meaning the next letter decides: stars, spaces, or a word being composed.

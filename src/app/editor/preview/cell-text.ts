@@ -10,8 +10,8 @@ import { isDelimiterRow, pipesIn, textsIn } from '../../../space/tables/syntax.t
 import type { ShownText } from '../../../workspace/text/positions.ts';
 import { shownInline } from '../../../workspace/text/shown-text.ts';
 import { literalInline } from '../../../workspace/text/stored-text.ts';
-import { layoutOf } from '../markup/layout.ts';
-import { textOf, unitsOf } from '../markup/roles.ts';
+import { layoutOf } from '../../../workspace/merge/markup/layout.ts';
+import { textOf, unitsOf } from '../../../workspace/merge/markup/roles.ts';
 import { literalSigns } from '../markup/typed-text.ts';
 import { textOfCell } from '../table-cells.ts';
 import { caretCell } from './tables.ts';

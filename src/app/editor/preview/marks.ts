@@ -17,7 +17,7 @@ import {
 import type { SyntaxNode, SyntaxNodeRef } from '@lezer/common';
 import { blanksBefore } from '../block-marks.ts';
 import { InSight } from '../in-sight.ts';
-import { isEmptyLine } from '../markup/layout.ts';
+import { isEmptyLine } from '../../../workspace/merge/markup/layout.ts';
 import { replaceText } from '../replacements.ts';
 import { safeHref } from '../../../workspace/export/safe-href.ts';
 import { shownInline } from '../../../workspace/text/shown-text.ts';

@@ -27,8 +27,8 @@ import {
 import type { SyntaxNode, Tree } from '@lezer/common';
 import { widgetMoved } from '../../../space/codemirror/remote-cursors.ts';
 import type { TableOrder } from '../../../space/tables/order.ts';
-import { cellsMax } from '../../tables/labelling.ts';
-import { isEmptyLine } from '../markup/layout.ts';
+import { cellsMax } from '../../../workspace/merge/tables/labelling.ts';
+import { isEmptyLine } from '../../../workspace/merge/markup/layout.ts';
 import { replaceLines } from '../replacements.ts';
 import { definitionsOf } from '../../../workspace/text/syntax/link-targets.ts';
 import { cellIn, tableIn, type Cell, type Table } from '../table-cells.ts';

@@ -7,15 +7,15 @@ import type { TextSpan } from '../../../space/codemirror/composition.ts';
 import { ordered } from '../../../space/tables/order.ts';
 import { literalText } from '../../../workspace/text/stored-text.ts';
 import { isVerbatim, regionAround } from '../markup/complete-edit.ts';
-import { stylesOf } from '../markup/delimiters.ts';
+import { stylesOf } from '../../../workspace/merge/markup/delimiters.ts';
 import { isTooLarge } from '../markup/filter.ts';
-import { readRoles } from '../markup/read.ts';
-import { restoreMarkup } from '../markup/restore.ts';
-import { textOf, unitsOf } from '../markup/roles.ts';
+import { readRoles } from '../../../workspace/merge/markup/read.ts';
+import { restoreMarkup } from '../../../workspace/merge/markup/restore.ts';
+import { textOf, unitsOf } from '../../../workspace/merge/markup/roles.ts';
 import { ordersField } from '../preview/tables.ts';
 import { shownIn, versionsIn } from '../shown.ts';
 import { marksOf } from '../../../workspace/text/line-marks.ts';
-import { listItemAt } from '../list-model.ts';
+import { listItemAt } from '../../../workspace/merge/markup/list-model.ts';
 
 export const markdownType = 'text/x-peerloom-markdown';
 /**

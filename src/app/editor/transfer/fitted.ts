@@ -4,7 +4,7 @@
  */
 import type { EditorState, Text } from '@codemirror/state';
 import { escapeMarks, marksOf } from '../../../workspace/text/line-marks.ts';
-import { listItemAt, nextMarks } from '../list-model.ts';
+import { listItemAt, nextMarks } from '../../../workspace/merge/markup/list-model.ts';
 
 const kinds = {
   picture: /^\s*!\[[^\]]*\]\([^)]*\)$/,

@@ -5,9 +5,9 @@ import { Prec, type EditorState } from '@codemirror/state';
 import { keymap, type Command } from '@codemirror/view';
 import type { TextSpan } from '../../../space/codemirror/composition.ts';
 import { hasRemoteCaret } from '../../../space/codemirror/remote-cursors.ts';
-import { itemOf, listItemsAround } from '../list-model.ts';
+import { itemOf, listItemsAround } from '../../../workspace/merge/markup/list-model.ts';
 import { isVerbatim } from '../markup/complete-edit.ts';
-import { fenceOf, isRow } from '../markup/layout.ts';
+import { fenceOf, isRow } from '../../../workspace/merge/markup/layout.ts';
 import { markdownIn } from './copy.ts';
 import { moveSource, moveTarget } from './record-moves.ts';
 

@@ -3,7 +3,7 @@ import type { EditorState, TransactionSpec } from '@codemirror/state';
 import { asTyped, literalText } from '../../../workspace/text/stored-text.ts';
 import { cleanText } from '../../documents/markdown-files.ts';
 import { isVerbatim } from '../markup/complete-edit.ts';
-import { beginsLine } from '../markup/layout.ts';
+import { beginsLine } from '../../../workspace/merge/markup/layout.ts';
 import { nextNumber } from '../markup/typed-text.ts';
 import { ownMarkdown } from './copy.ts';
 import { asItems, fitted, fittedInTable, hasBlockAtEdge } from './fitted.ts';

@@ -14,7 +14,7 @@ import { pagePosition } from '../../../space/codemirror/held-changes.ts';
 import { extentOf, idsIn, movedUnitsMax, recordMove } from '../../../space/pages/moves.ts';
 import type { Extent, MovedLine } from '../../../space/pages/moves.ts';
 import { marksOf } from '../../../workspace/text/line-marks.ts';
-import { isRow } from '../markup/layout.ts';
+import { isRow } from '../../../workspace/merge/markup/layout.ts';
 
 /** The transaction deletes this range in order to move it. */
 export const moveSource = Annotation.define<TextSpan>();
@@ -88,7 +88,7 @@ export function recordMoveTarget(edit: TextTransaction, changes: readonly TextCh
   if (copies.length < lines.length) return;
   recordMove(
     edit,
-    // Table rows are left out. CRDT marks identify their cells, and app/tables/tidy.ts repairs them.
+    // Table rows are left out. CRDT marks identify their cells, and workspace/merge/tables/tidy.ts repairs them.
     lines.flatMap((line, n) => (copies[n] && !isRow(line.text) ? paired(line, copies[n]) : [])),
   );
 }

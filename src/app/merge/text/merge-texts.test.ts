@@ -21,10 +21,10 @@ import { cellIn, tableIn, textsIn } from '../../editor/table-cells.ts';
 import * as tables from '../../editor/table-edits.ts';
 import { taskKeys } from '../../editor/tasks.ts';
 import type { PageSession } from '../../session/document-session.ts';
-import { joinDisplaced } from '../../tables/displaced-text.ts';
-import { revertEdit } from '../../tables/undo.ts';
+import { joinDisplaced } from '../../../workspace/merge/tables/displaced-text.ts';
+import { revertEdit } from '../../../workspace/merge/tables/undo.ts';
 import { twoDevices } from '../../testing/two-devices.ts';
-import { openConflicts, resolveConflict } from '../conflicts.ts';
+import { openConflicts, resolveConflict } from '../../../workspace/merge/conflicts.ts';
 import { enter } from '../../editor/block-keys.ts';
 
 interface Action {

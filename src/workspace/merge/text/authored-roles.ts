@@ -1,0 +1,214 @@
+/**
+ * Determines which characters of a weave (a text with its deleted characters and their edits; weave.ts) their
+ * authors meant as markup. Each edit is replayed on the text that its author saw, and counts for the roles
+ * (markup or content) that it changed. So a star that only a merge has paired stays content, and a delimiter
+ * whose partner a merge or an undo has taken stays a delimiter.
+ */
+import { opKey } from '../../../crdt/context.ts';
+import { idAt } from '../../../crdt/text/id-range.ts';
+import { readRoles } from '../markup/read.ts';
+import { isOnePrefix } from '../markup/restore-blocks.ts';
+import { assign, spanOf, textOf, type Role, type Roles, type Unit } from '../markup/roles.ts';
+import { after, editsOf, isIn, isUndo, viewOf, type Char, type Edit, type Version } from './weave.ts';
+
+/** Letters that are typed among letters change no role. */
+const sign = /[\n*_~`[\]()\\#>+\-.:|]/;
+
+const meaningOf = (role: Role | undefined): string =>
+  role ? role.type + textOf(spanOf(role)?.close ?? role.units) : '';
+
+/**
+ * A turn: consecutive edits of one author, and the indexes of the first and the last character that they
+ * touch.
+ */
+interface Turn {
+  readonly first: Edit;
+  last: Edit;
+  readonly from: number;
+  to: number;
+}
+
+/** The indexes of the characters that each edit inserted or deleted, with the edits in the order of delivery. */
+function indexesByEdit(chars: readonly Char[]): [Edit, number[]][] {
+  const indexes = new Map<Edit, number[]>();
+  for (const [at, { insertedBy, deletedBy }] of chars.entries())
+    for (const edit of deletedBy.concat(insertedBy ?? []))
+      if (!indexes.get(edit)?.push(at)) indexes.set(edit, [at]);
+  return [...indexes].sort(([a], [b]) => a.order - b.order);
+}
+
+/**
+ * Joins each run that one author typed without receiving anyone's edits into one turn. Replaying every
+ * keystroke of a long absence would take seconds.
+ */
+function turnsOf(chars: readonly Char[]): Turn[] {
+  const turns: Turn[] = [];
+  const open = new Map<number, Turn>();
+  for (const [edit, indexes] of indexesByEdit(chars)) {
+    const { chain, counts } = edit.clock;
+    const isTyping = edit.ops.every(({ type }) => type === 'insert');
+    const turn = open.get(chain);
+    const from = indexes[0] ?? 0;
+    const to = indexes.at(-1) ?? 0;
+    if (
+      turn &&
+      isTyping &&
+      from === turn.to + 1 &&
+      counts.every((count, n) => n === chain || count === (turn.last.clock.counts[n] ?? 0))
+    ) {
+      turn.last = edit;
+      turn.to = to;
+      continue;
+    }
+    const next = { first: edit, last: edit, from, to };
+    turns.push(next);
+    if (isTyping) open.set(chain, next);
+    else open.delete(chain);
+  }
+  return turns;
+}
+
+/** Maps each copy that an undo or a repair has restored to the deleted character that it replaces. */
+export function originalsIn(chars: readonly Char[]): Map<Unit, Char> {
+  const originals = new Map<Unit, Char>();
+  const restores = editsOf(chars).flatMap(({ ops }) => ops.filter(op => op.type === 'restore'));
+  const byId = new Map(restores.length > 0 ? chars.map(char => [opKey(char.id), char]) : []);
+  for (const { id, ranges } of restores) {
+    let offset = -ranges.reduce((sum, { length }) => sum + length, 0);
+    if (-offset > 10 * chars.length + 10_000) continue;
+    for (const { target, length } of ranges)
+      for (let n = 0; n < length; n++) {
+        const copy = byId.get(opKey(idAt(id, offset++)));
+        const original = byId.get(opKey(idAt(target, n)));
+        if (copy && original) originals.set(copy, original);
+      }
+  }
+  return originals;
+}
+
+/**
+ * Walks from `at` over the characters that a `Version` (one view of the text) shows, until `isEnd` says so.
+ * Returns the last index.
+ */
+function walk(
+  chars: readonly Char[],
+  version: Version,
+  at: number,
+  step: 1 | -1,
+  isEnd: (char: Char, last?: Char) => boolean,
+): number {
+  let last: Char | undefined;
+  for (let char = chars[at + step]; char; char = chars[at + step]) {
+    at += step;
+    if (!isIn(version, char)) continue;
+    if (isEnd(char, last)) break;
+    last = char;
+  }
+  return at;
+}
+
+function replay(
+  chars: readonly Char[],
+  { first, last: edit }: Turn,
+  roles: Roles,
+  originals: ReadonlyMap<Unit, Char>,
+  /**
+   * The roles that characters had before typing turned them into text. A word being composed does that until
+   * it is complete.
+   */
+  former: Roles,
+): void {
+  const knew = after(first);
+  const before: Version = other => other !== first && knew(other);
+  const seen = viewOf(chars, before);
+  const version = after(edit);
+  const left = viewOf(chars, version);
+  const was = readRoles(seen);
+  const is = readRoles(left);
+  const added = left.filter(char => !isIn(before, char));
+  // Characters that an undo restores keep the roles of their originals.
+  for (const char of added) {
+    const role = roles.get(originals.get(char));
+    if (role) roles.set(char, role);
+  }
+  // Undoing the typed `- ` that began a list writes a backslash that no earlier version has had.
+  const isWritten = added.length > 0 && (!isUndo(edit) || (textOf(added) === '\\ ' && !roles.has(added[0])));
+  const wasSound = seen.every(char => roles.get(char)?.type === was.get(char)?.type);
+  const isNew = new Set<Unit>(added.filter(char => !originals.has(char)));
+  // Rewriting delimiters can give an old star another meaning.
+  const isDelimiter = (char: Char): boolean =>
+    spanOf(isNew.has(char) ? is.get(char) : roles.get(char)) !== undefined;
+  const rewrote = added.some(isDelimiter) || seen.some(char => isDelimiter(char) && !isIn(version, char));
+  // These characters were markup after all, and an undo must bring them back as markup.
+  for (const char of rewrote ? seen : []) {
+    const role = former.get(char);
+    if (role && !isIn(version, char)) roles.set(char, role);
+  }
+  const isRewritten =
+    rewrote && left.every(char => isDelimiter(char) === (spanOf(is.get(char)) !== undefined));
+  for (const role of new Set(is.values())) {
+    const { units } = role;
+    const differsIn = (other: Roles): boolean =>
+      [...new Set(units.map(unit => other.get(unit)))].some(one => meaningOf(one) !== meaningOf(role));
+    if (isRewritten && spanOf(role) && differsIn(roles)) assign(roles, role);
+    if (!differsIn(was)) continue;
+    if (wasSound && isWritten && (role.type !== 'prefix' || isOnePrefix(units, roles))) assign(roles, role);
+    else {
+      // In a damaged line, the parser's verdict counts only for new markup, and for text that this edit made
+      // markup.
+      const promoted = units.filter(
+        unit => isNew.has(unit) || (isWritten && !roles.has(unit) && !was.has(unit)),
+      );
+      for (const unit of promoted) roles.set(unit, role);
+    }
+  }
+  // Typing can turn markup into text on purpose, with a backtick or a backslash.
+  if (
+    !isWritten ||
+    (!/[`\\]|~~~/.test(textOf(added)) && !(wasSound && seen.length + added.length === left.length))
+  )
+    return;
+  for (const char of left) {
+    const role = roles.get(char);
+    if (!role || !wasSound || !was.has(char) || is.has(char)) continue;
+    former.set(char, role);
+    roles.delete(char);
+  }
+}
+
+export function authoredRoles(chars: readonly Char[]): Roles {
+  const roles = readRoles(viewOf(chars, () => false));
+  const former: Roles = new Map();
+  const originals = originalsIn(chars);
+  const fences = chars.flatMap(({ text }, at) =>
+    /[`~]/.test(text) &&
+    chars[at + 3]?.text !== text &&
+    chars[at + 1]?.text === text &&
+    chars[at + 2]?.text === text
+      ? at
+      : [],
+  );
+  for (const turn of turnsOf(chars)) {
+    const version = after(turn.last);
+    const around = (
+      from: number,
+      to: number,
+      isEnd: (char: Char, last?: Char) => boolean,
+    ): [number, number] => [walk(chars, version, from, -1, isEnd), walk(chars, version, to, 1, isEnd) + 1];
+    const [start, end] = around(turn.from, turn.to, () => true);
+    const touched = [
+      ...chars.slice(turn.from, turn.to + 1),
+      ...[chars[start], chars[end - 1]].filter(char => char?.text !== '\n'),
+    ];
+    const isAtLineStart = start === 0 || chars[start]?.text === '\n';
+    if (!isAtLineStart && !touched.some(char => roles.has(char) || sign.test(char?.text ?? ''))) continue;
+    const [from, to] = around(turn.from, turn.to, (char, last) => char.text === '\n' && last?.text === '\n');
+    // Whether a line is code depends on all fences above it, and a new fence changes all lines below.
+    const fencesAbove = fences.filter(
+      at => at < from && chars.slice(at, at + 1).some(char => isIn(version, char)),
+    );
+    const isNearCode = fencesAbove.length % 2 === 1 || fences.some(at => from <= at && at < to);
+    replay(isNearCode ? chars : chars.slice(from, to), turn, roles, originals, former);
+  }
+  return roles;
+}

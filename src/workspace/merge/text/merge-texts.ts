@@ -1,0 +1,202 @@
+/**
+ * Checks pages and notes after concurrent edits have merged. Broken structure is repaired by an ordinary
+ * edit, and competing replacements go to Review (docs/adr/0071-text-merges.md). The checks read **weaves**:
+ * lines with their deleted characters, and the edits that wrote and deleted each (weave.ts).
+ */
+import type { DocumentId } from '../../../base/ids.ts';
+import type { Text } from '../../../crdt/text/text.ts';
+import { heldBatches, windowOf } from '../../../replica/log/concurrent-batches.ts';
+import type { Replica } from '../../../replica/replica.ts';
+import { keyOf } from '../../../base/values.ts';
+import { hasMoves } from '../../../space/pages/moves.ts';
+import { lineAt } from '../../../space/tables/syntax.ts';
+import { readCatalogue } from '../../model/catalogue.ts';
+import { isNoteOf } from '../../model/note-ids.ts';
+import { duplicateStarts } from '../../model/notes.ts';
+import type { SpaceSession } from '../../../app/session/space-session.ts';
+import { closeSettledConflicts } from '../conflicts.ts';
+import { isRow } from '../markup/layout.ts';
+import { runsOf } from '../markup/roles.ts';
+import { authoredRoles } from './authored-roles.ts';
+import { quoteWholeWords } from './corrected-cells.ts';
+import { followMoves, type Followed } from './moved-text.ts';
+import { isReadingInserts } from './older-inserts.ts';
+import { lineStartsIn } from './own-lines.ts';
+import { editsIn, weavesOf, type Weave } from './read-weaves.ts';
+import { repairMarkup } from './repair-markup.ts';
+import { isRestored, isTypo, replacementsIn, type Replacement } from './replacements.ts';
+import { Repair, shownOf, split, splitCells, textOf, unreadable, type Char } from './weave.ts';
+import type { Batches } from '../../../replica/documents/text-ops.ts';
+import { undoneRivals } from './undone-rivals.ts';
+import { separateWords } from './whole-words.ts';
+import { unmoved } from './unmoved-edits.ts';
+import { positionsOf, writeMoves } from './write-moves.ts';
+import { linkedToTyping, writeRepair } from '../write-repair.ts';
+import { deleteRepeatedMarks, repairLists } from './lists.ts';
+
+type Session = SpaceSession & { readonly replica: Replica };
+
+/**
+ * A device's first check covers all batches in memory. Others have checked the older merges, so it stops at
+ * this many.
+ */
+const firstBatchesMax = 500;
+const pastBatchesMax = 1000;
+
+/** The lines and cells. A line also begins at each of `starts`, which are positions. */
+function partsOf(chars: readonly Char[], starts: ReadonlySet<number>): { chars: Char[]; isCell: boolean }[] {
+  return runsOf(chars, (_, next) => !(next.isShown && starts.has(next.at)))
+    .flatMap(run => split(run, ({ text, isShown }) => isShown && text === '\n'))
+    .flatMap(({ chars: line }) => {
+      const isCell = isRow(textOf(shownOf(line)));
+      const parts = isCell
+        ? splitCells(line).filter(({ lead }) => lead?.isShown !== false)
+        : [{ chars: line }];
+      return parts.map(part => ({ chars: part.chars, isCell }));
+    });
+}
+
+/**
+ * Whether the text of a deleted character is unavailable. Then nobody knows what was markup, and only values
+ * that were replaced whole are checked.
+ */
+const isIncomplete = (chars: readonly Char[]): boolean => chars.some(({ text }) => text === unreadable);
+
+/** Whether digits of two authors meet at this position. */
+const joinsNumbers = (text: Text, at: number): boolean =>
+  at > 0 &&
+  /^\p{N}{2}/u.test(text.slice(at - 1, at + 1)) &&
+  text.relativePosition(at, -1).id?.replicaId !== text.relativePosition(at, 1).id?.replicaId;
+
+function examine(
+  { chars, recent }: Weave,
+  repair: Repair,
+  duplicates: ReadonlySet<string>,
+  text: Text,
+): Replacement[] {
+  const roles = authoredRoles(chars);
+  // Two copies of one stored note are not two people's lines: `Note` makes one of them.
+  const hasDuplicate = chars.some(({ id, insertedBy }) => insertedBy && duplicates.has(keyOf(id)));
+  const starts = hasDuplicate ? new Map<Char, string>() : lineStartsIn(chars, roles);
+  const typeOf = new Map(chars.map(char => [char.id, roles.get(char)?.type]));
+  // A competing version includes its escapes and paired delimiters, but no markup that begins a block.
+  const isInline = ({ id }: Char): boolean => !/prefix|rule|fence/.test(typeOf.get(id) ?? '');
+  const inline = recent.filter(isInline);
+  const marks = new Set(inline.filter(({ id }) => typeOf.get(id) === 'open' || typeOf.get(id) === 'close'));
+  const inlineStarts = new Set(
+    [...starts.keys()].flatMap(
+      start => inline.find(({ at, isShown }) => isShown && at >= start.at)?.at ?? [],
+    ),
+  );
+  // The insertion of a typo or of a copy may be older than the recent edits.
+  const idsOf = (test: (char: Char) => boolean) => new Set(chars.filter(test).map(({ id }) => id));
+  const typos = idsOf(char => isTypo(char) && (isRestored(char) || !joinsNumbers(text, char.at)));
+  const kinds = { marks, typos, restored: idsOf(isRestored) };
+  const found = partsOf(inline, inlineStarts).flatMap(part =>
+    replacementsIn(part.chars, kinds, part.isCell, repair),
+  );
+  if (isIncomplete(recent)) return found;
+  const kept = new Set(found.flatMap(({ kept }) => kept.map(({ id }) => id)));
+  repair.delete(undoneRivals(chars).filter(({ id }) => !kept.has(id)));
+  const leaving = new Set(found.flatMap(({ dropped }) => dropped.map(({ at }) => at)));
+  if (!hasDuplicate) separateWords(chars, roles, char => starts.has(char) || leaving.has(char.at), repair);
+  deleteRepeatedMarks(chars, repair);
+  repairMarkup(chars, roles, starts, leaving, repair);
+  repairLists(chars, roles, repair);
+  return found;
+}
+
+/**
+ * One side's edits may arrive in parts. A window (the batches under examination) then lacks the earlier
+ * parts, which would pass for text that all sides knew. This adds what is concurrent with the window's older
+ * batches.
+ */
+function widened(window: Batches, { clock, delivered, frontier }: Replica): Batches {
+  const [ids, before] = [new Set(window.map(({ id }) => id)), new Map(clock)];
+  for (const { replicaId, sequence } of window)
+    before.set(replicaId, Math.min(sequence, before.get(replicaId) ?? 0));
+  const parents = window.flatMap(({ previous, dependencies }) => dependencies.concat(previous ?? []));
+  return (
+    windowOf(delivered, clock, {
+      clock: before,
+      frontier: [...parents, ...frontier].filter(id => !ids.has(id)),
+    }) ?? window
+  );
+}
+
+/** The end of the log, from before the window if memory has that. An undo reaches back to what a character once was. */
+function withPast(window: Batches, { delivered }: Replica): Batches {
+  const held = heldBatches(delivered);
+  const start = held.findLastIndex(({ id }) => id === window[0]?.id);
+  return held.slice(Math.max(0, Math.min(start, held.length - pastBatchesMax)));
+}
+
+/** Returns whether a repair is postponed because someone is typing in its line. */
+function repairText(
+  session: Session,
+  documentId: DocumentId,
+  weaves: readonly Weave[],
+  isTypedIn: (at: number) => boolean,
+): boolean {
+  const repair = new Repair();
+  const { replica } = session;
+  const owner = readCatalogue(session.catalogue.document, session.firstPage).documents.find(one =>
+    isNoteOf(documentId, one.documentId),
+  );
+  const duplicates = new Set(owner && duplicateStarts(replica.document(owner.documentId)).map(keyOf));
+  const found = weaves.flatMap(weave => examine(weave, repair, duplicates, replica.text(documentId)));
+  for (const { recent } of weaves) if (!isIncomplete(recent)) quoteWholeWords(session, documentId, recent);
+  return writeRepair(session, documentId, repair, found, isTypedIn);
+}
+
+/**
+ * The moved lines that can be repaired now. One waits while someone types at its old or its new position
+ * (MERGE5), and its other repairs wait with it.
+ */
+function dueMoves(
+  markdown: string,
+  moves: readonly Followed[],
+  isTypedIn: (at: number) => boolean,
+): { due: Followed[]; isWaiting: (at: number) => boolean } {
+  const groups = moves.map(positionsOf);
+  const lines = linkedToTyping(groups, markdown, isTypedIn);
+  const isWaiting = (at: number): boolean => lines.has(lineAt(markdown, at).from);
+  return { due: moves.filter((_, n) => !groups[n]?.some(isWaiting)), isWaiting };
+}
+
+/** `window`: from `windowOf`. Unless it is `done`, a later call must cover this window too. */
+export function mergeTexts(
+  session: Session,
+  window: Batches,
+  isFirst: boolean,
+  typedLinesOf: (id: DocumentId) => (at: number) => boolean,
+): 'done' | 'deferred' | 'not-ready' {
+  const { replica } = session;
+  if (isReadingInserts(replica)) return 'not-ready';
+  const batches = widened(isFirst ? window.slice(-firstBatchesMax) : window, replica);
+  let history: ReturnType<typeof editsIn> | undefined;
+  const historyOf = (id: DocumentId) =>
+    (history ??= editsIn(withPast(batches, replica), replica)).get(id) ?? [];
+  const texts = [...editsIn(batches, replica)].map(([id, edits]) => {
+    const text = replica.text(id);
+    const followed = hasMoves(text) ? followMoves(text, historyOf(id)) : [];
+    const rewrite = unmoved(followed);
+    const weaves = weavesOf(text, rewrite(edits), () => rewrite(historyOf(id)), replica);
+    return { id, weaves, moves: followed.filter(one => positionsOf(one).length > 0) };
+  });
+  if (texts.some(({ weaves }) => weaves === undefined)) return 'not-ready';
+  const damaged = texts.filter(({ weaves = [], moves }) => weaves.length + moves.length > 0);
+  // Edits that are in no batch yet would pass for old text.
+  if (damaged.length > 0 && replica.isBatching) return 'not-ready';
+  let outcome: 'done' | 'deferred' = 'done';
+  for (const { id, weaves = [], moves } of damaged) {
+    const isTypedIn = typedLinesOf(id);
+    const { due, isWaiting } = dueMoves(replica.text(id).toString(), moves, isTypedIn);
+    // The weaves do not have what this writes, so the other repairs wait for the next check.
+    if (due.length > 0) writeMoves(session.pageOf(id), due);
+    const waits = due.length > 0 || repairText(session, id, weaves, at => isTypedIn(at) || isWaiting(at));
+    if (waits || moves.length > 0) outcome = 'deferred';
+  }
+  closeSettledConflicts(session);
+  return outcome;
+}

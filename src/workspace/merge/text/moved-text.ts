@@ -1,0 +1,260 @@
+/**
+ * Works out how to repeat at a moved line's new position what others did concurrently at its old one
+ * (MERGE8). A move deletes the line and inserts a copy. A character and all its copies are a **family**
+ * (lineage.ts).
+ *
+ * This knows no Markdown: a deletion also deletes the copy of its character, and an insertion is **carried**
+ * behind the copy of the character that it followed. Of two copies of a line the later stays. The other
+ * repairs then read the line as if it had never moved (unmoved-edits.ts).
+ */
+import { comparePoints, nextPoint, pointOf, positionOf } from '../../../crdt/text/points.ts';
+import type { Text } from '../../../crdt/text/text.ts';
+import type { Extent, MovedLine } from '../../../space/pages/moves.ts';
+import { runsOf } from '../markup/roles.ts';
+import { bestOf, isMeant, isMovedBy, Lineage, movesIn, surplusOf } from './lineage.ts';
+import type { Instance, LoggedMove } from './lineage.ts';
+import { after, areConcurrent, editsOf, isUndo, roundsOf, shownOf, type Edit } from './weave.ts';
+
+export interface Carry {
+  /** The visible characters to move, in text order. They go to this `side` of `anchor`. */
+  readonly chars: readonly Instance[];
+  readonly anchor: Instance;
+  readonly side: 'line-start' | 'before' | 'behind' | 'line-end';
+}
+
+/** The repair for one position that a line has moved away from, and at which someone else has edited. */
+export interface Followed {
+  /** Visible characters to delete: copies of what someone deleted, or of a move that lost. */
+  readonly surplus: readonly Instance[];
+  readonly carries: readonly Carry[];
+  /** One character of each line that is removed, with its line break, if nothing is left on it. */
+  readonly emptied: readonly Instance[];
+  /** The line's characters at that position, and all that was written among them. */
+  readonly chars: readonly Instance[];
+  /** The line breaks that the move wrote for it, and those that were carried here and have been carried on. */
+  readonly breaks: readonly Instance[];
+}
+
+/**
+ * The length of an extent (a line's range at one position), with tombstones. A line that has had more
+ * characters is followed only so far.
+ */
+const extentUnitsMax = 100_000;
+
+const startsLine = ({ start }: Extent): boolean => start.assoc === -1;
+const endsLine = ({ end }: Extent): boolean => end.assoc === 1;
+const currentOf = (instance: Instance): Instance => bestOf(instance.family) ?? instance;
+
+const rootOf = (instance: Instance): Instance => instance.family.find(({ source }) => !source) ?? instance;
+const undoneBy = ({ deletedBy }: Instance, undo: Edit): Edit | undefined =>
+  deletedBy.find(({ replicaId }) => replicaId === undo.replicaId) ?? deletedBy[0];
+
+class Follower {
+  readonly #text: Text;
+  readonly #lineage: Lineage;
+  /** An extent includes the tombstones of neighbours that moved earlier, which keep what was written among them. */
+  readonly #claimed = new Set<Instance>();
+
+  constructor(text: Text, lineage: Lineage) {
+    this.#text = text;
+    this.#lineage = lineage;
+  }
+
+  #charsIn({ start, end }: Extent): Instance[] {
+    const { tree } = this.#text;
+    const last = pointOf(tree, end);
+    const chars: Instance[] = [];
+    let point = pointOf(tree, start);
+    if (point?.assoc === -1) point = nextPoint(tree, point);
+    while (point && comparePoints(tree, point, last) < 0 && chars.length < extentUnitsMax) {
+      const { id } = positionOf(point);
+      if (id) chars.push(this.#lineage.of(id));
+      point = nextPoint(tree, point);
+    }
+    return chars;
+  }
+
+  /** The line breaks around an extent. */
+  #breaksOf(extent: Extent): Instance[] {
+    const ids = [startsLine(extent) && extent.start.id, endsLine(extent) && extent.end.id];
+    return ids.flatMap(id => (id ? this.#lineage.of(id) : []));
+  }
+
+  /** Whether it is a line break between two moves. People saw a line begin behind it, which has been joined since. */
+  #isCarriedOn(char: Instance): boolean {
+    const { at, isShown } = currentOf(char);
+    return char.source !== undefined && !char.isShown && isShown && this.#text.slice(at, at + 1) === '\n';
+  }
+
+  /** The shown characters after the last line that is complete in itself. */
+  #withoutWholeLines(chars: readonly Instance[]): Instance[] {
+    const written = chars.map(({ at }) => this.#text.slice(at, at + 1)).join('');
+    const lastBreak = written.lastIndexOf('\n');
+    const lastWord = written.slice(0, Math.max(0, lastBreak)).trimEnd().length;
+    return chars.slice(lastWord === 0 ? 0 : written.indexOf('\n', lastWord) + 1);
+  }
+
+  /**
+   * The line's characters at the position, `own`, and what was written among them by people who saw them
+   * there. `left`: the edits that took the line away.
+   */
+  #writtenIn(extent: Extent, own: ReadonlySet<Instance>, left: readonly Edit[]): Instance[] {
+    const writers = new Set([...own].map(({ insertedBy }) => insertedBy));
+    const sawLine = (edit: Edit): boolean =>
+      [...writers].some(writer => writer === undefined || after(edit)(writer)) && !left.some(after(edit));
+    const families = new Set([...own].map(({ family }) => family));
+    const chars: Instance[] = [];
+    for (const char of this.#charsIn(extent)) {
+      const { source, insertedBy, id } = char;
+      // The mover's undo brings the line back here, and adds nothing to it.
+      const isBack = families.has(char.family) && left.some(({ replicaId }) => replicaId === id.replicaId);
+      if (!own.has(char) && (isBack || this.#claimed.has(char))) continue;
+      // An undo reverts an edit, and so belongs where that was made.
+      const edit = source && insertedBy && isUndo(insertedBy) ? undoneBy(source, insertedBy) : insertedBy;
+      const last = chars.findLast(({ isShown }) => isShown);
+      const isTypedOn = last?.at === char.at - 1 && last.id.replicaId === id.replicaId && !own.has(last);
+      if (own.has(char) || edit === undefined || sawLine(edit) || (isTypedOn && !source)) chars.push(char);
+    }
+    for (const char of chars) this.#claimed.add(char);
+    return chars;
+  }
+
+  /** `chars`: from `#writtenIn`. */
+  #carriesOf(
+    chars: readonly Instance[],
+    own: ReadonlySet<Instance>,
+    stranded: ReadonlySet<Instance>,
+    to: Extent,
+  ): Carry[] {
+    const indexes = new Map(chars.map((char, n) => [char, n]));
+    const anchors = chars.filter(char => own.has(char) && !indexes.has(currentOf(char)));
+    // Text in a line that has been deleted since stays where it was written.
+    if (!anchors.some(char => currentOf(char).isShown)) return [];
+    const runs = runsOf(
+      chars.filter(char => own.has(char) || stranded.has(char)),
+      (a, b) => stranded.has(a) && stranded.has(b),
+    );
+    return runs.flatMap((run): Carry[] => {
+      const [first] = run;
+      if (!first || !stranded.has(first)) return [];
+      const seen = anchors.filter(({ insertedBy }) => !areConcurrent(insertedBy, first.insertedBy));
+      const behind = seen.findLast(char => (indexes.get(char) ?? 0) < (indexes.get(first) ?? 0));
+      const anchor = behind ?? anchors[0];
+      if (anchor === undefined) return [];
+      if (behind) {
+        const side = behind === seen.at(-1) && endsLine(to) ? 'line-end' : 'behind';
+        return [{ chars: run, anchor: currentOf(anchor), side }];
+      }
+      // New lines above it stay where they were written.
+      const side = startsLine(to) ? 'line-start' : 'before';
+      return [{ chars: this.#withoutWholeLines(run), anchor: currentOf(anchor), side }];
+    });
+  }
+
+  /** The repair for the position that the line came from. Undefined if nobody else edited there. */
+  source(
+    { from, to, chars: pairs }: MovedLine,
+    { edit }: LoggedMove,
+    isFollowed: (char: Instance) => boolean,
+  ): Followed | undefined {
+    const own = new Set(
+      pairs
+        .flatMap(({ source }) => (source ? this.#lineage.of(source) : []))
+        .filter(char => isMovedBy(char, edit)),
+    );
+    const chars = this.#writtenIn(from, own, [edit]);
+    const oldBreaks = this.#breaksOf(from);
+    const written = shownOf(chars).filter(char => !own.has(char));
+    const isContested = editsOf(chars).some(other => areConcurrent(other, edit));
+    if (!isContested && written.length === 0 && ![...own].some(isFollowed)) return undefined;
+
+    const copies = pairs.map(({ copy }) => this.#lineage.of(copy));
+    const surplus = new Set(chars.flatMap(surplusOf));
+    // Markup that only the copy has goes with the last of its characters.
+    const added = copies.filter(({ source }) => !source);
+    const isLeft = (char: Instance): boolean => char.isShown && !surplus.has(char);
+    if (copies.some(char => surplus.has(char)) && !copies.some(char => char.source && isLeft(char)))
+      for (const char of shownOf(added)) surplus.add(char);
+    const isBreak = ({ family }: Instance): boolean => oldBreaks.some(one => one.family === family);
+    const stranded = new Set(written.filter(char => isLeft(char) && !isBreak(char)));
+    const carries = this.#carriesOf(chars, own, stranded, to);
+    // An undo has brought the line's break back, with a copy of the line that now goes.
+    if (written.some(char => surplus.has(char)))
+      for (const char of written.filter(isBreak)) surplus.add(char);
+    const lostBreak = oldBreaks.some(one =>
+      one.deletedBy.some(other => other.replicaId !== edit.replicaId && isMeant(one, other)),
+    );
+    const emptied = [...surplus].filter(char => char.rank > 0 && (lostBreak || currentOf(char) !== char));
+    const breaks = [
+      ...this.#breaksOf(to).filter(({ insertedBy }) => insertedBy === edit),
+      ...chars.filter(char => this.#isCarriedOn(char)),
+    ];
+    return { surplus: [...surplus], carries, emptied, chars, breaks };
+  }
+
+  /** The repair for a copy that has lost to a later move of the same line. */
+  loser({ to, chars: pairs }: MovedLine): Followed | undefined {
+    const copies = pairs.map(({ copy }) => this.#lineage.of(copy));
+    const own = new Set(
+      copies.filter(char => char.copiedBy.length === 0 && currentOf(char).rank > char.rank),
+    );
+    const [winner] = [...own].map(char => currentOf(char).insertedBy);
+    // These are missing from the later copy. If its author saw one of them, only a part of the line has moved.
+    const rest = shownOf(copies).filter(char => char.source && surplusOf(char).length === 0);
+    if (!winner || !rest.every(char => areConcurrent(rootOf(char).insertedBy, winner))) return undefined;
+    const left = editsOf([...own]).filter(({ isAutomatic }) => isAutomatic);
+    const chars = this.#writtenIn(to, own, left);
+    const added = new Set(copies.filter(({ source }) => !source));
+    const surplus = new Set([...chars.flatMap(surplusOf), ...shownOf([...added])]);
+    const stranded = new Set(shownOf(chars).filter(char => !own.has(char) && !surplus.has(char)));
+    const carries = this.#carriesOf(chars, own, stranded, to);
+    return { surplus: [...surplus], carries, emptied: shownOf([...own]), chars, breaks: [] };
+  }
+
+  /** What others wrote at the start of the line before which the copy was inserted. The merge may put it before the copy. */
+  displaced({ lines, edit }: LoggedMove): Followed | undefined {
+    const { to, chars: pairs = [] } = lines[0] ?? {};
+    const [first] = pairs;
+    const last = lines.at(-1)?.to.end.id;
+    if (!to || !startsLine(to) || !first || !last) return undefined;
+    const anchor = this.#lineage.of(last);
+    const chars = this.#charsIn({ start: to.start, end: { id: first.copy, assoc: 1 } }).filter(
+      char => areConcurrent(char.insertedBy, edit) && !this.#claimed.has(char) && char.rank === 0,
+    );
+    if (anchor.insertedBy !== edit || chars.length === 0) return undefined;
+    const shown = shownOf(chars);
+    const lastBreak = shown.findLastIndex(({ at }) => this.#text.slice(at, at + 1) === '\n');
+    const carried = shown
+      .slice(lastBreak + 1)
+      .filter(({ at }, n, all) => at + all.length - n === this.#lineage.of(first.copy).at);
+    const carries = anchor.isShown ? [{ chars: carried, anchor, side: 'behind' } as const] : [];
+    return {
+      surplus: [],
+      carries,
+      emptied: [],
+      chars: chars.filter(({ copiedBy }) => copiedBy.length > 0),
+      breaks: [],
+    };
+  }
+}
+
+/** `edits`: the recent history of the text. */
+export function followMoves(text: Text, edits: readonly Edit[]): Followed[] {
+  const moves = edits.some(isUndo) || roundsOf(edits).length > 0 ? movesIn(text, edits) : [];
+  if (moves.length === 0) return [];
+  const follower = new Follower(text, new Lineage(text, edits, moves));
+  const found: Followed[] = [];
+  const families = new Set<unknown>();
+  const add = (followed: Followed | undefined): void => {
+    if (followed === undefined) return;
+    found.push({ ...followed, carries: followed.carries.filter(({ chars }) => chars.length > 0) });
+    for (const { family } of followed.chars) families.add(family);
+  };
+  for (const move of moves)
+    for (const line of move.lines) add(follower.source(line, move, ({ family }) => families.has(family)));
+  for (const move of moves) {
+    for (const line of move.lines) add(follower.loser(line));
+    add(follower.displaced(move));
+  }
+  return found;
+}

@@ -1,0 +1,306 @@
+/**
+ * Finds the lines that a merge or an undo may have damaged, and reads their weaves from the text and the log.
+ * A **weave** has the lines' characters, deleted ones included, each with the edits that inserted and deleted
+ * it (weave.ts).
+ */
+import { Text as Lines } from '@codemirror/state';
+import type { DocumentId } from '../../../base/ids.ts';
+import { runsOf } from '../../../crdt/text/deleted-text.ts';
+import { idAt } from '../../../crdt/text/id-range.ts';
+import type { TextOp } from '../../../crdt/text/messages.ts';
+import type { Text } from '../../../crdt/text/text.ts';
+import { hasPersonalEdit } from '../../../replica/documents/automatic-edits.ts';
+import { clocksOf } from '../../../replica/log/concurrent-batches.ts';
+import type { Replica } from '../../../replica/replica.ts';
+import { positionOfCharacter } from '../../../space/tables/labels.ts';
+import { marksOf, prefixOf } from '../../text/line-marks.ts';
+import { fenceOf, withContext } from '../markup/layout.ts';
+import { readRoles } from '../markup/read.ts';
+import { textOf, unitsOf } from '../markup/roles.ts';
+import type { TextSpan } from '../../../space/codemirror/composition.ts';
+import { charsOf, isUndo, roundsOf, unreadable, type Char, type Edit } from './weave.ts';
+import { olderInserts } from './older-inserts.ts';
+import { textOpsIn, carriedOpsIn, type Batches } from '../../../replica/documents/text-ops.ts';
+
+/** A longer run of edited lines is left as it merged. */
+const weaveUnitsMax = 100_000;
+
+/** Reading the letters of a larger deletion back could mean reading a page's whole history. */
+const deletedUnitsMax = 20_000;
+
+const deletionsIn = (ops: readonly TextOp[]) => ops.filter(op => op.type === 'delete');
+
+/** Leaves out a large deletion. Its characters count as deleted before all edits that are examined. */
+const withoutLargeDeletion = (ops: readonly TextOp[]): readonly TextOp[] =>
+  deletionsIn(ops).reduce((sum, { length }) => sum + length, 0) > deletedUnitsMax
+    ? ops.filter(({ type }) => type !== 'delete')
+    : ops;
+
+export function editsIn(window: Batches, log: Replica): ReadonlyMap<DocumentId, readonly Edit[]> {
+  const texts = new Map<DocumentId, Edit[]>();
+  const clocks = clocksOf(window);
+  for (const [order, batch] of window.entries())
+    for (const [documentId, ops] of textOpsIn(batch, log)) {
+      const [edits, clock] = [texts.get(documentId) ?? [], clocks[order]];
+      if (clock !== undefined)
+        edits.push({
+          replicaId: batch.replicaId,
+          clock,
+          order,
+          wallMs: batch.stamp.wallMs,
+          ops: withoutLargeDeletion(ops),
+          isAutomatic: !hasPersonalEdit(batch, documentId),
+        });
+      texts.set(documentId, edits);
+    }
+  return texts;
+}
+
+interface Region {
+  readonly from: number;
+  to: number;
+  readonly edits: Set<Edit>;
+}
+
+/** The blocks of code. If their fences do not pair up, the whole page counts as one. */
+function codeIn(whole: string): TextSpan[] {
+  const blocks: TextSpan[] = [];
+  const page = [{ from: 0, to: whole.length }];
+  let opening: { readonly from: number; readonly fence: string } | undefined;
+  for (const { index, 0: line } of whole.matchAll(/^.*(?:```|~~~).*/gm)) {
+    const fence = fenceOf(line);
+    if (fence === undefined) return page;
+    if (opening === undefined) opening = { from: index, fence };
+    else if (fence.startsWith(opening.fence)) {
+      blocks.push({ from: opening.from, to: index + line.length });
+      opening = undefined;
+    }
+  }
+  return opening ? page : blocks;
+}
+
+/** The lines that the edits touch, with their context. Each region begins and ends outside code. */
+function regionsOf(text: Text, whole: string, edits: readonly Edit[]): Region[] {
+  const lines = Lines.of(whole.split('\n'));
+  const code = codeIn(whole);
+  const codeAt = (at: number): TextSpan =>
+    code.find(({ from, to }) => from <= at && at <= to) ?? { from: at, to: at };
+  const touched = edits.flatMap(edit =>
+    edit.ops.map(charsOf).flatMap(([id, length]) => {
+      const first = positionOfCharacter(text, id)?.at;
+      const last = positionOfCharacter(text, idAt(id, Math.max(0, length - 1)))?.at;
+      if (length === 0 || first === undefined || last === undefined) return [];
+      const { from, to } = withContext(lines, {
+        from: Math.min(first, last),
+        to: Math.min(whole.length, Math.max(first, last) + 1),
+      });
+      return { edit, from: codeAt(from).from, to: codeAt(to).to };
+    }),
+  );
+  const regions: Region[] = [];
+  for (const { edit, from, to } of touched.sort((a, b) => a.from - b.from)) {
+    const region = regions.at(-1);
+    if (region === undefined || from > region.to + 1) regions.push({ from, to, edits: new Set([edit]) });
+    else {
+      region.edits.add(edit);
+      region.to = Math.max(region.to, to);
+    }
+  }
+  return regions;
+}
+
+/** A number may have changed a list's start, and a second mark may be left from another line. */
+function hasFragileMarks(line: string): boolean {
+  const { quotes, sign, heading, number, content: words } = marksOf(line);
+  const marks = [...quotes.split(' '), sign, heading, prefixOf(`${words} `)].filter(Boolean);
+  return number !== undefined || marks.length > 1;
+}
+
+/** Whether something shows that may be markup, such as a tick without its box. Most deletions leave nothing of the kind, and need no weave. */
+function looksDamaged(lines: string): boolean {
+  const units = unitsOf(lines.replace(/^\|[ :|-]*$/gm, ''));
+  const roles = readRoles(units);
+  const shown = units.filter((unit, at) => !roles.has(unit) && roles.get(units[at - 1])?.type !== 'escape');
+  return (
+    /[*_~`[\]\\#>]|--|(?:-|\d\.)\s|^x|x$/m.test(textOf(shown)) ||
+    /^ {4}|\]:|\\\\/m.test(lines) ||
+    lines.split('\n').some(hasFragileMarks)
+  );
+}
+
+const restoresDigits = (edit: Edit): boolean =>
+  isUndo(edit) && edit.ops.some(op => op.type === 'insert' && /\p{N}/u.test(op.text));
+
+/** Someone who paused after a space has typed on, up to another person's word. */
+const reachesOthersWord = (text: Text, { ops, replicaId }: Edit): boolean =>
+  ops.some(op => {
+    const at =
+      op.type === 'insert' ? positionOfCharacter(text, idAt(op.id, op.text.length - 1))?.at : undefined;
+    if (at === undefined || !/^\S[\p{L}\p{N}]/u.test(text.slice(at, at + 2))) return false;
+    return text.tree.agentOf(text.tree.blocks.locate(at + 1)).replicaId !== replicaId;
+  });
+
+export interface Weave {
+  /** With every edit of the history. */
+  readonly chars: readonly Char[];
+  /**
+   * The same lines with only the edits since the authors diverged. A character has the same `id` object in
+   * both.
+   */
+  readonly recent: readonly Char[];
+}
+
+/** The visible characters, and the tombstones in the runs `deleted`. An old page has millions of other tombstones. */
+function charsIn(
+  { tree }: Text,
+  whole: string,
+  { from, to }: TextSpan,
+  deleted: ReadonlySet<number>,
+): Char[] {
+  const chars: Char[] = [];
+  let run = from === 0 ? tree.blocks.nextOf(0) : tree.blocks.locate(from - 1);
+  for (let at = tree.blocks.startOf(run); run >= 0 && at <= to; run = tree.blocks.nextOf(run)) {
+    const visible = tree.runs.visible[run] ?? 0;
+    const isShown = visible > 0;
+    if (!isShown && !deleted.has(run)) continue;
+    const last = Math.min(tree.runs.length[run] ?? 0, isShown ? to - at : weaveUnitsMax);
+    for (let offset = Math.max(0, from - at); offset < last; offset++)
+      chars.push({
+        id: tree.idAt(run, offset),
+        isShown,
+        at: isShown ? at + offset : at,
+        text: isShown ? whole.charAt(at + offset) : '',
+        deletedBy: [],
+      });
+    at += visible;
+  }
+  return chars;
+}
+
+/**
+ * Copies of the characters with the edits that inserted and deleted them, and without those that were deleted
+ * earlier. It is not `isComplete` while deleted text is being read from the disk.
+ */
+function woven(
+  regions: readonly Char[][],
+  edits: readonly Edit[],
+  log: Replica,
+): { weaves: Char[][]; isComplete: boolean } {
+  const copies = regions.map(chars => chars.map((char): Char => ({ ...char, deletedBy: [] })));
+  const byId = new Map<string, Map<number, Char>>();
+  for (const char of copies.flat())
+    byId.set(
+      char.id.replicaId,
+      (byId.get(char.id.replicaId) ?? new Map<number, Char>()).set(char.id.counter, char),
+    );
+  const note = (op: TextOp, edit?: Edit): void => {
+    const [{ replicaId, counter }, length] = charsOf(op);
+    const known = byId.get(replicaId);
+    for (let offset = 0; known && offset < Math.min(length, 10 * weaveUnitsMax); offset++) {
+      const char = known.get(counter + offset);
+      if (char === undefined) continue;
+      if (op.type === 'insert') char.text ||= op.text.charAt(offset);
+      if (edit && op.type === 'insert') char.insertedBy = edit;
+      else if (edit) char.deletedBy.push(edit);
+    }
+  };
+  for (const edit of edits) for (const op of edit.ops) note(op, edit);
+  const weaves = copies.map(chars => chars.filter(char => char.isShown || char.deletedBy.length > 0));
+  return { weaves, isComplete: readDeleted(weaves.flat(), log, note) };
+}
+
+/** `history`: these edits and earlier ones. Undefined while deleted text is being read from the disk. */
+export function weavesOf(
+  text: Text,
+  edits: readonly Edit[],
+  history: () => readonly Edit[],
+  log: Replica,
+): Weave[] | undefined {
+  const rounds = roundsOf(edits);
+  // The log does not tell an undone insertion from another deletion.
+  const suspects = new Set([
+    ...rounds.flat(),
+    ...edits.filter(edit => isUndo(edit) || edit.ops.some(({ type }) => type === 'delete')),
+    ...edits.filter(edit => reachesOthersWord(text, edit)),
+  ]);
+  if (suspects.size === 0) return [];
+  const whole = text.toString();
+  const regions = regionsOf(text, whole, [...suspects]).filter(
+    ({ from, to, edits: here }) =>
+      to - from <= weaveUnitsMax &&
+      (roundsOf([...here].sort((a, b) => a.order - b.order)).length > 0 ||
+        [...here].some(edit => restoresDigits(edit) || reachesOthersWord(text, edit)) ||
+        looksDamaged(whole.slice(from, to))),
+  );
+  if (regions.length === 0) return [];
+
+  // A suspect is an edit that may have done damage. What came before the first one is known to all later
+  // edits, and counts as the base.
+  const first = regions
+    .flatMap(region => [...region.edits])
+    .reduce((least, { order }) => Math.min(least, order), Infinity);
+  const since = rounds.find(round => round.some(({ order }) => order === first))?.[0]?.order ?? first;
+  const deletions = deletionsIn([...history(), ...edits].flatMap(({ ops }) => ops));
+  const deleted = new Set(deletions.flatMap(range => runsOf(text.tree, range)).map(({ run }) => run));
+  // A passage that an undo has brought back is read as a whole, with the tombstones of its originals.
+  let bare = regionsOf(text, whole, [...suspects, ...history().filter(isUndo)])
+    .flatMap(wide => {
+      const inside = regions.filter(({ from, to }) => wide.from <= from && to <= wide.to);
+      return inside.length > 0 && wide.to - wide.from <= weaveUnitsMax ? wide : inside;
+    })
+    .map(region => charsIn(text, whole, region, deleted));
+  let all = woven(bare, history(), log);
+  // A deleted fence had its partner anywhere on the page.
+  if (
+    whole.length <= weaveUnitsMax &&
+    /```|~~~/.test(textOf(all.weaves.flat().filter(({ isShown }) => !isShown)))
+  ) {
+    bare = [charsIn(text, whole, { from: 0, to: whole.length }, deleted)];
+    all = woven(bare, history(), log);
+  }
+  const recent = woven(
+    bare,
+    edits.filter(({ order }) => order >= since),
+    log,
+  );
+
+  if (!recent.isComplete || !all.isComplete) return undefined;
+  return all.weaves.flatMap((chars, at) => {
+    const weave = { chars: chars.filter(char => char.text !== ''), recent: recent.weaves[at] ?? [] };
+    // Lines with only one author are as that author meant them.
+    const authors = new Set(
+      chars.flatMap(({ id, deletedBy }) => [id, ...deletedBy].map(({ replicaId }) => replicaId)),
+    );
+    for (const char of weave.recent) char.text ||= unreadable;
+    return authors.size > 1 ? weave : [];
+  });
+}
+
+/**
+ * Tombstones have no text. This walks back through memory only until it has found theirs, and decodes
+ * only the batches that hold some. False if it has to wait for the disk.
+ */
+function readDeleted(chars: readonly Char[], log: Replica, note: (op: TextOp) => void): boolean {
+  // By author, the latest last.
+  const missing = new Map<string, Char[]>();
+  for (const char of chars.filter(({ text }) => text === '').sort((a, b) => a.id.counter - b.id.counter))
+    if (!missing.get(char.id.replicaId)?.push(char)) missing.set(char.id.replicaId, [char]);
+  for (let logIndex = log.delivered.length - 1; logIndex >= 0 && missing.size > 0; logIndex--) {
+    const batch = log.delivered.at(logIndex);
+    if (batch === undefined) {
+      const unread = [...missing.values()].flat().flatMap(({ text, id }) => (text === '' ? id : []));
+      const inserts = olderInserts(log, unread);
+      for (const op of inserts ?? []) note(op);
+      return inserts !== undefined;
+    }
+    for (const op of carriedOpsIn(batch)) note(op);
+    const author = log.readingOf(batch)?.author ?? batch.replicaId;
+    const [wanted = [], { body }] = [missing.get(author), batch];
+    const isHere = (): boolean =>
+      body.type === 'operations' && (wanted.at(-1)?.id.counter ?? -1) >= body.firstCounter;
+    if (isHere()) for (const op of [...textOpsIn(batch, log).values()].flat()) note(op);
+    while (isHere()) wanted.pop();
+    if (wanted.length === 0) missing.delete(author);
+  }
+  return true;
+}

@@ -1,0 +1,101 @@
+/**
+ * Applies to a moved line what others did concurrently at its old position. A move deletes the line and
+ * inserts a copy, so their edits stay behind. moved-text.ts plans the repair, as one `Followed` for each old
+ * position:
+ *
+ * - `carries`: text that others inserted there, which moves to the copy;
+ * - `surplus`: characters to delete, such as the copies of what others deleted;
+ * - `emptied`: lines to remove if nothing is left on them.
+ *
+ * This works with character ids, since each step shifts the positions of the others.
+ */
+import { knownText, type KnownText } from '../../../crdt/text/deleted-text.ts';
+import { idAt } from '../../../crdt/text/id-range.ts';
+import type { TextTransaction } from '../../../crdt/undo/text-transaction.ts';
+import { positionOfCharacter } from '../../../space/tables/labels.ts';
+import { lineAt } from '../../../space/tables/syntax.ts';
+import { runsOf } from '../markup/roles.ts';
+import type { PageSession } from '../../../app/session/document-session.ts';
+import { recordRestores } from '../tables/duplicates.ts';
+import type { Carry, Followed } from './moved-text.ts';
+import type { Char } from './weave.ts';
+
+/** A position in each line that this repair will edit. */
+export const positionsOf = ({ surplus, carries }: Followed): number[] => [
+  ...[...surplus, ...carries.flatMap(({ chars }) => chars)].map(({ at }) => at),
+  // Text that goes behind a line break lands in the next line.
+  ...carries.map(({ anchor, side }) => anchor.at + Number(side === 'behind' && anchor.isShown)),
+];
+
+/** The ranges of those `chars` that are not deleted, the last range first. */
+function rangesOf({ text }: TextTransaction, chars: readonly Char[]): { from: number; to: number }[] {
+  const found = chars
+    .flatMap(({ id }) => positionOfCharacter(text, id) ?? [])
+    .filter(({ isShown }) => isShown);
+  const positions = [...new Set(found.map(({ at }) => at))].sort((a, b) => a - b);
+  return runsOf(positions, (a, b) => a + 1 === b)
+    .map(([from = 0, ...more]) => ({ from, to: from + 1 + more.length }))
+    .reverse();
+}
+
+function targetOf({ text }: TextTransaction, { anchor, side }: Carry): number {
+  const id = anchor.isShown ? (text.extras?.restores.current(anchor.id) ?? anchor.id) : anchor.id;
+  const { at = 0, isShown = false } = positionOfCharacter(text, id) ?? {};
+  if (side === 'before' || side === 'behind') return at + Number(side === 'behind' && isShown);
+  const line = lineAt(text.toString(), at);
+  return side === 'line-start' ? line.from : line.to;
+}
+
+/**
+ * Moves the text by deleting it and restoring it at the target. A restore inserts copies of deleted
+ * characters and records which is which. So the author's caret and undo follow, and if several devices do
+ * this at once, only one copy stays.
+ */
+function carry(edit: TextTransaction, one: Carry): void {
+  const { text } = edit;
+  const pieces: KnownText[] = [];
+  for (const { from, to } of rangesOf(edit, one.chars)) {
+    pieces.unshift(...knownText(text.tree, from, to));
+    edit.replace(from, to);
+  }
+  let place = text.relativePosition(targetOf(edit, one), -1).id;
+  // A restore inserts after a character, and the start of the text has none.
+  if (place === null) {
+    edit.replace(0, 0, pieces.map(piece => piece.text).join(''));
+    return;
+  }
+  for (const piece of pieces) {
+    edit.restore([{ ...piece, place }]);
+    const last = idAt(piece.id, piece.text.length - 1);
+    place = text.extras?.restores.current(last) ?? last;
+  }
+}
+
+function deleteEmptyLines(edit: TextTransaction, chars: readonly Char[]): void {
+  const markdown = edit.text.toString();
+  const positions = new Set(chars.map(({ id }) => positionOfCharacter(edit.text, id)?.at ?? 0));
+  for (const at of [...positions].sort((a, b) => b - a)) {
+    if (lineAt(markdown, at).text !== '' || edit.text.length === 0) continue;
+    const from = Math.min(at, edit.text.length - 1);
+    edit.replace(from, from + 1);
+  }
+}
+
+export function writeMoves(page: PageSession, followed: readonly Followed[]): void {
+  page.transact(edit =>
+    edit.untracked(() => {
+      // From the end, so that what goes to one position keeps its order.
+      for (const one of followed.flatMap(({ carries }) => carries).reverse()) carry(edit, one);
+      for (const { from, to } of rangesOf(
+        edit,
+        followed.flatMap(({ surplus }) => surplus),
+      ))
+        edit.replace(from, to);
+      deleteEmptyLines(
+        edit,
+        followed.flatMap(({ emptied }) => emptied),
+      );
+      recordRestores(edit);
+    }),
+  );
+}

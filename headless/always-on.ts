@@ -15,9 +15,8 @@ import { openFolder, type FolderOptions, type OpenedFolder } from '../src/space/
 import type { LevelStore } from '../src/space/process/level-store.ts';
 import type { Service } from '../src/space/runtime/service.ts';
 import type { SpaceRuntime } from '../src/space/runtime/space-runtime.ts';
-import { BookingService } from '../src/space/services/bookings.ts';
+import { useBookings } from '../src/space/services/bookings.ts';
 import { useFiles } from '../src/space/services/files.ts';
-import { RaftGroupService } from '../src/space/services/raft-group.ts';
 import { MailboxService } from '../src/space/services/mailbox.ts';
 import { NamesService } from '../src/space/services/names.ts';
 import { serveGuests } from '../src/guests/members/serve.ts';
@@ -64,9 +63,8 @@ export class AlwaysOn {
     const names = new NamesService(runtime);
     runtime.use(observer);
     const started = runtime.start();
-    const mailbox = offline ? undefined : new MailboxService(runtime, { files: () => peer.files });
+    const mailbox = offline ? undefined : new MailboxService(runtime, { names, files: () => peer.files });
     if (mailbox !== undefined) {
-      names.mailbox = mailbox;
       // A removal may have been uploaded to the mailbox while this copy was down.
       runtime.locks.holdLinksUntil(mailbox.catchUp());
     }
@@ -75,7 +73,7 @@ export class AlwaysOn {
     names.setName(name);
     peer.files = useFiles(runtime, { isAlwaysOn: true, bytesMax: filesBytesMax });
     // It votes, and is preferred to devices that come and go.
-    const bookings = new BookingService(runtime, new RaftGroupService(runtime, tuning));
+    const bookings = useBookings(runtime, tuning);
     serveGuests(runtime, names, { mailbox, decisions: bookings.knownDecisions() });
     return peer;
   }

@@ -27,6 +27,7 @@ export const FEATURES = [
   ['closing, the question and acting for others', 'services/bookings', 'src/sim/year/found.test.ts [BOOK6]'],
   ['other spaces', 'app/shell', 'src/app/status/notices.test.ts the sidebar lists the other spaces'],
   ['many peers across a partition', 'services/bookings', 'e2e/bookings/bookings.spec.ts › five devices'],
+  ['merge repair in programs', 'peerloom/workspace', 'src/workspace/repair.test.ts two programs'],
   ['the swarm', '', 'e2e/swarm/swarm.spec.ts › the checks accept'],
   ['the playground', 'playground', 'e2e/playground/stories.spec.ts › three presses'],
   ['the network view', 'app/network', 'src/app/network/ws-network.test.ts'],

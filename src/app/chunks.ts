@@ -45,7 +45,7 @@ export const load = {
   beside: () => import('./shell/beside.ts'),
   raftGroup: () => import('./runtime/raft-group-services.ts'),
   /** Once the log has a second author. */
-  upkeep: () => import('../workspace/merge/merge-search.ts'),
+  upkeep: () => import('./runtime/upkeep.ts'),
   mailbox: () => import('./mailbox/local-mailbox.ts'),
   offlineApp: () => import('./runtime/offline-app.ts'),
   tools: () => import('./shell/tools.ts'),

@@ -172,7 +172,28 @@ export class ReplicaView {
   has(id: BatchId, batch?: Numbered): boolean {
     return this.#wiring.loader.ends.has(id, batch);
   }
-  /** For reading only. History and erasure change a replica through their ports. */
+  /** For reading only, like the next four. */
+  get batchLog(): Wiring['log'] {
+    return this.#wiring.log;
+  }
+  get membership(): NonNullable<Wiring['peerNetwork']>['members'] | undefined {
+    return this.#wiring.peerNetwork?.members;
+  }
+  get session(): Wiring['config']['session'] {
+    return this.#wiring.config.session;
+  }
+  /** Peers had a tail of our own log that the disk had lost. */
+  get hadLostTail(): boolean {
+    return this.#wiring.ownLog.recovery.takenBack.size > 0;
+  }
+  get nextTextCounter(): number {
+    return this.#wiring.delivery.documents.nextTextCounter;
+  }
+  /** Empty documents, into which a part of the log can be replayed. */
+  newDocuments(): ReturnType<Wiring['delivery']['newDocuments']> {
+    return this.#wiring.delivery.newDocuments();
+  }
+  /** For src/replica and for tests. History and erasure change a replica through their ports. */
   inspect<Value>(read: (wiring: Wiring) => Value): Value {
     return read(this.#wiring);
   }

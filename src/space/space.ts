@@ -153,7 +153,8 @@ export class Space {
       if (connectionCode) space.#connection = new connectionCode.StoreConnection(runtime);
       if (storeCode && space.#connection) space.#store = new storeCode.Store(space.#connection);
       if (mailboxCode)
-        names.mailbox = space.#mailbox = new mailboxCode.MailboxService(runtime, {
+        space.#mailbox = new mailboxCode.MailboxService(runtime, {
+          names,
           isOnByDefault: mailbox !== 'if-on',
           files: () => space.#files,
         });

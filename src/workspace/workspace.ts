@@ -13,6 +13,7 @@ import { shownTitle } from './handles/document.ts';
 import { PageHandle } from './handles/page.ts';
 import { PollHandle } from './handles/poll.ts';
 import { SheetHandle } from './handles/sheet.ts';
+import { repairWhenNeeded } from './merge/repair-when-needed.ts';
 import { beginBoard, defaultColumns } from './model/board.ts';
 import { addDocument } from './model/catalogue.ts';
 import { addFolder, foldersTree, moveInto, rowsOf } from './model/folders.ts';
@@ -173,7 +174,7 @@ const opened = new WeakMap<Space, readonly [Workspace, WorkspaceContext]>();
 
 /**
  * The app's documents in `space`, as far as this copy has them: a newcomer awaits `space.whenSynced()`
- * first. It is the same object at each call, and ends with the space. /
+ * first. It is the same object at each call, and ends with the space.
  *
  * @group Start here
  * @example
@@ -189,13 +190,25 @@ const opened = new WeakMap<Space, readonly [Workspace, WorkspaceContext]>();
  * await space.close();
  * ```
  */
-export async function openWorkspace(space: Space): Promise<Workspace> {
+export async function openWorkspace(
+  space: Space,
+  options: {
+    /** Whether this program repairs what concurrent edits have damaged, as the app does. True by default; the first call decides. */
+    readonly repair?: boolean;
+  } = {},
+): Promise<Workspace> {
   if ((space as Partial<Space> | undefined)?.internals === undefined)
     throw new TypeError('openWorkspace() takes the result of `await openSpace()`');
+  checkKeys('the options of openWorkspace()', options, ['repair']);
+  const { repair = true } = options;
+  if (typeof repair !== 'boolean')
+    throw new TypeError(`openWorkspace() takes true or false as repair; got ${typeof repair}`);
   let pair = opened.get(space);
   if (pair === undefined) {
     const context = new WorkspaceContext(space);
-    opened.set(space, (pair = [new Workspace(context), context]));
+    pair = [new Workspace(context), context];
+    opened.set(space, pair);
+    if (repair) repairWhenNeeded(space.internals.runtime);
   }
   await pair[1].readPersons();
   return pair[0];

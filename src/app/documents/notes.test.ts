@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { DocumentId } from '../../base/ids.ts';
-import { entriesFor } from '../../workspace/merge/open-entries.ts';
+import { entriesFor } from '../merge/own-entries.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { twoDevices } from '../testing/two-devices.ts';
 import { addCard, addColumn, boardTree, readBoard } from '../../workspace/model/board.ts';

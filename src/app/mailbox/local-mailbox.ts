@@ -40,13 +40,12 @@ export class LocalMailbox extends MailboxService implements MailboxSession {
     isCutOff: () => boolean,
   ) {
     // The Content Security Policy allows no request to a server that only a link names.
-    super(runtime, { servers: pageServers(), files: () => session.files?.(), isCutOff });
+    super(runtime, { names, servers: pageServers(), files: () => session.files?.(), isCutOff });
     this.#runtime = runtime;
     this.#names = names;
     this.#isCutOff = isCutOff;
     this.#spaceList = session.spaceList;
     this.#catalogue = session.catalogue;
-    names.mailbox = this;
     askWhileSending(this, runtime);
     const noteStatus = (): void => {
       if (this.status.isOn) setVisitMark(runtime.spaceId, '');

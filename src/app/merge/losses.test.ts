@@ -22,7 +22,7 @@ import { selfOf } from '../people/directory.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { twoDevices } from '../testing/two-devices.ts';
 import { untypedKeyOf } from '../../workspace/merge/losses.ts';
-import { entriesFor } from '../../workspace/merge/open-entries.ts';
+import { entriesFor } from './own-entries.ts';
 
 const documentId = 'b0'.repeat(16) as DocumentId;
 

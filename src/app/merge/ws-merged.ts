@@ -42,7 +42,7 @@ import type { DocumentsView } from '../documents/documents-controller.ts';
 import { isNoteOf } from '../../workspace/model/note-ids.ts';
 import { storedConflicts } from '../../space/pages/conflicts.ts';
 import { readReview, type ReviewEntry } from '../../workspace/model/review.ts';
-import { entriesFor } from '../../workspace/merge/open-entries.ts';
+import { entriesFor } from './own-entries.ts';
 import './ws-review-list.ts';
 import { conflictItem } from './conflict-list.ts';
 import { markConflicts } from './conflict-marks.ts';

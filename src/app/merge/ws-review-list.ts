@@ -15,6 +15,7 @@ import { kindOf, restoreDocument } from '../../workspace/model/catalogue.ts';
 import { editingOf, type Editing } from '../documents/editing.ts';
 import { foldersTree } from '../../workspace/model/folders.ts';
 import { closeEntry, type ReviewEntry } from '../../workspace/model/review.ts';
+import type { StoredText } from '../../ui/field.ts';
 import { storedTitle } from '../../workspace/model/stored-title.ts';
 import { nameOfDevice } from '../people/device-name.ts';
 import type { SpaceSession } from '../session/space-session.ts';
@@ -23,7 +24,7 @@ import { strings as all } from './strings.ts';
 import { styles } from './ws-merged.styles.ts';
 import { restoreDisplaced } from '../tables/restore-cells.ts';
 import { inlineOf } from './formatted.ts';
-import { lostValueOf } from '../../workspace/merge/lost-value.ts';
+import { lostValueOf } from './lost-value.ts';
 import { withLocalDates } from '../../ui/wall-dates.ts';
 
 const strings = all.entries;
@@ -117,7 +118,7 @@ export class WsReviewList extends LitElement {
     else if (type === 'value') {
       if (editing) lostValueOf(session, entry)?.restore(editing);
     } else if (type !== 'deletion') {
-      const title = editing?.title(node?.id) ?? storedTitle(session, target);
+      const title: StoredText = editing?.title(node?.id) ?? storedTitle(session, target);
       const typing = { before: title.read(), previous: title.read() };
       if ((await title.confirmation?.(text, typing)?.()) === false) return;
       title.write(text, typing);
@@ -130,7 +131,9 @@ export class WsReviewList extends LitElement {
   #lateEdit(entry: ReviewEntry): TemplateResult {
     const [{ documentId }, [removed = '', added = '']] = [entry.target, entry.text.split('\n')];
     const undo = async (): Promise<void> => {
-      await (await import('../../workspace/merge/late-edits.ts')).undoLateEdit(this.session, entry);
+      const { undoLateEdit } = await import('../../workspace/merge/late-edits.ts');
+      const { runtime } = this.session;
+      if (runtime !== undefined) await undoLateEdit(runtime, this.session, entry);
       this.#close(entry);
     };
     return html`<li>

@@ -53,7 +53,8 @@ export class EventLog {
     const by = this.#labelOf(moment.self);
     for (const { atMs, event } of traced) if (atMs > sinceMs) add(atMs, this.#traced(by, moment.self, event));
     for (const entry of passed) {
-      const step = entry.atMs > sinceMs && 'bytes' in entry ? repairStepOf(entry.bytes) : undefined;
+      if (entry.atMs <= sinceMs || !('bytes' in entry)) continue;
+      const step = repairStepOf(entry.bytes);
       if (step === undefined) continue;
       add(entry.atMs, toldOf(step, by, this.#labelOf(ends.get(entry.linkId)), entry.type === 'sent'));
     }

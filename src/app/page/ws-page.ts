@@ -187,9 +187,9 @@ export class WsPage extends LitElement {
     } catch (error) {
       if (opening === this.#opening) this.editor = 'failed';
       if (isImportFailure(error))
-        void whenLoaded(this.session?.isReader === true ? 'reading' : 'editor').then(
-          () => opening === this.#opening && this.#openEditor(),
-        );
+        void whenLoaded(this.session?.isReader === true ? 'reading' : 'editor').then(() => {
+          if (opening === this.#opening) void this.#openEditor();
+        });
       console.error(error);
     }
   }

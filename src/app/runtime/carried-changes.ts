@@ -5,7 +5,7 @@
  */
 import { fromBase64Url, toBase64Url } from '../../base/bytes.ts';
 import { signEd25519 } from '../../net/webrtc/ed25519.ts';
-import { decodeUnsaved, signingOf, unsavedOf, type Unsaved } from '../../replica/disk/unsaved.ts';
+import { decodeUnsaved, signingOf, unsavedIn, type Unsaved } from '../../replica/disk/unsaved.ts';
 import { tryClaimTabIndex } from '../../space/runtime/tab-locks.ts';
 import type { StoredBatch, StoredSpace, StoreTransaction } from '../../storage/store.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
@@ -65,11 +65,9 @@ async function canReload(): Promise<boolean> {
 }
 
 /** False if local storage refuses. The page then stays, with its warning. */
-function carry({ replica }: LocalSession, key: string): boolean {
-  const { received, own, deviceKey } = replica.inspect(parts => ({
-    ...unsavedOf(parts),
-    deviceKey: parts.config.device.deviceKey,
-  }));
+function carry({ replica, runtime }: LocalSession, key: string): boolean {
+  const { received, own } = unsavedIn(replica);
+  const { deviceKey } = runtime.platform.device;
   const encoded = (batches: Unsaved['own']) => batches.map(({ bytes }) => toBase64Url(bytes));
   const carried: Carried = {
     version: 1,

@@ -32,7 +32,7 @@ import { mergeOf, mergedPages } from './merged.ts';
 import { NetworkLevers } from './network-levers.ts';
 import { lineIsFree, load, whenLoaded } from '../chunks.ts';
 import { Seen } from './seen.ts';
-import type { Upkeep } from '../../workspace/merge/merge-search.ts';
+import type { Upkeep } from './upkeep.ts';
 import type { Watched } from '../../space/until.ts';
 import { LocalPeople, type PeopleContext } from './local-people.ts';
 import { StatusUpdates } from './status-updates.ts';
@@ -200,15 +200,10 @@ export class LocalSession implements SpaceSession {
   #tick(): void {
     this.network.tick();
     if (this.#mergeWatch.isSettling) this.#noteMerge();
-    if (this.runtime.state === 'recovering' || this.replica.clock.size < 2) return;
-    // It edits by itself, which must not rest on a checkpoint that may be false.
-    if (this.replica.verification.type === 'promised') return;
-    this.#upkeep?.tick(performance.now());
+    if (!this.runtime.mayEditByItself) return;
     this.#upkeepLoading ??= lineIsFree()
       .then(() => whenLoaded('upkeep'))
-      .then(({ Upkeep }) => {
-        this.#upkeep = new Upkeep(this, catalogueIdOf(nobleCrypto, this.spaceId), this.#updates.request);
-      });
+      .then(({ startUpkeep }) => (this.#upkeep = startUpkeep(this, this.runtime, this.#updates.request)));
   }
 
   /** A key rotation replaces it. */
@@ -286,7 +281,7 @@ export class LocalSession implements SpaceSession {
   shownStatus(): ReturnType<Replica['status']> {
     return countedInChanges(this.status(), this.replica);
   }
-  get visitors(): Upkeep['visitors'] {
+  get visitors(): Upkeep['visitors'] | undefined {
     return this.#upkeep?.visitors;
   }
   isSlowed(): boolean {

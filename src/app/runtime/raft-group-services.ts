@@ -5,12 +5,12 @@
 import { toHex } from '../../base/bytes.ts';
 import type { DeviceId } from '../../base/ids.ts';
 import { DecidedRequests } from '../../services/bookings/decided-requests.ts';
-import { KnownDecisions } from '../../services/bookings/known-decisions.ts';
+import type { KnownDecisions } from '../../services/bookings/known-decisions.ts';
 import type { RaftGroupClient } from '../../replica/raft-group/client.ts';
 import { personAndReleaseKeys } from '../../replica/raft-group/person-keys.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
-import { BookingService } from '../../space/services/bookings.ts';
-import { RaftGroupService } from '../../space/services/raft-group.ts';
+import { useBookings } from '../../space/services/bookings.ts';
+import type { RaftGroupService } from '../../space/services/raft-group.ts';
 import { Takeover } from '../../space/services/takeover.ts';
 import { load } from '../chunks.ts';
 import type { PersonBook } from '../people/person-book.ts';
@@ -47,16 +47,15 @@ export class RaftGroupServices {
     this.#catalogue = catalogue;
     this.#subscribers = subscribers;
     this.#sessionChanged = sessionChanged;
-    const member = () => runtime.replica.group;
-    const group = (this.group = new RaftGroupService(runtime));
-    const [bookings, { record }] = [new BookingService(runtime, group), group.decisions];
-    this.decided = new DecidedRequests(member, () => this.#notifySoon());
-    this.known = new KnownDecisions({
-      decided: this.decided,
-      group: member,
-      record: () => record,
-      submitter: () => bookings.submitter,
-    });
+    const bookings = useBookings(runtime);
+    const { group } = bookings;
+    const { record } = group.decisions;
+    this.group = group;
+    this.decided = new DecidedRequests(
+      () => runtime.replica.group,
+      () => this.#notifySoon(),
+    );
+    this.known = bookings.knownDecisions(this.decided);
     this.takeover = new Takeover(runtime, group, bookings, restoreMarkOf(runtime.spaceId));
     for (const source of [group, runtime.documents.valuesOf(record.documentId)])
       source.subscribe(() => this.#notify());

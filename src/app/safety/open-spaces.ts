@@ -118,7 +118,7 @@ export class OpenSpaces {
     const names = new NamesService(runtime);
     await runtime.start();
     const files = useFiles(runtime);
-    const mailbox = (names.mailbox = new MailboxService(runtime, { files: () => files }));
+    const mailbox = new MailboxService(runtime, { names, files: () => files });
     askWhileSending(mailbox, runtime);
     // A new access list may be waiting there.
     await mailbox.catchUp();

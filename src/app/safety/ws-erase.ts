@@ -30,7 +30,7 @@ export class WsErase extends LitElement {
     if (!isFounder && !admins.includes(session.deviceId)) return strings.refused['not-admin'];
     const [{ openConflicts, versionTexts }, { entriesFor }] = await Promise.all([
       import('../../workspace/merge/conflicts.ts'),
-      import('../../workspace/merge/open-entries.ts'),
+      import('../merge/own-entries.ts'),
     ]);
     const unsettled = [
       ...openConflicts(session).map(conflict => shownInline(versionTexts(conflict).join(' / ')).text),

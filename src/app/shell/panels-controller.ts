@@ -116,7 +116,9 @@ export class PanelsController {
       } catch (error) {
         console.error(error);
         this.network = 'failed';
-        void whenLoaded('network').then(() => this.network === 'failed' && this.showNetwork(true));
+        void whenLoaded('network').then(() => {
+          if (this.network === 'failed') void this.showNetwork(true);
+        });
         this.#space.requestUpdate();
         return;
       }

@@ -14,7 +14,7 @@ import {
   moveRow,
   type TableEdit,
 } from '../editor/table-edits.ts';
-import { entriesFor } from '../../workspace/merge/open-entries.ts';
+import { entriesFor } from '../merge/own-entries.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { twoDevices } from '../testing/two-devices.ts';
 import { restoreDisplaced } from './restore-cells.ts';

@@ -2,7 +2,9 @@
 import type { DocumentId, SpaceId } from '../../base/ids.ts';
 import { Line, type End } from '../../replica/line.testing.ts';
 import { LocalDocuments } from '../runtime/local-documents.ts';
-import { Upkeep } from '../../workspace/merge/merge-search.ts';
+import { MergeSearch } from '../../workspace/merge/merge-search.ts';
+import { selfOf } from '../people/directory.ts';
+import { searchedStoreOf } from '../runtime/upkeep.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { PlainSession } from './plain-session.ts';
 import { SpaceDocuments } from '../../space/document-sessions.ts';
@@ -27,8 +29,8 @@ export function deviceOn(end: End, name: string) {
     valuesOf: (id: DocumentId) => documents.valuesOf(id),
     subscribeDocuments: documents.subscribe.bind(documents),
   });
-  const upkeep = () =>
-    new Upkeep(session as ConstructorParameters<typeof Upkeep>[0], catalogueId, () => undefined);
+  const merged = Object.assign(session, { replica, catalogueId, self: selfOf(session) });
+  const upkeep = () => new MergeSearch(merged, searchedStoreOf(spaceId));
   return { session, upkeep };
 }
 

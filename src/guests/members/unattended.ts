@@ -6,9 +6,8 @@ import { catalogueIdOf } from '../../base/ids.ts';
 import type { Decisions } from '../../services/bookings/booking-sheet.ts';
 import { DecisionRecord } from '../../replica/raft-group/decision-record.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
-import { BookingService, sheetsOf } from '../../space/services/bookings.ts';
+import { sheetsOf, useBookings, type BookingService } from '../../space/services/bookings.ts';
 import { decidersOf } from '../../space/services/decisions.ts';
-import { RaftGroupService } from '../../space/services/raft-group.ts';
 import type { MailboxService } from '../../space/services/mailbox.ts';
 import { NamesService } from '../../space/services/names.ts';
 import { within } from '../../space/until.ts';
@@ -47,10 +46,7 @@ export async function serveUnattended(runtime: SpaceRuntime, mailbox: MailboxSer
     return { hasNewAnswers: false, isDone: true, hasWindow: false };
   const hasSheets = sheetsOf(catalogueOf(runtime), documents).list().length > 0;
   // At any other tab index, this member would take the device's vote from the primary tab.
-  const bookings =
-    hasSheets && platform.disk.tabIndex === 0
-      ? new BookingService(runtime, new RaftGroupService(runtime))
-      : undefined;
+  const bookings = hasSheets && platform.disk.tabIndex === 0 ? useBookings(runtime) : undefined;
   const decisions = bookings?.knownDecisions() ?? recordedDecisions(runtime);
   const guests = serveGuests(runtime, new NamesService(runtime), { mailbox, decisions });
   const { links } = guests;

@@ -7,6 +7,7 @@ import type { BatchId } from '../../base/ids.ts';
 import type { Crypto } from '../../base/ports.ts';
 import { decodeBatch, fillSignature, signedMessage, type Batch } from '../../sync/batch.ts';
 import { closeBatch } from '../log/own-batches.ts';
+import type { Replica } from '../replica.ts';
 import type { Wiring } from '../wiring.ts';
 
 export interface Unsaved {
@@ -17,11 +18,13 @@ export interface Unsaved {
 }
 
 /** Closes batches of the pending edits on a copy of the log's end, so the replica can go on. */
-export function unsavedOf({ config, ownLog, loader, delivery, writeQueue, hybridClock }: Wiring): Unsaved {
+export const unsavedIn = (replica: Pick<Replica, 'inspect'>): Unsaved => replica.inspect(unsavedOf);
+
+function unsavedOf({ config, ownLog, loader, delivery, writeQueue, hybridClock }: Wiring): Unsaved {
   const { name } = ownLog;
   const { ends } = loader;
-  const { unstored: unkept } = writeQueue;
-  const batches = unkept.filter(batch => ownLog.has(batch));
+  const { unstored } = writeQueue;
+  const batches = unstored.filter(batch => ownLog.has(batch));
   const bodies = delivery.documents.peekPending();
   const clock = new Map(ends.clock);
   let tail: { readonly id: BatchId; readonly nextCounter: number } | undefined = ends.tailOf(name);
@@ -55,7 +58,7 @@ export function unsavedOf({ config, ownLog, loader, delivery, writeQueue, hybrid
     tail = { id, nextCounter: tail?.nextCounter ?? 0 };
     frontier = frontier.filter(other => !dependencies.includes(other));
   }
-  return { received: unkept.filter(batch => !ownLog.has(batch)), own: batches };
+  return { received: unstored.filter(batch => !ownLog.has(batch)), own: batches };
 }
 
 /** Throws if one of them is damaged. */

@@ -44,7 +44,7 @@ export class Inventory {
 
   constructor(log: Log, device: string, noted: Iterable<[string, Summary]>) {
     this.#log = log;
-    this.batchLog = log.inspect(parts => parts.log);
+    this.batchLog = log.batchLog;
     this.device = device;
     // The disk may have lost what was ingested, or another tab ingested it.
     this.summaries = new Map([...noted].filter(([, { runs }]) => runs.every(run => isLogged(log, run))));

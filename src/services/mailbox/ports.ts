@@ -45,7 +45,7 @@ export interface Log {
   has(id: BatchId, batch?: Numbered): boolean;
   lacks(clock: ReadonlyVectorClock): number;
   keyOf(replicaId: ReplicaId): Uint8Array | undefined;
-  inspect<Value>(read: (parts: { readonly log: BatchLog }) => Value): Value;
+  readonly batchLog: BatchLog;
 }
 
 /** What it reads of the replica's `History`. */

@@ -10,8 +10,7 @@ import { conflictsIn } from '../../services/bookings/conflicts.ts';
 import type { RaftGroupClient } from '../../replica/raft-group/client.ts';
 import type { ValuesSession } from '../../space/document-sessions.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
-import { BookingService } from '../../space/services/bookings.ts';
-import { RaftGroupService } from '../../space/services/raft-group.ts';
+import { useBookings } from '../../space/services/bookings.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { addDocument } from '../../workspace/model/catalogue.ts';
 
@@ -24,13 +23,12 @@ export class Booker {
   readonly #sheet: ValuesSession;
 
   constructor(runtime: SpaceRuntime) {
-    const { documents, origin, memberStorage: seat, spaceId } = runtime;
-    const group = new RaftGroupService(runtime);
-    new BookingService(runtime, group);
+    const { documents, origin, memberStorage, spaceId } = runtime;
+    const { group } = useBookings(runtime);
     this.#runtime = runtime;
     this.#client = group.client;
     this.#sheet = documents.valuesOf(sheetId);
-    if (!origin.isFounder || seat.tabIndex > 0) return;
+    if (!origin.isFounder || memberStorage.tabIndex > 0) return;
     documents
       .valuesOf(catalogueIdOf(nobleCrypto, spaceId))
       .transact(document => addDocument(document, sheetId, 'bookings', 'Slots'));

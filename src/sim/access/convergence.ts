@@ -39,7 +39,7 @@ function acceptsRoot(replica: Replica, { durableRoot }: Replica): boolean {
   return (
     durableRoot.every(byte => byte === 0) ||
     equalBytes(replica.durableRoot, durableRoot) ||
-    replica.inspect(({ history }) => history?.summary.isRoot(durableRoot) === true)
+    replica.history?.summary.isRoot(durableRoot) === true
   );
 }
 

@@ -170,8 +170,7 @@ export class Team {
   readonly #sending = (tab: Tab, linkId: LinkId, bytes: Uint8Array): Uint8Array => {
     if (this.#isForging && tab === this.#eli) return withForgedSignature(bytes);
     const isToOldPeer = this.tabs.some(
-      ({ isOpen, options, runtime }) =>
-        isOpen && options.isOld && runtime.replica.inspect(({ config }) => config.session) === linkId,
+      ({ isOpen, options, runtime }) => isOpen && options.isOld && runtime.replica.session === linkId,
     );
     this.#ledger.sending(tab, bytes, isToOldPeer);
     return bytes;

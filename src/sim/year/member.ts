@@ -1,18 +1,21 @@
 /** A member of the club: a device with the app's services, and what the checkers remember of it. */
 import { mailboxKeysOf } from '../../services/mailbox/keys.ts';
 import { promisesOf, type Promises } from '../../space/mailbox/promises.ts';
-import { RaftGroupService } from '../../space/services/raft-group.ts';
+import type { RaftGroupService } from '../../space/services/raft-group.ts';
 import { MailboxService } from '../../space/services/mailbox.ts';
 import { NamesService } from '../../space/services/names.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { VirtualDevice } from './device.ts';
 import { catalogueIdOf } from '../../base/ids.ts';
-import { GuestService } from '../../guests/members/service.ts';
-import { Directory } from '../../workspace/model/people.ts';
+import { serveGuests } from '../../guests/members/serve.ts';
+import type { GuestService } from '../../guests/members/service.ts';
+import type { Checkpoint } from '../../replica/log/concurrent-batches.ts';
+import { MergeService } from '../../workspace/merge/merge-service.ts';
+import { mergeSessionOf } from '../../workspace/merge/session.ts';
 import type { KnownDecisions } from '../../services/bookings/known-decisions.ts';
 import type { ValuesSession } from '../../space/document-sessions.ts';
 import type { Files } from '../../space/files/files.ts';
-import { BookingService } from '../../space/services/bookings.ts';
+import { useBookings } from '../../space/services/bookings.ts';
 import { useFiles } from '../../space/services/files.ts';
 import { Takeover } from '../../space/services/takeover.ts';
 import { PersonBook } from '../../workspace/model/person-book.ts';
@@ -38,6 +41,9 @@ export class Member extends VirtualDevice {
   /** The words that it has written, and was shown as saved. */
   readonly saved: string[] = [];
   #unsaved: string[] = [];
+  /** As a browser's local storage has it. */
+  #searched: Checkpoint = { clock: new Map(), frontier: [] };
+  #isWriting = false;
 
   /** Changes with the key. */
   get mailboxName(): string {
@@ -60,9 +66,10 @@ export class Member extends VirtualDevice {
     const runtime = await this.open();
     const names = new NamesService(runtime);
     const files = (this.files = useFiles(runtime));
-    names.mailbox = this.mailbox = new MailboxService(runtime, { files: () => files });
+    this.mailbox = new MailboxService(runtime, { names, files: () => files });
     names.setName(this.name);
-    this.#joinGroup();
+    this.#joinGroup(names);
+    if (this.world.repairs) this.#startRepair();
     [this.isOpen, this.hasOutlivedFolder, this.#unsaved] = [true, false, []];
     runtime.use({
       tick: () => {
@@ -74,16 +81,13 @@ export class Member extends VirtualDevice {
     });
   }
 
-  #joinGroup(): void {
+  #joinGroup(names: NamesService): void {
     const { runtime } = this;
-    const group = (this.group = new RaftGroupService(runtime));
-    const bookings = new BookingService(runtime, group);
+    const bookings = useBookings(runtime);
+    const { group } = bookings;
+    this.group = group;
     this.decisions = bookings.knownDecisions();
-    this.guests = new GuestService(runtime, {
-      mailbox: this.mailbox,
-      decisions: this.decisions,
-      directory: () => new Directory(),
-    });
+    this.guests = serveGuests(runtime, names, { mailbox: this.mailbox, decisions: this.decisions });
     this.takeover = new Takeover(runtime, group, bookings, {
       wallMs: () => this.restoredMs,
       clear: () => (this.restoredMs = undefined),
@@ -96,6 +100,17 @@ export class Member extends VirtualDevice {
       { ...device, spaceId: runtime.spaceId, randomBytes, verify },
       () => undefined,
     );
+  }
+
+  #startRepair(): void {
+    const { runtime } = this;
+    new MergeService(runtime, mergeSessionOf(runtime), {
+      read: () => this.#searched,
+      write: searched => (this.#searched = searched),
+    });
+    runtime.documents.subscribe((_documentId, { type, local }) => {
+      if (type === 'text' && local && !this.#isWriting) this.world.repairCount += 1;
+    });
   }
 
   /** Opens People, and says yes to a device that asks whether it is the same person's. */
@@ -114,6 +129,21 @@ export class Member extends VirtualDevice {
 
   write(word: string): void {
     this.#unsaved.push(word);
+    this.#isWriting = true;
+    if (this.world.repairs) this.#changePrice(word);
     this.append(word);
+    this.#isWriting = false;
+  }
+  /** Members who are apart replace the same number and tick the same box, which leaves damage to repair. */
+  #changePrice(word: string): void {
+    const price = String(100 + Number(word.slice(1, -1)));
+    const found = /^- \[(.)\] Price: (\d+)/.exec(this.page.text());
+    if (found === null) {
+      if (this.page.text() === '') this.append(`- [ ] Price: ${price} euros\n\n`);
+      return;
+    }
+    const [line, box, before = ''] = found;
+    this.page.write([{ from: line.length - before.length, to: line.length, insert: price }]);
+    this.page.write([{ from: 3, to: 4, insert: box === 'x' ? ' ' : 'x' }]);
   }
 }

@@ -58,6 +58,8 @@ interface YearSettings {
   readonly longLogBatches: number;
   readonly compacts: boolean;
   readonly erases: boolean;
+  /** Members run merge repair. Off in recorded seeds, whose runs it would change. */
+  readonly repairs?: boolean;
   readonly hasGuests?: boolean;
   readonly hasSlowLines?: boolean;
   /** The host's version of the mailbox protocol. */

@@ -5,7 +5,7 @@ import { planArrival, runArrival } from './checkpoints.ts';
 import { Club } from './club.ts';
 import { runPeople } from './people/neighbours.ts';
 import { episodes, planPeople } from './people/plan.ts';
-import { features, pairs, planYear, type YearPlan } from './plan.ts';
+import { features, pairs, planYear, settingsOf, type YearPlan } from './plan.ts';
 import { inSteps, traced, type Story } from './steps.ts';
 import { violationIn } from './violation.ts';
 import { VirtualWorld } from './world.ts';
@@ -24,12 +24,18 @@ export async function runYear(plan: YearPlan): Promise<Story> {
   world.longLogBatches = plan.longLogBatches;
   world.diskStallMs = plan.diskStallMs;
   world.host.version = plan.hostVersion ?? world.host.version;
+  world.repairs = plan.repairs === true;
   const club = new Club(world, plan);
   const violation = await violationIn(world, () => club.run());
   const hash = new TraceHash();
   hash.word(world.events);
   hash.bytes(club.founder.runtime.replica.fingerprint());
-  const counts = { ...club.counts, expiries: world.host.expired, events: world.events };
+  const counts = {
+    ...club.counts,
+    expiries: world.host.expired,
+    events: world.events,
+    ...(world.repairs && { repairs: world.repairCount }),
+  };
   return {
     seed: plan.seed,
     violation,
@@ -44,6 +50,10 @@ export async function runYear(plan: YearPlan): Promise<Story> {
 /** Each has a world of its own, so a seed gives the same act alone as in the whole year. */
 const acts: Readonly<Record<string, Pick<AsyncScenario, 'run' | 'shrink'>>> = {
   club: inSteps(planYear, runYear),
+  repair: inSteps(
+    seed => planYear(seed, { ...settingsOf(seed), repairs: true, erases: true, hasGuests: false }),
+    runYear,
+  ),
   people: inSteps(planPeople, runPeople),
   phones: inSteps(planPhones, runPhones),
   families: inSteps(planFamilies, runFamilies),
@@ -108,7 +118,7 @@ export const yearScenario: AsyncScenario = {
       'lateAnswers',
       'declinedOffers',
     ),
-    ...fromSeeds(20, 'undoChecks', 'takeBackChecks', 'leftSpotChecks', 'clashChecks'),
+    ...fromSeeds(20, 'undoChecks', 'takeBackChecks', 'leftSpotChecks', 'clashChecks', 'repairs'),
     ...fromSeeds(20, 'checkpointStarts', 'falseCheckpoints'),
     ...fromSeeds(500, ...pairs),
   },

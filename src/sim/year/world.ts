@@ -22,6 +22,9 @@ export class VirtualWorld {
   readonly network: VirtualNetwork;
   readonly host: VirtualHost;
   /** For the devices that open from now on. Lower it to get packs from a few edits. */
+  /** Whether members run merge repair, and how often it has changed a text. */
+  repairs = false;
+  repairCount = 0;
   longLogBatches = longLogBatches;
   /** The longest that a disk operation stalls. With 0, disks take fixed times. */
   diskStallMs = 0;

@@ -107,7 +107,7 @@ function valueChanges(
   batches: readonly Batch[],
   late: ReadonlySet<BatchId>,
 ) {
-  const scratch = replica.inspect(({ delivery }) => delivery.newDocuments());
+  const scratch = replica.newDocuments();
   const read = () => cellsOf(scratch.document(documentId), key => !automatic.test(key));
   const changes = new Map<string, { cell: Cell; before: Value | undefined; after: Value | undefined }>();
   let start: Map<string, Cell> | undefined;

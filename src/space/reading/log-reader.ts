@@ -54,7 +54,7 @@ export class LogReader {
 
   constructor(replica: Replica) {
     this.replica = replica;
-    this.log = replica.inspect(({ log }) => log);
+    this.log = replica.batchLog;
   }
 
   get #segmentSize(): number {

@@ -213,6 +213,11 @@ export class SpaceRuntime {
 
   // ── Settings that outlive a replica ───────────────────────────────────────────────────────────────────────
 
+  /** Whether services may repair or copy what others wrote. That must not rest on a checkpoint that may be false. */
+  get mayEditByItself(): boolean {
+    const { clock, verification } = this.replica;
+    return this.#state !== 'recovering' && clock.size > 1 && verification.type !== 'promised';
+  }
   get profile(): Profile {
     return this.#profile;
   }
@@ -256,7 +261,7 @@ export class SpaceRuntime {
     platform.host.watch?.(event => this.#onHostEvent(event), this.stopped);
     this.#connect();
     if (!(await until(driver, () => !replica.isRecovering))) return;
-    const hadLostTail = replica.inspect(({ ownLog: own }) => own.recovery.takenBack.size > 0);
+    const { hadLostTail } = replica;
     if (hadLostTail) await until(driver, () => replica.status().whole || driver.failure !== undefined);
     if (platform.network.canConnect) this.#isTailInDoubt = false;
     if (this.state === 'recovering' && hadLostTail && replica.status().whole)

@@ -6,12 +6,13 @@ import { isAmong, RequestSubmitter } from '../../services/bookings/request-submi
 import { nobleCrypto } from '../../base/crypto.ts';
 import type { Service } from '../runtime/service.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
-import type { RaftGroupService } from './raft-group.ts';
+import { RaftGroupService } from './raft-group.ts';
 import { DecidedRequests } from '../../services/bookings/decided-requests.ts';
 import { KnownDecisions } from '../../services/bookings/known-decisions.ts';
 
 export class BookingService implements Service {
   /** Undefined on a reader. */
+  readonly group: RaftGroupService;
   submitter: RequestSubmitter | undefined;
   #sheets: Sheets | undefined;
   /** The sheets or the Raft group have changed since the deciders were recorded. */
@@ -19,11 +20,10 @@ export class BookingService implements Service {
   #wasUnverified = false;
   readonly #catalogue: ReturnType<Sheets['valuesOf']>;
   readonly #runtime: SpaceRuntime;
-  readonly #group: RaftGroupService;
 
   constructor(runtime: SpaceRuntime, group: RaftGroupService) {
     this.#runtime = runtime;
-    this.#group = group;
+    this.group = group;
     group.confirmers.handlesSheets = true;
     this.#catalogue = runtime.documents.valuesOf(catalogueIdOf(nobleCrypto, runtime.spaceId));
     for (const source of [group, this.#catalogue]) source.subscribe(() => (this.#isChanged = true));
@@ -34,7 +34,7 @@ export class BookingService implements Service {
 
   attach(): void {
     const { documents, driver, jobs, platform, replica } = this.#runtime;
-    const { client, decisions, tuning } = this.#group;
+    const { client, decisions, tuning } = this.group;
     if (replica.isReader || driver.isClosed) return;
     const asker: Asker = {
       deviceId: replica.deviceId,
@@ -62,13 +62,17 @@ export class BookingService implements Service {
       },
     );
   }
-  /** For a caller that asks again by itself: a decision shows once it is stored. */
-  knownDecisions(): KnownDecisions {
-    const group = () => this.#runtime.replica.group;
+  /** A decision shows once it is stored. The default suits a caller that asks again by itself. */
+  knownDecisions(
+    decided = new DecidedRequests(
+      () => this.#runtime.replica.group,
+      () => undefined,
+    ),
+  ): KnownDecisions {
     return new KnownDecisions({
-      group,
-      decided: new DecidedRequests(group, () => undefined),
-      record: () => this.#group.decisions.record,
+      group: () => this.#runtime.replica.group,
+      decided,
+      record: () => this.group.decisions.record,
       submitter: () => this.submitter,
     });
   }
@@ -86,7 +90,7 @@ export class BookingService implements Service {
     if (group?.epochRecord === undefined) return;
     const { role, voters, isPaused } = group.view();
     if (isPaused) return;
-    const { record } = this.#group.decisions;
+    const { record } = this.group.decisions;
     const { epoch, member, signer } = group.epochRecord.record;
     const devices = voters.flatMap(voter => voter.deviceId ?? []);
     if (role === 'leader') {
@@ -128,4 +132,9 @@ export function sheetsOf(
       }),
     valuesOf: documentId => documents.valuesOf(documentId),
   };
+}
+
+/** Joins the space's Raft group, and submits this device's booking requests to it. */
+export function useBookings(runtime: SpaceRuntime, tuning?: RaftGroupService['tuning']): BookingService {
+  return new BookingService(runtime, new RaftGroupService(runtime, tuning));
 }

@@ -5,6 +5,7 @@
  * A device polls the mailbox even if its copy of the space has none: the news that somebody has switched it
  * on may be waiting there. It uploads only while the space has it switched on.
  */
+import type { NamesService } from './names.ts';
 import { deadlineMs, type Deadline } from '../../base/deadlines.ts';
 import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import { GuestEndings } from '../../services/guest-links/endings.ts';
@@ -45,7 +46,10 @@ export class MailboxService implements Mailbox, Service {
   #latest: KeySession;
   #status: MailboxStatus;
 
-  constructor(runtime: SpaceRuntime, given: MailboxOptions = {}) {
+  constructor(
+    runtime: SpaceRuntime,
+    { names, ...given }: MailboxOptions & { readonly names?: NamesService } = {},
+  ) {
     const options = {
       servers: runtime.platform.network.servers.urls,
       isUnattended: false,
@@ -67,6 +71,7 @@ export class MailboxService implements Mailbox, Service {
     this.#latest = this.#startSession();
     this.#status = statusOf(this.#latest.context, this.#latest.exchange, false);
     runtime.locks.catchUp = () => this.catchUp();
+    if (names !== undefined) names.mailbox = this;
     let wasPaused = false;
     const resumeAfterOffer = (): void => {
       const isPaused = runtime.locks.loaded?.isPaused === true;

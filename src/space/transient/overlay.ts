@@ -15,9 +15,9 @@ export interface Overlay {
 
 /** @internal */
 export function overlayOf(driver: ReplicaDriver): Overlay {
-  const members = () => driver.replica.inspect(({ peerNetwork }) => peerNetwork?.members);
+  const members = () => driver.replica.membership;
   return {
-    self: () => driver.replica.inspect(({ config }) => ({ from: config.replicaId, session: config.session })),
+    self: () => ({ from: driver.replica.replicaId, session: driver.replica.session }),
     presentIds: () => members()?.presentIds() ?? [],
     memberOf: id => members()?.memberOf(id),
     sign: message => new Promise(resolve => driver.signatures.sign(message, resolve)),

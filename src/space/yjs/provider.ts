@@ -106,7 +106,7 @@ export class PeerloomProvider {
         const { replica, spaceId } = space.runtime;
         const id = namedDocumentIdOf(nobleCrypto, spaceId, document.name);
         // A fork rebuilds the documents.
-        const history = replica.inspect(({ log }) => log.forked.size === 0) ? replica.history : undefined;
+        const history = replica.batchLog.forked.size === 0 ? replica.history : undefined;
         return history && { bytes: history.caches.get(id), set: bytes => history.setCache(id, bytes) };
       },
       edited: stored => this.#edited(stored),

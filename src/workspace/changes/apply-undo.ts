@@ -26,7 +26,7 @@ export function applyUndo(
   { request, logEnds, steps }: UndoPlan,
   revertText: RevertText,
 ): void {
-  const nextTextCounter = (): number => replica.inspect(({ delivery }) => delivery.documents.nextTextCounter);
+  const nextTextCounter = (): number => replica.nextTextCounter;
   const wallMs = platform.clock.wallMs();
   const firstTextCounter = nextTextCounter();
   const documentCounters = new Map<DocumentId, CounterRange>();

@@ -83,7 +83,7 @@ export class LogReplay {
     this.#reader = reader;
     this.#layout = layout;
     this.#origins = origins;
-    this.#scratch = reader.replica.inspect(({ delivery }) => delivery.newDocuments());
+    this.#scratch = reader.replica.newDocuments();
   }
 
   /** Resolves once it has reached the end of the log. Rejects with `UnreadableLog`. */

@@ -14,7 +14,7 @@ import {
   type Conflict,
   type ConflictVersion,
 } from '../../space/pages/conflicts.ts';
-import type { SpaceSession } from '../../app/session/space-session.ts';
+import type { MergeSession } from './session.ts';
 import { recordRestores } from './tables/duplicates.ts';
 import { tidyPage } from './tables/tidying.ts';
 import type { Replacement } from './text/replacements.ts';
@@ -22,7 +22,7 @@ import { charactersOf } from './text/weave.ts';
 
 export { openConflicts, versionTexts, type Conflict, type ConflictVersion };
 
-type Session = Pick<SpaceSession, 'catalogue' | 'pageOf'>;
+type Session = Pick<MergeSession, 'catalogue' | 'pageOf'>;
 
 /** An entry must fit into one transaction. */
 const unitsMax = 50_000;

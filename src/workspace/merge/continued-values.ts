@@ -10,8 +10,7 @@ import type { KnownText } from '../../crdt/text/deleted-text.ts';
 import type { Text } from '../../crdt/text/text.ts';
 import type { TextTransaction } from '../../crdt/undo/text-transaction.ts';
 import { positionOfCharacter } from '../../space/tables/labels.ts';
-import { automatically } from '../model/session.ts';
-import type { SpaceSession } from '../../app/session/space-session.ts';
+import type { MergeSession } from './session.ts';
 import { recordRestores } from './tables/duplicates.ts';
 import { openConflicts, resolveConflict, type Conflict } from './conflicts.ts';
 import { pointToRivals } from './rivals.ts';
@@ -50,22 +49,22 @@ interface Separator {
 }
 
 export class ContinuedValues {
-  readonly #session: SpaceSession;
+  readonly #session: MergeSession;
   /**
    * If several replicas bring a version back at once, only one copy counts (tables/duplicates.ts). The other
    * replicas delete their spaces again.
    */
   readonly #separators = new Set<Separator>();
 
-  constructor(session: SpaceSession) {
+  constructor(session: MergeSession) {
     this.#session = session;
     const due = new Set<DocumentId>();
     session.subscribeDocuments((documentId, changed) => {
-      if (changed?.type !== 'text' || due.has(documentId) || session.isReader) return;
+      if (changed?.type !== 'text' || due.has(documentId) || session.replica.isReader) return;
       due.add(documentId);
       queueMicrotask(() => {
         due.delete(documentId);
-        automatically(session, () => this.restore(documentId, session.pageOf(documentId).replicaId));
+        session.replica.automatically(() => this.restore(documentId, session.replica.replicaId));
       });
     });
   }

@@ -3,23 +3,24 @@
  */
 import type { DeviceId } from '../../base/ids.ts';
 import { lateEditsOf, type LateEdit } from '../../space/access/late-edits.ts';
+import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { LogReader } from '../../space/reading/log-reader.ts';
 import { addToReview, closeEntry, readReview, type ReviewEntry } from '../model/review.ts';
 import { shownExcerpt } from '../text/shown-text.ts';
-import type { SpaceSession } from '../../app/session/space-session.ts';
+import type { MergeSession } from './session.ts';
 import { takeBack } from './tables/undo.ts';
 
 const shownMax = 600;
 
-async function read(session: SpaceSession, device: DeviceId): Promise<LateEdit[]> {
-  if (session.runtime === undefined) return [];
-  const { driver, replica } = session.runtime;
-  return lateEditsOf(
-    await LogReader.open(driver, replica),
-    session.spaceId,
-    session.catalogue.document,
-    device,
-  );
+type Runtime = Pick<SpaceRuntime, 'driver' | 'replica' | 'spaceId'>;
+type Session = Pick<MergeSession, 'catalogue' | 'firstPage' | 'pageOf' | 'valuesOf'>;
+
+async function read(
+  { driver, replica, spaceId }: Runtime,
+  { catalogue }: Session,
+  device: DeviceId,
+): Promise<LateEdit[]> {
+  return lateEditsOf(await LogReader.open(driver, replica), spaceId, catalogue.document, device);
 }
 const prefixOf = (device: DeviceId, { documentId }: LateEdit): string => `late/${device}/${documentId}/`;
 
@@ -36,11 +37,12 @@ function lineOf(texts: readonly string[]): string {
 
 /** `batches`: how many late ones there are. More of them replace the earlier entries. */
 export async function reviewLateEdits(
-  session: SpaceSession,
+  runtime: Runtime,
+  session: Session,
   author: DeviceId,
   batches: number,
 ): Promise<void> {
-  for (const edit of await read(session, author))
+  for (const edit of await read(runtime, session, author))
     session.catalogue.transact(catalogue => {
       const [{ documentId }, prefix] = [edit, prefixOf(author, edit)];
       const isListed = documentId === session.firstPage || catalogue.map('documents').has(documentId);
@@ -58,8 +60,13 @@ export async function reviewLateEdits(
     });
 }
 
-export async function undoLateEdit(session: SpaceSession, { key, author }: ReviewEntry): Promise<void> {
-  const edit = author && (await read(session, author)).find(one => key.startsWith(prefixOf(author, one)));
+export async function undoLateEdit(
+  runtime: Runtime,
+  session: Session,
+  { key, author }: ReviewEntry,
+): Promise<void> {
+  const edit =
+    author && (await read(runtime, session, author)).find(one => key.startsWith(prefixOf(author, one)));
   if (edit === undefined) return;
   takeBack(session.pageOf(edit.documentId), edit.text, true);
   for (const undo of edit.undo) session.valuesOf(edit.documentId).transact(undo);

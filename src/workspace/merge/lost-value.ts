@@ -4,14 +4,15 @@
  */
 import type { Value } from '../../crdt/value.ts';
 import { cleanTitle } from '../../base/values.ts';
-import { nodeOf, setValue, valueOf } from '../model/edits.ts';
+import { nodeOf, valueOf } from '../model/edits.ts';
 import { registerFields, type RegisterKey } from '../model/fields.ts';
 import { pollTree } from '../model/poll.ts';
 import type { ReviewEntry } from '../model/review.ts';
-import type { Editing } from '../../app/documents/editing.ts';
 import { storedTitle } from '../model/stored-title.ts';
-import type { SpaceSession } from '../../app/session/space-session.ts';
-import { strings } from '../../app/merge/strings.ts';
+import type { MergeSession } from './session.ts';
+
+/** A text, or else yes or none. */
+export type ShownValue = string | boolean;
 
 function parsed(text: string): readonly Value[] {
   try {
@@ -22,8 +23,8 @@ function parsed(text: string): readonly Value[] {
 }
 
 /** Undefined if the entry is of another type, is damaged, or has the value that shows anyway. */
-export function lostValueOf(
-  session: Pick<SpaceSession, 'catalogue' | 'valuesOf'>,
+export function readLostValue(
+  session: Pick<MergeSession, 'catalogue' | 'valuesOf'>,
   { type, target, text }: ReviewEntry,
 ) {
   const [key, value = null, title] = type === 'value' ? parsed(text) : [];
@@ -31,14 +32,11 @@ export function lostValueOf(
   if (typeof key !== 'string' || !registerFields.has(key) || documentId === undefined) return undefined;
   // A program's own document may use the same keys.
   if (!session.catalogue.document.map('documents').has(documentId)) return undefined;
-  const textOf = (one: Value): string => {
+  const textOf = (one: Value): ShownValue => {
     const id = key === 'winner' ? nodeOf(one) : undefined;
     if (id) return storedTitle(session, { documentId, node: { tree: pollTree, id } }).read();
-    return one === true
-      ? strings.entries.yes
-      : typeof one === 'object' || !one
-        ? strings.entries.none
-        : String(one);
+    if (typeof one === 'object' || !one) return false;
+    return one === true || String(one);
   };
   const present = valueOf(session.valuesOf(documentId).document, node, key);
   const [lost, now] =
@@ -48,13 +46,10 @@ export function lostValueOf(
   if (lost === now) return undefined;
   return {
     field: key as RegisterKey,
+    value,
     lost,
     now,
     /** The Raft group never lowers a number of places. */
     canRestore: key !== 'places' || Number(value) > Number(present),
-    restore: (editing: Editing): void =>
-      key === 'when' && node
-        ? editing.retitle(node.id, lost, value)
-        : editing.apply(setValue(node, key, value)),
   };
 }

@@ -1,23 +1,11 @@
-/**
- * Background work in a space with several authors, whatever is on the screen: it searches the log for what a
- * merge hid, adds that to the Review panel, and keeps the copies of who owns which device. A separate chunk.
- */
-import type { BatchId, DocumentId, ReplicaId } from '../../base/ids.ts';
-import { personKeys } from '../../replica/raft-group/person-keys.ts';
-import { personRecordsMax } from '../../replica/raft-group/persons.ts';
+/** Searches the log for what a merge has damaged or hidden. It repairs that, or adds it to the Review panel. */
 import { loggedEditsOf } from '../../replica/documents/concurrent-edits.ts';
 import { heldBatches, windowOf, type Checkpoint } from '../../replica/log/concurrent-batches.ts';
-import { keepChoice, storedPreference } from '../../ui/preferences.ts';
-import { repairAfterMerge } from '../../app/documents/repairs.ts';
+import { repairMoves } from './moved-cards.ts';
 import { addToReview, closeEntry, readReview } from '../model/review.ts';
 import { lossesIn, untypedKeyOf } from './losses.ts';
 import { openEntries } from './open-entries.ts';
-import { PersonCopies } from '../../space/persons/person-copies.ts';
-import type { Replica } from '../../replica/replica.ts';
-import { Visitors } from '../../app/people/visitors.ts';
-import type { SpaceSession } from '../../app/session/space-session.ts';
-import type { LocalRaftGroup } from '../../app/runtime/local-raft-group.ts';
-import { cutOf } from '../../space/access/rotation-context.ts';
+import { isInWorkspace, type MergeSession } from './session.ts';
 import { mergeTexts } from './text/merge-texts.ts';
 import { keepTidy, tidyPage } from './tables/tidying.ts';
 import { textOpsIn, textsIn, type Batches } from '../../replica/documents/text-ops.ts';
@@ -35,25 +23,30 @@ const deferredBatchesMax = 2000;
 /** While history arrives in packs, the search waits for a pause this long. */
 const packsQuietMs = 3000;
 
-type Session = SpaceSession & { readonly replica: Replica; readonly group: LocalRaftGroup };
+/** Remembers what has been searched. Without one, each start searches the latest batches again. */
+export interface SearchedStore {
+  read(): Checkpoint;
+  write(searched: Checkpoint): void;
+}
 
 /** An open editor does this as the edits arrive. Where someone types, only it knows whether a word is being composed. */
-function rejoinLineEnds(session: Session, window: Batches, typedLines: TypedLines): void {
+function rejoinLineEnds(session: MergeSession, window: Batches, typedLines: TypedLines): void {
   const { replica } = session;
   const typedHere = [...textsIn(window)].filter(id => typedLines.isTypedHere(id));
   for (const [documentId, ops] of window.flatMap(batch => [...textOpsIn(batch, replica)]))
     for (const op of ops)
-      if (op.type === 'insert' && op.text.includes('\n') && !typedHere.includes(documentId))
-        rejoinLineEnd(session.pageOf(documentId), idAt(op.id, op.text.indexOf('\n')));
+      if (
+        op.type === 'insert' &&
+        op.text.includes('\n') &&
+        !typedHere.includes(documentId) &&
+        isInWorkspace(session, documentId)
+      )
+        rejoinLineEnd(session.pageOf(documentId), replica.replicaId, idAt(op.id, op.text.indexOf('\n')));
 }
 
-export class Upkeep {
-  readonly persons: PersonCopies;
-  readonly visitors: Visitors | undefined;
-  readonly #session: Session;
-  readonly #catalogueId: DocumentId;
-  readonly #changed: () => void;
-  /** What has been searched. It is stored, so a reload misses nothing. */
+export class MergeSearch {
+  readonly #session: MergeSession;
+  readonly #store: SearchedStore | undefined;
   #searched: Checkpoint;
   #searchedLength = 0;
   #length = 0;
@@ -61,50 +54,49 @@ export class Upkeep {
   #waitingSinceMs: number | undefined;
   /** Where memory began when the search last needed more of the log. */
   #lackedBefore: number | undefined;
-  #personsInputs = '';
-  readonly #typedLines: TypedLines;
+  #typedLines: TypedLines;
   readonly #continuedValues: ContinuedValues;
   /** Set while a repair waits for typists: the log's length when it was found. `#searched` stays before it. */
   #deferredAt: number | undefined;
 
-  /** `changed`: called when `persons` may answer differently. */
-  constructor(session: Session, catalogueId: DocumentId, changed: () => void) {
+  constructor(session: MergeSession, store?: SearchedStore) {
     this.#session = session;
-    this.#catalogueId = catalogueId;
-    this.#changed = changed;
-    this.persons = new PersonCopies(session.catalogue, session.spaceId);
-    this.visitors = session.runtime && new Visitors(session, session.runtime, changed);
-    const stored = storedPreference(this.#searchedKey) ?? '[[], []]';
-    const [clock, frontier] = JSON.parse(stored) as [[ReplicaId, number][], BatchId[]];
-    this.#searched = { clock: new Map(clock), frontier };
+    this.#store = store;
+    this.#searched = store?.read() ?? { clock: new Map(), frontier: [] };
     this.#typedLines = new TypedLines(session.replica);
     this.#continuedValues = new ContinuedValues(session);
     keepTidy(session);
   }
 
-  get #searchedKey(): string {
-    return `peerloom/searched/${this.#session.spaceId}`;
+  /** The replica was replaced, and positions in its log mean something else. */
+  restart(): void {
+    this.#typedLines = new TypedLines(this.#session.replica);
+    this.#searchedLength = 0;
+    this.#lackedBefore = undefined;
+    this.#deferredAt = undefined;
   }
 
-  tick(nowMs: number): void {
-    this.#storePersons();
-    const { replica, isReader } = this.#session;
+  /** Returns whether a search has ended. */
+  tick(nowMs: number): boolean {
+    const { replica } = this.#session;
     const { length } = replica.delivered;
     const isDeferred = this.#deferredAt !== undefined;
     this.#typedLines.tick(nowMs);
-    if (isReader || (length === this.#searchedLength && !isDeferred)) return;
-    if (length !== this.#length) [this.#length, this.#grownMs] = [length, nowMs];
-    if (replica.delivered.at(-1)?.pack !== undefined && nowMs - this.#grownMs < packsQuietMs) return;
-    if (this.#lackedBefore === replica.delivered.heldFrom && replica.readFurther()) return;
+    if (replica.isReader || (length === this.#searchedLength && !isDeferred)) return false;
+    if (length !== this.#length) this.#grownMs = nowMs;
+    this.#length = length;
+    if (replica.delivered.at(-1)?.pack !== undefined && nowMs - this.#grownMs < packsQuietMs) return false;
+    if (this.#lackedBefore === replica.delivered.heldFrom && replica.readFurther()) return false;
     this.#waitingSinceMs ??= nowMs;
     const isQuiet =
       nowMs - this.#grownMs >= (isDeferred ? typingPauseMs : quietMs) &&
       replica.status().peers.every(({ state, ahead }) => state !== 'connected' || ahead === 0);
-    if (!isQuiet && nowMs - this.#waitingSinceMs < patienceMs) return;
-    if (!replica.automatically(() => this.#search())) return;
+    if (!isQuiet && nowMs - this.#waitingSinceMs < patienceMs) return false;
+    if (!replica.automatically(() => this.#search())) return false;
     this.#searchedLength = length;
-    void this.#session.runtime?.jobs.attempt('reviewing late edits', () => this.#reviewLateEdits());
-    this.#waitingSinceMs = this.#lackedBefore = undefined;
+    this.#waitingSinceMs = undefined;
+    this.#lackedBefore = undefined;
+    return true;
   }
 
   /** False if older batches must be read from the disk first. */
@@ -122,6 +114,7 @@ export class Upkeep {
     const window = concurrent ?? heldBatches(replica.delivered);
     const { length } = replica.delivered;
     for (const documentId of textsIn(window)) {
+      if (!isInWorkspace(session, documentId)) continue;
       tidyPage(session, documentId);
       this.#continuedValues.restore(documentId);
     }
@@ -134,11 +127,11 @@ export class Upkeep {
     );
     if (outcome === 'not-ready') return false;
     const found = lossesIn(loggedEditsOf(window), {
-      catalogueId: this.#catalogueId,
+      catalogueId: session.catalogueId,
       document: documentId => replica.document(documentId),
       deviceOf: replicaId => replica.deviceOf(replicaId),
     });
-    repairAfterMerge(session);
+    repairMoves(session);
     const reviewed = catalogue.document.root.gSet('reviewed');
     for (const entry of openEntries(session, found)) {
       // A first search also finds old losses, which an earlier version may have closed.
@@ -153,44 +146,7 @@ export class Upkeep {
     this.#deferredAt = outcome === 'deferred' ? (this.#deferredAt ?? length) : undefined;
     if (outcome === 'deferred') return true;
     this.#searched = now;
-    keepChoice(this.#searchedKey, JSON.stringify([[...now.clock], now.frontier]));
+    this.#store?.write(now);
     return true;
-  }
-
-  async #reviewLateEdits(): Promise<void> {
-    const { replica, catalogue } = this.#session;
-    for (const device of replica.removedDevices) {
-      const late = cutOf(replica, catalogue.document, device)?.late ?? 0;
-      // Only one device need read the whole log for them.
-      const key = `late/${device}/${String(late)}`;
-      if (!(late > 0) || catalogue.document.root.gSet('reviewed').has(key)) continue;
-      await (await import('./late-edits.ts')).reviewLateEdits(this.#session, device, late);
-      catalogue.transact(({ root }) => root.gSet('reviewed').add(key));
-    }
-  }
-
-  #storePersons(): void {
-    const { replica, group } = this.#session;
-    const inputs = `${String(replica.delivered.length)} ${String(replica.group?.machine?.index)}`;
-    if (inputs === this.#personsInputs) return;
-    this.#personsInputs = inputs;
-    this.persons.copy(group.client?.peekRange(personKeys, personRecordsMax) ?? []);
-    const access = replica.gate?.access;
-    void this.persons
-      .read(
-        group.view()?.founderKey ?? access?.accessLists[0]?.signer,
-        access?.writers,
-        this.#session.runtime?.locks.storedPersons,
-      )
-      .then(isChanged => {
-        if (isChanged) this.#changed();
-        if (isChanged)
-          void this.#session.runtime?.jobs.retry('sharing admin rights', () => this.#shareRights());
-      });
-  }
-  /** An admin's own devices are admins. */
-  async #shareRights(): Promise<void> {
-    for (const device of this.persons.pairedWith(this.#session.deviceId))
-      await (await this.#session.locks()).addAdmin(device);
   }
 }

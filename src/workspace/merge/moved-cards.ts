@@ -9,14 +9,13 @@
  * goes to Review.
  */
 import type { DocumentId } from '../../base/ids.ts';
-import { selfOf } from '../../app/people/directory.ts';
-import type { SpaceSession } from '../../app/session/space-session.ts';
+import type { MergeSession } from './session.ts';
 import { isLive } from '../model/edits.ts';
 import { addToReview, targetKey } from '../model/review.ts';
+import type { NoteSession, NoteText } from '../model/session.ts';
 import { boardTree } from '../model/board.ts';
 import {
   contentOf,
-  moveCardToBoard,
   nameOf,
   readMoves,
   supersede,
@@ -25,13 +24,8 @@ import {
   type CardRef,
 } from '../model/card-moves.ts';
 
-export type { CardRef };
-
-export const moveToBoard = (session: SpaceSession, from: CardRef, board: DocumentId): CardRef | undefined =>
-  moveCardToBoard(session, from, board, selfOf(session));
-
 /** The card itself or, after any number of moves, its copy. Undefined if neither is on a board. */
-export function followMoves(session: SpaceSession, card: CardRef): CardRef | undefined {
+export function followMoves(session: NoteSession<NoteText>, card: CardRef): CardRef | undefined {
   const reached = new Map([[nameOf(card), card]]);
   // The loop also visits what it adds.
   for (const [name, one] of reached) {
@@ -43,12 +37,12 @@ export function followMoves(session: SpaceSession, card: CardRef): CardRef | und
 }
 
 /** Deletes the duplicates that concurrent moves have left. A card that a person has restored stays. */
-export function repairMoves(session: SpaceSession): void {
+export function repairMoves(session: MergeSession): void {
   const moves = readMoves(session.catalogue.document).sort((a, b) => (nameOf(a.to) < nameOf(b.to) ? -1 : 1));
   const remove = (card: CardRef, board: DocumentId, kept: string): void => {
     if (!isLive(treeOf(session, card), card.id)) return;
     const { hash } = contentOf(session, card);
-    supersede(session, card, board, selfOf(session));
+    supersede(session, card, board, session.self);
     if (hash === kept) return;
     const target = { documentId: card.documentId, node: { tree: boardTree, id: card.id } };
     const entry = { key: `${targetKey(target)} ${hash}`, type: 'deletion', target, text: '' } as const;

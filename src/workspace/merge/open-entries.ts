@@ -3,14 +3,12 @@ import { assertNever } from '../../base/assert.ts';
 import { cleanTitle } from '../../base/values.ts';
 import { Note } from '../model/notes.ts';
 import { storedTitle } from '../model/stored-title.ts';
-import { joinDisplaced } from './tables/displaced-text.ts';
-import { readReview, targetKey, type ReviewEntry } from '../model/review.ts';
-import type { SpaceSession } from '../../app/session/space-session.ts';
+import { targetKey, type ReviewEntry } from '../model/review.ts';
+import type { MergeSession } from './session.ts';
 import { isPartOf } from '../model/is-part-of.ts';
-import { lostValueOf } from './lost-value.ts';
-import { quoteRivals } from './rivals.ts';
+import { readLostValue } from './lost-value.ts';
 
-type Session = Pick<SpaceSession, 'catalogue' | 'valuesOf' | 'pageOf' | 'subscribeDocuments'>;
+type Session = Pick<MergeSession, 'catalogue' | 'valuesOf' | 'pageOf' | 'subscribeDocuments'>;
 
 export function noteOf(session: Session, { target: { documentId, node } }: ReviewEntry): Note | undefined {
   return documentId && node && new Note(session, documentId, node.tree, node.id);
@@ -55,7 +53,7 @@ function isOpen(session: Session, entry: ReviewEntry): boolean {
     case 'note':
       return noteOf(session, entry)?.lacks(text) === true;
     case 'value':
-      return lostValueOf(session, entry) !== undefined;
+      return readLostValue(session, entry) !== undefined;
     case 'deletion':
       if (node !== undefined) return spot?.parent === 'trash';
       return (
@@ -70,14 +68,4 @@ function isOpen(session: Session, entry: ReviewEntry): boolean {
     default:
       return assertNever(type);
   }
-}
-
-/** The entries that this person is asked to review. */
-export function entriesFor(session: SpaceSession): readonly ReviewEntry[] {
-  if (session.isReader) return [];
-  const own = session.devicesOfPerson(session.deviceId);
-  const entries = readReview(session.catalogue.document).filter(
-    ({ type, to }) => type !== 'notice' && (to === undefined || own.includes(to)),
-  );
-  return quoteRivals(session, joinDisplaced(session, openEntries(session, entries)));
 }

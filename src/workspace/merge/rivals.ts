@@ -11,10 +11,10 @@ import { lineAt } from '../../space/tables/syntax.ts';
 import { keyOf } from '../../base/values.ts';
 import { addToReview, type ReviewEntry } from '../model/review.ts';
 import { shownExcerpt } from '../text/shown-text.ts';
-import type { SpaceSession } from '../../app/session/space-session.ts';
+import type { MergeSession } from './session.ts';
 
 export function pointToRivals(
-  { catalogue }: Pick<SpaceSession, 'catalogue'>,
+  { catalogue }: Pick<MergeSession, 'catalogue'>,
   documentId: DocumentId,
   character: OpId,
 ): void {
@@ -26,7 +26,7 @@ export function pointToRivals(
 
 /** Replaces the entries of type `rivals` by one for each line, with its present text. A deleted character has none. */
 export function quoteRivals(
-  session: Pick<SpaceSession, 'pageOf'>,
+  session: Pick<MergeSession, 'pageOf'>,
   entries: readonly ReviewEntry[],
 ): ReviewEntry[] {
   const lines = new Map<string, ReviewEntry>();

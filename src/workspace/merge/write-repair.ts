@@ -4,11 +4,10 @@
  */
 import type { DocumentId, ReplicaId } from '../../base/ids.ts';
 import type { TextChange } from '../../crdt/text/messages.ts';
-import type { Replica } from '../../replica/replica.ts';
 import { lineAt } from '../../space/tables/syntax.ts';
 import { keyOf } from '../../base/values.ts';
 import { addToReview } from '../model/review.ts';
-import type { SpaceSession } from '../../app/session/space-session.ts';
+import type { MergeSession } from './session.ts';
 import { storeVersions } from './conflicts.ts';
 import { pointToRivals } from './rivals.ts';
 import type { Replacement } from './text/replacements.ts';
@@ -46,7 +45,7 @@ export function linkedToTyping(
 
 /** Returns whether part of the repair is postponed, because someone is typing there. */
 export function writeRepair(
-  session: SpaceSession & { readonly replica: Replica },
+  session: MergeSession,
   documentId: DocumentId,
   repair: Repair,
   replacements: readonly Replacement[],

@@ -1,15 +1,22 @@
 /** Binds a field to the title of a space, a document or an item. */
-import type { StoredText } from '../../ui/field.ts';
 import { cleanTitle } from '../../base/values.ts';
-import type { SpaceSession } from '../../app/session/space-session.ts';
+import type { NoteSession, NoteText } from './session.ts';
 import { nameSpace, renameDocument } from './catalogue.ts';
 import { addToReview, targetKey, type Target } from './review.ts';
 
+interface StoredTitle {
+  readonly id: string;
+  read(): string;
+  /** A field also passes how it was typed, which does not matter here. */
+  write(text: string, typing?: unknown): void;
+  overwrites(unseen: string): void;
+}
+
 /** The title of a target, for a field. What the field overwrites unseen goes to Review. */
 export function storedTitle(
-  session: Pick<SpaceSession, 'catalogue' | 'valuesOf'>,
+  session: Pick<NoteSession<NoteText>, 'catalogue' | 'valuesOf'>,
   target: Target,
-): StoredText {
+): StoredTitle {
   const { catalogue } = session;
   const { documentId, node } = target;
   const id = targetKey(target);

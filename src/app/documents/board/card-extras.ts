@@ -20,7 +20,8 @@ import {
   deleteComment,
   readComments,
 } from '../../../workspace/model/card-comments.ts';
-import { moveToBoard, type CardRef } from '../../../workspace/merge/moved-cards.ts';
+import { moveToBoard } from './move-to-board.ts';
+import type { CardRef } from '../../../workspace/model/card-moves.ts';
 import { strings as all } from './strings.ts';
 import '../../people/ws-mentions.ts';
 

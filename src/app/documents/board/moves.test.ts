@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { DocumentId } from '../../../base/ids.ts';
-import { entriesFor } from '../../../workspace/merge/open-entries.ts';
+import { entriesFor } from '../../merge/own-entries.ts';
 import { sentenceOf } from '../../merge/ws-review-list.ts';
 import { Directory } from '../../../workspace/model/people.ts';
 import { selfOf } from '../../people/directory.ts';
@@ -21,7 +21,7 @@ import {
 import { addComment, readComments } from '../../../workspace/model/card-comments.ts';
 import { indexAmongAll } from './filter.ts';
 import { contextOf, items } from './items.ts';
-import { moveToBoard } from '../../../workspace/merge/moved-cards.ts';
+import { moveToBoard } from './move-to-board.ts';
 
 const boards = ['a', 'b', 'c'].map(digit => digit.repeat(32) as DocumentId);
 const boardOf = (session: SpaceSession, id: DocumentId) =>

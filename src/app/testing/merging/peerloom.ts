@@ -3,7 +3,7 @@ import { page as documentId } from '../../../replica/line.testing.ts';
 import { openConflicts, versionTexts } from '../../../space/pages/conflicts.ts';
 import { lineAt } from '../../../space/tables/syntax.ts';
 import { webSystem } from '../../../space/web/system.ts';
-import { entriesFor } from '../../../workspace/merge/open-entries.ts';
+import { entriesFor } from '../../merge/own-entries.ts';
 import { withVersions } from '../../merge/with-versions.ts';
 import { blocksOf } from '../../page/page-elements.ts';
 import type { SpaceSession } from '../../session/space-session.ts';

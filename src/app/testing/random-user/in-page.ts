@@ -13,7 +13,7 @@ import { letGo } from '../../editor/preview/touch.ts';
 import { conflictItem } from '../../merge/conflict-list.ts';
 import { markConflicts } from '../../merge/conflict-marks.ts';
 import { openConflicts, resolveConflict } from '../../../workspace/merge/conflicts.ts';
-import { entriesFor } from '../../../workspace/merge/open-entries.ts';
+import { entriesFor } from '../../merge/own-entries.ts';
 import '../../merge/ws-review-list.ts';
 import { formatting } from '../../page/writing-aids.ts';
 import '../../page/ws-reading.ts';

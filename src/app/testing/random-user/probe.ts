@@ -4,7 +4,7 @@
  */
 import type { EditorView, KeyBinding } from '@codemirror/view';
 import { isDrawable, openConflicts, versionTexts } from '../../../space/pages/conflicts.ts';
-import { entriesFor } from '../../../workspace/merge/open-entries.ts';
+import { entriesFor } from '../../merge/own-entries.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import { drawnIn } from './drawn.ts';
 import type { Snapshot, Device, PasteSource } from './driver.ts';

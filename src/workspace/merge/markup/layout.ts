@@ -3,9 +3,9 @@
  * line that a merge has broken. This needs only the neighbouring lines. A prefix is the markup that begins a
  * line, such as `> - `, and a unit is one UTF-16 code unit.
  */
-import type { Text } from '@codemirror/state';
+import type { Lines } from './lines.ts';
 import type { TextSpan } from '../../../space/codemirror/composition.ts';
-import { isDelimiterRow, pipesIn } from '../../../app/editor/table-cells.ts';
+import { isDelimiterRow, pipesIn } from '../../../space/tables/syntax.ts';
 import { linesOf, textOf, type Unit } from './roles.ts';
 import { marksOf, prefixOf } from '../../text/line-marks.ts';
 
@@ -105,7 +105,7 @@ export function passagesOf(lines: readonly Line[]): Unit[][] {
 const contextLinesMax = 12;
 
 /** The lines of a range, and those around it whose markup can depend on them. */
-export function withContext(doc: Text, { from, to }: TextSpan): TextSpan {
+export function withContext(doc: Lines, { from, to }: TextSpan): TextSpan {
   const edge = (at: number, step: 1 | -1) => {
     let line = doc.lineAt(at);
     if (isRow(line.text)) return line;
@@ -120,7 +120,7 @@ export function withContext(doc: Text, { from, to }: TextSpan): TextSpan {
 }
 
 /** Whether nothing but the line's prefix is before this position. */
-export function beginsLine(doc: Text, at: number): boolean {
+export function beginsLine(doc: Lines, at: number): boolean {
   const { from, text } = doc.lineAt(at);
   return text.slice(prefixOf(text).length, at - from).trim() === '';
 }

@@ -5,10 +5,11 @@
  * comes first, the text's author moves it back before it. Nobody else does, so the move cannot race with
  * further keys.
  */
+import type { ReplicaId } from '../../../base/ids.ts';
 import type { OpId } from '../../../crdt/context.ts';
 import type { RunTree } from '../../../crdt/text/run-tree.ts';
 import { CHAIN, LEFT, ROOT } from '../../../crdt/text/runs.ts';
-import type { PageSession } from '../../../app/session/document-session.ts';
+import type { MergePage } from '../session.ts';
 import type { TextSpan } from '../../../space/codemirror/composition.ts';
 import { isRow } from './layout.ts';
 import { positionOfCharacter } from '../../../space/tables/labels.ts';
@@ -66,11 +67,11 @@ function* laterSiblingsOf(tree: RunTree, run: number, lineStart: number): Genera
 }
 
 /** Moves back this replica's text that the character `lineBreak` has cut from the end of its line. */
-export function rejoinLineEnd(page: PageSession, lineBreak: OpId): void {
+export function rejoinLineEnd(page: MergePage, ownId: ReplicaId | undefined, lineBreak: OpId): void {
   const text = page.crdt();
   const { tree } = text;
   const position = positionOfCharacter(text, lineBreak);
-  if (position?.isShown !== true || lineBreak.replicaId === page.replicaId) return;
+  if (position?.isShown !== true || lineBreak.replicaId === ownId) return;
   const lead =
     text
       .slice(Math.max(0, position.at - lineUnitsMax), position.at)
@@ -83,7 +84,7 @@ export function rejoinLineEnd(page: PageSession, lineBreak: OpId): void {
     const endsLine = typed !== '' && from + typed.length <= to && !isRow(typed);
     // Text is moved behind the other person's text only if it begins with a space or punctuation of its own.
     const fits = fork === position.at || /^[ ,.;:]/.test(typed);
-    if (!endsLine || !fits || text.relativePosition(from, 1).id?.replicaId !== page.replicaId) continue;
+    if (!endsLine || !fits || text.relativePosition(from, 1).id?.replicaId !== ownId) continue;
     page.transact(edit => edit.relocate(from, from + typed.length, position.at));
     return;
   }

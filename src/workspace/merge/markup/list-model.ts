@@ -6,7 +6,7 @@
  * has no start apart from the first item's number. Unlike the parser, this reads a list that an edit has left
  * with a wrong number or indentation, so that those can be put right.
  */
-import type { ChangeSpec, Line, Text } from '@codemirror/state';
+import type { Line, Lines } from './lines.ts';
 import type { TextSpan } from '../../../space/codemirror/composition.ts';
 import { marksOf, type LineMarks } from '../../text/line-marks.ts';
 import { fenceOf, isRow, isRule } from './layout.ts';
@@ -53,7 +53,7 @@ const linesMax = 2000;
 const contextMax = 20;
 
 /** The next line in this direction that no list reaches across, or beyond which a list has no bearing on `at`. */
-function edgeOf(doc: Text, at: number, step: 1 | -1): number {
+function edgeOf(doc: Lines, at: number, step: 1 | -1): number {
   const start = doc.lineAt(at).number;
   let number = start;
   let proseLines = 0;
@@ -73,7 +73,7 @@ function edgeOf(doc: Text, at: number, step: 1 | -1): number {
 }
 
 /** The items of the lists in and around a range that begins outside code, in the order of their lines. */
-export function listItemsAround(doc: Text, { from, to }: TextSpan): ListItem[] {
+export function listItemsAround(doc: Lines, { from, to }: TextSpan): ListItem[] {
   const items: ListItem[] = [];
   /** The last item and its ancestors, outermost first. */
   let open: ListItem[] = [];
@@ -128,7 +128,7 @@ export function listItemsAround(doc: Text, { from, to }: TextSpan): ListItem[] {
 export const itemOf = (items: readonly ListItem[], { number }: Line): ListItem | undefined =>
   items.find(({ line, more }) => line.number === number || more.some(one => one.number === number));
 
-export const listItemAt = (doc: Text, line: Line): ListItem | undefined =>
+export const listItemAt = (doc: Lines, line: Line): ListItem | undefined =>
   itemOf(listItemsAround(doc, line), line);
 
 /** The number of an item that follows `previous`. */
@@ -142,8 +142,11 @@ export function nextMarks(item: ListItem, distance = 1): string {
   return quotes + indent + next + ' '.repeat(item.inner - item.indent - sign.length) + (box && '[ ] ');
 }
 
+/** One change, or none. */
+type LineChange = { readonly from: number; readonly to?: number; readonly insert?: string } | readonly [];
+
 /** Moves a line by some columns. It changes only blanks that come or go, so it merges with others' edits of the line. */
-export function shifted({ from, text }: Line, by: number): ChangeSpec {
+export function shifted({ from, text }: Line, by: number): LineChange {
   const { quotes, indent } = marksOf(text);
   const start = from + quotes.length;
   if (by === 0) return [];
@@ -154,7 +157,7 @@ export function shifted({ from, text }: Line, by: number): ChangeSpec {
     : { from: start, to: start + Math.min(indent.length, -by) };
 }
 
-export function renumbered({ line, marks }: ListItem, number: number): ChangeSpec {
+export function renumbered({ line, marks }: ListItem, number: number): LineChange {
   if (marks.number === undefined || marks.number === number) return [];
   const from = line.from + marks.quotes.length + marks.indent.length;
   return { from, to: from + marks.sign.length - 1, insert: String(number) };

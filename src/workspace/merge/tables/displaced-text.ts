@@ -13,11 +13,11 @@ import { cellKey, positionOfCharacter, type CellLabel } from '../../../space/tab
 import { keyOf } from '../../../base/values.ts';
 import { nodeOf } from '../../model/edits.ts';
 import { addToReview, type ReviewEntry } from '../../model/review.ts';
-import type { SpaceSession } from '../../../app/session/space-session.ts';
+import type { MergeSession } from '../session.ts';
 import type { Displaced } from './tidy.ts';
 
 export function reviewDisplaced(
-  { catalogue }: Pick<SpaceSession, 'catalogue'>,
+  { catalogue }: Pick<MergeSession, 'catalogue'>,
   documentId: DocumentId,
   displaced: readonly Displaced[],
   deviceOf?: (replicaId: ReplicaId) => DeviceId | undefined,
@@ -67,7 +67,7 @@ export const displacedTextOf = ({ pieces }: Displaced): string =>
 
 /** Replaces the entries of type `cell` by one for each row. */
 export function joinDisplaced(
-  session: Pick<SpaceSession, 'pageOf'>,
+  session: Pick<MergeSession, 'pageOf'>,
   entries: readonly ReviewEntry[],
 ): ReviewEntry[] {
   const rows = new Map<string, ReviewEntry[]>();

@@ -3,16 +3,13 @@
  * screen is drawn.
  */
 import type { DocumentId } from '../../../base/ids.ts';
-import type { Replica } from '../../../replica/replica.ts';
 import { labelsOf, type Labels } from '../../../space/tables/labels.ts';
-import type { SpaceSession } from '../../../app/session/space-session.ts';
+import { isInWorkspace, type MergeSession } from '../session.ts';
 import { reviewDisplaced } from './displaced-text.ts';
 import { tidyText, type Displaced } from './tidy.ts';
 
-type Session = SpaceSession & { readonly replica: Replica };
-
 export function tidyPage(
-  session: Pick<Session, 'catalogue' | 'pageOf'> & Partial<Pick<Session, 'replica'>>,
+  session: Pick<MergeSession, 'catalogue' | 'pageOf'> & Partial<Pick<MergeSession, 'replica'>>,
   documentId: DocumentId,
 ): void {
   const page = session.pageOf(documentId);
@@ -29,14 +26,14 @@ const behindMax = 20;
 
 /**
  * A device that is catching up passes through states that others have tidied long ago. It waits for the check
- * that follows every merge (`Upkeep`).
+ * that follows every merge (`MergeSearch`).
  */
-const isCatchingUp = ({ replica }: Session): boolean =>
+const isCatchingUp = ({ replica }: MergeSession): boolean =>
   replica.isRecovering ||
   replica.delivered.at(-1)?.pack !== undefined ||
   replica.status().peers.some(({ state, ahead }) => state === 'connected' && ahead > behindMax);
 
-export function keepTidy(session: Session): void {
+export function keepTidy(session: MergeSession): void {
   const due = new Set<DocumentId>();
   /**
    * A local keystroke leaves a table tidy. An undo or a command may not, and changes the labels (the CRDT
@@ -44,9 +41,10 @@ export function keepTidy(session: Session): void {
    */
   const seen = new WeakSet<Labels>();
   session.subscribeDocuments((documentId, changed) => {
-    if (changed?.type !== 'text' || due.has(documentId) || session.isReader) return;
+    if (changed?.type !== 'text' || due.has(documentId) || session.replica.isReader) return;
     const text = session.replica.text(documentId);
     if (text.extras === undefined || (changed.local && seen.has(labelsOf(text)))) return;
+    if (!isInWorkspace(session, documentId)) return;
     due.add(documentId);
     queueMicrotask(() => {
       try {

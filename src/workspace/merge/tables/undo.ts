@@ -11,7 +11,7 @@ import type { Text } from '../../../crdt/text/text.ts';
 import type { TextEdit } from '../../../crdt/undo/text-edit.ts';
 import type { TextTransaction } from '../../../crdt/undo/text-transaction.ts';
 import { delimiterRow, headRow, labelsOf, type Pipe } from '../../../space/tables/labels.ts';
-import type { PageSession } from '../../../app/session/document-session.ts';
+import type { MergePage } from '../session.ts';
 import { recordRestores } from './duplicates.ts';
 import { LabelledTables, isClosing } from './labelled-tables.ts';
 import { labelGone, labelTables, maskOf, removedPipes, tableMargin } from './labelling.ts';
@@ -146,8 +146,8 @@ export function revertEdit(transaction: TextTransaction, which: 'undo' | 'redo')
   recordRestores(transaction);
 }
 
-/** As `PageSession.revertEdit`. */
-export function takeBack(page: PageSession, edit: TextEdit, isUndoable: boolean): TextEdit | undefined {
+/** As `TextSession.revertEdit`. */
+export function takeBack(page: MergePage, edit: TextEdit, isUndoable: boolean): TextEdit | undefined {
   let inverse: TextEdit | undefined;
   page.transact(transaction => {
     const part = adjusted(transaction, edit);

@@ -7,7 +7,7 @@
 import type { DocumentId } from '../../../base/ids.ts';
 import { opKey } from '../../../crdt/context.ts';
 import { readReview } from '../../model/review.ts';
-import type { SpaceSession } from '../../../app/session/space-session.ts';
+import type { MergeSession } from '../session.ts';
 import { displacedIn, reviewDisplaced } from '../tables/displaced-text.ts';
 import { after, areConcurrent, charactersOf, isBlank, isIn, split, splitCells, type Char } from './weave.ts';
 
@@ -19,7 +19,7 @@ function restOfWord(cell: readonly Char[], pipe: Char, typed: Char): Char[] {
   return word.filter(char => !char.isShown && char.deletedBy.every(edit => deletions.includes(edit)));
 }
 
-export function quoteWholeWords(session: SpaceSession, documentId: DocumentId, chars: readonly Char[]): void {
+export function quoteWholeWords(session: MergeSession, documentId: DocumentId, chars: readonly Char[]): void {
   const entries = readReview(session.catalogue.document).filter(
     ({ type, target }) => type === 'cell' && target.documentId === documentId,
   );

@@ -6,7 +6,7 @@
  * It reads a weave: the lines with their deleted characters, and the edits that wrote and deleted each
  * (weave.ts). A round is a set of concurrent edits, and a prefix is the markup that begins a line.
  */
-import { Text } from '@codemirror/state';
+import { linesOf } from '../markup/lines.ts';
 import { listItemsAround, type ListItem } from '../markup/list-model.ts';
 import type { Roles } from '../markup/roles.ts';
 import {
@@ -31,7 +31,7 @@ interface Item {
 }
 
 const itemsIn = (view: readonly Char[]): Item[] =>
-  listItemsAround(Text.of(textOf(view).split('\n')), { from: 0, to: view.length }).map(item => {
+  listItemsAround(linesOf(textOf(view)), { from: 0, to: view.length }).map(item => {
     const { quotes, indent, sign } = item.marks;
     const signAt = item.line.from + quotes.length + indent.length;
     const stopAt = signAt + sign.length - 1;

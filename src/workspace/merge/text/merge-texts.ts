@@ -13,7 +13,7 @@ import { lineAt } from '../../../space/tables/syntax.ts';
 import { readCatalogue } from '../../model/catalogue.ts';
 import { isNoteOf } from '../../model/note-ids.ts';
 import { duplicateStarts } from '../../model/notes.ts';
-import type { SpaceSession } from '../../../app/session/space-session.ts';
+import { isInWorkspace, type MergeSession } from '../session.ts';
 import { closeSettledConflicts } from '../conflicts.ts';
 import { isRow } from '../markup/layout.ts';
 import { runsOf } from '../markup/roles.ts';
@@ -33,8 +33,6 @@ import { unmoved } from './unmoved-edits.ts';
 import { positionsOf, writeMoves } from './write-moves.ts';
 import { linkedToTyping, writeRepair } from '../write-repair.ts';
 import { deleteRepeatedMarks, repairLists } from './lists.ts';
-
-type Session = SpaceSession & { readonly replica: Replica };
 
 /**
  * A device's first check covers all batches in memory. Others have checked the older merges, so it stops at
@@ -133,7 +131,7 @@ function withPast(window: Batches, { delivered }: Replica): Batches {
 
 /** Returns whether a repair is postponed because someone is typing in its line. */
 function repairText(
-  session: Session,
+  session: MergeSession,
   documentId: DocumentId,
   weaves: readonly Weave[],
   isTypedIn: (at: number) => boolean,
@@ -166,7 +164,7 @@ function dueMoves(
 
 /** `window`: from `windowOf`. Unless it is `done`, a later call must cover this window too. */
 export function mergeTexts(
-  session: Session,
+  session: MergeSession,
   window: Batches,
   isFirst: boolean,
   typedLinesOf: (id: DocumentId) => (at: number) => boolean,
@@ -177,13 +175,15 @@ export function mergeTexts(
   let history: ReturnType<typeof editsIn> | undefined;
   const historyOf = (id: DocumentId) =>
     (history ??= editsIn(withPast(batches, replica), replica)).get(id) ?? [];
-  const texts = [...editsIn(batches, replica)].map(([id, edits]) => {
-    const text = replica.text(id);
-    const followed = hasMoves(text) ? followMoves(text, historyOf(id)) : [];
-    const rewrite = unmoved(followed);
-    const weaves = weavesOf(text, rewrite(edits), () => rewrite(historyOf(id)), replica);
-    return { id, weaves, moves: followed.filter(one => positionsOf(one).length > 0) };
-  });
+  const texts = [...editsIn(batches, replica)]
+    .filter(([id]) => isInWorkspace(session, id))
+    .map(([id, edits]) => {
+      const text = replica.text(id);
+      const followed = hasMoves(text) ? followMoves(text, historyOf(id)) : [];
+      const rewrite = unmoved(followed);
+      const weaves = weavesOf(text, rewrite(edits), () => rewrite(historyOf(id)), replica);
+      return { id, weaves, moves: followed.filter(one => positionsOf(one).length > 0) };
+    });
   if (texts.some(({ weaves }) => weaves === undefined)) return 'not-ready';
   const damaged = texts.filter(({ weaves = [], moves }) => weaves.length + moves.length > 0);
   // Edits that are in no batch yet would pass for old text.

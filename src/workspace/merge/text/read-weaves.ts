@@ -3,7 +3,7 @@
  * A **weave** has the lines' characters, deleted ones included, each with the edits that inserted and deleted
  * it (weave.ts).
  */
-import { Text as Lines } from '@codemirror/state';
+import { linesOf } from '../markup/lines.ts';
 import type { DocumentId } from '../../../base/ids.ts';
 import { runsOf } from '../../../crdt/text/deleted-text.ts';
 import { idAt } from '../../../crdt/text/id-range.ts';
@@ -81,7 +81,7 @@ function codeIn(whole: string): TextSpan[] {
 
 /** The lines that the edits touch, with their context. Each region begins and ends outside code. */
 function regionsOf(text: Text, whole: string, edits: readonly Edit[]): Region[] {
-  const lines = Lines.of(whole.split('\n'));
+  const lines = linesOf(whole);
   const code = codeIn(whole);
   const codeAt = (at: number): TextSpan =>
     code.find(({ from, to }) => from <= at && at <= to) ?? { from: at, to: at };

@@ -1,5 +1,5 @@
 /**
- * Repairs the markup of merged lines, by the same rules as typing in the editor (src/app/editor/markup): each
+ * Repairs the markup of merged lines, by the same rules as typing in the editor (../markup): each
  * character keeps the role (markup or content) that its author gave it. A prefix is the markup that begins a
  * line.
  */

@@ -15,7 +15,7 @@ import type { TextTransaction } from '../../../crdt/undo/text-transaction.ts';
 import { positionOfCharacter } from '../../../space/tables/labels.ts';
 import { lineAt } from '../../../space/tables/syntax.ts';
 import { runsOf } from '../markup/roles.ts';
-import type { PageSession } from '../../../app/session/document-session.ts';
+import type { MergePage } from '../session.ts';
 import { recordRestores } from '../tables/duplicates.ts';
 import type { Carry, Followed } from './moved-text.ts';
 import type { Char } from './weave.ts';
@@ -81,7 +81,7 @@ function deleteEmptyLines(edit: TextTransaction, chars: readonly Char[]): void {
   }
 }
 
-export function writeMoves(page: PageSession, followed: readonly Followed[]): void {
+export function writeMoves(page: MergePage, followed: readonly Followed[]): void {
   page.transact(edit =>
     edit.untracked(() => {
       // From the end, so that what goes to one position keeps its order.

@@ -1,0 +1,8 @@
+/** Moves a card to another board, in this person's name. workspace/merge/moved-cards.ts repairs concurrent moves. */
+import type { DocumentId } from '../../../base/ids.ts';
+import { moveCardToBoard, type CardRef } from '../../../workspace/model/card-moves.ts';
+import { selfOf } from '../../people/directory.ts';
+import type { SpaceSession } from '../../session/space-session.ts';
+
+export const moveToBoard = (session: SpaceSession, from: CardRef, board: DocumentId): CardRef | undefined =>
+  moveCardToBoard(session, from, board, selfOf(session));

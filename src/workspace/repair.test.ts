@@ -1,0 +1,75 @@
+/** Programs repair what concurrent edits have damaged, as the app does. */
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { options } from '../space/erasure/spaces.testing.ts';
+import type { SpaceText } from '../space/space-text.ts';
+import { TestNetwork } from '../space/testing.ts';
+import { openWorkspace } from './index.ts';
+import { MergeSearch } from './merge/merge-search.ts';
+
+const before = 'Trip\n\n- [ ] Book the bus\n\nPrice: 99 euros\n';
+const soon = { timeout: 60_000, interval: 100 };
+
+function change(text: SpaceText, price: string): void {
+  for (const [from, to] of [
+    ['99', price],
+    ['[ ]', '[x]'],
+  ] as const) {
+    const skipped = from === '[ ]' ? 1 : 0;
+    const at = text.toString().indexOf(from) + skipped;
+    text.delete(at, from.length - 2 * skipped);
+    text.insert(at, to.slice(skipped, to.length - skipped));
+  }
+}
+
+/** Ana and Bo have a page and a text of their own. */
+async function twoPrograms(repair: readonly [ana: boolean, bo: boolean]) {
+  const network = new TestNetwork();
+  onTestFinished(() => network.close());
+  const [ana, bo] = [await network.open('Ana', options), await network.open('Bo', options)];
+  const first = (await openWorkspace(ana, { repair: repair[0] })).create('page', 'Trip');
+  first.text.set(before);
+  ana.text('own').set(before);
+  await network.sync(ana, bo);
+  const second = (await openWorkspace(bo, { repair: repair[1] })).open('page', 'Trip');
+  const changeApart = async (): Promise<void> => {
+    network.partition(['Ana'], ['Bo']);
+    for (const text of [first.text, ana.text('own')]) change(text, '150');
+    for (const text of [second.text, bo.text('own')]) change(text, '180');
+    network.heal();
+    await network.sync(ana, bo);
+  };
+  return { network, ana, bo, first, second, changeApart };
+}
+
+test('two programs that tick one box and set one price get one tick and both prices, and their own text stays', async () => {
+  const { ana, first, second, changeApart } = await twoPrograms([true, true]);
+  await changeApart();
+  for (const page of [first, second])
+    await vi.waitFor(
+      () => expect(page.toMarkdown()).toMatch(/- \[x\] Book the bus\n\nPrice: (150 \/ 180|180 \/ 150) euros/),
+      soon,
+    );
+  expect(ana.text('own').toString()).toMatch(/\[xx\][^]*(150180|180150)/);
+});
+
+test(
+  'no repair runs before a concurrent edit, or in a program that has turned it off',
+  { tags: 'rest' },
+  async () => {
+    const tick = vi.spyOn(MergeSearch.prototype, 'tick');
+    onTestFinished(() => tick.mockRestore());
+    const { network, ana, bo, first, second, changeApart } = await twoPrograms([false, true]);
+    for (const page of [first, second, first]) {
+      page.text.insert(page.text.length, 'In turn. ');
+      await network.sync(ana, bo);
+    }
+    let ticks = 0;
+    bo.internals.runtime.use({ tick: () => ticks++ });
+    await vi.waitFor(() => expect(ticks).toBeGreaterThan(4), soon);
+    expect(tick).not.toHaveBeenCalled();
+    await changeApart();
+    await vi.waitFor(() => expect(first.toMarkdown()).toContain('- [x] Book'), soon);
+    expect(new Set(tick.mock.contexts).size).toBe(1);
+    await expect(openWorkspace(ana, { repair: 'no' } as never)).rejects.toThrow('true or false as repair');
+  },
+);

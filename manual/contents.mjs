@@ -54,7 +54,14 @@ export const CONTENTS = {
   },
   Teachers: {
     Start: ['docs/guides/teachers.md'],
-    Material: ['docs/lab.md', 'docs/handbook.md', 'docs/check.md', 'docs/check-mutants.md'],
+    Material: [
+      'docs/playground.md',
+      'docs/swarm.md',
+      'docs/lab.md',
+      'docs/handbook.md',
+      'docs/check.md',
+      'docs/check-mutants.md',
+    ],
   },
   Reference: {
     'The project': [

@@ -80,6 +80,38 @@ function brokenPaths(page: string, markdown: string): string[] {
   });
 }
 
+const SOURCE = /\.(?:[cm]?js|tsx?|json|html|css|go|rs|py|ya?ml|conf)$/;
+/** Others' names, and the stems of limits. */
+const NOT_IN_CODE = /^(?:uPlot|devDependency|shallowRef|autoLoad|frameBytes(?:InAll|PerAddress|PerRoom))$/;
+let namesInCode: ReadonlySet<string> | undefined;
+
+/** Names of several words, in backticks. A single word may be prose. */
+function unknownNames(markdown: string): string[] {
+  const sources = onDisk.filter(file => SOURCE.test(file) && !/-lock\.json$|docs\.test\.ts$/.test(file));
+  namesInCode ??= new Set(sources.flatMap(file => read(file).match(/\b[a-zA-Z]+[A-Z]\w*/g) ?? []));
+  return captured(markdown.replace(/^```[^]*?^```/gm, ' '), /`([^`\n]+)`/g)
+    .flatMap(span => span.match(/\b[a-zA-Z][a-z]+(?:[A-Z][a-z\d]+)+\b/g) ?? [])
+    .filter(name => !namesInCode?.has(name) && !NOT_IN_CODE.test(name));
+}
+
+test('the docs name only what the code has', { tags: 'rest' }, () => {
+  expect(unknownNames('`clockSentMax` and `clockShoutedMax`')).toEqual(['clockShoutedMax']);
+  // The changelog also names what is gone.
+  const current = pages.filter(page => page !== 'CHANGELOG.md');
+  expect(current.flatMap(page => unknownNames(read(page)).map(name => `${page}: ${name}`))).toEqual([]);
+});
+
+test('each step of the four paths names functions of its file', () => {
+  const steps = [...read('ARCHITECTURE.md').matchAll(/\| `([\w/.-]+\.ts)` \| (`#?\w+`(?:, `#?\w+`)*) \|/g)];
+  expect(steps.length).toBeGreaterThan(30);
+  const missing = steps.flatMap(([, file = '', names = '']) =>
+    captured(names, /`(.*?)`/g).filter(
+      name => !new RegExp(`\\s${name}(?:\\(| = )`).test(read(`src/${file}`)),
+    ),
+  );
+  expect(missing).toEqual([]);
+});
+
 test('the checks find a missing file, heading and path', { tags: 'rest' }, () => {
   const links = '[a](testing.md) [b](nowhere.md) [c](../README.md#peerloom) [d](../README.md#nothing)';
   expect(brokenLinks('docs/glossary.md', links)).toEqual(['nowhere.md', '../README.md#nothing']);

@@ -12,7 +12,7 @@ const knows = (writer: Writer, known: number) =>
   expect.poll(async () => (await writer.status()).copies).toMatchObject({ holding: known, known });
 
 for (const isLinked of [false, true])
-  test(`[LOCK19] a tab that slept through its device’s lock ${isLinked ? 'sends nothing on its old link' : 'makes no link under the old key'} @rest`, async ({
+  test(`[LOCK19] a tab that slept through its device’s key rotation ${isLinked ? 'sends nothing on its old link' : 'makes no link under the old key'} @rest`, async ({
     browser,
     server,
   }) => {
@@ -41,7 +41,7 @@ for (const isLinked of [false, true])
     expect(sleeper.errors).toEqual([]);
   });
 
-test('[LOCK10] a lock interrupts nobody: the draft, the caret, the scroll position and undo stay @slow', async ({
+test('[LOCK10] a key rotation interrupts nobody: the draft, the caret, the scroll position and undo stay @slow', async ({
   browser,
   server,
 }) => {

@@ -130,40 +130,44 @@ test(
   },
 );
 
-test('in a space that nobody founded, a lock is an offer', { tag: '@slow' }, async ({ browser, server }) => {
-  const link = `${server.url}/s#${encodeLinkFragment(randomBytes(32))}`;
-  const ana = await come(browser, link, 'Ana');
-  await ana.type('Before. ');
-  const [bo, eli] = [await come(browser, link, 'Bo'), await come(browser, link, 'Eli')];
-  for (const [writer, name] of [
-    [bo, 'Bo'],
-    [eli, 'Eli'],
-  ] as const) {
-    await expect(writer.editor).toContainText('Before.');
-    await writer.append(`${name}. `);
-    for (const other of [ana, bo, eli]) {
-      await expect(other.editor).toContainText(`${name}.`);
-      await expect.poll(() => other.text()).toContain(`${name}. `);
+test(
+  'in a space that nobody founded, an access list is an offer',
+  { tag: '@slow' },
+  async ({ browser, server }) => {
+    const link = `${server.url}/s#${encodeLinkFragment(randomBytes(32))}`;
+    const ana = await come(browser, link, 'Ana');
+    await ana.type('Before. ');
+    const [bo, eli] = [await come(browser, link, 'Bo'), await come(browser, link, 'Eli')];
+    for (const [writer, name] of [
+      [bo, 'Bo'],
+      [eli, 'Eli'],
+    ] as const) {
+      await expect(writer.editor).toContainText('Before.');
+      await writer.append(`${name}. `);
+      for (const other of [ana, bo, eli]) {
+        await expect(other.editor).toContainText(`${name}.`);
+        await expect.poll(() => other.text()).toContain(`${name}. `);
+      }
     }
-  }
 
-  await askToRemove(ana, 'Eli');
-  await button(ana, 'Take over this space…').click();
-  await pressAndFollow(ana, 'Ask the others to agree');
-  await expect(notice(bo)).toContainText('Ana wants to take over as admin and remove Eli.');
-  await pressAndFollow(bo, 'Make Ana the admin');
-  await bo.append('After.');
-  await ana.shows('Before. Bo. Eli. After.');
-  await eli.shows('Before. Bo. Eli. ');
+    await askToRemove(ana, 'Eli');
+    await button(ana, 'Take over this space…').click();
+    await pressAndFollow(ana, 'Ask the others to agree');
+    await expect(notice(bo)).toContainText('Ana wants to take over as admin and remove Eli.');
+    await pressAndFollow(bo, 'Make Ana the admin');
+    await bo.append('After.');
+    await ana.shows('Before. Bo. Eli. After.');
+    await eli.shows('Before. Bo. Eli. ');
 
-  await eli.page.context().close();
-  const { page } = await come(browser, link, 'Gil');
-  await expect(page.getByText(/ask Ana/i)).toBeVisible();
-  expect([...ana.errors, ...bo.errors, ...eli.errors]).toEqual([]);
-});
+    await eli.page.context().close();
+    const { page } = await come(browser, link, 'Gil');
+    await expect(page.getByText(/ask Ana/i)).toBeVisible();
+    expect([...ana.errors, ...bo.errors, ...eli.errors]).toEqual([]);
+  },
+);
 
 test(
-  'a tab of the released app is told to reload; with today’s it follows the lock and has lost nothing',
+  'a tab of the released app is told to reload; with today’s it follows the key rotation and has lost nothing',
   { tag: '@slow' },
   async ({ browser, startServer }) => {
     const [todays, earlier] = [await freePort(), await freePort()];

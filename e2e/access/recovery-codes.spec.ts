@@ -63,7 +63,7 @@ test('[LOCK29] one link adds a phone, with two spaces, the name and the right to
   await expect(notice(back)).toContainText('Ana changed');
 });
 
-test('[LOCK31] five locks after printing a code, a founder recovers, also a later space, and removes somebody @rest', async ({
+test('[LOCK31] five key rotations after printing a code, a founder recovers, also a later space, and removes somebody @rest', async ({
   browser,
   startServer,
 }) => {
@@ -177,7 +177,7 @@ test('[LOCK31] a code opens a backup from before an erasure, and follows a membe
   await removes(await recover(), member, 'Eli');
 });
 
-test('[LOCK34] a new code outlives a lock by an open tab of version 1.0 @slow', async ({
+test('[LOCK34] a new code outlives a key rotation by an open tab of version 1.0 @slow', async ({
   browser,
   startServer,
 }) => {

@@ -190,7 +190,7 @@ test(
 );
 
 test(
-  '[LOCK10] two tabs follow a lock while one of them is typed in, and open from a snapshot afterwards',
+  '[LOCK10] two tabs follow a key rotation while one of them is typed in, and open from a snapshot afterwards',
   { tag: '@slow' },
   async ({ browser, server }) => {
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
@@ -243,7 +243,7 @@ test(
 );
 
 test(
-  'a device that has missed a lock gets it by pasted texts, without a server',
+  'a device that has missed a key rotation gets it by pasted texts, without a server',
   { tag: '@slow' },
   async ({ browser, server }) => {
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');

@@ -4,7 +4,7 @@ import { soonStable } from './group-tuning.ts';
 import { expect, test } from '../support/test.ts';
 import { Writer } from '../support/writer.ts';
 
-test('five devices, three of which decide, are split: the same slot booked on both sides is confirmed once, where two of the three are; the others keep a wish', async ({
+test('five devices, three of which decide, are split: the same slot booked on both sides is confirmed once, where two of the three are; the others keep a request', async ({
   browser,
   server,
 }) => {
@@ -79,7 +79,7 @@ test('the leader is killed in the middle of a booking: one owner, and asking aga
 });
 
 test(
-  'a wish outlives its tab; two devices say which of them decides, and who waits for it',
+  'a request outlives its tab; two devices say which of them decides, and who waits for it',
   { tag: '@slow' },
   async ({ browser, server }) => {
     const [ana, bo] = (await bookers(browser, server.url, ['Ana', 'Bo'], {

@@ -290,7 +290,7 @@ test('200 guests behind one address count once, for two members and a tab of c55
   }
 });
 
-test('a moved date asks members and guests again, a cut link stays a partition, and a lock names the links that it ends @slow', async ({
+test('a moved date asks members and guests again, a cut link stays a partition, and an access list names the links that it ends @slow', async ({
   browser,
   startServer,
   folder,

@@ -73,7 +73,7 @@ test('pages that share only documents request no further chunk, and know the fou
   }
 });
 
-test('tabs that never asked for locks follow a removal, and a reading link opens @slow', async ({
+test('tabs that never asked for `locks` follow a removal, and a reading link opens @slow', async ({
   browser,
 }) => {
   const contexts = await Promise.all([0, 1, 2, 3].map(() => browser.newContext()));
@@ -99,7 +99,7 @@ test('tabs that never asked for locks follow a removal, and a reading link opens
   expect(await itemsOf(cy)).not.toContain('after');
 });
 
-test('a page that hears of a lock and cannot load its code stops under the old key @slow', async ({
+test('a page that hears of an access list and cannot load its code stops under the old key @slow', async ({
   browser,
 }) => {
   const contexts = [await browser.newContext(), await browser.newContext()];
@@ -117,7 +117,9 @@ test('a page that hears of a lock and cannot load its code stops under the old k
   await expect.poll(() => again.evaluate(() => space!.locks.state.lock?.name)).toBe('Ana');
 });
 
-test('so does a tab that only finds the lock of another tab on the disk @slow', async ({ browser }) => {
+test('so does a tab that only finds the access list of another tab on the disk @slow', async ({
+  browser,
+}) => {
   const contexts = [await browser.newContext(), await browser.newContext()];
   const { ana, link } = await group(contexts);
   const secondTab = await openSpace(ana.context(), { link });

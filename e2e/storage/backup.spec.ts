@@ -133,7 +133,10 @@ test('a backup opens where nobody has ever seen the space, with the link that wa
   expect([...ana.errors, ...bo.writer.errors, ...mika.writer.errors]).toEqual([]);
 });
 
-test('a file for a device that has missed two locks brings it both @slow', async ({ browser, server }) => {
+test('a file for a device that has missed two key rotations brings it both @slow', async ({
+  browser,
+  server,
+}) => {
   const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
   await ana.type('Notes. ');
   const cy = await Writer.open(await browser.newContext(), await ana.shareLink(), 'Cy');

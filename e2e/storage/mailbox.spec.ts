@@ -217,7 +217,7 @@ test('reading links, the kept link and a removal all work through the mailbox @s
   await (await back(ana)).shows('Before. Bo. Eli. After. Bo again. Dev.');
 });
 
-test('another space of the device gets its news and sends its changes, also across a lock @slow', async ({
+test('another space of the device gets its news and sends its changes, also across a key rotation @slow', async ({
   browser,
   startServer,
   folder,

@@ -134,7 +134,7 @@ test('a backup that does not know the link goes on by a new link @slow', async (
   expect(fresh.errors).toEqual([]);
 });
 
-test('a file from the other side of a lock opens for a member, and others learn which link it needs @slow', async ({
+test('a file from the other side of a key rotation opens for a member, and others learn which link it needs @slow', async ({
   browser,
   server,
 }) => {

@@ -30,7 +30,7 @@ async function onSlowDisk(browser: Browser): Promise<BrowserContext> {
 
 for (const lever of ['the tab', 'one link'] as const) {
   test(
-    `what was handed to the courier before ${lever} was switched off stays here until it is on again`,
+    `what was handed to the commit Worker before ${lever} was switched off stays here until it is on again`,
     { tag: '@slow' },
     async ({ browser, server }) => {
       const ana = await Writer.open(await onSlowDisk(browser), server.url, 'Ana');

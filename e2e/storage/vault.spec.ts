@@ -297,7 +297,7 @@ async function lockAlone(writer: Writer): Promise<void> {
 }
 
 test(
-  'after a lock the vault has a new key: the removed fetches nothing, and the new links bring all back',
+  'after a key rotation the vault has a new key: the removed fetches nothing, and the new links bring all back',
   { tag: '@slow' },
   async ({ browser, server }) => {
     const { ana, vault, peer, ...old } = await setUp(server, browser);

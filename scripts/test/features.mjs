@@ -53,7 +53,7 @@ export const FEATURES = [
   ['backups', 'space/backup', 'src/space/backup/backup-with-access.test.ts'],
   ['safety notices', 'app/safety', 'src/app/status/notices.test.ts tips wait'],
   ['lost devices', 'space/recovery', 'src/space/recovery/lost-device.test.ts [LOCK'],
-  ['recovery codes', 'space/recovery', 'src/space/recovery/recovery.test.ts [LOCK31] five locks later'],
+  ['recovery codes', 'space/recovery', 'src/space/recovery/recovery.test.ts [LOCK31] five key rotations later'],
   ['erasing history', 'space/erasure', 'src/space/erasure/erasure.test.ts [ERASE3]'],
   ['mailboxes', 'space/mailbox', 'src/space/services/mailbox.test.ts'],
   ['the app’s mailbox', 'app/mailbox', 'e2e/joining/first-text.spec.ts'],

@@ -112,7 +112,7 @@ test('[MAIL3] the token allows no deleting: only the key that signed a part repl
 });
 
 test(
-  '[MAIL4] a full mailbox still takes the lock of an uploader, and nobody uploads without having seen it',
+  '[MAIL4] a full mailbox still takes the access list of an uploader, and nobody uploads without having seen it',
   { tags: 'rest' },
   async () => {
     const port = await host({ mailboxMegabytes: 0.25 });

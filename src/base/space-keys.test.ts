@@ -70,7 +70,7 @@ describe('the fragment of an invitation', () => {
     expect(decodeLinkFragment(link)).toEqual({ ok: true, secret });
   });
 
-  test('under a lock is pinned for editing and for reading, and short enough for the first release to call it newer', () => {
+  test('under an access list is pinned for editing and for reading, and short enough for the first release to call it newer', () => {
     const { spaceId } = spaceKeysOf(nobleCrypto, secret);
     const links = [new Uint8Array(16).fill(0xff), undefined].map(seed => ({ spaceId, seed }));
     const fragments = links.map(locked => encodeLinkFragment(secret, locked));

@@ -522,7 +522,7 @@ test('[GUEST1] no view holds a link that opens a space, however it is wrapped or
   }),
 );
 
-test('[GUEST3] a recovered device publishes in a locked space that has no other writer', rest, () =>
+test('[GUEST3] a recovered device publishes in a restricted space that has no other writer', rest, () =>
   inClub(async ({ ana }, world) => {
     addGuestDocuments(ana);
     await keepOnly(world, ana);

@@ -27,7 +27,7 @@ const words: readonly IntroductionMessage[] = [
   { type: 'relayed', from: cy, body: 'x'.repeat(signalBytesMax) },
 ];
 
-test('[NET120] every word decodes to itself, and none can be taken for a message of replicas', () => {
+test('[NET120] every message survives encoding and decoding, and none can be taken for a message of replicas', () => {
   for (const message of words) {
     const bytes = encodeIntroductionMessage(message);
     expect(decodeIntroductionMessage(bytes)).toEqual({ ok: true, value: message });

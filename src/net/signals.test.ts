@@ -60,7 +60,7 @@ test.each<[string, unknown]>([
   expect(readSignalData(data)).toBeUndefined();
 });
 
-test('[NET52] a description does not go without a dial, nor a wish with one', () => {
+test('[NET52] a description does not go without a dial, nor a request to be dialled with one', () => {
   expect(decodeSignal(JSON.stringify({ dial: '', data: signals[1]?.data }))).toBeUndefined();
   expect(decodeSignal(JSON.stringify({ dial, data: askToDial }))).toBeUndefined();
 });

@@ -104,7 +104,7 @@ describe('the mirror', () => {
     return [mirror, text];
   }
 
-  test('is the text, and its number hangs on the text and not on how it came about', () => {
+  test('is the text, and its number depends on the text and not on how it came about', () => {
     fc.assert(
       fc.property(fc.string(), changes, (start, steps) => {
         const [mirror, text] = applied(start, steps);

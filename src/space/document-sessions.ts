@@ -341,7 +341,7 @@ export class SpaceDocuments {
   }
 
   /**
-   * Removes the duplicate line breaks that concurrent edits left, where that is due. An always-on copy never
+   * Inserts the line breaks that are missing between concurrent edits (`seams.ts`), where that is due. An always-on copy never
    * edits a page.
    */
   tick(): void {

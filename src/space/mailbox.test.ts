@@ -188,7 +188,7 @@ test('[MAIL12] switching it off reaches the others, and nothing is uploaded afte
 }, 120_000);
 
 test(
-  '[MAIL9] [MAIL10] a removed member gets nothing from a device that has the lock, even one that was away',
+  '[MAIL9] [MAIL10] a removed member gets nothing from a device that has the access list, even one that was away',
   { tags: 'rest', timeout: 180_000 },
   async () => {
     let ana = await visit('ana');

@@ -150,7 +150,7 @@ test('c55d35de: a guest gets a compacted history from the mailbox', { tags: 'res
 });
 
 test(
-  'c55d35de: a folder that missed every lock and the erasure follows, with its unsent edit',
+  'c55d35de: a folder that missed every access list and the erasure follows, with its unsent edit',
   { tags: 'rest' },
   async () => {
     await cp(releasedPath('c55d35de', 'absent'), folderOf('cy'), { recursive: true });

@@ -33,7 +33,7 @@ export class HeldClock implements ReadonlyVectorClock {
   readonly #log: ComparedLog;
   /** It has this many of our first batches, in our order of delivery. */
   #first = 0;
-  /** Of these logs it has at least this many batches, from their beginning on. */
+  /** By log: the peer has at least this many batches, from the log's first on. */
   readonly #beyond: VectorClock = new Map();
   /** How many of our batches it has after those first ones. */
   #more = 0;

@@ -105,7 +105,7 @@ describe('a walk', () => {
     );
   });
 
-  test('[SYNC33] also when its first word is what a differing heartbeat already told', () => {
+  test('[SYNC33] also when its first message repeats the root of a differing heartbeat', () => {
     const [a, b] = [treeOf([1, 2, 3].map(keyOf)), treeOf([2, 3, 4].map(keyOf))];
     expect(answerWalk(b, beginDifferent(a))).toEqual({
       items: [{ type: 'surplus', keys: [shortOf(keyOf(4))] }],

@@ -1,7 +1,7 @@
 /**
  * Cards glide from where they were to where they are (FLIP: first, last, invert, play), so that
- * people see what moved where. They glide only if the screen is still the same size, and never
- * under reduced motion. Nor do they on a board so full that it would cost a frame to measure them.
+ * people see what moved where. They never glide under
+ * reduced motion. Nor do they on a board so full that it would cost a frame to measure them.
  */
 import type { ReactiveController, ReactiveControllerHost } from 'lit';
 

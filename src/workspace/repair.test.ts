@@ -1,6 +1,7 @@
 /** Programs repair what concurrent edits have damaged, as the app does. */
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { options } from '../space/erasure/spaces.testing.ts';
+import type { Space } from '../space/space.ts';
 import type { SpaceText } from '../space/space-text.ts';
 import { TestNetwork } from '../space/testing.ts';
 import { openWorkspace } from './index.ts';
@@ -8,6 +9,8 @@ import { MergeSearch } from './merge/merge-search.ts';
 
 const before = 'Trip\n\n- [ ] Book the bus\n\nPrice: 99 euros\n';
 const soon = { timeout: 60_000, interval: 100 };
+
+const ownText = (space: Space): SpaceText => space.document('own').text('notes');
 
 function change(text: SpaceText, price: string): void {
   for (const [from, to] of [
@@ -28,13 +31,13 @@ async function twoPrograms(repair: readonly [ana: boolean, bo: boolean]) {
   const [ana, bo] = [await network.open('Ana', options), await network.open('Bo', options)];
   const first = (await openWorkspace(ana, { repair: repair[0] })).create('page', 'Trip');
   first.text.set(before);
-  ana.text('own').set(before);
+  ownText(ana).set(before);
   await network.sync(ana, bo);
   const second = (await openWorkspace(bo, { repair: repair[1] })).open('page', 'Trip');
   const changeApart = async (): Promise<void> => {
     network.partition(['Ana'], ['Bo']);
-    for (const text of [first.text, ana.text('own')]) change(text, '150');
-    for (const text of [second.text, bo.text('own')]) change(text, '180');
+    for (const text of [first.text, ownText(ana)]) change(text, '150');
+    for (const text of [second.text, ownText(bo)]) change(text, '180');
     network.heal();
     await network.sync(ana, bo);
   };
@@ -49,7 +52,7 @@ test('two programs that tick one box and set one price get one tick and both pri
       () => expect(page.toMarkdown()).toMatch(/- \[x\] Book the bus\n\nPrice: (150 \/ 180|180 \/ 150) euros/),
       soon,
     );
-  expect(ana.text('own').toString()).toMatch(/\[xx\][^]*(150180|180150)/);
+  expect(ownText(ana).toString()).toMatch(/\[xx\][^]*(150180|180150)/);
 });
 
 test(

@@ -227,7 +227,7 @@ describe('removing', () => {
 });
 
 describe('People', () => {
-  test('says who lacks the new lock, until all have it', async () => {
+  test('says who lacks the new access list, until all have it', async () => {
     locks.show({ lock: lockOf([0, 1, 2, 3], [2]) });
     open();
     await expect
@@ -250,7 +250,7 @@ describe('People', () => {
     await expect.element(people().getByText('Not seen yet')).toBeVisible();
   });
 
-  test('shows a device that the lock does not list as reading, not as behind', async () => {
+  test('shows a device that the access list does not list as reading, not as behind', async () => {
     session.show(status(together, { peers: [peer(1), peer(2, { behind: 9, state: 'silent' })] }), [
       'Ana',
       'Bo',
@@ -367,7 +367,7 @@ describe('Share', () => {
     await expect.element(page.getByText('this device is still waiting for the history')).toBeVisible();
   });
 
-  test('gives no link while there are two locks', { tags: 'rest' }, async () => {
+  test('gives no link while there are two access lists', { tags: 'rest' }, async () => {
     locks.show({ lock: { ...lockOf([0, 1, 2, 3]), isSeveral: true } });
     open();
     await button('Share').click();
@@ -378,7 +378,7 @@ describe('Share', () => {
 
 describe('notices', () => {
   test(
-    'a new lock is told until it is closed, with those who went at this one',
+    'a new access list is told until it is closed, with those who went at this one',
     { tags: 'rest' },
     async () => {
       locks.show({ lock: lockOf([0, 1, 2, 3]) });
@@ -502,7 +502,7 @@ describe('notices', () => {
     test.each([
       ['before', -60_000, 'This is an older copy'],
       ['after', 60_000, 'This device is no longer in the space'],
-    ])('is left out by a lock from %s the restore', async (_, offsetMs, text) => {
+    ])('is left out by an access list from %s the restore', async (_, offsetMs, text) => {
       if (met === 'nobody') session.metBefore.clear();
       session.group.isRestored = true;
       setRestored(session.spaceId, true);

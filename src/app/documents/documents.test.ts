@@ -67,7 +67,7 @@ describe('catalogue', () => {
     expect(bothRead(ana, bo, titles)).toContain('Boxes');
   });
 
-  test('what two people move at once stands in one place; order is theirs to choose', () => {
+  test('a document that two people move concurrently ends in one position; people choose the order', () => {
     const [ana, bo] = pair();
     ana.transact(() => [1, 2, 3].forEach(n => addDocument(ana, id(n), 'page', String(n))));
     expect(bothRead(ana, bo, titles)).toEqual([first, '1', '2', '3']);

@@ -1,6 +1,6 @@
 /**
- * The UI's interface to an open space. The components know only this interface. main.ts gives them the real
- * session (a replica over WebRTC and IndexedDB); component tests give them a small, obvious one.
+ * The UI's interface to an open space. start.ts gives the components the real session, a replica over
+ * WebRTC and IndexedDB. Component tests give them a small one, which lacks the optional members.
  */
 import type { Changed } from '../../space/document-sessions.ts';
 import type { DeviceId, DocumentId, ReplicaId, SpaceId } from '../../base/ids.ts';

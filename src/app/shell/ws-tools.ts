@@ -65,7 +65,7 @@ export class WsTools extends LitElement {
     });
   }
 
-  /** A backup that this tab has brought here from another space. */
+  /** Starts the mailbox and the background watchers, and imports a backup that this tab has brought from another space. */
   protected override updated(changed: PropertyValues<this>): void {
     if (!changed.has('session')) return;
     void this.session?.loadMailbox?.();

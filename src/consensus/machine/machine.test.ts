@@ -301,7 +301,7 @@ test('[MACH21] a lease lasts while it is renewed and ends with its locks', () =>
   expect(bench.machine.holder('door')).toBeUndefined();
 });
 
-test('[MACH30] a wish is decided once, no matter who submits it, even after its session has expired', () => {
+test('[MACH30] a request is decided once, no matter who submits it, even after its session has expired', () => {
   const bench = new Bench();
   bench.ask({ type: 'offer', resource: 'room', places: 1 });
   const wish = { type: 'book', wish: 'w1', resource: 'room', place: 1 } as const;

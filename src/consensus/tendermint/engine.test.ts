@@ -244,7 +244,7 @@ test('[TEND12] a lease ends after its time, and not when a liar says so', { tags
   expect(members.get(1).machine.expiresSoon).toBe(false);
 });
 
-test('[TEND13] other voters are decided when two thirds wish for them, and not for one', () => {
+test('[TEND13] other voters are decided when two thirds ask for them, and not for one', () => {
   const members = settled(new Members([1, 2, 3, 4, 5]));
   members.do(5, members.get(5).wishVoters([5]));
   members.pass(6000);

@@ -124,7 +124,7 @@ function played(story: typeof steps extends fc.Arbitrary<infer Steps> ? Steps : 
 
 describe('what counts', () => {
   test(
-    '[LOCK1] [LOCK6] [LOCK7] locks in force, writers and log are those of the plain rules, in any order',
+    '[LOCK1] [LOCK6] [LOCK7] access lists in force, writers and log are those of the plain rules, in any order',
     { tags: 'slow' },
     () => {
       const seen = { several: 0, entered: 0, aside: 0, broughtAlong: 0 };
@@ -188,7 +188,7 @@ describe('what counts', () => {
     },
   );
 
-  test('[LOCK6] with one of two locks, a newcomer by a link under the other is no writer for a moment', () => {
+  test('[LOCK6] with one of two access lists, a newcomer by a link under the other is no writer for a moment', () => {
     const club = new Club();
     const [ana, eli, mask] = ['Ana', 'Eli', 'Mask'].map(name => club.device(name)) as [
       Device,
@@ -230,7 +230,7 @@ describe('what counts', () => {
     expect([...gate.access.writers]).toEqual([ana.key]);
   });
 
-  test('[LOCK8] a newcomer takes nothing before it has the lock of its key, although it is shown an earlier one', () => {
+  test('[LOCK8] a newcomer takes nothing before it has the access list of its key, although it is shown an earlier one', () => {
     const club = new Club();
     const [ana, eli] = [club.device('Ana'), club.device('Eli')];
     const first = club.lock(ana, [eli]);
@@ -244,7 +244,7 @@ describe('what counts', () => {
   });
 });
 
-describe('what a device says under a lock', () => {
+describe('what a device says under an access list', () => {
   const club = new Club();
   const [ana, bo, fay] = ['Ana', 'Bo', 'Fay'].map(name => club.device(name)) as [Device, Device, Device];
   const accessList = club.lock(ana, [bo], [], {
@@ -275,7 +275,7 @@ describe('what a device says under a lock', () => {
     expect(gates.flatMap(kindsOf)).toEqual([]);
   });
 
-  test('[LOCK18] the lock gives the older storage keys to all who have its key', () => {
+  test('[LOCK18] the access list gives the older storage keys to all who have its key', () => {
     expect(
       opened(fay)
         .olderKeys()
@@ -284,7 +284,7 @@ describe('what a device says under a lock', () => {
     expect(accessList.older.map(key => new Set(key).size > 8)).toEqual([true, true]);
   });
 
-  test('[LOCK18] under two locks at once a device has them from the room that it has left', () => {
+  test('[LOCK18] under two access lists at once a device has them from the room that it has left', () => {
     const both = [club.lock(ana, [bo], [accessList]), club.lock(ana, [bo], [accessList])];
     const rooms = [{ secret: club.keyringUnder(accessList).key.secret, leftMs: 0 }];
     const keys = opened(bo, {

@@ -1,7 +1,7 @@
 /**
  * The filter in front of the log of a restricted space, one with an access list. It admits a batch if its
  * author may write, or if an admitted batch depends on it. The rest is set aside. So the log, its clock and
- * its Merkle tree hold only admitted batches, and work as they do in an open space. Rules:
+ * its Merkle tree hold only admitted batches, and work as they do in a space without an access list. Rules:
  * src/sync/access/SPEC.md.
  *
  * A gate applies the access lists of one key. Under those the set of writers only grows, so no admission is

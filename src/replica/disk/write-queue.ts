@@ -67,7 +67,7 @@ export interface WriteQueueContext {
 }
 
 export class WriteQueue {
-  readonly #log: WriteQueueContext;
+  readonly #context: WriteQueueContext;
   /**
    * Differs between replicas: otherwise all that received the same batch would write and acknowledge it in
    * the same instant.
@@ -77,7 +77,7 @@ export class WriteQueue {
   readonly durable: VectorClock = new Map();
   /** Over the ids of the stored batches. Anti-entropy compares it with a peer's (`peers/anti-entropy.ts`). */
   readonly merkleTree: MerkleTree;
-  /** Of these, the ones that no other builds on: they stand for everything below them. */
+  /** The stored batches that no other builds on. They stand for everything below them. */
   readonly heads = new Set<BatchId>();
   #unstored: Batch[] = [];
   #settled: OutboxRow[] = [];
@@ -97,9 +97,9 @@ export class WriteQueue {
   #failure: StoreFailure | undefined;
 
   /** `merkleTree`: given empty, and kept up to date here. */
-  constructor(ownId: ReplicaId, held: MerkleTree, context: WriteQueueContext) {
-    this.merkleTree = held;
-    this.#log = context;
+  constructor(ownId: ReplicaId, merkleTree: MerkleTree, context: WriteQueueContext) {
+    this.merkleTree = merkleTree;
+    this.#context = context;
     this.#gatherMs = gatherMs * (1 - parseInt(ownId.slice(0, 2), 16) / 512);
   }
 
@@ -116,7 +116,7 @@ export class WriteQueue {
   }
   /** Own batches the disk has not confirmed. */
   get ownUnstored(): number {
-    const { isOwn } = this.#log;
+    const { isOwn } = this.#context;
     return this.#inFlight.filter(({ own }) => own && isOwn(own)).length + this.#unstored.filter(isOwn).length;
   }
 
@@ -132,7 +132,7 @@ export class WriteQueue {
   /** Whether a new batch of our edits would go to the disk at once, after those in flight. */
   canFollow(nowMs: number): boolean {
     const last = this.#inFlight.findLast(({ own }) => own !== undefined);
-    const isWaiting = this.#unstored.some(batch => this.#log.isOwn(batch));
+    const isWaiting = this.#unstored.some(batch => this.#context.isOwn(batch));
     return last !== undefined && nowMs - last.issuedMs >= followAfterMs && !isWaiting && this.#isPipeOpen;
   }
   /**
@@ -140,7 +140,7 @@ export class WriteQueue {
    */
   get #isPipeOpen(): boolean {
     return (
-      this.#log.pipelines === true &&
+      this.#context.pipelines === true &&
       this.#failure === undefined &&
       this.#inFlight.length < inFlightMax &&
       this.#inFlight.every(({ own }) => own === undefined || own.body.type === 'operations')
@@ -149,8 +149,8 @@ export class WriteQueue {
 
   add(batch: Batch, nowMs: number): void {
     this.#unstored.push(batch);
-    if (this.#log.isOwn(batch)) this.#schedule(nowMs);
-    else if (this.#log.coalesces === true)
+    if (this.#context.isOwn(batch)) this.#schedule(nowMs);
+    else if (this.#context.coalesces === true)
       this.#burst = { firstMs: this.#burst?.firstMs ?? nowMs, lastMs: nowMs };
     else this.#schedule(nowMs + this.#gatherMs);
   }
@@ -177,7 +177,7 @@ export class WriteQueue {
    */
   rewrite(batch: Batch, nowMs: number): void {
     this.#rewrites.set(batch.id, batch);
-    this.#schedule(this.#log.history?.()?.unverified ? nowMs : nowMs + this.#gatherMs);
+    this.#schedule(this.#context.history?.()?.unverified ? nowMs : nowMs + this.#gatherMs);
   }
   get isRewriting(): boolean {
     return this.#rewrites.size > 0 || this.#inFlight.some(({ rewrites }) => rewrites.size > 0);
@@ -231,7 +231,7 @@ export class WriteQueue {
 
   /** The transaction to commit now, if it is time for one. */
   drain(nowMs: number): StoreTransaction | undefined {
-    const isOwn = (batch: Batch): boolean => this.#log.isOwn(batch);
+    const isOwn = (batch: Batch): boolean => this.#context.isOwn(batch);
     const follows = this.#inFlight.length > 0 && this.#isPipeOpen && this.#unstored.some(isOwn);
     if (!follows && (this.nextDueMs() ?? Infinity) > nowMs) return undefined;
     this.#dueMs = this.#burst = undefined;
@@ -276,7 +276,7 @@ export class WriteQueue {
       outbox: [
         ...unsettled,
         // Packing leaves only the first row of a log, so the next takes the place of those that go.
-        ...rowRanges(this.#log.history?.() && settled)
+        ...rowRanges(this.#context.history?.() && settled)
           .filter(({ replicaId, to }) => to < (this.durable.get(replicaId) ?? 0))
           .map(({ replicaId, to }) => ({ replicaId, sequence: to })),
         ...own
@@ -291,9 +291,9 @@ export class WriteQueue {
 
   /** The disk holds this one, and all before it in its log. */
   holds(batch: Batch): void {
-    const name = this.#log.nameOf(batch);
+    const name = this.#context.nameOf(batch);
     this.durable.set(name, Math.max(this.durable.get(name) ?? 0, batch.sequence + 1));
-    const history = this.#log.history?.();
+    const history = this.#context.history?.();
     if (history !== undefined) history.stored(batch);
     else if (!this.merkleTree.add(batch.id)) return;
     if (batch.previous !== undefined) this.heads.delete(batch.previous);
@@ -303,7 +303,9 @@ export class WriteQueue {
 
   /** Whether the disk holds this delivered batch. */
   has(id: BatchId): boolean {
-    return this.#log.history?.() ? this.unstored.every(batch => batch.id !== id) : this.merkleTree.has(id);
+    return this.#context.history?.()
+      ? this.unstored.every(batch => batch.id !== id)
+      : this.merkleTree.has(id);
   }
 
   /** The disk holds what `clock` counts; which batches those are is reported later. */
@@ -323,10 +325,10 @@ export class WriteQueue {
   /** The oldest transaction in flight is on the disk: returns its batches, now durable. */
   committed(nowMs: number): readonly Batch[] {
     const { batches = [], rewrites } = this.#inFlight.shift() ?? {};
-    for (const batch of rewrites?.values() ?? []) this.#log.history?.()?.stored(batch, true);
+    for (const batch of rewrites?.values() ?? []) this.#context.history?.()?.stored(batch, true);
     this.#failure = undefined;
     for (const batch of batches) this.holds(batch);
-    if (this.#unstored.some(batch => this.#log.isOwn(batch))) this.#schedule(nowMs);
+    if (this.#unstored.some(batch => this.#context.isOwn(batch))) this.#schedule(nowMs);
     else if (this.#unstored.length > 0 && this.#burst === undefined) this.#schedule(nowMs + this.#gatherMs);
     else if (this.#rewrites.size > 0 || this.#headRewrite !== undefined || this.#snapshot !== undefined)
       this.#schedule(nowMs + this.#gatherMs);

@@ -31,7 +31,7 @@ export function shareCheckpoint(
   if (log.forked.size > 0 || delivery.documents.hasPending || writeQueue.ownUnstored > 0) return undefined;
   const state = commits.snapshots.stateOf(delivery.documents);
   if (state === undefined) return undefined;
-  const { unstored: unkept } = writeQueue;
+  const { unstored } = writeQueue;
   const names = [...log.clock.keys()];
   assert(
     index.logs.every(({ replicaId }, at) => names[at] === replicaId),
@@ -40,11 +40,11 @@ export function shareCheckpoint(
   const order = new Uint16Array(log.delivered.length);
   order.set(index.order);
   order.set(
-    unkept.map(batch => sizeClasses * names.indexOf(batch.replicaId) + sizeClassOf(batch)),
+    unstored.map(batch => sizeClasses * names.indexOf(batch.replicaId) + sizeClassOf(batch)),
     index.size,
   );
   const incarnations = names.map(name => log.at(log.logIndexIn(name, 0)).incarnation);
-  return { state, incarnations, order, records: [...records, ...unkept.filter(isRecord)] };
+  return { state, incarnations, order, records: [...records, ...unstored.filter(isRecord)] };
 }
 
 /**

@@ -57,7 +57,7 @@ export interface AcknowledgementsContext {
   /** The ids of what `durable` covers. */
   readonly merkleTree: MerkleTree;
   readonly history?: () => History | undefined;
-  /** Of those, the ones that no other builds on. */
+  /** The stored batches that no other builds on. */
   readonly heads: ReadonlySet<BatchId>;
   readonly requests: Requests;
   readonly antiEntropy: AntiEntropy;
@@ -133,8 +133,8 @@ export class Acknowledgements {
   /** Our durable clock and the root over what it covers, in eight bytes, for a heartbeat. */
   hash(): Uint8Array {
     if (this.#summary !== undefined) return this.#summary.hash();
-    const { crypto, durable, merkleTree: held } = this.#context;
-    const root = held.root.hash();
+    const { crypto, durable, merkleTree } = this.#context;
+    const root = merkleTree.root.hash();
     if (this.#hash === undefined || !equalBytes(this.#hash.root, root))
       this.#hash = { root, bytes: stateHash(crypto, durable, root) };
     return this.#hash.bytes;

@@ -23,7 +23,7 @@ export interface ExchangeContext {
   readonly durable: ReadonlyVectorClock;
   /** The ids of what `durable` covers. */
   readonly merkleTree: MerkleTree;
-  /** Of those, the ones that no other builds on. */
+  /** The stored batches that no other builds on. */
   readonly heads: ReadonlySet<BatchId>;
   /** Replaces `merkleTree` once the log is long. */
   readonly history?: () => History | undefined;

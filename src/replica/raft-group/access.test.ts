@@ -59,7 +59,7 @@ function goOn(tabs: readonly [Tab, ...Tab[]], ...kept: readonly string[]): void 
   }
 }
 
-test('[LOCK13] without a lock a member says and stores its charter as the first release does', async () => {
+test('[LOCK13] without an access list a member sends and stores its epoch record as the first release does', async () => {
   const played = async (options: TabOptions) => {
     const world = new Groups();
     const charters = new Set<string>();
@@ -77,7 +77,7 @@ test('[LOCK13] without a lock a member says and stores its charter as the first 
   expect(now).toEqual(await played({ Group: Released }));
 });
 
-test('[AGREE26] a charter of version 2 keeps its bytes, and its signature and id cover the locks', () => {
+test('[AGREE26] an epoch record of version 2 keeps its bytes, and its signature and id cover the access lists', () => {
   const record = {
     epoch: 3,
     before: 2,
@@ -104,7 +104,7 @@ test('[AGREE26] a charter of version 2 keeps its bytes, and its signature and id
 });
 
 test(
-  '[LOCK13] a tab that knows nothing of the lock leaves the rows of a member under it alone',
+  '[LOCK13] a tab that knows nothing of the access list leaves the rows of a member under it alone',
   { tags: 'rest' },
   async () => {
     const { world, ana, bo } = await club('ana');
@@ -200,7 +200,7 @@ test(
 const nothing = { type: 'group', told: { type: 'changed' } } as const;
 
 test(
-  '[LOCK12] no charter from before the lock or by a removed device moves anybody',
+  '[LOCK12] no epoch record from before the key rotation or by a removed device moves anybody',
   { tags: 'rest' },
   async () => {
     expect(await cyBringsElisEpochRecord()).toEqual(nobodyIsMoved);
@@ -208,7 +208,7 @@ test(
 );
 
 test(
-  '[LOCK12] where all followed the highest epoch before the lock, the group begins again',
+  '[LOCK12] where all followed the highest epoch before the key rotation, the group begins again',
   { tags: 'rest' },
   async () => {
     const { world, ana, bo, eli } = await club('eli');
@@ -223,7 +223,7 @@ test(
   },
 );
 
-test('[LOCK12] an epoch under a lock begins in the first terms, whichever were used up', () => {
+test('[LOCK12] an epoch under an access list begins in the first terms, whichever were used up', () => {
   const log = foundingLog([1]);
   const record = { ...highestEpochRecord({ deviceKey: new Uint8Array(32) }).record, term: counterMax + 1 };
   const last = { index: 1, term: counterMax };
@@ -235,7 +235,7 @@ test('[LOCK12] an epoch under a lock begins in the first terms, whichever were u
 });
 
 test(
-  '[LOCK12] a device that leads the removed one’s epoch does not carry it under the lock',
+  '[LOCK12] a device that leads the removed one’s epoch does not carry it under the access list',
   { tags: 'rest' },
   async () => {
     const { world, ana, bo, eli, cy } = await club('bo');
@@ -405,7 +405,7 @@ test(
 );
 
 test(
-  '[AGREE28] a new root, two locks at once, and one after them: each begins an epoch',
+  '[AGREE28] a new root, two access lists at once, and one after them: each begins an epoch',
   { tags: 'rest' },
   async () => {
     const { world, ana, bo, cy } = await club('ana');
@@ -421,7 +421,7 @@ test(
   },
 );
 
-test('[AGREE26] a charter is not said before the disk has it', { tags: 'rest' }, async () => {
+test('[AGREE26] an epoch record is not sent before it is stored', { tags: 'rest' }, async () => {
   const { world, ana, bo } = await club('eli');
   const lock = world.lock(ana, [bo]);
   await follow(lock, ana, bo);
@@ -460,7 +460,7 @@ test(
 );
 
 test(
-  '[AGREE27] whatever happens around locks, all end as one group and no booking goes untold',
+  '[AGREE27] whatever happens around key rotations, all end as one group and no booking goes untold',
   { tags: 'rest' },
   async () => {
     for (let seed = 0; seed < share(8); seed++) {

@@ -29,7 +29,7 @@ export const signatureBytes = 64;
 export const epochIdBytes = 8;
 
 export const accessHashBytes = 16;
-/** In an open space the encoding is the bare `EpochRecord`, which begins with version 1. */
+/** Without an access list, the encoding is the bare `EpochRecord`, which begins with version 1. */
 const restrictedVersion = 2;
 
 export interface UnsignedEpochRecord {

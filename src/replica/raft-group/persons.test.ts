@@ -235,7 +235,7 @@ describe('[AGREE24] who releases what another device has booked signs that', () 
     return store.versions.get(personKeyOf(store.say(statement, by, space)))!.value!;
   };
 
-  test('the trace says who and when; one that nobody signed, or for another wish, says nothing', () => {
+  test('the trace says who and when; one that nobody signed, or for another request, says nothing', () => {
     const release = { by: phone.id, who: 'Ana', wallMs: 1_800_000_000_000 };
     expect(readRelease(requestId, valueOf([phone]), readable)).toEqual(release);
     expect(readRelease(`${requestId}0`, valueOf([phone]), readable)).toBeUndefined();
@@ -259,7 +259,7 @@ describe('[AGREE24] who releases what another device has booked signs that', () 
   });
 });
 
-test('[AGREE30] under a lock nothing counts that a removed device has signed', () => {
+test('[AGREE30] under an access list nothing counts that a removed device has signed', () => {
   const store = new Store();
   store.same(phone, tablet, 1);
   store.same(phone, laptop, 2);

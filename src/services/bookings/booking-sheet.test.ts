@@ -33,7 +33,7 @@ function hall() {
   return { ana, bo, slot, balcony };
 }
 
-test('two who wish the same place have two wishes, each of its own device; a wish taken back stays so', () => {
+test('two who request the same place have two requests, each of its own device; a request taken back stays so', () => {
   const { ana, bo, slot } = hall();
   expect(slot.places).toBe(1);
   const request = { slot, place: 1, colour: 2 };
@@ -53,7 +53,7 @@ test('two who wish the same place have two wishes, each of its own device; a wis
   expect(readBookings(ana, sheetId).requests.find(({ who }) => who === 'Bo')?.isWithdrawn).toBe(true);
 });
 
-test('there are more places later and never fewer; what is deleted keeps its wishes', () => {
+test('there are more places later and never fewer; what is deleted keeps its requests', () => {
   const { ana, bo, balcony } = hall();
   ana.transact(() => addPlaces(ana, balcony, 2));
   ana.transact(
@@ -108,7 +108,7 @@ test('what is held is not exported, nor counted as booked', () => {
   ]);
 });
 
-test('whatever others wrote as a wish is read safely or not at all', () => {
+test('whatever others wrote as a request is read safely or not at all', () => {
   const { ana, slot } = hall();
   ana.transact(() => {
     const requests = ana.map('wishes');
@@ -179,7 +179,7 @@ const request = {
   parts: [],
 };
 
-test('a wish says what is true of it: asked, confirmed by how many, taken by whom, certain when who comes', () => {
+test('a request says what is true of it: asked, confirmed by how many, taken by whom, certain when who comes', () => {
   const words = (
     ...[state, view, owner]: [Parameters<typeof requestStrings>[1], RaftGroupView | undefined, string?]
   ) => requestStrings(request, state, view, { agreed: 2, owner, awaited: awaitedOf(view, nameOf) }).words;

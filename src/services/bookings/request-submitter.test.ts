@@ -95,7 +95,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-test('who meets the one who decides asks for all wishes, the earliest first, and the next once that is decided', () => {
+test('who meets the one who decides asks for all requests, the earliest first, and the next once that is decided', () => {
   lead(false);
   const cleo = request(session.deviceId, 'Cleo', 20);
   const bo = request(device(2), 'Bo', 10);
@@ -113,7 +113,7 @@ test('who meets the one who decides asks for all wishes, the earliest first, and
   expect(session.group.requests.get(bo)).toEqual({ type: 'confirmed', place: 1 });
 });
 
-test('[AGREE25] the answer to a wish that another carried is in the sheet for the one who wished it, and counts in its epoch', () => {
+test('[AGREE25] the answer to a request that another carried is in the sheet for the one who made it, and counts in its epoch', () => {
   lead(true);
   const bo = request(device(2), 'Bo', 10);
   const cleo = request(session.deviceId, 'Cleo', 20);
@@ -158,7 +158,7 @@ test('[AGREE24] who gave up what another had booked is noted before that is done
   expect(asked).toEqual([bo, dev]);
 });
 
-test('[AGREE32] what an earlier epoch confirmed is asked for first, though another wish is older', () => {
+test('[AGREE32] what an earlier epoch confirmed is asked for first, though another request is older', () => {
   const older = request(session.deviceId, 'Ana', 1);
   const confirmed = request(device(2), 'Bo', 2);
   placesBefore.set(confirmed, 1);

@@ -250,7 +250,7 @@ test('if a slot is deleted before it is held, nothing is held', () => {
   expect(readRequests(ana.document, sheetId).map(({ isWithdrawn }) => isWithdrawn)).toEqual([true, false]);
 });
 
-test('a wish cannot join the booking of another device', () => {
+test('a request cannot join the booking of another device', () => {
   const club = new Club(1);
   const [ana, bo] = trioOf(club);
   const [boat = ''] = ana.book(0, 1);

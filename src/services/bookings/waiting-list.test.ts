@@ -112,7 +112,7 @@ function club(places = 1) {
   };
 }
 
-test('an entry is no wish, and two devices that promote it make one booking', () => {
+test('an entry is no request, and two devices that promote it make one booking', () => {
   const { ana, bo, meet, offer, book, wait, promote, submit, owners, waiting, run, sheet } = club(2);
   offer();
   const tickets = [book(ana, 'Ana'), book(ana, 'Dev')];

@@ -266,7 +266,7 @@ test('[VAULT10] an entry has its bytes, and its signature is for one space', () 
   );
 });
 
-test('[VAULT11] however many locks a vault misses, its key is remembered', () => {
+test('[VAULT11] however many key rotations a vault misses, its key is remembered', () => {
   let now = entry;
   for (let n = 10; n < 30; n++) now = rekeyed(now, new Uint8Array(32).fill(n), entry.mark);
   expect(now.former).toHaveLength(vaultFormerKeysMax);

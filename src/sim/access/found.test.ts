@@ -44,15 +44,19 @@ async function played(
 
 const lock = (node: number, removes: boolean): Deed => ({ type: 'lock', node, removes, keepsLink: false });
 
-test('[LOCK1] a slow tab took its device back to a lock that had lost', { tags: 'rest' }, async () => {
-  const deeds = [
-    [3000, lock(ana, true)],
-    [3000, lock(eli + 1, false)],
-  ] as const;
-  expect(await played({ tabs: [ana], deeds })).toMatchObject({ twoRoots: 1, stayers: 3 });
-});
+test(
+  '[LOCK1] a slow tab took its device back to an access list that had lost',
+  { tags: 'rest' },
+  async () => {
+    const deeds = [
+      [3000, lock(ana, true)],
+      [3000, lock(eli + 1, false)],
+    ] as const;
+    expect(await played({ tabs: [ana], deeds })).toMatchObject({ twoRoots: 1, stayers: 3 });
+  },
+);
 
-test('[LOCK1] a lock left out a device that was to stay, since its log came while the signer waited', async () => {
+test('[LOCK1] an access list left out a device that was to stay, since its log came while the signer waited', async () => {
   const faults = [
     [0, 3000, { type: 'close', node: bo }],
     // Before a first access list, its signer waits for every peer's disk.
@@ -65,7 +69,7 @@ test('[LOCK1] a lock left out a device that was to stay, since its log came whil
 });
 
 test(
-  '[LOCK5] a first lock by an old copy of the founder’s profile let Eli in again',
+  '[LOCK5] a first access list by an old copy of the founder’s profile let Eli in again',
   { tags: 'rest' },
   async () => {
     const deeds = [
@@ -113,7 +117,7 @@ test(
 );
 
 test(
-  '[LOCK19] a tab that slept through its device’s lock woke beside Eli, and gave him what it wrote',
+  '[LOCK19] a tab that slept through its device’s key rotation woke beside Eli, and gave him what it wrote',
   { tags: 'rest' },
   async () => {
     const sleeper = eli + 1;
@@ -148,7 +152,7 @@ test(
 );
 
 test(
-  '[LOCK6] of two locks at once one lists Eli, and his second browser comes in by his link under it',
+  '[LOCK6] of two access lists at once one lists Eli, and his second browser comes in by his link under it',
   { tags: 'rest' },
   async () => {
     const [copy, browser] = [eli + 1, eli + 2];

@@ -10,7 +10,7 @@ import { runCrowd } from './run.ts';
 
 const crypto = sharedHashing(nobleCrypto);
 
-/** One seed in a message is all it takes to see it again: `playCrowd(seed, crypto)`. */
+/** One seed in a message is all it takes to see it again: `runCrowd(seed, crypto)`. */
 test(
   '[MEM50] 40 crowds: nobody well is buried, nobody returns by gossip, and in the end all believe what is so',
   { tags: 'slow' },

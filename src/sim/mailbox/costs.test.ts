@@ -11,7 +11,7 @@ test('[MAIL7] a writer of ten notes leaves one part', async () => {
 });
 
 test(
-  '[MAIL10] opening again checks a sample of the old locks, and sends none',
+  '[MAIL10] opening again checks a sample of the old access lists, and sends none',
   { tags: 'rest' },
   async () => {
     const { requests, bytes } = await openingAfterRotations(8);

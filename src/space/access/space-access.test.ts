@@ -73,7 +73,7 @@ class Program {
 }
 
 test(
-  '[LOCK17] [LOCK8] links of each kind: the first stays good, a reader reads, and a new lock ends them all',
+  '[LOCK17] [LOCK8] links of each kind: the first stays good, a reader reads, and a new access list ends them all',
   { tags: 'slow' },
   async () => {
     const ana = await Program.start('Ana');
@@ -129,7 +129,7 @@ test(
 );
 
 test(
-  '[LOCK13] [LOCK15] [LOCK18] a space of the first release takes a first lock as an offer, and its files still open',
+  '[LOCK13] [LOCK15] [LOCK18] a space of the first release takes a first access list as an offer, and its files still open',
   { tags: 'rest' },
   async () => {
     const released = releasedPath('a15199c');
@@ -173,7 +173,7 @@ test(
 );
 
 test(
-  'the candidates say by which link each came and what it last wrote, and one that was not shown stops the lock',
+  'the candidates say by which link each came and what it last wrote, and one that was not shown stops the access list',
   { tags: 'rest' },
   async () => {
     const ana = await Program.start('Ana');
@@ -206,7 +206,7 @@ test(
 );
 
 test(
-  'a device that has missed more locks than there are open rooms needs no new link; a removed one remembers',
+  'a device that has missed more access lists than there are open rooms needs no new link; a removed one remembers',
   { tags: 'slow' },
   async () => {
     const ana = await Program.start('Ana');

@@ -10,7 +10,7 @@ test('version 1 has the documented bytes', () => {
   expect(decodeBackupWithAccess(bytes)).toEqual(parts);
 });
 
-test('a file that ends within its locks is left to the decoder of backups', () => {
+test('a file that ends within its access lists is left to the decoder of backups', () => {
   for (let length = 0; length < bytes.length - parts.backup.length; length++) {
     const backup = bytes.slice(0, length);
     expect(decodeBackupWithAccess(backup)).toEqual({ accessFiles: [], backup });

@@ -203,7 +203,7 @@ test('[ERASE6] what a copy of a profile wrote under the same ids becomes a page'
 );
 
 test.each([false, true])(
-  '[ERASE7] two erasures at once end in one, without either word (after a lock: %s)',
+  '[ERASE7] two erasures at once end in one, without either word (after a key rotation: %s)',
   { tags: 'slow' },
   hasLock =>
     inClub(async ({ ana, bo, eli }, world) => {

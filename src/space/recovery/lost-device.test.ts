@@ -155,7 +155,7 @@ test.each([false, true])(
 );
 
 test.each([false, true])(
-  '[LOCK35] [LOCK36] a lock decides on the code that a thief has ended, and on the thief’s (keeps: %s)',
+  '[LOCK35] [LOCK36] an access list decides on the code that a thief has ended, and on the thief’s (keeps: %s)',
   rest,
   keeps =>
     story(async ({ world, ana, bo }) => {
@@ -186,7 +186,7 @@ test.each([false, true])(
 );
 
 test(
-  '[LOCK38] the owner’s offer counts although the mailbox lists the thief’s lock before it',
+  '[LOCK38] the owner’s offer counts although the mailbox lists the thief’s access list before it',
   rest,
   story(async scene => {
     const { world, ana, bo } = scene;
@@ -206,7 +206,7 @@ test(
 );
 
 test.each([false, true])(
-  '[LOCK37] [LOCK38] an admin’s offer stops all content, also after a restart and a lock by the thief (locked: %s)',
+  '[LOCK37] [LOCK38] an admin’s offer stops all content, also after a restart and an access list by the thief (restricted: %s)',
   rest,
   hasLock =>
     story(async scene => {
@@ -327,7 +327,7 @@ const hasChanges = ({ host }: VirtualWorld, name: string): boolean =>
   host.partsOf(name).some(({ isLock, owner }) => !isLock && host.uploaders.get(owner) === 'Ana');
 
 test.each(['room', 'the admin’s choice', 'a later choice'])(
-  '[MAIL20] the lock goes at once, and the old mailbox is emptied after %s',
+  '[MAIL20] the access list goes at once, and the old mailbox is emptied after %s',
   rest,
   until =>
     story(async ({ world, ana }) => {
@@ -359,34 +359,37 @@ test(
   }),
 );
 
-test.each(['here', 'copy'])('[MAIL22] text and attachments outlive an unfinished lock (%s)', rest, outcome =>
-  story(async ({ world, ana, bo, code }) => {
-    world.host.fileBytesMax = Infinity;
-    await ana.openAll();
-    const { id } = await clubOn(ana).files.add(new MemoryBlob(new Uint8Array(100_000)));
-    clubOn(ana).append('!');
-    await world.sleep(8000);
-    refuse(world, ({ isLock, bytes }) => !isLock && (outcome === 'copy' || bytes.length > 90_000));
-    await ana.remove(clubOn(ana), []);
-    await ana.crash();
-    world.host.intercept = undefined;
-    const next = await recovered(world, code, outcome);
-    if (outcome === 'copy')
-      expect(await locksOn(next).lock({ stay: [bo.deviceId], name: 'Ana' })).toEqual({ ok: true });
-    await world.sleep(5000);
-    for (const browser of [next, bo]) {
-      await browser.openAll();
-      expect([clubOn(browser).page.text(), (await clubOn(browser).files.get(id)?.blob())?.size]).toEqual([
-        'Club!',
-        100_000,
-      ]);
-      await browser.crash();
-    }
-  })(),
+test.each(['here', 'copy'])(
+  '[MAIL22] text and attachments outlive an unfinished key rotation (%s)',
+  rest,
+  outcome =>
+    story(async ({ world, ana, bo, code }) => {
+      world.host.fileBytesMax = Infinity;
+      await ana.openAll();
+      const { id } = await clubOn(ana).files.add(new MemoryBlob(new Uint8Array(100_000)));
+      clubOn(ana).append('!');
+      await world.sleep(8000);
+      refuse(world, ({ isLock, bytes }) => !isLock && (outcome === 'copy' || bytes.length > 90_000));
+      await ana.remove(clubOn(ana), []);
+      await ana.crash();
+      world.host.intercept = undefined;
+      const next = await recovered(world, code, outcome);
+      if (outcome === 'copy')
+        expect(await locksOn(next).lock({ stay: [bo.deviceId], name: 'Ana' })).toEqual({ ok: true });
+      await world.sleep(5000);
+      for (const browser of [next, bo]) {
+        await browser.openAll();
+        expect([clubOn(browser).page.text(), (await clubOn(browser).files.get(id)?.blob())?.size]).toEqual([
+          'Club!',
+          100_000,
+        ]);
+        await browser.crash();
+      }
+    })(),
 );
 
 test(
-  '[LOCK15] a copy goes on although it keeps more devices than the unfinished lock',
+  '[LOCK15] a copy goes on although it keeps more devices than the unfinished key rotation',
   story(async ({ world, ana, bo, code }) => {
     await ana.openAll();
     refuse(world, ({ isLock }) => !isLock);

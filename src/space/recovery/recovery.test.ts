@@ -39,7 +39,7 @@ async function printCode(
 }
 
 test.each([false, true])(
-  '[LOCK25] an admin’s lock is followed unasked (after an earlier lock: %s)',
+  '[LOCK25] an admin’s access list is followed unasked (after an earlier key rotation: %s)',
   { tags: 'slow' },
   hasLock =>
     inClub(async ({ ana, bo, eli }, world) => {
@@ -59,7 +59,7 @@ test.each([false, true])(
 );
 
 test.each(['no grant', 'a made-up grant', 'the rights of a removed admin'])(
-  '[LOCK25] [LOCK26] a lock with %s moves nobody',
+  '[LOCK25] [LOCK26] an access list with %s moves nobody',
   { tags: 'rest' },
   kind =>
     inClub(async ({ ana, eli }, world) => {
@@ -167,7 +167,7 @@ test(
 );
 
 test.each(['the mailbox', 'a member'])(
-  '[LOCK31] five locks later, a code brings the founder back from %s',
+  '[LOCK31] five key rotations later, a code brings the founder back from %s',
   source =>
     inClub(async ({ ana, bo, eli }, world) => {
       const code = await printCode(world, ana);

@@ -30,17 +30,20 @@ test.each([0, 200])(
     }),
 );
 
-test('[MAIL10] a lock ends the old link also in a mailbox that was switched off', { tags: 'rest' }, () =>
-  inClub(async ({ ana, bo }, world) => {
-    const guest = new Member(world, 'Guest', ana.runtime.locks.shareLink());
-    ana.mailbox.setOn(false);
-    await world.sleep(5000);
-    await keepOnly(world, ana, bo);
-    expect(ana.mailbox.status).toMatchObject({ isLockPending: false, hasLeftovers: true });
-    await ana.runtime.close();
-    await visit(world, guest);
-    expect(guest.page.text()).toBe('');
-  }),
+test(
+  '[MAIL10] an access list ends the old link also in a mailbox that was switched off',
+  { tags: 'rest' },
+  () =>
+    inClub(async ({ ana, bo }, world) => {
+      const guest = new Member(world, 'Guest', ana.runtime.locks.shareLink());
+      ana.mailbox.setOn(false);
+      await world.sleep(5000);
+      await keepOnly(world, ana, bo);
+      expect(ana.mailbox.status).toMatchObject({ isLockPending: false, hasLeftovers: true });
+      await ana.runtime.close();
+      await visit(world, guest);
+      expect(guest.page.text()).toBe('');
+    }),
 );
 
 test('nothing is promised about a removal while the host does not answer', { tags: 'rest' }, () =>
@@ -77,7 +80,7 @@ test(
 );
 
 test(
-  '[MAIL13] a device that has the new key, but not what the lock builds on, promises guests nothing',
+  '[MAIL13] a device that has the new key, but not what the access list builds on, promises guests nothing',
   { tags: 'rest' },
   () =>
     inClub(async ({ ana, bo }, world) => {
@@ -106,7 +109,7 @@ test('[MAIL14] a device does not empty a mailbox that others use', { tags: 'rest
 );
 
 test(
-  '[LOCK22] a device that knows of its removal passes the lock on, and none of its edits',
+  '[LOCK22] a device that knows of its removal passes the access list on, and none of its edits',
   { tags: 'rest' },
   () =>
     inClub(async ({ ana, bo, eli }, world) => {
@@ -125,7 +128,7 @@ test(
 const contentOf = (bytes: number) => new MemoryBlob(Uint8Array.from({ length: bytes }, (_, at) => at % 251));
 
 test(
-  '[MAIL15] a guest gets a file from the mailbox alone, also after a crash in mid-upload and after a lock',
+  '[MAIL15] a guest gets a file from the mailbox alone, also after a crash in mid-upload and after a key rotation',
   { tags: 'slow' },
   () =>
     inClub(async ({ ana, bo }, world) => {
@@ -215,7 +218,7 @@ test('[MAIL7] a small edit gets through a line that breaks off the merged part',
   }));
 
 test(
-  '[MAIL10] noted locks are renewed in time, and all come back after a loss, even across a crash',
+  '[MAIL10] noted access lists are renewed in time, and all come back after a loss, even across a crash',
   { tags: 'rest' },
   () =>
     inClub(async ({ ana, bo }, world) => {
@@ -260,7 +263,7 @@ test(
     }),
 );
 
-test('a lock that is not followed ends without success', { tags: 'rest' }, () =>
+test('an access list that is not followed ends without success', { tags: 'rest' }, () =>
   inClub(async ({ ana: { runtime } }) => {
     vi.spyOn(await runtime.locks.load(), 'onEffect').mockReturnValue();
     expect(await runtime.locks.lock({ stay: [], name: 'Ana' })).toEqual({

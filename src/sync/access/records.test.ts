@@ -27,7 +27,7 @@ const batches = [
   bo.record({ type: 'receipt', signer: bo.key, under: [accessList.batch.id] }),
 ];
 
-test('a lock, a link, an entry and a receipt keep their bytes', () => {
+test('an access list, a link, an entry and a receipt keep their bytes', () => {
   expect(batches.map(({ id, bytes }) => `${String(bytes.length)} ${id}`)).toMatchInlineSnapshot(`
     [
       "407 208d963f26179f4a0595be4e6d7f1e4dab3dfb943fb3343d27e8e9778dc4350c",
@@ -82,7 +82,7 @@ test('a link of small order is refused: one signature would let every device in'
   expect(readRecord(weak)).toBeUndefined();
 });
 
-test('[LOCK9] [LOCK17] a lock gives its key to the devices on its list and to the link that it keeps, to nobody else', () => {
+test('[LOCK9] [LOCK17] an access list gives its key to the devices on its list and to the link that it keeps, to nobody else', () => {
   const key = club.secretUnder(accessList).subarray(0, 16);
   expect(keyForDevice(club.crypto, accessList, bo.key, bo.agree(accessList))).toEqual(key);
   expect(keyForDevice(club.crypto, accessList, bo.key, eli.agree(accessList))).toBeUndefined();
@@ -92,7 +92,7 @@ test('[LOCK9] [LOCK17] a lock gives its key to the devices on its list and to th
   expect(toHex(accessList.batch.bytes)).not.toContain(toHex(key));
 });
 
-test('the largest lock fits into a note, and the fullest note into a signal', { tags: 'rest' }, () => {
+test('the largest access list fits into a note, and the fullest note into a signal', { tags: 'rest' }, () => {
   const plain = new Club();
   const founder = plain.device('x'.repeat(accessListNameBytesMax));
   const before = Array.from({ length: concurrentAccessListsMax }, () => plain.lock(founder, []));
@@ -107,7 +107,7 @@ test('the largest lock fits into a note, and the fullest note into a signal', { 
   expect(((signal.length + 64) * 4) / 3).toBeLessThan(signalBytesMax);
 });
 
-test('a talk in an old room brings each side the locks that it lacks, and ends', () => {
+test('a talk in an old room brings each side the access lists that it lacks, and ends', () => {
   const plain = new Club();
   const founder = plain.device('Ana');
   const first = plain.lock(founder, []);

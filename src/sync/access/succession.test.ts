@@ -60,7 +60,7 @@ const secretUnder = (...accessLists: [AccessList, ...AccessList[]]) =>
   toBase64Url(club.secretUnder(...accessLists));
 
 describe('the founder', () => {
-  test('[LOCK14] is followed unasked to the last lock, by all who are on it', () => {
+  test('[LOCK14] is followed unasked to the last access list, by all who are on it', () => {
     const next = successionOf(holder(bo), [second, first]);
     expect(outcome(next)).toEqual({ follow: [second] });
     const keyring = went(bo, holder(bo), next.follow);
@@ -72,7 +72,7 @@ describe('the founder', () => {
     expect(outcome(successionOf(holder(cy), [first, second]))).toEqual({ leftOut: second });
   });
 
-  test('[LOCK7] is not replaced by a lock that another device signs after theirs', () => {
+  test('[LOCK7] is not replaced by an access list that another device signs after theirs', () => {
     const forged = club.lock(eli, [bo], [first]);
     expect(outcome(successionOf(holder(bo, club.keyringUnder(first)), [first, forged]))).toEqual({});
   });
@@ -90,7 +90,7 @@ describe('the founder', () => {
     }
   });
 
-  test('[LOCK17] may keep the link from before the first lock, until the next', () => {
+  test('[LOCK17] may keep the link from before the first access list, until the next', () => {
     const kept = club.lock(ana, [], [], { keepsLink: true });
     const { key } = went(eli, holder(eli), successionOf(holder(eli), [kept]).follow);
     expect(key).toEqual({ secret: secretUnder(kept), seed: expect.any(String) as string });
@@ -99,7 +99,7 @@ describe('the founder', () => {
   });
 });
 
-describe('any other first lock', () => {
+describe('any other first access list', () => {
   const byBo = club.lock(bo, [cy], [], older(2));
 
   test('[LOCK15] is an offer, also the maker’s own in a space whose secret names nobody', () => {
@@ -122,7 +122,7 @@ describe('any other first lock', () => {
     expect(outcome(successionOf(holder(ana), [founders, own])).follow).toEqual([founders]);
   });
 
-  test('[LOCK14] gives way to a lock of the founder that lists its signer', () => {
+  test('[LOCK14] gives way to an access list of the founder that lists its signer', () => {
     const own = club.lock(bo, [], [], older(1));
     expect(outcome(successionOf(holder(bo), [first, own]))).toEqual({ follow: [first] });
   });
@@ -173,7 +173,7 @@ describe('an offer that leaves a device out', () => {
     expect(told([], withDeclined(keyring, rootOf(offer)))?.acceptance).toBeUndefined();
   });
 
-  test('[LOCK9] its acceptances go only to those who follow none of its locks; the founder’s locks have none', () => {
+  test('[LOCK9] its acceptances go only to those who follow none of its access lists; the founder’s access lists have none', () => {
     const accepted = [receipt(cy, offer)];
     const given = (have: readonly AccessList[]) =>
       new Notes()
@@ -189,7 +189,7 @@ describe('a link that is opened on a copy', () => {
   const opened = (secret: Uint8Array, keyring: Keyring = club.keyringUnder(first)) =>
     withLink(keyring, keyOf(secret, seedOf('new')), true);
 
-  test('[LOCK16] moves it once its lock is seen', () => {
+  test('[LOCK16] moves it once its access list is seen', () => {
     const keyring = opened(club.secretUnder(first, second));
     expect(keyring.key?.secret).toBe(secretUnder(first));
     expect(outcome(successionOf(holder(cy, keyring), [first]))).toEqual({});

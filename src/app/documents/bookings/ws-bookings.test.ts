@@ -91,7 +91,7 @@ function open(): void {
 
 describe.each(['light', 'dark'])('accessibility, %s', scheme => {
   test(
-    'with wishes in every state, wide and on a phone, without sideways scroll',
+    'with requests in every state, wide and on a phone, without sideways scroll',
     { tags: 'rest' },
     async () => {
       document.documentElement.style.setProperty('color-scheme', scheme);
@@ -119,7 +119,7 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
 });
 
 test(
-  'by keyboard: what can be booked is added, a slot wished, a wish taken back',
+  'by keyboard: what can be booked is added, a slot requested, a request taken back',
   { tags: 'rest' },
   async () => {
     open();
@@ -139,7 +139,7 @@ test(
   },
 );
 
-test('what others wish is everybody’s to see, who came first, until it is decided', async () => {
+test('what others request is everybody’s to see, who came first, until it is decided', async () => {
   session.group.show(view(1));
   const at = new Date().setHours(0, 1, 0, 0);
   const bo = requestOf(device(1), 'Bo', 1, 0, 1, at);
@@ -323,7 +323,7 @@ test(
 );
 
 test(
-  'a space that keeps no more things says so, and takes no wish that nobody could decide',
+  'a space that keeps no more things says so, and takes no request that nobody could decide',
   { tags: 'rest' },
   async () => {
     requestOf(session.deviceId, 'Yoko', 1, 0, 1);

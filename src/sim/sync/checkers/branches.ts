@@ -41,7 +41,7 @@ interface Known {
    */
   readonly promised: ReadonlySet<BatchId>;
   readonly ids: Set<BatchId>;
-  /** Of those, the ones on which none of the others builds. */
+  /** The batches in `ids` on which no other builds. */
   readonly tips: Set<BatchId>;
   /** The batches that this very process closed (finished writing). */
   readonly closed: Set<BatchId>;

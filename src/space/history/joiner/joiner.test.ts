@@ -26,7 +26,7 @@ for (const lie of lies.slice(1))
 test('[START3] words on a false checkpoint outlast an erasure', { tags: 'slow' }, () =>
   arrive({ seed: '127', past: 'compaction', lie: 'words', interruption: 'erasure' }),
 );
-test('[MAIL18] a guest starts from the checkpoint in a locked mailbox', rest, () =>
+test('[MAIL18] a guest starts from the checkpoint in a restricted mailbox', rest, () =>
   arrive({ byMailbox: true, past: 'lock' }),
 );
 

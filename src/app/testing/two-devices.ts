@@ -29,7 +29,13 @@ export function deviceOn(end: End, name: string) {
     valuesOf: (id: DocumentId) => documents.valuesOf(id),
     subscribeDocuments: documents.subscribe.bind(documents),
   });
-  const merged = Object.assign(session, { replica, catalogueId, self: selfOf(session) });
+  // Tests write on pages without listing them.
+  const merged = Object.assign(session, {
+    replica,
+    catalogueId,
+    self: selfOf(session),
+    isInWorkspace: () => true,
+  });
   const upkeep = () => new MergeSearch(merged, searchedStoreOf(spaceId));
   return { session, upkeep };
 }

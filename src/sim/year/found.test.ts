@@ -80,10 +80,14 @@ test('[GUEST20] [GUEST23] guests move up in their order, and see only shared rep
   expect(Object.keys(counts)).toEqual(expect.arrayContaining(['guestsMovedUp', 'sharedReplyChecks']));
 });
 
-test('a year with merge repair converges and loses no word, across key rotations and erasures', { tags: 'rest' }, async () => {
-  const { violation, counts } = await runYear(
-    planYear('3', { ...settingsOf('3'), repairs: true, erases: true }),
-  );
-  expect(violation).toBeUndefined();
-  expect(counts.repairs).toBeGreaterThan(0);
-});
+test(
+  'a year with merge repair converges and loses no word, across key rotations and erasures',
+  { tags: 'rest' },
+  async () => {
+    const { violation, counts } = await runYear(
+      planYear('3', { ...settingsOf('3'), repairs: true, erases: true }),
+    );
+    expect(violation).toBeUndefined();
+    expect(counts.repairs).toBeGreaterThan(0);
+  },
+);

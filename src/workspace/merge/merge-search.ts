@@ -5,7 +5,7 @@ import { repairMoves } from './moved-cards.ts';
 import { addToReview, closeEntry, readReview } from '../model/review.ts';
 import { lossesIn, untypedKeyOf } from './losses.ts';
 import { openEntries } from './open-entries.ts';
-import { isInWorkspace, type MergeSession } from './session.ts';
+import type { MergeSession } from './session.ts';
 import { mergeTexts } from './text/merge-texts.ts';
 import { keepTidy, tidyPage } from './tables/tidying.ts';
 import { textOpsIn, textsIn, type Batches } from '../../replica/documents/text-ops.ts';
@@ -39,7 +39,7 @@ function rejoinLineEnds(session: MergeSession, window: Batches, typedLines: Type
         op.type === 'insert' &&
         op.text.includes('\n') &&
         !typedHere.includes(documentId) &&
-        isInWorkspace(session, documentId)
+        session.isInWorkspace(documentId)
       )
         rejoinLineEnd(session.pageOf(documentId), replica.replicaId, idAt(op.id, op.text.indexOf('\n')));
 }
@@ -114,7 +114,7 @@ export class MergeSearch {
     const window = concurrent ?? heldBatches(replica.delivered);
     const { length } = replica.delivered;
     for (const documentId of textsIn(window)) {
-      if (!isInWorkspace(session, documentId)) continue;
+      if (!session.isInWorkspace(documentId)) continue;
       tidyPage(session, documentId);
       this.#continuedValues.restore(documentId);
     }

@@ -11,7 +11,7 @@ import {
 import { Jobs } from '../../space/runtime/jobs.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import type { Batch } from '../../sync/batch.ts';
-import { isInWorkspace, mergeSessionOf, type MergeSession } from './session.ts';
+import { mergeSessionOf, type MergeSession } from './session.ts';
 
 /** Whether two of these batches edit one document of the workspace, and neither knew the other. */
 function hasConcurrentEdits(session: MergeSession, window: readonly Batch[]): boolean {
@@ -24,7 +24,7 @@ function hasConcurrentEdits(session: MergeSession, window: readonly Batch[]): bo
       const before = latest.get(documentId);
       latest.set(documentId, clock);
       const isConcurrent = before !== undefined && !knows(clock, before);
-      return isConcurrent && (documentId === session.catalogueId || isInWorkspace(session, documentId));
+      return isConcurrent && (documentId === session.catalogueId || session.isInWorkspace(documentId));
     });
   });
 }

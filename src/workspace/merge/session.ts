@@ -16,6 +16,8 @@ export interface MergeSession extends NoteSession<MergePage> {
   readonly catalogueId: DocumentId;
   readonly firstPage: DocumentId;
   readonly self: PersonRef;
+  /** Whether it is a document of the catalogue, or one of its notes. A program's own texts need not be Markdown. */
+  isInWorkspace(documentId: DocumentId): boolean;
   subscribeDocuments(notify: (documentId: DocumentId, changed?: Changed) => void): () => void;
 }
 
@@ -25,6 +27,8 @@ export function mergeSessionOf(
 ): MergeSession {
   const { documents, spaceId } = runtime;
   const catalogueId = catalogueIdOf(nobleCrypto, spaceId);
+  const catalogue = documents.valuesOf(catalogueId);
+  const firstPage = firstPageIdOf(nobleCrypto, spaceId);
   return {
     get replica() {
       return runtime.replica;
@@ -33,20 +37,14 @@ export function mergeSessionOf(
       return { deviceId: runtime.replica.deviceId, ...runtime.profile };
     },
     catalogueId,
-    firstPage: firstPageIdOf(nobleCrypto, spaceId),
-    catalogue: documents.valuesOf(catalogueId),
+    firstPage,
+    catalogue,
+    isInWorkspace: id => {
+      const listed = catalogue.document.map('documents');
+      return id === firstPage || listed.has(id) || listed.keys().some(one => isNoteOf(id, one as DocumentId));
+    },
     pageOf,
     valuesOf: documentId => documents.valuesOf(documentId),
     subscribeDocuments: notify => documents.subscribe(notify),
   };
-}
-
-/** Whether it is a document of the catalogue, or one of its notes. A program's own texts need not be Markdown. */
-export function isInWorkspace(
-  { catalogue, firstPage }: Pick<MergeSession, 'catalogue' | 'firstPage'>,
-  id: DocumentId,
-): boolean {
-  const documents = catalogue.document.map('documents');
-  if (id === firstPage || documents.has(id)) return true;
-  return documents.keys().some(listed => isNoteOf(id, listed as DocumentId));
 }

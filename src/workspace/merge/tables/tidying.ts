@@ -4,7 +4,7 @@
  */
 import type { DocumentId } from '../../../base/ids.ts';
 import { labelsOf, type Labels } from '../../../space/tables/labels.ts';
-import { isInWorkspace, type MergeSession } from '../session.ts';
+import type { MergeSession } from '../session.ts';
 import { reviewDisplaced } from './displaced-text.ts';
 import { tidyText, type Displaced } from './tidy.ts';
 
@@ -44,7 +44,7 @@ export function keepTidy(session: MergeSession): void {
     if (changed?.type !== 'text' || due.has(documentId) || session.replica.isReader) return;
     const text = session.replica.text(documentId);
     if (text.extras === undefined || (changed.local && seen.has(labelsOf(text)))) return;
-    if (!isInWorkspace(session, documentId)) return;
+    if (!session.isInWorkspace(documentId)) return;
     due.add(documentId);
     queueMicrotask(() => {
       try {

@@ -13,7 +13,7 @@ import { lineAt } from '../../../space/tables/syntax.ts';
 import { readCatalogue } from '../../model/catalogue.ts';
 import { isNoteOf } from '../../model/note-ids.ts';
 import { duplicateStarts } from '../../model/notes.ts';
-import { isInWorkspace, type MergeSession } from '../session.ts';
+import type { MergeSession } from '../session.ts';
 import { closeSettledConflicts } from '../conflicts.ts';
 import { isRow } from '../markup/layout.ts';
 import { runsOf } from '../markup/roles.ts';
@@ -176,7 +176,7 @@ export function mergeTexts(
   const historyOf = (id: DocumentId) =>
     (history ??= editsIn(withPast(batches, replica), replica)).get(id) ?? [];
   const texts = [...editsIn(batches, replica)]
-    .filter(([id]) => isInWorkspace(session, id))
+    .filter(([id]) => session.isInWorkspace(id))
     .map(([id, edits]) => {
       const text = replica.text(id);
       const followed = hasMoves(text) ? followMoves(text, historyOf(id)) : [];

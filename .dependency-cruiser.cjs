@@ -57,7 +57,7 @@ const IMPORTS = {
   'lab/page': 'replica/documents/changes-between ui recording lab/([^/]+\\.ts|experiments|hunt)',
 
   '/headless': 'clocks net sync storage replica services/vault space guests/members /scripts/(peer|with-npm)',
-  '/signaling-server': 'net/(signaling|stun|ice|node-webrtc/node-fetch) services/(mailbox|push) space/process/durable-files /headless /scripts/(start|coursework|with-npm)',
+  '/signaling-server': 'net/(signaling|stun|ice|node-webrtc/node-fetch) services/(mailbox|push|guest-links/keys) space/process/durable-files /headless /scripts/(start|coursework|mailboxes|with-npm)',
 };
 
 /** The folders of src/app. Each may import only those before it, and later ones lazily through chunks.ts. */
@@ -87,6 +87,7 @@ const PACKAGES = {
   '(temporal-polyfill|ical.js|chrono-node|windows-iana|minisearch|tinykeys|dompurify|yaml)': 'app',
   '(micromark[-a-z]*|[hm]d?ast-util-[-a-z]+|mammoth|numfmt|modern-tar|@rgrove|@zip.js)': 'app',
   '(selfsigned|@nats-io)': '/signaling-server',
+  'pg': '/signaling-server/mailboxes/database',
 };
 const NODE_BUILTINS = `net/node-webrtc space/(process|testing) toolkit/coursework ${SPACE_SIMS} /headless /signaling-server`;
 

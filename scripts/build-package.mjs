@@ -22,6 +22,7 @@ const COMMANDS = {
   peerloom: 'signaling-server/main.ts',
   'peerloom-peer': 'headless/main.ts',
   check: 'src/toolkit/coursework/main.ts',
+  mailboxes: 'signaling-server/mailboxes/main.ts',
 };
 /** The sources of package.json's `exports`: what runs everywhere, and what in Node alone. */
 const LIBRARIES = [
@@ -93,8 +94,8 @@ async function bundle(entries, outDir, { shared, forNode, peers = [] }) {
       rolldownOptions: {
         input,
         preserveEntrySignatures: 'allow-extension',
-        // ws asks for the last two and does without.
-        external: [...NOT_BUNDLED, ...peers, 'bufferutil', 'utf-8-validate'],
+        // ws and pg ask for the last three and do without.
+        external: [...NOT_BUNDLED, ...peers, 'bufferutil', 'utf-8-validate', 'pg-native'],
         output: {
           entryFileNames: '[name].js',
           chunkFileNames: `${shared}-[name].js`,

@@ -19,7 +19,7 @@ export function isWithoutTools(root = ROOT) {
 
 /**
  * Runs a built command in this process; rejects with a sentence when there is none.
- * @param {'peerloom' | 'peerloom-peer' | 'check'} command
+ * @param {'peerloom' | 'peerloom-peer' | 'check' | 'mailboxes'} command
  */
 export async function runBuilt(command) {
   const file = join(ROOT, 'dist-node', `${command}.js`);

@@ -2,7 +2,7 @@
  * Programs that some tests need besides Chromium. A test whose program is missing is skipped with
  * that reason. `node scripts/programs.mjs` installs them all, as root on Debian; .ci/run does that.
  */
-import { existsSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { delimiter, join, resolve } from 'node:path';
 import process from 'node:process';
 import { pathToFileURL } from 'node:url';
@@ -12,6 +12,10 @@ import { ensureInstalled } from './setup.mjs';
 
 /** Next.js and Vue have a lockfile of their own. */
 export const FRAMEWORKS = join(ROOT, 'e2e', 'library', 'frameworks');
+
+/** Debian keeps PostgreSQL's programs outside the PATH, in a folder for each version. */
+const POSTGRES = '/usr/lib/postgresql';
+const postgresVersions = () => (existsSync(POSTGRES) ? readdirSync(POSTGRES) : []);
 
 /** The commands of each Debian package, and of the frameworks. */
 const PROGRAMS = {
@@ -28,6 +32,7 @@ const PROGRAMS = {
   systemd: ['systemd-analyze'],
   caddy: ['caddy'],
   'nats-server': ['nats-server'],
+  postgresql: [...postgresVersions().map(version => join(POSTGRES, version, 'bin', 'initdb')), 'initdb'],
   python3: ['python3'],
   openssl: ['openssl'],
   'webkit2gtk-driver': ['WebKitWebDriver'],

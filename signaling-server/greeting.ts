@@ -2,7 +2,7 @@
 import { X509Certificate } from 'node:crypto';
 import { networkInterfaces } from 'node:os';
 import process from 'node:process';
-import { command, type ServerOptions } from './options.mjs';
+import { command, shownLocation, type ServerOptions } from './options.mjs';
 import type { SignalingServer } from './server.ts';
 import type { KeyPair } from './http/tls-port.ts';
 import { originOf } from './limits/addresses.ts';
@@ -92,11 +92,11 @@ export async function lanLines({ port }: SignalingServer, { address, tls }: Lan)
 
 function mailboxLine(
   { hasMailboxes }: SignalingServer,
-  { mailboxDir, areMailboxesLocal }: ServerOptions,
+  { mailboxLocation, areMailboxesLocal }: ServerOptions,
 ): string {
-  if (mailboxDir === undefined || !hasMailboxes)
+  if (mailboxLocation === undefined || !hasMailboxes)
     return 'Mailboxes are off: people must be online together, and there are no guest links. --mailboxes DIR turns them on.';
   return areMailboxesLocal
-    ? `Mailboxes for this computer only are kept in ${mailboxDir}. --lan or --mailboxes DIR turns them on for others, and --no-mailboxes off.`
-    : `Mailboxes are kept in ${mailboxDir}. They are on for everyone who reaches this server.`;
+    ? `Mailboxes for this computer only are kept in ${mailboxLocation}. --lan or --mailboxes DIR turns them on for others, and --no-mailboxes off.`
+    : `Mailboxes are kept in ${shownLocation(mailboxLocation)}. They are on for everyone who reaches this server.`;
 }

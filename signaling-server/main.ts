@@ -9,7 +9,7 @@ import { fileURLToPath } from 'node:url';
 import { setFlagsFromString } from 'node:v8';
 import { isDiskFull } from './limits/full-disk.ts';
 import { lanCheckMs, lanCheckOf } from './lan/lan-changes.ts';
-import { listenFailure, readOptions, usage, version, type ServerOptions } from './options.mjs';
+import { listenFailure, readOptions, shownLocation, usage, version, type ServerOptions } from './options.mjs';
 import { createSignalingServer, type SignalingServer, type SignalingServerOptions } from './server.ts';
 import { writeStaticFolder } from './http/static-folder.ts';
 import { errorMessage } from '../src/base/errors.ts';
@@ -131,19 +131,19 @@ class OptionUnusable extends Error {
 
 /** What `--mailboxes` asks for. Most servers host none, and load none of this code. */
 function mailboxesOf({
-  mailboxDir,
+  mailboxLocation,
   areMailboxesLocal,
 }: ServerOptions): Pick<SignalingServerOptions, 'openMailboxes'> {
-  if (mailboxDir === undefined) return {};
+  if (mailboxLocation === undefined) return {};
   return {
     openMailboxes: async parts => {
       if (areMailboxesLocal) {
         const { openLocalMailboxes } = await import('./mailboxes/local.ts');
-        return openLocalMailboxes(mailboxDir, parts);
+        return openLocalMailboxes(mailboxLocation, parts);
       }
       const { Mailboxes } = await import('./mailboxes/mailboxes.ts');
-      return Mailboxes.open(mailboxDir, parts).catch((cause: unknown) => {
-        const message = `--mailboxes: can’t keep mailboxes in ${mailboxDir}: ${errorMessage(cause)}`;
+      return Mailboxes.open(mailboxLocation, parts).catch((cause: unknown) => {
+        const message = `--mailboxes: can’t keep mailboxes in ${shownLocation(mailboxLocation)}: ${errorMessage(cause)}`;
         throw new OptionUnusable(message, { cause });
       });
     },
@@ -152,16 +152,16 @@ function mailboxesOf({
 
 /** What `--push` asks for. */
 function pushOf({
-  mailboxDir,
+  mailboxLocation,
   pushContact: contact,
 }: ServerOptions): Pick<SignalingServerOptions, 'openPush'> {
-  if (mailboxDir === undefined || contact === undefined) return {};
+  if (mailboxLocation === undefined || contact === undefined) return {};
   return {
     openPush: async parts => {
       const { Ringer } = await import('./push/ringer.ts');
-      return Ringer.open(mailboxDir, { ...parts, contact }).catch((cause: unknown) => {
+      return Ringer.open({ ...parts, contact }).catch((cause: unknown) => {
         throw new OptionUnusable(
-          `--push: can’t use push-keys.json in ${mailboxDir}. If it is damaged, delete it.`,
+          `--push: can’t use push-keys.json in ${shownLocation(mailboxLocation)}. If it is damaged, delete it.`,
           { cause },
         );
       });

@@ -28,7 +28,7 @@ import { defaultLimits } from './limits/limits.mjs';
  * @property {readonly string[]} also Other signaling servers, `wss://HOST[:PORT][/PATH]`.
  * @property {readonly string[]} [nats] Servers of one NATS cluster, with credentials if it asks for any.
  * @property {string} [staticDir] Write the app into this folder, and serve nothing.
- * @property {string} [mailboxDir] Keep mailboxes in this folder.
+ * @property {string} [mailboxLocation] Keep mailboxes in this folder, or at this `postgres://` address.
  * @property {true} [areMailboxesLocal] They serve only this computer.
  * @property {Partial<import('./limits/limits.mjs').ServerLimits>} limits
  * @property {readonly string[]} keep Links of spaces to keep a copy of.
@@ -48,6 +48,7 @@ export const usage = `${command} [options]
 
 Serves the Peerloom app, and helps browsers find each other.
 To test a node of a distributed systems course instead, see peerloom check --help.
+To list, block, back up or move mailboxes, see peerloom mailboxes --help.
 
   --lan                   try it with phones on this network: makes a certificate, and offers small mailboxes
   --port PORT             use another port than 8080 (or set PORT=9000)
@@ -56,6 +57,8 @@ To test a node of a distributed systems course instead, see peerloom check --hel
   --tls CERT KEY          serve https with these two PEM files, and load them again when they are renewed
   --mailboxes DIR         offer mailboxes, in this folder: encrypted changes wait there for people who aren't
                           online together. You can't read them. Each space switches its own on, in Share
+  --mailboxes postgres://USER:PASSWORD@HOST/DATABASE
+                          keep them in PostgreSQL instead, so that the server needs no disk
   --no-mailboxes          offer no mailboxes. Without options, a clone offers small ones to this computer only
   --push mailto:ADDRESS   experimental: notify members whose tabs are closed, through their browsers' push
                           services, which get this address. It needs mailboxes
@@ -190,11 +193,12 @@ export function readOptions(args, env) {
     } else if (flag === '--files-max') {
       value.filesMax = left.shift() ?? '';
     } else if (flag === '--mailboxes') {
-      const folder = left.shift() ?? '';
-      if (folder === '' || folder.startsWith('--')) return refuse('--mailboxes needs a folder.');
-      value.mailboxDir = folder;
+      const location = left.shift() ?? '';
+      const problem = locationProblem(location);
+      if (problem !== undefined) return refuse(`--mailboxes ${problem}`);
+      value.mailboxLocation = location;
     } else if (flag === '--no-mailboxes') {
-      delete value.mailboxDir;
+      delete value.mailboxLocation;
       refusesMailboxes = true;
     } else if (flag === '--static') {
       const folder = left.shift() ?? '';
@@ -275,18 +279,48 @@ export function readOptions(args, env) {
   if (value.staticDir !== undefined && value.also.length === 0)
     return refuse('--static needs a server at which its pages meet: --also wss://loom.example.net.');
   if (isPlain && env[localMailboxesVariable]) {
-    value.mailboxDir = env[localMailboxesVariable];
+    value.mailboxLocation = env[localMailboxesVariable];
     value.areMailboxesLocal = true;
     value.limits = { ...localMailboxLimits, ...value.limits };
   }
-  if (value.lan && value.mailboxDir === undefined && !refusesMailboxes) {
+  if (value.lan && value.mailboxLocation === undefined && !refusesMailboxes) {
     // In a clone they are those of a plain start, so that its guest links stay.
-    value.mailboxDir = env[localMailboxesVariable] || join(value.dataDir, 'mailboxes');
+    value.mailboxLocation = env[localMailboxesVariable] || join(value.dataDir, 'mailboxes');
     value.limits = { ...localMailboxLimits, ...value.limits };
   }
-  if (value.pushContact !== undefined && value.mailboxDir === undefined)
+  if (value.pushContact !== undefined && value.mailboxLocation === undefined)
     return refuse('--push needs --mailboxes DIR.');
   return { ok: true, value };
+}
+
+/** @param {string} location */
+export const isDatabaseUrl = location => /^postgres(?:ql)?:\/\//i.test(location);
+
+/**
+ * Why this is no mailbox store, as a sentence without its subject. It never repeats a password.
+ * @param {string} location
+ * @returns {string | undefined}
+ */
+export function locationProblem(location) {
+  if (location === '' || location.startsWith('--')) return 'needs a folder.';
+  if (isDatabaseUrl(location))
+    return URL.canParse(location) && !location.includes('#')
+      ? undefined
+      : 'needs an address such as postgres://USER:PASSWORD@HOST:5432/DATABASE. Percent-encode signs in the password, such as # as %23.';
+  // Otherwise a mistyped address would become a folder, on a disk that may not last.
+  return /^postgres(?:ql)?:|:\/\//i.test(location)
+    ? 'needs a folder, or an address that begins with postgres://.'
+    : undefined;
+}
+
+/**
+ * For messages: an address without its user, password and parameters.
+ * @param {string} location
+ */
+export function shownLocation(location) {
+  if (!isDatabaseUrl(location)) return location;
+  const { protocol, host, pathname } = new URL(location);
+  return `${protocol}//${host}${pathname}`;
 }
 
 function isNatsUrl(text) {

@@ -8,4 +8,6 @@ endWithNpm('peerloom');
 const isClone = existsSync(new URL('main.ts', import.meta.url));
 if (process.argv[2] === 'check')
   await import(isClone ? '../scripts/coursework.mjs' : '../dist-node/check.js');
+else if (process.argv[2] === 'mailboxes')
+  await import(isClone ? '../scripts/mailboxes.mjs' : '../dist-node/mailboxes.js');
 else await import(isClone ? '../scripts/start.mjs' : '../dist-node/peerloom.js');

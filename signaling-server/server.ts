@@ -75,8 +75,8 @@ export interface SignalingServerOptions {
   readonly createCluster?: (parts: ClusterParts) => Cluster;
   /** Hosts mailboxes (mailboxes/mailboxes.ts). */
   readonly openMailboxes?: (parts: MailboxParts) => Promise<MailboxHost | undefined>;
-  /** Forwards push notifications (push/ringer.ts). */
-  readonly openPush?: (parts: MailboxParts) => Promise<PushHost>;
+  /** Forwards push notifications (push/ringer.ts). It needs mailboxes, whose store has its keys. */
+  readonly openPush?: (parts: PushParts) => Promise<PushHost>;
   /** Receives what is wrong in front of the server, as sentences for its operator. */
   readonly warn?: (line: string) => void;
   /** Changes to the table of limits. */
@@ -96,9 +96,9 @@ export interface Cluster {
     publish(subject: string, text: string): unknown;
   };
   /** Connects in the background, and again whenever it has to. */
-  open(markers: FolderMarkers | undefined, warn: Log): void;
+  open(markers: StoreMarkers | undefined, warn: Log): void;
   isConnected(): boolean;
-  /** A sentence, while the processes do not share one mailbox folder. */
+  /** A sentence, while the processes do not share one mailbox store. */
   folderProblem(): string | undefined;
   close(): Promise<void>;
 }
@@ -108,20 +108,28 @@ export type MailboxParts = Pick<RelaySettings, 'metrics' | 'limits' | 'nowMs'> &
   readonly bus?: Cluster['bus'] | undefined;
 };
 
-/** Files by which processes recognise a shared folder. Both resolve to false if the disk fails. */
-export interface FolderMarkers {
-  leave(id: string): Promise<boolean>;
-  has(id: string): Promise<boolean>;
+/** Marks by which processes recognise a shared store. Both resolve to false if the store fails. */
+export interface StoreMarkers {
+  leaveMarker(id: string): Promise<boolean>;
+  hasMarker(id: string): Promise<boolean>;
 }
 
+export interface StoreSettings {
+  /** The stored value. If there is none, `make` gives it, and of several processes the first one wins. */
+  once(key: 'salt' | 'push-keys.json', make: () => Uint8Array): Promise<Uint8Array>;
+}
+
+export type PushParts = MailboxParts & { readonly settings: StoreSettings };
+
 export interface MailboxHost {
-  readonly markers?: FolderMarkers | undefined;
+  /** What all processes have in common through the store. */
+  readonly shared?: (StoreMarkers & StoreSettings) | undefined;
   readonly watchers: MailboxWatchers;
   /** Never rejects. */
   serve(request: IncomingMessage, response: ServerResponse, address: string): Promise<void>;
   /** Never rejects. */
   health(): Promise<MailboxHealth>;
-  close(): void;
+  close(): Promise<void>;
 }
 
 export interface PushHost extends Pick<MailboxHost, 'serve'> {
@@ -171,7 +179,8 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
   const parts = { rooms, topics, frames, metrics, limits, nowMs };
   const cluster = options.createCluster?.(parts);
   const mailboxes = await options.openMailboxes?.({ ...parts, warn: options.warn, bus: cluster?.bus });
-  const push = await options.openPush?.({ ...parts, warn: options.warn });
+  const shared = mailboxes?.shared;
+  const push = shared && (await options.openPush?.({ ...parts, warn: options.warn, settings: shared }));
   const faults = new HostingFaults({
     trustedHops,
     admission,
@@ -312,7 +321,7 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
     watchers: mailboxes?.watchers,
     wallMs: () => Date.now(),
   };
-  cluster?.open(mailboxes?.markers, log);
+  cluster?.open(shared, log);
   const relays = new Relays(settings, { below: randomInt });
   const onUpgrade = (request: IncomingMessage, socket: Duplex, head: Buffer): void => {
     socket.on('error', upgradeFailed);
@@ -369,7 +378,6 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
     await Promise.all([relays.letGo(), push?.close()]);
     await cluster?.close();
     clearInterval(pinging);
-    mailboxes?.close();
     inside.close();
     if (stun !== undefined) await new Promise<void>(resolve => stun.close(resolve));
     await new Promise<void>(resolve => {
@@ -382,6 +390,7 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
         http.closeAllConnections();
       }, closeGraceMs).unref();
     });
+    await mailboxes?.close();
   };
   let closing: Promise<void> | undefined;
   const unref = (): void => {

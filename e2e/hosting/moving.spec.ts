@@ -120,7 +120,7 @@ test(
     await press(page, 'Open Settings');
     await page.reload();
     await expect(page.getByText('choose Add a device here')).toBeVisible();
-    await expect(page.getByText('without a visit')).toBeHidden();
+    await expect(page.getByText('after seven days')).toBeHidden();
 
     const refusing = await browser.newPage();
     await refusing.addInitScript(`{

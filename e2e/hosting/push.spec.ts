@@ -28,7 +28,7 @@ test('with no tab open, a guest’s request and a mention notify the organiser, 
     port: 0,
     openMailboxes: parts => Mailboxes.open(folder, parts),
     openPush: parts =>
-      Ringer.open(folder, {
+      Ringer.open({
         ...parts,
         contact: 'mailto:ana@club.test',
         isAllowed: ({ origin }) => origin === service.origin,

@@ -52,7 +52,7 @@ test('[PUSH5] [PUSH6] a refused subscription unticks the switch and says why, an
   const { port } = await harness.started({
     openMailboxes: parts => Mailboxes.open(folder, parts),
     openPush: parts =>
-      Ringer.open(folder, {
+      Ringer.open({
         ...parts,
         contact: 'mailto:ana@club.test',
         isAllowed: ({ href }) => href === `${service.origin}/ana`,

@@ -4,7 +4,7 @@ import process from 'node:process';
 import { metric, type Metrics } from '../limits/metrics.ts';
 
 export interface MailboxHealth {
-  /** The system's code, if the folder cannot be written. */
+  /** The system's or the database's code, if the store cannot be written. */
   readonly failure: string | undefined;
   /** As the limits count them. */
   readonly bytes: number;
@@ -44,7 +44,7 @@ export function answerVitals(path: string | undefined, response: ServerResponse,
 
 function whyNotReady({ draining, mailboxes }: Vitals): string | undefined {
   if (draining) return 'draining';
-  return mailboxes?.failure && `the mailbox folder is unusable: ${mailboxes.failure}`;
+  return mailboxes?.failure && `the mailbox store is unusable: ${mailboxes.failure}`;
 }
 
 function metricsOf({
@@ -72,11 +72,11 @@ function metricsOf({
   ];
   if (mailboxes !== undefined)
     lines.push(
-      ...gauge('mailbox_bytes', 'Size of the mailbox folder, as the limits count it.', mailboxes.bytes),
+      ...gauge('mailbox_bytes', 'Size of all mailboxes, as the limits count it.', mailboxes.bytes),
       ...gauge('mailbox_limit_bytes', 'The limit of all mailboxes.', mailboxes.bytesMax),
       ...gauge(
         'mailbox_usable',
-        '1 while the mailbox folder can be written.',
+        '1 while the mailbox store can be written.',
         mailboxes.failure === undefined ? 1 : 0,
       ),
     );

@@ -43,10 +43,10 @@ test('--lan reuses its certificate until it is about to expire, and keeps the ke
 
 test('--lan offers small mailboxes unless another option decides', () => {
   expect(optionsOf('--lan', '--data', 'd')).toMatchObject({
-    mailboxDir: join('d', 'mailboxes'),
+    mailboxLocation: join('d', 'mailboxes'),
     limits: { mailboxMegabytesInAll: 128 },
   });
-  expect(optionsOf('--no-mailboxes', '--lan').mailboxDir).toBeUndefined();
+  expect(optionsOf('--no-mailboxes', '--lan').mailboxLocation).toBeUndefined();
   expect(optionsOf('--lan', '--mailboxes', 'm').limits).toEqual({});
 });
 

@@ -43,14 +43,14 @@ test.for(['first', 'later'])(
     const harness = new Harness({
       warn: line => lines.push(line),
       openMailboxes: parts => Mailboxes.open(folder, parts),
-      openPush: parts =>
-        Ringer.open(folder, { ...parts, contact: 'mailto:ana@club.test', isAllowed: () => false }),
+      openPush: parts => Ringer.open({ ...parts, contact: 'mailto:ana@club.test', isAllowed: () => false }),
     });
     onTestFinished(() => harness.stop());
     const token = randomBytes(32);
     const stored = which === 'later' ? [randomBytes(100)] : [];
     for (const bytes of stored) await new Uploader((await harness.started()).port, token).put(bytes);
     await harness.stop();
+    lines.length = 0;
     expect(() => writeFileSync(join(disk, 'logs'), Buffer.alloc(2e6))).toThrow('ENOSPC');
 
     const server = await harness.started();

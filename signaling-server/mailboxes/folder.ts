@@ -1,9 +1,9 @@
 /**
  * The mailboxes on the disk: a folder each, and a file for each part. As in a vault, files never change
  * and their names are the only index. So the server holds nothing in memory for a mailbox, and several
- * processes can share the folder.
+ * processes can share the folder, though nothing orders their puts.
  */
-import { createHash, randomBytes } from 'node:crypto';
+import { randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import {
   access,
@@ -18,59 +18,83 @@ import {
   utimes,
   writeFile,
 } from 'node:fs/promises';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import {
   createDurably,
   syncFolder,
   unlessMissing,
   writeDurably,
 } from '../../src/space/process/durable-files.ts';
-import { partIdOf, type Part } from '../../src/services/mailbox/messages.ts';
 import { unlessDiskFull } from '../limits/full-disk.ts';
+import { SerialStore } from './serial-store.ts';
+import {
+  isIntact,
+  notEmptyMessage,
+  settingKeys,
+  type DurableStore,
+  type MailboxEntry,
+  type OnUnreadable,
+  type SettingKey,
+  type StoredPart,
+  type WholePart,
+} from './store.ts';
 
-export const hashing = { sha256: (bytes: Uint8Array) => createHash('sha256').update(bytes).digest() };
-
-export interface StoredPart extends Part {
-  /** Its index in the order of arrival. */
-  readonly number: number;
-  /** A keyed hash of the address that it came from, for that address's quota. */
-  readonly payer: string;
-}
-
-const MAILBOX = /^[0-9a-f]{64}$/;
+/** A mailbox's folder, or the empty file that blocks it. */
+const ENTRY = /^([0-9a-f]{64})(\.blocked)?$/;
 const PART = /^(\d{1,15})-([0-9a-f]{32})-([0-9a-f]{64})-([0-9a-f]{12})-(\d{1,7})\.(part|lock)$/;
 /** Older files in `incoming` are from a process that was killed. */
 const abandonedMs = 3_600_000;
+/** An empty file that exists from before `fill` writes anything until all is durable. */
+const unfinishedFile = 'unfinished-copy';
 
 const fileOf = ({ number, id, owner, payer, size, isLock }: StoredPart): string =>
   `${[number, id, owner, payer, size].join('-')}.${isLock ? 'lock' : 'part'}`;
 
-export class MailboxFolder {
+export class MailboxFolder extends SerialStore implements DurableStore {
   readonly #root: string;
   /** Random, and the same for all processes, once the disk has had room for it. */
-  salt: Uint8Array = randomBytes(32);
+  protected salt: Uint8Array = randomBytes(32);
   #isSaltShared = false;
 
-  private constructor(root: string) {
+  /** Touches nothing. A server uses `open`. */
+  constructor(root: string) {
+    super();
     this.#root = root;
   }
 
   /** Rejects with the system's error if the folder cannot be written, unless the disk is only full. */
   static async open(root: string): Promise<MailboxFolder> {
     const folder = new MailboxFolder(root);
+    folder.#checkFinished();
     await folder.probe().catch(unlessDiskFull);
     // The folder itself may not have fitted.
     await folder.#shareSalt().catch(unlessMissing).catch(unlessDiskFull);
     return folder;
   }
 
+  #checkFinished(): void {
+    if (existsSync(join(this.#root, unfinishedFile)))
+      throw new Error('it is a copy or backup that was not finished. Delete it, and make it again.');
+  }
+
   /** If another process was first, its salt counts. */
   async #shareSalt(): Promise<void> {
     if (this.#isSaltShared) return;
-    const file = join(this.#root, 'salt');
-    if (!existsSync(file)) await createDurably(file, this.salt);
-    this.salt = await readFile(file);
+    this.salt = await this.once('salt', () => this.salt);
     this.#isSaltShared = true;
+  }
+
+  async once(key: SettingKey, make: () => Uint8Array): Promise<Uint8Array> {
+    const file = join(this.#root, key);
+    if (!existsSync(file)) {
+      await mkdir(this.#root, { recursive: true, mode: 0o700 });
+      await createDurably(file, make());
+    }
+    return readFile(file);
+  }
+  async setting(key: SettingKey): Promise<Uint8Array | undefined> {
+    this.#checkFinished();
+    return readFile(join(this.#root, key)).catch(unlessMissing);
   }
 
   /** An empty file, which is swept an hour after its last renewal. */
@@ -78,11 +102,10 @@ export class MailboxFolder {
     await mkdir(join(this.#root, 'incoming'), { recursive: true, mode: 0o700 });
     await writeFile(join(this.#root, 'incoming', id), '');
   }
-  async hasMarker(id: string): Promise<boolean> {
-    return (await stat(join(this.#root, 'incoming', id)).catch(unlessMissing)) !== undefined;
+  hasMarker(id: string): Promise<boolean> {
+    return exists(join(this.#root, 'incoming', id));
   }
 
-  /** Rejects if a part could not be stored now. */
   async probe(): Promise<void> {
     const file = incoming(this.#root);
     await mkdir(join(this.#root, 'incoming'), { recursive: true, mode: 0o700 });
@@ -90,8 +113,12 @@ export class MailboxFolder {
     await writeFile(file, new Uint8Array(4096)).finally(() => rm(file, { force: true }));
   }
 
-  /** Oldest first. */
-  async list(name: string): Promise<StoredPart[]> {
+  /** The block is looked for last. It is written before the parts go, so a blocked mailbox never reads as empty. */
+  async list(name: string): Promise<StoredPart[] | 'blocked'> {
+    const parts = await this.#partsOf(name);
+    return (await exists(this.#blockOf(name))) ? 'blocked' : parts;
+  }
+  async #partsOf(name: string): Promise<StoredPart[]> {
     const files = (await readdir(join(this.#root, name)).catch(unlessMissing)) ?? [];
     const parts = files.flatMap(file => {
       const [, number, id = '', owner = '', payer = '', size, kind] = PART.exec(file) ?? [];
@@ -100,16 +127,19 @@ export class MailboxFolder {
     });
     return parts.sort((a, b) => a.number - b.number);
   }
+  /** Beside the mailboxes, so that the server finds it also if root has made it. */
+  #blockOf(name: string): string {
+    return join(this.#root, `${name}.blocked`);
+  }
 
-  /** Undefined if it is gone. A damaged part is deleted, so that devices put its batches back. */
-  async read(name: string, part: StoredPart): Promise<Uint8Array | undefined> {
+  /** A damaged part is deleted, so that devices put its batches back. */
+  async bytesOf(name: string, part: StoredPart): Promise<Uint8Array | undefined> {
     const bytes = await readFile(join(this.#root, name, fileOf(part))).catch(unlessMissing);
-    if (bytes === undefined || partIdOf(hashing, part.owner, bytes) === part.id) return bytes;
+    if (bytes === undefined || isIntact(part, bytes)) return bytes;
     await this.drop(name, [part]);
     return undefined;
   }
 
-  /** Resolves once the part would survive a power cut. */
   async add(name: string, part: StoredPart, bytes: Uint8Array): Promise<void> {
     const beside = incoming(this.#root);
     try {
@@ -136,24 +166,85 @@ export class MailboxFolder {
       .catch(unlessDiskFull);
   }
 
-  /** Deletes the mailboxes that were last visited before `expiredMs`, and lists the parts of each other. */
-  async *sweep(expiredMs: number): AsyncIterable<StoredPart[]> {
-    const isBefore = async (path: string, wallMs: number): Promise<boolean> =>
-      ((await stat(path).catch(unlessMissing))?.mtimeMs ?? Infinity) < wallMs;
-    for (const file of (await readdir(join(this.#root, 'incoming')).catch(unlessMissing)) ?? []) {
-      const path = join(this.#root, 'incoming', file);
-      if (await isBefore(path, Date.now() - abandonedMs)) await rm(path, { force: true });
+  async block(name: string): Promise<readonly StoredPart[]> {
+    const parts = await this.#partsOf(name);
+    await createDurably(this.#blockOf(name), '');
+    await this.#remove(name);
+    return parts;
+  }
+  /** A put that was under way may add a part meanwhile. It is never served, and the next sweep removes it. */
+  #remove(name: string): Promise<void> {
+    return rm(join(this.#root, name), { recursive: true, force: true, maxRetries: 3 });
+  }
+
+  async *scan(onUnreadable: OnUnreadable): AsyncIterable<MailboxEntry> {
+    for await (const { name: file } of (await opendir(this.#root).catch(unlessMissing)) ?? []) {
+      const [, name, block] = ENTRY.exec(file) ?? [];
+      if (name === undefined) continue;
+      const entry = await this.#entryOf(name, block !== undefined).catch(onUnreadable);
+      if (entry) yield entry;
     }
-    for await (const { name } of (await opendir(this.#root).catch(unlessMissing)) ?? []) {
-      if (!MAILBOX.test(name)) continue;
-      const parts = await this.list(name);
-      if (await isBefore(join(this.#root, name), expiredMs)) {
-        await this.drop(name, parts);
+  }
+  /** Undefined if it has gone, and for what is left of a blocked mailbox. */
+  async #entryOf(name: string, isBlocked: boolean): Promise<MailboxEntry | undefined> {
+    const parts = isBlocked ? [] : await this.list(name);
+    const about = await stat(isBlocked ? this.#blockOf(name) : join(this.#root, name)).catch(unlessMissing);
+    if (parts === 'blocked' || about === undefined) return undefined;
+    return { name, visitedMs: about.mtimeMs, isBlocked, parts };
+  }
+
+  protected async *expire(
+    expiredMs: number,
+    onUnreadable: OnUnreadable,
+  ): AsyncIterable<readonly StoredPart[]> {
+    await this.#removeAbandoned().catch(onUnreadable);
+    for await (const { name, visitedMs, isBlocked, parts } of this.scan(onUnreadable))
+      if (isBlocked) await this.#remove(name).catch(onUnreadable);
+      else if (visitedMs >= expiredMs) yield parts;
+      else {
+        await this.drop(name, parts).catch(onUnreadable);
         // It stays if a part has arrived meanwhile.
         await rmdir(join(this.#root, name)).catch(() => undefined);
-      } else yield parts;
+      }
+  }
+  async #removeAbandoned(): Promise<void> {
+    for (const file of (await readdir(join(this.#root, 'incoming')).catch(unlessMissing)) ?? []) {
+      const path = join(this.#root, 'incoming', file);
+      const modifiedMs = (await stat(path).catch(unlessMissing))?.mtimeMs ?? Infinity;
+      if (modifiedMs < Date.now() - abandonedMs) await rm(path, { force: true });
     }
+  }
+
+  async fill(
+    settings: ReadonlyMap<SettingKey, Uint8Array>,
+    mailboxes: AsyncIterable<MailboxEntry<WholePart>>,
+  ): Promise<void> {
+    const root = this.#root;
+    const write = (file: string, bytes: Uint8Array) => writeDurably(file, `${file}.new`, bytes);
+    this.#checkFinished();
+    await mkdir(root, { recursive: true, mode: 0o700 });
+    // What a server leaves that has stored nothing, and what a new file system has.
+    const harmless = ['incoming', 'lost+found', ...settingKeys];
+    const others = (await readdir(root)).filter(file => !harmless.includes(file));
+    if (others.some(file => ENTRY.test(file))) throw new Error(notEmptyMessage);
+    if (others.length > 0) throw new Error('it holds other files. Name a new or an empty folder.');
+    await write(join(root, unfinishedFile), new Uint8Array());
+    for (const [key, value] of settings) await write(join(root, key), value);
+    for await (const { name, visitedMs, isBlocked, parts } of mailboxes) {
+      if (isBlocked) {
+        await write(this.#blockOf(name), new Uint8Array());
+        continue;
+      }
+      await mkdir(join(root, name), { recursive: true, mode: 0o700 });
+      for (const part of parts) await write(join(root, name, fileOf(part)), part.bytes);
+      await this.visit(name, visitedMs);
+    }
+    await syncFolder(root);
+    await rm(join(root, unfinishedFile));
+    for (const folder of [root, dirname(root)]) await syncFolder(folder);
   }
 }
 
 const incoming = (root: string): string => join(root, 'incoming', randomBytes(16).toString('hex'));
+const exists = async (path: string): Promise<boolean> =>
+  (await stat(path).catch(unlessMissing)) !== undefined;

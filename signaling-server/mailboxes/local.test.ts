@@ -10,12 +10,12 @@ function optionsOf(args: string[], env = {}) {
 
 test('a plain start has small local mailboxes, and --mailboxes keeps its own limits', () => {
   expect(optionsOf(['--port', '9000'])).toMatchObject({
-    mailboxDir: 'local',
+    mailboxLocation: 'local',
     areMailboxesLocal: true,
     limits: { mailboxMegabytesInAll: 128 },
   });
-  const { mailboxDir, areMailboxesLocal, limits } = optionsOf(['--mailboxes', 'hosted']);
-  expect([mailboxDir, areMailboxesLocal, limits]).toEqual(['hosted', undefined, {}]);
+  const { mailboxLocation, areMailboxesLocal, limits } = optionsOf(['--mailboxes', 'hosted']);
+  expect([mailboxLocation, areMailboxesLocal, limits]).toEqual(['hosted', undefined, {}]);
 });
 
 test.each([
@@ -28,8 +28,8 @@ test.each([
   ['keep', 'https://loom.example.org/s#secret'],
 ])('--%s turns them off, also from the environment', (name, value) => {
   const variable = `PEERLOOM_${name.toUpperCase().replace('-', '_')}`;
-  expect(optionsOf([`--${name}`, ...(value ? [value] : [])]).mailboxDir).toBeUndefined();
-  expect(optionsOf([], { [variable]: value ?? '1' }).mailboxDir).toBeUndefined();
+  expect(optionsOf([`--${name}`, ...(value ? [value] : [])]).mailboxLocation).toBeUndefined();
+  expect(optionsOf([], { [variable]: value ?? '1' }).mailboxLocation).toBeUndefined();
 });
 
 test('they serve only unproxied loopback clients', () => {

@@ -1,12 +1,13 @@
 /**
- * `--mailboxes DIR`: stores encrypted parts for spaces whose members are not online together. The rules are
+ * `--mailboxes`: stores encrypted parts for spaces whose members are not online together. The rules are
  * in src/services/mailbox/admission.ts; this file adds HTTP, signatures and the host's limits.
  */
-import { createHmac, createPublicKey, verify } from 'node:crypto';
+import { createPublicKey, verify } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import { setTimeout as wait } from 'node:timers/promises';
 import { fromHex } from '../../src/base/bytes.ts';
 import { isWeakKey } from '../../src/base/weak-keys.ts';
-import { admit, chargesOf, pageOf } from '../../src/services/mailbox/admission.ts';
+import { admit, pageOf } from '../../src/services/mailbox/admission.ts';
 import { mailboxNameOf, mayPut } from '../../src/services/mailbox/keys.ts';
 import {
   decodeRequest,
@@ -23,10 +24,11 @@ import {
   protocolVersion,
   versionHeader,
 } from '../../src/services/mailbox/messages.ts';
-import type { FolderMarkers, MailboxHost, MailboxParts } from '../server.ts';
+import type { MailboxHost, MailboxParts, StoreMarkers, StoreSettings } from '../server.ts';
 import { throttledLog, type Log } from '../limits/throttled-log.ts';
 import { TokenBuckets } from '../limits/token-buckets.ts';
-import { hashing, MailboxFolder, type StoredPart } from './folder.ts';
+import { openStore } from './location.ts';
+import { DatabaseFailure, hashing, type Choose, type Decide, type MailboxStore } from './store.ts';
 import { deltaOf, digestOf } from '../../src/services/mailbox/list-delta.ts';
 import { Watchers } from './watchers.ts';
 import type { MailboxHealth } from '../http/endpoints.ts';
@@ -35,13 +37,12 @@ const megabyte = 1024 * 1024;
 const dayMs = 24 * 3_600_000;
 /** What a request costs of an address's rate at least: a listing or a sync costs more than its bytes. */
 const requestCostMin = 16 * 1024;
-/** How often a fetch lists the folder again because a part has gone while it was being read. */
-const relistsMax = 3;
 
 const statuses: Readonly<Record<Refusal, number>> = {
   malformed: 400,
   signature: 403,
   'not-owner': 403,
+  blocked: 403,
   'unseen-lock': 409,
   'too-large': 413,
   rate: 429,
@@ -57,42 +58,41 @@ const limitNames: Readonly<Partial<Record<Refusal, string>>> = {
   'address-full': 'mailboxMegabytesPerAddress',
   'host-full': 'mailboxMegabytesInAll',
 };
-/** Anybody can ask for the server's health, so the disk is asked no more often than this. */
+/** Anybody can ask for the server's health, so the store is asked no more often than this. */
 const probeEveryMs = 1000;
+/** A balancer would take a process out whose health check waits for a frozen database. */
+const probeWaitMs = 500;
 const refused = (reason: Refusal): Answer => ({ type: 'refused', reason });
 
 /** Reserves bytes of memory and of the caller's rate for the rest of the request. False: over a limit. */
 type Spend = (bytes: number) => boolean;
 
-/** The simulator has one in memory. */
-export interface Folder extends Omit<MailboxFolder, 'sweep' | 'probe' | 'leaveMarker' | 'hasMarker'> {
-  probe?(): Promise<void>;
-  sweep(expiredMs: number): AsyncIterable<StoredPart[]> | Iterable<StoredPart[]>;
-}
+/** Only the code: a system error's message has the path, and with it a mailbox's name. */
+const codeOf = (error: unknown): string => (error as NodeJS.ErrnoException).code ?? 'unknown error';
 
 export class Mailboxes implements MailboxHost {
   readonly watchers: Watchers;
-  markers: FolderMarkers | undefined;
-  readonly #folder: Folder;
+  /** Undefined in the simulator. */
+  shared: (StoreMarkers & StoreSettings) | undefined;
+  readonly #store: MailboxStore;
   readonly #wallMs: () => number;
   readonly #verify: typeof verifyEd25519;
   readonly #parts: MailboxParts;
   readonly #rate: TokenBuckets;
-  /** The last put under way in each mailbox. */
-  readonly #putting = new Map<string, Promise<unknown>>();
-  /** Stored bytes, as of the last sweep and this process's puts since. */
-  #used = { all: 0, byPayer: new Map<string, number>() };
   readonly #log: Log;
-  #probed: { readonly atMs: number; readonly failure: Promise<string | undefined> } | undefined;
+  /** The probe under way. */
+  #probing: Promise<void> | undefined;
+  /** The last probe that has ended. */
+  #probed: { readonly atMs: number; readonly failure: string | undefined } | undefined;
   #bufferedBytes = 0;
   /** By address. Uploads may be slow, so one address could otherwise hold all of the memory. */
   readonly #bufferedBytesOf = new Map<string, number>();
   #sweeping: NodeJS.Timeout | undefined;
 
-  constructor(folder: Folder, parts: MailboxParts, wallMs = () => Date.now(), isSigned = verifyEd25519) {
+  constructor(store: MailboxStore, parts: MailboxParts, wallMs = () => Date.now(), isSigned = verifyEd25519) {
     const { mailboxBytesBurst: burst, mailboxBytesPerSecond: perSecond, addresses } = parts.limits;
     this.watchers = new Watchers(parts.bus);
-    this.#folder = folder;
+    this.#store = store;
     this.#parts = parts;
     this.#log = throttledLog(parts);
     this.#wallMs = wallMs;
@@ -100,48 +100,50 @@ export class Mailboxes implements MailboxHost {
     this.#rate = new TokenBuckets({ burst, perSecond }, addresses);
   }
 
-  static async open(root: string, parts: MailboxParts): Promise<Mailboxes> {
-    const folder = await MailboxFolder.open(root);
-    const mailboxes = new Mailboxes(folder, parts);
+  /** `location`: a folder, or a `postgres://` address. It does not wait for the first sweep. */
+  static async open(location: string, parts: MailboxParts): Promise<Mailboxes> {
+    const store = await openStore(location);
+    const mailboxes = new Mailboxes(store, parts);
     const failed = (error: unknown): false => {
-      mailboxes.#diskFailed(error);
+      mailboxes.#storeFailed(error);
       return false;
     };
-    mailboxes.markers = {
-      leave: id => folder.leaveMarker(id).then(() => true, failed),
-      has: id => folder.hasMarker(id).catch(failed),
+    mailboxes.shared = {
+      leaveMarker: id => store.leaveMarker(id).then(() => true, failed),
+      hasMarker: id => store.hasMarker(id).catch(failed),
+      once: (key, make) => store.once(key, make),
     };
-    await mailboxes.sweep();
-    // Logs a full disk.
-    await mailboxes.#probe();
-    mailboxes.#sweeping = setInterval(() => {
-      mailboxes.sweep().catch((error: unknown) => mailboxes.#diskFailed(error));
-    }, parts.limits.mailboxSweepMs).unref();
+    const sweep = (): void => void mailboxes.sweep().catch(failed);
+    sweep();
+    mailboxes.#sweeping = setInterval(sweep, parts.limits.mailboxSweepMs).unref();
+    // Logs a full disk, or a database that is away.
+    await mailboxes.health();
     return mailboxes;
   }
 
-  close(): void {
+  close(): Promise<void> {
     clearInterval(this.#sweeping);
+    return this.#store.close();
   }
 
   async health(): Promise<MailboxHealth> {
     const { limits, nowMs } = this.#parts;
-    if (this.#probed === undefined || nowMs() - this.#probed.atMs >= probeEveryMs)
-      this.#probed = { atMs: nowMs(), failure: this.#probe() };
+    if (this.#probed === undefined || nowMs() - this.#probed.atMs >= probeEveryMs) {
+      this.#probing ??= this.#probe().finally(() => (this.#probing = undefined));
+      await Promise.race([this.#probing, wait(probeWaitMs, undefined, { ref: false })]);
+    }
     return {
-      failure: await this.#probed.failure,
-      bytes: this.#used.all,
+      failure: this.#probed === undefined ? 'no answer yet' : this.#probed.failure,
+      bytes: this.#store.usedBytes,
       bytesMax: limits.mailboxMegabytesInAll * megabyte,
     };
   }
-  async #probe(): Promise<string | undefined> {
-    try {
-      await this.#folder.probe?.();
-      return undefined;
-    } catch (error) {
-      this.#diskFailed(error);
-      return (error as NodeJS.ErrnoException).code ?? 'unknown error';
-    }
+  async #probe(): Promise<void> {
+    const failure = await this.#store.probe().then(
+      () => undefined,
+      (error: unknown) => this.#storeFailed(error),
+    );
+    this.#probed = { atMs: this.#parts.nowMs(), failure };
   }
 
   async serve(request: IncomingMessage, response: ServerResponse, address: string): Promise<void> {
@@ -158,7 +160,7 @@ export class Mailboxes implements MailboxHost {
       return true;
     };
     const answer = await this.#receive(request, address, spend).catch((error: unknown) => {
-      this.#diskFailed(error);
+      this.#storeFailed(error);
       return refused('disk');
     });
     const body = encodeAnswer(answer);
@@ -192,10 +194,12 @@ export class Mailboxes implements MailboxHost {
       `A mailbox request was refused: ${reason}.${limit === undefined ? '' : ` --limit ${limit}=NUMBER raises that limit.`}`,
     );
   }
-  /** Only the code: the message has the path, and with it a mailbox's name. */
-  #diskFailed(error: unknown): void {
+  /** Returns the error's code. */
+  #storeFailed(error: unknown): string {
+    const medium = error instanceof DatabaseFailure ? 'database' : 'disk';
     this.#parts.metrics.add('failures', 'mailboxes');
-    this.#log(`The mailboxes’ disk has failed: ${(error as NodeJS.ErrnoException).code ?? 'unknown error'}.`);
+    this.#log(`The mailboxes’ ${medium} has failed: ${codeOf(error)}.`);
+    return codeOf(error);
   }
 
   async #receive(message: IncomingMessage, address: string, spend: Spend): Promise<Answer> {
@@ -215,91 +219,58 @@ export class Mailboxes implements MailboxHost {
     if (!this.#verify(fromHex(value.owner), signedPut(value, id), value.signature))
       return refused('signature');
     if (!mayPut(hashing, value.token, value.owner)) return refused('not-owner');
-    const answer = await this.#inTurn(name, () => this.#put(name, value, id, address));
-    if (answer.type === 'stored') {
-      // The uploader pays for each copy of its label, or the server would multiply a flood.
-      const isPaid = spend((value.label?.length ?? 0) * this.watchers.countOf(name));
-      this.watchers.announce(name, { id, label: isPaid ? value.label : undefined });
-    }
-    return answer;
+    const refusal = await this.#store.change(name, address, this.#deciderOf(value, id));
+    if (refusal !== undefined) return refused(refusal);
+    // The uploader pays for each copy of its label, or the server would multiply a flood.
+    const isPaid = spend((value.label?.length ?? 0) * this.watchers.countOf(name));
+    this.watchers.announce(name, { id, label: isPaid ? value.label : undefined });
+    return { type: 'stored' };
   }
 
-  async #fetch(name: string, fetch: Fetch, spend: Spend, relists = 0): Promise<Answer> {
-    const listed = await this.#folder.list(name);
-    const page = new Set(pageOf(listed, fetch));
-    if (!spend([...page].reduce((sum, { size }) => sum + size, 0))) return refused('rate');
-    const parts = [];
-    for (const part of listed) {
-      const bytes = page.has(part) ? await this.#folder.read(name, part) : undefined;
-      if (bytes !== undefined) parts.push({ ...part, bytes });
-      else if (!page.has(part)) parts.push(part);
-    }
-    // Its replacement is missing from this list, which would look complete without those batches.
-    if (parts.length < listed.length && relists < relistsMax)
-      return this.#fetch(name, fetch, spend, relists + 1);
-    if (fetch.isVisit && listed.length > 0) await this.#folder.visit(name, this.#wallMs());
+  async #fetch(name: string, fetch: Fetch, spend: Spend): Promise<Answer> {
+    const choose: Choose = listed => {
+      const page = pageOf(listed, fetch);
+      return spend(page.reduce((sum, { size }) => sum + size, 0)) ? page : 'rate';
+    };
+    const parts = await this.#store.read(name, choose, fetch.isVisit ? this.#wallMs() : undefined);
+    if (typeof parts === 'string') return refused(parts);
     if (fetch.delta === undefined) return { type: 'parts', parts };
+    const sent = parts.filter(({ bytes }) => bytes !== undefined);
     return {
       type: 'parts',
-      parts: deltaOf(parts, fetch.delta.anchors, page),
+      parts: deltaOf(parts, fetch.delta.anchors, sent),
       digest: digestOf(hashing, parts),
     };
   }
 
-  async #put(name: string, put: Put, id: string, address: string): Promise<Answer> {
+  #deciderOf(put: Put, id: string): Decide {
     const { limits } = this.#parts;
-    const payer = createHmac('sha256', this.#folder.salt).update(address).digest('hex').slice(0, 12);
-    const parts = await this.#folder.list(name);
-    const admitted = admit(parts, put, id, {
-      mailboxBytesMax: limits.mailboxMegabytes * megabyte,
-      address: limits.mailboxMegabytesPerAddress * megabyte - (this.#used.byPayer.get(payer) ?? 0),
-      host: limits.mailboxMegabytesInAll * megabyte - this.#used.all,
-    });
-    if (!admitted.ok) return refused(admitted.reason);
-    const { owner, isLock, bytes } = put;
-    const number = (parts.at(-1)?.number ?? 0) + 1;
-    // A repeated put is written again: the first may be from a process that died before it synced.
-    const known = parts.find(part => part.id === id);
-    const part = known ?? { number, id, owner, payer, isLock, size: bytes.length };
-    const after = [...parts.filter(one => !admitted.drops.includes(one)), ...(known ? [] : [part])];
-    // Counted before the disk is asked, so that puts into other mailboxes see it.
-    const count = (sign: number): void => {
-      for (const [one, charge] of chargesOf(parts)) addTo(this.#used, one.payer, -sign * charge);
-      for (const [one, charge] of chargesOf(after)) addTo(this.#used, one.payer, sign * charge);
+    return ({ parts, payer, payerBytes, hostBytes }) => {
+      const admitted = admit(parts, put, id, {
+        mailboxBytesMax: limits.mailboxMegabytes * megabyte,
+        address: limits.mailboxMegabytesPerAddress * megabyte - payerBytes,
+        host: limits.mailboxMegabytesInAll * megabyte - hostBytes,
+      });
+      if (!admitted.ok) return admitted.reason;
+      const { owner, isLock, bytes } = put;
+      const number = (parts.at(-1)?.number ?? 0) + 1;
+      // A repeated put is written again: the first may be from a process that died before it synced.
+      const known = parts.find(part => part.id === id);
+      const part = known ?? { number, id, owner, payer, isLock, size: bytes.length };
+      return { add: { ...part, bytes }, drops: admitted.drops };
     };
-    count(1);
-    try {
-      await this.#folder.add(name, part, bytes);
-    } catch (error) {
-      count(-1);
-      throw error;
-    }
-    await this.#folder.drop(name, admitted.drops);
-    return { type: 'stored' };
-  }
-
-  async #inTurn(name: string, put: () => Promise<Answer>): Promise<Answer> {
-    const turn = (this.#putting.get(name) ?? Promise.resolve()).then(put, put);
-    this.#putting.set(name, turn);
-    try {
-      return await turn;
-    } finally {
-      if (this.#putting.get(name) === turn) this.#putting.delete(name);
-    }
   }
 
   /** Deletes what has expired, and counts the rest, with what other processes have stored. */
-  async sweep(): Promise<void> {
-    const used = { all: 0, byPayer: new Map<string, number>() };
-    for await (const parts of this.#folder.sweep(this.#wallMs() - this.#parts.limits.mailboxDays * dayMs))
-      for (const [{ payer }, charge] of chargesOf(parts)) addTo(used, payer, charge);
-    this.#used = used;
+  sweep(): Promise<void> {
+    const { limits, metrics } = this.#parts;
+    return this.#store.sweep(this.#wallMs() - limits.mailboxDays * dayMs, error => {
+      metrics.add('failures', 'mailboxes');
+      this.#log(
+        `A mailbox can’t be read, and is skipped: ${codeOf(error)}. "peerloom mailboxes usage" names it.`,
+      );
+    });
   }
-}
-
-function addTo(used: { all: number; byPayer: Map<string, number> }, payer: string, bytes: number): void {
-  used.all += bytes;
-  used.byPayer.set(payer, (used.byPayer.get(payer) ?? 0) + bytes);
 }
 
 /** Empty if the body is longer than `bytesMax`, or breaks off. */

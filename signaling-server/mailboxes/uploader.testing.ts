@@ -1,19 +1,25 @@
 /** A client of one mailbox that uploads any bytes, for tests and the benchmark. */
-import { generateKeyPairSync, randomBytes, sign } from 'node:crypto';
+import { generateKeyPairSync, randomBytes, sign, type KeyPairKeyObjectResult } from 'node:crypto';
 import { partIdOf, signedPut, type Fetch, type Put } from '../../src/services/mailbox/messages.ts';
 import { requestOf } from '../../src/space/web/mailbox-http.ts';
-import { hashing } from './folder.ts';
+import { hashing } from './store.ts';
 
 export class Uploader {
   readonly token: Uint8Array;
   readonly owner: string;
   readonly #server: string;
-  readonly #key = generateKeyPairSync('ed25519');
+  readonly #key: KeyPairKeyObjectResult;
 
-  constructor(port: number, token: Uint8Array = randomBytes(32)) {
+  constructor(port: number, token: Uint8Array = randomBytes(32), key = generateKeyPairSync('ed25519')) {
+    this.#key = key;
     this.#server = `ws://127.0.0.1:${String(port)}/signal`;
     this.token = token;
     this.owner = this.#key.publicKey.export({ format: 'der', type: 'spki' }).subarray(-32).toString('hex');
+  }
+
+  /** The same uploader at another server. */
+  at(port: number): Uploader {
+    return new Uploader(port, this.token, this.#key);
   }
 
   idOf(bytes: Uint8Array): string {

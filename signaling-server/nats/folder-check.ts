@@ -1,9 +1,9 @@
 /**
- * Finds processes that do not share our mailbox folder. Each renews a marker file in its folder, and then names it on the
- * bus. Comparing paths or the salt would miss two machines with one path, and a copied folder.
+ * Finds processes that do not share our mailbox store. Each renews a marker in its store, and then names it on the
+ * bus. Comparing paths or the salt would miss two machines with one path, and a copied folder or database.
  */
 import { randomBytes } from 'node:crypto';
-import type { Cluster, FolderMarkers } from '../server.ts';
+import type { Cluster, StoreMarkers } from '../server.ts';
 import type { Log } from '../limits/throttled-log.ts';
 
 const subject = 'peerloom.v1.folders';
@@ -13,12 +13,12 @@ const missesMin = 3;
 const silentIntervalsMax = 5;
 const processesMax = 1024;
 const problem =
-  'The processes on NATS do not share one mailbox folder, so uploads will seem lost. Give all of them the same folder with --mailboxes.';
+  'The processes on NATS do not share one mailbox folder or database, so uploads will seem lost. Give all of them the same --mailboxes.';
 
 export interface FolderCheckOptions {
   readonly bus: Cluster['bus'];
   /** Undefined without mailboxes. */
-  readonly markers: FolderMarkers | undefined;
+  readonly markers: StoreMarkers | undefined;
   readonly everyMs: number;
   readonly nowMs: () => number;
   readonly log: Log;
@@ -53,14 +53,14 @@ export class FolderCheck {
     if (markers === undefined) {
       // Where no process has mailboxes, nothing is sent.
       if (this.#missing.size > 0) bus.publish(subject, `${this.#id} none`);
-    } else if (await markers.leave(this.#id)) bus.publish(subject, `${this.#id} marked`);
+    } else if (await markers.leaveMarker(this.#id)) bus.publish(subject, `${this.#id} marked`);
   }
 
   async #receive(text: string): Promise<void> {
     const { log, markers, nowMs } = this.#options;
     const [, id, state] = /^([0-9a-f]{32}) (marked|none)$/.exec(text) ?? [];
     if (id === undefined || this.#missing.size >= processesMax) return;
-    const agrees = markers === undefined ? state === 'none' : await markers.has(id);
+    const agrees = markers === undefined ? state === 'none' : await markers.hasMarker(id);
     if (agrees) this.#missing.delete(id);
     else this.#missing.set(id, { misses: (this.#missing.get(id)?.misses ?? 0) + 1, atMs: nowMs() });
     if (this.problem !== undefined) log(problem);

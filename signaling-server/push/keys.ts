@@ -1,10 +1,7 @@
-/** The server's two P-256 keys for push. They lie beside the mailboxes, so that all processes share them. */
+/** The server's two P-256 keys for push. They are in the mailboxes' store, so that all processes share them. */
 import { createPrivateKey, generateKeyPairSync, sign, type JsonWebKey } from 'node:crypto';
-import { existsSync } from 'node:fs';
-import { mkdir, readFile } from 'node:fs/promises';
-import { join } from 'node:path';
 import { keyAlgorithm } from '../../src/services/push/encryption.ts';
-import { createDurably } from '../../src/space/process/durable-files.ts';
+import type { StoreSettings } from '../server.ts';
 
 export interface ServerKeys {
   readonly vapidKey: Buffer;
@@ -26,13 +23,15 @@ const pointOf = ({ x = '', y = '' }: JsonWebKey): Buffer =>
   Buffer.concat([Buffer.of(4), Buffer.from(x, 'base64url'), Buffer.from(y, 'base64url')]);
 const encode = (value: object): string => Buffer.from(JSON.stringify(value)).toString('base64url');
 
-export async function openKeys(mailboxDir: string): Promise<ServerKeys> {
-  const file = join(mailboxDir, 'push-keys.json');
-  if (!existsSync(file)) {
-    await mkdir(mailboxDir, { recursive: true, mode: 0o700 });
-    await createDurably(file, JSON.stringify({ version: 1, vapid: newKey(), sealing: newKey() }));
-  }
-  const { vapid, sealing } = JSON.parse(await readFile(file, 'utf8')) as Record<
+/** `onNew`: called if the store had none, so that subscriptions to earlier keys have ended. */
+export async function openKeys(settings: StoreSettings, onNew: () => void): Promise<ServerKeys> {
+  let made: Buffer | undefined;
+  const stored = await settings.once('push-keys.json', () => {
+    made = Buffer.from(JSON.stringify({ version: 1, vapid: newKey(), sealing: newKey() }));
+    return made;
+  });
+  if (made?.equals(stored) === true) onNew();
+  const { vapid, sealing } = JSON.parse(new TextDecoder().decode(stored)) as Record<
     'vapid' | 'sealing',
     JsonWebKey
   >;

@@ -22,7 +22,7 @@ async function setUp(listsMock: boolean, address = contact) {
     warn: line => lines.push(line),
     openMailboxes: parts => Mailboxes.open(folder, parts),
     openPush: parts =>
-      Ringer.open(folder, {
+      Ringer.open({
         ...parts,
         contact: address,
         nowMs: () => clock.ms,
@@ -161,6 +161,9 @@ test('[PUSH1] a server that stops sends what it has postponed, and logs what is 
 test.each(['mailto:ana@localhost', 'mailto:ana@laptop.local'])(
   'the start warns that Apple refuses %s',
   async address => {
-    expect((await setUp(true, address)).lines).toEqual([expect.stringContaining('Apple refuses')]);
+    expect((await setUp(true, address)).lines).toEqual([
+      expect.stringContaining('Apple refuses'),
+      expect.stringContaining('the store had no keys'),
+    ]);
   },
 );

@@ -11,7 +11,8 @@ import { openBell, type Bell } from '../../src/services/push/bell.ts';
 import type { PushKeys } from '../../src/services/push/client.ts';
 import { unlessDiskFull } from '../limits/full-disk.ts';
 import { bodyOf } from '../mailboxes/mailboxes.ts';
-import type { MailboxParts, PushHost } from '../server.ts';
+import { DatabaseFailure } from '../mailboxes/store.ts';
+import type { PushHost, PushParts } from '../server.ts';
 import { throttledLog, type Log } from '../limits/throttled-log.ts';
 import { TokenBuckets } from '../limits/token-buckets.ts';
 import { bellsMax, Deliveries } from './deliveries.ts';
@@ -30,7 +31,7 @@ const consequences = {
   refused: 'The notification is lost. Check the address of --push, and this computer’s clock.',
 };
 
-export interface RingerOptions extends MailboxParts {
+export interface RingerOptions extends PushParts {
   /** A `mailto:` address, for the push services' operators. */
   readonly contact: string;
   /** Tests name their mock. */
@@ -40,20 +41,25 @@ export interface RingerOptions extends MailboxParts {
 /** A status alone, or JSON with 200. */
 type Reply = number | object;
 
+const keysOf = ({ settings, warn }: PushParts): Promise<ServerKeys> =>
+  openKeys(settings, () =>
+    warn?.(
+      '--push: the store had no keys, so new ones were made. Devices that had subscribed get notifications again after their next visit.',
+    ),
+  );
+
 export class Ringer implements PushHost {
-  readonly #folder: string;
   readonly #options: RingerOptions;
   readonly #rate: TokenBuckets;
   readonly #log: Log;
   readonly #deliveries: Deliveries;
   readonly #timer: NodeJS.Timeout;
-  /** Undefined until the disk has had room for them. */
+  /** Undefined until the disk has had room for them, or the database has answered. */
   #keys: ServerKeys | undefined;
   #tests = 0;
 
-  private constructor(folder: string, keys: ServerKeys | undefined, options: RingerOptions) {
+  private constructor(keys: ServerKeys | undefined, options: RingerOptions) {
     const { limits, metrics, nowMs } = options;
-    this.#folder = folder;
     this.#keys = keys;
     this.#options = options;
     this.#rate = new TokenBuckets(
@@ -75,12 +81,15 @@ export class Ringer implements PushHost {
     this.#timer = setInterval(() => this.#deliveries.sendDue(), sendEveryMs).unref();
   }
 
-  static async open(mailboxDir: string, options: RingerOptions): Promise<Ringer> {
+  static async open(options: RingerOptions): Promise<Ringer> {
     if (isLocalContact(options.contact))
       options.warn?.(
         `--push: Apple refuses ${options.contact}, so Safari and iPhones get no notifications. Use a public address.`,
       );
-    return new Ringer(mailboxDir, await openKeys(mailboxDir).catch(unlessDiskFull), options);
+    const keys = await keysOf(options).catch((error: unknown) =>
+      error instanceof DatabaseFailure ? undefined : unlessDiskFull(error),
+    );
+    return new Ringer(keys, options);
   }
 
   async close(): Promise<void> {
@@ -100,7 +109,7 @@ export class Ringer implements PushHost {
 
   async #reply(request: IncomingMessage, address: string): Promise<Reply> {
     try {
-      this.#keys ??= await openKeys(this.#folder);
+      this.#keys ??= await keysOf(this.#options);
     } catch (error) {
       this.#log(`--push: can’t store push-keys.json: ${errorMessage(error)}`, 'keys');
       return 503;

@@ -4,6 +4,7 @@
  */
 import { equalBytes, fromHex, toHex } from '../base/bytes.ts';
 import { noReply, type SheetReply } from '../base/sheet-reply.ts';
+import type { Part } from '../services/mailbox/messages.ts';
 import type { MailboxFailure } from '../services/mailbox/ports.ts';
 import {
   isSameName,
@@ -13,7 +14,8 @@ import {
   type GuestRequest,
 } from '../services/guest-links/answer.ts';
 import { decodeDraft, draftKeyOf, encodeDraft, type Draft } from './draft.ts';
-import { recount, undecidedFor } from './forecast.ts';
+import { mayLackRoom, recount, undecidedFor } from './forecast.ts';
+import { readSeenView, seenViewKeyOf, storeSeenView, type SeenView } from './seen-view.ts';
 import {
   encodeFragment,
   inboxTokenOf,
@@ -58,8 +60,11 @@ export interface GuestPorts extends Tools {
   readonly ring?: (bell: string) => unknown;
 }
 
-/** `missing`: the host has no view. It has expired or was lost, and the next member publishes it again. */
-export type LinkState = 'loading' | 'open' | 'missing' | 'ended' | 'newer' | 'damaged';
+/**
+ * `missing`: the host has no view. It has expired or was lost, and the next member publishes it again.
+ * `blocked`: by the host's operator.
+ */
+export type LinkState = 'loading' | 'open' | 'missing' | 'ended' | 'blocked' | 'newer' | 'damaged';
 
 /** Undefined if it is beyond a limit. */
 function checked(draft: GuestAnswer): GuestAnswer | undefined {
@@ -84,6 +89,8 @@ export class GuestClient {
   failure: MailboxFailure | undefined;
   /** Other browsers' answers that the view does not include. */
   waiting = 0;
+  /** The host's view is older than `view`, as after a restore from a backup (GUEST27). */
+  isHostBehind = false;
   /** Everybody whom this browser knows for this document, the earliest first (GUEST14). */
   people: readonly GuestPerson[] = [];
   /** Whose answer is shown and changed. */
@@ -92,6 +99,10 @@ export class GuestClient {
   readonly #link: LinkKeys;
   readonly #queue: RequestQueue;
   #viewPart: string | undefined;
+  /** `view` as it came from the host. */
+  #shown: SeenView | undefined;
+  /** The inbox as last listed, oldest first. */
+  #inbox: readonly Part[] = [];
   #running: Promise<unknown> = Promise.resolve();
 
   constructor(ports: GuestPorts, link: LinkKeys) {
@@ -152,6 +163,13 @@ export class GuestClient {
     const own = receiptKeyOf(this.person.id);
     const all = this.view ? undecidedFor(this.view, this.#queue.entries, item) : [];
     return all.filter(({ guest }) => guest !== own);
+  }
+
+  /** The answers that wait before this person's may use up the document's room for guests (GUEST28). */
+  mayLackRoom({ owner, receipt }: GuestPerson): boolean {
+    if (this.view === undefined || (receipt !== undefined && receipt.isRemoved !== true)) return false;
+    const own = this.#inbox.findIndex(part => part.owner === owner);
+    return mayLackRoom(this.view, own < 0 ? this.#inbox : this.#inbox.slice(0, own));
   }
 
   /** Fetches the view, and sends the answers that the inbox lacks (GUEST9). */
@@ -229,6 +247,7 @@ export class GuestClient {
       // A paused view has no receipts to continue from.
       if (answer === undefined || view === undefined || view.content.kind === 'paused') return false;
       this.#loadPeople(view, person);
+      this.#storeShown();
       person.remember(answer);
       const added = answer.requests.find(({ since }) => since === revision);
       if (added) person.rememberLabel(revision, labelIn(shown, added.item) ?? '');
@@ -249,6 +268,10 @@ export class GuestClient {
     } catch (error) {
       if (!(error instanceof HostFailure)) throw error;
       this.failure = error.reason;
+      if (error.reason !== 'blocked') return;
+      this.#close('blocked');
+      this.#viewPart = undefined;
+      this.#ports.storage.delete(seenViewKeyOf(this.#link));
     }
   }
   #exchange(): Promise<void> {
@@ -268,10 +291,18 @@ export class GuestClient {
   async #fetchLine(): Promise<void> {
     await this.#queue.fetch();
     await this.#fetchView();
-    for (const person of this.people) if (this.view) recount(person, this.view, this.#queue.entries);
+    for (const person of this.people)
+      if (this.isHostBehind || this.mayLackRoom(person)) person.rivals = new Map();
+      else if (this.view) recount(person, this.view, this.#queue.entries);
   }
 
   async #fetchView(): Promise<void> {
+    // Before the request, since another tab may store a later view while the answer is on its way.
+    const stored = this.#stored;
+    if (stored === 'ended') {
+      this.#close(stored);
+      return;
+    }
     const publisher = toHex(this.#link.publisher);
     const parts = await fetchParts(
       this.#ports.host,
@@ -281,20 +312,51 @@ export class GuestClient {
     const part = parts.findLast(({ owner }) => owner === publisher);
     if (part === undefined && this.view === undefined) this.state = 'missing';
     if (part?.bytes === undefined) return;
-    const opened = await openView(this.#ports, this.#link, part.bytes);
+    const offered = await openView(this.#ports, this.#link, part.bytes);
     this.#viewPart = part.id;
-    if (opened === 'ended')
-      for (const keyOf of [answersKeyOf, draftKeyOf]) this.#ports.storage.delete(keyOf(this.#link));
-    if (typeof opened === 'string') {
-      this.state = opened;
-      this.view = undefined;
-    } else if (opened.sequence >= (this.view?.sequence ?? 0)) {
-      this.#loadPeople(opened, this.view === undefined && this.#link.seed ? this.person : undefined);
-      if (this.view === undefined && this.#link.seed === undefined)
-        this.person = this.people[0] ?? this.person;
-      this.state = 'open';
-      this.view = opened;
+    if (offered === 'ended') this.#forget();
+    if (typeof offered === 'string') {
+      this.#close(offered);
+      return;
     }
+    if (stored !== undefined && stored.sequence > offered.sequence) {
+      const seen = await openView(this.#ports, this.#link, stored.bytes);
+      if (typeof seen === 'object') this.#show(seen, stored.bytes);
+    }
+    this.#show(offered, part.bytes);
+    this.isHostBehind = offered.sequence !== this.view?.sequence;
+  }
+
+  /** Unless a later one is shown. */
+  #show(view: View, bytes: Uint8Array): void {
+    if (view.sequence < (this.view?.sequence ?? 0)) return;
+    this.#loadPeople(view, this.view === undefined && this.#link.seed ? this.person : undefined);
+    if (this.view === undefined && this.#link.seed === undefined) this.person = this.people[0] ?? this.person;
+    this.state = 'open';
+    this.view = view;
+    this.#shown = { sequence: view.sequence, bytes };
+    this.#storeShown();
+  }
+  #close(state: LinkState): void {
+    this.state = state;
+    this.view = undefined;
+  }
+
+  get #stored(): SeenView | 'ended' | undefined {
+    return readSeenView(this.#ports.storage, this.#link, this.#ports.wallMs?.());
+  }
+  /** A browser that only reads stores nothing. */
+  #storeShown(): void {
+    const shown = this.#shown;
+    const stored = this.#stored;
+    if (shown === undefined || this.people.length === 0 || stored === 'ended') return;
+    if (shown.sequence > (stored?.sequence ?? -1)) storeSeenView(this.#ports.storage, this.#link, shown);
+  }
+  /** Of a link that has ended, only that is remembered (GUEST12). */
+  #forget(): void {
+    const { storage } = this.#ports;
+    if (storage.get(seenViewKeyOf(this.#link)) !== undefined) storeSeenView(storage, this.#link, 'ended');
+    for (const keyOf of [answersKeyOf, draftKeyOf]) storage.delete(keyOf(this.#link));
   }
 
   /** Reads them again, since another tab may have added some. The first has the key that 1.1 reads. */
@@ -318,6 +380,7 @@ export class GuestClient {
     const parts = await fetchParts(host, inboxTokenOf(this.#link), part =>
       this.people.some(({ owner, sent }) => part.owner === owner && part.id !== sent?.part),
     );
+    this.#inbox = parts;
     const own = marksOf(parts.filter(part => this.people.some(({ owner }) => part.owner === owner)));
     this.waiting = marksOf(parts).filter(mark => !read.includes(mark) && !own.includes(mark)).length;
     for (const person of this.people) {
@@ -334,7 +397,9 @@ export class GuestClient {
   }
 
   async #send(view: View, person: GuestPerson): Promise<void> {
-    if (person.delivery !== 'unsent' || isClosed(view)) return;
+    // A restored host may have lost the answer together with the members' changes that hold it.
+    const isLost = this.isHostBehind && person.own.revision > (person.sent?.answer.revision ?? 0);
+    if ((person.delivery !== 'unsent' && !isLost) || isClosed(view)) return;
     const { own: answer, ownerSecret, requests, seed } = person;
     const waiting = requests.filter(({ state }) => state === 'unsent' || state === 'sent');
     // First, so that whoever finds the answer also finds its queue entries.
@@ -348,6 +413,8 @@ export class GuestClient {
     for (const bell of view.bells ?? []) this.#ports.ring?.(bell);
     // A request that the host had lost has a new position in the queue.
     person.rivals = new Map([...person.rivals].filter(([since]) => !fresh.includes(since)));
+    // Near the limit it matters who has reached the inbox first.
+    if (person.receipt === undefined) await this.#fetchInbox(view);
     await this.#fetchLine();
   }
 }

@@ -4,7 +4,9 @@
 import { nodeHashOf, requestKeyOf } from '../services/guest-links/answer.ts';
 import { isOnWaitingList, type GuestPerson, type ShownRequest } from './person.ts';
 import type { QueueEntry } from '../services/guest-links/queue.ts';
-import { membersReceiptKey, receiptKeyOf, type View } from '../services/guest-links/view.ts';
+import { guestLimits } from '../services/guest-links/limits.ts';
+import type { Part } from '../services/mailbox/messages.ts';
+import { marksOf, membersReceiptKey, receiptKeyOf, type View } from '../services/guest-links/view.ts';
 
 export type Forecast = 'first' | 'contested';
 
@@ -43,6 +45,17 @@ export function recount(person: GuestPerson, view: View, queue: readonly QueueEn
     return [[since, Math.min(length, rivals.get(since) ?? length)] as const];
   });
   person.rivals = new Map(counts);
+}
+
+/**
+ * Whether a new guest may find the document full (GUEST28). `ahead`: the answers before theirs in the inbox. Only
+ * members can tell a new guest's answer from a changed one, so each that they have not read counts as a guest.
+ */
+export function mayLackRoom({ receipts, read }: View, ahead: readonly Part[]): boolean {
+  const guests = Object.entries(receipts).filter(([key]) => key !== membersReceiptKey);
+  const present = guests.filter(([, { isRemoved }]) => isRemoved !== true);
+  const unread = marksOf(ahead).filter(mark => !read.includes(mark)).length;
+  return present.length + unread >= guestLimits.guests || guests.length + unread >= guestLimits.guestsEver;
 }
 
 export function forecastOf(view: View, person: GuestPerson, request: ShownRequest): Forecast | undefined {

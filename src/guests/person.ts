@@ -35,6 +35,8 @@ export type Delivery = 'none' | 'unsent' | 'sent' | 'received' | 'removed';
 
 export interface ShownRequest extends Omit<ReceivedRequest, 'state'> {
   readonly state: RequestState | 'unsent' | 'sent' | 'cancelling';
+  /** It is sent, but gets no decision unless a member removes another guest (GUEST28). */
+  readonly isLeftOut?: true;
 }
 
 /** One value for the link, so that an ending deletes it whole. A line is a tag, a guest's id and a value. Answers have no tag. */
@@ -93,6 +95,12 @@ export class GuestPerson {
     };
   }
 
+  /** The document is full, and has no answer of theirs. */
+  get isLeftOut(): boolean {
+    const { receipt } = this;
+    return this.#view()?.isFull === true && (receipt === undefined || receipt.isRemoved === true);
+  }
+
   /** They can still cancel and withdraw (GUEST13). */
   get isOutOfChanges(): boolean {
     return this.answer.revision >= guestLimits.revisions;
@@ -122,6 +130,7 @@ export class GuestPerson {
         .map((one): ShownRequest => ({
           ...one,
           state: isIn(this.sent?.answer.requests ?? [], one) ? 'sent' : 'unsent',
+          ...(this.isLeftOut && { isLeftOut: true }),
         })),
     ].map(one => this.#withFormerLabel(one));
   }

@@ -10,7 +10,7 @@
 const programs: readonly (readonly [string, RegExp])[] = [
   ['Instagram', /\bInstagram\b/],
   ['Messenger', /\bFB(?:AN|_IAB)\/(?:Messenger|Orca)/i],
-  ['Facebook', /\bFB(?:AN|AV|_IAB)\//],
+  ['Facebook', /\bFB(?:AN|AV|_IAB)\/|\bMetaIAB\b/],
   ['Threads', /\bBarcelona\b/],
   ['TikTok', /TikTok|musical_ly|Bytedance/i],
   ['LinkedIn', /\bLinkedInApp\b/],

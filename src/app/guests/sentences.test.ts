@@ -52,6 +52,12 @@ const fullSheet: SheetContent = { ...sheet, items: [{ ...slot, free: 0 }] };
 const withLists: SheetContent = { ...fullSheet, hasWaitingLists: true };
 const closed = { ...poll, isClosed: true };
 const withMembers = { receipts: { members: { revision: 0 } } };
+const almostFull = {
+  receipts: {
+    ...withMembers.receipts,
+    ...Object.fromEntries(Array.from({ length: 249 }, (_, at) => [at, { revision: 1 }])),
+  },
+};
 
 class Scene {
   failure: MailboxFailure | undefined;
@@ -97,6 +103,10 @@ class Scene {
     this.failure = failure;
     await this.guest.reply('Pia', { [item.id]: 'y' });
   }
+  fail(failure: MailboxFailure) {
+    this.failure = failure;
+    return this.guest.refresh();
+  }
   decided(request: Partial<ReceivedRequest>, content = fullSheet) {
     return this.publish(content, {
       requests: [{ item: item.id, place: 0, since: 1, state: 'confirmed', ...request }],
@@ -120,6 +130,9 @@ class Scene {
 const plain = [
   'unreachable',
   'hostFull',
+  'notSaved',
+  'hostBehind',
+  'mayBeFull',
   'paused',
   'namesShown',
   'closed',
@@ -162,6 +175,14 @@ const states: [name: string, says: string, ...steps: ((scene: Scene) => Promise<
   ['full', 'full', s => s.publish(poll, undefined, { isFull: true })],
   ['voted offline', 'unreachable unsent', s => s.voted('unreachable')],
   ['voted at a full host', 'hostFull unsent', s => s.voted('host-full')],
+  ['voted at a full disk', 'notSaved unsent', s => s.voted('disk')],
+  ['read while the database is away', 'sent unreachable', s => s.voted(), s => s.fail('disk')],
+  ['blocked', 'blocked', s => s.voted(), s => s.fail('blocked')],
+  ['cancelled, and then restored', 'cancelled hostBehind', s => s.publish(fullSheet, { requests: [{ item: item.id, place: 0, since: 1, state: 'cancelled' }] }, { sequence: 2 }), s => s.decided({})],
+  ['one more may answer', '', s => s.publish(sheet, undefined, almostFull)],
+  ['another may be the last', 'asked mayBeFull others', s => s.publish(sheet, undefined, almostFull), s => s.browser().book('Quin', item.id), s => s.guest.refresh()],
+  ['asked after the last', 'mayBeFull others requested', s => s.publish(sheet, undefined, almostFull), s => s.browser().book('Quin', item.id), s => s.guest.book('Pia', item.id)],
+  ['asked, and left out', 'full uncounted', s => s.publish(sheet), s => s.guest.book('Pia', item.id), s => s.publish(sheet, undefined, { isFull: true })],
   ['voted', 'sent', s => s.voted()],
   ['taken in', 'counted', s => s.voted(), s => s.publish(poll, { replies: 'y' })],
   ['a date was replaced', 'counted deleted unanswered', s => s.publish(poll, { changes: [{ was: 'Cakes' }] })],

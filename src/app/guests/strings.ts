@@ -21,6 +21,14 @@ const statuses: Partial<Record<LinkStatus | LinkRefusal, string>> = {
   ),
   newer: t('guestLink.statuses.newer', 'A newer version of Peerloom serves this link. Reload to update.'),
   rate: t('guestLink.statuses.rate', 'The server is busy, so guests may not see the latest version.'),
+  disk: t(
+    'guestLink.statuses.disk',
+    'The server can’t save right now, so guests may not see the latest version.',
+  ),
+  blocked: t(
+    'guestLink.statuses.blocked',
+    'The person who runs the server has blocked this link. Guests can’t open it.',
+  ),
   'too-many': t('guestLink.statuses.tooMany', 'A space can have {most} guest links. End one first.', {
     most: guestLimits.links,
   }),

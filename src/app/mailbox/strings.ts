@@ -74,6 +74,10 @@ const failures: Readonly<Record<MailboxFailure, readonly [short: string, sentenc
     t('mailbox.failures.disk.serverCantSave', 'the server can’t save'),
     t('mailbox.failures.disk.serverCantSaveRight', 'The server can’t save right now. Trying again.'),
   ],
+  blocked: [
+    t('mailbox.failures.blocked.short', 'blocked on the server'),
+    t('mailbox.failures.blocked.sentence', 'The person who runs the server has blocked this space’s copy.'),
+  ],
   unreachable: [
     t('mailbox.failures.unreachable.serverDoesntAnswer', 'the server doesn’t answer'),
     t('mailbox.failures.unreachable.serverDoesntAnswerTrying', 'The server doesn’t answer. Trying again.'),

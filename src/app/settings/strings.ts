@@ -77,6 +77,10 @@ export const strings = {
     ),
   ],
 
+  host: {
+    notice: t('settings.host.notice', 'Legal notice'),
+    contact: t('settings.host.contact', 'Contact the host'),
+  },
   about: t('settings.about', 'About · Known limits'),
   aboutApp: t(
     'settings.aboutApp',

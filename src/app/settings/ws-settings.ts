@@ -9,6 +9,7 @@ import { version } from '../../../package.json';
 import { guideLink } from '../session/guide-link.ts';
 import type { SessionView } from '../session/session-controller.ts';
 import { hueClass } from '../../base/hue-class.ts';
+import { hostLinks } from '../../ui/host-links.ts';
 import { hueNames } from '../../ui/hue-strings.ts';
 import { icons } from '../../ui/all-icons.ts';
 import { nameField } from '../people/name-field.ts';
@@ -184,7 +185,9 @@ export class WsSettings extends LitElement {
           <p class="quiet">${strings.licence}</p>
         </section>
       </details>
-      <p class="quiet version">Peerloom ${version} · ${guideLink}</p>
+      <p class="quiet version">
+        Peerloom ${version} · ${guideLink}${hostLinks(strings.host).map(link => html` · ${link}`)}
+      </p>
     </div>`;
   }
 }

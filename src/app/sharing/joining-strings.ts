@@ -8,7 +8,7 @@ import { nameOf } from '../../ui/names.ts';
 import { t } from '../../ui/messages.ts';
 
 export interface JoiningStep {
-  readonly key: 'server' | 'reached' | 'verified' | 'changes' | 'done';
+  readonly key: 'blocked' | 'server' | 'reached' | 'verified' | 'changes' | 'done';
   readonly state: 'waiting' | 'now' | 'done' | 'failed';
   readonly title: string;
   /** Why the step is stuck, and what helps. */
@@ -133,6 +133,12 @@ export function mailboxSteps(have: number, isDone: boolean): readonly JoiningSte
         },
   ];
 }
+
+export const blockedStep: JoiningStep = {
+  key: 'blocked',
+  state: 'failed',
+  title: t('joining.blocked', 'The person who runs the server has blocked this space’s copy'),
+};
 
 export const strings = {
   joining: t('joining.joining', 'Joining'),

@@ -39,7 +39,7 @@ export const strings = {
     yes: t('browser.full.yes', 'Dismiss'),
   },
   safari: {
-    title: t('browser.safari.title', 'Safari deletes this copy after seven days without a visit.'),
+    title: t('browser.safari.title', 'Safari deletes this copy after seven days without use.'),
     about: t('browser.safari.about', 'Add a device, or the app on your home screen, to keep it.'),
     no: t('browser.safari.no', 'Dismiss'),
     yes: t('browser.safari.yes', 'Open Settings'),

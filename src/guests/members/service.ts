@@ -73,6 +73,7 @@ const settledStatuses: readonly LinkStatus[] = [
   'mailbox-off',
   'no-key',
   'newer',
+  'blocked',
   'too-large',
   'tally',
   'kind',
@@ -470,9 +471,15 @@ export class GuestService implements Service {
    */
   async #retire(link: GuestLink, signal: AbortSignal): Promise<void> {
     if (link.endedMs === undefined) this.#editEntry(link, [['ended', this.#wallMs]]);
-    // This device may have published just as an erasure deleted the secret.
-    if (link.secret !== undefined || this.#mailboxes.has(link.id)) await sendEnding(this.#host, link);
-    if (link.secret !== undefined) await this.#ingest(link, await this.#mailboxesOf(link), signal);
+    try {
+      // This device may have published just as an erasure deleted the secret.
+      if (link.secret !== undefined || this.#mailboxes.has(link.id)) await sendEnding(this.#host, link);
+      if (link.secret !== undefined) await this.#ingest(link, await this.#mailboxesOf(link), signal);
+    } catch (error) {
+      // The host has deleted the view and the inbox for good.
+      if (!(error instanceof HostFailure && error.reason === 'blocked')) throw error;
+      signal.throwIfAborted();
+    }
     this.#deleteSecrets(link);
     this.#mailboxes.delete(link.id);
   }

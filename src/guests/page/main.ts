@@ -29,7 +29,8 @@ function pageHost(): Pick<GuestPorts, 'host' | 'ring'> {
     let best: Awaited<ReturnType<Host>> = { type: 'refused', reason: 'not-offered' };
     for (const server of servers) {
       const reply = await requestOf(server, request, new AbortController().signal);
-      if (reply.type === 'parts' && reply.parts.length > 0) {
+      const isBlocked = reply.type === 'refused' && reply.reason === 'blocked';
+      if (isBlocked || (reply.type === 'parts' && reply.parts.length > 0)) {
         servers = [server];
         return reply;
       }
@@ -52,6 +53,7 @@ function pageStorage(): GuestPorts['storage'] {
 }
 
 function start(root: HTMLElement): void {
+  document.querySelector('.unloaded')?.remove();
   const link = decodeFragment(location.hash.slice(1));
   if (link === undefined || !isSecureContext) {
     showMessage(root, link ? strings().insecure : strings().link.damaged);

@@ -1,5 +1,6 @@
 /** The guests' page: its parts in their order, and what a guest does with them. */
 import { html, nothing, render, type TemplateResult } from 'lit';
+import { hostLinks } from '../../ui/host-links.ts';
 import { pageLanguage } from '../../ui/language.ts';
 import { cleanGuestName } from '../../services/guest-links/answer.ts';
 import type { GuestClient } from '../client.ts';
@@ -24,11 +25,19 @@ import { isFor } from './slots.ts';
 import { stateLine, stateOf } from './state-line.ts';
 import { strings } from './strings.ts';
 
+function hostLine(): TemplateResult | typeof nothing {
+  const links = hostLinks(strings().host);
+  return links.length === 0 ? nothing : html`<p class="host">${links}</p>`;
+}
+
 export function showMessage(root: HTMLElement, message: string): void {
   document.title = 'Peerloom';
   render(
     html`${headerOf('Peerloom', undefined)}
-      <div class="body"><p role="status">${message}</p></div>`,
+      <div class="body">
+        <p role="status">${message}</p>
+        ${hostLine()}
+      </div>`,
     root,
   );
 }
@@ -57,13 +66,14 @@ export class GuestScreen {
     if (view === undefined) {
       showMessage(
         this.#root,
-        failure ? strings().unreachable : strings().link[state === 'open' ? 'loading' : state],
+        failure && failure !== 'blocked'
+          ? strings().unreachable
+          : strings().link[state === 'open' ? 'loading' : state],
       );
       return;
     }
     const { content, invitation } = view;
     const title = view.title || strings().untitled;
-    const isFull = failure?.endsWith('-full') === true;
     document.title = title;
     this.#draft ??= this.#client.restoreDraft();
     const offerTop = this.#offerTop;
@@ -71,7 +81,7 @@ export class GuestScreen {
       html`${content.kind === 'page' ? nothing : headerOf(title, invitation, 'items' in content ? content.description : '')}
         <div class="body" aria-busy=${this.#sending === 'busy'}>
           <div role="alert">
-            ${failure && html`<p class="problem">${isFull ? strings().hostFull : strings().unreachable}</p>`}
+            ${this.#problems(view).map(problem => html`<p class="problem">${problem}</p>`)}
           </div>
           ${content.kind === 'page' ? pageOf(title, content.nodes) : content.kind === 'paused' ? html`<p>${strings().paused}</p>` : this.#answering(view, content)}
         </div>
@@ -171,6 +181,23 @@ export class GuestScreen {
 
   // ── What is shown ──────────────────────────────────────────────────────────────────────────────
 
+  /** What the page knows to be wrong or doubtful. */
+  #problems({ content, isFull }: View): string[] {
+    const client = this.#client;
+    const { failure, people, person } = client;
+    const problems: string[] = [];
+    if (failure?.endsWith('-full')) problems.push(strings().hostFull);
+    else if (failure === 'disk' && people.some(({ delivery }) => delivery === 'unsent'))
+      problems.push(strings().notSaved);
+    else if (failure !== undefined) problems.push(strings().unreachable);
+    if (client.isHostBehind) problems.push(strings().hostBehind);
+    const concerned = [person, ...people].filter(
+      one => one.delivery !== 'none' || (one === person && 'items' in content && content.isClosed !== true),
+    );
+    if (!isFull && concerned.some(one => client.mayLackRoom(one))) problems.push(strings().mayBeFull);
+    return problems;
+  }
+
   #answering(view: View, content: PollContent | SheetContent): TemplateResult {
     const client = this.#client;
     const { people, person } = client;
@@ -208,10 +235,10 @@ export class GuestScreen {
   }
 
   /** Why the shown person can add nothing to their answer. Undefined if they can. */
-  #obstacleIn(view: View, content: PollContent | SheetContent): string | undefined {
+  #obstacleIn(content: PollContent | SheetContent): string | undefined {
     const { exhausted, person } = this.#client;
     if (content.isClosed === true) return content.kind === 'poll' ? strings().closed : strings().signUpClosed;
-    if (this.#isShutOut(view, content)) return strings().full;
+    if (this.#isShutOut(content)) return strings().full;
     if (person.isOutOfChanges) return strings().outOfChanges;
     if (exhausted) return strings().exhausted[exhausted];
     return content.kind === 'sheet' && isAtLimit(content, this.#client)
@@ -220,7 +247,7 @@ export class GuestScreen {
   }
 
   #sheet(view: View, content: SheetContent): TemplateResult {
-    const obstacle = this.#obstacleIn(view, content);
+    const obstacle = this.#obstacleIn(content);
     const offers = offersOf(content, this.#client, obstacle === undefined);
     return html`<div class="offer">
         ${sheetOf(content, offers, this.#days, obstacle, offer => void this.#open(view, content, offer))}
@@ -230,7 +257,7 @@ export class GuestScreen {
 
   #poll(view: View, content: PollContent): TemplateResult {
     const client = this.#client;
-    const obstacle = this.#obstacleIn(view, content);
+    const obstacle = this.#obstacleIn(content);
     const name = this.#draft?.name ?? client.answer.name;
     const replies = this.#draft?.replies ?? client.answer.replies;
     const submit = (event: Event): void => {
@@ -242,7 +269,7 @@ export class GuestScreen {
       }
     };
     const withdraw = (): Promise<void> => this.#withdraw(client.person, own => client.reply(own, {}));
-    const mayWithdraw = !this.#isShutOut(view, content) && Object.keys(client.answer.replies).length > 0;
+    const mayWithdraw = !this.#isShutOut(content) && Object.keys(client.answer.replies).length > 0;
     return html`<form class="offer" novalidate @submit=${submit}>
       ${obstacle && html`<p><b>${obstacle}</b></p>`}
       ${pollOf(content, replies, client.delivery === 'received', obstacle ? undefined : next => this.#edit({ replies: next }))}
@@ -256,15 +283,13 @@ export class GuestScreen {
   }
 
   /** No answer of the shown person is ingested any more. A closed sheet still accepts cancellations. */
-  #isShutOut({ isFull }: View, content: PollContent | SheetContent): boolean {
-    const { receipt } = this.#client.person;
-    const isLeftOut = isFull && (receipt === undefined || receipt.isRemoved === true);
-    return isLeftOut || (content.kind === 'poll' && content.isClosed);
+  #isShutOut(content: PollContent | SheetContent): boolean {
+    return this.#client.person.isLeftOut || (content.kind === 'poll' && content.isClosed);
   }
 
   #delivery(view: View, content: PollContent | SheetContent): unknown {
     const { delivery, person, isSignUpClosed } = this.#client;
-    const isShutOut = this.#isShutOut(view, content);
+    const isShutOut = this.#isShutOut(content);
     const ticked = this.#draft?.replies;
     // Until a member has seen it, it may be part of a closed poll's last ingested answers.
     const isSeen = view.read.some(mark => person.sent?.part.startsWith(mark));
@@ -305,6 +330,7 @@ export class GuestScreen {
         </p>
         ${languageChoice(() => this.render())}
       </div>
+      ${hostLine()}
     </footer>`;
   }
 }

@@ -14,7 +14,8 @@ export const toneOf = (state: State): 'safe' | 'waiting' | 'broken' =>
   safe.includes(state) ? 'safe' : waiting.includes(state) ? 'waiting' : 'broken';
 
 export function stateOf(request: ShownRequest): State {
-  const { state } = request;
+  const { state, isLeftOut } = request;
+  if (isLeftOut) return 'uncounted';
   if (state === 'sent') return isOnWaitingList(request) ? 'joining' : 'requested';
   return state === 'received' && isOnWaitingList(request) ? 'waiting' : state;
 }

@@ -16,6 +16,7 @@ const translate = () => ({
       'guestPage.link.ended',
       'This link has ended. Answers that were received stay with the organiser, who can send you a new link.',
     ),
+    blocked: t('guestPage.link.blocked', 'The person who runs this server has blocked this link.'),
     newer: t('guestPage.link.newer', 'This needs a newer version of Peerloom. Reload the page.'),
     damaged: t(
       'guestPage.link.damaged',
@@ -25,6 +26,23 @@ const translate = () => ({
   insecure: t('guestPage.insecure', 'This page needs an address that begins with https.'),
   unreachable: t('guestPage.unreachable', 'The server isn’t available. This page keeps trying.'),
   hostFull: t('guestPage.hostFull', 'The server has no room for your answer. Please tell the organiser.'),
+  notSaved: t(
+    'guestPage.notSaved',
+    'The server can’t save your answer right now. This page keeps trying. If it lasts, please tell the organiser.',
+  ),
+  hostBehind: t(
+    'guestPage.hostBehind',
+    'The server has gone back to an earlier state. This page shows the latest that you have seen, which may be out of date until an organiser has been online.',
+  ),
+  mayBeFull: t(
+    'guestPage.mayBeFull',
+    'So many have answered that the limit of {most} guests may be reached. Your answer may not count. Please tell the organiser.',
+    { most: numberOf(guestLimits.guests) },
+  ),
+  host: {
+    notice: t('guestPage.host.notice', 'Legal notice'),
+    contact: t('guestPage.host.contact', 'Report this page'),
+  },
   paused: t('guestPage.paused', 'This can’t be shown at the moment. Please tell the organiser.'),
   justNow: t('guestPage.justNow', 'just now'),
   updated: (age: string): string => t('guestPage.updated', 'Updated {age}.', { age }),
@@ -296,7 +314,7 @@ const translate = () => ({
       { b },
     ),
   risks: {
-    week: t('guestPage.risks.week', 'This browser forgets you after seven days without a visit.'),
+    week: t('guestPage.risks.week', 'This browser forgets you after seven days without a tap or click here.'),
     inApp: t(
       'guestPage.risks.inApp',
       'You’re in the browser inside an app. It may forget you, and your own browser doesn’t know you.',

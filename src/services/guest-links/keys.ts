@@ -36,6 +36,7 @@ export const subjectOf = (documentId: string): string => hashOf(documentId, 32);
 
 export const viewTokenOf = ({ secret }: LinkKeys): Uint8Array => derive('view-token', secret);
 export const inboxTokenOf = ({ secret }: LinkKeys): Uint8Array => derive('inbox-token', secret);
+export const queueTokenOf = ({ secret }: LinkKeys): Uint8Array => derive('queue-token', secret);
 
 export const encodeFragment = ({ secret, publisher, seed = new Uint8Array() }: LinkKeys): string =>
   toBase64Url(concatBytes(Uint8Array.of(formatVersion), secret, publisher, seed));

@@ -5,7 +5,7 @@
  */
 import { toHex, utf8 } from '../../base/bytes.ts';
 import { isRequest, requestKeyOf, type GuestRequest } from './answer.ts';
-import { derive, encrypt, decrypt, type LinkKeys, type Tools } from './keys.ts';
+import { derive, encrypt, decrypt, queueTokenOf, type LinkKeys, type Tools } from './keys.ts';
 import { fetchParts, HostFailure, idOf, signPut, store, type Host } from './parts.ts';
 import { receiptKeyOf } from './view.ts';
 
@@ -30,7 +30,7 @@ export class RequestQueue {
     this.#tools = tools;
     this.#host = host;
     this.#link = link;
-    this.#token = derive('queue-token', link.secret);
+    this.#token = queueTokenOf(link);
   }
 
   /** The earliest first, and each once. */
@@ -86,7 +86,7 @@ export class RequestQueue {
       } catch (error) {
         // Anybody with the link can fill or lock this mailbox. The answer then counts by its position in the
         // inbox.
-        if (error instanceof HostFailure && error.reason !== 'unreachable' && error.reason !== 'rate') return;
+        if (error instanceof HostFailure && !['unreachable', 'rate', 'disk'].includes(error.reason)) return;
         throw error;
       }
       for (const part of replaces) this.#parts.delete(part);

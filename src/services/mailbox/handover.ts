@@ -181,6 +181,12 @@ export class Handover {
     const reply = yield* wait(
       ports.request({ type: 'fetch', token, isVisit: isRenewal && isExpected, wantsBytes: false, known: [] }),
     );
+    // The host has deleted it for good, so nothing is left to withdraw, and no earlier link opens it (MAIL28).
+    if (reply.type === 'refused' && reply.reason === 'blocked') {
+      const settled = { lock: 'left', own: 'withdrawn', hasLeftovers: false } as const;
+      this.#known.set(name, { digest: this.#digest ?? '', refreshedMs: ports.clock.wallMs(), ...settled });
+      return undefined;
+    }
     if (reply.type !== 'parts') return failureOf(reply);
     if (mayHaveRivals) yield* this.#receiveAccessRecords(keys, reply.parts);
 

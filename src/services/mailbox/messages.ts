@@ -90,6 +90,7 @@ const refusals = [
   'host-full',
   'rate',
   'disk',
+  'blocked',
 ] as const;
 export type Refusal = (typeof refusals)[number];
 

@@ -1,6 +1,7 @@
 /** The server's own mailbox host and codecs, on a folder in memory. */
-import type { StoredPart } from '../../../signaling-server/mailboxes/folder.ts';
-import { Mailboxes, type Folder } from '../../../signaling-server/mailboxes/mailboxes.ts';
+import { Mailboxes } from '../../../signaling-server/mailboxes/mailboxes.ts';
+import { SerialStore } from '../../../signaling-server/mailboxes/serial-store.ts';
+import type { StoredPart } from '../../../signaling-server/mailboxes/store.ts';
 import { Metrics } from '../../../signaling-server/limits/metrics.ts';
 import { defaultLimits } from '../../../signaling-server/limits/limits.mjs';
 import type { Clock } from '../../base/ports.ts';
@@ -30,6 +31,8 @@ export class VirtualHost {
   readonly folder = new Map<string, Mailbox>();
   /** By upload key: the device's name. */
   readonly uploaders = new Map<string, string>();
+  /** The names of the mailboxes that the operator has blocked. */
+  readonly blocked = new Set<string>();
   readonly limits = { ...defaultLimits };
   readonly mailboxes: Mailboxes;
   /** Simulated files have up to 1,000 bytes. */
@@ -49,7 +52,7 @@ export class VirtualHost {
 
   constructor(clock: Clock) {
     const parts = { limits: this.limits, metrics: new Metrics(), nowMs: () => clock.monotonicMs() };
-    this.mailboxes = new Mailboxes(this.#folderOn(clock), parts, () => clock.wallMs(), isSignedBy);
+    this.mailboxes = new Mailboxes(new MemoryStore(this, clock), parts, () => clock.wallMs(), isSignedBy);
   }
 
   partsOf(name: string): StoredPart[] {
@@ -92,27 +95,49 @@ export class VirtualHost {
     socket.send(first);
     return socket as unknown as WebSocket;
   }
+}
 
-  #folderOn(clock: Clock): Folder {
-    const { folder } = this;
-    const change = (name: string, edit: (parts: Parts) => unknown): Promise<void> => {
-      const parts = folder.get(name)?.parts ?? (new Map() as Parts);
-      edit(parts);
-      folder.set(name, { parts, visitedMs: clock.wallMs() });
-      return Promise.resolve();
-    };
-    return {
-      salt: new Uint8Array(32),
-      list: name => Promise.resolve(this.partsOf(name)),
-      read: (name, { id }) => Promise.resolve(folder.get(name)?.parts.get(id)?.bytes),
-      add: (name, part, bytes) => change(name, parts => parts.set(part.id, { part, bytes })),
-      drop: (name, dropped) => change(name, parts => dropped.map(({ id }) => parts.delete(id))),
-      visit: name => change(name, () => undefined),
-      sweep: expiredMs => {
-        for (const [name, { visitedMs }] of folder)
-          if (visitedMs < expiredMs && folder.delete(name)) this.expired++;
-        return [...folder.keys()].map(name => this.partsOf(name));
-      },
-    };
+class MemoryStore extends SerialStore {
+  protected readonly salt = new Uint8Array(32);
+  readonly #host: VirtualHost;
+  readonly #clock: Clock;
+
+  constructor(host: VirtualHost, clock: Clock) {
+    super();
+    this.#host = host;
+    this.#clock = clock;
+  }
+
+  list(name: string): Promise<StoredPart[] | 'blocked'> {
+    return Promise.resolve(this.#host.blocked.has(name) ? 'blocked' : this.#host.partsOf(name));
+  }
+  bytesOf(name: string, { id }: StoredPart): Promise<Uint8Array | undefined> {
+    return Promise.resolve(this.#host.folder.get(name)?.parts.get(id)?.bytes);
+  }
+  add(name: string, part: StoredPart, bytes: Uint8Array): Promise<void> {
+    return this.#edit(name, parts => parts.set(part.id, { part, bytes }));
+  }
+  drop(name: string, dropped: readonly StoredPart[]): Promise<void> {
+    return this.#edit(name, parts => dropped.map(({ id }) => parts.delete(id)));
+  }
+  visit(name: string): Promise<void> {
+    return this.#edit(name, () => undefined);
+  }
+  probe(): Promise<void> {
+    return Promise.resolve();
+  }
+  protected expire(expiredMs: number): StoredPart[][] {
+    const { folder } = this.#host;
+    for (const [name, { visitedMs }] of folder)
+      if (visitedMs < expiredMs && folder.delete(name)) this.#host.expired++;
+    return [...folder.keys()].map(name => this.#host.partsOf(name));
+  }
+
+  #edit(name: string, edit: (parts: Parts) => unknown): Promise<void> {
+    const { folder } = this.#host;
+    const parts = folder.get(name)?.parts ?? (new Map() as Parts);
+    edit(parts);
+    folder.set(name, { parts, visitedMs: this.#clock.wallMs() });
+    return Promise.resolve();
   }
 }

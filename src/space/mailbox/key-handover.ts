@@ -69,8 +69,10 @@ export class KeyHandover {
       gate?.access.accessLists.every(accessList => gate.isLogged(accessList, replica)) !== false
     )
       return;
-    for (const keys of this.earlierKeys.slice(0, earlierReadMax).reverse())
-      if ((await this.readEnded(keys)) !== undefined) return;
+    for (const keys of this.earlierKeys.slice(0, earlierReadMax).reverse()) {
+      const failure = await this.readEnded(keys);
+      if (failure !== undefined && failure !== 'blocked') return;
+    }
     this.#hasReadEarlier = true;
   }
 

@@ -1,7 +1,8 @@
 import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { VaultFolder, type VaultState } from '../../../headless/vault-folder.ts';
-import { hashing, MailboxFolder } from '../../../signaling-server/mailboxes/folder.ts';
+import { MailboxFolder } from '../../../signaling-server/mailboxes/folder.ts';
+import { hashing } from '../../../signaling-server/mailboxes/store.ts';
 import { toHex } from '../../base/bytes.ts';
 import type { BatchId, ReplicaId, SpaceId } from '../../base/ids.ts';
 import { MemberDisk } from '../../toolkit/cluster/disk/member-disk.ts';
@@ -70,8 +71,9 @@ diskFaultSuite('a mailbox', 'drops', async folder => {
     write: n =>
       store.add(owner, { ...part, number: n, id: partIdOf(hashing, owner, bytesOf(n)) }, bytesOf(n)),
     async read() {
-      const parts = await store.list(owner);
-      return (await Promise.all(parts.map(one => store.read(owner, one)))).filter(Boolean);
+      const parts = await store.read(owner, all => all);
+      if (typeof parts === 'string') throw new Error(parts);
+      return parts.map(({ bytes }) => bytes);
     },
   };
 });

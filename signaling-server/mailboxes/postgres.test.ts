@@ -1,0 +1,198 @@
+/** What PostgreSQL adds to the suite in mailboxes.test.ts: one order across processes, and outages. */
+import { randomBytes } from 'node:crypto';
+import { once } from 'node:events';
+import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
+import fc from 'fast-check';
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { pushKeysOf } from '../../src/services/push/client.ts';
+import { alice, ask, Harness } from '../harness.ts';
+import type { ServerLimits } from '../limits/limits.mjs';
+import { Ringer } from '../push/ringer.ts';
+import { openStore } from './location.ts';
+import { Mailboxes } from './mailboxes.ts';
+import { sql } from './postgres-server.testing.ts';
+import { Charges, hashing, type Decide } from './store.ts';
+import { describeWithPostgres, nameOf, usePostgres } from './stores.testing.ts';
+import { Uploader } from './uploader.testing.ts';
+import { partIdOf } from '../../src/services/mailbox/messages.ts';
+
+const postgres = usePostgres();
+const warn = vi.fn();
+const harness = new Harness({ withoutStun: true, warn });
+let url: string;
+
+const start = (limits: Partial<ServerLimits> = {}, location = url) =>
+  harness.started({
+    limits,
+    openMailboxes: parts => Mailboxes.open(location, parts),
+    openPush: parts => Ringer.open({ ...parts, contact: 'mailto:ana@example.org', isAllowed: () => false }),
+  });
+const keysAt = ({ port }: { port: number }) => pushKeysOf(`http://127.0.0.1:${String(port)}/`);
+
+describeWithPostgres('PostgreSQL', () => {
+  beforeEach(async () => {
+    warn.mockClear();
+    url = await (await postgres()).newDatabase();
+  });
+  afterEach(() => harness.stop());
+
+  test('[MAIL4] of 200 racing replacements through three processes, each leaves one part', async () => {
+    const servers = await Promise.all([start(), start(), start()]);
+    const ana = new Uploader(servers[0].port);
+    for (let round = 0; round < 200; round++) {
+      const puts = servers.map(({ port }) => ana.at(port).put(randomBytes(100), { isLock: true }));
+      expect(await Promise.all(puts)).toEqual(['stored', 'stored', 'stored']);
+      expect(await ana.ids()).toHaveLength(1);
+    }
+  }, 60_000);
+
+  test('processes that start together make one schema and one set of push keys, and say so once', async () => {
+    const [one, two] = await Promise.all([start(), start()]);
+    expect(await keysAt(one)).toHaveProperty('vapidKey');
+    expect(await keysAt(two)).toEqual(await keysAt(one));
+    expect(warn.mock.calls).toEqual([[expect.stringContaining('new ones were made')]]);
+  });
+
+  test('[MAIL5] an address’s quota holds for puts at once through several processes', async () => {
+    const servers = await Promise.all([1, 2, 3].map(() => start({ mailboxMegabytesPerAddress: 1 })));
+    const puts = [...servers, ...servers].map(({ port }) => new Uploader(port).put(randomBytes(400_000)));
+    expect((await Promise.all(puts)).filter(answer => answer === 'stored')).toHaveLength(2);
+  });
+
+  test('[MAIL5] after any concurrent puts, blocks and sweeps, the usage rows equal the stored parts', async () => {
+    const stores = [await openStore(url), await openStore(url)] as const;
+    onTestFinished(async () => void (await Promise.all(stores.map(store => store.close()))));
+    const step = fc.record({
+      type: fc.constantFrom('put', 'put', 'put', 'replace', 'replace', 'block', 'sweep'),
+      store: fc.constantFrom(0, 1),
+      mailbox: fc.nat(3),
+      owner: fc.constantFrom('aa'.repeat(32), 'bb'.repeat(32)),
+      address: fc.constantFrom('192.0.2.1', '192.0.2.2', '192.0.2.3'),
+    });
+    const property = fc.asyncProperty(fc.array(step, { maxLength: 30, size: 'max' }), async steps => {
+      const prefix = randomBytes(31).toString('hex');
+      const run = steps.map(({ type, store, mailbox, owner, address }) => {
+        const name = `${prefix}0${String(mailbox)}`;
+        const bytes = randomBytes(5000);
+        const decide: Decide = ({ parts, payer }) => {
+          const number = (parts.at(-1)?.number ?? 0) + 1;
+          const id = partIdOf(hashing, owner, bytes);
+          const drops = parts.filter(part => type === 'replace' && part.owner === owner);
+          return { add: { number, id, owner, payer, isLock: false, size: bytes.length, bytes }, drops };
+        };
+        if (type === 'block') return stores[store].block(name);
+        if (type === 'sweep') return stores[store].sweep(Date.now() + 1000, expect.fail as () => void);
+        return stores[store].change(name, address, decide);
+      });
+      await Promise.all(run);
+      const charges = new Charges();
+      for await (const { parts } of stores[0].scan(expect.fail as () => void)) charges.move([], parts);
+      const rows = await sql<{ payer: Buffer; bytes: string }>(
+        url,
+        'select * from peerloom_usage where bytes <> 0',
+      );
+      expect(new Map(rows.map(({ payer, bytes }) => [payer.toString('hex'), Number(bytes)]))).toEqual(
+        charges.byPayer,
+      );
+    });
+    await fc.assert(property, { numRuns: 20 });
+  }, 60_000);
+
+  test('[MAIL2] while it is away requests are refused and rooms work, and no acknowledged put is lost', async () => {
+    const database = await postgres();
+    // An operator's setting that would acknowledge commits before they are on the disk.
+    await sql(url, `alter database ${new URL(url).pathname.slice(1)} set synchronous_commit = off`);
+    const early = await start();
+    const keys = await keysAt(early);
+    const ana = new Uploader(early.port);
+    const stored = Array.from({ length: 20 }, () => randomBytes(100));
+    for (const bytes of stored) expect(await ana.put(bytes)).toBe('stored');
+    await database.crash();
+    let late;
+    try {
+      late = await start();
+      for (const server of [early, late]) {
+        expect(await ana.at(server.port).put(randomBytes(100))).toBe('disk');
+        await expect(ana.at(server.port).fetch()).rejects.toThrow('disk');
+        await harness.joined(server, alice);
+      }
+      expect((await ask(late, '/readyz')).status).toBe(503);
+      expect(warn).toHaveBeenCalledWith('The mailboxes’ database has failed: ECONNREFUSED.');
+    } finally {
+      await database.start();
+    }
+    for (const server of [early, late]) {
+      expect(await ana.at(server.port).ids()).toEqual(stored.map(bytes => ana.idOf(bytes)));
+      expect(await new Uploader(server.port).put(randomBytes(100))).toBe('stored');
+      expect(await keysAt(server)).toEqual(keys);
+    }
+  }, 60_000);
+
+  test('a health check is answered while the database answers nothing', async () => {
+    const sockets: Socket[] = [];
+    const line = createServer(near => {
+      const far = connect(Number(new URL(url).port), '127.0.0.1');
+      for (const [from, to] of [
+        [near, far],
+        [far, near],
+      ] as const)
+        from.on('error', () => to.destroy()).pipe(to);
+      sockets.push(near, far);
+    });
+    await once(line.listen(0, '127.0.0.1'), 'listening');
+    const server = await start(
+      {},
+      url.replace(/:\d+\//, `:${String((line.address() as AddressInfo).port)}/`),
+    );
+    line.removeAllListeners('connection').on('connection', socket => sockets.push(socket));
+    for (const socket of sockets) socket.unpipe();
+    // Until the last probe is too old, and a new one hangs.
+    await vi.waitFor(async () => {
+      expect((await ask(server, '/healthz')).status).toBe(200);
+      expect(sockets.some(({ readableLength }) => readableLength > 0)).toBe(true);
+    }, 30_000);
+    expect((await ask(server, '/healthz')).body.toString()).toContain('"draining":false');
+    expect(warn).not.toHaveBeenCalledWith(expect.stringContaining('database has failed'));
+    line.close();
+    for (const socket of sockets) socket.destroy();
+  }, 60_000);
+
+  test('a database that is read-only serves what it has, and is not ready', async () => {
+    const ana = new Uploader((await start()).port);
+    await ana.put(randomBytes(100));
+    await sql(url, `alter database ${new URL(url).pathname.slice(1)} set default_transaction_read_only = on`);
+    const server = await start();
+    expect(await ana.at(server.port).fetch()).toHaveLength(1);
+    expect(await ana.at(server.port).put(randomBytes(100))).toBe('disk');
+    expect((await ask(server, '/readyz')).status).toBe(503);
+  });
+
+  test('a wrong database or user, and tables of a later version, stop the start with the cause', async () => {
+    await expect(openStore(`${url}x`)).rejects.toThrow('does not exist');
+    await expect(openStore(url.replace('peerloom@', 'nobody@'))).rejects.toThrow('"nobody"');
+    await (await openStore(url)).close();
+    await sql(url, 'update peerloom_schema set version = 2');
+    await expect(openStore(url)).rejects.toThrow('version 2');
+  });
+
+  test('the tables of version 1 keep their names and columns', async () => {
+    const ana = new Uploader((await start()).port);
+    await ana.put(Buffer.from('part'));
+    const columns = await sql<{ line: string }>(
+      url,
+      `select table_name || ': ' || string_agg(column_name || ' ' || udt_name, ', ' order by ordinal_position) as line
+       from information_schema.columns where table_schema = 'public' group by table_name order by 1`,
+    );
+    expect(columns.map(({ line }) => line)).toEqual([
+      'peerloom_mailbox: name bytea, visited_at timestamptz, is_blocked bool',
+      'peerloom_marker: id text, renewed_at timestamptz',
+      'peerloom_part: mailbox bytea, id bytea, number int8, owner bytea, payer bytea, is_lock bool, size int4, bytes bytea',
+      'peerloom_schema: version int4',
+      'peerloom_setting: key text, value bytea',
+      'peerloom_usage: payer bytea, bytes int8',
+    ]);
+    expect(await sql(url, 'select mailbox, number, bytes from peerloom_part')).toEqual([
+      { mailbox: Buffer.from(nameOf(ana), 'hex'), number: '1', bytes: Buffer.from('part') },
+    ]);
+  });
+});

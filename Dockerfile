@@ -15,5 +15,6 @@ COPY --from=build /home/node/build/peerloom-*.tgz .
 RUN npm install ./peerloom-*.tgz && npm cache clean --force && mkdir data
 VOLUME /home/node/data
 EXPOSE 8080 8080/udp
-HEALTHCHECK CMD ["node", "-e", "require('http').get({ host: process.env.PEERLOOM_HOST || '127.0.0.1', port: process.env.PORT || 8080, path: '/readyz' }, ({ statusCode }) => process.exit(statusCode === 200 ? 0 : 1))"]
+# Not /readyz: on a full disk the server still serves the app, rooms and all that it has stored.
+HEALTHCHECK --start-period=30s CMD ["node", "-e", "require('http').get({ host: process.env.PEERLOOM_HOST || '127.0.0.1', port: process.env.PORT || 8080, path: '/healthz' }, ({ statusCode }) => process.exit(statusCode === 200 ? 0 : 1))"]
 CMD ["node", "node_modules/peerloom/signaling-server/peerloom.mjs"]

@@ -10,11 +10,14 @@ services:
     environment:
       # The link of a space to keep a copy of, from the app's Share; several with spaces between. Without it nothing is kept.
       PEERLOOM_KEEP: ${PEERLOOM_KEEP:-}
-      # /home/node/data/mailboxes offers mailboxes: docs/hosting.md.
+      # /home/node/data/mailboxes offers mailboxes: docs/mailboxes.md.
       PEERLOOM_MAILBOXES: ${PEERLOOM_MAILBOXES:-}
       PEERLOOM_TRUSTED_HOPS: ${PEERLOOM_TRUSTED_HOPS:-0}
       # mailto:you@example.org turns on notifications: docs/notifications.md.
       PEERLOOM_PUSH: ${PEERLOOM_PUSH:-}
+      # Links to your legal notice, and to where people can report a page: docs/mailboxes.md.
+      PEERLOOM_NOTICE: ${PEERLOOM_NOTICE:-}
+      PEERLOOM_CONTACT: ${PEERLOOM_CONTACT:-}
       # NAME=NUMBER; several with spaces between.
       PEERLOOM_LIMIT: ${PEERLOOM_LIMIT:-}
     volumes:

@@ -46,6 +46,7 @@ export const CONTENTS = {
     Start: ['docs/guides/hosts.md'],
     Servers: [
       'docs/hosting.md',
+      'docs/mailboxes.md',
       'docs/always-on.md',
       'docs/deadlines.md',
       ['docs/nats.md', 'Many processes with NATS'],

@@ -239,6 +239,24 @@ describe('its commands', () => {
     },
   );
 
+  test(
+    'peerloom mailboxes loads its driver, and names a database that does not answer',
+    { tags: 'rest' },
+    async () => {
+      const { code, err } = await command(
+        'peerloom',
+        'mailboxes',
+        'usage',
+        '--mailboxes',
+        'postgres://ana:secret@127.0.0.1:1/loom',
+      );
+      expect([code, err]).toEqual([
+        1,
+        'Can’t use postgres://127.0.0.1:1/loom: connect ECONNREFUSED 127.0.0.1:1\n',
+      ]);
+    },
+  );
+
   test('peerloom serves the app and the meeting point', async () => {
     await served([], async url => {
       expect(await (await fetch(url)).text()).toContain('<title>Peerloom</title>');

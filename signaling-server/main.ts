@@ -80,6 +80,8 @@ async function main(): Promise<void> {
       withoutRelay: read.value.withoutRelay,
       ice: { stun, turn },
       also,
+      links: read.value.links ?? {},
+      oldAssetsDir: read.value.oldAssetsDir,
       warn,
       limits,
       ...(await clusterOf(read.value)),
@@ -170,9 +172,9 @@ function pushOf({
 }
 
 /** What `--static` asks for. */
-async function writeApp(folder: string, { also }: ServerOptions): Promise<void> {
+async function writeApp(folder: string, { also, links }: ServerOptions): Promise<void> {
   try {
-    await writeStaticFolder(distDir, folder, also);
+    await writeStaticFolder(distDir, folder, also, links);
   } catch (error) {
     fail(errorMessage(error));
     return;

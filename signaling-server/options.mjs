@@ -3,7 +3,7 @@
  * scripts/start.mjs reads it before anything is installed: a mistyped port should not cost a build first.
  */
 import { createPrivateKey, X509Certificate } from 'node:crypto';
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
@@ -27,6 +27,8 @@ import { defaultLimits } from './limits/limits.mjs';
  * @property {readonly { readonly url: string; readonly secret: string }[]} turn With secrets, read from the files that were named.
  * @property {readonly string[]} also Other signaling servers, `wss://HOST[:PORT][/PATH]`.
  * @property {readonly string[]} [nats] Servers of one NATS cluster, with credentials if it asks for any.
+ * @property {import('./http/page-settings.ts').HostLinks} [links]
+ * @property {string} [oldAssetsDir]
  * @property {string} [staticDir] Write the app into this folder, and serve nothing.
  * @property {string} [mailboxLocation] Keep mailboxes in this folder, or at this `postgres://` address.
  * @property {true} [areMailboxesLocal] They serve only this computer.
@@ -62,6 +64,8 @@ To list, block, back up or move mailboxes, see peerloom mailboxes --help.
   --no-mailboxes          offer no mailboxes. Without options, a clone offers small ones to this computer only
   --push mailto:ADDRESS   experimental: notify members whose tabs are closed, through their browsers' push
                           services, which get this address. It needs mailboxes
+  --notice URL            link to your legal notice from the guests' page and from Settings
+  --contact URL           the same for a page or a mailto: address at which people can report a link
   --keep LINK             keep a copy of this space here, so that people get changes while nobody else is
                           online; repeat it for more spaces. Anyone who can read the link can read the space
   --data DIR              the folder for these copies and for --lan; .peerloom in your home folder by default
@@ -80,6 +84,7 @@ To list, block, back up or move mailboxes, see peerloom mailboxes --help.
                           the servers of --also; start those with --origin for that host
   --nats URL              share rooms with other processes behind the same host name, through the NATS server
                           at nats://HOST:PORT; repeat it for more servers of one NATS cluster
+  --old-assets DIR        during a rolling upgrade, also serve the earlier version's dist/assets, which is DIR
   --no-y-webrtc           don't serve as a signaling server for y-webrtc apps
   --limit NAME=NUMBER     change a limit, such as sockets=10000; repeat it for more
   --version               print the version
@@ -100,6 +105,9 @@ const inEnvironment = {
   mailboxes: 'value',
   'trusted-hops': 'value',
   push: 'value',
+  notice: 'value',
+  contact: 'value',
+  'old-assets': 'value',
   lan: 'flag',
   'no-stun': 'flag',
   'no-y-webrtc': 'flag',
@@ -226,6 +234,20 @@ export function readOptions(args, env) {
       value.pushContact = left.shift() ?? '';
       if (!/^mailto:[^\s@]+@[^\s@]+$/.test(value.pushContact))
         return refuse('--push needs your address, such as mailto:ana@example.org.');
+    } else if (flag === '--notice' || flag === '--contact') {
+      const url = left.shift() ?? '';
+      const isContact = flag === '--contact';
+      if (!URL.canParse(url) || !(isContact ? /^(?:https?:\/\/|mailto:.+@)./ : /^https?:\/\/./).test(url))
+        return refuse(
+          `${flag} needs an address such as ${isContact ? 'mailto:abuse@example.org or ' : ''}https://example.org/legal.`,
+        );
+      value.links = { ...value.links, [flag.slice(2)]: new URL(url).href };
+    } else if (flag === '--old-assets') {
+      value.oldAssetsDir = left.shift() ?? '';
+      if (!isFolder(value.oldAssetsDir))
+        return refuse(
+          `--old-assets needs the folder dist/assets of an earlier version, not "${value.oldAssetsDir}".`,
+        );
     } else if (flag === '--lan') {
       value.lan = true;
     } else if (flag === '--origin') {
@@ -339,6 +361,7 @@ function isNatsUrl(text) {
 }
 
 const refuse = reason => ({ ok: false, reason });
+const isFolder = path => existsSync(path) && statSync(path).isDirectory();
 const isPort = text => /^[0-9]{1,5}$/.test(text) && Number(text) <= 65535;
 
 /**

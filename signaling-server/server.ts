@@ -25,7 +25,7 @@ import { publicAddressHeader, signalingPath, signalingTextBytesMax } from '../sr
 import { callerOf, isLoopback, originOf } from './limits/addresses.ts';
 import { Admission, type Refusal } from './admission.ts';
 import { limitLog } from './limits/limit-log.ts';
-import { OtherServers } from './http/other-servers.ts';
+import { PageSettings, type HostLinks } from './http/page-settings.ts';
 import { Metrics } from './limits/metrics.ts';
 import { answerVitals, isVitalsPath, type MailboxHealth } from './http/endpoints.ts';
 import { FrameBuckets } from './limits/frame-buckets.ts';
@@ -33,6 +33,7 @@ import { hostNameOf, securityHeaders } from './http/headers.ts';
 import { HostingFaults } from './http/hosting-faults.ts';
 import { IceServers, type IceOptions } from './ice-servers.ts';
 import { limitsWith, type ServerLimits } from './limits/limits.mjs';
+import { OpenResponses } from './http/open-responses.ts';
 import { PlainConnections } from './limits/plain-connections.ts';
 import type { MailboxWatchers, RelaySettings } from './relay.ts';
 import { Relays } from './relays.ts';
@@ -46,6 +47,10 @@ import { addTls, redirectToHttps, type KeyPair } from './http/tls-port.ts';
 export interface SignalingServerOptions {
   /** The built app. It may be missing: the relay works without it. */
   readonly distDir: string;
+  /** The `assets` of an earlier build, which are served too. */
+  readonly oldAssetsDir?: string | undefined;
+  /** The host's legal notice and contact, for the pages. */
+  readonly links?: HostLinks;
   /** Plain http on the same port is then redirected. */
   readonly tls?: KeyPair;
   /** Where other devices reach it. With it, `localhost` keeps plain http, and its pages hand out links to there. */
@@ -157,8 +162,8 @@ export interface SignalingServer {
    */
   openInside(): Promise<string>;
   /**
-   * Admits nobody any more, tells every peer when to come back, waits for them to go, and frees the
-   * port. Until then /readyz answers 503.
+   * Reports that it drains, and behind a balancer serves on for `drainNoticeMs`. Then it admits nobody any more,
+   * tells every peer when to come back, waits for them and for open requests, and frees the port.
    */
   close(): Promise<void>;
 }
@@ -174,7 +179,8 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
   const trustedHops = options.trustedHops ?? 0;
   const admission = new Admission({ limits, origins: options.origins ?? [], trustedHops });
   const tls = options.tls !== undefined;
-  const files = new StaticFiles(options.distDir, new OtherServers(options.also ?? []));
+  const pageSettings = new PageSettings(options.also ?? [], { links: options.links ?? {} });
+  const files = new StaticFiles(options.distDir, pageSettings, options.oldAssetsDir);
   const frames = options.withoutRelay === true ? undefined : new FrameBuckets(limits);
   const parts = { rooms, topics, frames, metrics, limits, nowMs };
   const cluster = options.createCluster?.(parts);
@@ -189,7 +195,11 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
     warn: options.warn ?? (() => undefined),
     wallMs: () => Date.now(),
   });
-  let draining = false;
+  /** While it is `announcing`, health checks say that it drains, and all else is served. */
+  let phase: 'serving' | 'announcing' | 'refusing' = 'serving';
+  /** Only a balancer that checks our health can act on that announcement. */
+  let isHealthChecked = false;
+  const responses = new OpenResponses();
   let { lanAddress } = options;
 
   const needsHttps = ({ socket, headers }: IncomingMessage): boolean =>
@@ -203,7 +213,7 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
       topics: topics?.topicCount ?? 0,
       sockets: admission.sockets.all,
       connections: admission.connections.all,
-      draining,
+      draining: phase !== 'serving',
       nats: cluster?.isConnected(),
       problem: cluster?.folderProblem(),
       metrics,
@@ -211,20 +221,23 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
   const onRequest = (request: IncomingMessage, response: ServerResponse): void => {
     // Also over plain http, so that one health check fits every setup.
     if (isVitalsPath(request.url)) {
+      isHealthChecked ||= request.url !== '/metrics';
       void onVitals(request, response);
       return;
     }
     const address = callerOf(request, trustedHops);
-    const refusal = draining ? leaving : admission.request(address, nowMs());
+    const refusal = phase === 'refusing' ? leaving : admission.request(address, nowMs());
     const headers = securityHeaders(request.headers.host, tls);
     if (refusal !== undefined) {
       metrics.add('requestsRefused', refusal.reason);
       const status = Number.parseInt(refusal.status, 10);
       // Older pages know the short answer (src/net/webrtc/server-check.ts). The long one is for a person.
-      const sentence = draining || request.url?.startsWith(signalingPath) ? 'Not now.' : tooManyRequests;
+      const sentence =
+        refusal === leaving || request.url?.startsWith(signalingPath) ? 'Not now.' : tooManyRequests;
       answer(response, status, sentence, { ...headers, 'retry-after': '5', connection: 'close' });
       return;
     }
+    responses.add(response);
     if (needsHttps(request)) {
       redirectToHttps(request, response);
       return;
@@ -349,11 +362,13 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
   };
   const upgradeRefusal = (request: IncomingMessage, address: string): Refusal | undefined => {
     faults.socketAsked(request);
-    return draining ? leaving : admission.upgrade(address, request.headers, nowMs());
+    return phase === 'refusing' ? leaving : admission.upgrade(address, request.headers, nowMs());
   };
   const topicsRefusal = (request: IncomingMessage, address: string): Refusal | undefined => {
     if (topics === undefined) return notHere;
-    return draining ? leaving : admission.upgradeForTopics(address, request.headers.origin, nowMs());
+    return phase === 'refusing'
+      ? leaving
+      : admission.upgradeForTopics(address, request.headers.origin, nowMs());
   };
   const pinging = setInterval(
     () => {
@@ -374,8 +389,12 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
   };
 
   const drain = async (): Promise<void> => {
-    draining = true;
-    await Promise.all([relays.letGo(), push?.close()]);
+    if (isHealthChecked && (trustedHops > 0 || cluster !== undefined)) {
+      phase = 'announcing';
+      await new Promise(resolve => setTimeout(resolve, limits.drainNoticeMs));
+    }
+    phase = 'refusing';
+    await Promise.all([relays.letGo(), push?.close(), responses.ended(limits.drainMs)]);
     await cluster?.close();
     clearInterval(pinging);
     inside.close();
@@ -384,8 +403,7 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
       http.close(() => {
         resolve();
       });
-      // Files that are on their way get this long. A browser's kept-alive connection must not hold
-      // up the server.
+      // A browser's kept-alive connection must not hold up the server.
       setTimeout(() => {
         http.closeAllConnections();
       }, closeGraceMs).unref();

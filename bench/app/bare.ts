@@ -4,7 +4,7 @@ import { createServer, type OutgoingHttpHeaders } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { build } from 'vite';
-import { OtherServers } from '../../signaling-server/http/other-servers.ts';
+import { PageSettings } from '../../signaling-server/http/page-settings.ts';
 import { StaticFiles } from '../../signaling-server/http/static.ts';
 import { ROOT } from '../report.ts';
 
@@ -21,7 +21,7 @@ export async function serveBare(): Promise<Site> {
     logLevel: 'error',
     build: { outDir },
   });
-  const files = new StaticFiles(outDir, new OtherServers([]));
+  const files = new StaticFiles(outDir, new PageSettings([]));
   const server = createServer((request, response) => {
     const writeHead = response.writeHead.bind(response);
     const isPlain = ([name]: [string, unknown]) => !/^cross-origin-|-policy$/.test(name);

@@ -1,6 +1,6 @@
 /**
- * Two spaces with the same history. One has a mailbox and nobody online; the other has an open tab and
- * no mailbox. Guests with new profiles follow a link to each in turn.
+ * Spaces with the same history. Each has a mailbox and nobody online, or an open tab and no mailbox.
+ * Guests with new profiles follow a link to each in turn.
  */
 import process from 'node:process';
 import { setTimeout as wait } from 'node:timers/promises';
@@ -11,7 +11,10 @@ import { Letter } from '../letter.ts';
 import { patienceMs } from '../server.ts';
 import { prose } from '../typing/prose.ts';
 
-type Source = 'mailbox' | 'live peer';
+interface Source {
+  readonly url: string;
+  readonly hasMailbox: boolean;
+}
 
 interface InPage {
   readonly peerloom?: { readonly session: SpaceSession };
@@ -28,20 +31,21 @@ const charactersPerBatch = 1;
 const settleMs = 500;
 
 /** Milliseconds from each guest's navigation. The first guest of each space is a warm-up. */
-export async function timeGuests(
-  url: string,
+export async function timeGuests<Name extends string>(
+  named: Readonly<Record<Name, Source>>,
   batches: number,
   runs: number,
-): Promise<Record<Source, number[]>> {
+): Promise<Record<Name, number[]>> {
   const [browser, letter] = [await launchBrowser(), await Letter.open()];
   const text = prose(batches).slice(0, batches * charactersPerBatch);
-  const times: Record<Source, number[]> = { mailbox: [], 'live peer': [] };
+  const times = {} as Record<Name, number[]>;
+  const links = {} as Record<Name, string>;
+  const sources = Object.keys(named) as Name[];
   try {
-    const links = {
-      mailbox: await write(browser, url, text, true),
-      'live peer': await write(browser, url, text, false),
-    };
-    const sources = ['mailbox', 'live peer'] as const;
+    for (const source of sources) {
+      times[source] = [];
+      links[source] = await write(browser, named[source].url, text, named[source].hasMailbox);
+    }
     for (let run = 0; run <= runs; run++)
       for (const source of run % 2 === 0 ? sources : sources.toReversed()) {
         const ms = await welcome(browser, letter, links[source], text);

@@ -1,7 +1,7 @@
 /**
  * `npm run bench -- mailbox`: how long a guest waits for verified, editable text from a mailbox and from
  * a live peer, and what a thousand mailboxes cost the server in memory. `--costs` runs only the
- * rows in virtual time: traffic, parts and delays. See bench/README.md.
+ * rows in virtual time: traffic, parts and delays. `--stores` runs only the folder beside PostgreSQL. See bench/README.md.
  */
 import { execFileSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
@@ -12,6 +12,7 @@ import process from 'node:process';
 import { parseArgs } from 'node:util';
 import { build } from 'vite';
 import { buildCommands } from '../../scripts/build-package.mjs';
+import { whyMissing } from '../../scripts/programs.mjs';
 import { Uploader } from '../../signaling-server/mailboxes/uploader.testing.ts';
 import {
   conclude,
@@ -25,6 +26,7 @@ import {
 } from '../report.ts';
 import { freePort, startServer } from '../server.ts';
 import { timeGuests } from './guests.ts';
+import { compareStores } from './stores.ts';
 import {
   idleHour,
   linkedMembers,
@@ -36,6 +38,7 @@ import {
 const { values } = parseArgs({
   options: {
     costs: { type: 'boolean', default: false },
+    stores: { type: 'boolean', default: false },
     json: { type: 'boolean', default: false },
     runs: { type: 'string', default: '7' },
   },
@@ -91,6 +94,19 @@ function addCost(subject: string, measure: string, unit: Row['unit'], value: num
     targets.push({ name: `${subject}: ${measure}`, value, limit, holds: value <= limit });
 }
 
+async function buildServer(): Promise<void> {
+  const missing = whyMissing('postgresql');
+  if (missing !== undefined) throw new Error(`${missing}. As root, "npm run test:programs" installs it.`);
+  warnWhenBusy();
+  await build({ root: ROOT, logLevel: 'error' });
+  await buildCommands();
+}
+if (values.stores) {
+  await buildServer();
+  conclude({ suite: 'mailbox', ...(await compareStores(runs)) }, values.json);
+  process.exit();
+}
+
 const idle = await idleHour(300);
 addCost('an idle tab after 300 writers', 'traffic an hour', 'bytes', idle.bytes, 300_000);
 addCost('an idle tab after 300 writers', 'requests an hour', 'count', idle.requests);
@@ -108,11 +124,16 @@ if (values.costs) {
   process.exit();
 }
 
-warnWhenBusy();
-await build({ root: ROOT, logLevel: 'error' });
-await buildCommands();
+await buildServer();
 for (const batches of histories) {
-  const times = await withServer(port => timeGuests(`http://localhost:${String(port)}/`, batches, runs));
+  const times = await withServer(port => {
+    const url = `http://localhost:${String(port)}/`;
+    return timeGuests(
+      { mailbox: { url, hasMailbox: true }, 'live peer': { url, hasMailbox: false } },
+      batches,
+      runs,
+    );
+  });
   const subject = `a page of ${String(batches)} batches`;
   const [mailbox, peer] = (['mailbox', 'live peer'] as const).map(library =>
     rowOf(
@@ -140,5 +161,9 @@ targets.push({
   limit: residentBytesMax,
   holds: growth < residentBytesMax,
 });
-conclude({ suite: 'mailbox', rows, targets }, values.json);
+const compared = await compareStores(runs);
+conclude(
+  { suite: 'mailbox', rows: [...rows, ...compared.rows], targets: [...targets, ...compared.targets] },
+  values.json,
+);
 process.exit();

@@ -4,6 +4,7 @@
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
+import { createHmac } from 'node:crypto';
 import { chmod, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -80,6 +81,41 @@ export class Proxy {
       await once(this.#process, 'exit');
     }
     await rm(this.#folder, { recursive: true, force: true });
+  }
+}
+
+/** examples/hosting/balancer.Caddyfile in front of several servers, over plain http. */
+export class Balancer {
+  readonly port: number;
+  readonly url: string;
+  readonly stop: () => Promise<void>;
+
+  private constructor(proxy: Proxy) {
+    this.port = proxy.port;
+    this.url = `http://localhost:${String(proxy.port)}`;
+    this.stop = () => proxy.stop();
+  }
+
+  static async start(behind: readonly number[]): Promise<Balancer> {
+    const port = await freePort();
+    const change = (example: string): string =>
+      example
+        .replace('example.org {', `http://:${String(port)} {\nbind 127.0.0.1`)
+        .replace('127.0.0.1:8081 127.0.0.1:8082', behind.map(one => `127.0.0.1:${String(one)}`).join(' '));
+    return new Balancer(
+      await Proxy.start('caddy', { behind: 0, port, example: 'balancer.Caddyfile', change }),
+    );
+  }
+
+  /** Whether it counts the server on `port` as healthy. Otherwise it replaces the cookie that names it. */
+  async reaches(port: number): Promise<boolean> {
+    const name = createHmac('sha256', '')
+      .update(`127.0.0.1:${String(port)}`)
+      .digest('hex');
+    const { ok, headers } = await fetch(`${this.url}/healthz`, {
+      headers: { cookie: `peerloom_process=${name}` },
+    });
+    return ok && headers.getSetCookie().length === 0;
   }
 }
 

@@ -1,5 +1,4 @@
 /** A new version of the app, as it comes to somebody who is writing: it waits until they agree. */
-import { createHash } from 'node:crypto';
 import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -16,18 +15,12 @@ test.use({ serviceWorkers: 'allow' });
  */
 async function publishAnother(distDir: string): Promise<void> {
   const [pageFile, workerFile] = [join(distDir, 'index.html'), join(distDir, 'sw.js')];
-  const page = (await readFile(pageFile, 'utf8')).replace(
-    '<head>',
-    '<head><meta name="build" content="second">',
-  );
+  const revision = '2'.repeat(16);
+  const page = (await readFile(pageFile, 'utf8'))
+    .replace(/(?<=data-revision=")\w+/, revision)
+    .replace('<head>', '<head><meta name="build" content="second">');
   const worker = await readFile(workerFile, 'utf8');
-  const revised = worker.replace(
-    /(url:"index\.html",revision:")[0-9a-f]+|(revision:")[0-9a-f]+(",url:"index\.html")/,
-    (_whole, before: string | undefined, opening: string, closing: string) => {
-      const revision = createHash('md5').update(page).digest('hex');
-      return before === undefined ? opening + revision + closing : before + revision;
-    },
-  );
+  const revised = worker.replace(/(?<=url:"index\.html",revision:")\w+/, revision);
   expect(revised).not.toBe(worker);
   await writeFile(pageFile, page);
   await writeFile(workerFile, revised);

@@ -38,7 +38,8 @@ export async function buildWithoutDocker(context, folder) {
     } else if (instruction === 'COPY') copy(rest, { context, stages, stage });
     else if (instruction === 'RUN') await toItsEnd('sh', ['-c', here(rest)], stage);
     else if (instruction === 'CMD') stage.cmd = JSON.parse(rest);
-    else if (instruction === 'HEALTHCHECK') stage.healthcheck = JSON.parse(rest.replace(/^CMD /, ''));
+    else if (instruction === 'HEALTHCHECK')
+      stage.healthcheck = JSON.parse(rest.replace(/^(?:--\S+ )*CMD /, ''));
     else if (!TOLD_TO_DOCKER.has(instruction)) throw new Error(`No idea what ${line} does.`);
   }
   return stage;

@@ -30,7 +30,11 @@ export const DEPENDANTS = [
     'e2e/editor/writing-together.spec.ts',
   ],
   [/^src\/(?:lab|recording)\/|^lab\./, 'e2e/lab/lab.spec.ts'],
-  [/\/precache\.ts$|^src\/lab\/page\/(?:offline|service-worker)\.ts$/, 'e2e/lab/lab-offline.spec.ts'],
+  [
+    /\/precache\.ts$|^src\/lab\/page\/(?:offline|service-worker)\.ts$/,
+    'e2e/lab/lab-offline.spec.ts',
+    'e2e/hosting/upgrading.spec.ts',
+  ],
   [
     /^(?:src\/toolkit|examples)\/coursework\//,
     'src/toolkit/coursework/check.test.ts',

@@ -1,5 +1,13 @@
 /** The server as it hands out files, also over TLS. */
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
 import { get as httpGet } from 'node:http';
 import { get as httpsGet } from 'node:https';
 import { connect } from 'node:net';
@@ -41,6 +49,29 @@ const started = harness.started.bind(harness);
 afterEach(() => harness.stop());
 
 describe('static files', () => {
+  test('an ETag depends on the content alone, not on a file’s size, time or machine', async () => {
+    const etagOf = async (text: string, modified: number) => {
+      const other = mkdtempSync(join(folder, 'dist-'));
+      writeFileSync(join(other, 'index.html'), text);
+      utimesSync(join(other, 'index.html'), modified, modified);
+      return (await ask(await started({ distDir: other }), '/')).headers.etag;
+    };
+    expect(await etagOf('one', 1000)).toBe(await etagOf('one', 2000));
+    expect(await etagOf('one', 1000)).not.toBe(await etagOf('two', 1000));
+  });
+
+  test('--old-assets serves the scripts of an earlier build, and nothing else of it', async () => {
+    const old = mkdtempSync(join(folder, 'old-'));
+    mkdirSync(join(old, 'assets'));
+    for (const file of ['assets/main-abc123.js', 'assets/main-old.js', 'old.js'])
+      writeFileSync(join(old, file), 'old');
+    const server = await started({ oldAssetsDir: join(old, 'assets') });
+    expect((await ask(server, '/assets/main-old.js')).body.toString()).toBe('old');
+    expect((await ask(server, '/assets/main-abc123.js')).body.toString()).toBe(script);
+    for (const path of ['/main-old.js', '/old.js', '/assets/', '/assets/none.js'])
+      expect((await ask(server, path)).status).toBe(404);
+  });
+
   test('types, caching and bodies are right', async () => {
     const server = await started();
     for (const [path, type, cache] of [

@@ -5,15 +5,17 @@
  *
  * Files under /assets/ carry a hash of their content in their name, and browsers keep them for
  * ever. Browsers ask for all other files each time, and mostly get a 304, so that an update shows
- * at the next visit.
+ * at the next visit. An ETag is a hash of the content: npm gives all files of a package one modification time,
+ * and two machines' times differ.
  */
+import { createHash } from 'node:crypto';
 import { readFile, realpath, stat } from 'node:fs/promises';
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from 'node:http';
 import { basename, extname, join, sep } from 'node:path';
 import { TLSSocket } from 'node:tls';
 import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
-import type { OtherServers } from './other-servers.ts';
+import type { PageSettings } from './page-settings.ts';
 import { assetHeaders, securityHeaders } from './headers.ts';
 
 const CONTENT_TYPES: Readonly<Record<string, string>> = {
@@ -37,10 +39,10 @@ const COMPRESSIBLE = /^(?:text\/|application\/(?:json|manifest|wasm)|image\/svg)
 /** Smaller answers fit into one packet either way. */
 const gzipBytesMin = 1024;
 /**
- * How many compressed bytes are kept. The whole app is about 1 MB, so only a folder that is no
+ * How many bytes of files are kept in memory. The whole app is about 7 MB, so only a folder that is no
  * build of ours gets near it.
  */
-const gzipCacheBytesMax = 32 * 1024 * 1024;
+const cacheBytesMax = 32 * 1024 * 1024;
 
 /** A page names its files as lying beside it, so that one build serves any path. */
 const BESIDE = /( (?:src|href)=")\.\//g;
@@ -49,8 +51,14 @@ const compress = promisify(gzip);
 
 interface Found {
   readonly path: string;
-  readonly bytes: number;
-  readonly modifiedMs: number;
+  /** It changes whenever the file does. */
+  readonly version: string;
+}
+/** A file as it is served. */
+interface Content {
+  readonly bytes: Buffer;
+  readonly hash: string;
+  gzipped?: Promise<Buffer>;
 }
 interface Asked extends Found {
   /** How many folders below the app's root a page was asked for; 0 for any other file. */
@@ -75,20 +83,24 @@ function segmentsOf(urlPath: string): string[] | undefined {
 
 export class StaticFiles {
   readonly #distDir: string;
-  readonly #also: OtherServers;
-  readonly #gzipped = new Map<string, Promise<Buffer>>();
-  #gzippedBytes = 0;
+  readonly #settings: PageSettings;
+  readonly #oldAssetsDir: string | undefined;
+  /** By path and version. */
+  readonly #contents = new Map<string, Promise<Content>>();
+  #cachedBytes = 0;
 
-  constructor(distDir: string, also: OtherServers) {
+  /** `oldAssetsDir`: the `assets` of an earlier build, for its pages that are still loading. */
+  constructor(distDir: string, settings: PageSettings, oldAssetsDir?: string) {
     this.#distDir = distDir;
-    this.#also = also;
+    this.#settings = settings;
+    this.#oldAssetsDir = oldAssetsDir;
   }
 
   async serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const headers = securityHeaders(
       request.headers.host,
       request.socket instanceof TLSSocket,
-      this.#also.sources,
+      this.#settings.sources,
     );
     if (request.method !== 'GET' && request.method !== 'HEAD') {
       answer(response, 405, 'Only GET and HEAD are served here.', { ...headers, allow: 'GET, HEAD' });
@@ -128,18 +140,20 @@ export class StaticFiles {
    */
   async #find(segments: readonly string[], page: boolean): Promise<Found | undefined> {
     const exact = segments.length > 0 ? await this.#file(segments) : undefined;
+    if (exact === undefined && segments[0] === 'assets' && this.#oldAssetsDir !== undefined)
+      return this.#file(segments.slice(1), this.#oldAssetsDir);
     if (exact !== undefined || !page) return exact;
     const named = segments.length === 1 ? await this.#file([`${segments[0] ?? ''}.html`]) : undefined;
     return named ?? (await this.#file(['index.html']));
   }
 
-  async #file(segments: readonly string[]): Promise<Found | undefined> {
+  async #file(segments: readonly string[], folder = this.#distDir): Promise<Found | undefined> {
     try {
-      const root = await realpath(this.#distDir);
+      const root = await realpath(folder);
       const path = await realpath(join(root, ...segments));
       if (!path.startsWith(root + sep)) return undefined;
       const about = await stat(path);
-      return about.isFile() ? { path, bytes: about.size, modifiedMs: about.mtimeMs } : undefined;
+      return about.isFile() ? { path, version: [about.ino, about.size, about.ctimeMs].join() } : undefined;
     } catch {
       return undefined;
     }
@@ -154,10 +168,10 @@ export class StaticFiles {
   ): Promise<void> {
     const type = CONTENT_TYPES[extname(found.path).toLowerCase()] ?? 'application/octet-stream';
     // A page at a deeper address is rare, and another one at each depth: not worth keeping.
-    const compressible = COMPRESSIBLE.test(type) && found.bytes >= gzipBytesMin && found.depth === 0;
+    const content = await (found.depth === 0 ? this.#cached(found) : this.#read(found.path, found.depth));
+    const compressible = COMPRESSIBLE.test(type) && content.bytes.length >= gzipBytesMin && found.depth === 0;
     const gzipped = compressible && acceptsGzip(request.headers['accept-encoding']);
-    const version = `${found.bytes.toString(36)}-${Math.round(found.modifiedMs).toString(36)}${this.#also.tagOf(basename(found.path))}`;
-    const etag = `"${version}${gzipped ? '-gz' : ''}"`;
+    const etag = `"${content.hash}${gzipped ? '-gz' : ''}"`;
     const headers: OutgoingHttpHeaders = {
       ...security,
       ...(hashed ? assetHeaders : {}),
@@ -171,33 +185,35 @@ export class StaticFiles {
       response.writeHead(304, headers).end();
       return;
     }
-    const body = gzipped ? await this.#gzip(found.path, version) : await this.#read(found.path, found.depth);
+    const body = gzipped ? await (content.gzipped ??= compress(content.bytes, { level: 9 })) : content.bytes;
     response.writeHead(200, { ...headers, 'content-length': body.length });
     response.end(request.method === 'HEAD' ? undefined : body);
   }
 
-  async #read(path: string, depth = 0): Promise<Buffer> {
-    const file = this.#also.into(basename(path), await readFile(path));
-    return depth === 0 ? file : Buffer.from(file.toString().replace(BESIDE, `$1${'../'.repeat(depth)}`));
+  async #read(path: string, depth = 0): Promise<Content> {
+    const file = this.#settings.into(basename(path), await readFile(path));
+    const bytes =
+      depth === 0 ? file : Buffer.from(file.toString().replace(BESIDE, `$1${'../'.repeat(depth)}`));
+    return { bytes, hash: createHash('sha256').update(bytes).digest('base64url').slice(0, 22) };
   }
 
-  /** Compresses each version of a file once, even if many ask for it at the same time. */
-  #gzip(path: string, version: string): Promise<Buffer> {
+  /** Reads each version of a file once, even if many ask for it at the same time. */
+  #cached({ path, version }: Found): Promise<Content> {
     const key = `${path}\n${version}`;
-    const known = this.#gzipped.get(key);
+    const known = this.#contents.get(key);
     if (known !== undefined) return known;
-    const fresh = this.#read(path).then(bytes => compress(bytes, { level: 9 }));
-    this.#gzipped.set(key, fresh);
+    const fresh = this.#read(path);
+    this.#contents.set(key, fresh);
     fresh.then(
-      bytes => {
-        this.#gzippedBytes += bytes.length;
-        if (this.#gzippedBytes <= gzipCacheBytesMax) return;
+      ({ bytes }) => {
+        this.#cachedBytes += bytes.length;
+        if (this.#cachedBytes <= cacheBytesMax) return;
         // The app was rebuilt many times while the server ran. It starts over, instead of recording
         // which files are still asked for.
-        this.#gzipped.clear();
-        this.#gzippedBytes = 0;
+        this.#contents.clear();
+        this.#cachedBytes = 0;
       },
-      () => this.#gzipped.delete(key),
+      () => this.#contents.delete(key),
     );
     return fresh;
   }

@@ -1,8 +1,9 @@
 /** What a server on the open internet has to withstand, and what it tells the people who run it. */
 import { once } from 'node:events';
 import { createSocket } from 'node:dgram';
+import type { ServerResponse } from 'node:http';
 import { connect, type Socket } from 'node:net';
-import { afterEach, describe, expect, test } from 'vitest';
+import { afterEach, describe, expect, test, vi } from 'vitest';
 import { signalBytesMax } from '../../src/base/limits.ts';
 import {
   decodeXorAddress,
@@ -14,6 +15,7 @@ import {
 import { encodeClientMessage, signalingTextBytesMax, type ServerMessage } from '../../src/net/signaling.ts';
 import { alice, ask, bob, carol, Harness, topic, until, type Client } from '../harness.ts';
 import { turnCredentials } from '../ice-servers.ts';
+import { Watchers } from '../mailboxes/watchers.ts';
 import { faultsMax } from '../relay.ts';
 import type { SignalingServer } from '../server.ts';
 
@@ -295,6 +297,40 @@ describe('what it tells', () => {
     silent.socket.resume();
     await closing;
     await expect(ask(server, '/healthz')).rejects.toMatchObject({ code: 'ECONNREFUSED' });
+  });
+
+  test('behind a balancer it reports that it drains, serves on, and then finishes the requests that are open', async () => {
+    let finish = (): void => undefined;
+    const held = new Promise<void>(resolve => (finish = resolve));
+    const serve = (_request: unknown, response: ServerResponse) =>
+      held.then(() => void response.end('stored'));
+    const health = () => Promise.resolve({ failure: undefined, bytes: 0, bytesMax: 0 });
+    const server = await harness.started({
+      trustedHops: 1,
+      limits: { drainMs: 60_000, drainNoticeMs: 200 },
+      openMailboxes: () => Promise.resolve({ watchers: new Watchers(), serve, health, close: () => held }),
+    });
+    await ask(server, '/healthz');
+    vi.useFakeTimers({ toFake: ['setTimeout'] });
+    const closing = server.close();
+    try {
+      expect((await ask(server, '/healthz')).body.toString()).toContain('"draining":true');
+      expect((await ask(server, '/readyz')).status).toBe(503);
+      const upload = ask(server, '/mailbox', { method: 'POST' });
+      const peer = await harness.joined(server, alice);
+      expect((await ask(server, '/none.js')).status).toBe(404);
+      vi.advanceTimersByTime(200);
+      expect(await peer.next()).toMatchObject({ reason: 'shutting-down' });
+      await peer.closed;
+      vi.advanceTimersByTime(1000);
+      expect((await ask(server, '/none.js')).status).toBe(503);
+      finish();
+      expect((await upload).body.toString()).toBe('stored');
+    } finally {
+      finish();
+      vi.useRealTimers();
+    }
+    await closing;
   });
 
   test('a peer that does not answer the goodbye is waited for only so long', async () => {

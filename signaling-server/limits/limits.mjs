@@ -105,7 +105,12 @@ const limits = {
   proxyKeepAliveMs: 130_000,
   /** A connection that moves no byte: somebody was reading a file, and has stopped. */
   idleMs: 30_000,
-  /** How long a server that was told to stop waits for its peers to go. */
+  /**
+   * How long a server behind a balancer keeps serving after its health checks say that it drains: three of the
+   * example's health intervals. With `drainMs` it stays below the ten seconds that Docker waits.
+   */
+  drainNoticeMs: 3_000,
+  /** How long it then waits for its peers to go, and for open requests. */
   drainMs: 5_000,
   /**
    * How many peers are asked to return per second after a restart: each costs a TLS handshake and a

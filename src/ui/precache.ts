@@ -2,12 +2,15 @@
  * What the service workers of the app and the Lab share: a cache of the files that the build lists
  * (scripts/build/precache.ts). Versions use one cache, with a file's revision in its key. So an update
  * fetches only what has changed, and the active version stays whole until the new one takes over.
+ *
+ * During an upgrade a cache or another process can answer with a file of another build. Stored under this
+ * build's key, it would stay until the next upgrade, so every file is checked.
  */
 
 export interface PrecachedFile {
   /** Relative to the build's root. */
   readonly url: string;
-  /** A hash of the content; null if the name contains one. */
+  /** The start of the content's SHA-256, which a page also has in `data-revision`. Null if the name has a hash. */
   readonly revision: string | null;
 }
 
@@ -42,6 +45,20 @@ export const worker = globalThis as unknown as {
 const isFile = ({ url }: PrecachedFile, { ok, headers }: Response): boolean =>
   ok && (url.endsWith('.html') || headers.get('content-type')?.includes('text/html') !== true);
 
+const revisionIn = (page: string): string | undefined => /\bdata-revision=["']?(\w+)/.exec(page)?.[1];
+const revisionParameter = '?__WB_REVISION__=';
+
+/** Leaves the body of `answer` unread. */
+async function belongsToBuild(file: PrecachedFile, answer: Response): Promise<boolean> {
+  if (!isFile(file, answer)) return false;
+  if (file.revision === null) return true;
+  if (file.url.endsWith('.html')) return revisionIn(await answer.clone().text()) === file.revision;
+  const hash = new Uint8Array(await crypto.subtle.digest('SHA-256', await answer.clone().arrayBuffer()));
+  return Array.from(hash, byte => byte.toString(16).padStart(2, '0'))
+    .join('')
+    .startsWith(file.revision);
+}
+
 export class Precache {
   readonly #cacheName: string;
   readonly #root: string;
@@ -66,8 +83,43 @@ export class Precache {
   }
 
   /**
+   * A worker's installation. `addFiles` calls `add`. The new worker takes over unasked only if the active
+   * one's copy of `page` is wrong, since a broken page cannot ask.
+   */
+  async install(page: string, addFiles: () => Promise<void>): Promise<void> {
+    const cache = await caches.open(this.#cacheName);
+    const keys = (await cache.keys()).map(({ url }) => url);
+    const mustTakeOver =
+      worker.registration.active !== null && (await this.#isActiveWrong(cache, keys, page));
+    for (const file of this.#files.values()) {
+      const key = this.#keyOf(file);
+      const reused = keys.includes(key) ? await cache.match(key) : undefined;
+      if (reused !== undefined && !(await belongsToBuild(file, reused))) await cache.delete(key);
+    }
+    await addFiles();
+    // It resolves only once this installation has ended.
+    if (mustTakeOver) void worker.skipWaiting();
+  }
+
+  /**
+   * Workers up to 1.4.0 stored whatever came. Another build's page names another revision or, if it is too old
+   * for that, a script that is not cached.
+   */
+  async #isActiveWrong(cache: Cache, keys: readonly string[], page: string): Promise<boolean> {
+    // Keys are listed oldest first, and an activation drops all other versions. So this is the active one's.
+    const key = keys.find(one => one.startsWith(this.#root + page + revisionParameter));
+    const text = key && (await (await cache.match(key))?.text());
+    if (key === undefined || text === undefined) return false;
+    const revision = revisionIn(text);
+    if (revision !== undefined && !key.endsWith(revisionParameter + revision)) return true;
+    const script = /<script[^>]* src=["']?[^"' ]*?(assets\/[^"' >]+)/.exec(text)?.[1];
+    return script === undefined || !keys.includes(this.#root + script);
+  }
+
+  /**
    * Caches those of `files` that are missing, one at a time, so that the page's own requests never
-   * queue behind them. Rejects at the first that cannot be fetched. `rewrite` gives what is stored.
+   * queue behind them. Rejects at the first that cannot be fetched, and at a page of another build.
+   * `rewrite` gives what is stored.
    */
   async add(
     files: readonly PrecachedFile[],
@@ -80,7 +132,10 @@ export class Precache {
       const answer = await this.#download(file, 'low');
       if (!isFile(file, answer))
         throw new Error(`${file.url} could not be fetched: ${String(answer.status)}`);
-      await cache.put(this.#keyOf(file), (await rewrite?.(file, answer)) ?? answer);
+      if (await belongsToBuild(file, answer))
+        await cache.put(this.#keyOf(file), (await rewrite?.(file, answer)) ?? answer);
+      // An icon that a proxy has recompressed never matches. The app works without it, so it is only left out.
+      else if (file.url.endsWith('.html')) throw new Error(`${file.url} is of another build.`);
     }
   }
 
@@ -106,7 +161,7 @@ export class Precache {
 
   /** Spelled as in earlier releases of the app, whose cached files an update reuses. */
   #keyOf({ url, revision }: PrecachedFile): string {
-    return this.#root + url + (revision === null ? '' : `?__WB_REVISION__=${revision}`);
+    return this.#root + url + (revision === null ? '' : revisionParameter + revision);
   }
 
   async #download(file: PrecachedFile, priority: RequestPriority): Promise<Response> {

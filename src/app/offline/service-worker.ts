@@ -60,7 +60,8 @@ async function serveFont(request: Request, event: ExtendableEvent): Promise<Resp
 
 worker.addEventListener('install', event => {
   const isUpdate = worker.registration.active !== null;
-  event.waitUntil(cacheAll(precachedFiles.filter(({ later }) => isUpdate || later !== true)));
+  const files = precachedFiles.filter(({ later }) => isUpdate || later !== true);
+  event.waitUntil(precache.install('index.html', () => cacheAll(files)));
 });
 
 worker.addEventListener('activate', event => {

@@ -1,6 +1,7 @@
 /**
  * The Lab's service worker: caches the whole Lab when it is installed, and serves it from the device.
- * An update takes over once every tab of the Lab is closed, so a tab never mixes two versions.
+ * An update takes over once every tab of the Lab is closed, so a tab never mixes two versions, or at
+ * once if the cached page is broken.
  */
 import { Precache, worker, type PrecachedFile } from '../../ui/precache.ts';
 
@@ -13,7 +14,10 @@ const precache = new Precache(`peerloom-lab-${scope}`, new URL('./', location.hr
 /** The Lab's cache up to 1.3.0. The app's differs from it only in the scope, and has to stay. */
 const formerCacheName = `workbox-precache-v2-${scope}`;
 
-worker.addEventListener('install', event => event.waitUntil(precache.add(precachedFiles)));
+worker.addEventListener('install', event => {
+  const page = precache.fileAt('lab.html') ? 'lab.html' : 'index.html';
+  event.waitUntil(precache.install(page, () => precache.add(precachedFiles)));
+});
 
 worker.addEventListener('activate', event => {
   event.waitUntil(Promise.all([precache.dropOtherVersions(), caches.delete(formerCacheName)]));

@@ -36,6 +36,10 @@ test('three processes on PostgreSQL lose nothing while each is killed and the da
     }
     const link = await makeLink(ana.page, 'Boat');
     const pia = await phone(browser, link);
+    const uwe = await phone(browser, link, 'de-DE');
+    await expect(uwe.getByRole('link', { name: 'Impressum' })).toBeVisible();
+    await look(uwe, 'guest-footer-de');
+    await uwe.close();
 
     const uploader = new Uploader(balancer.port);
     const acknowledged: string[] = [];
@@ -103,7 +107,7 @@ test('three processes on PostgreSQL lose nothing while each is killed and the da
 
     await block(invitation);
     const late = await phone(browser, invitation);
-    await expect(late.getByText('has blocked this space’s copy')).toBeVisible();
+    await expect(late.getByText('copy of this space is blocked')).toBeVisible();
     await look(late, 'joiner-blocked');
   } finally {
     done.abort();

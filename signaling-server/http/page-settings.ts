@@ -35,7 +35,10 @@ export class PageSettings {
   readonly #tag: string;
 
   /** `addresses`: `wss://HOST[:PORT][/PATH]` each. `isStatic`: the page has no server of its own. */
-  constructor(addresses: readonly string[], { isStatic = false, links = {} as HostLinks } = {}) {
+  constructor(
+    addresses: readonly string[],
+    { isStatic = false, links = {} }: { readonly isStatic?: boolean; readonly links?: HostLinks } = {},
+  ) {
     const origins = new Set(addresses.map(address => new URL(address).origin));
     this.sources = [...origins].flatMap(origin => [origin, origin.replace(/^ws/, 'http')]);
     this.#urls = addresses.map(address => address + signalingPath).join(' ');

@@ -46,7 +46,7 @@ export async function runMailboxesCommand(
     warn(`Skipped a mailbox that can’t be read: ${errorMessage(error)}`);
   };
   try {
-    print(await run(args, env['PEERLOOM_MAILBOXES']?.trim() ?? '', skip));
+    print(await run(args, env.PEERLOOM_MAILBOXES?.trim() ?? '', skip));
   } catch (error) {
     if (!(error instanceof CommandFailure)) throw error;
     warn(error.message);

@@ -61,7 +61,7 @@ describeWithPostgres('PostgreSQL', () => {
 
   test('[MAIL5] after any concurrent puts, blocks and sweeps, the usage rows equal the stored parts', async () => {
     const stores = [await openStore(url), await openStore(url)] as const;
-    onTestFinished(async () => void (await Promise.all(stores.map(store => store.close()))));
+    for (const store of stores) onTestFinished(() => store.close());
     const step = fc.record({
       type: fc.constantFrom('put', 'put', 'put', 'replace', 'replace', 'block', 'sweep'),
       store: fc.constantFrom(0, 1),

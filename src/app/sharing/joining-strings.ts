@@ -8,7 +8,7 @@ import { nameOf } from '../../ui/names.ts';
 import { t } from '../../ui/messages.ts';
 
 export interface JoiningStep {
-  readonly key: 'blocked' | 'server' | 'reached' | 'verified' | 'changes' | 'done';
+  readonly key: 'server' | 'reached' | 'verified' | 'changes' | 'done';
   readonly state: 'waiting' | 'now' | 'done' | 'failed';
   readonly title: string;
   /** Why the step is stuck, and what helps. */
@@ -134,12 +134,6 @@ export function mailboxSteps(have: number, isDone: boolean): readonly JoiningSte
   ];
 }
 
-export const blockedStep: JoiningStep = {
-  key: 'blocked',
-  state: 'failed',
-  title: t('joining.blocked', 'The person who runs the server has blocked this space’s copy'),
-};
-
 export const strings = {
   joining: t('joining.joining', 'Joining'),
   done: t('joining.done', ': done'),
@@ -162,6 +156,7 @@ export interface WaitingStrings {
 export function waitingStrings(
   { online, signaling }: Pick<SyncStatus, 'online' | 'signaling'>,
   networkSwitch: boolean,
+  isBlocked = false,
 ): WaitingStrings {
   if (!networkSwitch)
     return {
@@ -185,6 +180,14 @@ export function waitingStrings(
         'Peerloom keeps trying. The space you were invited to appears here as soon as it can. The person who invited you can also let you in without the server.',
       ),
       way: 'paste',
+    };
+  if (isBlocked)
+    return {
+      title: t('joining.waiting.blocked', 'The server’s copy of this space is blocked'),
+      help: t(
+        'joining.waiting.aboutBlocked',
+        'The person who runs the server has blocked it. The space appears here only while someone who has it is online.',
+      ),
     };
   return {
     title: t('joining.waiting.waitingForSpace', 'Waiting for the space you were invited to'),

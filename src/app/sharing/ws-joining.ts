@@ -3,7 +3,7 @@
  */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
-import { blockedStep, joiningSteps, mailboxSteps, strings, type JoiningStep } from './joining-strings.ts';
+import { joiningSteps, mailboxSteps, strings, type JoiningStep } from './joining-strings.ts';
 import { load } from '../chunks.ts';
 import type { ServerChecks } from '../network/server-checks.ts';
 import { connectionHref } from '../session/route.ts';
@@ -49,22 +49,15 @@ export class WsJoining extends LitElement {
     const have = [...network.read().clock.values()].reduce((sum, count) => sum + count, 0);
     const { mailbox, status } = view;
     const isAlone = !status.peers.some(({ state }) => state === 'connected');
-    const isBlocked = mailbox?.failure === 'blocked';
-    if (
-      mailbox?.isOffered === true &&
-      !isBlocked &&
-      isAlone &&
-      status.devices.length > 0 &&
-      this.#arrived === undefined
-    )
+    const hasMailbox = mailbox?.isOffered === true && mailbox.failure !== 'blocked';
+    if (hasMailbox && isAlone && status.devices.length > 0 && this.#arrived === undefined)
       return mailboxSteps(have, mailbox.isFirstFetchDone);
-    const steps = joiningSteps(
+    return joiningSteps(
       view.status,
       id => view.people.find(({ replicaId }) => replicaId === id)?.profile.name,
       have,
       performance.now() - this.#beganMs,
     ).map(step => (step.key === 'server' && step.state === 'failed' ? this.#withCause(step, view) : step));
-    return isBlocked && isAlone ? [blockedStep, ...steps] : steps;
   }
 
   /** If the page can find out why no server accepts it, the step says so. */

@@ -33,7 +33,8 @@ export class WsWaiting extends LitElement {
     if (view === undefined) return nothing;
     if (view.lock?.leftOut !== undefined)
       return html`<ws-old-link .leftOut=${view.lock.leftOut}></ws-old-link>`;
-    const { title, help, way } = waitingStrings(view.status, view.networkSwitch);
+    const isBlocked = view.mailbox?.failure === 'blocked';
+    const { title, help, way } = waitingStrings(view.status, view.networkSwitch, isBlocked);
     return html`<section aria-labelledby="title" aria-live="polite">
       <h2 id="title" tabindex="-1">${title}</h2>
       <p>${help}</p>

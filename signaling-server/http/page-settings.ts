@@ -10,12 +10,12 @@
 import { createHash } from 'node:crypto';
 import { signalingPath } from '../../src/net/signaling.ts';
 
-/** The tag to fill in index.html and guest.html. */
+/** The tag to fill in a page. */
 const PLACE = /(<meta name="peerloom-signaling" content=")(")/;
 /** The directive to extend in the page's own policy (vite.config.ts), which allows sockets to anywhere. */
 const POLICY = /connect-src [^"]*? wss:/;
 /** The revision in the page and in the service worker's list, as scripts/build/precache.ts writes them. */
-const REVISION = /(?:<html data-revision=|url:"index\.html",revision:)"[0-9a-f]+/;
+const REVISION = /(?:<html data-revision=|url:"(?:index|device)\.html",revision:)"[0-9a-f]+/g;
 
 /** Addresses that pages link to (src/ui/host-links.ts). */
 export interface HostLinks {
@@ -52,7 +52,7 @@ export class PageSettings {
 
   /** The file as it is served. */
   into(name: string, file: Buffer): Buffer {
-    if (this.#tag === '' || !['index.html', 'guest.html', 'sw.js'].includes(name)) return file;
+    if (this.#tag === '' || !['index.html', 'guest.html', 'device.html', 'sw.js'].includes(name)) return file;
     const text = file.toString().replace(REVISION, `$&${this.#tag}`);
     if (name === 'sw.js') return Buffer.from(text);
     return Buffer.from(

@@ -3,6 +3,7 @@
  * its traffic for the network view, and offers that view's fault controls and statistics.
  */
 import type { Condition } from '../../net/condition.ts';
+import type { Direction } from '../../net/conditioner.ts';
 import type { Traffic } from '../../net/framed-links.ts';
 import type { PastedDone, PastedText } from '../../net/pasted.ts';
 import type { Lane, LinkId, SendResult, TransportEvent } from '../../net/transport.ts';
@@ -10,8 +11,6 @@ import type { Mesh } from '../../net/webrtc/mesh.ts';
 import { RenewableMesh } from '../../space/runtime/renewable-mesh.ts';
 import { webSystem } from '../../space/web/system.ts';
 import { Tape } from '../session/tape.ts';
-
-const nobody: ReadonlySet<LinkId> = new Set();
 
 export class LazyMesh extends RenewableMesh<Mesh> {
   /** Our session's id. */
@@ -65,17 +64,14 @@ export class LazyMesh extends RenewableMesh<Mesh> {
     super.setLink(linkId, on);
     this.tape.switched(linkId, on);
   }
-  setCondition(linkId: LinkId, settings: Partial<Condition>): void {
-    this.inner?.conditioner.set(linkId, 'both', settings);
+  setCondition(linkId: LinkId, settings: Partial<Condition>, direction: Direction | 'both' = 'both'): void {
+    this.inner?.conditioner.set(linkId, direction, settings);
   }
   traffic(linkId: LinkId): Traffic | undefined {
     return this.inner?.traffic(linkId);
   }
   servers(): readonly string[] {
     return this.inner?.servers() ?? [];
-  }
-  neighboursOf(linkId: LinkId): ReadonlySet<LinkId> {
-    return this.inner?.neighboursOf(linkId) ?? nobody;
   }
   iceServers(): readonly RTCIceServer[] {
     return this.inner?.iceServers() ?? [];

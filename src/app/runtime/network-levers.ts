@@ -4,6 +4,8 @@
  */
 import type { ReplicaId } from '../../base/ids.ts';
 import type { TraceRing } from '../../base/trace.ts';
+import type { Condition } from '../../net/condition.ts';
+import type { Direction } from '../../net/conditioner.ts';
 import type { LinkId } from '../../net/transport.ts';
 import type { Replica } from '../../replica/replica.ts';
 import type {
@@ -17,17 +19,22 @@ import type { LazyMesh } from './lazy-mesh.ts';
 
 type Levers = Pick<
   LazyMesh,
-  | 'subscribe'
-  | 'setCondition'
-  | 'setLink'
-  | 'traffic'
-  | 'routeOf'
-  | 'servers'
-  | 'neighboursOf'
-  | 'iceServers'
-  | 'tape'
+  'subscribe' | 'setCondition' | 'setLink' | 'traffic' | 'routeOf' | 'servers' | 'iceServers' | 'tape'
 >;
-type Known = Pick<Replica, 'replicaId' | 'clock' | 'fingerprint' | 'linkOf' | 'peerClocks'>;
+type Known = Pick<
+  Replica,
+  | 'replicaId'
+  | 'clock'
+  | 'fingerprint'
+  | 'linkOf'
+  | 'peerClocks'
+  | 'peerRoots'
+  | 'durableRoot'
+  | 'members'
+  | 'tabIndex'
+>;
+
+export type LinkConditions = Readonly<Record<Direction, Pick<Condition, 'cut' | 'delayMs' | 'loss'>>>;
 
 export class NetworkLevers implements NetworkSession {
   readonly #session: { readonly replica: Known };
@@ -39,7 +46,9 @@ export class NetworkLevers implements NetworkSession {
   /** Each peer's last link. A link that is down can be switched too, and that dials it. */
   readonly #linkIds = new Map<ReplicaId, LinkId>();
   readonly #ends = new Map<LinkId, ReplicaId>();
+  readonly #tickSubscribers = new Set<() => void>();
   readonly #delays = new Map<ReplicaId, number>();
+  readonly #conditions = new Map<ReplicaId, LinkConditions>();
 
   /** Create it before the object that sends on the mesh starts to listen. */
   constructor(
@@ -89,6 +98,26 @@ export class NetworkLevers implements NetworkSession {
     if (linkId !== undefined) this.#mesh.setCondition(linkId, { delayMs });
   }
 
+  /** Faults of the network itself, as the playground makes them. Unlike a switch, they are not shown as ours. */
+  setConditions(peer: ReplicaId, conditions: LinkConditions): void {
+    const before = this.#conditions.get(peer);
+    this.#conditions.set(peer, conditions);
+    const linkId = this.#linkIds.get(peer);
+    if (linkId === undefined) return;
+    const isCut = (link: LinkConditions | undefined): boolean =>
+      link !== undefined && (link.in.cut || link.out.cut);
+    // This also dials a link that was given up.
+    if (isCut(before) && !isCut(conditions)) this.#mesh.setLink(linkId, this.#isOn(peer));
+    this.#applyConditions(peer, linkId);
+  }
+  #applyConditions(peer: ReplicaId, linkId: LinkId): void {
+    for (const direction of ['in', 'out'] as const) {
+      const condition = this.#conditions.get(peer)?.[direction];
+      if (condition !== undefined)
+        this.#mesh.setCondition(linkId, { ...condition, cut: condition.cut || !this.#isOn(peer) }, direction);
+    }
+  }
+
   /**
    * Runs before anything is sent on the link: a hello on a link that is cut here would make it look up at the
    * other end. The controls know the link from the handshake on. The replica knows it only once it has
@@ -98,6 +127,7 @@ export class NetworkLevers implements NetworkSession {
     this.#linkIds.set(peer, linkId);
     this.#ends.set(linkId, peer);
     if (!this.#isOn(peer)) this.#mesh.setLink(linkId, false);
+    this.#applyConditions(peer, linkId);
     const delayMs = this.#delays.get(peer);
     if (delayMs !== undefined) this.#mesh.setCondition(linkId, { delayMs });
   }
@@ -105,23 +135,30 @@ export class NetworkLevers implements NetworkSession {
   read(): NetworkReading {
     const { replica } = this.#session;
     const clocks = new Map(replica.peerClocks());
-    const replicaOf = new Map<string, ReplicaId>();
+    const links = new Map<ReplicaId, LinkReading>();
     for (const peer of clocks.keys()) {
       const linkId = replica.linkOf(peer);
-      if (linkId !== undefined) replicaOf.set(linkId, peer);
-    }
-    const links = new Map<ReplicaId, LinkReading>();
-    for (const [linkId, peer] of replicaOf) {
-      const named = [...this.#mesh.neighboursOf(linkId)].map(other => replicaOf.get(other));
+      if (linkId === undefined) continue;
       const route = this.#mesh.routeOf(linkId) ?? 'direct';
       links.set(peer, {
         ...(route === 'direct' ? {} : { relayed: route }),
         ...(this.#mesh.traffic(linkId) ?? { inBytes: 0, outBytes: 0 }),
         delayMs: this.#delays.get(peer) ?? 0,
-        linkedWith: named.filter(other => other !== undefined),
       });
     }
-    return { fingerprint: replica.fingerprint(), clock: replica.clock, clocks, links };
+    const members = [...replica.members()];
+    const ids = members.map(({ replicaId }) => replicaId);
+    return {
+      ...{ fingerprint: replica.fingerprint(), clock: replica.clock, clocks, links },
+      roots: new Map(replica.peerRoots()).set(replica.replicaId, replica.durableRoot),
+      neighbours: new Map(
+        members.map(({ replicaId, neighbours }) => [
+          replicaId,
+          ids.filter(id => neighbours.some(prefix => id.startsWith(prefix))),
+        ]),
+      ),
+      tabIndexes: new Map([replica, ...members].map(({ replicaId, tabIndex }) => [replicaId, tabIndex])),
+    };
   }
 
   lastMinute(): LastMinute {
@@ -134,6 +171,14 @@ export class NetworkLevers implements NetworkSession {
 
   servers(): readonly string[] {
     return this.#mesh.servers();
+  }
+
+  subscribeTicks(notify: () => void): () => void {
+    this.#tickSubscribers.add(notify);
+    return () => this.#tickSubscribers.delete(notify);
+  }
+  tick(): void {
+    for (const notify of this.#tickSubscribers) notify();
   }
 
   subscribeBatches(notify: (passed: PassedBatch) => void): () => void {

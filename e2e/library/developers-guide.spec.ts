@@ -100,6 +100,9 @@ test('the guide for developers gives what it says at each step @slow', async ({ 
   };
   const items = (page: Page) => page.getByRole('listitem');
 
+  const press = (page: Page, item: string, name: string) =>
+    items(page).filter({ hasText: item }).getByRole('button', { name }).click();
+
   await test.step('open a space', async () => {
     await reader.followStep();
     await ana.goto(/Open <(.*?)>/.exec(guide)![1]!);
@@ -110,17 +113,24 @@ test('the guide for developers gives what it says at each step @slow', async ({ 
   await test.step('share a list', async () => {
     await followAndReload();
     await submit(ana, 'Item', 'Tent');
-    await expect(items(bo)).toHaveText(['Tent']);
+    await expect(items(bo)).toHaveText([/^Tent/]);
     await ana.reload();
-    await expect(items(ana)).toHaveText(['Tent']);
+    await expect(items(ana)).toHaveText([/^Tent/]);
+    await submit(bo, 'Item', 'Rop');
+    ana.once('dialog', dialog => void dialog.accept('Rope'));
+    await press(ana, 'Rop', 'Edit');
+    await press(bo, 'Rope', 'Up');
+    await expect(items(ana)).toHaveText([/^Rope/, /^Tent/]);
+    await press(ana, 'Rope', 'Delete');
+    await expect(items(bo)).toHaveText([/^Tent/]);
   });
   await test.step('go offline', async () => {
     await followAndReload();
     await bo.getByLabel('Online').uncheck();
     await submit(ana, 'Item', 'Map');
     await submit(bo, 'Item', 'Stove');
-    await expect(items(ana)).toHaveText(['Tent', 'Map']);
-    await expect(items(bo)).toHaveText(['Tent', 'Stove']);
+    await expect(items(ana)).toHaveText([/^Tent/, /^Map/]);
+    await expect(items(bo)).toHaveText([/^Tent/, /^Stove/]);
     await bo.getByLabel('Online').check();
     await expect(items(ana)).toHaveCount(3);
     await expect(items(bo)).toHaveText(await items(ana).allTextContents());

@@ -63,6 +63,15 @@ test('the example is short and has no cast, and shapes refuse what does not fit 
     ];
     board.map('look').list('pins').push(1);
     board.counter('votes').add(1);
+    const notes = space.document<{ notes: { id: string; body: string; x: number }[]; votes: number }>('notes');
+    notes.collection('notes', { texts: ['body'] }).update(notes.collection('notes').add({ body: '', x: 1 }), { x: 2 });
+    space.document('untyped').collection('any name', { texts: ['body'] }).add({ body: '', tags: ['a'] });
+    // @ts-expect-error
+    notes.collection('notes').add({ x: 1 });
+    // @ts-expect-error
+    notes.collection('notes', { texts: ['x'] });
+    // @ts-expect-error
+    notes.collection('votes');
     board.tree('outline').create({ parent: 'root', index: 0 }, { title: '', tags: [] });
     space.document('untyped').map('any name').text('words').insert(0, 'a');
     // @ts-expect-error
@@ -128,7 +137,7 @@ for (const mode of ['development', 'production'] as const)
         await expect(bo.getByRole('listitem')).toHaveText(await ana.getByRole('listitem').innerText());
 
         await ana.evaluate(`shopping.transact(() => {
-        for (let n = 1; n < 1000; n++) shopping.map('items').set('i' + n, { id: 'i' + n, title: 'item ' + n, done: false });
+        for (let n = 1; n < 1000; n++) shopping.collection('items').add({ title: 'item ' + n, done: false });
       })`);
         await expect(bo.locator('li')).toHaveCount(1000);
         for (const page of [ana, bo]) await page.evaluate('globalThis.rows = 0');

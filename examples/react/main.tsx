@@ -18,11 +18,12 @@ const space = await openSpace({
 // Whoever is given this address has the same list.
 location.hash = new URL(space.link).hash;
 space.presence.set({ name: me });
-const shopping = space.document<{ items: Record<string, Item> }>('shopping');
+const shopping = space.document<{ items: Item[] }>('shopping');
+const list = shopping.collection('items');
 
 function add(form: FormData) {
-  const [id, title] = [`${String(Date.now())}-${crypto.randomUUID()}`, form.get('title')];
-  if (typeof title === 'string') shopping.map('items').set(id, { id, title, done: false });
+  const title = form.get('title');
+  if (typeof title === 'string') list.add({ title, done: false });
 }
 
 /** Of all who claim an item, exactly one gets it. */
@@ -34,7 +35,7 @@ function claim({ id }: Item) {
 
 // An unchanged item is the same object, so only a changed row is rendered again.
 const Row = memo(function Row({ item, owner }: { item: Item; owner: string | undefined }) {
-  const toggle = () => shopping.map('items').set(item.id, { ...item, done: !item.done });
+  const toggle = () => list.update(item.id, { done: !item.done });
   return (
     <li>
       <label>
@@ -46,7 +47,7 @@ const Row = memo(function Row({ item, owner }: { item: Item; owner: string | und
 });
 
 function App() {
-  const { items = {} } = useDocument(shopping);
+  const { items = [] } = useDocument(shopping);
   const owners = useStore<string>(space, 'owner/');
   const others = usePresence(space).map(({ name }) => name);
   const { synced } = useStatus(space);
@@ -59,7 +60,7 @@ function App() {
         Undo
       </button>
       <ul>
-        {Object.values(items).map(item => (
+        {items.map(item => (
           <Row key={item.id} item={item} owner={owners?.get(`owner/${item.id}`)} />
         ))}
       </ul>

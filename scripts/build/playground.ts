@@ -34,7 +34,9 @@ export function playgroundBeside(plugins: readonly Plugin[]): Plugin {
     },
     async writeBundle(_options, bundle) {
       const { outDir, target } = this.environment.config.build;
-      const entry = Object.values(bundle).find(file => file.type === 'chunk' && file.moduleIds.some(id => id.endsWith('/src/app/main.ts')));
+      const entry = Object.values(bundle).find(
+        file => file.type === 'chunk' && file.moduleIds.some(id => id.endsWith('/src/app/main.ts')),
+      );
       if (entry === undefined) throw new Error('The app has no entry for the playground’s frames to load.');
       const workers = Object.keys(bundle).filter(name => /^assets\/[\w-]+\.worker-[\w-]+\.js$/.test(name));
       const names = { entryFileNames: 'assets/playground-[name]-[hash].js' };

@@ -71,6 +71,7 @@ export const FEATURES = [
   ['the CodeMirror binding', 'peerloom/codemirror', 'src/space/tab/collab.test.ts'],
   ['the library in a page, with React hooks', 'peerloom/space peerloom/react', 'e2e/library/react.spec.ts › two browsers share, undo and claim in a production'],
   ['the Lit controller', 'peerloom/lit peerloom/testing', 'src/space/values.test.ts a Lit controller'],
+  ['collections, and undo by gesture', 'peerloom/space', 'src/space/collection.test.ts'],
   ['the Yjs provider', 'peerloom/yjs', 'src/space/yjs/provider.test.ts'],
   ['documents for programs', 'peerloom/workspace', 'src/workspace/workspace.test.ts'],
   ['the transactional store', 'space/store', 'src/space/store/store.test.ts'],

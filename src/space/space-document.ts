@@ -8,8 +8,20 @@ import type { Changed, ValuesSession } from './document-sessions.ts';
 import type { Edits, Subscriber } from './edits.ts';
 import { SpaceText } from './space-text.ts';
 import { checkFunction } from './edits.ts';
+import { warnOfUnknown } from './warnings.ts';
+import { Collection, type CollectionOptions } from './values/collection.ts';
+import { warnIfHidden } from './values/hidden-writes.ts';
 import { SnapshotCache } from './values/snapshot.ts';
-import type { ListAt, MapAt, NameOf, SetAt, Snapshot, TreeAt } from './values/typed.ts';
+import type {
+  CollectionName,
+  ListAt,
+  MapAt,
+  NameOf,
+  RecordAt,
+  SetAt,
+  Snapshot,
+  TreeAt,
+} from './values/typed.ts';
 import { UndoStacks } from './values/undo.ts';
 
 /**
@@ -50,6 +62,7 @@ export class SpaceDocument<Shape = unknown> {
   /** The replica's document, as it was last used. */
   #known: Document | undefined;
   #isInTransaction = false;
+  #isReverting = false;
   /** Snapshots that were taken inside transactions. */
   #uncommittedReads = 0;
 
@@ -115,6 +128,20 @@ export class SpaceDocument<Shape = unknown> {
     };
   }
 
+  /** Ordered records with ids, such as the items of a to-do list. In a snapshot they are an array. */
+  collection<Name extends CollectionName<Shape>>(
+    name: Name,
+    options: CollectionOptions<RecordAt<Shape, Name>> = {},
+  ): Collection<RecordAt<Shape, Name>> {
+    warnOfUnknown('document.collection()', options, ['texts']);
+    const host = {
+      document: () => this.#document,
+      snapshot: () => this.toJSON(),
+      atomically: <Result>(edits: () => Result) => this.atomically(edits),
+      undo: this.#undo,
+    };
+    return new Collection(host, name, options.texts ?? []);
+  }
   /** A map of plain values, and of further maps, lists and the rest. */
   map<Name extends NameOf<Shape, 'map'>>(name: Name): MapAt<Shape, Name> {
     return this.#document.map(name) as MapAt<Shape, Name>;
@@ -161,8 +188,8 @@ export class SpaceDocument<Shape = unknown> {
   }
 
   /**
-   * Undoes the last transaction that was made here, except what others have overwritten since. False
-   * if nothing is left to undo. The last 100 transactions since opening can be undone.
+   * Undoes the last step that was made here, except what others have overwritten since. False if nothing
+   * is left to undo. A step is a transaction, or what `beginUndoStep` groups. The last 100 can be undone.
    */
   undo(): boolean {
     return this.#revert('undo');
@@ -179,13 +206,40 @@ export class SpaceDocument<Shape = unknown> {
   get canRedo(): boolean {
     return this.#undo.has('redo');
   }
+  /**
+   * Makes all edits one step for `undo`, also across events, until you call the returned function. The next
+   * `beginUndoStep`, `undo` or `redo` ends the step too. Edits are still stored and sent one by one.
+   */
+  beginUndoStep(): () => void {
+    return this.#undo.beginGesture();
+  }
+  /** Runs `edits`, which must be synchronous, and leaves them out of `undo`. Returns what `edits` returns. */
+  withoutUndo<Result>(edits: () => Result): Result {
+    checkFunction('the argument of withoutUndo()', edits);
+    let result: Result | undefined;
+    // Subscribers run after the transaction, so their own edits are not left out.
+    this.transact(() => {
+      result = this.#undo.without(edits);
+    });
+    return result as Result;
+  }
   #revert(direction: 'undo' | 'redo'): boolean {
     if (this.#isInTransaction) throw new Error(`${direction}() cannot be called inside a transaction`);
     if (!this.#undo.has(direction)) return false;
     const document = this.#document;
     return this.#edits.run(() =>
-      this.#undo.revert(direction, edits => this.#commit(document, () => edits(document))),
+      this.#undo.revert(direction, edits =>
+        this.#commit(document, () => this.#reverting(() => edits(document))),
+      ),
     );
+  }
+  #reverting(edits: () => void): void {
+    this.#isReverting = true;
+    try {
+      edits();
+    } finally {
+      this.#isReverting = false;
+    }
   }
 
   /**
@@ -232,7 +286,11 @@ export class SpaceDocument<Shape = unknown> {
     if (document === this.#known) return document;
     this.#known = document;
     this.#snapshot.invalidateAll();
-    this.#undo.record(document, () => this.#edits.checkConfinement(this.#values.documentId));
+    this.#undo.record(document, ({ container, changes }) => {
+      this.#edits.checkConfinement(this.#values.documentId);
+      // A deletion has no `changes`, and an undo passes through states that it does not leave behind.
+      if (changes !== undefined && !this.#isReverting) warnIfHidden(this.name, container);
+    });
     document.subscribe(({ local, changes }) => {
       if (!local) return;
       this.#undo.note(changes);

@@ -18,6 +18,7 @@ import type { ErasurePort } from '../../replica/erasure-port.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { fileListIdOf } from '../files/list-id.ts';
 import { contentsOf, isSame, treesOf } from './contents.ts';
+import { tidyCollections } from './tidy-collections.ts';
 import { tidyGuests } from './tidy-guests.ts';
 
 /** `lock`: the entry that warns older versions of a key rotation. The first page has no stored kind. */
@@ -79,7 +80,10 @@ export function tidy(editor: Editor, spaceId: SpaceId): void {
   const pointers = documents.document(catalogueId).map('recoveryPointers');
   for (const code of pointers.keys()) editor.transact(catalogueId, () => void pointers.set(code, []));
   tidyGuests(editor, catalogueId);
-  for (const id of [...documents.documentIds()]) tidyValues(editor, id, documents.document(id).containers);
+  for (const id of [...documents.documentIds()]) {
+    tidyCollections(editor, id);
+    tidyValues(editor, id, documents.document(id).containers);
+  }
   tidyPictures(editor);
 }
 

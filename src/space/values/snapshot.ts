@@ -7,6 +7,8 @@ import type { DocumentMap } from '../../crdt/document/handles/map.ts';
 import type { DocumentTree } from '../../crdt/document/handles/tree.ts';
 import type { DocumentChange } from '../../crdt/document/messages.ts';
 import { valueKey, type Value } from '../../crdt/value.ts';
+import { RecordsCache } from './records.ts';
+import { collectionKeys } from './collection-layout.ts';
 import type { TreeNode } from './typed.ts';
 
 /**
@@ -19,6 +21,7 @@ export class SnapshotCache {
   #isStale = true;
   #children = new Map<string, SnapshotCache>();
   #nodes = new Map<string, TreeNode>();
+  #records: RecordsCache | undefined;
 
   invalidate({ path, kind, changes }: DocumentChange, depth = 0): void {
     this.#isStale = true;
@@ -49,6 +52,12 @@ export class SnapshotCache {
   }
 
   #readAt(map: DocumentMap, key: string): unknown {
+    const value = this.#readStored(map, key) as Readonly<Record<string, unknown>>;
+    const isCollection = this.#kind === 'map' && Array.isArray(value[collectionKeys.order]);
+    return isCollection ? (this.#records ??= new RecordsCache()).read(value) : value;
+  }
+
+  #readStored(map: DocumentMap, key: string): unknown {
     if (!this.#isStale) return this.#value;
     // Of two kinds under one key, every device shows the same one.
     const [kind = ''] = map.kinds(key);

@@ -1,6 +1,6 @@
 /**
  * The types of `space.document<Shape>(name)`. A shape describes what `toJSON()` gives: an object is a
- * map, an array is a list or a set, a number is a counter, and an array of `TreeNode` is a tree. Inside
+ * map, an array is a list or a set, an array of objects with an `id` is a collection, a number is a counter, and an array of `TreeNode` is a tree. Inside
  * a map, any of them can also be a plain value. Types are a promise between your own programs, and
  * nothing checks them at run time.
  */
@@ -13,6 +13,7 @@ import type { DocumentSet } from '../../crdt/document/handles/sets.ts';
 import type { DocumentTree } from '../../crdt/document/handles/tree.ts';
 import type { Spot } from '../../crdt/tree/messages.ts';
 import type { Value } from '../../crdt/value.ts';
+import type { AnyRecord } from './collection.ts';
 
 /** `T`, read-only at every depth. */
 export type Frozen<T> = T extends Uint8Array ? T : { readonly [Key in keyof T]: Frozen<T[Key]> };
@@ -47,6 +48,20 @@ export type NameOf<Shape, K extends Kind> = unknown extends Shape
   ? string
   : string & { [Name in keyof Shape]-?: K extends KindsOf<Shape[Name]> ? Name : never }[keyof Shape];
 
+/** The names in `Shape` that can be opened as a collection. */
+export type CollectionName<Shape> = unknown extends Shape
+  ? string
+  : string &
+      {
+        [Name in keyof Shape]-?: NonNullable<Shape[Name]> extends readonly { readonly id: string }[]
+          ? Name
+          : never;
+      }[keyof Shape];
+/** The records of the collection under `Name`. */
+export type RecordAt<Shape, Name> = unknown extends Shape
+  ? AnyRecord
+  : Extract<ItemOf<At<Shape, Name>>, { readonly id: string }>;
+
 type At<Shape, Name> = NonNullable<Shape[Name & keyof Shape]>;
 type ItemOf<T> = T extends readonly (infer Item)[] ? Item : never;
 type ValuesOf<T> = T extends readonly TreeNode<infer Values>[] ? Values : never;
@@ -56,13 +71,17 @@ export type ListAt<Shape, Name> = unknown extends Shape ? DocumentList : TypedLi
 export type SetAt<Shape, Name> = unknown extends Shape ? DocumentSet : TypedSet<ItemOf<At<Shape, Name>>>;
 export type TreeAt<Shape, Name> = unknown extends Shape ? DocumentTree : TypedTree<ValuesOf<At<Shape, Name>>>;
 
-/** A `DocumentMap` whose keys and values are those of `Shape`. */
+/**
+ * A `DocumentMap` whose keys and values are those of `Shape`. Use one kind for each key: `set(key, …)` and
+ * `map(key)` are two values, of which a snapshot shows one. An edit inside a map that someone deletes meanwhile
+ * brings back only what it wrote. For records, use `document.collection`.
+ */
 export interface TypedMap<Shape> extends Pick<DocumentMap, 'path' | 'present' | 'keys' | 'has' | 'delete'> {
   /** The plain value under `key`. */
   get<Key extends string & keyof Shape>(key: Key): Frozen<Shape[Key]> | undefined;
-  /** Writes a plain value as a whole. Of concurrent writes, the last one wins. */
+  /** Writes a plain value as a whole. Of concurrent writes, the last one wins. `map(key)` does not edit it. */
   set<Key extends string & keyof Shape>(key: Key, value: Frozen<Exclude<Shape[Key], undefined>>): Edited;
-  /** The map under `key`, whose own keys merge separately. */
+  /** The map under `key`, whose own keys merge separately. It hides an object that `set` has written there. */
   map<Key extends NameOf<Shape, 'map'>>(key: Key): TypedMap<At<Shape, Key>>;
   /** The list under `key`. */
   list<Key extends NameOf<Shape, 'list'>>(key: Key): TypedList<ItemOf<At<Shape, Key>>>;

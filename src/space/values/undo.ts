@@ -1,6 +1,6 @@
-/** The undo and redo stacks of a document: one entry for each local transaction. */
+/** The undo and redo stacks of a document: one entry for each local transaction, or for each gesture. */
 import type { OpId } from '../../crdt/context.ts';
-import type { Document } from '../../crdt/document/document.ts';
+import type { Document, LocalEdit } from '../../crdt/document/document.ts';
 import type { DocumentChange } from '../../crdt/document/messages.ts';
 import { valueKey } from '../../crdt/value.ts';
 import { inverseOf, inverseOfPresence, type Step } from './inverse.ts';
@@ -25,19 +25,54 @@ export class UndoStacks {
     { readonly depth: number; readonly present: boolean; readonly step: Step }
   >();
   #hasChanged = false;
+  /** The open entry has an edit that was not left out. */
+  #hasRecorded = false;
+  #isRecording = true;
+  /** The gesture under way. Its later edits go into `entry`. */
+  #gesture: { entry?: Step[] } | undefined;
 
   has(direction: Direction): boolean {
     return this.#stacks[direction].length > 0;
   }
 
   /** From now on, the document's local edits go into the open entry. `admit` may throw to refuse one. */
-  record(document: Document, admit: () => void): void {
+  record(document: Document, admit: (edit: LocalEdit) => void): void {
     document.recorder = edit => {
-      admit();
+      admit(edit);
+      if (!this.#isRecording) return edit.run();
+      this.#hasRecorded = true;
       const inverse = inverseOf(document, edit, this.#successors);
       const ops = edit.run();
       if (ops.length > 0) for (const step of inverse()) this.#steps.push(step);
       return ops;
+    };
+  }
+
+  /** Runs `edits`, and records nothing of them. */
+  without<Result>(edits: () => Result): Result {
+    const wasRecording = this.#isRecording;
+    this.#isRecording = false;
+    try {
+      return edits();
+    } finally {
+      this.#isRecording = wasRecording;
+    }
+  }
+
+  /** Runs `edits` inside a transaction, and records `step` in place of their inverses. */
+  replacedBy(step: Step, edits: () => void): void {
+    this.without(edits);
+    if (!this.#isRecording) return;
+    this.#hasRecorded = true;
+    this.#steps.push(step);
+  }
+
+  /** Ends the gesture under way, if any, and begins one. Returns a function that ends this one. */
+  beginGesture(): () => void {
+    const gesture = {};
+    this.#gesture = gesture;
+    return () => {
+      if (this.#gesture === gesture) this.#gesture = undefined;
     };
   }
 
@@ -67,6 +102,7 @@ export class UndoStacks {
 
   /** Reverts the last entry that still has an effect. `commit` runs its argument as one transaction. */
   revert(direction: Direction, commit: (edits: (document: Document) => void) => void): boolean {
+    this.#gesture = undefined;
     for (let steps; (steps = this.#stacks[direction].pop()) !== undefined;) {
       const left = steps;
       while (left.length > 0)
@@ -91,12 +127,22 @@ export class UndoStacks {
     const presence = (is: boolean): Step[] =>
       byDepth.filter(one => one.present === is).map(({ step }) => step);
     const steps = [...presence(true), ...this.#steps, ...presence(false)];
-    const hasChanged = this.#hasChanged;
+    const hasChanged = this.#hasChanged && this.#hasRecorded;
     this.#steps = [];
     this.#presence.clear();
     this.#hasChanged = false;
-    const stack = this.#stacks[onto];
-    if (hasChanged && steps.length > 0 && stack.push(steps) > entriesMax) stack.shift();
+    this.#hasRecorded = false;
+    if (hasChanged && steps.length > 0) this.#push(this.#stacks[onto], steps);
     return hasChanged;
+  }
+
+  #push(stack: Step[][], steps: Step[]): void {
+    const gesture = this.#gesture;
+    if (gesture?.entry !== undefined) {
+      for (const step of steps) gesture.entry.push(step);
+      return;
+    }
+    if (gesture !== undefined) gesture.entry = steps;
+    if (stack.push(steps) > entriesMax) stack.shift();
   }
 }

@@ -41,6 +41,11 @@ export class DocumentText extends Handle {
     return this.editText(position, value => value.localDelete(position, length));
   }
 
+  /** @internal Makes an empty text present. */
+  touch(): Edited {
+    return this.document.touch(this.container);
+  }
+
   /** Marks `[from, to)` with `value` under `name` (Peritext); null removes the mark. */
   mark(from: number, to: number, name: string, value: Value, expand?: Expand): Edited {
     return this.edit(

@@ -199,6 +199,8 @@ export default defineConfig({
             '@formatjs/icu-messageformat-parser',
             'intl-messageformat',
             '@lezer/common',
+            'react',
+            'react-dom/client',
             '@lezer/highlight',
             '@lezer/markdown',
             '@noble/hashes/hmac.js',

@@ -33,6 +33,7 @@ const LIBRARIES = [
   'space/codemirror',
   'space/react',
   'space/lit',
+  'space/svelte',
 ];
 /** Built apart: it is handed an open space, from a page or from Node. */
 const WORKSPACE = ['workspace/index'];

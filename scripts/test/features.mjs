@@ -72,6 +72,8 @@ export const FEATURES = [
   ['the library in a page, with React hooks', 'peerloom/space peerloom/react', 'e2e/library/react.spec.ts › two browsers share, undo and claim in a production'],
   ['the Lit controller', 'peerloom/lit peerloom/testing', 'src/space/values.test.ts a Lit controller'],
   ['collections, and undo by gesture', 'peerloom/space', 'src/space/collection.test.ts'],
+  ['opening a space in React, and deleting a copy', 'peerloom/react', 'src/space/tab/everyday.test.ts'],
+  ['Svelte’s stores', 'peerloom/svelte', 'src/space/everyday.test.ts Svelte'],
   ['the Yjs provider', 'peerloom/yjs', 'src/space/yjs/provider.test.ts'],
   ['documents for programs', 'peerloom/workspace', 'src/workspace/workspace.test.ts'],
   ['the transactional store', 'space/store', 'src/space/store/store.test.ts'],

@@ -3,6 +3,7 @@ export { serversOf } from './link.ts';
 export type {
   Candidate,
   EditingLink,
+  ErasureOutcome,
   LeftBehind,
   LockInForce,
   LockRefusal,
@@ -15,7 +16,7 @@ export type {
   EditingLink as GoodLink,
   LockSigner as Signed,
 } from './access/api.ts';
-export type { Mailbox, MailboxFailure, MailboxStatus } from './mailbox/mailbox.ts';
+export type { FileLeftOut, Mailbox, MailboxFailure, MailboxStatus } from './mailbox/mailbox.ts';
 export type { SpaceOptions } from './options.ts';
 export { ReadOnly } from './read-only.ts';
 export { OpenFailure } from './open-failure.ts';
@@ -31,4 +32,7 @@ export type { SpaceStatus } from './status.ts';
 export * from './files/exports.ts';
 export * from './store/exports.ts';
 export type { Presence, Present, Present as PeerPresence } from './presence.ts';
+export type { DeviceId, DocumentId, ReplicaId } from '../base/ids.ts';
+export type { PeerState } from '../replica/status.ts';
+export type { Profile } from '../replica/peers/profile.ts';
 export type { Messages } from './transient/messages.ts';

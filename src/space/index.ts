@@ -2,6 +2,7 @@
  * The library `peerloom/space` in a browser; begin with docs/library.md. Code in this repository
  * imports the defining modules.
  */
+import { checkType } from '../base/arguments.ts';
 import { invitationOf } from './link.ts';
 import { checkOptions, type DeclaredOptions, type SpaceOptions } from './options.ts';
 import { Space } from './space.ts';
@@ -44,9 +45,19 @@ export async function openSpace(given: BrowserOptions = {}): Promise<Space> {
   const options = { ...given };
   const { link, signaling = [], instance, signal } = options;
   signal?.throwIfAborted();
-  checkOptions(options);
+  checkOptions(options, ['instance']);
   const invitation = link === undefined ? undefined : invitationOf(link);
   return openInstance(instance, () =>
     Space.open(runtime => openInPage(invitation, signaling, runtime), options),
   );
+}
+
+/**
+ * Deletes this browser's copy of a space, with edits that nobody else has. Other members keep theirs, and the
+ * link opens the space again. Rejects with an `OpenFailure` whose reason is `busy` while any tab has it open.
+ */
+export async function deleteSpace({ link }: { readonly link: string }): Promise<void> {
+  checkType('link', link, 'string');
+  const invitation = invitationOf(link);
+  await (await import('./tab/delete-in-page.ts')).deleteInPage(invitation);
 }

@@ -13,6 +13,8 @@ import {
   type StoreEntries,
 } from './views/sources.ts';
 
+export type { Observable, StoreEntries } from './views/sources.ts';
+
 /** What the controllers need of Lit's `ReactiveControllerHost`. */
 export interface ControllerHost {
   addController(controller: { hostConnected(): void; hostDisconnected(): void }): void;

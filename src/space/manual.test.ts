@@ -1,10 +1,10 @@
-/** docs/library.md shows two of the examples, and these tests run what it shows. */
+/** docs/library.md shows three of the examples, and these tests run what it shows. */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { root, runExample } from './examples.testing.ts';
 
-const programs = ['program.ts', 'partition.ts'];
+const programs = ['records.ts', 'program.ts', 'partition.ts'];
 const textOf = (path: string) => readFile(join(root, path), 'utf8');
 
 test('the manual shows the examples as they are, and no other code', async () => {

@@ -45,6 +45,7 @@ test('what one writes the other has, by the same names, and both say so', { tags
         mustReopen: false,
         removed: false,
         synced: true,
+        alone: false,
       }),
     soon,
   );

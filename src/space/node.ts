@@ -2,6 +2,8 @@
  * The library `peerloom/space` in Node: the same as in a browser, with a folder as its disk. Begin
  * with docs/library.md.
  */
+import { checkType } from '../base/arguments.ts';
+import { spaceIdOf } from './access/opening.ts';
 import { invitationOf } from './link.ts';
 import { checkOptions, type DeclaredOptions, type SpaceOptions } from './options.ts';
 import { openInFolder } from './process/open-in-folder.ts';
@@ -48,8 +50,25 @@ export async function openSpace(given: NodeOptions): Promise<Space> {
     throw new TypeError(
       "in Node, openSpace needs the path of a folder for its data, such as { folder: 'data' }",
     );
-  checkOptions(options);
+  checkOptions(options, ['folder', 'moved']);
   const { secret, locked } = link === undefined ? {} : invitationOf(link);
   const folderOptions = { secret, locked, moved, signalingUrls: signaling, dataDir: folder };
   return Space.open(runtime => openInFolder(folderOptions, runtime), options);
+}
+
+/**
+ * Deletes the folder's copy of a space, with edits that nobody else has. Other members keep theirs, and the
+ * link opens the space again. Rejects with an `OpenFailure` whose reason is `busy` while it is open.
+ */
+export async function deleteSpace({
+  link,
+  folder,
+}: {
+  readonly link: string;
+  readonly folder: string;
+}): Promise<void> {
+  checkType('link', link, 'string');
+  checkType('folder', folder, 'string');
+  const spaceId = spaceIdOf(invitationOf(link));
+  await (await import('./process/delete-in-folder.ts')).deleteInFolder(folder, spaceId);
 }

@@ -1,4 +1,5 @@
 /** The options of `openSpace`. They are checked before anything is opened, so that an error names its cause. */
+import { warnOfUnknown, warnOnce } from './warnings.ts';
 
 export interface SpaceOptions {
   /**
@@ -38,12 +39,18 @@ export type DeclaredOptions<Options> = Omit<Options, 'mailbox'> & {
 const isUrl = (value: unknown, scheme: RegExp): boolean =>
   typeof value === 'string' && URL.canParse(value) && scheme.test(new URL(value).protocol);
 
-/** @internal */
-export function checkOptions({
-  link,
-  signaling = [],
-  appUrl,
-}: Partial<Record<'link' | 'signaling' | 'appUrl', unknown>>): void {
+const commonOptions = ['link', 'signaling', 'appUrl', 'store', 'mailbox', 'autoReopen', 'signal'];
+
+/**
+ * `own`: the names of the options that only this platform has.
+ * @internal
+ */
+export function checkOptions(
+  options: Partial<Record<'link' | 'signaling' | 'appUrl' | 'mailbox', unknown>>,
+  own: readonly string[],
+): void {
+  const { link, signaling = [], appUrl, mailbox } = options;
+  warnOfUnknown('openSpace()', options, [...commonOptions, ...own]);
   if (link !== undefined && typeof link !== 'string')
     throw new TypeError(`link must be a string or undefined; got ${link === null ? 'null' : typeof link}`);
   if (!Array.isArray(signaling))
@@ -56,6 +63,8 @@ export function checkOptions({
     throw new TypeError(
       `signaling[${String(at)}] must be an address such as wss://loom.example.org/signal; got ${JSON.stringify(signaling[at])}`,
     );
+  if (Boolean(mailbox) && signaling.length === 0)
+    warnOnce('the option mailbox does nothing without a server. Name one in the option signaling.');
   if (appUrl !== undefined && !isUrl(appUrl, /^https?:$/))
     throw new TypeError('appUrl must be an address that begins with https:// or http://');
 }

@@ -8,6 +8,7 @@ import { storable, immutable, type Storable, type Value } from '../crdt/value.ts
 import { cleanName, type Profile } from '../replica/peers/profile.ts';
 import { isolated } from './edits.ts';
 import type { SpaceRuntime } from './runtime/space-runtime.ts';
+import { warnOfUnknown } from './warnings.ts';
 import type { Transient } from './transient/transient.ts';
 
 /** A member who has the space open. */
@@ -52,6 +53,10 @@ export class Presence {
     this.#onName = onName;
   }
 
+  /** The `id` under which others see this tab or process, in `others()` and as the sender of messages. */
+  get id(): ReplicaId {
+    return this.#runtime.replica.replicaId;
+  }
   /** The name and colour that others see. */
   get own(): Profile {
     return this.#runtime.profile;
@@ -59,6 +64,7 @@ export class Presence {
   /** `colour`: one of twelve, 1–12. Omitted fields stay as they are. The name is also signed into the log. */
   set(profile: Partial<Profile>): void {
     checkType('profile', profile, 'object');
+    warnOfUnknown('presence.set()', profile, ['name', 'colour']);
     const { name, colour = this.own.colour } = profile;
     checkType('name', name ?? '', 'string');
     if (!(Number.isInteger(colour) && colour >= 1 && colour <= colours))

@@ -1,6 +1,7 @@
 /** `peerloom/react`: hooks that render a component again when a part of a space changes. */
-import { useMemo, useSyncExternalStore } from 'react';
+import { useEffect, useId, useMemo, useRef, useState, useSyncExternalStore } from 'react';
 import type { Value } from '../crdt/value.ts';
+import type { OpenOptions } from './index.ts';
 import type { Present } from './presence.ts';
 import type { Space } from './space.ts';
 import type { SpaceStatus } from './status.ts';
@@ -13,6 +14,56 @@ import {
   type Source,
   type StoreEntries,
 } from './views/sources.ts';
+
+export type { Observable, StoreEntries } from './views/sources.ts';
+
+/** What `useSpace` returns. While the space is opening, both are `undefined`. */
+export interface OpenedSpace {
+  readonly space: Space | undefined;
+  /** Why it could not be opened; usually an `OpenFailure`. */
+  readonly error: unknown;
+}
+
+const opening: OpenedSpace = { space: undefined, error: undefined };
+
+/**
+ * Opens a space in the browser while the component is mounted, and again if the content of `options` changes.
+ * StrictMode and hot reloads open no second peer, and without a link they keep the space that was begun.
+ */
+export function useSpace(options: Omit<OpenOptions, 'signal'> = {}): OpenedSpace {
+  const instance = useId();
+  const key = JSON.stringify(options);
+  const begunLink = useRef<string | undefined>(undefined);
+  const [opened, setOpened] = useState<OpenedSpace & { readonly key: string }>();
+  useEffect(() => {
+    const unmounted = new AbortController();
+    const { signal } = unmounted;
+    const wanted = JSON.parse(key) as OpenOptions;
+    // StrictMode's first effect has ended before this import has, so it opens nothing.
+    const pending = import('./index.ts').then(({ openSpace }) =>
+      openSpace({ instance, ...wanted, link: wanted.link ?? begunLink.current, signal }),
+    );
+    pending.then(
+      space => {
+        if (wanted.link === undefined) begunLink.current = space.link;
+        if (!signal.aborted) setOpened({ key, space, error: undefined });
+      },
+      (error: unknown) => {
+        if (!signal.aborted) setOpened({ key, space: undefined, error });
+      },
+    );
+    return () => {
+      unmounted.abort();
+      setOpened(undefined);
+      // A failure to close is reported as unhandled. One to open was shown above.
+      void pending.then(
+        space => space.close(),
+        () => undefined,
+      );
+    };
+  }, [instance, key]);
+  return opened?.key === key ? opened : opening;
+}
 
 function useSource<State>(create: () => Source<State>, dependencies: readonly unknown[]): State {
   const { subscribe, get } = useMemo(create, dependencies);

@@ -8,8 +8,9 @@ import type { Changed, ValuesSession } from './document-sessions.ts';
 import type { Edits, Subscriber } from './edits.ts';
 import { SpaceText } from './space-text.ts';
 import { checkFunction } from './edits.ts';
-import { warnOfUnknown } from './warnings.ts';
+import { warnOfUnknown, warnOnce } from './warnings.ts';
 import { Collection, type CollectionOptions } from './values/collection.ts';
+import { exposeContent } from './values/content.ts';
 import { warnIfHidden } from './values/hidden-writes.ts';
 import { SnapshotCache } from './values/snapshot.ts';
 import type {
@@ -39,6 +40,14 @@ export interface ChangeEvent {
   readonly changes: readonly SpaceChange[];
   /** There are changes, and all of them are local. */
   readonly local: boolean;
+}
+
+/** As in `document.set('title', 'Trip')`, which only asks for a set. */
+function warnIfGivenValue(call: string, argumentCount: number): void {
+  if (argumentCount === 2)
+    warnOnce(
+      `document.${call}(name) returns a value and writes nothing, so its second argument is ignored. Edit what it returns, as in document.map('settings').set('title', 'Trip').`,
+    );
 }
 
 /**
@@ -82,6 +91,7 @@ export class SpaceDocument<Shape = unknown> {
     this.#values = edits.documents.valuesOf(documentId);
     this.#textIdOf = textIdOf;
     this.#spoilt = spoilt;
+    exposeContent(this);
     edits.follow(documentId, changed => this.#receive(changed));
   }
 
@@ -144,26 +154,32 @@ export class SpaceDocument<Shape = unknown> {
   }
   /** A map of plain values, and of further maps, lists and the rest. */
   map<Name extends NameOf<Shape, 'map'>>(name: Name): MapAt<Shape, Name> {
+    warnIfGivenValue('map', arguments.length);
     return this.#document.map(name) as MapAt<Shape, Name>;
   }
   /** A list of plain values that can be moved. */
   list<Name extends NameOf<Shape, 'list'>>(name: Name): ListAt<Shape, Name> {
+    warnIfGivenValue('list', arguments.length);
     return this.#document.list(name) as ListAt<Shape, Name>;
   }
   /** A set of plain values that come and go. */
   set<Name extends NameOf<Shape, 'set'>>(name: Name): SetAt<Shape, Name> {
+    warnIfGivenValue('set', arguments.length);
     return this.#document.orSet(name) as SetAt<Shape, Name>;
   }
   /** A whole number to which several people can add at once. */
   counter(name: NameOf<Shape, 'counter'>): DocumentCounter {
+    warnIfGivenValue('counter', arguments.length);
     return this.#document.counter(name);
   }
   /** A tree whose nodes have plain values and can be moved. */
   tree<Name extends NameOf<Shape, 'tree'>>(name: Name): TreeAt<Shape, Name> {
+    warnIfGivenValue('tree', arguments.length);
     return this.#document.tree(name) as TreeAt<Shape, Name>;
   }
   /** A text beside the values. It is not part of their transactions, snapshots or undo. */
   text(name: string): SpaceText {
+    warnIfGivenValue('text', arguments.length);
     let text = this.#texts.get(name);
     if (text === undefined) {
       text = new SpaceText(this.#edits, this.#textIdOf(name));

@@ -6,6 +6,7 @@ import { markOverwritten, openConflicts, type Conflict } from './pages/conflicts
 import { withStoredVersions } from './pages/shown-markdown.ts';
 import { clearMoves } from './tables/labels.ts';
 import { ordered, tableOrders } from './tables/order.ts';
+import { exposeContent } from './values/content.ts';
 import { diffText } from './text-diff.ts';
 import { inStoredOrder } from './pages/stored-order.ts';
 import { tableLines } from './tables/syntax.ts';
@@ -30,6 +31,7 @@ export class SpaceText {
   constructor(edits: Edits, documentId: DocumentId) {
     this.session = edits.documents.textOf(documentId);
     this.edits = edits;
+    exposeContent(this);
   }
 
   /** The present text. */

@@ -31,6 +31,7 @@ import { Messages } from './transient/messages.ts';
 import { overlayOf } from './transient/overlay.ts';
 import { Transient } from './transient/transient.ts';
 import { until, type Watched } from './until.ts';
+import { warnOfUnknown } from './warnings.ts';
 
 /** Which copies `whenDelivered` waits for. */
 export interface DeliveryOptions extends WaitOptions {
@@ -75,6 +76,11 @@ export class Space {
   /** Each with the status that it was last given: they subscribe at different times. */
   readonly #watchers = new Map<(status: SpaceStatus) => void, SpaceStatus>();
   readonly #closers = new Set<() => void>();
+  /**
+   * Each hands over edits that a binding has gathered.
+   * @internal
+   */
+  readonly flushers = new Set<() => void>();
   #connection: StoreConnection | undefined;
   #store: Store | undefined;
   #mailbox: MailboxService | undefined;
@@ -283,7 +289,9 @@ export class Space {
    * Resolves once `status.synced` is true or, with `mailbox: true`, once this copy has all that the
    * mailbox holds. Rejects with `SpaceClosed`, or with the signal's reason.
    */
-  async whenSynced({ mailbox = false, signal }: SyncOptions = {}): Promise<void> {
+  async whenSynced(options: SyncOptions = {}): Promise<void> {
+    warnOfUnknown('whenSynced()', options, ['mailbox', 'signal']);
+    const { mailbox = false, signal } = options;
     if (mailbox && this.#mailbox === undefined)
       throw new TypeError("whenSynced({ mailbox: true }) needs openSpace({ mailbox: true }), or 'if-on'");
     return this.#until(() => this.status.synced || (mailbox && this.#mailbox?.isCaughtUp === true), signal);
@@ -294,7 +302,9 @@ export class Space {
    * `DeliveryFailure` if the device is `removed` or `must-reopen`, with `SpaceClosed`, or with the
    * signal's reason. For the bytes of a file, use its `kept()`.
    */
-  async whenDelivered({ devices = 1, mailbox = false, signal }: DeliveryOptions = {}): Promise<void> {
+  async whenDelivered(options: DeliveryOptions = {}): Promise<void> {
+    warnOfUnknown('whenDelivered()', options, ['devices', 'mailbox', 'signal']);
+    const { devices = 1, mailbox = false, signal } = options;
     if (!Number.isInteger(devices) || devices < 1)
       throw new RangeError(`devices must be a whole number, 1 or more; got ${String(devices)}`);
     if (mailbox && this.#mailbox === undefined)
@@ -316,11 +326,15 @@ export class Space {
   /** Frozen, and the same object until something in it changes. */
   get status(): SpaceStatus {
     const sync = this.runtime.replica.status();
+    const { mesh, servers } = this.runtime.platform.network;
     const status = spaceStatusOf(sync, {
       mustReopen: this.#mustReopen,
       removed: this.runtime.locks.isRemoved,
       synced: this.#synced.holds(sync),
-      hasServers: this.runtime.platform.network.servers.urls.length > 0,
+      hasServers: servers.urls.length > 0,
+      isExpecting:
+        mesh.present.size > 0 ||
+        (servers.urls.length > 0 && this.#mailbox?.status.isFirstFetchDone === false),
     });
     if (this.#status === undefined || JSON.stringify(status) !== JSON.stringify(this.#status))
       this.#status = status;

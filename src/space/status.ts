@@ -15,6 +15,11 @@ export interface SpaceStatus {
    */
   readonly synced: boolean;
   /**
+   * This copy is loaded, and nobody else is here: the servers name no one, or none can be reached. With the option
+   * `mailbox`, that has been asked too. So `synced || alone` ends a spinner. Somebody may still come.
+   */
+  readonly alone: boolean;
+  /**
    * Whether this device's disk has everything that was written here. Until then, nobody is sent it.
    */
   readonly kept: boolean;
@@ -49,13 +54,17 @@ export function spaceStatusOf(
     removed,
     synced,
     hasServers,
-  }: Record<'mustReopen' | 'removed' | 'synced' | 'hasServers', boolean>,
+    isExpecting,
+  }: Record<'mustReopen' | 'removed' | 'synced' | 'hasServers' | 'isExpecting', boolean>,
 ): SpaceStatus {
   const { peers, keeping, copies, signaling } = status;
   const refused = keeping.type === 'not-kept' ? keeping.reason : undefined;
+  const here = peers.filter(({ state }) => state === 'connected' || state === 'through').length;
+  const isLooking = isExpecting || (hasServers && signaling === 'connecting');
   return Object.freeze({
     synced,
-    peers: peers.filter(({ state }) => state === 'connected' || state === 'through').length,
+    alone: here === 0 && !isLooking && status.verification.type !== 'reading',
+    peers: here,
     kept: keeping.type === 'kept',
     refused: refused === 'disconnected' ? 'closed' : refused,
     copies: Object.freeze({ holding: copies.holding, known: copies.known }),

@@ -9,6 +9,16 @@ import { invitationOf } from './link.ts';
 import { MemoryNetwork } from './process/memory-network.ts';
 import { openInFolder } from './process/open-in-folder.ts';
 import { Space } from './space.ts';
+import { warnOfUnknown, warnOnce } from './warnings.ts';
+
+/** The options of a test network. */
+export interface TestNetworkOptions {
+  /**
+   * This many devices vote, so that the others take over within seconds if the leader is cut off. Spaces
+   * then have a store by default, and opening the last of these devices resolves once all of them vote.
+   */
+  readonly voters?: 3 | 5 | undefined;
+}
 
 /** The options of a space on a test network. */
 export interface TestSpaceOptions {
@@ -48,13 +58,27 @@ export class TestNetwork {
   readonly #devices = new Map<string, number>();
   #folder: Promise<string> | undefined;
   #link: Promise<string> | undefined;
+  readonly #voters: TestNetworkOptions['voters'];
+  /** By device, until `#voters` have come. */
+  readonly #candidates = new Map<string, Space>();
+
+  constructor(options: TestNetworkOptions = {}) {
+    warnOfUnknown('TestNetwork', options, ['voters']);
+    if (![undefined, 3, 5].includes(options.voters))
+      throw new RangeError(`voters must be 3 or 5; got ${String(options.voters)}`);
+    this.#voters = options.voters;
+  }
 
   /**
    * Opens the space on the device of this name; the first call creates it. A device keeps its disk
    * until the network is closed, so closing its space and opening it again is a reload.
    */
   open(device: string, options: TestSpaceOptions = {}): Promise<Space> {
-    const space = this.#open(device, options.link ?? this.#link, options);
+    warnOfUnknown('network.open()', options, ['link', 'store', 'autoReopen']);
+    const space = this.#open(device, options.link ?? this.#link, {
+      store: this.#voters !== undefined,
+      ...options,
+    });
     this.#link ??= space.then(({ link }) => link);
     // The caller gets the same rejection.
     this.#link.catch(() => undefined);
@@ -78,7 +102,21 @@ export class TestNetwork {
     };
     const space = await Space.open(runtime => openInFolder(folderOptions, runtime), options);
     this.#spaces.push(space);
+    if (options.store === true) await this.#addVoter(device, space);
     return space;
+  }
+  async #addVoter(device: string, space: Space): Promise<void> {
+    const [count, candidates] = [this.#voters, this.#candidates];
+    if (count === undefined || candidates.size === count) return;
+    if (candidates.size === 0) space.internals.group?.confirmers.choose('majority', count);
+    if (candidates.set(device, space).size < count) return;
+    for (const { internals } of candidates.values()) {
+      const isInEffect = (): boolean => {
+        const status = internals.group?.confirmers.status();
+        return status?.voters.length === count && status.pending === undefined;
+      };
+      await internals.until(isInEffect, undefined);
+    }
   }
 
   /**
@@ -97,8 +135,11 @@ export class TestNetwork {
     this.partition();
   }
 
-  /** Resolves once each of `spaces` has everything that any of them had when this was called. */
+  /** Resolves once each of `spaces` has everything that any of them had when this was called, also in a Yjs provider. */
   async sync(...spaces: readonly Space[]): Promise<void> {
+    if (spaces.length < 2)
+      warnOnce('network.sync() waits for nothing unless you name the spaces, as in sync(ana, bo).');
+    for (const { flushers } of spaces) for (const flush of flushers) flush();
     const tokens = await Promise.all(spaces.map(space => space.token()));
     await Promise.all(spaces.flatMap(space => tokens.map(token => space.reach(token))));
   }

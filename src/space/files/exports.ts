@@ -4,4 +4,4 @@ export type { ReleaseOutcome } from '../../services/files/releases.ts';
 export { FileFailure } from './failure.ts';
 export type { FileFailureReason } from './failure.ts';
 export type { AddOptions, Files } from './files.ts';
-export type { FileStatus, SpaceFile } from './space-file.ts';
+export type { FileOptions, FileStatus, SpaceFile } from './space-file.ts';

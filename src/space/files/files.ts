@@ -2,6 +2,7 @@
 import { fileBytesMax } from '../../services/files/layout.ts';
 import type { FilePolicy } from '../../services/files/placement.ts';
 import { fileIdIn } from './address.ts';
+import { warnOfUnknown } from '../warnings.ts';
 import { FileFailure } from './failure.ts';
 import { FileDriver, type FileHost } from './file-driver.ts';
 import { isCopies, isSafe, type FileEntry } from './file-list.ts';
@@ -35,6 +36,7 @@ export class Files {
   async add(content: Blob, options: AddOptions = {}): Promise<SpaceFile> {
     if (!(content instanceof Blob))
       throw new TypeError('files.add() takes a Blob or a File; wrap bytes in new Blob([bytes])');
+    warnOfUnknown('files.add()', options, ['name', 'onProgress', 'signal']);
     const driver = this.driver;
     const { size } = content;
     // Throws on a reader.

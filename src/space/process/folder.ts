@@ -14,6 +14,7 @@ import { webMailbox } from '../web/mailbox.ts';
 import { webNetwork, type NetworkConfig } from '../web/network.ts';
 import * as locks from '../web/space-access.ts';
 import { markClosedCleanly, wasClosedCleanly } from './clean-shutdown.ts';
+import { incarnationAfterDeletion } from './delete-in-folder.ts';
 import { openDevice } from './device.ts';
 import { FolderFileStore } from './folder-file-store.ts';
 import { FounderMark } from './founder-mark.ts';
@@ -72,7 +73,7 @@ export async function openFolder(
       stored,
       // A backup has the marker of the run before it, whatever was written since.
       wasClosedCleanly: (await wasClosedCleanly(folder, stored.heads)) && !isCopy && !moved,
-      incarnationMin: store.putAside,
+      incarnationMin: store.putAside + (await incarnationAfterDeletion(dataDir, spaceId)),
       isFounder: founder.isSet,
       isOriginal,
     };

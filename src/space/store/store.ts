@@ -34,11 +34,14 @@ import { unwrap, type StoreConnection, type WaitOptions } from './connection.ts'
 import { withDeadline } from './deadline.ts';
 import { StoreLock } from './lock.ts';
 import { participantOf, type Participant } from './participant.ts';
+import { warnOfUnknown } from '../warnings.ts';
 import { Saga, sagaStepsOf, tccStepsOf, type SagaOptions, type SagaStep } from './saga.ts';
 import { storeStatusOf, type StoreStatus } from './status.ts';
 import { takeOver, type TakeOverResult } from './take-over.ts';
 import { decodeToken, encodeToken } from './token.ts';
 import { logDamage } from './failure.ts';
+
+const sagaOptions = ['attempts', 'timeoutMs', 'ttlMs', 'signal'];
 
 /** How fresh a read from the store must be. */
 export interface ReadOptions extends WaitOptions {
@@ -99,7 +102,9 @@ export class Store {
     const range = appRange(prefix);
     return this.#read(options, machine => appEntries(storedIn(machine, range)) as Map<string, T>);
   }
-  async #read<T>({ consistency, after, signal }: ReadOptions, read: (machine: Machine) => T): Promise<T> {
+  async #read<T>(options: ReadOptions, read: (machine: Machine) => T): Promise<T> {
+    warnOfUnknown('a read of the store', options, ['consistency', 'after', 'signal']);
+    const { consistency, after, signal } = options;
     checkOneOf('consistency', consistency, ['linearizable', 'sequential']);
     const { session } = this.#connection;
     const readAt = (at: ReadConsistency): Promise<T> =>
@@ -122,6 +127,7 @@ export class Store {
     run: (tx: StoreTransaction) => T,
     options: TransactOptions = {},
   ): Promise<StoreOutcome<T>> {
+    warnOfUnknown('store.transact()', options, ['isolation', 'attempts', 'after', 'lock', 'signal']);
     const { isolation, attempts, signal } = options;
     checkFunction('a transaction', run);
     checkOneOf('isolation', isolation, isolationLevels);
@@ -160,7 +166,9 @@ export class Store {
   }
 
   /** Waits for the lock `name`, and acquires it. Waiters are served in the order of their arrival. */
-  async lock(name: string, { ttlMs, signal }: LockOptions = {}): Promise<StoreLock> {
+  async lock(name: string, options: LockOptions = {}): Promise<StoreLock> {
+    warnOfUnknown('store.lock()', options, ['ttlMs', 'signal']);
+    const { ttlMs, signal } = options;
     const stored = appPrefix + checkedName(name, 'the name of a lock');
     const leaseMs = leaseMsOf(ttlMs);
     const connection = this.#connection;
@@ -177,8 +185,10 @@ export class Store {
   relay(
     topic: string,
     deliver: (message: OutboxMessage, options: { readonly signal: AbortSignal }) => unknown,
-    { ttlMs, timeoutMs, onError, signal }: RelayOptions = {},
+    options: RelayOptions = {},
   ): () => void {
+    warnOfUnknown('store.relay()', options, ['ttlMs', 'timeoutMs', 'onError', 'signal']);
+    const { ttlMs, timeoutMs, onError, signal } = options;
     checkedId(topic, 'a topic');
     checkFunction('deliver', deliver);
     checkWhole('timeoutMs', timeoutMs, 1, 2 ** 31 - 1);
@@ -202,6 +212,7 @@ export class Store {
     steps: readonly SagaStep<Input>[],
     options: SagaOptions = {},
   ): Saga<Input> {
+    warnOfUnknown('store.saga()', options, sagaOptions);
     return new Saga(this.#connection, name, sagaStepsOf(steps as readonly SagaStep[], options), options);
   }
   /** Defines a saga that tries every participant, in the order of their names, and then confirms or cancels all. */
@@ -210,6 +221,7 @@ export class Store {
     participants: Readonly<Record<string, Participant<Input>>>,
     options: SagaOptions = {},
   ): Saga<Input> {
+    warnOfUnknown('store.tcc()', options, sagaOptions);
     return new Saga(
       this.#connection,
       name,

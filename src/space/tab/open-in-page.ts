@@ -5,6 +5,7 @@ import { browserPlatform } from '../../net/webrtc/platform.ts';
 import { publicKeysOf } from '../../storage/indexeddb/device-keys.ts';
 import { MissingInBrowser } from '../../storage/indexeddb/missing-in-browser.ts';
 import { ProfileStore } from '../../storage/indexeddb/profile-store.ts';
+import { removedKeyOf } from '../../storage/indexeddb/spaces-aside.ts';
 import { storageManager } from '../../storage/indexeddb/storage-manager.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { newSecret } from '../new-secret.ts';
@@ -88,7 +89,10 @@ async function openStorage(invitation: SpaceLink | undefined): Promise<TabStorag
     if (locked && locks)
       await profiles.storeKeyring(spaceId, held => locks.keyringWith(held, secret, locked));
     const space = { spaceId, ...(locked === undefined && { secret }), openedMs: Date.now() };
-    const record = await profiles.storeSpace(invitation === undefined ? { ...space, founds: true } : space);
+    const held = await profiles.storeSpace(invitation === undefined ? { ...space, founds: true } : space);
+    // After `deleteSpace`, the log must not begin anew under its old name. A Worker has no local storage.
+    const deleted = 'localStorage' in globalThis ? localStorage.getItem(removedKeyOf(spaceId)) : null;
+    const record = { losses: Number(deleted), ...held };
     return { profiles, keys, device, record, tabClaim, stored: await readSpace(spaceId, 'resume') };
   } catch (cause) {
     tabClaim?.release();

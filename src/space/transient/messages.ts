@@ -1,6 +1,7 @@
 /** Transient messages, as programs use them. */
 import type { ReplicaId } from '../../base/ids.ts';
 import type { Storable, Value } from '../../crdt/value.ts';
+import { warnOfUnknown } from '../warnings.ts';
 import { checkTopic, type Transient } from './transient.ts';
 
 /** Messages are never stored, and reach only members that are present now: at most once, in order. */
@@ -18,8 +19,9 @@ export class Messages {
    * Sends to the peer `to`, or to all that are present, and returns those to whom it was sent. Throws
    * a `RangeError` above 16,000 bytes, or above 100 messages a second with bursts of 200.
    */
-  send<T = Value>(topic: string, value: Storable<T>, { to }: { readonly to?: ReplicaId } = {}): ReplicaId[] {
-    return this.#transient.send(topic, value, to);
+  send<T = Value>(topic: string, value: Storable<T>, options: { readonly to?: ReplicaId } = {}): ReplicaId[] {
+    warnOfUnknown('messages.send()', options, ['to']);
+    return this.#transient.send(topic, value, options.to);
   }
 
   /** `from` is the sender's id, as in `presence.others()`. Your own messages do not come back. */

@@ -3,10 +3,11 @@ import { checkType } from '../../base/arguments.ts';
 import { toHex } from '../../base/bytes.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { DocumentText } from '../../crdt/document/handles/text.ts';
-import { storable, valueKey } from '../../crdt/value.ts';
+import { storable, valueKey, type Value } from '../../crdt/value.ts';
 import { diffText } from '../text-diff.ts';
 import { warnOnce } from '../warnings.ts';
 import { liveIds, partsOf } from './collection-layout.ts';
+import { exposeContent } from './content.ts';
 import type { Frozen } from './typed.ts';
 import type { UndoStacks } from './undo.ts';
 
@@ -68,6 +69,7 @@ export class Collection<Item extends { readonly id: string } = AnyRecord> {
     this.name = name;
     this.#host = host;
     this.#texts = texts;
+    exposeContent(this);
   }
 
   /** The records in order, as in the document's snapshot. Those that have not changed keep their identity. */
@@ -179,7 +181,7 @@ export class Collection<Item extends { readonly id: string } = AnyRecord> {
         this.#setText(this.#host.document(), id, field, value as string);
       } else {
         const stored = record.get(field);
-        const next = storable(value);
+        const next = storable(value as Value);
         // Writing an unchanged field again would overwrite someone's concurrent change.
         if (stored === undefined || valueKey(stored) !== valueKey(next)) record.set(field, next);
       }

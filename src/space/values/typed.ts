@@ -66,9 +66,13 @@ type At<Shape, Name> = NonNullable<Shape[Name & keyof Shape]>;
 type ItemOf<T> = T extends readonly (infer Item)[] ? Item : never;
 type ValuesOf<T> = T extends readonly TreeNode<infer Values>[] ? Values : never;
 
+/** What `document.map(name)` returns. */
 export type MapAt<Shape, Name> = unknown extends Shape ? DocumentMap : TypedMap<At<Shape, Name>>;
+/** What `document.list(name)` returns. */
 export type ListAt<Shape, Name> = unknown extends Shape ? DocumentList : TypedList<ItemOf<At<Shape, Name>>>;
+/** What `document.set(name)` returns. */
 export type SetAt<Shape, Name> = unknown extends Shape ? DocumentSet : TypedSet<ItemOf<At<Shape, Name>>>;
+/** What `document.tree(name)` returns. */
 export type TreeAt<Shape, Name> = unknown extends Shape ? DocumentTree : TypedTree<ValuesOf<At<Shape, Name>>>;
 
 /**
@@ -76,7 +80,10 @@ export type TreeAt<Shape, Name> = unknown extends Shape ? DocumentTree : TypedTr
  * `map(key)` are two values, of which a snapshot shows one. An edit inside a map that someone deletes meanwhile
  * brings back only what it wrote. For records, use `document.collection`.
  */
-export interface TypedMap<Shape> extends Pick<DocumentMap, 'path' | 'present' | 'keys' | 'has' | 'delete'> {
+export interface TypedMap<Shape> extends Pick<
+  DocumentMap,
+  'path' | 'present' | 'keys' | 'has' | 'delete' | 'toJSON'
+> {
   /** The plain value under `key`. */
   get<Key extends string & keyof Shape>(key: Key): Frozen<Shape[Key]> | undefined;
   /** Writes a plain value as a whole. Of concurrent writes, the last one wins. `map(key)` does not edit it. */

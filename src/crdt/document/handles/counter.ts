@@ -13,6 +13,10 @@ export class DocumentCounter extends Handle {
     return this.#counter.value;
   }
 
+  toJSON(): number {
+    return this.value;
+  }
+
   /** How much more this replica can ever count up and down. */
   get room(): { readonly increments: number; readonly decrements: number } {
     return this.#counter.room;
@@ -42,6 +46,10 @@ export class DocumentGCounter extends Handle {
   /** Exact up to `Number.MAX_SAFE_INTEGER`; if more was counted, it is that number. */
   get value(): number {
     return this.#counter.value;
+  }
+
+  toJSON(): number {
+    return this.value;
   }
 
   /** How much more this replica can ever count. */

@@ -33,6 +33,19 @@ export abstract class Handle {
     return this.container.present;
   }
 
+  /** Its content as plain data. */
+  abstract toJSON(): unknown;
+
+  /** @internal What Node's console prints. */
+  [Symbol.for('nodejs.util.inspect.custom')](): unknown {
+    return this.toJSON();
+  }
+
+  /** @internal A browser's console shows getters, but calls no method. */
+  get content(): unknown {
+    return this.toJSON();
+  }
+
   /** Lets the value take an edit. `changes` are only computed if somebody listens. */
   protected edit(run: () => readonly LeafOp[], changes: () => readonly LeafChange[]): Edited {
     return this.document.edit(this.container, run, changes);

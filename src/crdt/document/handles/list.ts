@@ -23,6 +23,10 @@ export class DocumentList extends Handle {
     return this.#list.toArray().map(immutable);
   }
 
+  toJSON(): readonly Value[] {
+    return this.toArray();
+  }
+
   /** Names the element at `index` for ever. */
   idAt(index: number): OpId {
     return this.#list.idAt(index);

@@ -29,6 +29,36 @@ import { DocumentTree } from './tree.ts';
 const keyRule = `a key must be a well-formed string of at most ${mapKeyBytesMax} bytes`;
 const depthRule = `maps cannot be nested deeper than ${mapDepthMax} levels`;
 
+/** By the name of a kind. */
+const getters: Readonly<
+  Record<
+    string,
+    | 'map'
+    | 'text'
+    | 'list'
+    | 'tree'
+    | 'register'
+    | 'counter'
+    | 'mvRegister'
+    | 'gCounter'
+    | 'orSet'
+    | 'gSet'
+    | 'twoPhaseSet'
+  >
+> = {
+  map: 'map',
+  text: 'text',
+  list: 'list',
+  tree: 'tree',
+  register: 'register',
+  counter: 'counter',
+  'mv-register': 'mvRegister',
+  'g-counter': 'gCounter',
+  'or-set': 'orSet',
+  'g-set': 'gSet',
+  '2p-set': 'twoPhaseSet',
+};
+
 /**
  * A map of named values of any kind, including maps. A value is reached by its name and its kind,
  * and nobody has to create it: it exists once you ask for it. Two kinds under one name are two
@@ -109,6 +139,15 @@ export class DocumentMap extends Handle {
 
   has(key: string): boolean {
     return this.kinds(key).length > 0;
+  }
+
+  /** Of two kinds under one key, it has the first of `kinds(key)`. A kind of a later version is null. */
+  toJSON(): Readonly<Record<string, unknown>> {
+    const valueAt = (key: string): unknown => {
+      const getter = getters[this.kinds(key)[0] ?? ''];
+      return getter === undefined ? null : this[getter](key).toJSON();
+    };
+    return Object.fromEntries(this.keys().map(key => [key, valueAt(key)]));
   }
 
   /** Makes an empty map present under `key`. For all other values, an edit does that. */

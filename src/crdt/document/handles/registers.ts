@@ -14,6 +14,10 @@ export class DocumentRegister extends Handle {
     return immutable(this.#register.value);
   }
 
+  toJSON(): Value {
+    return this.value ?? null;
+  }
+
   /** @internal The operation that wrote `value`. */
   get write(): OpId | undefined {
     return this.#register.write;
@@ -43,6 +47,10 @@ export class DocumentMVRegister extends Handle {
   /** In the order of their authors' ids, the same on every replica. */
   values(): readonly Value[] {
     return this.#register.values().map(immutable);
+  }
+
+  toJSON(): readonly Value[] {
+    return this.values();
   }
 
   /** Overwrites everything that it holds now. */

@@ -12,6 +12,10 @@ abstract class ReadableSet extends Handle {
     return this.set.size;
   }
 
+  toJSON(): readonly Value[] {
+    return this.values();
+  }
+
   has(value: Value): boolean {
     return this.set.has(value);
   }

@@ -24,6 +24,10 @@ export class DocumentText extends Handle {
     return this.#text.toString();
   }
 
+  toJSON(): string {
+    return this.toString();
+  }
+
   slice(from: number, to?: number): string {
     return this.#text.slice(from, to);
   }

@@ -18,6 +18,18 @@ export class DocumentTree extends Handle {
     return this.#tree.children(parent);
   }
 
+  /** The root's children, each as `{ id, values, children }`. */
+  toJSON(): readonly unknown[] {
+    // Without recursion: a tree may be thousands of levels deep.
+    const levels: unknown[][] = [[]];
+    for (const { id, depth } of this.walk()) {
+      const children: unknown[] = [];
+      levels[depth]?.push({ id, values: Object.fromEntries(this.values(id)), children });
+      levels[depth + 1] = children;
+    }
+    return levels[0] ?? [];
+  }
+
   /** How many children `parent` has. */
   countIn(parent: Parent): number {
     return this.#tree.countIn(parent);

@@ -1,6 +1,7 @@
 /** The options of `openSpace`. They are checked before anything is opened, so that an error names its cause. */
 import { warnOfUnknown, warnOnce } from './warnings.ts';
 
+/** The options of `openSpace` that a browser and Node have in common. */
 export interface SpaceOptions {
   /**
    * The space's link, as `space.link` or the app's Share gives it. Without one, a new space begins.

@@ -2,6 +2,7 @@
 import { nameLengthMax } from '../../base/limits.ts';
 import { plainLine } from '../../base/plain-line.ts';
 
+/** The name and colour that others see of a member. */
 export interface Profile {
   readonly name: string;
   /** One of the twelve peer hues, 1–12. */

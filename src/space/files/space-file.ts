@@ -44,6 +44,7 @@ export interface FileStatus {
   readonly isSafe: boolean;
 }
 
+/** The options of a call that waits for a file. */
 export interface FileOptions {
   readonly signal?: AbortSignal | undefined;
 }

@@ -6,6 +6,7 @@ import type { MailboxFailure } from '../../services/mailbox/ports.ts';
 
 export type { MailboxFailure };
 
+/** An attached file that the mailbox lacks, and why. */
 export interface FileLeftOut {
   readonly id: string;
   readonly name: string;

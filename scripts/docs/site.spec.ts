@@ -51,7 +51,7 @@ test('the reference has the public methods of every entry point, and no internal
     ).toBe(true);
   const reference = [...htmlByPage].filter(([page]) => page.startsWith('dist-lib/')).join();
   const has = (part: string): boolean => reference.includes(part);
-  const wanted = ['id="documentlist"', 'whenSynced(', 'tryTransact(', 'Undoes the last transaction'];
+  const wanted = ['id="documentlist"', 'whenSynced(', 'tryTransact(', 'Undoes the last step'];
   expect(wanted.filter(has)).toEqual(wanted);
   expect(['#private', '.Edits.html', '.ReplicaDriver.html'].filter(has)).toEqual([]);
   // The text of a heading, since the public property `edits` has the same id.

@@ -74,6 +74,9 @@ export const FEATURES = [
   ['the CodeMirror binding', 'peerloom/codemirror', 'src/space/tab/collab.test.ts'],
   ['the library in a page, with React hooks', 'peerloom/space peerloom/react', 'e2e/library/react.spec.ts › two browsers share, undo and claim in a production'],
   ['the Lit controller', 'peerloom/lit peerloom/testing', 'src/space/values.test.ts a Lit controller'],
+  ['collections, and undo by gesture', 'peerloom/space', 'src/space/collection.test.ts'],
+  ['opening a space in React, and deleting a copy', 'peerloom/react', 'src/space/tab/everyday.test.ts'],
+  ['Svelte’s stores', 'peerloom/svelte', 'src/space/everyday.test.ts Svelte'],
   ['the Yjs provider', 'peerloom/yjs', 'src/space/yjs/provider.test.ts'],
   ['documents for programs', 'peerloom/workspace', 'src/workspace/workspace.test.ts'],
   ['the transactional store', 'space/store', 'src/space/store/store.test.ts'],
@@ -91,6 +94,10 @@ export const FEATURES = [
   ['slow lines', 'signaling-server', 'src/net/node-webrtc/slow-lines.test.ts'],
   ['a school behind one address', 'signaling-server', 'signaling-server/limits/school.test.ts'],
   ['a restored mailbox folder', 'signaling-server', 'src/space/services/restored-host.test.ts'],
+  ['a host’s tools: usage, blocking, backup and copying', 'signaling-server', 'signaling-server/mailboxes/command.test.ts in a folder'],
+  ['PostgreSQL’s addresses', 'signaling-server', 'signaling-server/mailboxes/mailboxes.test.ts --mailboxes postgres://'],
+  ['rolling upgrades', 'signaling-server', 'e2e/hosting/upgrading.spec.ts › the guests’ page says so'],
+  ['what a guest’s page knows to be doubtful', 'guests', 'src/guests/doubts.test.ts [GUEST27]'],
   ['several server processes', 'signaling-server/nats', 'signaling-server/nats/nats.test.ts rooms across processes'],
 ];
 

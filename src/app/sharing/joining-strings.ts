@@ -156,6 +156,7 @@ export interface WaitingStrings {
 export function waitingStrings(
   { online, signaling }: Pick<SyncStatus, 'online' | 'signaling'>,
   networkSwitch: boolean,
+  isBlocked = false,
 ): WaitingStrings {
   if (!networkSwitch)
     return {
@@ -179,6 +180,14 @@ export function waitingStrings(
         'Peerloom keeps trying. The space you were invited to appears here as soon as it can. The person who invited you can also let you in without the server.',
       ),
       way: 'paste',
+    };
+  if (isBlocked)
+    return {
+      title: t('joining.waiting.blocked', 'The server’s copy of this space is blocked'),
+      help: t(
+        'joining.waiting.aboutBlocked',
+        'The person who runs the server has blocked it. The space appears here only while someone who has it is online.',
+      ),
     };
   return {
     title: t('joining.waiting.waitingForSpace', 'Waiting for the space you were invited to'),

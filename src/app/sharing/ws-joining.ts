@@ -49,7 +49,8 @@ export class WsJoining extends LitElement {
     const have = [...network.read().clock.values()].reduce((sum, count) => sum + count, 0);
     const { mailbox, status } = view;
     const isAlone = !status.peers.some(({ state }) => state === 'connected');
-    if (mailbox?.isOffered === true && isAlone && status.devices.length > 0 && this.#arrived === undefined)
+    const hasMailbox = mailbox?.isOffered === true && mailbox.failure !== 'blocked';
+    if (hasMailbox && isAlone && status.devices.length > 0 && this.#arrived === undefined)
       return mailboxSteps(have, mailbox.isFirstFetchDone);
     return joiningSteps(
       view.status,

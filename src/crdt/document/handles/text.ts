@@ -24,6 +24,10 @@ export class DocumentText extends Handle {
     return this.#text.toString();
   }
 
+  toJSON(): string {
+    return this.toString();
+  }
+
   slice(from: number, to?: number): string {
     return this.#text.slice(from, to);
   }
@@ -39,6 +43,11 @@ export class DocumentText extends Handle {
    */
   delete(position: number, length: number): Edited {
     return this.editText(position, value => value.localDelete(position, length));
+  }
+
+  /** @internal Makes an empty text present. */
+  touch(): Edited {
+    return this.document.touch(this.container);
   }
 
   /** Marks `[from, to)` with `value` under `name` (Peritext); null removes the mark. */

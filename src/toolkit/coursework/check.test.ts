@@ -34,7 +34,7 @@ describe('the assignments', { tags: 'rest' }, () => {
         explanation,
       );
       const solved = await run(example(`solutions/${name}`), `${flags} --nemesis partition`);
-      expect(solved.text).toMatch(/^PASSED.*20 seeds/);
+      expect(solved.text).toMatch(name === 'register' ? /^PASSED.*100 seeds/ : /^PASSED.*20 seeds/);
       expect(solved.messagesPerOperation.servers).toBeLessThan(messagesMax);
     },
   );

@@ -10,6 +10,7 @@ import { show } from './protocol.ts';
 import { workloads } from './workloads/workloads.ts';
 
 const namesOf = (table: object): string => Object.keys(table).join(', ');
+const seedsDefault = 20;
 const requestsMax = 100_000;
 export const defaultOut = 'peerloom-run.json';
 
@@ -55,6 +56,8 @@ export interface Options {
   readonly settings: Settings;
   readonly seed: number;
   readonly seeds: number;
+  /** How many of the seeds also run their mild schedule, if they have one: see `drawPlans`. */
+  readonly mildSeeds: number;
   readonly stepTimeoutMs: number;
   readonly out: string | undefined;
   readonly prints: { readonly stderr: boolean; readonly sent: boolean; readonly received: boolean };
@@ -188,8 +191,6 @@ export function parseOptions(args: readonly string[]): Options {
   if (program.type === 'command' && values.seeds !== undefined)
     throw new Error('A run of --bin cannot be repeated, so it takes no --seeds. Use --test-count.');
   const availability = values.availability === 'total' ? 1 : number('availability', 0, 0, 1);
-  // A share that a correct node reaches beside a stable majority is out of its reach in rings and storms.
-  const needsMajority = availability > 0 && availability < 1;
   const settings: Settings = {
     isMaelstrom,
     workload: choice('workload', workloads, defaults.workload),
@@ -208,8 +209,8 @@ export function parseOptions(args: readonly string[]): Options {
         ? undefined
         : {
             intervalMs: 1000 * number('nemesis-interval', 10, 0.1, 3600),
-            hasStorms: !isMaelstrom && !needsMajority && values['nemesis-interval'] === undefined,
-            hasRings: isMaelstrom || !needsMajority,
+            hasStorms: !isMaelstrom && values['nemesis-interval'] === undefined,
+            hasRings: true,
           },
     availability,
     messageLimit: integer('message-limit', defaults.messageLimit, 1, 1e7),
@@ -221,15 +222,17 @@ export function parseOptions(args: readonly string[]): Options {
   if (settings.rate * settings.durationMs > 1000 * requestsMax)
     throw new Error(`--rate times --time-limit must be at most ${requestsMax} requests.`);
   // Some classic bugs of consensus show in only a few of a hundred seeds.
-  const seeds = settings.workload === 'lin-kv' && settings.nemesis?.hasStorms === true ? 100 : 20;
+  const seeds = settings.workload === 'lin-kv' && settings.nemesis?.hasStorms === true ? 100 : seedsDefault;
+  const chosenSeeds =
+    optional('seeds', 100_000) ??
+    optional('test-count', 100_000) ??
+    (values.seed === undefined && program.type === 'script' ? undefined : 1);
   return {
     program,
     settings,
     seed: integer('seed', 1, 0, 1e15),
-    seeds:
-      optional('seeds', 100_000) ??
-      optional('test-count', 100_000) ??
-      (values.seed === undefined && program.type === 'script' ? seeds : 1),
+    seeds: chosenSeeds ?? seeds,
+    mildSeeds: chosenSeeds ?? seedsDefault,
     stepTimeoutMs: 1000 * number('step-timeout', 3, 0.1, 3600),
     out,
     prints: {

@@ -87,6 +87,20 @@ export function drawPlan(settings: Settings, seed: number): Plan {
   return { ...run, partitions: nemesis ? drawPartitions(nemesis, run, random.split('partitions')) : [] };
 }
 
+/**
+ * The schedules of one seed. A share of requests that a correct node reaches beside a stable majority is out of
+ * its reach in rings and storms. So the share is judged on a second, mild schedule, and safety on both.
+ */
+export function drawPlans(settings: Settings, seed: number): readonly [harsh: Plan, mild?: Plan] {
+  const { nemesis, availability, isMaelstrom } = settings;
+  const needsMajority = availability > 0 && availability < 1;
+  if (nemesis === undefined || isMaelstrom || !needsMajority) return [drawPlan(settings, seed)];
+  return [
+    drawPlan({ ...settings, availability: 0 }, seed),
+    drawPlan({ ...settings, nemesis: { ...nemesis, hasStorms: false, hasRings: false } }, seed),
+  ];
+}
+
 /** Removes requests and partitions (ddmin, Zeller & Hildebrandt 2002), then idle time, while the plan `fails`. */
 export async function shrinkPlan(plan: Plan, fails: (candidate: Plan) => Promise<boolean>): Promise<Plan> {
   let least = plan;

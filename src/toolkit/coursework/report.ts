@@ -38,7 +38,7 @@ function quantilesOf(values: readonly number[]) {
 }
 
 /** `recording`: the file that holds the run, if one was written. */
-export function reportOf({ outcomes, run, shrunk }: Result, recording: string | null) {
+export function reportOf({ outcomes, seeds, run, shrunk }: Result, recording: string | null) {
   const total = (name: keyof Outcome['counts']): number =>
     outcomes.reduce((sum, { counts }) => sum + counts[name], 0);
   const operations = total('operations');
@@ -50,7 +50,7 @@ export function reportOf({ outcomes, run, shrunk }: Result, recording: string | 
     workload,
     nodes: run.nodes.length,
     repeatable: seed !== null,
-    runs: outcomes.length,
+    runs: seeds,
     failure: failure && { seed, ...failure, partitions },
     shrunk:
       shrunk === undefined ? null : { from: shrunk.from.requests.length, to: shrunk.to.requests.length },

@@ -1,11 +1,12 @@
 /** One run of a plan: initialize the nodes, apply the load, let them recover, ask once more, and judge. */
-import type { NodeRun, Note } from '../../recording/node-run.ts';
+import type { NodeRun } from '../../recording/node-run.ts';
 import { Client } from './client.ts';
+import { withContext } from './evidence.ts';
 import type { RunFailure } from './failure.ts';
 import { runFinalReads } from './final-reads.ts';
 import type { Network } from './network.ts';
 import { neighboursOf } from './plan.ts';
-import { clip, type Request } from './protocol.ts';
+import type { Request } from './protocol.ts';
 import { checkAvailability, succeeded } from './workloads/availability.ts';
 import {
   failureAt,
@@ -152,22 +153,6 @@ export class Trial {
     );
   }
 
-  /** Adds the first messages that a partition dropped between a failure's causes and its effect. */
-  #withLosses(failure: RunFailure): RunFailure {
-    // A node often sends its messages just before its acknowledgement.
-    const sinceMs = Math.min(...failure.evidence.map(({ atMs }) => atMs)) - 1;
-    const losses = this.#network.messages.entries
-      .filter(({ isLost, sentMs }) => isLost && sinceMs <= sentMs && sentMs < failure.atMs)
-      .slice(0, 2)
-      .map(({ from, to, sentMs, body }): Note => ({
-        atMs: sentMs,
-        node: from,
-        text: `a partition drops its message to ${to}: ${clip(body, 100)}`,
-      }));
-    const evidence = [...failure.evidence, ...losses].sort((a, b) => a.atMs - b.atMs);
-    return { ...failure, evidence: evidence.map(note => ({ ...note, text: clip(note.text, 400) })) };
-  }
-
   outcome(): Outcome {
     const { plan, nowMs, messages, logs, counts, partitions, usedServices } = this.#network;
     const workload = this.#workload;
@@ -185,7 +170,7 @@ export class Trial {
         nodes: plan.nodes,
         services: [...usedServices],
         endsMs: nowMs,
-        failure: failure === undefined ? null : this.#withLosses(failure),
+        failure: failure === undefined ? null : withContext(failure, messages.entries, logs.entries),
         partitions: partitions.filter(({ fromMs }) => fromMs < nowMs),
         messages: messages.entries,
         logs: logs.entries,

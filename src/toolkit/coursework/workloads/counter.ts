@@ -26,7 +26,9 @@ export function counterWorkload(deltaMin: number): Workload {
       if (wrong === undefined) return undefined;
       const doubt = possible.size > 1 ? ', and the unacknowledged ones cannot explain the difference' : '';
       const text = `Wrong count: the final read of ${wrong.node} is ${show(wrong.reply?.value)}, but the acknowledged adds sum to ${sum}${doubt}.`;
-      return failureAt(wrong, 'wrong-sum', text, adds);
+      // An add that was refused may have taken effect.
+      const refused = calls.filter(({ request, reply }) => request.type === 'add' && isDefiniteError(reply));
+      return failureAt(wrong, 'wrong-sum', text, [...adds, ...refused.slice(-4)]);
     },
   };
 }

@@ -14,7 +14,7 @@ import {
 import type { RunFailure } from '../failure.ts';
 import { errorCodes, isDefiniteError, show, type Request } from '../protocol.ts';
 import { groupBy } from './keys.ts';
-import { anyValue, failureAt, isOk, type Call, type Perform, type Workload } from './workload.ts';
+import { anyValue, failureAt, isOk, noteOf, type Call, type Perform, type Workload } from './workload.ts';
 
 /** An odd key is written during this many operations of the plan. */
 const shortLife = 12;
@@ -24,6 +24,7 @@ const longLivedKey = 0;
 const longLifeMax = 500;
 /** Each update with an unknown outcome can double the search. */
 const undecidedMax = 8;
+const failedUpdatesMax = 4;
 
 /** Error 22 says that the key has another value, so the key must exist. */
 const model: typeof casModel = {
@@ -49,7 +50,22 @@ function outputOf(call: Call): CasOutput | undefined {
   return { type: 'value', value: value === null || typeof value === 'number' ? value : show(value) };
 }
 
-function checkKey(calls: readonly Call[]): RunFailure | undefined {
+/**
+ * The updates before `blocked` that were answered with "no effect", since one of them may have had one. Those
+ * whose value an operation in `evidence` saw come first.
+ */
+function failedUpdates(all: readonly Call[], blocked: Call, evidence: readonly Call[]): Call[] {
+  const seen = new Set(evidence.map(({ request, reply }) => reply?.value ?? request.from));
+  const failed = all
+    .filter(call => call.request.type !== 'read' && isDefiniteError(call.reply))
+    .filter(call => call.invokedMs <= blocked.endedMs && !evidence.includes(call))
+    .reverse();
+  const suspects = failed.filter(({ request }) => seen.has(request.value ?? request.to));
+  return [...new Set([...suspects, ...failed])].slice(0, failedUpdatesMax);
+}
+
+function checkKey(all: readonly Call[]): RunFailure | undefined {
+  const calls = all.filter(call => outputOf(call) !== undefined || !isDefiniteError(call.reply));
   const history = calls.map((call, process) => {
     const { request } = call;
     // A cas that finds no key has read it.
@@ -76,7 +92,9 @@ function checkKey(calls: readonly Call[]): RunFailure | undefined {
     ? ' Error 20 says that the key is missing, and 22 that it has another value.'
     : '';
   const text = `Not linearizable: no order of the operations on key ${verdict.object} explains the result of the ${blocked.request.type} at ${blocked.node}.${hint}`;
-  return failureAt(blocked, 'not-linearizable', text, causes);
+  const failure = failureAt(blocked, 'not-linearizable', text, causes);
+  const failed = failedUpdates(all, blocked, [...causes, blocked]).map(noteOf);
+  return { ...failure, evidence: [...failed, ...failure.evidence] };
 }
 
 function createClients(): Perform {
@@ -139,8 +157,7 @@ export const linKv: Workload = {
   results: { read: { field: 'value', ...anyValue } },
   mayRefuse: true,
   answerCodes,
-  check(all) {
-    const calls = all.filter(call => outputOf(call) !== undefined || !isDefiniteError(call.reply));
+  check(calls) {
     let undecided: RunFailure | undefined;
     for (const ofKey of groupBy(calls, ({ request }) => request.key).values()) {
       const failure = checkKey(ofKey);

@@ -84,7 +84,8 @@ const PACKAGES = {
   '(lit|lit-html|lit-element|@lit|@lit-labs|@fontsource-variable)': 'ui recording/diagram guests/page app lab/page',
   '(intl-messageformat|@formatjs)': 'ui',
   'qr': 'ui app /signaling-server',
-  '(temporal-polyfill|ical.js|chrono-node|windows-iana|minisearch|tinykeys|dompurify|yaml)': 'app',
+  '(temporal-polyfill|ical.js|chrono-node|windows-iana|tinykeys|dompurify|yaml)': 'app',
+  'minisearch': 'app lab',
   '(micromark[-a-z]*|[hm]d?ast-util-[-a-z]+|mammoth|numfmt|modern-tar|@rgrove|@zip.js)': 'app',
   '(selfsigned|@nats-io)': '/signaling-server',
 };

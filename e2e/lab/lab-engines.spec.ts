@@ -11,7 +11,7 @@ test('one compares engines, opens the moment of a figure, and goes on from there
   await page.setViewportSize({ width: 1440, height: 900 });
   await page.goto(`${server.url}/lab#/leader-goes-home`);
   await expect(page.locator('lab-map')).toBeVisible();
-  await expect.poll(() => asked.some(path => path.includes('/lab-worker-'))).toBe(true);
+  await expect.poll(() => asked.some(path => path.includes('/lab-protocol-raft-cluster-'))).toBe(true);
   expect(engines()).toEqual([]);
 
   await page.getByRole('button', { name: 'Compare engines' }).click();
@@ -19,7 +19,10 @@ test('one compares engines, opens the moment of a figure, and goes on from there
   await row.getByRole('button', { name: /longest wait/ }).click();
   expect(engines()).not.toEqual([]);
   const [map, loom] = [page.locator('lab-map'), page.locator('lab-loom').getByRole('slider')];
-  await expect(map).toContainText(/ballot \d+\.\w+/);
+  // Multi-Paxos has elected Cleo, so she is the one that crashes.
+  await expect(map.getByRole('button', { name: 'Cleo crashed' })).toBeVisible();
+  await expect(map).toContainText('follows Cleo');
+  await expect(page.getByRole('table', { name: /the ballot in which/ })).toBeVisible();
   await expect(loom).toHaveAttribute('aria-valuenow', '5.20');
 
   await map.getByRole('button', { name: /^Bo / }).click();

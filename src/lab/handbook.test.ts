@@ -1,9 +1,11 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { stories } from './experiments/stories.ts';
-import { aliases, modules, systems } from './handbook.ts';
-import { search } from './search.ts';
+import { aliases } from './aliases.ts';
+import { modules, systems } from './handbook.ts';
+import { searchIn } from './search.ts';
 
+const search = searchIn(stories);
 const rows = modules.flatMap(({ id }) => systems[id]);
 /** Faults and theorems. Every other row names an algorithm, and needs an import. */
 const concepts = ['Eight fallacies', 'Omission', 'Network partition', 'FLP', 'CAP'];
@@ -15,7 +17,7 @@ test.each(rows)(
     expect([guarantee, inApp]).not.toContain('');
     expect([source, tested].filter(path => !existsSync(`src/${path}`))).toEqual([]);
     expect(tested).toMatch(/\.test\.ts$/);
-    expect(search(stories, term!)[0]?.terms).toContain(term);
+    expect(search(term!)[0]?.terms).toContain(term);
     expect(exported === undefined).toBe(concepts.includes(term!));
     if (exported === undefined) return;
     const [entry, name] = exported.replace('peerloom/', '').split(' ');
@@ -30,7 +32,7 @@ test.each(rows)(
 );
 
 test.each(Object.entries(aliases))('%s is found by its other names', (term, names) => {
-  for (const name of names) expect(search(stories, name).flatMap(({ terms }) => terms)).toContain(term);
+  for (const name of names) expect(search(name).flatMap(({ terms }) => terms)).toContain(term);
 });
 
 test('docs/handbook.md has these rows; `npx vitest run handbook -u` writes them', async () => {
@@ -38,7 +40,7 @@ test('docs/handbook.md has these rows; `npx vitest run handbook -u` writes them'
   const tables = modules.map(({ id, name }, at) => {
     const lines = systems[id].map(([term, guarantee, inApp, source, tested, exported]) => {
       const imported = exported?.replace(/(.+) (.+)/, '`$2` from `$1`') ?? 'not an algorithm';
-      return `| ${term} | ${guarantee} | ${inApp} | ${imported} | ${link(source)}, [test](../src/${tested}) | \`${search(stories, term)[0]?.id}\` |`;
+      return `| ${term} | ${guarantee} | ${inApp} | ${imported} | ${link(source)}, [test](../src/${tested}) | \`${search(term)[0]?.id}\` |`;
     });
     return [
       `## ${at + 1}. ${name}`,

@@ -17,34 +17,6 @@ export const modules = [
 ] as const;
 export type ModuleId = (typeof modules)[number]['id'];
 
-/** Abbreviations, other names and well-known systems by which the search finds a term. */
-export const aliases: Readonly<Record<string, readonly string[]>> = {
-  'Two-phase commit': ['2PC', 'XA', 'atomic commit'],
-  'Three-phase commit': ['3PC'],
-  'Try-confirm-cancel': ['TCC'],
-  'Two-phase locking': ['2PL', 'waits-for graph', 'pessimistic'],
-  'Serializable snapshot isolation': ['SSI', 'optimistic'],
-  'Snapshot isolation': ['MVCC', 'multiversion concurrency control'],
-  Serializable: ['serializability'],
-  Linearizable: ['linearizability', 'strong consistency'],
-  'Hybrid logical clock': ['HLC'],
-  'Interval tree clock': ['ITC'],
-  'Dotted version vector': ['DVV'],
-  'Happened-before': ['happens-before', 'causality'],
-  TrueTime: ['Spanner'],
-  'Session guarantees': ['read-your-writes', 'monotonic reads', 'monotonic writes', 'writes follow reads'],
-  'Network partition': ['split-brain'],
-  'Fencing token': ['split-brain', 'Chubby'],
-  'R + W > N': ['Dynamo', 'Cassandra', 'leaderless'],
-  'Hinted handoff': ['Dynamo', 'Riak', 'ring'],
-  'Synchronous replication': ['primary-backup', 'leader-follower'],
-  'Basic Paxos': ['ballot', 'prepare', 'promise'],
-  Raft: ['etcd', 'state machine replication'],
-  Byzantine: ['BFT', '3f + 1'],
-  'LWW-Register': ['last-writer-wins'],
-  'Idempotent requests': ['idempotency', 'exactly-once', 'at-least-once'],
-};
-
 /** Paths are below `src/`. `exported` is `ENTRY NAME`, where a program can import the system. */
 export type System = readonly [
   term: string,
@@ -124,7 +96,7 @@ export const systems: Readonly<Record<ModuleId, readonly System[]>> = {
   replication: [
     ['Asynchronous replication', 'Fast writes; a failover can lose acknowledged ones.', 'Edits, with every device a writer. Files that are safe on this device.',
       'toolkit/replication/primary-backup/primary-backup.ts', 'toolkit/replication/primary-backup/primary-backup.test.ts', 'peerloom/replication PrimaryBackup'],
-    ['Synchronous replication', 'An acknowledged write is on every serving replica.', 'Files that are safe once all their homes have them.',
+    ['Synchronous replication', 'An acknowledged write is on every serving replica.', 'Files that are safe once all their replicas have them.',
       'toolkit/replication/primary-backup/primary-backup.ts', 'toolkit/replication/primary-backup/primary-backup.test.ts', 'peerloom/replication PrimaryBackup'],
     ['Quorum', 'A write succeeds on W of N replicas, and a read on R.', 'Majorities, for bookings. Files are safe on two devices by default.',
       'toolkit/replication/quorum/coordinator.ts', 'toolkit/replication/quorum/quorum-store.test.ts', 'peerloom/replication quorumPresets'],
@@ -206,7 +178,7 @@ export const systems: Readonly<Record<ModuleId, readonly System[]>> = {
       'sync/merkle-walk.ts', 'sync/merkle.test.ts', 'peerloom/gossip MerkleTree'],
     ['Read repair', 'A read updates the stale replicas that it meets.', 'Files: a piece that fails its hash is fetched again.',
       'toolkit/replication/quorum/read-repair.ts', 'toolkit/replication/quorum/quorum-store.test.ts', 'peerloom/replication QuorumStore'],
-    ['Hinted handoff', 'A stand-in keeps a write until its home returns.', 'Files, for a device that is away.',
+    ['Hinted handoff', 'A fallback node keeps a write until its replica returns.', 'Files, for a device that is away.',
       'toolkit/replication/quorum/hints.ts', 'toolkit/replication/quorum/quorum-store.test.ts', 'peerloom/replication QuorumStore'],
   ],
   'cheat-sheet': [

@@ -66,6 +66,8 @@ export interface View {
   readonly isPictureCentral?: true;
   /** Hides leaders and followers, where consensus is not the subject. */
   readonly hidesRoles?: true;
+  /** A click on a device opens it beside its place on the map, so that the panel stays in sight. */
+  readonly opensDevicesInPlace?: true;
   readonly badges?: (timeline: Timeline, ms: number, device: DeviceIndex) => readonly Badge[];
   readonly panel?: (timeline: Timeline, ms: number) => readonly PanelItem[];
 }
@@ -84,7 +86,7 @@ export interface Question {
   readonly answer: Prose;
 }
 
-/** What the list and its search know of a story without loading it. */
+/** What the list knows of a story without loading it. */
 export interface Listing {
   /** Also the name of its file. */
   readonly id: string;
@@ -114,6 +116,8 @@ export interface Story extends Listing {
   readonly concept: {
     readonly called: Prose;
     readonly paper: Prose;
+    /** Where Peerloom's code, or this run, departs from the paper. */
+    readonly differs: Prose;
     readonly usedIn: Prose;
     /** A path in the repository. */
     readonly source: string;
@@ -123,6 +127,8 @@ export interface Story extends Listing {
   readonly questions: readonly Question[];
   readonly view?: View;
   readonly controls?: readonly Control[];
+  /** Where a control changes how many devices there are. */
+  readonly devicesOf?: (settings: Settings) => readonly string[];
   readonly experiment: Experiment;
   readonly mustHappen: readonly Expectation[];
   /**
@@ -147,6 +153,24 @@ export function changed(experiment: Experiment, change: Change = {}): Experiment
       (a, b) => a.atMs - b.atMs,
     ),
   };
+}
+
+/** The same steps under other rules. Steps at a device that is gone under them are dropped. */
+export function underRules(experiment: Experiment, rules: Rules, story?: Story): Experiment {
+  const isOwnProtocol = rules.protocol?.name === story?.experiment.rules.protocol?.name;
+  const settings = isOwnProtocol ? rules.protocol?.settings : undefined;
+  const devices = (settings && story?.devicesOf?.(settings)) ?? experiment.devices;
+  const exists = (device: DeviceIndex): boolean => device < devices.length;
+  const steps = experiment.steps.flatMap((step): Step | readonly Step[] => {
+    if (step.type === 'part')
+      return {
+        ...step,
+        groups: step.groups.map(group => group.filter(exists)).filter(({ length }) => length > 0),
+      };
+    if (step.type === 'link') return exists(step.from) && exists(step.to) ? step : [];
+    return step.type === 'heal' || exists(step.device) ? step : [];
+  });
+  return { ...experiment, rules, devices, steps };
 }
 
 /** Deep equality, whatever the order of keys: one of the two may have come out of a link. */

@@ -40,7 +40,7 @@ export function describeMessage(bytes: Uint8Array): MessageDescription {
 function syncText(message: SyncMessage): string {
   switch (message.type) {
     case 'batches':
-      return `batches ${message.batches.length}`;
+      return `updates (${message.batches.length})`;
     case 'want':
       return `want ${message.keys.length}`;
     case 'merkle':

@@ -13,36 +13,38 @@ export function raftStrings(message: Message): MessageDescription {
   const { type, term } = message;
   switch (type) {
     case 'heartbeat':
-      return { kind: 'heartbeat', words: `leader’s heartbeat ${message.round}` };
+      return { kind: 'heartbeat', words: 'heartbeat' };
     case 'heartbeat-response':
-      return { kind: 'heartbeat', words: `heard ${message.round}` };
+      return { kind: 'heartbeat', words: 'heartbeat ack' };
     case 'pre-vote':
-      return { kind: 'vote', words: `pre-vote for term ${term}` };
+      return { kind: 'vote', words: `PreVote, term ${term}` };
     case 'request-vote':
-      return { kind: 'vote', words: `request vote, term ${term}`, candidateTerm: term };
+      return { kind: 'vote', words: `RequestVote, term ${term}`, candidateTerm: term };
     case 'pre-vote-response':
       return { kind: 'vote', words: message.granted ? 'pre-vote granted' : 'pre-vote refused' };
     case 'request-vote-response':
       return { kind: 'vote', words: message.granted ? 'vote granted' : 'vote refused' };
     case 'append-entries': {
-      const last = message.entries.at(-1)?.index;
-      return { kind: 'log', words: last === undefined ? 'append nothing' : `append ${last}` };
+      const [first, last] = [message.entries[0]?.index, message.entries.at(-1)?.index];
+      if (first === undefined)
+        return { kind: 'log', words: `AppendEntries, commit #${message.leaderCommit}` };
+      return { kind: 'log', words: `AppendEntries #${first}${last === first ? '' : `–${String(last)}`}` };
     }
     case 'append-response': {
       const { refused, index } = message;
-      return { kind: 'log', words: refused === undefined ? `stored ${index}` : `refused ${index}` };
+      return { kind: 'log', words: refused === undefined ? `success #${index}` : `mismatch #${index}` };
     }
     case 'install-snapshot':
-      return { kind: 'log', words: `snapshot ${message.snapshot.index}` };
+      return { kind: 'log', words: `InstallSnapshot #${message.snapshot.index}` };
     case 'timeout-now':
     case 'transfer-leadership':
-      return { kind: 'vote', words: 'lead in my place' };
+      return { kind: 'vote', words: type === 'timeout-now' ? 'TimeoutNow' : 'transfer leadership' };
     case 'propose':
-      return { kind: 'log', words: 'propose' };
+      return { kind: 'log', words: 'client request' };
     case 'read-index':
     case 'read-index-response':
-      return { kind: 'log', words: type === 'read-index' ? 'may I read?' : `read from ${message.index}` };
+      return { kind: 'log', words: type === 'read-index' ? 'ReadIndex' : `read index #${message.index}` };
     case 'commit-notice':
-      return { kind: 'log', words: `committed ${message.index}` };
+      return { kind: 'log', words: `commit index #${message.index}` };
   }
 }

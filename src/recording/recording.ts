@@ -15,8 +15,10 @@ export interface Message {
   readonly from: DeviceIndex;
   readonly to: DeviceIndex;
   readonly kind: MessageKind;
-  /** The label, in the protocol's own terms: `append 8`, `vote granted`. */
+  /** The label, in the protocol's own terms: `AppendEntries #8`, `vote granted`. */
   readonly words: string;
+  /** Its contents by name, for display. Only the Lab records them. */
+  readonly fields?: Readonly<Record<string, string>>;
   readonly bytes: number;
   readonly sentMs: number;
   /** `undefined`: lost, or in flight at the end. */
@@ -54,8 +56,26 @@ export interface Knot {
   readonly label?: string;
 }
 
+/** The logical times of one event, by the rules of their papers. */
+export interface Stamps {
+  readonly lamport: number;
+  /** By device index: how many of that device's events, edits and receipts, happened before or are this one. */
+  readonly vector: readonly number[];
+  readonly hybrid: { readonly wallMs: number; readonly logical: number };
+}
+
+/** An edit or its receipt, with the inputs of the clocks' update rules. */
+export interface ClockEvent {
+  readonly device: DeviceIndex;
+  readonly atMs: number;
+  readonly before: Stamps;
+  /** Absent for an edit. */
+  readonly received?: Stamps;
+  readonly after: Stamps;
+}
+
 /** An edit of the page, with its time by four kinds of clocks. */
-export interface Writing {
+export interface Writing extends Stamps {
   readonly device: DeviceIndex;
   readonly atMs: number;
   readonly words: string;
@@ -63,10 +83,6 @@ export interface Writing {
   readonly edit: number;
   /** The author's wall clock, counted from the true start of the experiment. */
   readonly wallMs: number;
-  readonly lamport: number;
-  /** By device index: how many of that device's edits the author had read, or written. */
-  readonly vector: readonly number[];
-  readonly hybrid: { readonly wallMs: number; readonly logical: number };
 }
 
 /** What one user was shown about one booking, and for how long. */
@@ -96,9 +112,16 @@ export interface Fault {
 
 export interface Entry {
   readonly term: number;
-  /** Shown in place of its number, if the engine has another name. */
+  /** Shown in place of its term, if the engine has another name for that: a ballot, a zxid. */
   readonly name?: string;
+  /** Its command. */
   readonly words: string;
+}
+
+/** A running timer. */
+export interface Timer {
+  readonly fromMs: number;
+  readonly untilMs: number;
 }
 
 /** What one device knows. A later one replaces it whole. */
@@ -132,12 +155,12 @@ export interface Knowledge {
   readonly lastWritten: string | undefined;
   /** By place, who has it in this device's state machine. */
   readonly owners?: Readonly<Record<string, string>>;
-  /** Its Merkle tree, where a disk is restored: the root's hash, those of its sixteen children, and the edits' hashes below them. */
-  readonly merkle?: {
-    readonly root: string;
-    readonly children: readonly string[];
-    readonly leaves: readonly string[];
-  };
+  /** The page's characters in runs with consecutive ids, where the experiment compares it with a register. */
+  readonly runs?: readonly {
+    readonly text: string;
+    readonly author: DeviceIndex;
+    readonly counter: number;
+  }[];
   /** For a bare consensus group: its state in the terms of its engine. */
   readonly own?: OwnText;
 }
@@ -152,6 +175,8 @@ export interface OwnText {
   readonly badges?: readonly Badge[];
   /** The requests that a visitor can make here. */
   readonly offers?: readonly string[];
+  /** Its election timer. */
+  readonly timer?: Timer | undefined;
   /** A Paxos acceptor's state for each place. */
   readonly registers?: readonly Readonly<Record<'place' | 'promised' | 'accepted' | 'value', string>>[];
 }
@@ -208,6 +233,7 @@ export interface Recording {
   readonly knots: readonly Knot[];
   /** Absent if a tab has recorded itself: it has no such clocks. */
   readonly writings?: readonly Writing[];
+  readonly clockEvents?: readonly ClockEvent[];
   readonly bookings: readonly Booking[];
   readonly faults: readonly Fault[];
   readonly links: readonly LinkChange[];

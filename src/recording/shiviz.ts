@@ -2,7 +2,7 @@
  * A recording as a log that ShiViz reads (Beschastnikh et al., "Visualizing Distributed System Executions",
  * 2020): an event a line, as JSON, each with its vector clock.
  *
- *     {"event":"hears append 8 of Ana","host":"Bo","clock":{"Ana":7,"Bo":4}}
+ *     {"event":"hears AppendEntries #8 of Ana","host":"Bo","clock":{"Ana":7,"Bo":4}}
  *
  * ShiViz takes the first line of a file for the regular expression that reads the others, and the second for
  * the separator between several logs, which is empty here.

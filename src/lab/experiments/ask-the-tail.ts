@@ -71,6 +71,8 @@ export const story: Story = {
       'This is **chain replication**, and **CRAQ**, chain replication with apportioned queries. Both are linearizable. A write takes longer with each replica.',
     paper:
       'Van Renesse and Schneider, *Chain Replication for Supporting High Throughput and Availability*, 2004; Terrace and Freedman, *Object Storage on CRAQ*, 2009.',
+    differs:
+      'In the papers a client sends a write to the head itself, and the master is replicated. Here any replica forwards a request, and the master is one node.',
     usedIn: library,
     source: 'src/toolkit/replication/primary-backup/requests.ts',
   },

@@ -119,13 +119,15 @@ export const story: Story = {
       '**CAP** and **PACELC**: if there is a Partition, choose Availability or Consistency; Else, choose Latency or Consistency.',
     paper:
       'Gilbert and Lynch, *Brewer’s Conjecture*, 2002; Abadi, *Consistency Tradeoffs in Modern Distributed Database System Design*, 2012.',
+    differs:
+      'CAP’s consistency is linearizability. The tables count only stale reads, which are one way to violate it.',
     usedIn: `${library} In the app, pages choose availability and bookings choose consistency.`,
     source: 'src/toolkit/replication/README.md',
   },
   tries: [
     {
       title: 'A sloppy quorum',
-      text: 'Dov stands in for the homes that Cleo cannot reach.',
+      text: 'Dov is a fallback for the replicas that Cleo cannot reach.',
       atMs: 3800,
       change: { settings: { mode: 'sloppy' } },
       expect: cleoGets(true, true, true),

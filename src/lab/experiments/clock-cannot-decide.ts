@@ -1,4 +1,7 @@
 /** The Lab's experiment “Lamport, vector and hybrid clocks”, with its story. */
+import type { Timeline } from '../../recording/diagram/timeline.ts';
+import type { TableBlock } from '../../recording/picture.ts';
+import type { Stamps } from '../../recording/recording.ts';
 import type { Story } from '../story.ts';
 import { endsReading } from './expectations.ts';
 import { byAuthor, byDevice } from './views.ts';
@@ -7,6 +10,26 @@ const [ana, bo, cleo] = [0, 1, 2];
 const question = 'Who brings bread? ';
 const answer = 'I do. ';
 const apart = 'I come later. ';
+
+/** It does not break across lines. */
+const vectorOf = ({ vector }: Stamps): string => `[${vector.join('\u00a0')}]`;
+
+/** The latest events, each with the rule that gave it its times. */
+function updateRules(timeline: Timeline, ms: number): TableBlock {
+  const events = timeline.recording.clockEvents?.filter(({ atMs }) => atMs <= ms) ?? [];
+  const rows = events.slice(-4).map(({ device, before, received, after }) => {
+    const inputsOf = (textOf: (stamps: Stamps) => string): string =>
+      received === undefined ? textOf(before) : `max(${textOf(before)}, ${textOf(received)})`;
+    return {
+      head: { text: `${timeline.nameOf(device)} ${received === undefined ? 'writes' : 'receives'}`, device },
+      cells: [
+        `${inputsOf(({ lamport }) => String(lamport))} + 1 = ${after.lamport}`,
+        `${inputsOf(vectorOf)}, own + 1 = ${vectorOf(after)}`,
+      ],
+    };
+  });
+  return { type: 'table', title: 'The update rules', columns: ['Lamport', 'vector'], rows };
+}
 
 /** The same three edits under four kinds of clocks. */
 export const story: Story = {
@@ -20,7 +43,7 @@ export const story: Story = {
     {
       atMs: 5200,
       text: 'Three friends share a page. **Ana**’s phone is a minute fast, which is called *clock skew*. She asks: “Who brings bread?”',
-      highlight: /^(push|batches)/,
+      highlight: /^(push|updates)/,
       sinceMs: 5000,
     },
     {
@@ -49,17 +72,17 @@ export const story: Story = {
   explanation: [
     {
       atMs: 7200,
-      text: 'The *wall clock* puts the answer before the question. A *Lamport clock* is a counter: Bo has read a 1, so he writes a 2. That respects *happened-before*.',
-      highlight: /^(push|batches)/,
+      text: 'The *wall clock* puts the answer before the question. A *Lamport clock* adds 1 for each event, and on receipt first takes the maximum. Ana sends 1, Bo receives at 2, and answers at 3. That respects *happened-before*.',
+      highlight: /^(push|updates)/,
       sinceMs: 7000,
     },
     {
       atMs: 7600,
-      text: 'A *hybrid logical clock* does the same and still reads like a time: Bo takes Ana’s 65.0 and adds a tick.',
+      text: 'A *hybrid logical clock* does the same and still reads like a time: Bo takes Ana’s 65.0 and counts his two events behind it.',
     },
     {
       atMs: 8300,
-      text: 'Cleo has read nobody, and nobody has read her. Three clocks give her edit a place that means nothing. Only the *vector clock* shows that it is concurrent.',
+      text: 'A *vector clock* has an entry for each device. An event raises its own, and a receipt first takes the maximum of each. Cleo’s [0 0 1] is neither below nor above Bo’s [1 2 0]: the two are *concurrent*.',
       isKey: true,
     },
   ],
@@ -68,6 +91,8 @@ export const story: Story = {
       'These are **logical clocks**. They order events by what their authors had seen, not by the time of day.',
     paper:
       'Lamport, *Time, Clocks, and the Ordering of Events in a Distributed System*, 1978. Kulkarni et al., *Logical Physical Clocks*, 2014.',
+    differs:
+      'The clocks shown count edits and receipts, as the papers do. The app has no Lamport clock, and its vectors count only what each replica has written: they are version vectors.',
     usedIn: 'Sync compares vector clocks, and every batch has a hybrid timestamp.',
     source: 'src/clocks/vector-clock.ts',
   },
@@ -89,7 +114,7 @@ export const story: Story = {
       change: { add: [{ atMs: 11_000, type: 'write', device: cleo, at: 0, remove: 0, insert: 'Me too. ' }] },
       expect: {
         words: 'its vector covers all other edits',
-        isSo: ({ writings = [] }) => writings.at(-1)?.vector.join() === '1,1,2',
+        isSo: ({ writings = [] }) => writings.at(-1)?.vector.join() === '1,2,4',
       },
     },
   ],
@@ -103,6 +128,7 @@ export const story: Story = {
   view: {
     kinds: ['text'],
     hidesRoles: true,
+    isPictureCentral: true,
     badges: ({ recording: { writings = [] } }, ms, device) => {
       const last = writings.findLast(writing => writing.device === device && writing.atMs <= ms);
       return last === undefined
@@ -113,6 +139,7 @@ export const story: Story = {
           ];
     },
     panel: (timeline, ms) => [
+      updateRules(timeline, ms),
       { type: 'clocks' },
       byDevice(timeline, ms, { title: 'Last-writer-wins, by the wall clock' }, known => [
         byAuthor(timeline, known.lastWritten),
@@ -166,7 +193,7 @@ export const story: Story = {
       words: 'by the vector Cleo was neither before nor after',
       isSo: ({ writings = [] }) =>
         writings.find(({ device }) => device === cleo)?.vector.join() === '0,0,1' &&
-        writings.find(({ device }) => device === bo)?.vector.join() === '1,1,0',
+        writings.find(({ device }) => device === bo)?.vector.join() === '1,2,0',
     },
   ],
   hash: '496a57a402ec766e',

@@ -58,6 +58,8 @@ export const story: Story = {
     called:
       'This is **commit wait**. It gives **external consistency**: timestamps follow real time. Spanner keeps the wait to a few milliseconds with GPS and atomic clocks.',
     paper: 'Corbett and others, *Spanner: Google’s Globally-Distributed Database*, 2012.',
+    differs:
+      'Spanner’s intervals are a few milliseconds wide, and its participants are Paxos groups. Here the interval is wide enough to be seen, and the database is one node.',
     usedIn: 'In the library only. The app orders edits by hybrid logical clocks.',
     source: 'src/clocks/interval-clock.ts',
   },

@@ -69,7 +69,7 @@ export const story: Story = {
   explanation: [
     {
       atMs: 2600,
-      text: 'Only strict serializable and linearizable forbid a stale read. *Sequential consistency* asks for one order that keeps each session’s own.',
+      text: 'Only strict serializable and linearizable forbid a stale read. Plain serializable accepts any one order. *Sequential consistency* asks for one order that keeps each session’s own.',
     },
     {
       atMs: 2600,
@@ -92,6 +92,8 @@ export const story: Story = {
     called:
       '**Consistency models** form a partial order. Eventual consistency, at the bottom, promises only that reads agree once writes have stopped.',
     paper: 'Biswas and Enea, *On the Complexity of Checking Transactional Consistency*, 2019.',
+    differs:
+      'The paper’s levels keep the order of each session, and so does Peerloom’s checker. The map calls them “session serializable” and “session SI”, and adds plain serializability, which ignores that order.',
     usedIn:
       'Documents are causal. space.store is strict serializable, and its session tokens give the four guarantees.',
     source: 'src/toolkit/consistency/transactions/axioms.ts',
@@ -107,7 +109,7 @@ export const story: Story = {
     {
       asks: 'Which models on the map can a device keep while it is offline and still writes?',
       answer:
-        'Causal and those below it, if the session stays on its device. The models above need one order, which needs coordination.',
+        'Causal and those below it, with a sticky session: the client stays with one replica. The models above need one order, which needs coordination.',
     },
   ],
   view: { isPictureCentral: true },

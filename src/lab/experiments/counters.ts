@@ -17,13 +17,13 @@ export const story: Story = {
     {
       atMs: 1500,
       text: '**Ana** and **Bo** count guests at two doors. One has come in so far, and both know it.',
-      highlight: /\+1/,
+      highlight: /^P/,
       sinceMs: 1000,
     },
     {
       atMs: 4500,
       text: 'The network fails. Ana counts three more. Bo counts two in and one out. Each also keeps a plain number, and sends its new value.',
-      highlight: /1|operations/,
+      highlight: /^P/,
       sinceMs: 4000,
     },
   ],
@@ -48,17 +48,19 @@ export const story: Story = {
     },
     {
       atMs: 7200,
-      text: 'The network heals. Each device takes the other’s entries, and the sums agree. A *PN-Counter* is two G-Counters, one for up and one for down: 6 − 1 = 5.',
-      highlight: /operations/,
+      text: 'The network heals. Each sends its whole state, and a *merge* takes the maximum of each entry. A *PN-Counter* is two G-Counters, P for up and N for down: 6 − 1 = 5.',
+      highlight: /^P/,
       sinceMs: 6000,
       isKey: true,
     },
   ],
   concept: {
     called:
-      'These are counter **CRDTs**. No two devices write the same entry, so there is nothing to conflict, and a repeat changes nothing.',
+      'These are state-based counter **CRDTs**. The element-wise maximum is commutative, associative and idempotent, so states may arrive late, twice or in any order.',
     paper:
       'Shapiro, Preguiça, Baquero and Zawirski, *A Comprehensive Study of Convergent and Commutative Replicated Data Types*, 2011.',
+    differs:
+      'The library’s counters are operation-based. They have the same entries, but send each increment with an id, and not the whole state.',
     usedIn: 'Polls count with PN-Counters.',
     source: 'src/crdt/counters/pn-counter.ts',
   },
@@ -84,7 +86,7 @@ export const story: Story = {
     version: 1,
     seed: 'counters',
     devices: ['Ana', 'Bo'],
-    rules: { protocol: { name: 'counters', settings: {} } },
+    rules: { protocol: { name: 'state-counters', settings: {} } },
     text: '',
     places: [],
     forMs: 9000,
@@ -102,5 +104,5 @@ export const story: Story = {
     story: 'counters',
   },
   mustHappen: [endsWith(/Every PN-Counter says 5, and the plain number says 2/)],
-  hash: 'ad7f16518d7c7269',
+  hash: '85bea16c2daac55f',
 };

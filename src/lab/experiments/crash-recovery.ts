@@ -45,12 +45,12 @@ export const story: Story = {
   explanation: [
     {
       atMs: 11_020,
-      text: 'Bo restarts as the same member: *crash-recovery*. His term, vote and log come from *stable storage*, so he keeps every promise that he made.',
+      text: 'Bo restarts as the same member: *crash-recovery*. His term, vote and log come from *stable storage*, so he keeps every promise that he made. The commit index need not be stored; Peerloom stores it too.',
     },
     {
       atMs: 16_000,
       text: 'To Cleo it was only a long silence. They elect a leader and commit the booking. Ana’s log stays where it stopped.',
-      highlight: /^(append \d|stored)/,
+      highlight: /^(AppendEntries #|success)/,
       isKey: true,
     },
   ],
@@ -58,6 +58,8 @@ export const story: Story = {
     called:
       'These are the **crash-stop** and **crash-recovery** models. Recovery is safe only if a process writes to disk before it replies.',
     paper: 'Aguilera, Chen and Toueg, *Failure Detection and Consensus in the Crash-Recovery Model*, 2000.',
+    differs:
+      'The model is the paper’s, and the algorithm is Raft. In Raft’s paper the commit index is volatile, and starts again at 0. The logs also hold entries that open a client’s session.',
     usedIn: 'A reloaded tab is a recovery. Nothing is sent before IndexedDB has it.',
     source: 'src/replica/disk/recovery.ts',
   },

@@ -82,7 +82,7 @@ export const story: Story = {
     {
       atMs: 6030,
       text: 'This is the network that programmers imagine. At 6 s **Ana** edits the page. At 8 s **Bo** and **Cleo** both book the boat.',
-      highlight: /^(push|batches)/,
+      highlight: /^(push|updates)/,
       sinceMs: 6000,
     },
   ],
@@ -129,6 +129,8 @@ export const story: Story = {
     called:
       'These are the **eight fallacies** of distributed computing: assumptions about the network that every program must do without.',
     paper: 'Deutsch and Gosling, *The Eight Fallacies of Distributed Computing*, 1994 to 1997.',
+    differs:
+      'The list names no algorithm. The figures are those of Peerloom’s own sync and Raft, on a simulated network.',
     usedIn: 'The simulator has a scenario for each.',
     source: 'src/sim/sync/scenarios.ts',
   },

@@ -23,7 +23,7 @@ export const story: Story = {
     {
       atMs: 5600,
       text: 'Cut off in a tunnel, she books the other court too. Entry 1.3 is in her log alone.',
-      highlight: /^proposal/,
+      highlight: /^PROPOSE/,
       sinceMs: 5000,
     },
     {
@@ -53,7 +53,7 @@ export const story: Story = {
     {
       atMs: 12_490,
       text: 'Cleo accepts epoch 2, and reports her last entry. Bo answers: truncate after 1.2, then take these.',
-      highlight: /^(truncate|epoch 2 accepted)/,
+      highlight: /^(TRUNC|ACK-E 2)/,
       sinceMs: 12_000,
       isKey: true,
     },
@@ -67,6 +67,8 @@ export const story: Story = {
       'This is Zab’s **synchronization** phase. Its **atomic broadcast** starts each epoch by making a majority’s logs equal to the leader’s.',
     paper:
       'Junqueira, Reed and Serafini, *Zab: High-performance Broadcast for Primary-backup Systems*, 2011.',
+    differs:
+      'In the paper a new leader takes over the most recent history of a quorum, and sends all of it. The library does as ZooKeeper does: it elects the server with that history, and sends a DIFF or a TRUNC.',
     usedIn: 'In the library only. The app uses Raft.',
     source: 'src/consensus/zab/leader.ts',
   },
@@ -122,7 +124,7 @@ export const story: Story = {
       isSo: ({ messages }) =>
         messages.some(
           ({ to, words, arrivedMs = 0 }) =>
-            to === cleo && words.startsWith('truncate after 1.2') && arrivedMs > backMs,
+            to === cleo && words.startsWith('TRUNC after 1.2') && arrivedMs > backMs,
         ),
     },
     {

@@ -22,18 +22,18 @@ export const story: Story = {
   setup: [
     {
       atMs: 1700,
-      text: '(a) **Ana** leads in term 2. Her entry at #2 reaches only **Bo**.',
-      highlight: /^append/,
+      text: '(a) **Ana** leads in term 2. Her entry at #2, a new leader’s no-op, reaches only **Bo**.',
+      highlight: /^AppendEntries/,
     },
     {
       atMs: 3300,
       text: '(b) Ana crashes. **Eli** wins term 3 with the votes of Cleo and Dov, and appends another entry at #2. It reaches nobody.',
-      highlight: /^(yes|no)/,
+      highlight: /^vote/,
     },
     {
       atMs: 7100,
       text: '(c) Eli crashes. Ana returns, wins term 4, and copies her old entry to **Cleo**. She now knows that three of five have #2.',
-      highlight: /^stored/,
+      highlight: /^success/,
       sinceMs: 5500,
     },
   ],
@@ -58,8 +58,8 @@ export const story: Story = {
   explanation: [
     {
       atMs: 8900,
-      text: '(d) Ana crashes again, and Eli stands. His last entry, of term 3, is later than Cleo’s and Dov’s, so they elect him.',
-      highlight: /^(yes|no)/,
+      text: '(d) Ana crashes again, and Eli becomes a candidate. His last entry, of term 3, is later than Cleo’s and Dov’s, so they elect him.',
+      highlight: /^vote/,
       sinceMs: 8300,
       isKey: true,
     },
@@ -70,7 +70,7 @@ export const story: Story = {
     {
       atMs: 8900,
       text: '(e) Suppose that Ana’s #3, of her own term, had reached Cleo too. That commits it, and #2 with it. Now Bo and Cleo both refuse Eli, and he cannot win.',
-      highlight: /^(yes|no)/,
+      highlight: /^vote/,
       sinceMs: 8300,
       change: ownEntryArrives,
     },
@@ -80,6 +80,8 @@ export const story: Story = {
       'This is Raft’s **commit rule**: a leader commits by counting only entries of its own term. Earlier ones are committed with them.',
     paper:
       'Ongaro and Ousterhout, *In Search of an Understandable Consensus Algorithm*, 2014, section 5.4.2.',
+    differs:
+      'The entries at #2 are the no-ops of new leaders, where the figure has clients’ commands. Peerloom’s Raft follows etcd: a heartbeat is a message of its own, and the commit index is stored, where the paper has it volatile.',
     usedIn: 'Bookings and the store.',
     source: 'src/consensus/raft/leader.ts',
   },
@@ -108,24 +110,24 @@ export const story: Story = {
     places: [],
     forMs: 11_500,
     steps: [
-      ask(500, ana, 'stand'),
+      ask(500, ana, 'time out'),
       ...links(800, 'cut', ana, cleo, dov, eli),
       { atMs: 1900, type: 'kill', device: ana },
-      ask(2500, eli, 'stand'),
+      ask(2500, eli, 'time out'),
       ...links(2800, 'cut', eli, bo, cleo, dov),
       { atMs: 3400, type: 'kill', device: eli },
       { atMs: 3400, type: 'start', device: ana },
       ...links(3400, 'whole', ana, cleo),
       ...links(3400, 'whole', eli, bo, cleo, dov),
       // A server that returns first campaigns in a term whose votes are taken.
-      ask(4200, ana, 'stand'),
-      ask(5000, ana, 'stand'),
+      ask(4200, ana, 'time out'),
+      ask(5000, ana, 'time out'),
       ...links(betweenAppendsMs, 'cut', ana, cleo),
       { atMs: 7200, type: 'kill', device: ana },
       ...links(7200, 'whole', ana, cleo, dov, eli),
       { atMs: 7300, type: 'start', device: eli },
-      ask(7500, eli, 'stand'),
-      ask(8300, eli, 'stand'),
+      ask(7500, eli, 'time out'),
+      ask(8300, eli, 'time out'),
     ],
     story: 'figure-8',
   },
@@ -135,7 +137,7 @@ export const story: Story = {
       isSo: ({ messages, verdicts }) =>
         messages.some(
           ({ from, to, words, arrivedMs }) =>
-            from === cleo && to === ana && words === 'stored #2' && arrivedMs !== undefined,
+            from === cleo && to === ana && words === 'success #2' && arrivedMs !== undefined,
         ) && verdicts.every(({ atMs, words }) => atMs > 8900 || words.startsWith('Committed up to #1')),
     },
     endsWith(/^Committed up to #3.*#2 of term 2/),

@@ -50,7 +50,7 @@ export const story: Story = {
     {
       atMs: 5200,
       text: 'Monday is a *crash*: **Dov** stops. Four devices remain, and one booking wins.',
-      highlight: /^append \d/,
+      highlight: /^AppendEntries #/,
       sinceMs: 4200,
     },
     {
@@ -69,8 +69,11 @@ export const story: Story = {
   ],
   concept: {
     called:
-      'These are **failure models**. A majority survives devices that fall silent. To survive one that lies takes four devices and signed votes.',
-    paper: 'Lamport, Shostak and Pease, *The Byzantine Generals Problem*, 1982.',
+      'These are **failure models**. A majority survives devices that fall silent. One that lies takes four devices. Signatures lower that number only if message delays have a known bound.',
+    paper:
+      'Lamport, Shostak and Pease, *The Byzantine Generals Problem*, 1982. Dwork, Lynch and Stockmeyer, *Consensus in the Presence of Partial Synchrony*, 1988.',
+    differs:
+      'The papers give algorithms that survive a liar. This run is the app’s Raft, which does not try to.',
     usedIn:
       'Bookings survive the first three, and trust the devices that members have let in. Edits are signed.',
     source: 'src/sim/sync/inflict.ts',

@@ -1,9 +1,21 @@
 /** The Lab's experiment “Gossip: N members in O(log N) rounds”, with its story. */
-import type { Story } from '../story.ts';
+import type { Expectation, Story } from '../story.ts';
 import { endsWith } from './expectations.ts';
 import { ask } from './ask.ts';
+import { finalRows } from './replicated.ts';
 
 const ana = 0;
+
+const needs = (hundred: number, tenThousand: number): Expectation => ({
+  words: `100 members need ${hundred} rounds and 10,000 need ${tenThousand}, give or take one`,
+  isSo: recording => {
+    const rounds = finalRows(recording, 1);
+    return (
+      Math.abs(Number(rounds.get('100')) - hundred) <= 1 &&
+      Math.abs(Number(rounds.get('10,000')) - tenThousand) <= 1
+    );
+  },
+});
 
 /** A rumour reaches N members in a number of rounds that grows as log N. */
 export const story: Story = {
@@ -11,109 +23,112 @@ export const story: Story = {
   title: 'Gossip: N members in O(log N) rounds',
   subtitle: 'A rumour spreads',
   module: 'anti-entropy',
-  terms: ['Gossip', 'Epidemic', 'Fan-out'],
+  terms: ['Gossip', 'Epidemic', 'Fan-out', 'Push-pull'],
   goal: 'Estimate how the rounds that gossip needs grow with the group and with the fan-out.',
   setup: [
     {
-      atMs: 6700,
-      text: '**Ana** has news. Each member has about three neighbours. It hears news from one, and tells the other two with its next heartbeat, a round later. Two is the *fan-out*.',
+      atMs: 700,
+      text: '**Ana** has news. In each round, every member that knows it picks a peer at random and sends it: a *push*. The number of peers that it picks, here one, is the *fan-out*.',
     },
     {
-      atMs: 7100,
-      text: 'In the first round Ana tells her neighbours. Those who know are ringed.',
-      highlight: /rumour/,
+      atMs: 1400,
+      text: 'In the first round Ana tells one member. Those who know are ringed: they are *infected*, and the others *susceptible*.',
+      highlight: /^push/,
     },
   ],
-  question: 'A hundred members need about 8 rounds. How many do 10,000 need?',
+  question: 'A hundred members need about 12 rounds. How many do 10,000 need?',
   answers: [
-    { words: 'About 15.', isRight: true, reply: 'Ten times the members costs only a few rounds more.' },
+    { words: 'About 24.', isRight: true, reply: 'Ten times the members costs only about six rounds more.' },
     {
-      words: 'About 80.',
+      words: 'About 120.',
       isRight: false,
       reply: 'The number who know multiplies in each round, so it is far fewer.',
     },
-    { words: 'About 800.', isRight: false, reply: 'That would be so if only Ana did the telling.' },
+    {
+      words: 'About 1,200.',
+      isRight: false,
+      reply: 'The rounds do not grow in step with the members: each one who hears helps.',
+    },
   ],
   explanation: [
     {
-      atMs: 8100,
-      text: 'Now they pass it on. Some messages reach a member that knows already: that waste is what makes *gossip* robust.',
-      highlight: /rumour/,
+      atMs: 3400,
+      text: 'While few know, their number nearly doubles in each round, as in an *epidemic*. That phase takes about log₂ N rounds.',
+      highlight: /^push/,
+      sinceMs: 2900,
     },
     {
-      atMs: 9100,
-      text: 'While few know, their number doubles in each round, as in an *epidemic*. The last few take longest to be hit.',
-      highlight: /rumour/,
-      sinceMs: 8900,
+      atMs: 5400,
+      text: 'Now most pushes reach a member that knows already. Hitting the last few takes about ln N rounds more. That waste is also what makes *gossip* robust.',
+      highlight: /^push/,
+      sinceMs: 4900,
     },
     {
       atMs: 28_000,
-      text: 'The curves have one shape, shifted to the right. Each factor of ten adds about the same number of rounds: O(log N). Change the fan-out above the chart.',
+      text: 'The curves have one shape, shifted to the right: about log₂ N + ln N rounds. With *push-pull* the last few ask for themselves, and the tail shrinks. Change the mode and the fan-out above the chart.',
       isKey: true,
     },
   ],
   concept: {
     called:
-      'This is **gossip**, or epidemic dissemination. No member coordinates, and each talks only to its neighbours.',
+      'This is **gossip**, or epidemic dissemination. No member coordinates, and each picks new peers at random in every round.',
     paper: 'Demers et al., *Epidemic Algorithms for Replicated Database Maintenance*, 1987.',
+    differs:
+      'Peerloom does not pick random peers in each round, since a WebRTC link is slow to open. It floods each rumour over the links that it has.',
     usedIn:
       'Membership spreads as rumours to five to eight neighbours. Above eight devices, edits are passed on too.',
     source: 'src/membership/outbox.ts',
   },
   tries: [
     {
-      title: 'Use a fan-out of four',
+      title: 'Use push-pull',
+      text: 'Members that have not heard call a random peer too. Which end of the curve changes most?',
+      atMs: 500,
+      change: { settings: { mode: 'push-pull' } },
+      expect: needs(7, 12),
+    },
+    {
+      title: 'Use a fan-out of two',
       text: 'Twice the messages in each round. Does it halve the rounds?',
-      atMs: 6500,
-      change: { settings: { fanout: 4 } },
-      expect: endsWith(/^All 9 members knew after [23] rounds/),
+      atMs: 500,
+      change: { settings: { fanout: 2 } },
+      expect: needs(7, 14),
     },
     {
       title: 'Crash the source',
-      text: 'Ana crashes after the first round, and restarts at 16 s. Does the rumour need her?',
-      atMs: 6500,
-      change: {
-        add: [
-          { atMs: 7500, type: 'kill', device: ana },
-          { atMs: 16_000, type: 'start', device: ana },
-        ],
-      },
-      expect: endsWith(/^All 9 members knew after [2-8] rounds/),
+      text: 'Ana crashes after the first round. Does the rumour need her?',
+      atMs: 500,
+      change: { add: [{ atMs: 1500, type: 'kill', device: ana }] },
+      expect: endsWith(/^All 9 members knew/),
     },
   ],
   questions: [
     {
-      asks: 'Why is a fan-out of one so slow?',
-      answer: 'The links form a ring, so only two more members hear in each round: O(N).',
+      asks: 'Why is pull better than push at the end?',
+      answer:
+        'When most know, a push seldom finds one who does not, but a pull nearly always finds one who does.',
     },
     {
       asks: 'Why not let Ana tell everyone herself?',
       answer: 'She would send N messages, and her crash or one cut link would leave members out.',
     },
   ],
-  controls: [{ setting: 'fanout', label: 'Fan-out', options: [1, 2, 3, 4] }],
+  controls: [
+    { setting: 'fanout', label: 'Fan-out', options: [1, 2, 3, 4] },
+    { setting: 'mode', label: 'Mode', options: ['push', 'push-pull'] },
+  ],
   view: { isPictureCentral: true },
   experiment: {
     version: 1,
     seed: 'gossip',
     devices: ['Ana', 'Bo', 'Cleo', 'Dov', 'Eli', 'Fay', 'Gus', 'Hal', 'Ida'],
-    rules: { protocol: { name: 'gossip', settings: { fanout: 2 } } },
+    rules: { protocol: { name: 'epidemic', settings: { fanout: 1, mode: 'push' } } },
     text: '',
     places: [],
     forMs: 28_000,
-    steps: [ask(6600, ana, 'start a rumour')],
+    steps: [ask(600, ana, 'start a rumour')],
     story: 'gossip',
   },
-  mustHappen: [
-    endsWith(/^All 9 members knew after [2-5] rounds/),
-    {
-      words: '100 members need 7 to 9 rounds, and 10,000 need 13 to 17',
-      isSo: ({ frames }) => {
-        const bars = frames?.at(-1)?.blocks[1];
-        const [, hundred = 0, , most = 0] = bars?.type === 'bars' ? bars.rows.map(({ to }) => to) : [];
-        return Math.abs(hundred - 8) <= 1 && Math.abs(most - 15) <= 2;
-      },
-    },
-  ],
-  hash: '0ce70e122f360377',
+  mustHappen: [endsWith(/^All 9 members knew after [5-9] rounds/), needs(12, 24)],
+  hash: 'ffabc8b69a489bf7',
 };

@@ -58,7 +58,7 @@ export const story: Story = {
     {
       atMs: 14_700,
       text: 'Ana’s write arrives with the old token. The logbook knows a newer one, and refuses it.',
-      highlight: /^propose/,
+      highlight: /^client request/,
       sinceMs: 12_000,
       isKey: true,
     },
@@ -68,6 +68,8 @@ export const story: Story = {
       'This is a **fencing token**. No lock and no clock can stop a paused holder, so the resource itself must reject stale writers.',
     paper:
       'Burrows, *The Chubby Lock Service*, 2006, where it is called a sequencer. Gray and Cheriton, *Leases*, 1989.',
+    differs:
+      'Chubby’s sequencer holds the lock’s name, mode and generation, and another server checks it. Here the token is one number, and the logbook is in the store that grants the lock.',
     usedIn: 'Locks in the group’s store, for programs that use the library.',
     source: 'src/consensus/machine/leases.ts',
   },

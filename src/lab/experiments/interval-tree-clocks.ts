@@ -67,6 +67,7 @@ export const story: Story = {
     called:
       'This is an **interval tree clock**. It tracks causality with three operations, fork, event and join, and its size follows the number of members present.',
     paper: 'Almeida, Baquero and Fonte, *Interval Tree Clocks: A Logical Clock for Dynamic Systems*, 2008.',
+    differs: 'The paper lets any member fork and join. Here Ana does all of it.',
     usedIn: 'In the library only. The app uses vector clocks, which also say whose changes are missing.',
     source: 'src/clocks/interval-tree-clock.ts',
   },

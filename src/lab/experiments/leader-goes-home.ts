@@ -1,30 +1,30 @@
 /** The Lab's experiment “Raft: leader election”, with its story. */
 import type { Story } from '../story.ts';
-import { endsShowing, isEver } from './expectations.ts';
-import { byDevice } from './views.ts';
+import { endsShowing, endsWith, isEver } from './expectations.ts';
+import { clusterControls, clusterView, raftPaper } from './raft-cluster.ts';
 
 const [ana, bo, cleo] = [0, 1, 2];
 const place = 'Court 1';
 
-/** An election: silence, a pre-vote, a new term, votes. */
+/** An election: silence, a timeout, a new term, votes. */
 export const story: Story = {
   id: 'leader-goes-home',
   title: 'Raft: leader election',
   subtitle: 'The leader goes home',
   module: 'leases',
-  terms: ['Raft', 'Leader election', 'Heartbeat', 'Pre-vote', 'Term', 'Total-order broadcast'],
+  terms: ['Raft', 'Leader election', 'Heartbeat', 'Candidate', 'Term', 'Total-order broadcast'],
   goal: 'Trace a Raft election from the missing heartbeat to the first commit of the new leader.',
   setup: [
     {
       atMs: 4900,
-      text: 'Three devices keep one log of bookings with *Raft*. **Ana**’s laptop is the leader, and says so with a *heartbeat* several times a second.',
-      highlight: /^leader’s heartbeat/,
+      text: 'Three servers keep one log of bookings with *Raft*. **Ana** is the leader. Each *heartbeat* of hers resets the others’ election timers, the rings around them.',
+      highlight: /^heartbeat$/,
       sinceMs: 4500,
     },
     {
       atMs: 5300,
-      text: 'Ana closes the lid without a word. A moment later **Cleo** books the court.',
-      highlight: /^propose/,
+      text: 'Ana crashes. A moment later **Cleo** books the court, and forwards the request to her.',
+      highlight: /^client request/,
       sinceMs: 5000,
     },
   ],
@@ -48,37 +48,50 @@ export const story: Story = {
   ],
   explanation: [
     {
-      atMs: 6230,
-      text: 'Each follower waits for a random time. Cleo’s runs out first, and she asks whether Bo *would* vote for her. This *pre-vote* leaves the term at 1, so a device that is merely cut off cannot depose a working leader.',
-      highlight: /^pre-vote/,
+      atMs: 6950,
+      text: 'No heartbeat comes. Each timer has a random length, and Cleo’s runs out first. She becomes a *candidate*: she raises the *term* to 3, votes for herself, and sends RequestVote.',
+      highlight: /^RequestVote/,
     },
     {
-      atMs: 6310,
-      text: 'Bo would. Now the election begins: Cleo raises the *term* to 2, votes for herself and requests votes. A device votes once in a term.',
-      highlight: /^(request vote|vote granted)/,
+      atMs: 7120,
+      text: 'Bo has not voted in term 3, and Cleo’s log is as up to date as his. So he grants his vote, and resets his timer. A server votes once in a term.',
+      highlight: /^vote granted/,
       isKey: true,
     },
     {
-      atMs: 6700,
-      text: 'With two of three votes Cleo is leader. She appends the booking to her log, Bo stores it, and it is committed.',
-      highlight: /^(append \d|stored)/,
+      atMs: 7700,
+      text: 'With two of three votes Cleo is leader. She appends a no-op and the booking, and sends AppendEntries. Once Bo has stored them, her commit index moves on.',
+      highlight: /^(AppendEntries #|success)/,
     },
     {
       atMs: 14_000,
-      text: 'Ana restarts with her old log. She hears of the higher term, follows Cleo and catches up.',
-      highlight: /^append \d/,
+      text: 'Ana restarts as a follower, with her old log. She hears of the higher term, and Cleo sends her what she has missed.',
+      highlight: /^AppendEntries #/,
       sinceMs: 12_000,
     },
   ],
   concept: {
     called:
       'This is **leader election** in Raft. One leader in each term puts all requests in one order, which is **total-order broadcast**.',
-    paper:
-      'Ongaro and Ousterhout, *In Search of an Understandable Consensus Algorithm*, 2014. Pre-vote is in Ongaro’s thesis, section 9.6.',
+    paper: `${raftPaper}, section 5.2.`,
+    differs:
+      'The app’s Raft asks in a **pre-vote** before it raises its term. Peerloom’s Raft follows etcd: a heartbeat is a message of its own, and the commit index is stored, where the paper has it volatile.',
     usedIn: 'The group that confirms bookings.',
     source: 'src/consensus/raft/election.ts',
   },
   tries: [
+    {
+      title: 'Switch on pre-vote',
+      text: 'Cleo first asks whether Bo would vote for her, and only then raises her term. So a server that is merely cut off cannot depose a working leader.',
+      atMs: 4900,
+      change: { settings: { preVote: 'on' } },
+      expect: {
+        words: 'a pre-vote comes before the election, and Cleo has the court',
+        isSo: recording =>
+          recording.messages.some(({ words, sentMs }) => words === 'pre-vote granted' && sentMs > 5000) &&
+          endsShowing(cleo, 'confirmed')(recording),
+      },
+    },
     {
       title: 'Crash Bo as well',
       text: 'Cleo is alone until Ana returns at 12 s. Can she become leader by herself?',
@@ -110,34 +123,26 @@ export const story: Story = {
   questions: [
     {
       asks: 'Why is the election timeout random?',
-      answer: 'With equal timeouts all would stand at once and split the vote, again and again.',
+      answer:
+        'With equal timeouts all would become candidates at once, and there would be a split vote, again and again.',
     },
     {
       asks: 'What happens to a booking while nobody leads?',
       answer: 'It waits on its device. It is neither lost nor confirmed.',
     },
   ],
-  view: {
-    kinds: ['vote', 'log'],
-    panel: (timeline, ms) => [
-      { type: 'logs' },
-      ...(timeline.recording.experiment.rules.group === undefined
-        ? [
-            byDevice(
-              timeline,
-              ms,
-              { title: 'The election', columns: ['term', 'voted for'] },
-              ({ term, votedFor }) => [String(term), { text: timeline.nameOf(votedFor), device: votedFor }],
-            ),
-          ]
-        : []),
-    ],
-  },
+  controls: clusterControls.filter(({ setting }) => setting === 'preVote'),
+  view: clusterView,
   experiment: {
     version: 1,
-    seed: 'home 1',
+    seed: 'home 31',
     devices: ['Ana', 'Bo', 'Cleo'],
-    rules: { voters: [ana, bo, cleo] },
+    rules: {
+      protocol: {
+        name: 'raft-cluster',
+        settings: { nodes: 3, latencyMs: 100, timeoutMs: 1500, preVote: 'off' },
+      },
+    },
     text: '',
     places: [place],
     forMs: 16_000,
@@ -149,6 +154,7 @@ export const story: Story = {
     story: 'leader-goes-home',
   },
   mustHappen: [
+    endsWith(/^Cleo leads in term 3\. Committed up to #4\./),
     { words: 'Ana leads first', isSo: isEver({ device: ana, kind: 'leads', untilMs: 5000 }) },
     {
       words: 'Bo or Cleo leads within five seconds after she is gone',
@@ -163,5 +169,5 @@ export const story: Story = {
       isSo: isEver({ device: ana, kind: 'follows', fromMs: 12_000 }),
     },
   ],
-  hash: 'cdb1fc2ad8ecd2db',
+  hash: 'fea62bd3e0d35752',
 };

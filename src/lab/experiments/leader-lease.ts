@@ -43,7 +43,7 @@ export const story: Story = {
       atMs: 4500,
       text: 'With this much *clock drift* her lease outlasts the promise. The others have a new leader, and Bo’s write is done.',
       change: slow,
-      highlight: /^append/,
+      highlight: /^AppendEntries/,
       sinceMs: 4200,
     },
     {
@@ -57,6 +57,8 @@ export const story: Story = {
     called:
       'This is a **leader lease**. It saves a round trip on each read, and is correct only while drift is bounded. **ReadIndex** asks a majority each time, and needs no clock.',
     paper: 'Ongaro, *Consensus: Bridging Theory and Practice*, 2014, section 6.4.1.',
+    differs:
+      'The thesis divides the election timeout by a bound on the drift. Peerloom subtracts a fixed margin from it.',
     usedIn:
       'An option of the library’s Raft. The app uses ReadIndex, since browsers slow down the timers of hidden tabs.',
     source: 'src/consensus/raft/leader.ts',

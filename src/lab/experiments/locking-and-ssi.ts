@@ -67,6 +67,7 @@ export const story: Story = {
       '**Two-phase locking** is pessimistic: it makes conflicts wait. **Serializable snapshot isolation** is optimistic: it lets them run, and aborts some that would have been harmless.',
     paper:
       'Eswaran and others, *The Notions of Consistency and Predicate Locks*, 1976; Cahill, Röhm and Fekete, *Serializable Isolation for Snapshot Databases*, 2008.',
+    differs: 'The schedulers see single keys. They have no predicate locks, so phantoms are not shown.',
     usedIn: 'In the library only. A space’s store checks a transaction’s reads when it commits.',
     source: 'src/toolkit/consistency/schedulers/two-phase-locking.ts',
   },

@@ -55,6 +55,8 @@ export const story: Story = {
       'This is **Logoot**. It needs no tombstones, since no letter refers to another. It pays with a position on every letter, and with **interleaving**.',
     paper:
       'Weiss, Urso and Molli, *Logoot*, 2009; Kleppmann and others, *Interleaving Anomalies in Collaborative Text Editors*, 2019.',
+    differs:
+      'The line marked RGA is Peerloom’s text, which is Fugue. For text that is typed forwards, both keep a sentence in one piece.',
     usedIn: 'In the library only.',
     source: 'src/crdt/logoot/position.ts',
   },

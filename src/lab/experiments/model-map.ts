@@ -5,9 +5,11 @@
  * several keys. Transactions are split into such operations for them.
  */
 export const models = {
-  'strict serializable': { x: 150, y: 10, level: 'strict-serializable' },
-  serializable: { x: 70, y: 42, level: 'serializable' },
-  'snapshot isolation': { x: 70, y: 72, level: 'snapshot-isolation' },
+  'strict serializable': { x: 180, y: 10, level: 'strict-serializable' },
+  // The checker keeps the order of each session, and plain serializability does not ask for that.
+  serializable: { x: 42, y: 10, level: 'serializable', hasNoSessions: true },
+  'session serializable': { x: 70, y: 42, level: 'serializable' },
+  'session SI': { x: 70, y: 72, level: 'snapshot-isolation' },
   prefix: { x: 70, y: 102, level: 'prefix' },
   'transactional causal': { x: 70, y: 132, level: 'causal' },
   'read atomic': { x: 70, y: 162, level: 'read-atomic' },
@@ -39,7 +41,7 @@ export const separations = {
     text: 'Bo reads the old value after Ana’s write has returned.',
     history: ['Ana w x1', 'Bo r x0'],
     edges: [
-      ['strict serializable', 'serializable'],
+      ['strict serializable', 'session serializable'],
       ['linearizable', 'sequential'],
     ],
   },
@@ -48,16 +50,16 @@ export const separations = {
     text: 'Each reads the key that the other writes.',
     history: ['Ana r x0, w y1', '&Bo r y0, w x1'],
     edges: [
-      ['serializable', 'snapshot isolation'],
+      ['session serializable', 'session SI'],
       ['strict serializable', 'linearizable'],
-      ['serializable', 'sequential'],
+      ['session serializable', 'sequential'],
     ],
   },
   lost: {
     title: 'Lost update',
     text: 'Both update the same version of x.',
     history: ['Ana r x0, w x1', '&Bo r x0, w x2'],
-    edges: [['snapshot isolation', 'prefix']],
+    edges: [['session SI', 'prefix']],
   },
   fork: {
     title: 'Long fork',
@@ -99,7 +101,10 @@ export const separations = {
     title: 'Read your writes (RYW)',
     text: 'Ana does not see her own write.',
     history: ['Ana w x1', 'Ana r x0'],
-    edges: [['RYW', 'eventual']],
+    edges: [
+      ['RYW', 'eventual'],
+      ['session serializable', 'serializable'],
+    ],
   },
   back: {
     title: 'Monotonic reads (MR)',

@@ -81,6 +81,8 @@ export const story: Story = {
     called:
       'This is **Basic Paxos**, which chooses one value. Repeating it on one register, as here, is **CASPaxos**.',
     paper: 'Lamport, *Paxos Made Simple*, 2001. Rystsov, *CASPaxos*, 2018.',
+    differs:
+      'The library runs CASPaxos, whose first value for a key is chosen as in Basic Paxos. Only the proposer learns the result, and accepting also promises that proposer’s next ballot.',
     usedIn: 'In the library only. The app uses Raft.',
     source: 'src/consensus/caspaxos/acceptor.ts',
   },

@@ -24,7 +24,7 @@ export const story: Story = {
     {
       atMs: 6690,
       text: 'Ana and Cleo both ask for the boat, and it is Dov’s turn to propose. He says “boat for Ana” to Ana and Bo, and will say “boat for Cleo” to Cleo.',
-      highlight: /boat for/,
+      highlight: /^proposal.*boat for/,
       sinceMs: 6600,
     },
   ],
@@ -50,12 +50,12 @@ export const story: Story = {
     {
       atMs: 6850,
       text: 'In *Tendermint* a value needs three of four votes, twice: prevote and precommit. “Boat for Ana” has those of Ana, Bo and Dov.',
-      highlight: /^precommit/,
+      highlight: /^precommit boat/,
     },
     {
       atMs: 6960,
       text: 'Dov’s other half proposes “boat for Cleo” for the same height, and votes for it. With Cleo that makes two votes at most.',
-      highlight: /boat for Cleo/,
+      highlight: /^proposal.*boat for Cleo/,
       sinceMs: 6900,
     },
     {
@@ -68,6 +68,8 @@ export const story: Story = {
     called:
       'This is **Byzantine fault tolerance**. With 3f + 1 members, any two quorums of 2f + 1 share an honest one.',
     paper: 'Buchman, Kwon and Milosevic, *The Latest Gossip on BFT Consensus*, 2018.',
+    differs:
+      'The paper assumes a gossip layer, and weighs votes by voting power. The library passes votes on itself, and gives each member one vote.',
     usedIn: 'In the library only. The app’s group trusts its members.',
     source: 'src/consensus/tendermint/height.ts',
   },
@@ -129,7 +131,8 @@ export const story: Story = {
               text:
                 timeline.messages
                   .findLast(
-                    ({ from, sentMs, words }) => from === half && sentMs <= ms && words.includes('boat for'),
+                    ({ from, sentMs, words }) =>
+                      from === half && sentMs <= ms && /^pr(oposal|e-prepare).*boat for/.test(words),
                   )
                   ?.words.replace(/.*: /, '') ?? 'nothing yet',
               tone: 'broken',

@@ -1,10 +1,25 @@
 /** The Lab's experiment “CRDTs: RGA text against last-writer-wins”, with its story. */
+import type { Timeline } from '../../recording/diagram/timeline.ts';
+import type { TableBlock } from '../../recording/picture.ts';
 import type { Story } from '../story.ts';
 import { endsReading, endsWith } from './expectations.ts';
 import { byAuthor, byDevice } from './views.ts';
 
 const [ana, bo] = [0, 1];
 const text = 'We meet at ten.';
+
+function characterIds(timeline: Timeline, ms: number): TableBlock {
+  const rows = timeline.devices.flatMap((name, device) =>
+    (timeline.knowledge(device, ms)?.runs ?? []).map(({ text: run, author, counter }, at) => ({
+      head: at === 0 ? name : '',
+      cells: [
+        { text: run, device: author },
+        `${timeline.nameOf(author)} ${counter}–${counter + run.length - 1}`,
+      ],
+    })),
+  );
+  return { type: 'table', title: 'Sequence CRDT', columns: ['characters', 'their ids'], rows };
+}
 
 /** Two ways to merge concurrent edits: keep the last, or keep both. */
 export const story: Story = {
@@ -17,18 +32,18 @@ export const story: Story = {
   setup: [
     {
       atMs: 3500,
-      text: '**Ana** and **Bo** share a sentence. It is stored in two ways: as an *LWW-Register*, where the last writer wins, and as a text *CRDT*.',
+      text: '**Ana** and **Bo** share a sentence. It is stored in two *CRDTs*: an *LWW-Register*, where the last writer wins, and a sequence of characters.',
     },
     {
       atMs: 5200,
       text: 'Ana’s train enters a tunnel. The app is *offline first*, so she goes on writing and adds “Bring bread.”',
-      highlight: /^(push|batches)/,
+      highlight: /^(push|updates)/,
       sinceMs: 4900,
     },
     {
       atMs: 7000,
       text: 'Bo has not seen that, and changes ten to *half past ten*.',
-      highlight: /^(push|batches)/,
+      highlight: /^(push|updates)/,
     },
   ],
   question: 'The tunnel ends. What does last-writer-wins keep?',
@@ -53,20 +68,22 @@ export const story: Story = {
     {
       atMs: 9500,
       text: 'The devices exchange what they missed. The register keeps Bo’s whole text: Ana’s sentence is gone, and nobody is told.',
-      highlight: /^batches/,
+      highlight: /^updates/,
       sinceMs: 8000,
       isKey: true,
     },
     {
       atMs: 10_500,
-      text: 'The CRDT sends operations: “insert this after that character”. Every character has an id that never changes, so both edits find their places, in either order.',
+      text: 'The sequence sends operations: “insert this after that character”. Every character has an id that never changes: its author and a counter. So both edits find their places, in either order.',
     },
   ],
   concept: {
     called:
-      'This is a **CRDT**, here of the **RGA** family. Both it and the register give **eventual consistency**; only the CRDT keeps every edit.',
+      'Both are **CRDTs**, and both give **eventual consistency**. The register converges by dropping one of two concurrent writes. The sequence, of the **RGA** family, keeps both.',
     paper:
       'Roh, Jeon, Kim and Lee, *Replicated Abstract Data Types*, 2011. Weidner and Kleppmann, *The Art of the Fugue*, 2023.',
+    differs:
+      'Peerloom’s text is Fugue. Like RGA it gives each character an id and keeps tombstones. It also places a character before another, so that text typed backwards does not interleave.',
     usedIn: 'Every page is a text CRDT. Single values, such as a card’s title, are LWW-Registers.',
     source: 'src/crdt/text/text.ts',
   },
@@ -80,7 +97,7 @@ export const story: Story = {
     },
     {
       title: 'Let both write at the same place',
-      text: 'Bo adds a sentence at the end, as Ana does. Does the CRDT mix their letters?',
+      text: 'Bo adds a sentence at the end, as Ana does. Does the sequence mix their letters?',
       atMs: 4400,
       change: {
         drop: step => step.type === 'write' && step.device === bo,
@@ -112,16 +129,14 @@ export const story: Story = {
       const known = timeline.knowledge(device, ms);
       return [
         { label: 'LWW', text: known?.lastWritten ?? '' },
-        { label: 'CRDT', text: known?.text ?? '', tone: 'lit' },
+        { label: 'Sequence', text: known?.text ?? '', tone: 'lit' },
       ];
     },
     panel: (timeline, ms) => [
       byDevice(timeline, ms, { title: 'Last-writer-wins register' }, known => [
         byAuthor(timeline, known.lastWritten),
       ]),
-      byDevice(timeline, ms, { title: 'Text CRDT', note: 'Each edit has its author’s colour.' }, known => [
-        byAuthor(timeline, known.text),
-      ]),
+      characterIds(timeline, ms),
     ],
   },
   experiment: {

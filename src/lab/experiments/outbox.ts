@@ -48,6 +48,8 @@ export const story: Story = {
     called:
       'A **transactional outbox** makes a change and its message one commit. Delivery is at least once; a receiver that remembers ids makes the effect happen once.',
     paper: 'Kleppmann, Beresford and Svingen, *Online Event Processing*, 2019.',
+    differs:
+      'The paper derives all changes from one event log. An outbox gets the same effect from a store’s own transaction, and a relay.',
     usedIn: 'tx.publish, store.relay and tx.once, for example to feed a webhook.',
     source: 'src/replica/store/outbox.ts',
   },

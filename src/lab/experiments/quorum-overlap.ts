@@ -32,7 +32,7 @@ const shares: Comparison = {
   },
 };
 
-/** One writer and one reader, and writes that reach each home after a random delay. */
+/** One writer and one reader, and writes that reach each replica after a random delay. */
 export const story: Story = {
   id: 'quorum-overlap',
   title: 'Quorums: R + W > N',
@@ -43,7 +43,7 @@ export const story: Story = {
   setup: [
     {
       atMs: 1499,
-      text: 'A key has N = 3 homes. **Writer** sends each write to all three, and they get it up to 0.6 s late. The write is acknowledged when W = 1 has it.',
+      text: 'A key has N = 3 replicas. **Writer** sends each write to all three, and they get it up to 0.6 s late. The write is acknowledged when W = 1 has it.',
       highlight: /^(put|stored)/,
     },
     {
@@ -55,8 +55,8 @@ export const story: Story = {
   ],
   question: 'Which R and W make sure that a read sees every acknowledged write?',
   answers: [
-    { words: 'R = 1, W = 2.', isRight: false, reply: 'The read may reach just the third home.' },
-    { words: 'R = 2, W = 2.', isRight: true, reply: 'Two and two out of three always share a home.' },
+    { words: 'R = 1, W = 2.', isRight: false, reply: 'The read may reach just the third replica.' },
+    { words: 'R = 2, W = 2.', isRight: true, reply: 'Two and two out of three always share a replica.' },
     { words: 'Only W = 3.', isRight: false, reply: 'That works, but so does any pair with R + W > N.' },
   ],
   explanation: [
@@ -69,12 +69,12 @@ export const story: Story = {
     },
     {
       atMs: 9400,
-      text: 'With R = W = 2 some home is in both, and its answer is the newest. That is the rule *R + W > N*.',
+      text: 'With R = W = 2 some replica is in both, and its answer is the newest. That is the rule *R + W > N*.',
       change: { settings: { r: 2, w: 2 } },
     },
     {
       atMs: forMs,
-      text: 'The price is waiting: a larger quorum waits for a slower home. 5/2/4 suits many reads, and 5/4/2 many writes.',
+      text: 'The price is waiting: a larger quorum waits for a slower replica. 5/2/4 suits many reads, and 5/4/2 many writes.',
     },
   ],
   concept: {
@@ -82,6 +82,8 @@ export const story: Story = {
       'These are **read and write quorums**. If **R + W > N** they overlap, and no read is stale. That is still weaker than linearizability.',
     paper:
       'Gifford, *Weighted Voting for Replicated Data*, 1979; Bailis et al., *Probabilistically Bounded Staleness*, 2012.',
+    differs:
+      'Gifford’s replicas have weighted votes, and are read and written in transactions. The library follows Dynamo: equal votes, and no locks.',
     usedIn: library,
     source: 'src/toolkit/replication/quorum/coordinator.ts',
   },
@@ -95,14 +97,14 @@ export const story: Story = {
     },
     {
       title: 'R = 2, W = 2',
-      text: 'The usual choice for three homes.',
+      text: 'The usual choice for three replicas.',
       atMs: 900,
       change: { settings: { r: 2, w: 2 } },
       expect: neverStale,
     },
     {
       title: 'Write to all, and lose one',
-      text: 'W = 3 lets reads ask one home. What happens to writes when a home crashes?',
+      text: 'W = 3 lets reads ask one replica. What happens to writes when a replica crashes?',
       atMs: 700,
       change: { settings: { w: 3 }, add: [{ atMs: 800, type: 'kill', device: 0 }] },
       expect: endsWith(/^Acknowledged writes: 0 of/),
@@ -112,7 +114,7 @@ export const story: Story = {
     {
       asks: 'Why is R + W > N not linearizable?',
       answer:
-        'While a write is under way, one read may reach a home that has it, and a later read two that do not.',
+        'While a write is under way, one read may reach a replica that has it, and a later read two that do not.',
     },
   ],
   controls: ['n', 'r', 'w'].map(setting => ({

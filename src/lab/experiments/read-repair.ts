@@ -8,7 +8,7 @@ const [ana, cleo, dov] = [0, 2, 3];
 /** Ana writes without having read Dov's value. */
 const concurrent: Change = { add: [ask(2600, ana, 'write rum')] };
 
-/** A home misses a write, and the next read brings it up to date. */
+/** A replica misses a write, and the next read brings it up to date. */
 export const story: Story = {
   id: 'read-repair',
   title: 'Read repair',
@@ -24,11 +24,11 @@ export const story: Story = {
     },
     {
       atMs: 5200,
-      text: 'Cleo is down while Dov replaces it with “milk”. Two homes are enough for the write. Cleo restarts with the old value, and does not know that.',
+      text: 'Cleo is down while Dov replaces it with “milk”. Two replicas are enough for the write. Cleo restarts with the old value, and does not know that.',
       highlight: /^put/,
     },
   ],
-  question: 'Dov now reads, and the homes disagree. What happens?',
+  question: 'Dov now reads, and the replicas disagree. What happens?',
   answers: [
     {
       words: 'The majority wins.',
@@ -67,6 +67,8 @@ export const story: Story = {
     called:
       'This is **read repair**. It heals only keys that somebody reads; the others need hints or Merkle trees.',
     paper: `${dynamo} Preguiça et al., *Dotted Version Vectors*, 2010.`,
+    differs:
+      'Dynamo gives each version a plain vector clock. The library uses dotted version vectors, which keep concurrent writes through one coordinator apart.',
     usedIn: library,
     source: 'src/toolkit/replication/quorum/read-repair.ts',
   },
@@ -76,14 +78,14 @@ export const story: Story = {
       text: 'The read is still right. What about Cleo?',
       atMs: 5800,
       change: { settings: { repair: 'off' } },
-      expect: endsWith(/Stale reads: 0 of 1\. Homes up to date: 2 of 3/),
+      expect: endsWith(/Stale reads: 0 of 1\. Replicas up to date: 2 of 3/),
     },
     {
       title: 'Read at Cleo, with R = 1',
       text: 'She answers from her own disk at once. Do the later replies still repair her?',
       atMs: 5800,
       change: { settings: { r: 1 }, drop: ({ atMs }) => atMs === 6000, add: [ask(6000, cleo, 'read')] },
-      expect: endsWith(/Stale reads: 1 of 1\. Homes up to date: 3 of 3/),
+      expect: endsWith(/Stale reads: 1 of 1\. Replicas up to date: 3 of 3/),
     },
     {
       title: 'Write concurrently',
@@ -97,7 +99,7 @@ export const story: Story = {
     {
       asks: 'Why must a delete leave a tombstone?',
       answer:
-        'Otherwise a home that missed the delete would have the newest version, and read repair would spread it.',
+        'Otherwise a replica that missed the delete would have the newest version, and read repair would spread it.',
     },
   ],
   controls: [{ setting: 'repair', label: 'Read repair', options: ['on', 'off'] }],
@@ -114,6 +116,6 @@ export const story: Story = {
       ask(6000, dov, 'read'),
     ],
   ),
-  mustHappen: [answers('read', 'milk'), endsWith(/Homes up to date: 3 of 3/)],
+  mustHappen: [answers('read', 'milk'), endsWith(/Replicas up to date: 3 of 3/)],
   hash: 'd074d98fcee64e09',
 };

@@ -18,7 +18,7 @@ export const story: Story = {
   setup: [
     {
       atMs: 2400,
-      text: 'A trip needs a boat, a cabin and a payment, in three spaces with no common log. A *saga* commits one step after the other. Boat and cabin are booked.',
+      text: 'A trip needs a boat, a cabin and a payment, from three services with no common log. A *saga* commits one step after the other. Boat and cabin are booked.',
       highlight: /^book/,
       sinceMs: 1000,
     },
@@ -50,7 +50,7 @@ export const story: Story = {
     },
     {
       atMs: 4500,
-      text: 'In *choreography* nobody directs. Each space commits its step together with an event for its neighbour. The failure travels back the same way, and each compensates itself.',
+      text: 'In *choreography* nobody directs. Each service commits its step together with an event for its neighbour. The failure travels back the same way, and each compensates itself.',
       change: choreographed,
       highlight: /(booked|failed|wanted)$/,
       sinceMs: 1000,
@@ -60,6 +60,8 @@ export const story: Story = {
     called:
       'A **saga** is a sequence of local transactions, each with a compensation. In the end all are done, all are undone, or a person is told.',
     paper: 'Garcia-Molina and Salem, *Sagas*, 1987.',
+    differs:
+      'The paper’s sagas run in one database, and compensate only the steps that have committed. Peerloom’s span services, and also compensate the step that failed, since it may yet arrive.',
     usedIn: 'store.saga, for programs that change several spaces.',
     source: 'src/replica/store/saga-state.ts',
   },

@@ -67,10 +67,29 @@ export const story: Story = {
     called:
       'This is **primary-backup replication**. An **asynchronous** primary is fast and can lose its last writes; a **synchronous** one waits for its backups.',
     paper: 'Alsberg and Day, *A Principle for Resilient Sharing of Distributed Resources*, 1976.',
+    differs:
+      'In the paper the hosts themselves replace a failed primary, and a write waits for one backup. Here a master decides, and a write waits for all backups or for none.',
     usedIn: `${library} Pages are replicated asynchronously too, but they merge, so nothing is discarded.`,
     source: 'src/toolkit/replication/primary-backup/service.ts',
   },
   tries: [
+    {
+      title: 'A sticky session',
+      text: 'After the write of 2, read at Ana and then at Bo. A client is sure to read its own write only if it sticks to one replica.',
+      atMs: 1800,
+      change: {
+        drop: step => step.type === 'ask' && step.request === 'read',
+        add: [ask(2350, ana, 'read'), ask(2400, bo, 'read')],
+      },
+      expect: {
+        words: 'Ana reads 2, and Bo reads 1',
+        isSo: ({ bookings }) =>
+          bookings
+            .filter(({ place, state }) => place === 'read' && state === 'confirmed')
+            .map(({ words }) => words)
+            .join() === '2,1 (stale)',
+      },
+    },
     {
       title: 'Crash a backup, synchronously',
       text: 'Cleo crashes in place of Ana. How long does the second write wait?',

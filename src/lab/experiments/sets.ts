@@ -59,6 +59,8 @@ export const story: Story = {
       'These are set CRDTs. Each fixes in advance who wins a conflict. The **observed-remove** rule is closest to what people expect.',
     paper:
       'Shapiro, Preguiça, Baquero and Zawirski, *A Comprehensive Study of Convergent and Commutative Replicated Data Types*, 2011.',
+    differs:
+      'These are the library’s sets, and all three send operations. The paper also gives state-based forms, which merge by union.',
     usedIn: 'The tags and people of a card are OR-Sets.',
     source: 'src/crdt/sets/or-set.ts',
   },

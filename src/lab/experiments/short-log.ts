@@ -65,13 +65,15 @@ export const story: Story = {
     called:
       'This is **Multi-Paxos**: one phase 1 serves all later slots. Two majorities always overlap. Raft uses that to elect a leader who has the log, Multi-Paxos to hand it over.',
     paper: 'Van Renesse and Altinbuken, *Paxos Made Moderately Complex*, 2015.',
+    differs:
+      'The paper has separate replicas, leaders and acceptors. Here each device is all three, and asks in a pre-vote before it prepares a ballot.',
     usedIn: 'In the library only. The app uses Raft.',
     source: 'src/consensus/multi-paxos/leader.ts',
   },
   tries: [
     {
       title: 'Run it with Raft',
-      text: 'Cleo stands first again. Who leads?',
+      text: 'Cleo times out first again. Who leads?',
       atMs: 7900,
       change: withRaft,
       expect: {
@@ -118,7 +120,7 @@ export const story: Story = {
   mustHappen: [
     { words: 'Ana leads first', isSo: isEver({ device: ana, kind: 'leads', untilMs: 4000 }) },
     {
-      words: 'Cleo’s device has less than Bo’s when it stands, and leads',
+      words: 'Cleo’s device has less than Bo’s when it prepares, and leads',
       isSo: ({ knots, knowledge }) => {
         const stands = knots.find(
           ({ device, kind, atMs }) => device === cleo && kind === 'asks-for-votes' && atMs > goneMs,

@@ -59,6 +59,8 @@ export const story: Story = {
     called:
       'This is the **phi accrual failure detector**: a timeout that adapts to each link. It pays by being slower where a link is erratic.',
     paper: 'Hayashibara, Défago, Yared and Katayama, *The φ Accrual Failure Detector*, 2004.',
+    differs:
+      'In the paper each application picks its own threshold. Peerloom uses 8, and asks other members before it suspects one.',
     usedIn: 'On every link, to show who is online.',
     source: 'src/membership/phi-accrual.ts',
   },

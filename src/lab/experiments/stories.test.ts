@@ -4,9 +4,10 @@ import { isPlayedAlike, linkTo, openLink } from '../../recording/link.ts';
 import { readExperiment } from '../../recording/read-experiment.ts';
 import { Timeline } from '../../recording/diagram/timeline.ts';
 import { highlightedIn } from '../page/guide.ts';
-import { search } from '../search.ts';
+
 import { changed, scenesOf } from '../story.ts';
 import { playAny } from '../world/play-any.ts';
+import { fallsIn, opaqueIn } from './pictures.testing.ts';
 import { stories } from './stories.ts';
 import { playStory, storyOf } from './stories.testing.ts';
 
@@ -26,6 +27,8 @@ describe.each(stories.map(story => [story.id, story] as const))('%s', (id, story
       .toEqual([]);
     for (const [at, { atMs, highlight, change }] of scenes.entries()) {
       const timeline = new Timeline(change === undefined ? recording : playAny(changed(experiment, change)));
+      if (change !== undefined)
+        expect.soft(fallsIn(timeline.recording, story.view), `scene ${at + 1}`).toEqual([]);
       expect.soft(atMs, `scene ${at + 1}`).toBeGreaterThanOrEqual(timeline.recording.beginsMs);
       expect.soft(atMs, `scene ${at + 1}`).toBeLessThanOrEqual(timeline.recording.endsMs);
       expect
@@ -34,6 +37,8 @@ describe.each(stories.map(story => [story.id, story] as const))('%s', (id, story
       if (highlight !== undefined)
         expect.soft(highlightedIn(story, at, timeline), `what scene ${at + 1} highlights`).not.toEqual([]);
     }
+    expect.soft(fallsIn(recording, story.view)).toEqual([]);
+    expect.soft(opaqueIn(recording)).toEqual([]);
     expect(recording.hash).toBe(story.hash);
   });
 
@@ -45,6 +50,7 @@ describe.each(stories.map(story => [story.id, story] as const))('%s', (id, story
       const variant = changed(experiment, change);
       expect(readExperiment(variant).ok).toBe(true);
       const recording = playAny(variant);
+      expect(fallsIn(recording, story.view)).toEqual([]);
       expect(isSo(recording), `${words}; the last verdict is "${recording.verdicts.at(-1)?.words}"`).toBe(
         true,
       );
@@ -70,12 +76,6 @@ describe.each(stories.map(story => [story.id, story] as const))('%s', (id, story
       .toLowerCase();
     expect(story.terms.filter(term => !told.includes(term.toLowerCase()))).toEqual([]);
   });
-});
-
-test('the search ignores case and punctuation, and takes the beginning of a word', () => {
-  for (const text of ['2p set', '2P-SET', 'orset', 'tombst'])
-    expect(search(stories, text).map(({ id }) => id)).toContain('sets');
-  expect(search(stories, 'blockchain')).toEqual([]);
 });
 
 test('a visitor who opens a link is told where today’s code plays it otherwise', { tags: 'rest' }, () => {
@@ -131,9 +131,11 @@ test('every device that has applied a booking shows its owner', { tags: 'slow' }
 });
 
 test('a pre-vote is shown as one, in the old term', { tags: 'rest' }, () => {
-  const timeline = new Timeline(playStory('leader-goes-home'));
-  expect(timeline.knowledge(2, 6230)).toMatchObject({ role: 'pre-candidate', term: 1 });
-  expect(timeline.knowledge(2, 6310)).toMatchObject({ role: 'candidate', term: 2 });
+  const { knowledge } = playStory('leader-goes-home', { rules: { voters: [0, 1, 2] }, seed: 'home 1' });
+  const roles = knowledge
+    .filter(({ device, atMs }) => device === 2 && atMs > 5000)
+    .map(({ role, term }) => `${role} ${term}`);
+  expect([...new Set(roles)]).toEqual(['follower 1', 'pre-candidate 1', 'candidate 2', 'leader 2']);
 });
 
 test('the verdict names the refused token, and the liar that was caught', { tags: 'rest' }, () => {

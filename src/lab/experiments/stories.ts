@@ -25,6 +25,7 @@ import { story as oneLies } from './one-lies.ts';
 import { story as oneSentence } from './one-sentence.ts';
 import { story as outbox } from './outbox.ts';
 import { story as quorumOverlap } from './quorum-overlap.ts';
+import { story as raftPlayground } from './raft-playground.ts';
 import { story as readRepair } from './read-repair.ts';
 import { story as saga } from './saga.ts';
 import { story as savedAndGone } from './saved-and-gone.ts';
@@ -53,6 +54,7 @@ export const stories: readonly Story[] = [
   noLeader,
   logRepair,
   figure8,
+  raftPlayground,
   shortLog,
   epochBegins,
   oneLies,

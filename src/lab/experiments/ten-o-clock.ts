@@ -26,7 +26,7 @@ export const story: Story = {
     {
       atMs: 6700,
       text: 'Ana books ten o’clock, and then Cleo does. Neither can know of the other.',
-      highlight: /^(append|propose)/,
+      highlight: /^(AppendEntries|client request)/,
       sinceMs: 6300,
     },
   ],
@@ -56,13 +56,13 @@ export const story: Story = {
   explanation: [
     {
       atMs: 7450,
-      text: 'Cleo’s side no longer hears the leader, so **Eli** asks for votes. Three of five is a *majority*, and Eli becomes leader.',
-      highlight: /^(request vote|vote granted)/,
+      text: 'Cleo’s side no longer hears the leader, so **Eli** becomes a candidate. Three of five is a *majority*, and Eli becomes leader.',
+      highlight: /^(RequestVote|vote granted)/,
     },
     {
       atMs: 8050,
       text: 'Eli replicates Cleo’s booking. When a *quorum* of three has stored it, it is committed, and Cleo reads *Confirmed*.',
-      highlight: /^(append \d|stored)/,
+      highlight: /^(AppendEntries #|success)/,
       sinceMs: 7900,
       isKey: true,
     },
@@ -73,7 +73,7 @@ export const story: Story = {
     {
       atMs: 15_300,
       text: 'The partition heals. Ana’s device receives the log, and she reads who has the boat.',
-      highlight: /^append \d/,
+      highlight: /^AppendEntries #/,
       sinceMs: 14_000,
     },
   ],
@@ -81,6 +81,8 @@ export const story: Story = {
     called:
       'This is **consensus by majority quorum**. Bookings are **linearizable**: they behave as if there were one copy. In the terms of **CAP**, the minority gives up availability.',
     paper: 'Ongaro and Ousterhout, *In Search of an Understandable Consensus Algorithm*, 2014.',
+    differs:
+      'This is the app’s own Raft. It adds a pre-vote before each election, and a leader that hears no majority steps down. A space has one voter or three; here all five vote.',
     usedIn: 'Booking sheets: a slot is confirmed only by the space’s Raft group.',
     source: 'src/consensus/raft/raft.ts',
   },

@@ -58,7 +58,7 @@ export const story: Story = {
     {
       atMs: 12_650,
       text: 'Two groups meet again. Six of nine are a quorum: they elect a leader and confirm one booking.',
-      highlight: /^stored/,
+      highlight: /^success/,
       sinceMs: 12_500,
     },
     {
@@ -71,6 +71,8 @@ export const story: Story = {
       'This is the **CAP** theorem: during a partition a system can be consistent or available, but not both.',
     paper:
       'Gilbert and Lynch, *Brewer’s Conjecture and the Feasibility of Consistent, Available, Partition-Tolerant Web Services*, 2002.',
+    differs:
+      'The theorem is about any read/write register. This run is the app’s Raft, with nine voters where a space has one or three.',
     usedIn: 'Both choices. Bookings stay consistent and wait. Pages stay available and merge later.',
     source: 'src/replica/raft-group/raft-group.ts',
   },

@@ -53,7 +53,7 @@ export const story: Story = {
     },
     {
       atMs: 7300,
-      text: 'Ana’s move is the earlier one. So Bo’s device undoes his, applies hers, and then skips his. Both end with the same tree.',
+      text: 'Ana’s move is the earlier one. So Bo’s replica undoes his move, does hers, and redoes his, which is now skipped. Both end with the same tree.',
     },
   ],
   concept: {
@@ -61,6 +61,8 @@ export const story: Story = {
       'This is a **tree CRDT** with a move operation: undo, do, redo. No folder is ever lost or doubled.',
     paper:
       'Kleppmann, Mulligan, Gomes and Beresford, *A Highly-Available Move Operation for Replicated Trees*, 2021.',
+    differs:
+      'The paper suggests Lamport timestamps, and leaves the order of siblings to an extension. Peerloom uses hybrid timestamps, and orders siblings.',
     usedIn: 'The columns and cards of a board.',
     source: 'src/crdt/tree/concurrent-moves.ts',
   },
@@ -82,7 +84,11 @@ export const story: Story = {
       answer: 'Two concurrent moves of one folder would then insert it twice.',
     },
   ],
-  view: { isPictureCentral: true },
+  view: {
+    isPictureCentral: true,
+    // Two blocks fit: the parent pointers give way to Bo's undo and redo.
+    panel: (timeline, ms) => (ms < 7300 ? timeline.blocks(ms).slice(0, 2) : timeline.blocks(ms).slice(1)),
+  },
   experiment: {
     version: 1,
     seed: 'tree-moves',
@@ -99,6 +105,12 @@ export const story: Story = {
     ],
     story: 'tree-moves',
   },
-  mustHappen: [endsWith(/everywhere: Trips in Photos\. Parent pointers have lost Trips and Photos/)],
+  mustHappen: [
+    {
+      words: 'Bo undoes, does, and skips the redo',
+      isSo: ({ frames }) => /"undo".*"do".*"redo".*skipped/.test(JSON.stringify(frames?.at(-1))),
+    },
+    endsWith(/everywhere: Trips in Photos\. Parent pointers have lost Trips and Photos/),
+  ],
   hash: '2fa87ca6d165924b',
 };

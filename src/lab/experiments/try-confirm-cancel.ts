@@ -20,7 +20,7 @@ export const story: Story = {
   setup: [
     {
       atMs: 1800,
-      text: 'In *try-confirm-cancel* a coordinator first asks each space for a *reservation*, and then confirms all or cancels all. The boat is reserved. Then the coordinator crashes.',
+      text: 'In *try-confirm-cancel* a coordinator first asks each service for a *reservation*, a semantic lock, and then confirms all or cancels all. The boat is reserved. Then the coordinator crashes.',
       highlight: /^try/,
       sinceMs: 1000,
     },
@@ -35,7 +35,7 @@ export const story: Story = {
     {
       words: 'Until the reservation’s deadline.',
       isRight: true,
-      reply: 'The boat’s space promised only that long.',
+      reply: 'The boat service promised only that long.',
     },
     {
       words: 'Not at all.',
@@ -46,12 +46,12 @@ export const story: Story = {
   explanation: [
     {
       atMs: 11_800,
-      text: 'After ten seconds by its own log, the boat’s space cancels the reservation itself. It needs nobody’s permission.',
+      text: 'After ten seconds by its own log, the boat service cancels the reservation itself. It needs nobody’s permission.',
       isKey: true,
     },
     {
       atMs: 16_000,
-      text: 'The coordinator returns and repeats its try. The boat’s space remembers that this id is cancelled, and refuses. The trip ends with nothing held.',
+      text: 'The coordinator returns and repeats its try. The boat service remembers that this id is cancelled, and refuses. The trip ends with nothing held.',
       highlight: /^(try|refused|cancel)/,
     },
     {
@@ -66,6 +66,8 @@ export const story: Story = {
     called:
       '**Try-confirm-cancel** reserves everywhere before it confirms anywhere. Reservations expire, so nobody blocks; the price is that a confirm can come too late.',
     paper: 'Pardon and Pautasso, *Atomic Distributed Transactions: a RESTful Design*, 2014.',
+    differs:
+      'The paper’s participants are REST resources, and the application makes the tries. Here they are stores, and the coordinator makes the tries too.',
     usedIn: 'store.tcc and store.participant, for programs that book in several spaces.',
     source: 'src/replica/store/participant.ts',
   },

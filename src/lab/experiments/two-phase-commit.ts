@@ -64,6 +64,7 @@ export const story: Story = {
     called:
       'This is **two-phase commit**: always atomic, but blocking. With **presumed abort** the coordinator logs only commits, and answers “abort” about anything else.',
     paper: 'Gray and Lamport, *Consensus on Transaction Commit*, 2006.',
+    differs: 'The paper’s coordinator logs either decision. The library uses presumed abort.',
     usedIn: 'In the library only. A browser tab that never returns would block the others for good.',
     source: 'src/consensus/commit/coordinator.ts',
   },

@@ -95,6 +95,8 @@ export const story: Story = {
     called:
       'This is PBFT’s **view change**. Anything decided was prepared by three of four, so any three view-change messages include an honest one that shows it.',
     paper: 'Castro and Liskov, *Practical Byzantine Fault Tolerance*, 1999.',
+    differs:
+      'Checkpoints come every third request here, so that a short run shows one. A client is a member, and reads the result from its own replica; in the paper it waits for f + 1 equal replies.',
     usedIn: 'In the library only. The app’s group trusts its members.',
     source: 'src/consensus/pbft/view-changes.ts',
   },

@@ -1,6 +1,6 @@
 /** Pictures for experiments on whole replicas or consensus engines, read from what each device knows. */
 import type { DeviceIndex } from '../../recording/experiment.ts';
-import type { Badge, Cell, GraphBlock, Span, TableBlock } from '../../recording/picture.ts';
+import type { Badge, Cell, Span, TableBlock } from '../../recording/picture.ts';
 import type { Knowledge } from '../../recording/recording.ts';
 import type { Timeline } from '../../recording/diagram/timeline.ts';
 import type { View } from '../story.ts';
@@ -55,6 +55,16 @@ export function owners(timeline: Timeline, ms: number): TableBlock {
   );
 }
 
+/** Where the logs are too many to show their entries. */
+const progress = (timeline: Timeline, ms: number): TableBlock =>
+  byDevice(
+    timeline,
+    ms,
+    { title: 'Logs', columns: ['term', 'last index', 'commit index'] },
+    ({ term, firstIndex, entries, committed }) =>
+      [term, firstIndex + entries.length - 1, committed].map(String),
+  );
+
 /** The live voters on each side of a partition, against the majority. */
 export const majorities: View = {
   kinds: ['vote', 'log'],
@@ -78,7 +88,7 @@ export const majorities: View = {
     const mark = { value: majority, label: `quorum: ${majority} of ${devices.length}` };
     return [
       { type: 'bars', title: 'Votes that each side can gather', range: [0, devices.length], mark, rows },
-      devices.length > 5 ? { type: 'logs' } : owners(timeline, ms),
+      devices.length > 5 ? progress(timeline, ms) : owners(timeline, ms),
     ];
   },
 };
@@ -116,62 +126,6 @@ export const acceptors: View = {
     ];
   },
 };
-
-/** Two devices' Merkle trees, root to root, with the branches that differ highlighted. */
-export function merkleTrees(
-  timeline: Timeline,
-  ms: number,
-  devices: readonly [DeviceIndex, DeviceIndex],
-): GraphBlock {
-  const trees = devices.map(
-    device => timeline.knowledge(device, ms)?.merkle ?? { root: '', children: [], leaves: [] },
-  );
-  const toneOf = (hashOf: (tree: (typeof trees)[number]) => string | undefined) =>
-    new Set(trees.map(hashOf)).size > 1 ? ('broken' as const) : ('muted' as const);
-  const branchOf = (leaf: string): number => Number.parseInt(leaf.charAt(0), 16);
-  const isShared = (leaf: string): number => Number(trees.every(({ leaves }) => leaves.includes(leaf)));
-  /** The edits in the branches that differ. Eight fit, and those that one side lacks go first. */
-  const opened = [...new Set(trees.flatMap(({ leaves }) => leaves))]
-    .filter(leaf => toneOf(tree => tree.children[branchOf(leaf)]) === 'broken')
-    .sort((a, b) => isShared(a) - isShared(b))
-    .slice(0, 8)
-    .sort();
-  const leftmost = Math.min(20 + 18.5 * branchOf(opened[0] ?? '0'), 317 - 37 * opened.length);
-  const nodes: GraphBlock['nodes'][number][] = [];
-  const edges: GraphBlock['edges'][number][] = [];
-  for (const [at, { root, children, leaves }] of trees.entries()) {
-    const [rootY, childY, leafY] = at === 0 ? [12, 54, 94] : [206, 164, 124];
-    const from =
-      nodes.push({
-        text: `${timeline.nameOf(devices[at])}: root ${root}`,
-        x: 150,
-        y: rootY,
-        tone: toneOf(tree => tree.root),
-      }) - 1;
-    for (const digit of children.keys()) {
-      const tone = toneOf(tree => tree.children[digit]);
-      edges.push({
-        from,
-        to: nodes.push({ text: digit.toString(16), x: 11 + 18.5 * digit, y: childY, tone }) - 1,
-        tone,
-      });
-    }
-    for (const [column, text] of opened.entries()) {
-      if (!leaves.includes(text)) continue;
-      const tone = toneOf(tree => tree.leaves.find(leaf => leaf === text));
-      const to = nodes.push({ text, x: leftmost + 37 * column, y: leafY, tone }) - 1;
-      edges.push({ from: children.length > 0 ? from + 1 + branchOf(text) : from, to, tone });
-    }
-  }
-  return {
-    type: 'graph',
-    title: 'Merkle trees',
-    height: 218,
-    nodes,
-    edges,
-    note: 'Red: the hashes differ. Only those branches are opened, and up to eight of their edits shown. A small tree has no branches. An edit enters the tree once it is on disk, a moment after the vector counts it.',
-  };
-}
 
 /** The latest event of this kind at a device, as a warning. */
 export function alertOf(

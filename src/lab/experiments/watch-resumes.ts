@@ -56,7 +56,9 @@ export const story: Story = {
     called:
       'This is a **watch** with a resume revision, as in etcd. History cannot be kept for ever, so after **compaction** a late watcher is told to read the state again.',
     paper:
-      'Hunt, Konar, Junqueira and Reed, *ZooKeeper: Wait-free Coordination for Internet-scale Systems*, 2010.',
+      'Watches: Hunt, Konar, Junqueira and Reed, *ZooKeeper: Wait-free Coordination for Internet-scale Systems*, 2010.',
+    differs:
+      'A ZooKeeper watch fires once, and does not carry the change. Peerloom’s follows etcd: it is a stream of changes, which resumes from a revision.',
     usedIn: 'The group’s key-value store, for programs that use the library.',
     source: 'src/consensus/machine/watch.ts',
   },

@@ -1,17 +1,9 @@
 /** The Lab's experiment “Anti-entropy: version vectors and Merkle trees”, with its story. */
-import type { Step } from '../../recording/experiment.ts';
 import type { Story } from '../story.ts';
-import { endsReading } from './expectations.ts';
-import { byDevice, merkleTrees } from './views.ts';
+import { ask } from './ask.ts';
+import { endsWith } from './expectations.ts';
 
 const [ana, bo, cleo] = [0, 1, 2];
-const text = 'Gulls ';
-const seen = { type: 'write', device: bo, at: text.length, remove: 0, insert: '|' } as const;
-const gulls = 20;
-const write = (atMs: number, insert: string): Step =>
-  // Before everything else, so that no stroke moves it.
-  ({ atMs, type: 'write', device: ana, at: 0, remove: 0, insert });
-const wakeMs = 11_000;
 
 /** Version vectors find most of what is missing; a Merkle tree finds what they cannot see. */
 export const story: Story = {
@@ -23,75 +15,69 @@ export const story: Story = {
   goal: 'Explain how two replicas find their difference without sending all their data.',
   setup: [
     {
-      atMs: 5900,
-      text: '**Bo** logs twenty gulls on a shared page, and **Ana** a seal and a heron. Each device counts the edits that it has from each author: its *version vector*.',
+      atMs: 2500,
+      text: 'Three replicas store the keys a to h. **Ana** writes three of them, and **Bo** three. Each replica counts the writes that it has received from each author: its *version vector*.',
     },
     {
-      atMs: 9600,
-      text: 'Bo and Cleo go offline. Ana’s laptop dies, and she restores this morning’s backup. Then she logs a whale and an owl, as her second and third edit once more.',
+      atMs: 5500,
+      text: 'Ana is cut off, and misses Bo’s writes of g and h. Her disk also loses c, and she does not notice. Then the network heals.',
     },
   ],
-  question: 'All three count three edits by Ana. What happens when they meet?',
+  question: 'Ana sends Bo her version vector. What does she get?',
   answers: [
+    { words: 'Everything that Bo has.', isRight: false, reply: 'The vector is there to avoid that.' },
     {
-      words: 'Nothing. The counts agree.',
+      words: 'c, g and h.',
       isRight: false,
-      reply: 'They do. But Ana’s third edit is a heron on two devices and an owl on the third.',
+      reply: 'Her vector still counts c. It says what she has received, not what she still has.',
     },
-    {
-      words: 'The seal and the heron are lost.',
-      isRight: false,
-      reply: 'Bo and Cleo still have both, and no replica outranks another.',
-    },
-    {
-      words: 'They notice, and all get all four.',
-      isRight: true,
-      reply: 'Besides its vector, each device sends a hash of everything that it has.',
-    },
+    { words: 'g and h.', isRight: true, reply: 'Those are the writes that her vector does not count.' },
   ],
   explanation: [
     {
-      atMs: 11_500,
-      text: 'The vectors show that Ana lacks Bo’s twenty edits. She asks for them by number, and gets them.',
-      highlight: /^(request|batches)/,
-      sinceMs: 11_000,
+      atMs: 6600,
+      text: 'Her vector counts three writes by Bo, and he has five. He sends the fourth and the fifth.',
+      highlight: /^(vector|rows)/,
     },
     {
-      atMs: 12_130,
-      text: 'Now the vectors are equal, and the pages are not. But the roots of the *Merkle trees* differ, so the devices compare the sixteen branches below.',
-      highlight: /^merkle/,
-      sinceMs: 12_000,
+      atMs: 7400,
+      text: 'Now the vectors are equal, and the data is not. Ana sends the root of her *Merkle tree*. It differs from Bo’s, so he answers with the two hashes below it.',
+      highlight: /hash/,
       isKey: true,
     },
     {
-      atMs: 12_255,
-      text: 'They descend only into the branches that differ, find the four edits, and send just those.',
-      highlight: /^(want|batches)/,
+      atMs: 8500,
+      text: 'They descend only where the hashes differ. Three levels down they reach the leaf c, and Bo sends just that row.',
+      highlight: /^(want|rows)/,
     },
     {
-      atMs: 13_500,
-      text: 'The roots are equal again, and so are the pages. The line below says what it cost.',
+      atMs: 9500,
+      text: 'The roots are equal again, and so is the data. One difference costs two hashes a level, so the cost grows with the logarithm of the number of keys.',
     },
   ],
   concept: {
     called:
       'This is **anti-entropy**: replicas compare summaries and repair the difference. A Merkle tree makes the cost follow the difference, not the data.',
     paper: 'DeCandia et al., *Dynamo: Amazon’s Highly Available Key-value Store*, 2007, section 4.7.',
+    differs:
+      'Dynamo has a tree for each key range, and a vector for each key. Peerloom has one vector and one tree over its log, with sixteen children for each node. The tree finds logs that have forked.',
     usedIn: 'Every heartbeat carries the Merkle root.',
     source: 'src/sync/merkle-walk.ts',
   },
   tries: [
     {
-      title: 'Leave out the backup',
-      text: 'Ana keeps her laptop, so no log forks. The vectors find everything, and no tree is walked.',
-      atMs: 9000,
-      change: { drop: ({ type }) => type === 'restore' },
-      expect: {
-        words: 'all have everything without a Merkle walk',
-        isSo: recording =>
-          !recording.messages.some(({ words }) => words.startsWith('merkle')) &&
-          endsReading(recording, 'text').every(page => page.includes('Owl')),
-      },
+      title: 'Lose nothing',
+      text: 'Ana’s disk keeps c. What does it cost to find out that nothing differs?',
+      atMs: 5500,
+      change: { drop: step => step.type === 'ask' && step.request === 'lose c' },
+      expect: endsWith(/^All replicas have the same data.* 1 hash, and 0 of 8 rows/),
+    },
+    {
+      title: 'Use the trees alone',
+      text: 'Without the vectors, the walk finds all three keys. How many hashes does it take?',
+      atMs: 5500,
+      change: { drop: step => step.type === 'ask' && step.request.startsWith('vectors') },
+      expect: endsWith(/^All replicas have the same data.* 11 hashes, and 3 of 8 rows/),
     },
   ],
   questions: [
@@ -101,82 +87,37 @@ export const story: Story = {
         'It shows that something differs, but not where. The tree narrows it down in a logarithmic number of steps.',
     },
   ],
-  view: {
-    kinds: ['text'],
-    hidesRoles: true,
-    isPictureCentral: true,
-    badges: (timeline, ms, device) => {
-      const known = timeline.knowledge(device, ms);
-      return [
-        { label: 'Vector', text: `[${known?.clock.slice(0, 3).join(' ') ?? ''}]` },
-        { text: known?.text.replace(/Gulls.*/, '') ?? '', tone: 'lit' as const },
-      ].filter(badge => badge.text !== '');
-    },
-    panel: (timeline, ms) => [
-      ...(timeline.knowledge(ana, ms)?.merkle === undefined ? [] : [merkleTrees(timeline, ms, [ana, bo])]),
-      byDevice(
-        timeline,
-        ms,
-        { title: 'Version vectors', columns: timeline.devices.map(name => `by ${name}`) },
-        ({ clock }) => clock.slice(0, 3).map(String),
-      ),
-    ],
-  },
+  view: { isPictureCentral: true },
   experiment: {
     version: 1,
     seed: 'birds',
     devices: ['Ana', 'Bo', 'Cleo'],
-    rules: { voters: [bo] },
-    text,
+    rules: { protocol: { name: 'anti-entropy', settings: {} } },
+    text: '',
     places: [],
-    forMs: 18_000,
+    forMs: 10_000,
     steps: [
-      ...Array.from({ length: gulls }, (_, n) => ({ ...seen, atMs: 4000 + 50 * n })),
-      write(5200, 'Seal. '),
-      write(5500, 'Heron. '),
-      { atMs: 6000, type: 'kill', device: bo },
-      { atMs: 6000, type: 'kill', device: cleo },
-      { atMs: 6500, type: 'restore', device: ana },
-      write(9000, 'Whale! '),
-      write(9300, 'Owl? '),
-      { atMs: wakeMs, type: 'start', device: bo },
-      { atMs: wakeMs, type: 'start', device: cleo },
+      ...['a', 'b', 'c', 'd', 'e', 'f'].map((key, at) =>
+        ask(1000 + 200 * at, at < 3 ? ana : bo, `write ${key}`),
+      ),
+      { atMs: 3000, type: 'part', groups: [[ana], [bo, cleo]] },
+      ask(3400, bo, 'write g'),
+      ask(3800, bo, 'write h'),
+      ask(4400, ana, 'lose c'),
+      { atMs: 5000, type: 'heal' },
+      ask(6000, ana, 'vectors with Bo'),
+      ask(7000, ana, 'trees with Bo'),
     ],
     story: 'who-lacks-what',
   },
   mustHappen: [
     {
-      words: 'at 11.6 seconds all have the same numbers, and not the same page',
-      isSo: ({ knowledge }) => {
-        const known = [ana, bo, cleo].map(device =>
-          knowledge.findLast(one => one.device === device && one.atMs <= 11_600),
-        );
-        return known.every(one => one?.clock.join() === '3,20,0') && known[0]?.text !== known[1]?.text;
-      },
+      words: 'after the vectors only the data differs',
+      isSo: ({ verdicts }) =>
+        verdicts.findLast(({ atMs }) => atMs <= 6600)?.words ===
+        'The vectors are equal, but the data differs.',
     },
-    {
-      words: 'in the end all have all four, and each gull',
-      isSo: recording =>
-        endsReading(recording, 'text').every(
-          page =>
-            ['Seal', 'Heron', 'Whale', 'Owl'].every(word => page.includes(word)) &&
-            page.split('|').length === gulls + 1,
-        ),
-    },
-    {
-      words: 'the gulls are asked for by numbers, the rest by a walk down the tree',
-      isSo: ({ messages }) => {
-        const sent = messages.filter(({ sentMs }) => sentMs > wakeMs).map(({ words }) => words);
-        const [request, walk, want] = [/^request/, /^merkle: \d+ hashes/, /^want/].map(word =>
-          sent.findIndex(words => word.test(words)),
-        );
-        return request !== -1 && walk !== -1 && (want ?? -1) > (walk ?? 0);
-      },
-    },
-    {
-      words: 'the verdict says what it took',
-      isSo: ({ verdicts }) => (verdicts.at(-1)?.words ?? '').includes('bytes'),
-    },
+    endsWith(/^All replicas have the same data.* 7 hashes, and 1 of 8 rows/),
   ],
-  hash: '2a138f2bc5a23fca',
+  hash: 'ccbda35c5a312d83',
 };

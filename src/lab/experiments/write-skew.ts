@@ -63,6 +63,8 @@ export const story: Story = {
       '**Snapshot isolation** checks only for conflicting writes, and permits **write skew**. A **serializable** history equals some serial order of its transactions.',
     paper:
       'Berenson, Bernstein, Gray, Melton, O’Neil and O’Neil, *A Critique of ANSI SQL Isolation Levels*, 1995.',
+    differs:
+      'The paper’s serializable level takes locks. Peerloom’s store is optimistic: it checks a transaction’s reads when it commits.',
     usedIn: 'The transactions of space.store, which are serializable by default.',
     source: 'src/consensus/machine/client-transaction.ts',
   },

@@ -88,7 +88,7 @@ export const story: Story = {
     },
     {
       atMs: 8000,
-      text: 'There are two ways out. *Timeouts* assume that delays are bounded in the end. *Randomization*, shown here, makes retries unpredictable: the same delays no longer fit.',
+      text: 'Random backoff, shown here, only beats this fixed timetable: a network that watches could adapt. There are two real ways out. *Timeouts* assume that delays are bounded in the end. *Randomization* of the votes themselves decides with probability 1.',
       change: withChance,
     },
   ],
@@ -97,13 +97,15 @@ export const story: Story = {
       'This is the **FLP** impossibility result. Real protocols are always safe, and make progress when the network lets them.',
     paper:
       'Fischer, Lynch and Paterson, *Impossibility of Distributed Consensus with One Faulty Process*, 1985.',
-    usedIn: 'Raft’s election timeouts are random.',
+    differs:
+      'The paper proves that such a run exists for every protocol. This is one run of one protocol, CASPaxos. Peerloom has no randomized consensus.',
+    usedIn: 'Raft relies on timeouts. They are random only to avoid split votes.',
     source: 'src/consensus/caspaxos/registers.ts',
   },
   tries: [
     {
       title: 'Switch on random backoff',
-      text: 'The network does the very same. When do they agree?',
+      text: 'The network replays the same delays, and does not adapt. When do they agree?',
       atMs: 4900,
       change: withChance,
       expect: {

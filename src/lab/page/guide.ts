@@ -1,11 +1,10 @@
 /**
- * Tracks where a reader is in a story, and whether the stage still shows what the text describes. The column
- * beside the map and the projector view both read from here.
+ * Tracks where a reader is in a story, and whether the stage still shows what the text describes.
  */
 import type { Experiment, Step } from '../../recording/experiment.ts';
 import type { Message } from '../../recording/recording.ts';
 import type { Timeline } from '../../recording/diagram/timeline.ts';
-import { changed, isSame, scenesOf, type Scene, type Story, type Try } from '../story.ts';
+import { changed, isSame, scenesOf, underRules, type Scene, type Story, type Try } from '../story.ts';
 import type { Stage } from './stage.ts';
 
 /** The messages that scene number `at` highlights. */
@@ -83,7 +82,10 @@ export class Guide {
   get hasOwnSteps(): boolean {
     return (
       this.isModified &&
-      !isSame({ ...this.stage.experiment, forMs: 0, rules: 0 }, { ...this.#expected, forMs: 0, rules: 0 })
+      !isSame(
+        { ...this.stage.experiment, forMs: 0 },
+        { ...underRules(this.#expected, this.stage.experiment.rules, this.story), forMs: 0 },
+      )
     );
   }
   isOwn(step: Step): boolean {

@@ -44,6 +44,8 @@ export class LabAside extends LitElement {
   @property({ attribute: false }) controls: readonly Control[] = [];
   @property({ attribute: false }) play: Play = () => Promise.reject(new Error('Nothing runs here.'));
   @property({ attribute: false }) opened: DeviceIndex | undefined;
+  /** False where a device opens on the map instead. */
+  @property({ type: Boolean }) showsDevice = true;
   @state() private isMoreOpen = false;
 
   /** Opens More, and scrolls to the device. */
@@ -58,13 +60,14 @@ export class LabAside extends LitElement {
     const { timeline, ms } = stage;
     const firstUp = timeline.devices.findIndex((_, at) => timeline.knowledge(at, ms)?.isUp === true);
     const device = this.opened ?? timeline.leader(ms) ?? Math.max(0, firstUp);
-    return html`<lab-device
+    const ofDevice = html`<lab-device
         .timeline=${timeline}
         .ms=${ms}
         .device=${device}
         .waiting=${stage.isWaiting}
       ></lab-device>
-      <lab-knowledge .timeline=${timeline} .ms=${ms} .device=${device}></lab-knowledge>
+      <lab-knowledge .timeline=${timeline} .ms=${ms} .device=${device}></lab-knowledge>`;
+    return html`${this.showsDevice ? ofDevice : nothing}
       <div>
         <h2>Steps</h2>
         <lab-steps .stage=${stage} .experiment=${stage.experiment}></lab-steps>

@@ -50,7 +50,7 @@ test(
     ]);
     expect(await accessibilityFaults()).toEqual([]);
     await userEvent.click(page.getByRole('button', { name: 'Lamport' }));
-    await expect.element(page.getByText('Who has read a 4 writes a 5.')).toBeVisible();
+    await expect.element(page.getByText('Each event adds 1')).toBeVisible();
   },
 );
 

@@ -27,7 +27,10 @@ const experiment: Experiment = {
 async function open(change: Partial<Experiment> = {}) {
   const compare = document.createElement('lab-compare');
   Object.assign(compare, {
-    experiment: { ...experiment, ...change },
+    recording: {
+      ...playGroup({ ...experiment, rules: { group: { engine: 'caspaxos' } } }),
+      experiment: { ...experiment, ...change },
+    },
     play: async (one: Experiment) => playGroup(one),
   });
   root().append(compare);

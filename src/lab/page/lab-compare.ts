@@ -10,7 +10,7 @@ import { icons } from '../../ui/all-icons.ts';
 import { bytesOf, duration } from '../../ui/format.ts';
 import { tell } from '../../ui/tell.ts';
 import { engineNames, type EngineName } from '../../recording/engine-rules.ts';
-import type { Experiment } from '../../recording/experiment.ts';
+import { isComparable, runOn } from './compared.ts';
 import { figureNames, figuresOf, type Figure, type FigureName } from '../figures.ts';
 import type { Recording } from '../../recording/recording.ts';
 import type { Play } from './stage.ts';
@@ -40,17 +40,11 @@ const reasons: Readonly<Record<EngineName, string>> = {
   'multi-paxos': 'Waits like Raft, and a new leader first collects what the others have accepted.',
   zab: 'A new leader brings all followers up to date before it serves, which adds to the wait.',
   tendermint:
-    'Everyone votes twice to everyone, so it sends most. It needs more than two thirds, and may stall where a majority decides.',
+    'Its leader is the next proposer. Everyone votes twice to everyone, so it sends most. It needs more than two thirds, and may stall where a majority decides.',
   caspaxos:
     'Has no leader to lose and sends nothing when idle, but each write takes two round trips, and rivals retry.',
-  pbft: 'Votes twice to everyone like Tendermint, but keeps its primary. Losing that costs a timeout and a view change.',
+  pbft: 'Votes twice to everyone like Tendermint, but keeps its primary. Losing that costs a timeout and a view change. With three members, both need all of them.',
 };
-
-/** Whether the experiment is only about a consensus group, and makes a request of it. */
-const isComparable = ({ rules, steps }: Experiment): boolean =>
-  steps.some(({ type }) => type === 'book') &&
-  !steps.some(({ type }) => type === 'restore' || type === 'lie') &&
-  Object.keys(rules).every(rule => rule === 'voters' || rule === 'group');
 
 /** Figures where less is better: bars show their size. */
 const sparing: ReadonlySet<FigureName> = new Set([
@@ -65,12 +59,12 @@ const sparing: ReadonlySet<FigureName> = new Set([
 export class LabCompare extends LitElement {
   static override styles = [base, dialogStyles, styles];
 
-  @property({ attribute: false }) experiment!: Experiment;
+  @property({ attribute: false }) recording!: Recording;
   @property({ attribute: false }) play: Play = () => Promise.reject(new Error('Nothing plays here.'));
   @state() private played: ReadonlyMap<EngineName, Played> = new Map();
   @query('dialog') private dialog!: HTMLDialogElement;
-  /** The experiment that is being compared, if any. */
-  #compared: Experiment | undefined;
+  /** The run that is being compared, if any. */
+  #compared: Recording | undefined;
   /** The element by which another run was opened. */
   #left: HTMLElement | undefined;
 
@@ -78,21 +72,19 @@ export class LabCompare extends LitElement {
   async open(): Promise<void> {
     this.dialog.showModal();
     this.#left?.focus();
-    const { experiment } = this;
-    if (this.#compared === experiment) return;
-    this.#compared = experiment;
+    const { recording: original } = this;
+    if (this.#compared === original) return;
+    this.#compared = original;
     this.played = new Map();
     for (const engine of engineNames) {
-      const { voters, group } = experiment.rules;
-      const rules = { ...(voters === undefined ? {} : { voters }), group: { ...group, engine } };
-      const played = await this.play({ ...experiment, rules }).then(
+      const played = await runOn(engine, original, this.play).then(
         (recording): Played => ({ type: 'played', recording, figures: figuresOf(recording) }),
         (error: unknown): Played => ({
           type: 'failed',
           reason: errorMessage(error),
         }),
       );
-      if (this.#compared !== experiment) return;
+      if (this.#compared !== original) return;
       this.played = new Map([...this.played, [engine, played]]);
     }
   }
@@ -169,7 +161,7 @@ export class LabCompare extends LitElement {
   }
 
   override render(): TemplateResult | typeof nothing {
-    if (!isComparable(this.experiment)) return nothing;
+    if (!isComparable(this.recording.experiment)) return nothing;
     return html`<p class="invites">
         <span>How would other engines have done, with the same people and the same faults?<br /></span>
         <button type="button" class="button trigger" aria-haspopup="dialog" @click=${() => void this.open()}>
@@ -184,9 +176,11 @@ export class LabCompare extends LitElement {
           </button>
         </div>
         <p>
-          Requests, network and faults are the same; only the consensus engine differs. A figure opens the
-          moment that it comes from. A request is <em>in doubt</em> if it timed out, so that its client could
-          not know whether it took effect. <em>Disk writes</em> are durable transactions on all devices.
+          Requests, network and faults are the same; only the consensus engine differs. Where a step crashes
+          the leader, each engine loses its own: that device and the original one swap their steps from then
+          on. A figure opens the moment that it comes from. A request is <em>in doubt</em> if it timed out, so
+          that its client could not know whether it took effect. <em>Disk writes</em> are durable transactions
+          on all devices.
         </p>
         <div class="scroll" tabindex="0" role="region" aria-labelledby="heading">
           <table aria-busy=${this.played.size < engineNames.length ? 'true' : 'false'}>

@@ -61,12 +61,12 @@ test(
   { tags: 'rest' },
   async () => {
     await open('epoch-begins', 12_480);
-    await userEvent.click(page.getByRole('button', { name: /^Cleo makes its log that of Bo/ }));
+    await userEvent.click(page.getByRole('button', { name: /^Cleo synchronizing with Bo/ }));
     await userEvent.click(page.getByRole('button', { name: 'last entry' }));
     await expect.element(page.getByText('The epoch in which it was proposed')).toBeVisible();
-    const logs = page.getByRole('table', { name: /for each epoch/ });
+    const logs = page.getByRole('table', { name: /has its zxid/ });
     const cleo = logs.getByRole('row', { name: /^Cleo/ });
-    await expect.element(cleo.getByRole('cell', { name: '1.3', exact: true })).toBeVisible();
+    await expect.element(cleo.getByRole('cell', { name: '1.3 Court 1 for Cleo', exact: true })).toBeVisible();
     expect(page.getByRole('textbox', { name: /’s page/ }).query()).toBeNull();
   },
 );
@@ -77,7 +77,7 @@ test(
   async () => {
     await open('gossip', 300);
     await userEvent.selectOptions(page.getByRole('combobox', { name: 'Fan-out' }), '4');
-    await expect.poll(() => played.at(-1)?.rules.protocol?.settings).toEqual({ fanout: 4 });
+    await expect.poll(() => played.at(-1)?.rules.protocol?.settings).toEqual({ fanout: 4, mode: 'push' });
     await expect.element(page.getByRole('button', { name: 'Next', exact: true })).toBeVisible();
     await userEvent.click(page.getByRole('button', { name: /^Bo / }));
     await userEvent.click(page.getByRole('button', { name: 'start a rumour', exact: true }));

@@ -1,11 +1,13 @@
-/** All experiments by the handbook's modules, with a search over their terms. */
+/** All experiments by the handbook's modules, with a search over their whole text. */
 import { LitElement, css, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
 import { base } from '../../ui/base.styles.ts';
 import { icons } from '../../ui/icons.ts';
 import { modules } from '../handbook.ts';
-import { search } from '../search.ts';
-import type { Listing } from '../story.ts';
+import type { Entry, Listing, Story } from '../story.ts';
+import { errorMessage } from '../../base/errors.ts';
+
+type Search = (text: string) => readonly Listing[];
 
 @customElement('lab-list')
 export class LabList extends LitElement {
@@ -101,10 +103,13 @@ export class LabList extends LitElement {
     `,
   ];
 
-  @property({ attribute: false }) listings: readonly Listing[] = [];
+  @property({ attribute: false }) listings: readonly (Entry | Story)[] = [];
   /** The id of the one that is shown. */
   @property() current = '';
   @state() private text = '';
+  @state() private search: Search | undefined;
+  @state() private failure: string | undefined;
+  #loading: Promise<void> | undefined;
   @query('[popover]') private panel!: HTMLElement;
 
   readonly #close = (): void => this.panel.hidePopover();
@@ -114,7 +119,29 @@ export class LabList extends LitElement {
     this.text = '';
     this.panel.togglePopover();
     this.panel.querySelector('input')?.focus();
+    this.#loading ??= this.#loadSearch();
   };
+
+  /** The stories and the index are loaded when the list is first opened. */
+  async #loadSearch(): Promise<void> {
+    this.failure = undefined;
+    try {
+      const [{ searchIn }, stories] = await Promise.all([
+        import('../search.ts'),
+        Promise.all(this.listings.map(async one => ('load' in one ? one.load() : one))),
+      ]);
+      this.search = searchIn(stories);
+    } catch (error) {
+      this.failure = `The search did not load: ${errorMessage(error)}`;
+      this.#loading = undefined;
+    }
+  }
+
+  async #openFirst(): Promise<void> {
+    await this.#loading;
+    await this.updateComplete;
+    this.panel.querySelector<HTMLElement>(':scope > a')?.click();
+  }
 
   #link({ id, title, subtitle, terms }: Listing, isFound = false): TemplateResult {
     return html`<a
@@ -137,7 +164,8 @@ export class LabList extends LitElement {
     </div>`;
   }
   #found(): TemplateResult {
-    const found = search(this.listings, this.text);
+    if (this.search === undefined) return html`<p role="status">${this.failure ?? 'Searching…'}</p>`;
+    const found = this.search(this.text);
     return html`<p role="status">
         ${found.length === 0 ? `No experiment matches “${this.text}”.` : `${String(found.length)} found`}
       </p>
@@ -146,8 +174,7 @@ export class LabList extends LitElement {
 
   override render(): TemplateResult {
     const open = (event: KeyboardEvent): void => {
-      if (event.key === 'Enter' && this.text.trim() !== '')
-        this.panel.querySelector<HTMLElement>(':scope > a')?.click();
+      if (event.key === 'Enter' && this.text.trim() !== '') void this.#openFirst();
     };
     return html`<button type="button" class="trigger" popovertarget="list" @click=${this.#toggle}>
         ${icons.search}Experiments

@@ -5,7 +5,7 @@ import { base } from '../../ui/base.styles.ts';
 import type { Timeline } from '../../recording/diagram/timeline.ts';
 
 /** This many entries of a log fit side by side. */
-const columnsMax = 9;
+const columnsMax = 4;
 /** Colours for terms. Consecutive terms take consecutive peer colours, which differ most. */
 const terms = unsafeCSS(
   [5, 3, 1, 4, 6, 2]
@@ -40,8 +40,20 @@ export class LabLogs extends LitElement {
         line-height: 16px;
         text-align: left;
       }
+      thead th {
+        font-size: 12px;
+        line-height: 14px;
+        text-align: center;
+      }
+      .corner {
+        width: 36px;
+        height: auto;
+        background: none;
+      }
+      b {
+        font-weight: 600;
+      }
       th {
-        width: 46px;
         overflow: hidden;
         color: var(--ink-2);
         font-weight: 400;
@@ -49,12 +61,12 @@ export class LabLogs extends LitElement {
         text-overflow: ellipsis;
       }
       td {
-        height: 22px;
-        padding: 0;
+        height: 20px;
+        padding: 1px 2px;
         border-radius: 3px;
         background: color-mix(in oklab, var(--t) 34%, var(--paper));
         color: var(--ink);
-        font: 400 11px/20px var(--mono);
+        font: 400 11.5px/13px var(--ui);
         text-align: center;
       }
       .none {
@@ -81,14 +93,21 @@ export class LabLogs extends LitElement {
     const last = Math.max(
       ...logs.map(log => (log === undefined ? 0 : log.firstIndex + log.entries.length - 1)),
     );
+
     const first = Math.max(1, last - columnsMax + 1);
     if (last < 1) return nothing;
     const columns = Array.from({ length: Math.min(columnsMax, last) }, (_, at) => first + at);
     return html`<h2>Logs</h2>
       <table class="logs">
         <caption>
-          ${logs.find(log => log?.own !== undefined)?.own?.log ?? 'One colour for each term. A thick edge marks the commit index.'}
+          ${logs.find(log => log?.own !== undefined)?.own?.log ?? 'An entry has its term and its command. A thick edge marks the commit index.'}
         </caption>
+        <thead>
+          <tr>
+            <td class="corner"></td>
+            ${columns.map(index => html`<th scope="col">#${index}</th>`)}
+          </tr>
+        </thead>
         <tbody>
           ${logs.map(
             (log, device) =>
@@ -99,14 +118,11 @@ export class LabLogs extends LitElement {
                   const isSnapshot = log !== undefined && index < log.firstIndex;
                   if (entry === undefined)
                     return html`<td class=${isSnapshot ? 'old' : 'none'}>
-                      ${isSnapshot ? index : html`<span class="sr-only">not here</span>`}
+                      ${isSnapshot ? 'snapshot' : html`<span class="sr-only">not here</span>`}
                     </td>`;
                   const edge = log?.committed === index ? 'committed' : '';
-                  return html`<td
-                    class="term-${entry.term % 6} ${edge}"
-                    title=${log?.own === undefined ? `Term ${String(entry.term)}: ${entry.words}` : entry.words}
-                  >
-                    ${entry.name ?? index}
+                  return html`<td class="term-${entry.term % 6} ${edge}">
+                    <b>${entry.name ?? `t${entry.term}`}</b> ${entry.words}
                   </td>`;
                 })}
               </tr>`,

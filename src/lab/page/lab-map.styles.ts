@@ -92,6 +92,40 @@ export const styles = css`
     fill: var(--broken);
   }
 
+  .message {
+    position: absolute;
+    min-width: 24px;
+    height: 24px;
+    border-radius: 12px;
+    cursor: pointer;
+    translate: -50% -50%;
+  }
+  .message:hover {
+    box-shadow: 0 0 0 1.5px var(--thread);
+  }
+  .timer {
+    inset: -14%;
+    width: 128%;
+    height: 128%;
+    rotate: -90deg;
+    fill: none;
+    stroke: var(--c);
+    stroke-width: 2.4;
+    pointer-events: none;
+  }
+  .crowd .timer {
+    inset: -2%;
+    width: 104%;
+    height: 104%;
+  }
+  /* The timer takes the place of a candidate's ring. */
+  .device .timer + .disc {
+    box-shadow: none;
+  }
+  :is(.candidate, .pre-candidate) .timer {
+    stroke: var(--waiting);
+    stroke-width: 3.4;
+  }
   .device {
     position: absolute;
     top: -29px;

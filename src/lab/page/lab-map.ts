@@ -1,11 +1,12 @@
 /**
  * The map: devices, their links, and the messages in flight. Drawing a line over it partitions the devices on
- * either side; clicking a link slows or cuts it, and clicking a device opens it.
+ * either side; clicking a link slows or cuts it, and clicking a device or a message opens it.
  *
- * Devices are buttons. Links are drawn, and the keyboard reaches them through their device.
+ * Devices and messages are buttons. Links are drawn, and the keyboard reaches them through their device.
  */
 import { LitElement, html, nothing, svg, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
+import { repeat } from 'lit/directives/repeat.js';
 import { base, hues } from '../../ui/base.styles.ts';
 import { hueClass } from '../../base/hue-class.ts';
 import { tell } from '../../ui/tell.ts';
@@ -13,8 +14,8 @@ import { initialsOf } from '../../ui/names.ts';
 import type { Action, DeviceIndex } from '../../recording/experiment.ts';
 import type { Badge } from '../../recording/picture.ts';
 import type { View } from '../story.ts';
-import { arrowsOf } from './map-arrows.ts';
-import type { Booking, LinkChange, Message, MessageKind } from '../../recording/recording.ts';
+import { arrowsOf, type MessageTarget } from './map-arrows.ts';
+import type { Booking, LinkChange, Message, MessageKind, Timer } from '../../recording/recording.ts';
 import { crowdMin, cutBetween, haveRoom, partitionBy, positionsOf, type PlacedDevice } from './map-layout.ts';
 import { between, distance, distanceToLine, type Point } from '../../recording/diagram/geometry.ts';
 import { styles } from './lab-map.styles.ts';
@@ -50,6 +51,12 @@ export class LabMap extends LitElement {
   @query('.ground') private ground!: HTMLElement;
   #positions: readonly PlacedDevice[] = [];
   readonly #sized = new SizeController(this);
+
+  /** The lower right corner of a device on the screen. */
+  cornerOf(device: DeviceIndex): Point {
+    const box = this.renderRoot.querySelectorAll('.device')[device]?.getBoundingClientRect();
+    return { x: box?.right ?? 0, y: box?.bottom ?? 0 };
+  }
 
   // ── Drawing a line, clicking a link ────────────────────────────────────────────────────────────
 
@@ -125,7 +132,7 @@ export class LabMap extends LitElement {
       : svg`${this.#line(from, to, there, lanePx)}${this.#line(to, from, back, lanePx)}`;
   }
 
-  #flights(): readonly TemplateResult[] {
+  #flights(): ReturnType<typeof arrowsOf> {
     if (this.highlighted.length > 0) return arrowsOf(this.highlighted, this.#positions, this.#sized.size);
     const flights = this.timeline.underWay(this.ms, this.kinds).map(flight => {
       const { from, to, kind, words } = flight.message;
@@ -144,7 +151,36 @@ export class LabMap extends LitElement {
       this.#sized.size,
     );
     const shown = new Set(labelled.filter((_, at) => room[at]));
-    return flights.map(flight => this.#flight(flight, flight.isQuiet ? 3 : 5, shown.has(flight)));
+    return {
+      shapes: flights.map(flight => this.#flight(flight, flight.isQuiet ? 3 : 5, shown.has(flight))),
+      targets: flights.map(({ message, x, y }) => ({ message, x, y, width: 0 })),
+    };
+  }
+
+  /** A moving message would be gone before the click ends, so pressing it stops the playback. */
+  #target({ message, x, y, width }: MessageTarget): TemplateResult {
+    const { timeline } = this;
+    const open = ({ currentTarget }: Event): void => {
+      const { right, bottom } = (currentTarget as HTMLElement).getBoundingClientRect();
+      tell(this, 'message-opened', { message, x: right, y: bottom });
+    };
+    return html`<button
+      type="button"
+      class="message"
+      aria-label="Message from ${timeline.nameOf(message.from)} to ${timeline.nameOf(message.to)}: ${message.words}"
+      .style=${`left: ${x.toFixed(1)}px; top: ${y.toFixed(1)}px; width: ${width}px`}
+      @pointerdown=${() => tell(this, 'moment-dragged', this.ms)}
+      @click=${open}
+    ></button>`;
+  }
+
+  /** The share of its election timer that is left, as a ring. */
+  #timer(timer: Timer | undefined): TemplateResult | typeof nothing {
+    if (timer === undefined) return nothing;
+    const left = Math.max(0, (timer.untilMs - this.ms) / (timer.untilMs - timer.fromMs));
+    return html`<svg class="timer" viewBox="0 0 40 40" aria-hidden="true">
+      <circle cx="20" cy="20" r="18.5" pathLength="1" stroke-dasharray="${left.toFixed(3)} 1" />
+    </svg>`;
   }
   #flight({ message, share, x, y }: Flight & Point, radius: number, hasLabel: boolean): TemplateResult {
     return svg`<g class="flight ${hueClass(message.from + 1)} ${message.isLost ? 'lost' : ''}" transform="translate(${x.toFixed(1)} ${y.toFixed(1)})">
@@ -187,6 +223,7 @@ export class LabMap extends LitElement {
       .style=${`transform: translate(${x.toFixed(1)}px, ${y.toFixed(1)}px)`}
       @click=${() => tell(this, 'device-opened', device)}
     >
+      ${this.#timer(isUp ? known.own?.timer : undefined)}
       <span class="disc" aria-hidden="true"
         >${initialsOf(twins?.[1] === device ? timeline.nameOf(twins[0]) : name)}</span
       >
@@ -264,6 +301,7 @@ export class LabMap extends LitElement {
     const { timeline, ms, stroke } = this;
     const { size } = this.#sized;
     this.#positions = this.#layout();
+    const flights = this.#flights();
     const groups = timeline.split(ms)?.groups;
     const groupOf = (device: DeviceIndex): number | undefined => {
       const at = groups?.findIndex(group => group.includes(device)) ?? -1;
@@ -281,7 +319,7 @@ export class LabMap extends LitElement {
       @pointercancel=${() => (this.stroke = [])}
     >
       <svg viewBox="0 0 ${size.width} ${size.height}" role="img" aria-label=${this.#sentence}>
-        ${this.#pairs().map(pair => this.#link(pair, isPartitioned(pair)))} ${this.#cut()} ${this.#flights()}
+        ${this.#pairs().map(pair => this.#link(pair, isPartitioned(pair)))} ${this.#cut()} ${flights.shapes}
         ${
           stroke.length < 2
             ? nothing
@@ -289,6 +327,11 @@ export class LabMap extends LitElement {
         }
       </svg>
       ${timeline.recording.experiment.rules.belief === 'the-network-is-secure' ? html`<span class="stranger">Stranger</span>` : nothing}
+      ${repeat(
+        flights.targets,
+        ({ message }) => message,
+        target => this.#target(target),
+      )}
       ${timeline.devices.map((name, device) => this.#device(name, device))}
     </div>`;
   }
@@ -302,6 +345,8 @@ declare global {
     /** What a visitor did to the world, at the moment shown. */
     'step-taken': CustomEvent<Action>;
     'device-opened': CustomEvent<DeviceIndex>;
+    /** With its position on the screen. */
+    'message-opened': CustomEvent<Point & { readonly message: Message }>;
     'link-opened': CustomEvent<{
       readonly from: DeviceIndex;
       readonly to: DeviceIndex;

@@ -238,6 +238,18 @@ export const styles = css`
       border-left: 0;
       border-top: 1px solid var(--line);
     }
+    /* The main picture comes first. */
+    .picture-central aside {
+      order: 0;
+      max-height: 52dvh;
+      overflow: auto;
+      border: 0;
+      border-bottom: 1px solid var(--line);
+    }
+    .picture-central .map {
+      position: relative;
+      order: 2;
+    }
     lab-loom,
     lab-legend,
     .as-table {

@@ -29,7 +29,13 @@ const story: Story = {
   explanation: [
     { atMs: 9800, text: 'Any three have one in common with any other three.', highlight: /granted/ },
   ],
-  concept: { called: 'This is a quorum.', paper: 'A paper.', usedIn: 'Bookings.', source: 'src/raft.ts' },
+  concept: {
+    called: 'This is a quorum.',
+    paper: 'A paper.',
+    differs: 'Not at all.',
+    usedIn: 'Bookings.',
+    source: 'src/raft.ts',
+  },
   tries: [
     {
       title: 'Leave out the partition',
@@ -105,10 +111,8 @@ describe('by keys alone', () => {
     await expect.poll(lastStep).toEqual({
       type: 'part',
       atMs: 12_000,
-      groups: [
-        [0, 2],
-        [1, 3, 4],
-      ],
+      // It goes through the story's partition.
+      groups: [[0], [1], [2], [3, 4]],
     });
 
     await userEvent.click(page.getByText('More', { exact: true }));
@@ -296,4 +300,33 @@ test('a "Try it" runs from before its change, under its name', { tags: 'rest' },
   await expect.element(button('Pause')).toBeVisible();
   await userEvent.click(button('Back'));
   await expect.poll(() => played.at(-1)).toEqual(experiment);
+});
+
+test('a message on the map opens with its fields', async () => {
+  const lab = await open();
+  const messages = recording.messages.map(message => ({
+    ...message,
+    fields: { term: '3', voteGranted: 'true' },
+  }));
+  lab.show({ ...recording, messages }, 9800, story, 2);
+  await userEvent.click(page.getByRole('button', { name: 'Message from Dov to Cleo: vote granted' }));
+  await expect
+    .element(page.getByRole('dialog', { name: 'Message' }))
+    .toHaveTextContent(/Dov → Cleo.*voteGranted\s*true/);
+});
+
+test('the projector keeps the visitor’s run, and has its timeline and tools', async () => {
+  await open();
+  await userEvent.click(button('Heal all'));
+  await userEvent.click(page.getByRole('link', { name: 'Projector' }));
+  await expect.element(page.getByRole('list', { name: 'Steps' })).toHaveTextContent('Heal all added');
+  await expect.element(moment()).toBeVisible();
+  await userEvent.click(device('Eli'));
+  await userEvent.click(page.getByRole('button', { name: /^Break it/ }));
+  await userEvent.click(page.getByRole('menuitem', { name: 'Crash' }));
+  await expect
+    .poll(() => played.at(-1)?.steps.map(({ type }) => type))
+    .toEqual(['part', 'book', 'book', 'heal', 'kill']);
+  await userEvent.click(page.getByRole('link', { name: 'Leave' }));
+  await expect.element(button('Undo')).toBeEnabled();
 });

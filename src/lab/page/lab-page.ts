@@ -8,7 +8,7 @@ import { base, brand, tones } from '../../ui/base.styles.ts';
 import { MediaController } from '../../ui/media-controller.ts';
 import { icons, mark, wordmark } from '../../ui/icons.ts';
 import type { Action, DeviceIndex, Rules } from '../../recording/experiment.ts';
-import type { Listing, Story, View } from '../story.ts';
+import { underRules, type Entry, type Story, type View } from '../story.ts';
 import { modules } from '../handbook.ts';
 import { Guide } from './guide.ts';
 import './lab-aside.ts';
@@ -29,7 +29,11 @@ import './lab-map.ts';
 import './lab-part.ts';
 import './lab-share.ts';
 import './lab-story.ts';
-import './lab-teach-wall.ts';
+import './lab-inspector.ts';
+import type { LabInspector } from './lab-inspector.ts';
+import { wallStyles } from './lab-wall.styles.ts';
+import { SizeController } from '../../recording/diagram/size-controller.ts';
+import { fragmentOf, type Location } from './location.ts';
 import './lab-transport.ts';
 import type { StartHunt } from './lab-hunt-workers.ts';
 import type { LabLink } from './lab-link.ts';
@@ -53,12 +57,14 @@ const plainView: View = {};
 /** A visitor who looks away misses no more than this. */
 const frameMaxMs = 100;
 const restMs = 200;
+/** For a projector the page is laid out in at least this size, and enlarged to fill the screen. */
+const wallSize = { width: 740, height: 555 };
 
 @customElement('lab-page')
 export class LabPage extends LitElement {
-  static override styles = [base, brand, tones, styles];
+  static override styles = [base, brand, tones, styles, wallStyles];
 
-  @property({ attribute: false }) listings: readonly Listing[] = [];
+  @property({ attribute: false }) listings: readonly (Entry | Story)[] = [];
   /** In place of a story: a bug that can be planted, or all of them. */
   @property({ attribute: false }) bug: Bug | 'all' | undefined;
   @property({ attribute: false }) startHunt: StartHunt = () => () => undefined;
@@ -68,20 +74,17 @@ export class LabPage extends LitElement {
   @property({ attribute: false }) stand: Stand = () => undefined;
   /** The address that shows a moment. */
   @property({ attribute: false }) linkOf: (moment: Linked) => string = () => location.href;
-  /**
-   * Is called with what the address should be, so that a reload shows the same: a scene of the story, or a
-   * link.
-   */
-  @property({ attribute: false }) locate: (location: { story: Story; scene: number } | Linked) => void = () =>
-    undefined;
+  /** Is called with the fragment that the address should have, so that a reload shows the same. */
+  @property({ attribute: false }) locate: (fragment: string) => void = () => undefined;
   /** For a projector. */
-  @property({ type: Boolean }) isOnWall = false;
+  @property({ type: Boolean, reflect: true, attribute: 'wall' }) isOnWall = false;
   /** Why what was asked for is not shown. */
   @property() notice = '';
   @state() private opened: DeviceIndex | undefined;
   /** Which pictures are shown as tables. */
   @state() private asTables: ReadonlySet<Picture> = new Set();
   @query('lab-link') private link!: LabLink;
+  @query('lab-inspector') private inspector!: LabInspector;
   @query('lab-share') private share!: LabShare;
   @query('lab-compare') private compare!: LabCompare | null;
   @query('lab-aside') private aside!: LabAside | null;
@@ -96,6 +99,7 @@ export class LabPage extends LitElement {
   #resting: ReturnType<typeof setTimeout> | undefined;
   /** On a phone the map needs all its room, and its tools are below the verdict. */
   readonly #phone = new MediaController(this, '(max-width: 699px)');
+  readonly #sized = new SizeController(this);
   readonly #still = matchMedia('(prefers-reduced-motion: reduce)');
 
   /** Shows a recording at a moment, with its story if it has one, and there the scene with this index. */
@@ -115,7 +119,7 @@ export class LabPage extends LitElement {
     const [story, shown] = [this.#story, this.#stage?.timeline.recording.experiment];
     const isAlike =
       shown?.rules.protocol?.name === story?.experiment.rules.protocol?.name &&
-      shown?.devices.length === story?.experiment.devices.length;
+      (story?.devicesOf !== undefined || shown?.devices.length === story?.experiment.devices.length);
     return (isAlike ? story?.view : undefined) ?? plainView;
   }
   #stageOf(recording: Recording, ms: number): Stage {
@@ -170,19 +174,50 @@ export class LabPage extends LitElement {
       if (!this.#stage.isPlaying) this.#locate(this.#stage);
     }, restMs);
   }
-  #locate({ experiment, ms, timeline }: Stage): void {
+  /** A scene of the story, or else a link. A bug that nobody has tried yet keeps its own address. */
+  #locationOf({ experiment, ms, timeline, canUndo }: Stage): Location | undefined {
     const guide = this.#guide;
-    this.#located = timeline;
     if (guide !== undefined && !guide.isModified && guide.trying === undefined)
-      this.locate({ story: guide.story, scene: guide.at });
-    else if (
-      guide !== undefined ||
-      this.bug === undefined ||
-      this.#stage?.canUndo === true ||
-      experiment.steps.length > 0
-    )
-      this.locate({ experiment, atMs: ms, hash: timeline.recording.hash });
+      return { story: guide.story.id, scene: guide.at };
+    const isUntried =
+      guide === undefined && this.bug !== undefined && !canUndo && experiment.steps.length === 0;
+    return isUntried ? undefined : { experiment, atMs: ms, hash: timeline.recording.hash };
   }
+
+  #locate(stage: Stage): void {
+    const location = this.#locationOf(stage);
+    this.#located = stage.timeline;
+    if (location !== undefined) this.locate(fragmentOf(location, this.isOnWall));
+  }
+
+  /** Enters or leaves the projector view. The stage stays; the address is for another window, and for Back. */
+  #wallLink(stage: Stage | undefined): TemplateResult | typeof nothing {
+    const location = stage && this.#locationOf(stage);
+    if (location === undefined) return nothing;
+    const href = `#${fragmentOf(location, !this.isOnWall)}`;
+    const follow = (event: MouseEvent): void => {
+      if (event.ctrlKey || event.metaKey || event.shiftKey) return;
+      event.preventDefault();
+      history.pushState(history.state, '');
+      this.isOnWall = !this.isOnWall;
+      this.locate(href.slice(1));
+    };
+    return html`<a class=${this.isOnWall ? 'leave' : 'other'} href=${href} @click=${follow}
+      >${this.isOnWall ? 'Leave' : 'Projector'}</a
+    >`;
+  }
+
+  #openDevice(device: DeviceIndex): void {
+    const corner = this.renderRoot.querySelector('lab-map')?.cornerOf(device) ?? { x: innerWidth / 2, y: 0 };
+    this.opened = device;
+    if (this.#opensInPlace) void this.inspector.show({ type: 'device', device }, corner);
+    else void this.aside?.reveal();
+  }
+
+  get #opensInPlace(): boolean {
+    return this.isOnWall || this.#view.opensDevicesInPlace === true;
+  }
+
   #changed(): void {
     this.requestUpdate();
     // A new run is in the address at once. The moment follows when it rests: browsers limit these calls.
@@ -270,7 +305,7 @@ export class LabPage extends LitElement {
       <lab-list .listings=${this.listings} current=${this.#story?.id ?? ''}></lab-list>
       <a class="other" href="#/bugs">Plant a bug</a>
       <a class="other" href="#/lesson">For teachers</a>
-      ${this.#story === undefined ? nothing : html`<a class="other" href="#/wall/${this.#story.id}/${(this.#guide?.at ?? 0) + 1}">Projector</a>`}
+      ${this.#wallLink(stage)}
       ${
         stage === undefined
           ? nothing
@@ -282,7 +317,10 @@ export class LabPage extends LitElement {
   }
 
   #verdict(stage: Stage): TemplateResult {
-    const verdict = stage.timeline.verdict(stage.ms);
+    // On a projector the verdict could give the answer away, so it waits until the class has voted.
+    const guide = this.#guide;
+    const isWithheld = this.isOnWall && guide?.isAnswered === false && !guide.isModified;
+    const verdict = isWithheld ? undefined : stage.timeline.verdict(stage.ms);
     const { failure } = stage;
     if (failure !== undefined)
       return html`<p class="verdict broken" role="status">
@@ -336,7 +374,7 @@ export class LabPage extends LitElement {
   #tools(stage: Stage): TemplateResult {
     const { timeline } = stage;
     return html`<div class="tools">
-      <p>Draw a line to partition. Click a device or a link to break it.</p>
+      <p>Draw a line to partition. Click a device, a link or a message.</p>
       ${this.#asTable('map')}
       <lab-part .devices=${timeline.devices}></lab-part>
       <button type="button" class="button" @click=${() => stage.act({ type: 'heal' })}>Heal all</button>
@@ -352,7 +390,7 @@ export class LabPage extends LitElement {
           this.asTables.has('map')
             ? html`<lab-devices .timeline=${timeline} .ms=${ms} .kinds=${kinds}></lab-devices>`
             : html`<lab-map
-                ?bare=${this.#phone.matches}
+                ?bare=${this.#phone.matches || (this.isOnWall && !view.isPictureCentral)}
                 .timeline=${timeline}
                 .ms=${ms}
                 .kinds=${kinds}
@@ -369,10 +407,11 @@ export class LabPage extends LitElement {
           .controls=${this.#story?.controls ?? []}
           .play=${this.play}
           .opened=${this.opened}
+          .showsDevice=${!this.#opensInPlace}
         ></lab-aside>
       </aside>
       ${this.#diagram(stage)}
-      <lab-link .timeline=${timeline} .ms=${ms}></lab-link>`;
+      <lab-link .timeline=${timeline} .ms=${ms}></lab-link><lab-inspector .stage=${stage}></lab-inspector>`;
   }
 
   #wayBack({ experiment }: Stage): TemplateResult | typeof nothing {
@@ -387,26 +426,25 @@ export class LabPage extends LitElement {
   override render(): TemplateResult {
     const stage = this.#stage;
     const guide = this.#guide;
-    if (this.isOnWall && guide !== undefined)
-      return html`<lab-teach-wall
-        .guide=${guide}
-        .view=${this.#view}
-        .play=${this.play}
-        @step-taken=${({ detail }: CustomEvent<Action>) => stage?.act(detail)}
-        @rules-chosen=${({ detail }: CustomEvent<Rules>) => stage?.playBy(detail)}
-      ></lab-teach-wall>`;
+    const { width, height } = this.#sized.size;
+    const scale =
+      this.isOnWall && !this.#phone.matches
+        ? Math.max(1, Math.min(width / wallSize.width, height / wallSize.height))
+        : 1;
     const inOrder = modules.flatMap(({ id }) => this.listings.filter(({ module }) => module === id));
     const following = inOrder[inOrder.findIndex(({ id }) => id === guide?.story.id) + 1];
-    return html`${this.#head(stage)}
+    return html`${this.isOnWall ? nothing : this.#head(stage)}
       <main
-        class=${this.#view.isPictureCentral ? 'picture-central' : ''}
+        class="${this.#view.isPictureCentral ? 'picture-central' : ''} ${this.isOnWall ? 'wall' : ''}"
+        .style=${`--wall-scale: ${scale.toFixed(3)}`}
         aria-busy=${stage?.isWaiting === false ? 'false' : 'true'}
-        @step-taken=${({ detail }: CustomEvent<Action>) => stage?.act(detail)}
-        @rules-chosen=${({ detail }: CustomEvent<Rules>) => stage?.playBy(detail)}
+        @step-taken=${({ detail }: CustomEvent<Action>) => (detail.type === 'part' ? stage?.partition(detail.groups) : stage?.act(detail))}
+        @rules-chosen=${({ detail }: CustomEvent<Rules>) => stage?.playBy(underRules(stage.experiment, detail, this.#story))}
         @schedule-found=${({ detail: { recording, verdict } }: HTMLElementEventMap['schedule-found']) => this.show(recording, verdict.atMs)}
-        @device-opened=${({ detail }: CustomEvent<DeviceIndex>) => {
-          this.opened = detail;
-          void this.aside?.reveal();
+        @device-opened=${({ detail }: CustomEvent<DeviceIndex>) => this.#openDevice(detail)}
+        @message-opened=${({ detail: { message, ...point } }: HTMLElementEventMap['message-opened']) => {
+          stage?.pause();
+          void this.inspector.show({ type: 'message', message }, point);
         }}
         @moment-dragged=${({ detail }: CustomEvent<number>) => {
           stage?.pause();
@@ -416,9 +454,10 @@ export class LabPage extends LitElement {
           void this.link.show(from, to, x, y)}
       >
         <div class="story" tabindex="0" role="region" aria-label="The story">
+          ${this.isOnWall ? this.#wallLink(stage) : nothing}
           ${stage === undefined ? nothing : this.#wayBack(stage)}
           ${this.notice === '' ? nothing : html`<p class="notice" role="alert">${icons.warning}<span>${this.notice}</span></p>`}
-          ${guide === undefined ? nothing : html`<lab-story .guide=${guide} .following=${following}></lab-story>`}
+          ${guide === undefined ? nothing : html`<lab-story ?wall=${this.isOnWall} .guide=${guide} .following=${following}></lab-story>`}
           ${
             this.bug === undefined
               ? nothing
@@ -432,7 +471,7 @@ export class LabPage extends LitElement {
             stage === undefined
               ? nothing
               : html`<lab-compare
-                  .experiment=${stage.experiment}
+                  .recording=${stage.timeline.recording}
                   .play=${this.play}
                   @play-opened=${({ detail }: HTMLElementEventMap['play-opened']) => this.#open(detail)}
                 ></lab-compare>`

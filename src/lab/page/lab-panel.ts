@@ -128,7 +128,9 @@ export class LabPanel extends LitElement {
     const { timeline, ms, view } = this;
     const own: readonly PanelItem[] =
       timeline.recording.frames === undefined ? [{ type: 'logs' }] : timeline.blocks(ms);
-    const controls = timeline.recording.frames === undefined ? [] : this.controls;
+    // A link of an earlier version may run another protocol, without these settings.
+    const settings = timeline.recording.experiment.rules.protocol?.settings ?? {};
+    const controls = this.controls.filter(({ setting }) => setting in settings);
     return html`${controls.length === 0 ? nothing : html`<div class="controls">${controls.map(control => this.#control(control))}</div>`}
     ${(view.panel?.(timeline, ms) ?? own).map(item => this.#item(item))}`;
   }

@@ -192,6 +192,44 @@ export const styles = css`
     font-size: 13px;
     font-weight: 400;
   }
+  /* The projector enlarges the page, so there is less room. */
+  :host([wall]) {
+    font-size: 15px;
+    line-height: 20px;
+  }
+  :host([wall]) article {
+    padding: 8px 12px;
+  }
+  :host([wall]) header p {
+    display: none;
+  }
+  :host([wall]) h1 {
+    font-size: 16px;
+    line-height: 20px;
+  }
+  :host([wall]) :is(nav, article > div > p) {
+    margin: 8px 0;
+  }
+  :host([wall]) fieldset {
+    gap: 4px;
+    margin: 0;
+    font-size: 14px;
+    line-height: 17px;
+  }
+  :host([wall]) legend {
+    margin-bottom: 5px;
+    font-size: 15px;
+    line-height: 20px;
+  }
+  :host([wall]) .guess button {
+    gap: 7px;
+    min-height: 28px;
+    padding: 3px 7px;
+  }
+  :host([wall]) .reply {
+    font-size: 14px;
+    line-height: 18px;
+  }
   @media (max-width: 699px) {
     article {
       padding: 6px 16px 4px;

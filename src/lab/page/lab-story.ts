@@ -56,6 +56,8 @@ export class LabStory extends LitElement {
       <dl>
         <dt>Paper</dt>
         <dd>${prose(concept.paper)}</dd>
+        <dt>Where Peerloom differs</dt>
+        <dd>${prose(concept.differs)}</dd>
         <dt>In Peerloom</dt>
         <dd>${prose(concept.usedIn)}</dd>
         <dt>Source</dt>

@@ -46,7 +46,9 @@ async function onWall(width = 1280, height = 720) {
   };
   root().append(lab);
   lab.show({ ...recording, experiment: story!.experiment }, 12_000, story, story!.setup.length - 1);
-  await expect.element(page.getByRole('heading', { name: story!.question })).toBeVisible();
+  await expect.element(page.getByRole('group', { name: story!.question })).toBeVisible();
+  // It is enlarged once it knows its size.
+  await expect.poll(() => lab.renderRoot.querySelector('main')!.offsetWidth).toBeLessThan(width);
   return { lab, played };
 }
 
@@ -57,18 +59,19 @@ test.each([
   [1920, 1080],
 ])('on a projector of %d × %d all words are large', async (width, height) => {
   const { lab } = await onWall(width, height);
-  const wall = lab.renderRoot.querySelector('lab-teach-wall')!;
-  const map = wall.renderRoot.querySelector('lab-map')!;
+  const told = lab.renderRoot.querySelector('lab-story')!;
+  const map = lab.renderRoot.querySelector('lab-map')!;
   await expect.poll(() => map.renderRoot.querySelectorAll('.name').length).toBe(experiment.devices.length);
   const heights = [
-    ...wall.renderRoot.querySelectorAll('h1, h2, .says p, li button, output'),
+    ...told.renderRoot.querySelectorAll('h1, legend, [aria-live] p, .guess button'),
+    ...lab.renderRoot.querySelector('lab-transport')!.renderRoot.querySelectorAll('output'),
     ...map.renderRoot.querySelectorAll('.name'),
   ].map(element => {
     const scale = element.getBoundingClientRect().width / (element as HTMLElement).offsetWidth;
     return Number.parseFloat(getComputedStyle(element).fontSize) * scale;
   });
   expect(Math.min(...heights)).toBeGreaterThan(height / 40);
-  expect(wall.scrollWidth).toBeLessThanOrEqual(width);
+  expect(lab.renderRoot.querySelector('main')!.getBoundingClientRect().right - 1).toBeLessThanOrEqual(width);
 });
 
 test(
@@ -81,13 +84,13 @@ test(
     expect(verdict.query()).toBeNull();
     await userEvent.click(page.getByRole('button', { name: story!.answers[0]!.words }));
     await expect.element(verdict).toBeVisible();
-    const lit = lab.renderRoot.querySelector('lab-teach-wall')!.renderRoot.querySelector('.right')!;
+    const lit = lab.renderRoot.querySelector('lab-story')!.renderRoot.querySelector('.right')!;
     expect(lit.textContent.trim()).toBe(right.words);
 
     await userEvent.keyboard('{PageDown}');
     await expect.element(page.getByText('7.5 s', { exact: true })).toBeVisible();
 
-    const map = lab.renderRoot.querySelector('lab-teach-wall')!.renderRoot.querySelector('lab-map')!;
+    const map = lab.renderRoot.querySelector('lab-map')!;
     const ground = map.renderRoot.querySelector<HTMLElement>('.ground')!;
     const { left, top, width, height } = ground.getBoundingClientRect();
     ground.setPointerCapture = () => undefined;

@@ -102,8 +102,8 @@ export class LabTeach extends LitElement {
           </dd>
           <dt>On slides</dt>
           <dd>
-            <em>Copy the link</em> shows a QR code, and saves the map, the Loom and the side panel as SVG, at
-            the moment shown.
+            <em>Copy the link</em> shows a QR code, and saves the map, the timeline and the side panel as SVG,
+            at the moment shown.
           </dd>
           <dt>On their laptops</dt>
           <dd>A link has everything that was done. Anyone who opens it can continue from there.</dd>

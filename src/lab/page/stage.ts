@@ -2,7 +2,7 @@
  * The state of the page: an experiment, its recording, and a moment of it. Whatever a visitor does is a step
  * at that moment, and the whole experiment is run again: there is no other state, so a link has everything.
  */
-import type { Action, Experiment, Rules, Step } from '../../recording/experiment.ts';
+import type { Action, DeviceIndex, Experiment, Step } from '../../recording/experiment.ts';
 import type { MessageKind, Recording } from '../../recording/recording.ts';
 import { Timeline, type Happening, type PreviousRun } from '../../recording/diagram/timeline.ts';
 import { isSame } from '../story.ts';
@@ -135,6 +135,20 @@ export class Stage {
     const forMs = Math.max(this.experiment.forMs, Math.min(longestMs, atMs + leastAfterMs));
     this.#change({ ...this.experiment, steps, forMs });
   }
+  /** A further partition splits the groups that there are; only healing joins them. */
+  partition(cut: readonly (readonly DeviceIndex[])[]): void {
+    const last = this.experiment.steps.findLast(
+      ({ type, atMs }) => atMs <= Math.ceil(this.ms) && (type === 'part' || type === 'heal'),
+    );
+    const current = last?.type === 'part' ? last.groups : [];
+    // A device in no group reaches everybody, so the cut places it.
+    const rest = cut.flat().filter(device => !current.flat().includes(device));
+    const groups = [...current, rest].flatMap(group =>
+      cut.map(side => group.filter(device => side.includes(device))),
+    );
+    this.act({ type: 'part', groups: groups.filter(({ length }) => length > 0) });
+  }
+
   /** Pauses the playback while the visitor types, or the page would change under the caret. */
   #hold(): void {
     this.isPlaying = false;
@@ -149,11 +163,14 @@ export class Stage {
     this.isPlaying = false;
     this.#change({ ...this.experiment, steps: this.experiment.steps.filter(step => step.atMs <= atMs) });
   }
-  /** Runs the same steps under other rules from the beginning; the previous run stays for comparison. */
-  playBy(rules: Rules): void {
+  /** Runs `experiment`, which has other rules, from the beginning; the previous run stays for comparison. */
+  playBy(experiment: Experiment): void {
     this.#undone.push(this.experiment);
-    this.other = { fromMs: this.timeline.recording.beginsMs, timeline: this.timeline };
-    this.#change({ ...this.experiment, rules });
+    const hasSameRows = experiment.devices.length === this.experiment.devices.length;
+    this.other = hasSameRows
+      ? { fromMs: this.timeline.recording.beginsMs, timeline: this.timeline }
+      : undefined;
+    this.#change(experiment);
   }
   remove(step: Step): void {
     this.#undone.push(this.experiment);

@@ -46,14 +46,9 @@ export async function start(
   page.stand = worlds.stand;
   page.startHunt = startHunt;
   page.linkOf = moment => new URL(`#${linkTo(moment)}`, location.href).href;
-  page.locate = target => {
+  page.locate = fragment => {
     // Another address may be loading.
     if (!page.isConnected || !page.plays.isCurrent) return;
-    const wall = page.isOnWall ? '/wall' : '';
-    const fragment =
-      'scene' in target
-        ? `${wall}/${target.story.id}${target.scene === 0 ? '' : `/${String(target.scene + 1)}`}`
-        : `${wall && '/wall/link/'}${linkTo(target)}`;
     if (location.hash !== `#${fragment}`) history.replaceState(history.state, '', `#${fragment}`);
   };
   root.append(page);
@@ -149,6 +144,8 @@ export async function start(
   };
   addEventListener('hashchange', () => {
     if (!page.isConnected || !page.plays.isCurrent) void show().catch(failed);
+    // Back and Forward between the page and the projector view keep the run.
+    else page.isOnWall = location.hash.startsWith('#/wall');
   });
   await show(picture).catch(failed);
   cacheForOffline();

@@ -47,7 +47,11 @@ export class CommitMember {
     const [host, { core }, { delayMs, votesYes, watch }] = [this.#host, this, this.#options];
     for (const effect of effects) {
       watch(effect);
-      if (effect.type === 'send') host.send(effect.to - 1, effect.bytes, textOf(effect.bytes), { delayMs });
+      if (effect.type === 'send')
+        host.send(effect.to - 1, effect.bytes, textOf(effect.bytes), {
+          delayMs,
+          content: contentOf(effect.bytes),
+        });
       else if (effect.type === 'prepare') this.#run(core.vote(effect.id, votesYes));
       else if (effect.type === 'finish') this.#run(core.finished(effect.id));
       else if (effect.type === 'persist')
@@ -57,6 +61,11 @@ export class CommitMember {
         );
     }
   }
+}
+
+function contentOf(bytes: Uint8Array): unknown {
+  const decoded = decodeCommitMessage(bytes);
+  return decoded.ok ? decoded.value : bytes;
 }
 
 function textOf(bytes: Uint8Array): string {

@@ -86,7 +86,7 @@ export const protocol: Protocol<Message> = setup => {
       },
       ask: (request, reply) => {
         const member = members[device];
-        if (request === 'enter' && member === undefined) host.send(owner, { type: 'knock' }, 'may I enter?');
+        if (request === 'enter' && member === undefined) host.send(owner, { type: 'knock' }, 'fork request');
         else if (request === 'edit' && member !== undefined) {
           member.stamp = member.stamp.event();
           member.vector.set(member.id, (member.vector.get(member.id) ?? 0) + 1);

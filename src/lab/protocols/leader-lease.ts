@@ -1,9 +1,11 @@
 /** The bare Raft core with one register. The first device leads at first, and its clock may run slow. */
 import { foundingLog } from '../../consensus/raft/driver.ts';
+import type { Entry } from '../../consensus/raft/entry.ts';
 import { MemoryLogStorage } from '../../consensus/raft/log-storage.ts';
-import { decodeMessage, encodeMessage } from '../../consensus/raft/codec.ts';
+import { decodeMessage } from '../../consensus/raft/codec.ts';
 import { Raft } from '../../consensus/raft/raft.ts';
 import { choiceSetting, numberSetting, type Host, type Process, type Protocol } from '../world/protocol.ts';
+import { sendRaft } from './raft/shown.ts';
 
 const [tickMs, electionTicks, leaseDriftTicks] = [100, 10, 2];
 const giveUpMs = 1000;
@@ -12,6 +14,9 @@ interface Register {
   readonly index: number;
   readonly value: number;
 }
+
+const textOf = (entry: Entry): string =>
+  entry.type === 'normal' && entry.data.length > 0 ? `write ${String(entry.data[0])}` : 'no-op';
 
 export const protocol: Protocol<Uint8Array> = setup => {
   const { names } = setup;
@@ -52,14 +57,7 @@ export const protocol: Protocol<Uint8Array> = setup => {
         const { hardState, entries, messages, committed, readStates } = raft.ready();
         storage.append(entries);
         if (hardState) storage.hardState = hardState;
-        for (const message of messages) {
-          const kind = message.type.startsWith('heartbeat')
-            ? 'heartbeat'
-            : message.type.includes('vote')
-              ? 'vote'
-              : 'log';
-          host.send(message.to - 1, encodeMessage(message), message.type, { kind });
-        }
+        for (const message of messages) sendRaft(host, message, { names, delayMs: 0, textOf });
         for (const entry of committed) {
           if (entry.type !== 'normal' || entry.data.length === 0) continue;
           member.register = { index: entry.index, value: entry.data[0] ?? 0 };

@@ -45,7 +45,11 @@ export function judgeModels(history: readonly RecordedTransaction[]): Record<Mod
   const verdicts = names.map(name => {
     const model = models[name];
     if (model.level === undefined) return [name, 'holds'];
-    return [name, checkLevel('isSplit' in model ? split(history) : history, model.level, budget).type];
+    const judged =
+      'hasNoSessions' in model
+        ? history.map((transaction, process) => ({ ...transaction, process }))
+        : history;
+    return [name, checkLevel('isSplit' in model ? split(judged) : judged, model.level, budget).type];
   });
   return Object.fromEntries(verdicts) as Record<Model, LevelVerdict['type']>;
 }
@@ -123,7 +127,7 @@ export const protocol: Protocol<Message> = setup => {
         host.after(2000, () => end(request, 'unknown', 'no answer'));
       },
       show: () => ({
-        role: 'a session',
+        role: 'client',
         offers: ['x', 'y'].flatMap(key => [
           ...new Set([`w ${key}${latest(key) + 1}`, `r ${key}0`, `r ${key}${latest(key)}`]),
         ]),
@@ -149,7 +153,7 @@ export const protocol: Protocol<Message> = setup => {
       to: names.indexOf(edge[1]),
       tone: separates(edge) ? 'lit' : undefined,
     })),
-    note: 'An arrow leads to a weaker model. Struck out: violated. Left: transactions; right: single operations.',
+    note: 'An arrow leads to a weaker model. Struck out: violated. Left: transactions; right: single operations. “Session” adds that each client’s transactions keep their order.',
   });
   const sessions = (): Block => ({
     type: 'bars',

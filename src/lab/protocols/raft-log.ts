@@ -2,34 +2,25 @@
  * The bare Raft core, for looking at logs. Nobody's election timer runs: a server campaigns when it is asked
  * to. An append carries one entry, and messages are slow, so each step can be seen.
  */
-import { decodeMessage, encodeMessage } from '../../consensus/raft/codec.ts';
+import { decodeMessage } from '../../consensus/raft/codec.ts';
 import { foundingLog } from '../../consensus/raft/driver.ts';
-import type { Entry } from '../../consensus/raft/entry.ts';
+
 import { MemoryLogStorage } from '../../consensus/raft/log-storage.ts';
 import type { Message } from '../../consensus/raft/messages.ts';
 import { Raft } from '../../consensus/raft/raft.ts';
-import type { GraphBlock } from '../../recording/picture.ts';
+
 import type { Host, Process, Protocol } from '../world/protocol.ts';
+import { logsPicture, sendRaft } from './raft/shown.ts';
 
 const delayMs = 200;
 const heartbeatMs = 2000;
-const columns = 5;
 
-const valueOf = (entry: Entry): string => (entry.type === 'normal' ? String.fromCharCode(...entry.data) : '');
-
-function textOf(message: Message): string {
-  switch (message.type) {
-    case 'request-vote':
-      return `vote? last #${message.lastLogIndex} t${message.lastLogTerm}`;
-    case 'request-vote-response':
-      return message.granted ? 'yes' : 'no';
-    case 'append-entries':
-      return `${message.entries.length > 0 ? 'append' : 'check'} after #${message.prevLogIndex} t${message.prevLogTerm}`;
-    case 'append-response':
-      return message.refused ? 'mismatch' : `stored #${message.index}`;
-    default:
-      return message.type;
-  }
+/** The labels that must show what the stories on logs argue with. */
+function textOf(message: Message): string | undefined {
+  if (message.type === 'request-vote')
+    return `RequestVote, last #${message.lastLogIndex} t${message.lastLogTerm}`;
+  if (message.type !== 'append-entries') return undefined;
+  return `AppendEntries after #${message.prevLogIndex} t${message.prevLogTerm}`;
 }
 
 export const protocol: Protocol<Uint8Array> = setup => {
@@ -51,7 +42,7 @@ export const protocol: Protocol<Uint8Array> = setup => {
     /** By index: a callback that gets the term of what is committed there. */
     const writes = new Map<number, (term: number) => void>();
     let ledTerm = 0;
-    /** The answer on display is “stand: for term N”, which is true only of a candidate. */
+    /** The answer on display is “candidate in term N”, which is true only of a candidate. */
     let showsCandidacy = false;
     function work(): void {
       while (raft.hasReady()) {
@@ -61,14 +52,8 @@ export const protocol: Protocol<Uint8Array> = setup => {
           if (index >= from) overwritten.add(`#${index} of term ${term}`);
         disk.append(ready.entries);
         if (ready.hardState) disk.hardState = ready.hardState;
-        for (const message of ready.messages) {
-          const kind = message.type.startsWith('heartbeat')
-            ? 'heartbeat'
-            : message.type.includes('vote')
-              ? 'vote'
-              : 'log';
-          host.send(message.to - 1, encodeMessage(message), textOf(message), { kind, delayMs });
-        }
+        for (const message of ready.messages)
+          sendRaft(host, message, { names, delayMs, words: textOf(message) });
         for (const { index, term } of ready.committed) {
           if ((committed.get(index) ?? term) !== term) lost ??= index;
           committed.set(index, term);
@@ -97,10 +82,11 @@ export const protocol: Protocol<Uint8Array> = setup => {
       },
       ask(request, reply) {
         const [{ term, isLeader }, value] = [raft, /^write ([a-z])$/.exec(request)?.[1]];
-        showsCandidacy = request === 'stand' && !isLeader;
+        // Released links say `stand`.
+        showsCandidacy = (request === 'time out' || request === 'stand') && !isLeader;
         if (showsCandidacy) {
           raft.campaign();
-          reply('ok', `for term ${raft.term}`);
+          reply('ok', `candidate in term ${raft.term}`);
         } else if (value !== undefined && isLeader) {
           writes.set(disk.lastIndex + 1, of =>
             of === term ? reply('ok', 'committed') : reply('failed', 'overwritten'),
@@ -109,58 +95,14 @@ export const protocol: Protocol<Uint8Array> = setup => {
         } else reply('failed', value === undefined ? 'not possible' : 'not the leader');
         work();
       },
-      show: () => ({
-        role: `${raft.status().role}, t${raft.term}`,
-        isLeader: raft.isLeader,
-        offers: raft.isLeader ? ['write x', 'write y'] : ['stand'],
-      }),
-    };
-  }
-
-  function logs(): GraphBlock {
-    const first = Math.max(1, ...disks.map(({ lastIndex }) => lastIndex - columns + 1));
-    const xOf = (index: number): number => 102 + 43 * (index - first);
-    const leader = rafts.findIndex(
-      (raft, at) =>
-        raft.isLeader && setup.isUp(at) && rafts.every(other => !other.isLeader || other.term <= raft.term),
-    );
-    const nodes: GraphBlock['nodes'][number][] = [];
-    const edges: GraphBlock['edges'][number][] = [];
-    for (let index = first; index < first + columns; index++)
-      nodes.push({ text: `#${index}`, x: xOf(index), y: 10, tone: 'muted' });
-    for (const [device, disk] of disks.entries()) {
-      const [y, isUp, leading] = [36 + 25 * device, setup.isUp(device), disks[leader]];
-      const state = isUp ? (rafts[device]?.isLeader ? ' leads' : '') : ' down';
-      nodes.push({
-        text: `${names[device] ?? ''}${state}`,
-        x: 38,
-        y,
-        device,
-        tone: isUp ? undefined : 'muted',
-      });
-      const entries = disk.stored().entries.map(entry => ({ ...entry, value: valueOf(entry) }));
-      for (const { index, term, value } of [{ index: 1, term: 1, value: '' }, ...entries].slice(first - 1)) {
-        const conflicts =
-          leading !== undefined && (index > leading.lastIndex || leading.term(index) !== term);
-        const tone = committed.get(index) === term ? 'lit' : conflicts ? 'broken' : undefined;
-        const to =
-          nodes.push({
-            text: `t${term} ${value}`.trim(),
-            x: xOf(index),
-            y,
-            tone,
-            isStruck: tone === 'broken',
-          }) - 1;
-        edges.push({ from: to - 1, to, tone: 'muted' });
-      }
-    }
-    return {
-      type: 'graph',
-      title: 'The logs',
-      height: 24 + 25 * names.length,
-      nodes,
-      edges,
-      note: '“t2 x” is the write of x in term 2. A new leader first appends an empty entry. Filled blue: committed. Struck out: conflicts with the latest leader’s log.',
+      show() {
+        const { role, term, firstIndex, commitIndex } = raft.status();
+        return {
+          role: `${role}, term ${term}`,
+          offers: raft.isLeader ? ['write x', 'write y'] : ['time out'],
+          log: { role, term, firstIndex, entries: [], committed: commitIndex },
+        };
+      },
     };
   }
 
@@ -170,7 +112,7 @@ export const protocol: Protocol<Uint8Array> = setup => {
       disk.hardState = { ...disk.hardState, term: 1 };
       return host => start(host, disk);
     },
-    panel: () => [logs()],
+    panel: () => [logsPicture(setup, { disks, rafts })],
     verdict: () => ({
       holds: lost === undefined,
       words:

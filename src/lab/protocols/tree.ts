@@ -2,7 +2,7 @@
 import type { Context, OpId } from '../../crdt/context.ts';
 import type { Parent, TreeOp } from '../../crdt/tree/messages.ts';
 import { Tree } from '../../crdt/tree/tree.ts';
-import type { GraphBlock } from '../../recording/picture.ts';
+import type { GraphBlock, TableBlock } from '../../recording/picture.ts';
 import type { Protocol } from '../world/protocol.ts';
 import { contextOf, replicaIdOf, withOperationLog, type LogMessage } from './operation-log.ts';
 
@@ -19,6 +19,51 @@ interface Replica {
   readonly tree: Tree;
   /** By folder, the last move of it. */
   readonly naive: Map<string, Op>;
+  /** Its moves in the order of their timestamps, and what the last one to arrive made it do. */
+  readonly log: Op[];
+  lastSteps: readonly (readonly [verb: 'undo' | 'do' | 'redo', move: Op])[];
+}
+
+/** The moves of `log` that are skipped, because they would put a folder inside itself. */
+function skippedIn(log: readonly Op[]): ReadonlySet<Op> {
+  const parents = new Map<string, string>();
+  const isInside = (folder: string, other: string): boolean =>
+    folder === other || (folder !== top && isInside(parents.get(folder) ?? top, other));
+  const skipped = new Set<Op>();
+  for (const move of log)
+    if (isInside(move.into, move.folder)) skipped.add(move);
+    else parents.set(move.folder, move.into);
+  return skipped;
+}
+
+/** Later moves are undone, the new one is done, and the later ones are redone (Kleppmann et al. 2021). */
+function record(replica: Replica, move: Op): void {
+  const later = replica.log.filter(({ wallMs }) => wallMs > move.wallMs);
+  replica.log.splice(replica.log.length - later.length, 0, move);
+  replica.lastSteps = [
+    ...later.toReversed().map(one => ['undo', one] as const),
+    ['do', move],
+    ...later.map(one => ['redo', one] as const),
+  ];
+}
+
+function stepsTable(name: string, { log, lastSteps }: Replica): TableBlock {
+  const skipped = skippedIn(log);
+  const rows = lastSteps.map(([verb, move]) => ({
+    head: verb,
+    cells: [
+      [
+        { text: `${move.folder} into ${move.into}, ${(move.wallMs / 1000).toFixed(1)} s` },
+        { text: verb !== 'undo' && skipped.has(move) ? '\nskipped: a cycle' : '', tone: 'broken' as const },
+      ],
+    ],
+  }));
+  return {
+    type: 'table',
+    title: `What the last move did at ${name}`,
+
+    rows,
+  };
 }
 
 export const protocol: Protocol<LogMessage<Op>> = setup => {
@@ -90,13 +135,17 @@ export const protocol: Protocol<LogMessage<Op>> = setup => {
   return {
     install: device => {
       const id = replicaIdOf(device, installs++);
-      const replica = (replicas[device] = {
+      const replica: Replica = {
         tree: new Tree(stamped(contextOf(id))),
-        naive: new Map<string, Op>(),
-      });
+        naive: new Map(),
+        log: [],
+        lastSteps: [],
+      };
+      replicas[device] = replica;
       const { tree, naive } = replica;
       tree.apply(created.flat());
-      const moveNaively = (op: Op): Op => {
+      const track = (op: Op): Op => {
+        record(replica, op);
         if (op.wallMs >= (naive.get(op.folder)?.wallMs ?? 0)) naive.set(op.folder, op);
         return op;
       };
@@ -105,14 +154,14 @@ export const protocol: Protocol<LogMessage<Op>> = setup => {
           const [folder = '', into = ''] = request.split(' into ');
           const [node, parent] = [ids.get(folder), into === top ? ('root' as const) : ids.get(into)];
           if (node === undefined || parent === undefined || !tree.canMove(node, parent)) return undefined;
-          return moveNaively({
+          return track({
             ops: tree.localMove(node, { parent, index: 0 }),
             folder,
             into,
             wallMs: setup.nowMs,
           });
         },
-        apply: op => tree.apply(moveNaively(op).ops),
+        apply: op => tree.apply(track(op).ops),
         show: () => ({
           role: 'tree CRDT',
           badges: [{ text: pathsIn(replica), tone: 'lit' }],
@@ -127,14 +176,16 @@ export const protocol: Protocol<LogMessage<Op>> = setup => {
         }),
       });
     },
-    panel: () =>
-      replicas.slice(0, 1).flatMap(replica => [
+    panel: () => [
+      ...replicas.slice(0, 1).flatMap(replica => [
         graphOf(`Parent pointers, at ${setup.names[0] ?? ''}`, naiveParentIn(replica)),
         {
           ...graphOf(`Tree CRDT, at ${setup.names[0] ?? ''}`, parentIn(replica)),
           note: 'An arrow points to the folder’s parent.',
         },
       ]),
+      ...replicas.slice(1, 2).map(replica => stepsTable(setup.names[1] ?? '', replica)),
+    ],
     verdict: () => {
       const states = new Set(replicas.map(pathsIn));
       const lost = replicas.map(lostIn).find(({ length }) => length > 0);

@@ -1,5 +1,5 @@
 /**
- * A trip that needs something of every other device, each a space of its own. It is booked by the
+ * A trip that needs something of every other device, each a service with a store of its own. It is booked by the
  * store's orchestrator, by outboxes that answer each other, or by try-confirm-cancel.
  */
 import { advanceMsMax } from '../../base/limits.ts';
@@ -148,7 +148,7 @@ export const protocol: Protocol<Call<Body>> = setup => {
               offers: ['book a trip'],
               badges: [{ label: 'Trip', text: statusOf() }],
             }
-          : { role: 'a space of its own', badges: [{ text: stateOf(device), tone: tones[stateOf(device)] }] },
+          : { role: 'service', badges: [{ text: stateOf(device), tone: tones[stateOf(device)] }] },
     };
   }
 
@@ -174,7 +174,10 @@ export const protocol: Protocol<Call<Body>> = setup => {
       title: 'Reservations',
       range: [0, 16],
       rows,
-      note: rows.length === 0 ? 'None yet.' : 'From the try to a confirm, a cancel, or the deadline.',
+      note:
+        rows.length === 0
+          ? 'None yet.'
+          : 'A semantic lock: from the try to a confirm, a cancel, or the deadline.',
     };
   }
   return {
@@ -200,7 +203,7 @@ export const protocol: Protocol<Call<Body>> = setup => {
       });
       const table: Block = {
         type: 'table',
-        title: 'What each space has committed',
+        title: 'What each service has committed',
         rows,
         note: `The trip: ${statusOf()}.`,
       };

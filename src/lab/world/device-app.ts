@@ -2,6 +2,7 @@
  * The part of the app around a replica that an experiment needs: it joins the Raft group, submits booking
  * requests, and does what a person does on the page and on the booking sheet.
  */
+import type { OpId } from '../../crdt/context.ts';
 import type { DocumentId } from '../../base/ids.ts';
 import type { SeededRandom } from '../../base/random.ts';
 import type { Document } from '../../crdt/document/document.ts';
@@ -164,6 +165,10 @@ export class DeviceApp {
   }
   get text(): string {
     return this.#guarded?.text ?? this.process.replica.text(this.#page).toString();
+  }
+  /** The id of the page's character at `index`. A guarded page is no CRDT, and has none. */
+  idAt(index: number): OpId | null {
+    return this.isGuarded ? null : this.process.replica.text(this.#page).relativePosition(index, 1).id;
   }
   /** The copy that was written last counts. */
   get lastWritten(): string {

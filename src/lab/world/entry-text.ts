@@ -12,13 +12,13 @@ export function shownEntry(entry: Entry, nameOf: (deviceId: DeviceId) => string)
 }
 
 function textOf(entry: Entry, nameOf: (deviceId: DeviceId) => string): string {
-  if (entry.type === 'configuration') return 'who is a member';
-  if (entry.data.length === 0) return 'a new leader begins';
+  if (entry.type === 'configuration') return 'config';
+  if (entry.data.length === 0) return 'no-op';
   const decoded = decodeEntry(entry.data);
   if (!decoded.ok) return toHex(entry.data.subarray(0, 4));
   const { value } = decoded;
-  if (value.type === 'advance') return 'time has passed';
-  if (value.type === 'open-session') return 'a device begins to ask';
+  if (value.type === 'advance') return 'clock tick';
+  if (value.type === 'open-session') return 'open session';
   return commandText(value.command, nameOf);
 }
 

@@ -2,8 +2,7 @@
  * Records what each device knows whenever that changes, and four times a second for its suspicion of the
  * others.
  */
-import { toHex } from '../../base/bytes.ts';
-import { bucketKeysMax, type Subtree } from '../../sync/merkle-nodes.ts';
+
 import type { TraceEvent } from '../../base/trace.ts';
 import type { ReplicaProcess } from '../../sim/sync/replica-process.ts';
 import type { SyncChecker } from '../../sim/checker.ts';
@@ -33,20 +32,6 @@ interface Read {
   };
 }
 
-/** What is recorded only where an experiment shows it. */
-export interface Extras {
-  readonly hasRegister: boolean;
-  readonly hasTrees: boolean;
-}
-
-const shortHash = (tree: Subtree | undefined): string =>
-  tree === undefined ? '' : toHex(tree.hash().subarray(0, 2));
-const merkleOf = (tree: Subtree): NonNullable<Knowledge['merkle']> => ({
-  root: shortHash(tree),
-  children: tree.count > bucketKeysMax ? tree.children().map(shortHash) : [],
-  leaves: Array.from(tree.keys(), key => key.slice(0, 4)),
-});
-
 export class KnowledgeLog implements SyncChecker {
   readonly invariant = 'what devices know in an experiment';
   readonly all: Knowledge[] = [];
@@ -54,20 +39,20 @@ export class KnowledgeLog implements SyncChecker {
   readonly #cast: Cast;
   readonly #appOf: (device: DeviceIndex) => DeviceApp | undefined;
   readonly #hasRegister: boolean;
-  readonly #hasTrees: boolean;
+
   readonly #read: readonly Read[];
   readonly #shown = new WeakMap<LogEntry, Entry>();
 
   constructor(
     world: World,
     cast: Cast,
-    { hasRegister, hasTrees }: Extras,
+    hasRegister: boolean,
     appOf: (device: DeviceIndex) => DeviceApp | undefined,
   ) {
     this.#world = world;
     this.#cast = cast;
     this.#hasRegister = hasRegister;
-    this.#hasTrees = hasTrees;
+
     this.#appOf = appOf;
     this.#read = cast.names.map(() => ({
       isOutdated: true,
@@ -143,8 +128,25 @@ export class KnowledgeLog implements SyncChecker {
       text: last === undefined || read.isTextOutdated || app.isGuarded ? app.text : last.text,
       lastWritten: this.#hasRegister ? app.lastWritten : undefined,
       owners: app.owners(),
-      ...(this.#hasTrees ? { merkle: merkleOf(app.process.replica.durableTree) } : {}),
+      ...(this.#hasRegister
+        ? { runs: read.isTextOutdated || last?.runs === undefined ? this.#runsOf(app) : last.runs }
+        : {}),
     };
+  }
+
+  #runsOf(app: DeviceApp): NonNullable<Knowledge['runs']> {
+    const runs: { text: string; readonly author: DeviceIndex; readonly counter: number }[] = [];
+    const { text } = app;
+    for (let index = 0; index < text.length; index++) {
+      const id = app.idAt(index);
+      if (id === null) continue;
+      const author = this.#cast.ofReplica(id.replicaId) ?? -1;
+      const run = runs.at(-1);
+      if (run?.author === author && run.counter + run.text.length === id.counter)
+        run.text += text.charAt(index);
+      else runs.push({ text: text.charAt(index), author, counter: id.counter });
+    }
+    return runs;
   }
   #ofOthers(process: ReplicaProcess, read: Read): Pick<Knowledge, 'phi' | 'clock' | 'status'> {
     const { nowMs } = this.#world;

@@ -10,6 +10,8 @@ import type { World } from '../../sim/sync/world.ts';
 import type { DeviceIndex } from '../../recording/experiment.ts';
 import type { Message } from '../../recording/recording.ts';
 import type { Cast } from './cast.ts';
+import { fieldsOf } from './fields.ts';
+import { contentOf } from './message-content.ts';
 import { describeMessage } from '../../recording/message-strings.ts';
 import type { MessageDescription } from '../../recording/raft-strings.ts';
 
@@ -49,7 +51,8 @@ export class Messages implements SyncChecker {
     const description = describeMessage(bytes);
     const isLost = network.isCut(node.index, end);
     const { kind, words } = description;
-    const sent = { from, to, kind, words, bytes: bytes.length, sentMs: nowMs };
+    const fields = fieldsOf(contentOf(bytes, id => this.#cast.nameOf(this.#cast.ofDevice(id) ?? -1)));
+    const sent = { from, to, kind, words, fields, bytes: bytes.length, sentMs: nowMs };
     const message: Open = { ...sent, arrivedMs: undefined, isLost };
     this.all.push(message);
     this.#onSent(from, description);

@@ -82,9 +82,9 @@ class ProtocolWorld<Message> implements LabEngine, Clients {
       get wallMs() {
         return host.wallMs;
       },
-      send: (to, message, words, { kind = 'log', delayMs } = {}) => {
+      send: (to, message, words, { kind = 'log', delayMs, content = message } = {}) => {
         const bytes = message instanceof Uint8Array ? message.slice() : utf8(JSON.stringify(message));
-        this.#sent.set(bytes, { kind, words, message });
+        this.#sent.set(bytes, { kind, words, content, message });
         host.send(this.#group?.devices[to]?.id ?? nobody, bytes, delayMs);
       },
       after: (ms, run) => host.after(ms, run),
@@ -104,11 +104,12 @@ class ProtocolWorld<Message> implements LabEngine, Clients {
         if (sent !== undefined) process.receive(deviceOf(from), sent.message);
       },
       see: () => {
-        const { role, isLeader = false, badges = [], offers = [] } = process.show();
+        const { role, isLeader = false, badges = [], offers = [], lines = [], timer, log } = process.show();
         return {
           ...noLog,
           role: isLeader ? 'leader' : 'none',
-          own: { is: role, lines: [], log: '', badges, offers },
+          ...log,
+          own: { is: role, lines, log: '', badges, offers, ...(timer && { timer }) },
         };
       },
     };
@@ -133,9 +134,9 @@ class ProtocolWorld<Message> implements LabEngine, Clients {
 
   /** A device shows its latest request, and then the answer to it. */
   act(device: GroupDevice, action: Action): void {
-    if (action.type !== 'ask') return;
+    if (action.type !== 'ask' && action.type !== 'book') return;
     const { index, life } = device;
-    const { request: place } = action;
+    const place = action.type === 'ask' ? action.request : `book ${action.place}`;
     const asked = {
       device: index,
       words: place,

@@ -17,7 +17,7 @@ import { Cast } from './cast.ts';
 import { DeviceApp } from './device-app.ts';
 import { FixedTimeout } from './fixed-timeout.ts';
 import { found } from './founding.ts';
-import { KnowledgeLog, type Extras } from './knowledge.ts';
+import { KnowledgeLog } from './knowledge.ts';
 import { Knots } from './knots.ts';
 import { Messages } from './messages.ts';
 import { Steps } from './steps.ts';
@@ -49,13 +49,13 @@ const planOf = ({ seed, devices, forMs }: Experiment, { strangers = [], faults =
 const watchersOf = (
   world: World,
   cast: Cast,
-  extras: Extras,
+  hasRegister: boolean,
   appOf: (device: DeviceIndex) => DeviceApp | undefined,
 ) => {
   const knots = new Knots(world, cast);
   return {
     knots,
-    knowledge: new KnowledgeLog(world, cast, extras, appOf),
+    knowledge: new KnowledgeLog(world, cast, hasRegister, appOf),
     messages: new Messages(world, cast, (from, said) => knots.sent(from, said)),
     writings: new Writings(world, cast),
     wires: new Wires(world, cast),
@@ -93,12 +93,7 @@ export class Playing {
     this.#world = new World(
       planOf(experiment, this.#truth),
       of => {
-        watchers = watchersOf(
-          of,
-          this.#cast,
-          { hasRegister, hasTrees: restoredIn(this.#due).length > 0 },
-          appOf,
-        );
+        watchers = watchersOf(of, this.#cast, hasRegister, appOf);
         const { knots, messages, wires, knowledge, writings, pages } = watchers;
         return [this.#cast, this.#appsOf(of, watchers), knots, messages, wires, knowledge, writings, pages];
       },
@@ -219,8 +214,9 @@ export class Playing {
       beginsMs: this.#beginsMs,
       endsMs,
       messages: messages.finish(),
-      knots: withStamps(knots.all, experiment, writings.all),
+      knots: withStamps(knots.all, experiment, writings.events),
       writings: writings.all,
+      clockEvents: writings.events,
       bookings: this.#bookings.finish(endsMs),
       faults: this.#steps.finish(endsMs),
       links: wires.changes,

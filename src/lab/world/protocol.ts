@@ -5,13 +5,15 @@
 import type { Random } from '../../base/ports.ts';
 import type { DeviceIndex, Prose, Settings } from '../../recording/experiment.ts';
 import type { Badge, Block } from '../../recording/picture.ts';
-import type { Knot, MessageKind } from '../../recording/recording.ts';
+import type { Knot, Knowledge, MessageKind, OwnLine, Timer } from '../../recording/recording.ts';
 
 export interface SendOptions {
   /** `log` by default. `heartbeat` is hidden at first; `vote` is a second kind that can be hidden. */
   readonly kind?: MessageKind;
   /** On top of the link's latency, which is 20 to 60 ms. Later messages on the link wait behind it. */
   readonly delayMs?: number;
+  /** Its fields, where the message itself is bytes or hard to read. */
+  readonly content?: unknown;
 }
 
 /** What a device gives the process on it. Timers and writes that are pending die with a crash. */
@@ -43,6 +45,12 @@ export interface Shown {
   readonly badges?: readonly Badge[];
   /** Requests that the visitor gets a button for. */
   readonly offers?: readonly string[];
+  /** Its election timer, drawn as a ring that runs out. */
+  readonly timer?: Timer | undefined;
+  /** Its variables, for the view of one device. */
+  readonly lines?: readonly OwnLine[];
+  /** For a member of a consensus group. */
+  readonly log?: Pick<Knowledge, 'role' | 'term' | 'firstIndex' | 'entries' | 'committed'>;
 }
 
 export interface Process<Message> {
@@ -50,7 +58,7 @@ export interface Process<Message> {
   readonly nextMs?: number;
   pass?(): void;
   receive(from: DeviceIndex, message: Message): void;
-  /** `request` may come from a link, and be any text: answer `failed` to what is not understood. */
+  /** A step `book` arrives as `book PLACE`. `request` may come from a link, and be any text: answer `failed` to what is not understood. */
   ask(request: string, reply: Reply): void;
   show(): Shown;
 }

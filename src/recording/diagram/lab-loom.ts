@@ -78,6 +78,11 @@ export class LabLoom extends LitElement {
     };
   }
 
+  /** On a projector it is enlarged. */
+  get #scale(): number {
+    return Number(getComputedStyle(this).getPropertyValue('--wall-scale')) || 1;
+  }
+
   /** Draws the same on another canvas. */
   drawOn(context: CanvasRenderingContext2D, picture: DiagramPicture): void {
     picture.draw(context, this.#scene);
@@ -87,7 +92,7 @@ export class LabLoom extends LitElement {
     const { canvas } = this;
     const { width, height } = this.#sized.size;
     if (width < 1 || height < 1) return;
-    const ratio = devicePixelRatio;
+    const ratio = devicePixelRatio * this.#scale;
     const [w, h] = [Math.round(width * ratio), Math.round(height * ratio)];
     if (canvas.width !== w || canvas.height !== h) [canvas.width, canvas.height] = [w, h];
     const context = canvas.getContext('2d');
@@ -98,7 +103,8 @@ export class LabLoom extends LitElement {
 
   #at(event: PointerEvent): { readonly x: number; readonly y: number } {
     const { left, top } = this.canvas.getBoundingClientRect();
-    return { x: event.clientX - left, y: event.clientY - top };
+    const scale = this.#scale;
+    return { x: (event.clientX - left) / scale, y: (event.clientY - top) / scale };
   }
   #down(event: PointerEvent): void {
     if (event.button !== 0) return;

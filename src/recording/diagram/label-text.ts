@@ -76,11 +76,11 @@ export type Term = keyof typeof meanings;
 export const clockMeanings = {
   'wall clock': 'What the device shows at the top of its screen. People set it, and it drifts.',
   Lamport:
-    'A counter. Who has read a 4 writes a 5. So an answer comes after its question; but a smaller number need not be earlier.',
+    'A counter. Each event adds 1, and a receipt first takes the maximum. So an answer comes after its question, but a smaller number need not be earlier.',
   hybrid:
-    'The wall clock, pushed on where a device had read a later time. People can read it, and an answer comes after its question. The app stamps with it.',
+    'The wall clock, or the latest time received if that is later, and a counter for ties. People can read it, and an answer comes after its question. The app stamps with it.',
   vector:
-    'A counter for each device. It tells who had read whom. Where neither had, it says so: nobody was first.',
+    'A counter for each device. One event happened before another if no entry of its vector is higher. Otherwise, and if the reverse fails too, they are concurrent.',
 } as const satisfies Readonly<Record<string, Prose>>;
 
 export const bytesOf = (bytes: number): string =>

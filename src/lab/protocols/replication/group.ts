@@ -60,7 +60,7 @@ export function groupRun(setup: Setup, ledger: Ledger, mode: Mode): Run<Uint8Arr
     const message = decodeReplicaMessage(bytes);
     const words = message.ok ? messageText(message.value) : message.reason;
     const kind = /^(heartbeat|view|commit)/.test(words) ? 'heartbeat' : 'log';
-    return { words, kind, delayMs } as const;
+    return { words, kind, delayMs, content: message.ok ? message.value : bytes } as const;
   };
   const isDirty = (id: number): boolean => setup.isUp(id - 1) && cores.get(id)?.isClean(key) === false;
 

@@ -129,7 +129,8 @@ function ring(scene: QuorumScene): Block[] {
   const hints = nodes.flatMap((_, from) =>
     hintsAt(scene, from).map(({ home }) => ({ from, to: home, text: 'hint', tone: 'lit' as const })),
   );
-  const note = 'A key’s homes are the first members clockwise from its hash. The next ones stand in.';
+  const note =
+    'A key’s replicas are the first nodes clockwise from its hash. The next ones are its fallbacks.';
   return [
     {
       type: 'graph',

@@ -34,6 +34,10 @@ export function quorumRun(setup: Setup, ledger: Ledger, sloppy: boolean): Run<Ui
   const scene: QuorumScene = { ...config, setup, ledger, disks, homes };
   const isFar = (from: number, to: number): boolean => from < size !== to < size;
 
+  const picture = choiceSetting(setup, 'picture', ['overlap', 'versions', 'ring', 'requests']);
+  /** Of a device that does not store the key. */
+  const otherRole = sloppy || picture === 'ring' ? 'other node' : 'client';
+
   function describe(message: QuorumMessage, to: number): string {
     const values = 'versions' in message ? ` ${shown(valuesOf(message.versions))}` : '';
     const home = message.type === 'put' ? members.indexOf(message.home) : to;
@@ -54,6 +58,7 @@ export function quorumRun(setup: Setup, ledger: Ledger, sloppy: boolean): Run<Ui
         const lag = message.value.type === 'put' ? host.random.below(lagMs + 1) : 0;
         return {
           words: describe(message.value, to),
+          content: message.value,
           delayMs: latencyMs + lag + (isFar(device, to) ? betweenRegionsMs : 0),
         };
       },
@@ -68,7 +73,7 @@ export function quorumRun(setup: Setup, ledger: Ledger, sloppy: boolean): Run<Ui
         const hint: Badge = { label: 'Hint for', text: hints.join(', '), tone: 'lit' };
         const region = regions.length > 1 ? `, ${device < size ? 'west' : 'east'}` : '';
         return {
-          role: `${isHome ? 'home' : hints.length > 0 ? 'stand-in' : 'not a home'}${region}`,
+          role: `${isHome ? 'replica' : hints.length > 0 ? 'fallback' : otherRole}${region}`,
           badges: [...(isHome ? [own] : []), ...(hints.length > 0 ? [hint] : [])],
         };
       },
@@ -89,7 +94,6 @@ export function quorumRun(setup: Setup, ledger: Ledger, sloppy: boolean): Run<Ui
     });
   }
 
-  const picture = choiceSetting(setup, 'picture', ['overlap', 'versions', 'ring', 'requests']);
   return {
     install(device) {
       const disk = (disks[device] = new MemoryQuorumStorage());
@@ -99,7 +103,7 @@ export function quorumRun(setup: Setup, ledger: Ledger, sloppy: boolean): Run<Ui
     verdict() {
       const { holds, words } = ledger.verdict();
       const current = homes.filter(home => !ledger.missed(valuesOf(disks[home]?.records.get(key))));
-      return { holds, words: `${words} Homes up to date: ${current.length} of ${homes.length}.` };
+      return { holds, words: `${words} Replicas up to date: ${current.length} of ${homes.length}.` };
     },
   };
 }

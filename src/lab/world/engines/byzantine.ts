@@ -19,7 +19,7 @@ export function valueText(bytes: Uint8Array): string {
   if (!decoded.ok) return 'unknown';
   const words = decoded.value.map(({ item }) => {
     if (item.type === 'command') return entryText(item.data);
-    return item.type === 'members' ? 'who is a member' : 'a read';
+    return item.type === 'members' ? 'config' : 'a read';
   });
   return words.join(', ');
 }
@@ -66,7 +66,7 @@ export function logText(message: Exclude<LogMessage, { type: 'status' }>): Messa
     case 'pending':
       return { kind: 'log', words: 'pending request' };
     case 'ask':
-      return { kind: 'log', words: `what was decided from ${message.height} on?` };
+      return { kind: 'log', words: `catch up from ${message.height}` };
     case 'decisions':
       return { kind: 'log', words: `decided ${message.decisions.map(({ height }) => height).join(', ')}` };
     case 'vouch':

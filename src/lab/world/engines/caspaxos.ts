@@ -50,7 +50,7 @@ export const caspaxos: LabEngine = {
   },
   describe: (bytes, nameOf) => {
     const decoded = decodeMessage(bytes);
-    return decoded.ok ? textOf(decoded.value, nameOf) : unread;
+    return decoded.ok ? { ...textOf(decoded.value, nameOf), content: decoded.value } : unread;
   },
 };
 

@@ -23,6 +23,8 @@ export type MemberReply =
 export interface MessageDescription {
   readonly kind: MessageKind;
   readonly words: string;
+  /** The decoded message, whose fields are shown when it is opened. */
+  readonly content?: unknown;
   /** The sender campaigns to lead, or to decide by itself: an event on its row of the diagram. */
   readonly stands?: Mark;
 }

@@ -15,8 +15,7 @@ import { entryText, messageIn, snapshotText, storeOnALog, unread } from './on-a-
 
 const ballotText = ({ round, owner }: Ballot, nameOf: NameOf): string =>
   owner === nobody ? 'none' : `${round}.${nameOf(owner)}`;
-const valueText = (value: Value): string =>
-  value.type === 'command' ? entryText(value.data) : 'who is a member';
+const valueText = (value: Value): string => (value.type === 'command' ? entryText(value.data) : 'config');
 const slotsText = (from: number, to: number): string => (from === to ? `${from}` : `${from}–${to}`);
 
 /** By slot, from the first after the snapshot on. A slot where nothing was accepted is a hole. */
@@ -47,14 +46,15 @@ export const multiPaxos: LabEngine = {
               slot =>
                 slot && {
                   term: slot.ballot.round,
-                  words: `${valueText(slot.value)}, accepted in ballot ${ballotText(slot.ballot, nameOf)}`,
+                  name: ballotText(slot.ballot, nameOf),
+                  words: valueText(slot.value),
                 },
             ),
             committed: decidedTo,
             voters: votersAt(members, decidedTo + 1),
             own: {
               is,
-              log: 'One colour for each ballot. All slots up to the thick edge are decided.',
+              log: 'A slot has the ballot in which it was accepted, and its command. All slots up to the thick edge are decided.',
               lines: [
                 {
                   word: 'ballot',
@@ -83,16 +83,16 @@ export const multiPaxos: LabEngine = {
     const message = messageIn(bytes);
     if (message === undefined) return snapshotText;
     const decoded = decodeMessage(message);
-    return decoded.ok ? textOf(decoded.value, nameOf) : unread;
+    return decoded.ok ? { ...textOf(decoded.value, nameOf), content: decoded.value } : unread;
   },
 };
 
 function textOf(message: Message, nameOf: NameOf): MessageDescription {
   switch (message.type) {
     case 'canvass':
-      return { kind: 'vote', words: `would you promise ${ballotText(message.ballot, nameOf)}?` };
+      return { kind: 'vote', words: `pre-vote ${ballotText(message.ballot, nameOf)}` };
     case 'canvass-response':
-      return { kind: 'vote', words: `would promise ${ballotText(message.ballot, nameOf)}` };
+      return { kind: 'vote', words: 'pre-vote granted' };
     case 'prepare': {
       const ballot = ballotText(message.ballot, nameOf);
       return {
@@ -116,13 +116,13 @@ function textOf(message: Message, nameOf: NameOf): MessageDescription {
     case 'accept-response':
       return { kind: 'log', words: `accepted ${slotsText(message.slot, message.upTo)}` };
     case 'refuse':
-      return { kind: 'vote', words: `refused: ${ballotText(message.ballot, nameOf)} is known` };
+      return { kind: 'vote', words: `preempted by ${ballotText(message.ballot, nameOf)}` };
     case 'heartbeat':
-      return { kind: 'heartbeat', words: `leader’s heartbeat ${message.round}` };
+      return { kind: 'heartbeat', words: 'heartbeat' };
     case 'heartbeat-response':
-      return { kind: 'heartbeat', words: `heard ${message.round}` };
+      return { kind: 'heartbeat', words: 'heartbeat ack' };
     case 'learn':
-      return { kind: 'log', words: `what is decided from ${message.slot} on?` };
+      return { kind: 'log', words: `catch up from slot ${message.slot}` };
     case 'decided': {
       const [first, last] = [message.accepted[0], message.accepted.at(-1)];
       const slots = first === undefined || last === undefined ? 'nothing' : slotsText(first.slot, last.slot);
@@ -131,10 +131,10 @@ function textOf(message: Message, nameOf: NameOf): MessageDescription {
     case 'install-snapshot':
       return { kind: 'log', words: `snapshot ${message.snapshot.index}` };
     case 'propose':
-      return { kind: 'log', words: 'propose' };
+      return { kind: 'log', words: 'client request' };
     case 'read':
-      return { kind: 'log', words: 'may I read?' };
+      return { kind: 'log', words: 'read request' };
     case 'read-response':
-      return { kind: 'log', words: `read from ${message.index}` };
+      return { kind: 'log', words: `read index ${message.index}` };
   }
 }

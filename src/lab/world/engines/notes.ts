@@ -2,6 +2,7 @@
 import { nobody } from '../../../consensus/member.ts';
 import type { DeviceIndex } from '../../../recording/experiment.ts';
 import type { Knot, Knowledge, Message, Work } from '../../../recording/recording.ts';
+import { fieldsOf } from '../fields.ts';
 import type { Group, GroupDevice, GroupWatch } from './group.ts';
 import type { Mark, LabEngine, MemberState } from './member.ts';
 
@@ -52,13 +53,14 @@ export class Notes implements GroupWatch {
     bytes: Uint8Array,
     isLost: boolean,
   ): (isDelivered: boolean) => void {
-    const { kind, words, stands } = this.#engine.describe(bytes, this.#groupOf().nameOf);
+    const { kind, words, stands, content = bytes } = this.#engine.describe(bytes, this.#groupOf().nameOf);
     const sentMs = this.#nowMs;
     const message: Open = {
       from,
       to,
       kind,
       words,
+      fields: fieldsOf(content),
       bytes: bytes.length,
       sentMs,
       arrivedMs: undefined,

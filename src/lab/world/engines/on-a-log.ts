@@ -42,15 +42,15 @@ function answerTo({ type, who }: Ask, result: Result): MemberReply {
 
 /** Describes an entry of the group's log. */
 export function entryText(data: Uint8Array): string {
-  if (data.length === 0) return 'nothing';
+  if (data.length === 0) return 'no-op';
   const decoded = decodeEntry(data);
   if (!decoded.ok) return 'unknown';
   const { value } = decoded;
-  if (value.type === 'advance') return 'time has passed';
-  if (value.type === 'open-session') return 'open a session';
+  if (value.type === 'advance') return 'clock tick';
+  if (value.type === 'open-session') return 'open session';
   if (value.command.type !== 'transaction') return value.command.type;
   const [operation] = value.command.operations;
-  if (operation === undefined) return 'nothing';
+  if (operation === undefined) return 'no-op';
   return operation.type === 'put'
     ? `${operation.key} for ${decoder.decode(operation.value)}`
     : `${operation.key} is free again`;

@@ -20,7 +20,7 @@ export const pbft: LabEngine = {
     const message = messageIn(bytes);
     if (message === undefined) return snapshotText;
     const decoded = decodePbftMessage(message);
-    return decoded.ok ? textOf(decoded.value) : unread;
+    return decoded.ok ? { ...textOf(decoded.value), content: decoded.value } : unread;
   },
 };
 
@@ -59,14 +59,14 @@ function see(driver: PbftDriver, disk: PbftLog): MemberState {
     term: view,
     firstIndex: 1,
     entries: decisions.map(
-      one => one && { term: one.round, words: `${valueText(one.value)}, decided in view ${one.round}` },
+      one => one && { term: one.round, name: `v${one.round}`, words: valueText(one.value) },
     ),
     committed: Math.max(0, height - 1),
     voters,
     mark: driver.isLeader ? markOf(driver, decisions.at(-1)) : undefined,
     own: {
       is: isChangingView ? `asks for view ${view}` : `${isPrimary ? 'primary' : 'backup'} in view ${view}`,
-      log: 'One cell for each decided sequence number, coloured by its view.',
+      log: 'Each decided sequence number, with its view and its request.',
       lines: [
         { word: 'view', value: String(view), meaning: 'The time of one primary. Members take turns.' },
         {

@@ -142,9 +142,9 @@ test('each engine says what it is in its own words', { tags: 'rest' }, () => {
     const { own } = knowledge.at(-1)!;
     return [...own!.lines.map(({ word }) => word), ...messages.map(({ words }) => words)].join('\n');
   };
-  expect(saysOf('raft')).toMatch(/^term\n[^]*request vote, term 1/);
+  expect(saysOf('raft')).toMatch(/^term\n[^]*RequestVote, term 1/);
   expect(saysOf('multi-paxos')).toMatch(/^ballot\n[^]*prepare 1\.\w+ from slot 2[^]*accepted 2/);
-  expect(saysOf('zab')).toMatch(/^phase\n[^]*epoch 1 begins[^]*commit 1\.1/);
+  expect(saysOf('zab')).toMatch(/^phase\n[^]*COMMIT-LD 1[^]*COMMIT 1\.1/);
   expect(saysOf('tendermint')).toMatch(/^height\nround\n[^]*prevote[^]*precommit/);
   expect(saysOf('caspaxos')).toMatch(/^boat\n[^]*prepare 1\.Ana[^]*accept 1\.Ana: Ana/);
 });

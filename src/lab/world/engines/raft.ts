@@ -2,10 +2,14 @@
 import { nobody } from '../../../consensus/member.ts';
 import { decodeMessage } from '../../../consensus/raft/codec.ts';
 import { raft as kind } from '../../../consensus/raft/driver.ts';
+import type { Entry } from '../../../consensus/raft/entry.ts';
 import { raftStrings } from '../../../recording/raft-strings.ts';
+import { raftContent } from '../fields.ts';
 import { ledBy } from './led.ts';
 import type { LabEngine } from './member.ts';
 import { entryText, messageIn, snapshotText, storeOnALog, unread } from './on-a-log.ts';
+
+const commandOf = (entry: Entry): string => (entry.type === 'normal' ? entryText(entry.data) : 'config');
 
 export const raft: LabEngine = {
   store: (id, voters, nameOf) =>
@@ -24,13 +28,13 @@ export const raft: LabEngine = {
             firstIndex,
             entries: driver.logEntries(firstIndex, lastIndex + 1).map(entry => ({
               term: entry.term,
-              words: entry.type === 'normal' ? entryText(entry.data) : 'who is a member',
+              words: commandOf(entry),
             })),
             committed: commitIndex,
             voters: configuration.incoming,
             own: {
               is: stands ? `${role === 'candidate' ? 'candidate' : 'pre-vote'}, term ${term}` : is,
-              log: 'One colour for each term. A thick edge marks the commit index.',
+              log: 'An entry has its term and its command. A thick edge marks the commit index.',
               lines: [
                 {
                   word: 'term',
@@ -61,8 +65,9 @@ export const raft: LabEngine = {
     const decoded = decodeMessage(message);
     if (!decoded.ok) return unread;
     const { kind: about, words, candidateTerm } = raftStrings(decoded.value);
-    if (candidateTerm === undefined) return { kind: about, words };
+    const content = raftContent(decoded.value, commandOf);
+    if (candidateTerm === undefined) return { kind: about, words, content };
     const stands = { kind: 'asks-for-votes', words: `asks for votes in term ${candidateTerm}` } as const;
-    return { kind: about, words, stands };
+    return { kind: about, words, content, stands };
   },
 };

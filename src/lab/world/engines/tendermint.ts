@@ -1,5 +1,5 @@
 /**
- * Tendermint members for the Lab: heights, rounds, and votes for a value by the beginning of its hash. Two
+ * Tendermint members for the Lab: heights, rounds, and votes. Two
  * devices with one number have one key, and sign whatever each of them sends.
  */
 import { toHex } from '../../../base/bytes.ts';
@@ -8,10 +8,11 @@ import { tendermint as kindOf } from '../../../consensus/tendermint/driver.ts';
 import type { Message } from '../../../consensus/tendermint/messages.ts';
 import type { ValueId } from '../../../consensus/bft/value.ts';
 import { decisionsOf, hash, logText, quorumLine, signingAs, valueText } from './byzantine.ts';
-import type { LabEngine, MessageDescription } from './member.ts';
+import type { LabEngine, MessageDescription, NameOf } from './member.ts';
 import { messageIn, snapshotText, storeOnALog, unread } from './on-a-log.ts';
 
-const idText = (value: ValueId | undefined): string => (value === undefined ? 'nothing' : value.slice(0, 4));
+/** A vote names its value by a hash. For each run, by its `nameOf`, this holds what the proposed hashes stand for. */
+const proposed = new WeakMap<NameOf, Map<ValueId, string>>();
 export const tendermint: LabEngine = {
   store: (id, voters, nameOf) =>
     storeOnALog(
@@ -23,13 +24,13 @@ export const tendermint: LabEngine = {
           const last = decisions.at(-1);
           return {
             isReady: driver.isLeader,
-            leader: 0,
+            // The proposer of this round.
+            leader: driver.voters[(height + round) % driver.voters.length] ?? 0,
             role: 'none',
             term: round,
             firstIndex: 1,
             entries: decisions.map(
-              one =>
-                one && { term: one.round, words: `${valueText(one.value)}, decided in round ${one.round}` },
+              one => one && { term: one.round, name: `r${one.round}`, words: valueText(one.value) },
             ),
             committed: height - 1,
             voters: driver.voters,
@@ -42,7 +43,7 @@ export const tendermint: LabEngine = {
                   },
             own: {
               is: `at height ${height}, round ${round}`,
-              log: 'One cell for each decided height, coloured by its round.',
+              log: 'Each decided height, with its round and its value.',
               lines: [
                 {
                   word: 'height',
@@ -64,19 +65,22 @@ export const tendermint: LabEngine = {
       id,
       voters,
     ),
-  describe: bytes => {
+  describe: (bytes, nameOf) => {
     const message = messageIn(bytes);
     if (message === undefined) return snapshotText;
     const decoded = decodeMessage(message);
-    return decoded.ok ? textOf(decoded.value) : unread;
+    const values = proposed.get(nameOf) ?? new Map<ValueId, string>();
+    proposed.set(nameOf, values);
+    return decoded.ok ? { ...textOf(decoded.value, values), content: decoded.value } : unread;
   },
 };
 
-function textOf(message: Message): MessageDescription {
+function textOf(message: Message, values: Map<ValueId, string>): MessageDescription {
   switch (message.type) {
     case 'proposal': {
       const { round, value } = message;
-      const words = `${idText(toHex(hash(value)))} in round ${round}: ${valueText(value)}`;
+      values.set(toHex(hash(value)), valueText(value));
+      const words = `in round ${round}: ${valueText(value)}`;
       return {
         kind: 'log',
         words: `proposal ${words}`,
@@ -84,7 +88,10 @@ function textOf(message: Message): MessageDescription {
       };
     }
     case 'votes': {
-      const words = message.votes.map(({ type, value }) => `${type} ${idText(value)}`);
+      const words = message.votes.map(
+        ({ type, value }) =>
+          `${type} ${value === undefined ? 'nil' : (values.get(value) ?? value.slice(0, 4))}`,
+      );
       return { kind: 'vote', words: [...new Set(words)].join(', ') };
     }
     case 'status':

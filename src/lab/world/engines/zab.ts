@@ -30,14 +30,14 @@ export const zab: LabEngine = {
             const entry = history.at(firstIndex + at);
             if (entry === undefined) return undefined;
             const { zxid, value } = entry;
-            const words = value.type === 'command' ? entryText(value.data) : 'who is a member';
+            const words = value.type === 'command' ? entryText(value.data) : 'config';
             return { term: zxid.epoch, name: zxidText(zxid), words };
           });
           const whom = leaderId === id ? 'its followers' : nameOf(leaderId);
           const phases = {
-            election: 'looks for a leader',
-            discovery: `agrees with ${whom} on an epoch`,
-            synchronization: `makes its log that of ${whom}`,
+            election: 'looking for a leader',
+            discovery: `discovery with ${whom}`,
+            synchronization: `synchronizing with ${whom}`,
             broadcast: is,
           };
           return {
@@ -50,7 +50,7 @@ export const zab: LabEngine = {
             voters: history.members.voters,
             own: {
               is: phases[phase],
-              log: 'One colour for each epoch. A thick edge marks the last committed entry.',
+              log: 'An entry has its zxid, which is an epoch and a counter, and its command. A thick edge marks the last committed entry.',
               lines: [
                 {
                   word: 'phase',
@@ -85,20 +85,20 @@ export const zab: LabEngine = {
     const message = messageIn(bytes);
     if (message === undefined) return snapshotText;
     const decoded = decodeDatagram(message);
-    return decoded.ok ? textOf(decoded.value, nameOf) : unread;
+    return decoded.ok ? { ...textOf(decoded.value, nameOf), content: decoded.value } : unread;
   },
 };
 
 function textOf(datagram: Datagram, nameOf: NameOf): MessageDescription {
   switch (datagram.type) {
     case 'look': {
-      const choice = datagram.choice === nobody ? 'who leads?' : `I would follow ${nameOf(datagram.choice)}`;
-      return { kind: 'vote', words: `${choice}, I have ${zxidText(datagram.last)}` };
+      const choice = datagram.choice === nobody ? 'looking' : `vote for ${nameOf(datagram.choice)}`;
+      return { kind: 'vote', words: `${choice}, last zxid ${zxidText(datagram.last)}` };
     }
     case 'welcome':
-      return { kind: 'vote', words: 'follow me' };
+      return { kind: 'vote', words: 'leading' };
     case 'leave':
-      return { kind: 'vote', words: 'this is over' };
+      return { kind: 'vote', words: 'disconnect' };
     case 'install-snapshot':
       return { kind: 'log', words: `snapshot ${datagram.snapshot.index}` };
     case 'frame': {
@@ -117,38 +117,38 @@ function textOf(datagram: Datagram, nameOf: NameOf): MessageDescription {
 function inChannel(message: ChannelMessage): MessageDescription {
   switch (message.type) {
     case 'follower-info':
-      return { kind: 'vote', words: `I have accepted epoch ${message.acceptedEpoch}` };
+      return { kind: 'vote', words: `CEPOCH ${message.acceptedEpoch}` };
     case 'leader-info': {
       const words = `opens epoch ${message.epoch}`;
       return {
         kind: 'vote',
-        words: `epoch ${message.epoch}`,
+        words: `NEWEPOCH ${message.epoch}`,
         stands: { kind: 'asks-for-votes', words, label: words },
       };
     }
     case 'ack-epoch':
-      return { kind: 'vote', words: `epoch ${message.epoch} accepted, I have ${zxidText(message.last)}` };
+      return { kind: 'vote', words: `ACK-E ${message.epoch}, last zxid ${zxidText(message.last)}` };
     case 'diff':
-      return { kind: 'log', words: `same up to ${zxidText(message.zxid)}` };
+      return { kind: 'log', words: `DIFF after ${zxidText(message.zxid)}` };
     case 'trunc':
-      return { kind: 'log', words: `truncate after ${zxidText(message.zxid)}` };
+      return { kind: 'log', words: `TRUNC after ${zxidText(message.zxid)}` };
     case 'new-leader':
-      return { kind: 'log', words: `that is all before epoch ${message.epoch}` };
+      return { kind: 'log', words: `NEWLEADER ${message.epoch}` };
     case 'ack-new-leader':
-      return { kind: 'log', words: 'it is on my disk' };
+      return { kind: 'log', words: 'ACK-LD' };
     case 'up-to-date':
-      return { kind: 'log', words: `epoch ${message.epoch} begins` };
+      return { kind: 'log', words: `COMMIT-LD ${message.epoch}` };
     case 'proposal':
-      return { kind: 'log', words: `proposal ${zxidText(message.entry.zxid)}` };
+      return { kind: 'log', words: `PROPOSE ${zxidText(message.entry.zxid)}` };
     case 'ack':
-      return { kind: 'log', words: `stored ${zxidText(message.zxid)}` };
+      return { kind: 'log', words: `ACK ${zxidText(message.zxid)}` };
     case 'commit':
-      return { kind: 'log', words: `commit ${zxidText(message.zxid)}` };
+      return { kind: 'log', words: `COMMIT ${zxidText(message.zxid)}` };
     case 'request':
-      return { kind: 'log', words: 'request' };
+      return { kind: 'log', words: 'client request' };
     case 'read':
-      return { kind: 'log', words: 'may I read?' };
+      return { kind: 'log', words: 'read request' };
     case 'readable':
-      return { kind: 'log', words: `read from ${message.index}` };
+      return { kind: 'log', words: `read index ${message.index}` };
   }
 }

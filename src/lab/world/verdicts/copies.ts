@@ -6,7 +6,7 @@ import type { Verdict } from '../../../recording/recording.ts';
 import type { Played } from './verdicts.ts';
 
 /** These messages carry edits; the other sync messages find out who lacks what. */
-const carries = /^(batches|push)/;
+const carries = /^(updates|push)/;
 
 export function judgeCopies(played: Played): readonly Verdict[] {
   const { knowledge, messages, experiment, beginsMs } = played;

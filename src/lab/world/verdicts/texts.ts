@@ -26,7 +26,7 @@ export function judgeTexts({ knowledge, beginsMs, experiment }: Played): readonl
     );
     if (lost.length === 0) continue;
     const writers = [...new Set(lost.map(({ device }) => devices[device] ?? ''))];
-    const words = `Last-writer-wins has lost what ${wholeListOf(writers)} wrote. The CRDT has it.`;
+    const words = `Last-writer-wins has lost what ${wholeListOf(writers)} wrote. The text CRDT has it.`;
     if (verdicts.at(-1)?.words === words) continue;
     const shownBy = lost.map(({ device, atMs }) => ({ device, atMs }));
     verdicts.push({ atMs: known.atMs, holds: false, words, shownBy });

@@ -21,7 +21,10 @@ export const story: Story = {
       atMs: 7000,
       text: 'Three devices keep one log with *Multi-Paxos*. **Cleo** is cut off while **Ana** and **Bo** book both courts.',
     },
-    { atMs: 8050, text: 'Cleo is back just as Ana, the leader, crashes. Cleo’s timer will run out first.' },
+    {
+      atMs: 8050,
+      text: 'Cleo is back just as Ana, the leader, crashes. Cleo will be the first to try to lead.',
+    },
   ],
   question: 'Most of the log is missing on Cleo’s device. May she lead?',
   answers: [

@@ -33,6 +33,7 @@ export function descriptionField(editing: Editing, isEditable: boolean): unknown
       placeholder: strings.describe,
       lengthMax: descriptionLengthMax,
       isReadOnly: !isEditable,
+      isMultiline: true,
     },
   );
   return html`${input}${withAddresses(read()).map(({ text, href }) => href && html`<a class="address" href=${href} target="_blank" rel="noreferrer">${text}</a>`)}`;

@@ -5,6 +5,8 @@
 const numbered = /^(\d{1,3})[.)]\s+(.*)$/su;
 const bulleted = /^[-*+•◦▪·–]\s+/u;
 
+/** Of a task: as Markdown has it, or as Copy draws it. */
+const box = /^(?:\[[ xX]?\]|[☐☑☒]\ufe0f?)\s+/u;
 /** Of languages that write a dot after the day. */
 const locales = ['de', 'de-AT', 'da', 'nb', 'fi', 'cs', 'sk', 'sl', 'hr', 'et', 'lv', 'is', 'en'];
 let months: ReadonlySet<string> | undefined;
@@ -39,18 +41,15 @@ function areMarkers(lines: readonly string[]): boolean {
   return !found.every(({ rest }) => isRestOfDate(rest));
 }
 
-/** Also without empty lines. */
-export function withoutMarkers(text: readonly string[]): string[] {
+/** Also without empty lines. `isKnownNumbered`: they come from a numbered list, wherever it starts. */
+export function withoutMarkers(text: readonly string[], isKnownNumbered = false): string[] {
   const lines = text.map(line => line.trim()).filter(Boolean);
-  const isNumbered = areMarkers(lines);
+  const isNumbered = isKnownNumbered || areMarkers(lines);
   const isBulleted = lines.some(line => bulleted.test(line) && !/^[-+–]\s+\d/.test(line));
   const isUniform = new Set(lines.map(line => line.charAt(0))).size === 1;
   return lines.map(line => {
     const rest = isNumbered ? numbered.exec(line)?.[2] : undefined;
     // Among lines without bullets, the dash of "- 5 °C" is a sign.
-    return (rest ?? (isBulleted || isUniform ? line.replace(bulleted, '') : line)).replace(
-      /^\[[ xX]?\]\s+/,
-      '',
-    );
+    return (rest ?? (isBulleted || isUniform ? line.replace(bulleted, '') : line)).replace(box, '');
   });
 }

@@ -49,11 +49,14 @@ const unfenced = (text: string): string => /^\s*```\w*\n([^]*\n)```\s*$/.exec(te
 export const rowsOfFile = (source: string): ParsedRows =>
   parseRows(unfenced(cleanText(source)).replace(/^\s*\n/, ''));
 
-/** What somebody copied: lines, or cells of a spreadsheet. */
-export function readText(source: string): List | ParsedRows {
+/** What somebody copied: lines, or cells of a spreadsheet. `html` is the same with its formatting, if any. */
+export function readText(source: string, html = ''): List | ParsedRows {
   const text = unfenced(cleanText(source));
   // Tabs that only indent lines make no table.
   const hasCells = /[^\t\n]\t/.test(text);
+  // A formatted list needs no guessing: its commas make no table, and its numbers are markers.
+  if (!hasCells && /<[ou]l\b/.test(html))
+    return listOfLines(withoutMarkers(text.split('\n'), /<ol\b/.test(html)));
   const table = parseRows(text, hasCells ? '\t' : undefined);
   const { rows } = table;
   const layout = guessLayout(rows);

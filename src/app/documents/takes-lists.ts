@@ -22,10 +22,11 @@ export const takesLists =
     const text = data?.getData('text/plain') ?? '';
     if (!/[\t\r\n]/.test(text.trim())) return;
     event.preventDefault();
+    const html = data?.getData('text/html') ?? '';
     const field = event.currentTarget as HTMLElement;
     load()
       .then(async lists => {
-        const pasted = lists.readText(text);
+        const pasted = lists.readText(text, html);
         if (('rows' in pasted ? pasted.rows.length - 1 : pasted.items.length) > lists.rowsMax) {
           tell(field, 'remark-made', strings.listTooLong);
           return;

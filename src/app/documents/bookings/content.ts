@@ -9,7 +9,7 @@ import type { ValuesSession } from '../../session/document-session.ts';
 import type { Part } from '../search-parts.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import { strings } from './strings.ts';
-import { literal } from '../../../workspace/export/literal.ts';
+import { literal, literalLines } from '../../../workspace/export/literal.ts';
 import { type Table, markdownTable } from '../../../workspace/export/tables.ts';
 import {
   addSlotNode,
@@ -189,7 +189,7 @@ export function asPaper(
     return [
       `# ${literal(heading || title)}`,
       heading && literal(title),
-      literal(descriptionOf(document)),
+      literalLines(descriptionOf(document)).join('\n'),
       limit === 0 ? '' : strings.limit.line(limit, limit),
       markdownTable({
         head: [

@@ -180,16 +180,19 @@ export function timestampAt(line: Line, at: number): Candidate[] {
   ];
 }
 
-/** `90 minutes`, `1.5 hours`, `1h30`, `half an hour`, in minutes. */
-function lengthAt(line: Line, at: number): Match<number> | undefined {
+/** `90 minutes`, `1.5 hours`, `1h30`, `half an hour`, in minutes. `isFraction`: a part of an hour in words, which no name has. */
+function lengthAt(line: Line, at: number): (Match<number> & { readonly isFraction?: boolean }) | undefined {
   const whole = line.digits(at) ?? line.find('number', at)?.value;
   const decimals = line.joined('.,', at + 1) && line.isJoined(at + 2) ? line.digits(at + 2, 1) : undefined;
   const unit = line.find('unit', line.skipSign('-', at + (decimals === undefined ? 1 : 3)));
   const phrase = line.find('length', at);
   if (whole === undefined || unit === undefined || unit.value === 'longer' || (phrase?.end ?? 0) > unit.end)
-    return phrase;
+    return phrase && { ...phrase, isFraction: phrase.value % 60 !== 0 };
   const amount = whole + (decimals ?? 0) / 10;
   if (unit.value === 'minute') return { value: Math.round(amount), end: unit.end };
+  const fraction = line.find('afterHour', unit.end);
+  if (fraction !== undefined && fraction.value > 0)
+    return { value: Math.round(60 * amount) + fraction.value, end: fraction.end, isFraction: true };
   const minutes = minutesAfterSuffix(line, unit.end);
   return { value: Math.round(60 * amount) + (minutes?.value ?? 0), end: minutes?.end ?? unit.end };
 }
@@ -198,6 +201,12 @@ function lengthAt(line: Line, at: number): Match<number> | undefined {
 export function lengthsAt(line: Line, at: number): Candidate[] {
   const step = line.find('step', at);
   if (step) return [{ parts: { stepMinutes: step.value }, end: step.end }];
+  // "Yoga de hora y media", "hora y media de yoga": the preposition is no part of the name either.
+  const fraction = lengthAt(line, line.skip(at, 'within'));
+  if (fraction?.isFraction === true) {
+    const after = line.skip(fraction.end, 'within');
+    return [{ parts: { lengthMinutes: fraction.value }, end: line.isName(after) ? after : fraction.end }];
+  }
   const every = line.find('every', at);
   const lead = every ?? line.find('lasting', at);
   const length = lengthAt(line, lead ? line.skip(line.skipSign(':', lead.end), 'at') : at);

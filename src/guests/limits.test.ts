@@ -202,7 +202,8 @@ const limits: Record<string, () => Promise<unknown>> = {
     const times = boatTimes(0, 400).map(when => ({ ...when, label: noise(world, 150) }));
     for (const change of slotEdits(times, 1, true)) edit(change);
     await settle();
-    expect(sheetIn(pia).reach?.more).toBe(403 - guestLimits.slots / 2);
+    // Half the slots fit, less the two of a day that would be cut.
+    expect(sheetIn(pia).reach?.more).toBe(403 - guestLimits.slots / 2 + 2);
     await expectCancellable(club, 1);
   }),
 

@@ -2,6 +2,7 @@
  * The interface that every kind of document implements. Its folder has a `kind.ts`, which is always loaded,
  * and names two parts that are loaded on demand: `content.ts` and `screen.ts`.
  */
+import type { TimeSpan } from '../../base/time-span.ts';
 import type { LitElement, TemplateResult } from 'lit';
 import type { DocumentId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
@@ -64,12 +65,21 @@ export interface Upcoming {
   readonly atMs: number;
 }
 
+/** Moves dates by a number of calendar days. Times of day stay as they are on the wall clock. */
+export interface DayShift {
+  span<Span extends TimeSpan>(span: Span): Span;
+  /** As `2027-01-02`. */
+  day(day: string): string;
+}
+
 export interface Content {
   readonly items?: Items;
   /** Fills a new document. */
   begin(values: ValuesSession): void;
-  /** Fills the new document `to` with what people put into `from`, without their votes and bookings. */
-  copy(session: SpaceSession, from: DocumentId, to: DocumentId): void;
+  /** Fills the new document `to` with what people put into `from`, without their votes, bookings and ticks. */
+  copy(session: SpaceSession, from: DocumentId, to: DocumentId, shift?: DayShift): void;
+  /** The days of its dates, as `2027-01-02`. */
+  daysOf?(session: SpaceSession, documentId: DocumentId): readonly string[];
   /** `title`: its name. */
   asMarkdown(session: SpaceSession, documentId: DocumentId, title: string): string;
   /** The Markdown to print, if that differs. */

@@ -7,7 +7,7 @@ import { documentHref } from '../session/route.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { strings } from './strings.ts';
 
-/** Puts a copy after the document, in the same folder, and goes there. */
+/** Puts a copy after the document, in the same folder, and goes there. One with dates asks for its first day. */
 export async function duplicate(
   session: SpaceSession,
   original: ListedDocument,
@@ -16,7 +16,15 @@ export async function duplicate(
   const { documentId, kind, shown } = original;
   if (kind === 'unknown') return;
   const copy = newDocumentId(crypto.getRandomValues(new Uint8Array(16)));
-  (await kinds[kind].content()).copy(session, documentId, copy);
+  const content = await kinds[kind].content();
+  const [firstDay] = content.daysOf?.(session, documentId).toSorted() ?? [];
+  if (firstDay === undefined) content.copy(session, documentId, copy);
+  else {
+    const { askForShift } = await import('../documents/day-shift.ts');
+    const shift = await askForShift(firstDay);
+    if (shift === undefined) return;
+    content.copy(session, documentId, copy, shift);
+  }
   const next = documents[documents.findIndex(one => one.documentId === documentId) + 1];
   session.catalogue.transact(catalogue => {
     // A page without a title is named by its first line.

@@ -6,7 +6,7 @@
  * The publisher's clock places the window, and may be wrong. So it never decides alone that a booking is
  * over.
  */
-import { byTime } from '../../base/time-span.ts';
+import { byTime, wallTime } from '../../base/time-span.ts';
 import type { SheetSlot } from '../../services/bookings/booking-sheet.ts';
 import { isPast } from '../../workspace/model/sheet.ts';
 import { guestLimits } from '../../services/guest-links/limits.ts';
@@ -41,6 +41,17 @@ export interface SlotWindow {
   readonly reach: Reach | undefined;
 }
 
+const dayOf = (slot: SheetSlot | undefined): string | undefined =>
+  slot?.when && wallTime(slot.when.startMs, slot.when.zone).date;
+
+/** How many of `coming` are offered: at most `most`, and no part of a day, unless the first day alone has more. */
+function wholeDaysOf(coming: readonly SheetSlot[], most: number): number {
+  const cutDay = dayOf(coming[most]);
+  if (cutDay === undefined) return most;
+  const count = coming.slice(0, most).findLastIndex(slot => dayOf(slot) !== cutDay) + 1;
+  return coming[count - 1]?.when === undefined ? most : count;
+}
+
 /** `slots` are in the order of time. Those without a time never pass, so they cannot take more than half from the others. */
 export function windowOf(slots: readonly SheetSlot[], extent: Extent, nowMs: number): SlotWindow {
   const undated = slots.filter(({ when }) => when === undefined);
@@ -49,10 +60,13 @@ export function windowOf(slots: readonly SheetSlot[], extent: Extent, nowMs: num
   const coming = [...undated.slice(0, half), ...dated, ...undated.slice(half)];
   // Each guest's page hides what is over by its own clock (GUEST17).
   const past = extent.hasPast ? slots.filter(slot => isPast(slot, nowMs)).reverse() : [];
-  const later = coming.slice(extent.slots);
-  const untilMs = later[0]?.when && coming[extent.slots - 1]?.when?.startMs;
+  const count = wholeDaysOf(coming, extent.slots);
+  const later = coming.slice(count);
+  const untilMs = later[0]?.when && coming[count - 1]?.when?.startMs;
   return {
-    offered: new Set([...coming, ...past].slice(0, extent.slots)),
+    offered: new Set(
+      later.length === 0 ? [...coming, ...past].slice(0, extent.slots) : coming.slice(0, count),
+    ),
     reach: later.length === 0 ? undefined : { more: later.length, untilMs },
   };
 }

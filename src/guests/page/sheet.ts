@@ -120,5 +120,5 @@ export function sheetOf(
     )}
     ${dated.some(({ slot }) => isElsewhere(slot)) ? html`<p class="quiet">${zoneNote()}</p>` : nothing}
     ${lacksReplies && html`<p class="quiet">${strings().lacksReplies}</p>`}
-    ${reach && html`<p class="quiet">${reach.untilMs === undefined ? strings().notShown(reach.more) : strings().window(formatDate(reach.untilMs, wholeDay))}</p>`}`;
+    ${reach && html`<p class="quiet">${reach.untilMs === undefined || reach.untilMs < new Date().setHours(0, 0, 0, 0) ? strings().notShown(reach.more) : strings().window(formatDate(reach.untilMs, wholeDay))}</p>`}`;
 }

@@ -189,7 +189,7 @@ class Families {
           .valuesOf(pollId)
           .transact(
             document =>
-              void setClosed(by, !Array.isArray(document.root.get('closed')), new Directory())(document),
+              void setClosed(by, !Array.isArray(document.root.get('closed')), new Directory(), 0)(document),
           );
         break;
       case 'deletePoll':

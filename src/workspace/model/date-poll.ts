@@ -94,9 +94,15 @@ export function scoreOf(answer: Answer, people: readonly Respondent[]): number {
   return (yes + countOfReply(people, answer, 'maybe')) * (people.length + 1) + yes;
 }
 
-/** The dates with the highest score. None if nobody can make any. */
-export function bestOf(answers: readonly Answer[], people: readonly Respondent[]): readonly Answer[] {
-  const scores = answers.map(answer => scoreOf(answer, people));
+/** The dates with the highest score among those that are not over at `atMs`. None if nobody can make any. */
+export function bestOf(
+  answers: readonly Answer[],
+  people: readonly Respondent[],
+  atMs: number,
+): readonly Answer[] {
+  const scores = answers.map(answer =>
+    (answer.when?.endMs ?? Infinity) <= atMs ? 0 : scoreOf(answer, people),
+  );
   const top = Math.max(1, ...scores);
   return answers.filter((_, at) => scores[at] === top);
 }
@@ -107,19 +113,38 @@ const signatureOf = ({ replies: given }: Respondent): string =>
 
 /**
  * Closing is a note in the document, not a lock: a device that is offline, or an older version, can still
- * vote. Such a vote counts, and the poll says that it came late.
+ * vote. Such a vote counts, and the poll says that it came late. The winner is stored, so it stays when its day
+ * passes; a tie has none.
  */
 export const setClosed =
-  (by: PersonRef, isClosed: boolean, directory: Directory): Edit =>
+  (by: PersonRef, isClosed: boolean, directory: Directory, atMs = Date.now()): Edit =>
   document => {
     if (Array.isArray(document.root.get('closed')) === isClosed) return undefined;
-    const seen = readRespondents(document, directory).map(one => `${one.deviceId} ${signatureOf(one)}`);
-    document.root.set('closed', isClosed ? [encodePerson(by), ...seen] : null);
-    const restoreWinner = isClosed ? undefined : setValue(undefined, 'winner', null)(document);
-    return together([setClosed(by, !isClosed, directory), ...(restoreWinner ? [restoreWinner] : [])]);
+    if (!isClosed) {
+      const close = setClosed(by, true, directory, closedAtMsOf(document));
+      const winner = document.root.get('winner') ?? null;
+      document.root.set('closed', null);
+      setValue(undefined, 'winner', null)(document);
+      return together([close, setValue(undefined, 'winner', winner)]);
+    }
+    const people = readRespondents(document, directory);
+    const seen = people.map(one => `${one.deviceId} ${signatureOf(one)}`);
+    const [best, ...tied] = leadersOf({ ...readPoll(document, directory), people }, atMs);
+    document.root.set('closed', [encodePerson(by), ...seen, atMs]);
+    setValue(undefined, 'winner', best !== undefined && tied.length === 0 ? best.key : null)(document);
+    return setClosed(by, false, directory);
   };
 
+/** Versions up to 1.4 store no time, and in the polls that they closed every date counts. */
+function closedAtMsOf(document: Document): number {
+  const closed = document.root.get('closed');
+  const last = Array.isArray(closed) ? (closed as readonly Value[]).at(-1) : undefined;
+  return typeof last === 'number' ? last : 0;
+}
+
 export interface Closing {
+  /** Dates that were over by then cannot win. */
+  readonly atMs: number;
   readonly by: string;
   /** The names of those whose replies the person who closed it had not seen. */
   readonly late: readonly string[];
@@ -137,6 +162,7 @@ export function readClosing(
     one => !directory.devicesOf(one.deviceId).some(device => seen.includes(`${device} ${signatureOf(one)}`)),
   );
   return {
+    atMs: closedAtMsOf(document),
     by: directory.authorOf(document.register('closed').write, by),
     late: late.map(({ name }) => name),
   };
@@ -162,7 +188,7 @@ export function readResult(document: Document, directory: Directory): Required<P
   if (closedBy === undefined) return { ...poll, description, people, closedBy, winner: undefined };
   const stored = textValue(document.root.get('winner'), 100);
   const chosen = duplicateKeys(document).get(stored) ?? stored;
-  const best = leadersOf({ ...poll, people });
+  const best = leadersOf({ ...poll, people }, closedAtMsOf(document));
   return {
     ...poll,
     description,
@@ -172,8 +198,11 @@ export function readResult(document: Document, directory: Directory): Required<P
   };
 }
 
-/** The best answers, by the votes that count. */
-export const leadersOf = ({ by, answers, undecided, people = [] }: PollResult): readonly Answer[] =>
+/** The best answers, by the votes that count. Dates that are over at `atMs` are left out. */
+export const leadersOf = (
+  { by, answers, undecided, people = [] }: PollResult,
+  atMs: number,
+): readonly Answer[] =>
   by === 'tally'
     ? []
     : bestOf(
@@ -181,6 +210,7 @@ export const leadersOf = ({ by, answers, undecided, people = [] }: PollResult): 
         undecided.length === 0
           ? people
           : people.filter(one => [...one.replies.values()].filter(given => given === 'yes').length < 2),
+        atMs,
       );
 
 /** Without `voters`, as for a deleted answer, every yes counts. */

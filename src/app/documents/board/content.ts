@@ -22,7 +22,8 @@ import { boardAsMarkdown, boardAsPaper, boardTables } from '../../../workspace/e
 import { cardFields, searchable } from '../../../workspace/model/fields.ts';
 import { cardValueEntries } from '../../../workspace/model/card-values.ts';
 import { dueOf } from './card-face.ts';
-import type { Upcoming } from '../kind.ts';
+import type { DayShift, Upcoming } from '../kind.ts';
+import { unticked } from '../../../workspace/text/unticked.ts';
 import { firstColumns } from './column-strings.ts';
 import { shownFields } from '../shown-fields.ts';
 import { strings } from './strings.ts';
@@ -40,13 +41,18 @@ export function begin(values: ValuesSession): void {
 }
 
 /** A column at a time: all of it might be more than fits into one edit. */
-export function copy(session: SpaceSession, from: DocumentId, to: DocumentId): void {
+export const daysOf = (session: SpaceSession, documentId: DocumentId): readonly string[] =>
+  boardOf(session, documentId).columns.flatMap(({ cards }) => cards.flatMap(({ due }) => due ?? []));
+
+export function copy(session: SpaceSession, from: DocumentId, to: DocumentId, shift?: DayShift): void {
   for (const { title, cards } of boardOf(session, from).columns)
     session.valuesOf(to).transact(document => {
       const column = addColumn(document, title);
       for (const card of cards) {
         const id = addCard(document, column, card.title);
-        if (id !== undefined) fillCard(document, id, card);
+        const due = card.due && (shift?.day(card.due) ?? card.due);
+        if (id !== undefined)
+          fillCard(document, id, { ...card, due, isDone: false, note: unticked(card.note) });
       }
     });
 }

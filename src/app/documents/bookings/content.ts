@@ -35,7 +35,8 @@ import {
   slotValueFields,
 } from '../../../workspace/model/fields.ts';
 import { showSpan, shownTitle, fullTitle } from '../dates/local-dates.ts';
-import type { PagesBy, Upcoming } from '../kind.ts';
+import type { DayShift, PagesBy, Upcoming } from '../kind.ts';
+import { daysAmong, shifted } from '../shifted.ts';
 import { isOpen, isPast } from '../../../workspace/model/sheet.ts';
 import { limitOf, setLimit } from '../../../workspace/model/allowance.ts';
 import { fieldStrings } from '../field-strings.ts';
@@ -48,8 +49,11 @@ export function begin(values: ValuesSession): void {
   values.transact(document => setOfflineSignUp(document, false));
 }
 
-export function copy(session: SpaceSession, from: DocumentId, to: DocumentId): void {
-  const { slots } = sheetOf(session, from);
+export const daysOf = (session: SpaceSession, documentId: DocumentId): readonly string[] =>
+  daysAmong(sheetOf(session, documentId).slots);
+
+export function copy(session: SpaceSession, from: DocumentId, to: DocumentId, shift?: DayShift): void {
+  const slots = sheetOf(session, from).slots.map(slot => shifted(slot, shift));
   const values = session.valuesOf(to);
   values.transact(setLimit(limitOf(session.valuesOf(from).document)));
   for (const key of ['description', 'question', sharedQuestionKey]) {

@@ -2,6 +2,7 @@
 import { Temporal } from 'temporal-polyfill';
 import type { TimeSpan } from '../../../base/time-span.ts';
 import { columnOfWeekday } from '../../../ui/wall-dates.ts';
+import type { DayShift } from '../kind.ts';
 import { strings } from './strings.ts';
 
 /** Input that names no dates. The message is for the person who wrote it. */
@@ -117,6 +118,22 @@ export function movedAlike(span: TimeSpan, before: TimeSpan, after: TimeSpan): T
   const result = spanOf(moved('startMs'), moved('endMs'), after.isAllDay);
   if (result.endMs <= result.startMs) throw new DateError(strings.errors.tooShort);
   return result;
+}
+
+/** The shift that takes the day `from` to the day `to`. */
+export function shiftBetween(from: string, to: string): DayShift {
+  const days = Temporal.PlainDate.from(from).until(to);
+  return {
+    day: day => Temporal.PlainDate.from(day).add(days).toString(),
+    span(span) {
+      const moved = (atMs: number): number =>
+        Temporal.Instant.fromEpochMilliseconds(atMs).toZonedDateTimeISO(span.zone).add(days)
+          .epochMilliseconds;
+      const [startMs, endMs] = [moved(span.startMs), moved(span.endMs)];
+      // An hour that summer time skips would have no length.
+      return { ...span, startMs, endMs: endMs > startMs ? endMs : startMs + span.endMs - span.startMs };
+    },
+  };
 }
 
 export const todayIn = (zone: string): string => Temporal.Now.plainDateISO(zone).toString();

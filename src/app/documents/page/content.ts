@@ -2,6 +2,7 @@
 import type { DocumentId } from '../../../base/ids.ts';
 import { exportedMarkdown } from '../../../space/pages/shown-markdown.ts';
 import { pageViewOf } from '../../../workspace/text/shown-text.ts';
+import { unticked } from '../../../workspace/text/unticked.ts';
 import { type Part } from '../search-parts.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import { copyMark } from './strings.ts';
@@ -11,7 +12,7 @@ export function begin(): void {
 }
 /** A page is named by its first line, so that line is marked as a copy. */
 export function copy(session: SpaceSession, from: DocumentId, to: DocumentId): void {
-  const text = exportedMarkdown(session, from);
+  const text = unticked(exportedMarkdown(session, from));
   const line = /\S[^\n]*/.exec(text);
   const end = line === null ? 0 : line.index + line[0].trimEnd().length;
   const insert = end === 0 ? text : `${text.slice(0, end)} ${copyMark}${text.slice(end)}`;

@@ -11,7 +11,8 @@ import { readResult, answerFacts } from '../../../workspace/model/date-poll.ts';
 import { pollAsMarkdown, pollTables, pollAsGrid } from '../../../workspace/export/poll-export.ts';
 import { answerFields, searchable } from '../../../workspace/model/fields.ts';
 import { shownTitle, fullTitle } from '../dates/local-dates.ts';
-import type { Upcoming } from '../kind.ts';
+import type { DayShift, Upcoming } from '../kind.ts';
+import { daysAmong, shifted } from '../shifted.ts';
 import { strings } from './strings.ts';
 import { fieldStrings } from '../field-strings.ts';
 import { shownCell, shownFields } from '../shown-fields.ts';
@@ -25,11 +26,15 @@ export function begin(values: ValuesSession): void {
   values.transact(document => beginPoll(document, 'votes', []));
 }
 
-export function copy(session: SpaceSession, from: DocumentId, to: DocumentId): void {
+export const daysOf = (session: SpaceSession, documentId: DocumentId): readonly string[] =>
+  daysAmong(pollOf(session, documentId).answers);
+
+export function copy(session: SpaceSession, from: DocumentId, to: DocumentId, shift?: DayShift): void {
   const { by, several, answers, description } = pollOf(session, from);
   session.valuesOf(to).transact(document => {
     beginPoll(document, by, []);
-    for (const { title, when } of answers) addAnswer(document, title, when);
+    for (const { title, when } of answers.map(answer => shifted(answer, shift)))
+      addAnswer(document, title, when);
     if (description !== '') document.root.set('description', description);
     if (several) setSeveral(document, true);
   });

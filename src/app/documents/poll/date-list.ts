@@ -12,6 +12,8 @@ import { showSpan, shownTitle } from '../dates/local-dates.ts';
 import { strings } from './strings.ts';
 
 export interface DateRows {
+  /** Undefined while the poll is open. */
+  readonly closedAtMs: number | undefined;
   /** In the order of their dates. */
   readonly answers: readonly Answer[];
   readonly people: readonly Respondent[];
@@ -82,7 +84,7 @@ export class DateList {
 
   render(rows: DateRows): TemplateResult {
     const answers = this.#sorted(rows);
-    const best = bestOf(answers, rows.people);
+    const best = bestOf(answers, rows.people, rows.closedAtMs ?? Date.now());
     const isByDate = this.#order === 'by-date';
     const sort = (): void => {
       if (isByDate) this.#rank(rows);

@@ -10,6 +10,7 @@ import {
   bestOf,
   readClosing,
   readRespondents,
+  readResult,
   reply,
   setClosed,
   type Reply,
@@ -58,8 +59,8 @@ test('replies given while apart merge, and older versions count each yes as a vo
   ]);
   const { answers } = readPoll(document);
   expect(answers.map(({ voters }) => voters.length)).toEqual([1, 1, 0]);
-  expect(bestOf(answers, people()).map(({ title }) => title)).toEqual(['Tue']);
-  expect(bestOf(answers, [])).toEqual([]);
+  expect(bestOf(answers, people(), 0).map(({ title }) => title)).toEqual(['Tue']);
+  expect(bestOf(answers, [], 0)).toEqual([]);
 });
 
 test('a changed reply can be undone, and a vote from an older tab outranks a no', () => {
@@ -74,10 +75,10 @@ test('a reply that races with closing counts, and the poll says that it came lat
   const { ana, bo, meet, say, apply, document, people } = poll();
   say(ana, 'yes');
   const reopen = apply(ana, setClosed(selfOf(ana), true, directory));
-  expect(readClosing(document, people(), directory)).toEqual({ by: 'Ana', late: [] });
+  expect(readClosing(document, people(), directory)).toMatchObject({ by: 'Ana', late: [] });
   say(bo, 'no');
   meet();
-  expect(readClosing(document, people(), directory)).toEqual({ by: 'Ana', late: ['Bo'] });
+  expect(readClosing(document, people(), directory)).toMatchObject({ by: 'Ana', late: ['Bo'] });
   apply(ana, reopen!);
   expect(readClosing(document, people(), directory)).toBeUndefined();
 });
@@ -88,4 +89,49 @@ test('"None of these" leaves out a person who can come if need be', () => {
   say(bo, 'no', 'no', 'no');
   meet();
   expect(people().filter(declinesAll)).toMatchObject([{ deviceId: bo.deviceId }]);
+});
+
+function datedPoll(...replies: Reply[]) {
+  const { ana, apply } = poll();
+  const { document } = ana.valuesOf(pollId);
+  ana.valuesOf(pollId).transact(() => {
+    for (const [at, given] of replies.entries()) {
+      const when = { startMs: 1000 * (at + 1), endMs: 1000 * (at + 1) + 500, zone: 'UTC', isAllDay: false };
+      reply(selfOf(ana), keyOf(addAnswer(document, `Day ${at + 1}`, when)), given, directory)(document);
+    }
+  });
+  return {
+    document,
+    apply: (edit: Edit) => apply(ana, edit),
+    close: (atMs: number, isClosed = true) => apply(ana, setClosed(selfOf(ana), isClosed, directory, atMs)),
+    winner: () => readResult(document, directory).winner?.title,
+  };
+}
+
+test('a date that is over is not the best, and closing stores the winner among the others', () => {
+  const { document, close, winner, apply } = datedPoll('yes', 'maybe');
+  const { answers, people } = readResult(document, directory);
+  expect([1499, 1500, 2500].map(atMs => bestOf(answers, people, atMs).map(({ title }) => title))).toEqual([
+    ['Day 1'],
+    ['Day 2'],
+    [],
+  ]);
+  close(1500);
+  expect([winner(), document.root.get('winner')]).toEqual(['Day 2', answers.at(-1)!.key]);
+  const undo = close(9000, false)!;
+  expect(winner()).toBeUndefined();
+  apply(undo);
+  expect(winner()).toBe('Day 2');
+});
+
+test('a tie among the coming dates has no winner, although a past date has more votes', () => {
+  const { close, winner } = datedPoll('yes', 'maybe', 'maybe');
+  close(1500);
+  expect(winner()).toBeUndefined();
+});
+
+test('a poll that an earlier version closed keeps its result', () => {
+  const { apply, winner } = datedPoll('yes', 'maybe');
+  apply(({ root }) => void root.set('closed', [['Ana', 1]]));
+  expect(winner()).toBe('Day 1');
 });

@@ -354,10 +354,10 @@ export class WsPoll extends DocumentScreen {
       ${descriptionField(this.editing, this.isOrganising)}
       <p class="promise" ?hidden=${this.#isFixed}>${hasDates ? strings.dates.promise : promise}</p>
       ${this.#traces({ title: this.name }, people).map(trace => html`<p class="trace">${trace}</p>`)}
-      ${closing && closedPanel(this, this.editing, closing, poll.winner ? [poll.winner] : leadersOf(poll), this.isOrganising ? this.#choose : undefined)}
+      ${closing && closedPanel(this, this.editing, closing, poll.winner ? [poll.winner] : leadersOf(poll, closing.atMs), this.isOrganising ? this.#choose : undefined)}
       ${
         hasDates
-          ? this.#dateList(poll, people)
+          ? this.#dateList(poll, people, closing?.atMs)
           : html`<div class="answers">
               ${bundled(poll.answers, 56, answer => this.#guarded(answer, poll, people))}
             </div>`
@@ -373,8 +373,13 @@ export class WsPoll extends DocumentScreen {
     </div>`;
   }
 
-  #dateList({ answers }: Poll, people: readonly Respondent[]): TemplateResult {
+  #dateList(
+    { answers }: Poll,
+    people: readonly Respondent[],
+    closedAtMs: number | undefined,
+  ): TemplateResult {
     return this.#dates.render({
+      closedAtMs,
       answers,
       people,
       own: people.find(person => this.#isOwn(person)),

@@ -1,0 +1,26 @@
+/** Asks for the first day of a copy. It is loaded when a document with dates is duplicated. */
+import { html } from 'lit';
+
+import { askFor } from '../../ui/ask.ts';
+import { isDay } from '../../workspace/model/card-values.ts';
+import { shiftBetween } from './dates/series.ts';
+import type { DayShift } from './kind.ts';
+import { strings } from './day-shift-strings.ts';
+
+/** Undefined: the person cancelled. */
+export async function askForShift(firstDay: string): Promise<DayShift | undefined> {
+  const form = await askFor(
+    strings.question,
+    html`<label class="whole"
+      >${strings.firstDay}<input
+        type="date"
+        name="day"
+        required
+        min="1971-01-01"
+        max="2999-12-31"
+        value=${firstDay}
+    /></label>`,
+  );
+  const day = form?.get('day');
+  return isDay(day) ? shiftBetween(firstDay, day) : undefined;
+}

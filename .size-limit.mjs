@@ -35,8 +35,8 @@ async function ofExport(library, name, kB) {
 }
 
 export default [
-  ofApp('first editable page', firstPage, 359),
-  ofApp('offline copy', offlineCopy, 1780),
+  ofApp('first editable page', firstPage, 360),
+  ofApp('offline copy', offlineCopy, 1790),
   ofApp(`largest lazy feature (${largestFeature[0]})`, largestFeature, 265),
   ...catalogues.map(file => ofApp(file, [file], 45)),
   ofApp('Lab', lab, 1470),

@@ -305,6 +305,7 @@ test('a second tab, a reload, a host that is away or loses everything, and a ful
   await expect(bo.pill).toContainText('no room on the server');
   await button(bo, 'Share').click();
   await expect(delivery(bo)).toContainText('This space has used up its room on the server.');
+  await expect(delivery(bo)).toContainText('The limit is 1.0 MB.');
   await expect(delivery(bo)).not.toContainText('You can close');
 });
 

@@ -20,6 +20,7 @@ import {
   type Put,
   type Refusal,
   keptDaysHeader,
+  limitHeader,
   protocolVersion,
   versionHeader,
 } from '../../src/services/mailbox/messages.ts';
@@ -166,10 +167,11 @@ export class Mailboxes implements MailboxHost {
     response.writeHead(answer.type === 'refused' ? statuses[answer.reason] : 200, {
       'content-type': 'application/octet-stream',
       'content-length': body.length,
+      [limitHeader]: Math.floor(limits.mailboxMegabytes * megabyte),
       [fileLimitHeader]: Math.floor(limits.mailboxFileMegabytes * megabyte),
       [keptDaysHeader]: limits.mailboxDays,
       [versionHeader]: protocolVersion,
-      'access-control-expose-headers': `${fileLimitHeader}, ${keptDaysHeader}, ${versionHeader}`,
+      'access-control-expose-headers': `${fileLimitHeader}, ${keptDaysHeader}, ${versionHeader}, ${limitHeader}`,
     });
     response.end(body);
     await closed;

@@ -94,7 +94,8 @@ export class LocalMailbox extends MailboxService implements MailboxSession {
   }
 
   get view(): MailboxView {
-    const status = { ...this.status, isCutOff: this.#isCutOff() };
+    const isCompactable = (this.#runtime.replica.history?.signatureBytes ?? 0) > 0;
+    const status = { ...this.status, isCutOff: this.#isCutOff(), isCompactable };
     const isPaused = this.#runtime.locks.loaded?.isPaused === true;
     const { tone, strong, rest } = mailboxStrings(status, this.#runtime.replica.isReader);
     return {

@@ -3,7 +3,7 @@ import type { SyncStatus } from '../../replica/status.ts';
 import type { FileLeftOut, MailboxFailure, MailboxStatus } from '../../space/mailbox/mailbox.ts';
 import { promisesOf } from '../../space/mailbox/promises.ts';
 import { type PillStrings, type Tone } from '../../ui/pill-strings.ts';
-import { listOf } from '../../ui/format.ts';
+import { bytesOf, listOf } from '../../ui/format.ts';
 import { t } from '../../ui/messages.ts';
 
 export const strings = {
@@ -108,13 +108,26 @@ const failures: Readonly<Record<MailboxFailure, readonly [short: string, sentenc
 };
 
 /** `isCutOff`: a link is switched off in the network view. The server would carry changes around the cut. */
-type ShownStatus = MailboxStatus & { readonly isCutOff?: boolean };
+type ShownStatus = MailboxStatus & { readonly isCutOff?: boolean; readonly isCompactable?: boolean };
 
-function troubleOf({
-  failure,
-  localError,
-  isCutOff,
-}: ShownStatus): readonly [short: string, sentence: string] {
+function whenFull({ bytesMax, isCompactable }: ShownStatus): readonly [short: string, sentence: string] {
+  const [short, sentence] = failures['mailbox-full'];
+  const limit =
+    bytesMax === undefined ? [] : [t('mailbox.limit', 'The limit is {limit}.', { limit: bytesOf(bytesMax) })];
+  const advice =
+    isCompactable === true
+      ? [
+          t(
+            'mailbox.compact',
+            'The person who started this space can compact it in Settings, which saves room.',
+          ),
+        ]
+      : [];
+  return [short, [sentence, ...limit, ...advice].join(' ')];
+}
+
+function troubleOf(status: ShownStatus): readonly [short: string, sentence: string] {
+  const { failure, localError, isCutOff } = status;
   if (isCutOff === true && failure === 'unreachable')
     return [
       t('mailbox.troubleOf.serverCopyPaused', 'server copy paused'),
@@ -128,6 +141,7 @@ function troubleOf({
       t('mailbox.troubleOf.errorOnDevice', 'an error on this device'),
       t('mailbox.troubleOf.somethingWentWrong', 'Something went wrong on this device. Trying again.'),
     ];
+  if (failure === 'mailbox-full') return whenFull(status);
   return failure === undefined ? ['', ''] : failures[failure];
 }
 

@@ -51,7 +51,12 @@ export interface NewsEntry {
   /** Where a mention is in a page's text. */
   readonly at?: number;
   /** Of a guest on a sheet. `wish` is the booking request's id; the name is stored. */
-  readonly request?: { readonly wish: string; readonly did: 'asked' | 'cancelled' | 'changed' };
+  readonly request?: {
+    readonly wish: string;
+    /** Tabs of released versions read the same list, and know only these. */
+    readonly did: 'asked' | 'cancelled' | 'changed';
+    readonly isMovedUp?: true;
+  };
   readonly by?: DeviceId | undefined;
   /** The comment, or the title of the card or slot. */
   readonly text: string;
@@ -68,6 +73,8 @@ function lineAround(line: string, at: number): string {
   const part = line.slice(from, from + lineLengthMax).replace(/^[\udc00-\udfff]|[\ud800-\udbff]$/g, '');
   return `${from > 0 ? '…' : ''}${part}${from + lineLengthMax < line.length ? '…' : ''}`;
 }
+
+const cardCommentId = (by: DeviceId | undefined, wallMs: number): string => `${String(by)} ${String(wallMs)}`;
 
 /** Who wrote a batch, and when. */
 export interface Writing {
@@ -226,17 +233,20 @@ export class Finder {
     if (card === undefined || by.deviceId !== found.by || !card.comments.some(one => one.wallMs === wallMs))
       return [];
     const isInvolved = card.isMine || card.comments.some(one => this.isOwn(one.by.deviceId));
-    return [
-      { ...found, id: `${String(by.deviceId)} ${String(wallMs)}`, ...this.#commentEntry(text, isInvolved) },
-    ];
+    return [{ ...found, id: cardCommentId(by.deviceId, wallMs), ...this.#commentEntry(text, isInvolved) }];
   }
 
   /** A page or a card's note. A mention is known by the id of its `@`, so edits around it do not repeat it. */
-  inText(textId: DocumentId, wallMs: number, documents: readonly CatalogueEntry[]): NewsEntry[] {
+  inText(
+    textId: DocumentId,
+    wallMs: number,
+    documents: readonly CatalogueEntry[],
+    mentionsIn = (text: string) => this.#mentions(text),
+  ): NewsEntry[] {
     const page = this.#session.pageOf(textId);
     return mentionedLines(page.text())
       .flatMap(({ from, shown }) =>
-        this.#mentions(shown.text).map(offset => ({
+        mentionsIn(shown.text).map(offset => ({
           at: from + shown.toStored(offset, offset + 1).from,
           line: lineAround(shown.text, offset),
         })),
@@ -253,6 +263,38 @@ export class Finder {
         const card = cards.find(one => noteIdOf(board, one.id) === textId);
         return card ? [{ ...mention, documentId: board, key: keyOf(card.id) }] : [];
       });
+  }
+
+  /** What names this person in the documents as they are now. `@everyone` meant those who were there. */
+  inPresent(documents: readonly CatalogueEntry[]): NewsEntry[] {
+    const byName = (text: string): number[] => {
+      const toEveryone = mentionsOf('', text);
+      return this.#mentions(text).filter(at => !toEveryone.includes(at));
+    };
+    const inText = (textId: DocumentId) => this.inText(textId, Date.now(), documents, byName);
+    const inComment = (comment: Omit<NewsEntry, 'type'>): NewsEntry[] =>
+      this.isOwn(comment.by) || byName(comment.text).length === 0
+        ? []
+        : [{ ...comment, type: 'mention', text: excerpt(comment.text) }];
+    return documents.flatMap(({ documentId, kind }) => {
+      const { document } = this.#session.valuesOf(documentId);
+      if (kind === 'board')
+        return [...document.tree(boardTree).walk()].flatMap(({ id: card }) => [
+          ...inText(noteIdOf(documentId, card)),
+          ...readComments(document, card, this.#directory).flatMap(({ by: { deviceId: by }, wallMs, text }) =>
+            inComment({ id: cardCommentId(by, wallMs), documentId, key: keyOf(card), by, wallMs, text }),
+          ),
+        ]);
+      if (kind !== 'page') return [];
+      const inThreads = readThreads(document)
+        .filter(({ resolved }) => !resolved)
+        .flatMap(({ id: key, comments }) =>
+          comments.flatMap(({ key: id, author, wallMs, text }) =>
+            inComment({ id, documentId, key, by: this.#session.replica?.deviceOf(author), wallMs, text }),
+          ),
+        );
+      return [...inText(documentId), ...inThreads];
+    });
   }
 
   /** The Raft group's decisions on this device's requests. `askedMs`: when each was made. */

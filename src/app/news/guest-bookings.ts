@@ -1,8 +1,9 @@
 /** News about guests on a sheet. An entry names requests, never people, so removing a guest leaves no name here. */
 import type { DocumentId } from '../../base/ids.ts';
-import { readBookings, type SheetSlot } from '../../services/bookings/booking-sheet.ts';
+import { readBookings, readSlots, type SheetSlot } from '../../services/bookings/booking-sheet.ts';
 import { nodeHashOf } from '../../services/guest-links/answer.ts';
-import { guestOf, isStored, requestIdOf } from '../../guests/members/guest-requests.ts';
+import { singleAttemptOf } from '../../services/bookings/waiting-list.ts';
+import { guestOf, isRequestWithdrawn, isStored, requestIdOf } from '../../guests/members/guest-requests.ts';
 import { itemIdsOf } from '../../guests/members/items.ts';
 import { profileOf, readGuests } from '../../services/guest-links/records.ts';
 import { isPast } from '../../workspace/model/sheet.ts';
@@ -67,6 +68,60 @@ export function guestBookingsIn(
   });
 }
 
+/**
+ * Guests who got a place from a waiting list, also those whom a member entered. Nothing reaches a guest, so
+ * an organiser has to tell them. It adds to `known` those that are no news.
+ */
+export function movedUpIn(
+  session: SpaceSession,
+  documentId: DocumentId,
+  known: Set<string>,
+  sinceMs: number,
+): NewsEntry[] {
+  const { document } = session.valuesOf(documentId);
+  const idOf = (requestId: string): string => `${requestId} moved-up`;
+  const names = document
+    .map('waiting')
+    .keys()
+    .flatMap(entry => singleAttemptOf(entry) ?? []);
+  // A promoted request has the time at which its guest began to wait, which may be before this device came.
+  for (const name of names) if (!document.map('wishes').has(name)) known.add(`${name} waits`);
+  const moved = names.filter(
+    name => !known.has(idOf(name)) && session.group.decisionOf(name)?.type === 'confirmed',
+  );
+  if (moved.length === 0) return [];
+  const { slots, requests } = readBookings(document, documentId);
+  return requests
+    .filter(({ name }) => moved.includes(name))
+    .flatMap(({ name, resource, wallMs = 0 }): NewsEntry[] => {
+      const slot = slots.find(one => one.resource === resource);
+      const isEarlier = wallMs < sinceMs && !known.has(`${name} waits`);
+      if (slot === undefined || isPast(slot) || isEarlier || !hasPlace(session, documentId, name)) {
+        known.add(idOf(name));
+        return [];
+      }
+      const request = { wish: name, did: 'asked', isMovedUp: true } as const;
+      const text = shownTitle(slot);
+      return [
+        { id: idOf(name), type: 'guests', documentId, key: slot.key, text, wallMs: Date.now(), request },
+      ];
+    });
+}
+
+/** A decision that this tab has not loaded yet takes no place away. */
+const hasPlace = (session: SpaceSession, documentId: DocumentId, requestId: string): boolean =>
+  (session.group.decisionOf(requestId)?.type ?? 'confirmed') === 'confirmed' &&
+  !isRequestWithdrawn(session.valuesOf(documentId).document, requestId);
+
+/** What to send to a guest who moved up, with the slot as it is now. Undefined for any other entry. */
+export function messageFor(session: SpaceSession, entry: NewsEntry, sheet: string): string | undefined {
+  if (entry.request?.isMovedUp !== true) return undefined;
+  const { document } = session.valuesOf(entry.documentId);
+  const guest = guestOf(document, entry.request.wish);
+  const slot = readSlots(document, entry.documentId).slots.find(({ key }) => key === entry.key);
+  return guest && slot && strings.movedUpMessage(guest.name, shownTitle(slot), sheet);
+}
+
 /** One answer that cancels one slot and asks for one other is a change. */
 export function withChanges(fresh: readonly NewsEntry[]): NewsEntry[] {
   const answerOf = ({ request, wallMs }: NewsEntry) => request && [request.wish.split('.')[0], wallMs].join();
@@ -79,12 +134,14 @@ export function withChanges(fresh: readonly NewsEntry[]): NewsEntry[] {
   });
 }
 
-/** With the request's present outcome. Undefined once its guest is removed. */
+/** With the request's present outcome. Undefined once its guest is removed, or has lost the place that they moved up to. */
 export function guestSentence(session: SpaceSession, { documentId, request }: NewsEntry): string | undefined {
   const { document } = session.valuesOf(documentId);
   const guest = request && guestOf(document, request.wish);
   if (request === undefined || guest === undefined || guest.isRemoved) return undefined;
   const { who } = profileOf(guest);
+  if (request.isMovedUp)
+    return hasPlace(session, documentId, request.wish) ? strings.guest.movedUp(who) : undefined;
   const state = session.group.decisionOf(request.wish)?.type;
   if (state === 'taken' || !isStored(document, request.wish)) return strings.guest.noPlace(who);
   if (!document.map('wishes').has(request.wish)) return strings.guest.waits(who);

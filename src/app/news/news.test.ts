@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 import { guestIdPrefix, type DeviceId, type DocumentId } from '../../base/ids.ts';
 import { addSlotNode, addRequest, readBookings } from '../../services/bookings/booking-sheet.ts';
+import { joinWaitingList, moveUp } from '../../services/bookings/waiting-list.ts';
+import { requestIdOf, withdrawRequest } from '../../guests/members/guest-requests.ts';
 import { reconcile } from '../../guests/members/intake.ts';
 import { itemOf } from '../../guests/members/items.ts';
 import { addGuestLink } from '../../services/guest-links/links.ts';
@@ -15,7 +17,7 @@ import { Directory } from '../../workspace/model/people.ts';
 import { selfOf } from '../people/directory.ts';
 import type { PlainSession } from '../testing/plain-session.ts';
 import { twoDevices } from '../testing/two-devices.ts';
-import { guestSentence } from './guest-bookings.ts';
+import { guestSentence, messageFor } from './guest-bookings.ts';
 import { News } from './news.ts';
 
 const [boardId, pageId, pollId, sheetId] = ['a', 'b', 'd', 'e'].map(digit => digit.repeat(32)) as [
@@ -84,10 +86,59 @@ test('a document is marked by what others change in it, until it is shown', () =
   expect(news.isChanged(boardId)).toBe(false);
 });
 
-test('nothing in a first copy is news', () => {
-  const { ana, news, found } = club(8e15);
-  ana.pageOf(pageId).replace(0, 0, '@Bo');
+test('in a first copy only the person’s name is news, once they have one', () => {
+  const { ana, bo, news, card, found } = club(8e15);
+  const page = ana.pageOf(pageId);
+  bo.setProfile({ name: 'Member 123', colour: 1 });
+  page.replace(0, 0, 'Plan\n@Bo books\n@everyone comes');
+  const said = (text: string) => ({ ...ana.profile(), wallMs: 1, text });
+  ana.valuesOf(pageId).transact(document => {
+    beginThread(document, thread, { anchor: page.anchorOf(0, 4), quote: 'Plan' }, said('@Bo, when?'));
+    reply(document, thread, said('@everyone, when?'));
+  });
+  ana.valuesOf(boardId).transact(addComment(card.id, { by: selfOf(ana), wallMs: 1, text: '@Bo prints' }));
   expect([found(), news.isChanged(boardId)]).toEqual([[], false]);
+  bo.setProfile({ name: 'Bo', colour: 1 });
+  expect(found().sort()).toEqual(['mention @Bo books', 'mention @Bo prints', 'mention @Bo, when?']);
+  news.dismissAll();
+  // A late part of the first copy.
+  new Note(ana, boardId, boardTree, card.id).page.replace(0, 0, 'From @Bo');
+  expect([found(), news.isChanged(boardId)]).toEqual([['mention From @Bo'], false]);
+  news.dismissAll();
+  bo.setProfile({ name: 'Ana', colour: 1 });
+  expect(found(new News(bo))).toEqual([]);
+});
+
+test('a guest who moved up is named with a message, while they have the place', () => {
+  // She began to wait before Bo came.
+  const { bo, news, found } = club(5);
+  const id = guestIdPrefix.padEnd(32, '2') as DeviceId;
+  const sheet = bo.valuesOf(sheetId);
+  const { document } = sheet;
+  bo.catalogue.transact(catalogue => addDocument(catalogue, sheetId, 'bookings', 'Climbing'));
+  sheet.transact(() => addSlotNode(document, { title: 'Wall', kind: 'slot', places: 1 }));
+  const slot = readBookings(document, sheetId).slots[0]!;
+  const request = { item: itemOf(slot).id, place: 0, since: 1, waits: true } as const;
+  const name = requestIdOf({ id }, request);
+  sheet.transact(() => {
+    const answer = { revision: 1, name: 'Una', replies: {}, requests: [request] };
+    storeAnswer(document, { id, answer, hash: '' }, { receivedMs: 1 });
+    joinWaitingList(document, slot, { deviceId: id, who: 'Una', colour: 1, wallMs: 1 }, name);
+  });
+  expect(found()).toEqual([]);
+  for (const step of moveUp(document, sheetId, bo.group, 2)) sheet.transact(step);
+  expect(found()).toEqual([]);
+  (bo as PlainSession).group.requests.set(name, { type: 'confirmed', place: 1 });
+  found();
+  found();
+  expect(news.entries.map(entry => [guestSentence(bo, entry), messageFor(bo, entry, 'Climbing')])).toEqual([
+    [
+      'Una (guest) moved up from the waiting list',
+      'Hello Una, you moved up from the waiting list. Your place is confirmed: Climbing, Wall',
+    ],
+  ]);
+  sheet.transact(() => withdrawRequest(document, name));
+  expect(found()).toEqual([]);
 });
 
 test('the answer to a booking is news, unless the person watched it come', () => {

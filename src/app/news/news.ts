@@ -3,9 +3,11 @@
  * scanned. Timestamps cannot say that, since an old edit may arrive today.
  *
  * The clock and what was found are in local storage, so all tabs of a device share them and nobody else
- * learns what was read. What was written before the device joined is not news (ADR 59).
+ * learns what was read. What was written before the device joined is not news, unless it names the person
+ * (ADR 59).
  */
 import type { DocumentId, ReplicaId } from '../../base/ids.ts';
+import { isNumberedName } from '../../base/stored-names.ts';
 import { hasPersonalEdit } from '../../replica/documents/automatic-edits.ts';
 import { loggedEditsOf } from '../../replica/documents/concurrent-edits.ts';
 import { keepChoice, storedPreference } from '../../ui/preferences.ts';
@@ -15,7 +17,7 @@ import type { SpaceSession } from '../session/space-session.ts';
 import { Finder, type NewsEntry } from './findings.ts';
 import { closeEntry } from '../../workspace/model/review.ts';
 import { readGuestLinks } from '../../services/guest-links/links.ts';
-import { guestBookingsIn, guestSentence, withChanges } from './guest-bookings.ts';
+import { guestBookingsIn, guestSentence, movedUpIn, withChanges } from './guest-bookings.ts';
 
 type Batch = Parameters<typeof loggedEditsOf>[0][number];
 
@@ -28,6 +30,8 @@ interface Stored {
   readonly entries: readonly NewsEntry[];
   /** The ids of all entries there were. */
   readonly known: readonly string[];
+  /** The search for a newcomer's name. Absent if a version without it began this list. */
+  readonly nameSearch?: 'due' | 'done';
 }
 
 const entriesMax = 200;
@@ -81,6 +85,7 @@ export class News {
       changed: [],
       entries: [],
       known: [],
+      nameSearch: 'due',
     };
     this.#load();
     this.#change({});
@@ -88,6 +93,10 @@ export class News {
 
   get entries(): readonly NewsEntry[] {
     return this.#state.entries;
+  }
+  get #isNamed(): boolean {
+    const { name } = this.#session.profile();
+    return name !== '' && !isNumberedName(name);
   }
   isChanged(documentId: DocumentId): boolean {
     return this.#state.changed.includes(noteIdPrefix(documentId));
@@ -113,7 +122,11 @@ export class News {
   #follow(): () => void {
     const soon = (): void => this.#scanSoon();
     const ended = new AbortController();
-    const ends = [this.#session.subscribeDocuments(soon), this.#session.group.subscribe(soon)];
+    const ends = [
+      this.#session.subscribeDocuments(soon),
+      this.#session.group.subscribe(soon),
+      this.#session.subscribe(() => this.#state.nameSearch === 'due' && this.#isNamed && soon()),
+    ];
     document.addEventListener('visibilitychange', soon, ended);
     addEventListener('storage', ({ key }) => key === this.#key && this.#load() && this.#notify([]), ended);
     soon();
@@ -169,13 +182,20 @@ export class News {
     const changed = new Set(this.#state.changed);
     const known = new Set(this.#state.known);
     const watched = document.hidden ? undefined : this.#shown;
+    const recent = unseen.batches.filter(batch => batch.stamp.wallMs >= sinceMs);
     const found = this.#findIn(
-      unseen.batches.filter(batch => batch.stamp.wallMs >= sinceMs && hasPersonalEdit(batch)),
+      recent.filter(batch => hasPersonalEdit(batch)),
       finder,
       documents,
       changed,
     );
-    for (const { documentId } of documents.filter(({ kind }) => kind === 'bookings'))
+    // A first copy can arrive in parts, some of them after the name.
+    const { nameSearch } = this.#state;
+    const hasEarlier = recent.length < unseen.count;
+    const searchesName = this.#isNamed && (nameSearch === 'due' || (nameSearch === 'done' && hasEarlier));
+    if (searchesName) found.push(...finder.inPresent(documents));
+    const sheets = documents.filter(({ kind }) => kind === 'bookings');
+    for (const { documentId } of sheets)
       for (const { askedMs, ...entry } of finder.inSheet(documentId, id => known.has(id))) {
         const wasWatched =
           documentId === watched && askedMs >= session.opening.wallMs && entry.type !== 'moved-up';
@@ -198,6 +218,7 @@ export class News {
         isListed = true;
       }
     }
+    for (const { documentId } of sheets) found.push(...movedUpIn(session, documentId, known, sinceMs));
     if (watched !== undefined) changed.delete(noteIdPrefix(watched));
     const notices = finder.notices().slice(-entriesMax);
     const isAmong = (entry: NewsEntry, others: readonly NewsEntry[]): boolean =>
@@ -230,6 +251,7 @@ export class News {
         changed: [...changed],
         entries: latestOf(entries),
         known: [...known].slice(-knownMax),
+        ...(searchesName && { nameSearch: 'done' }),
       },
       fresh,
       isLoaded,
@@ -254,13 +276,16 @@ export class News {
     return [...found, ...[...texts].flatMap(([textId, wallMs]) => finder.inText(textId, wallMs, documents))];
   }
 
-  /** Other people's, in the order of delivery, and the clock with them. Undefined: the disk is being read. */
-  #unseenBatches(finder: Finder): { batches: Batch[]; clock: Stored['clock'] } | undefined {
+  /**
+   * Other people's, in the order of delivery, and the clock with them. `count` includes old ones that were not
+   * read. Undefined: the disk is being read.
+   */
+  #unseenBatches(finder: Finder): { batches: Batch[]; count: number; clock: Stored['clock'] } | undefined {
     const { replica } = this.#session;
     const seen = new Map(this.#state.clock);
     const clock = new Map(seen);
     const batches: Batch[] = [];
-    if (replica === undefined) return { batches, clock: [...clock] };
+    if (replica === undefined) return { batches, count: 0, clock: [...clock] };
     let missing = 0;
     for (const [id, length] of replica.clock) {
       if (length <= (seen.get(id) ?? 0) || finder.isOwn(replica.deviceOf(id))) continue;
@@ -280,7 +305,7 @@ export class News {
       if (batch.sequence >= (seen.get(name) ?? 0) && batch.sequence < (clock.get(name) ?? 0))
         batches.push(batch);
     }
-    return { batches: batches.reverse(), clock: [...clock] };
+    return { batches: batches.reverse(), count: missing, clock: [...clock] };
   }
 
   /** Loads what another tab has stored. False if there is nothing. */

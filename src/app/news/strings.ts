@@ -19,12 +19,22 @@ export const strings = {
     booked: (name: string): string => t('news.guest.booked', '{name} booked', { name: nameOf(name) }),
     waits: (name: string): string =>
       t('news.guest.waits', '{name} joined the waiting list', { name: nameOf(name) }),
+    movedUp: (name: string): string =>
+      t('news.guest.movedUp', '{name} moved up from the waiting list', { name: nameOf(name) }),
     noPlace: (name: string): string => t('news.guest.noPlace', '{name} got no place', { name: nameOf(name) }),
     cancelled: (name: string): string =>
       t('news.guest.cancelled', '{name} cancelled', { name: nameOf(name) }),
     changed: (name: string): string =>
       t('news.guest.changed', '{name} changed a booking', { name: nameOf(name) }),
   },
+  movedUpMessage: (name: string, slot: string, sheet: string): string =>
+    t(
+      'news.movedUpMessage',
+      'Hello {name}, you moved up from the waiting list. Your place is confirmed: {sheet}, {slot}',
+      { name, slot, sheet },
+    ),
+  copyMessage: t('news.copyMessage', 'Copy message'),
+  copied: t('news.copied', 'Copied'),
   withdrew: (name: string): string => t('news.withdrew', '{name} (withdrawn)', { name }),
   blocked: t(
     'news.blocked',

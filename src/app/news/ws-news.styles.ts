@@ -20,7 +20,7 @@ export const styles = css`
     font-weight: 400;
   }
   .open:hover,
-  li button:hover {
+  li > button:hover {
     background: var(--line-soft);
   }
   h2 {
@@ -35,7 +35,7 @@ export const styles = css`
   ul {
     margin: 0 -8px;
   }
-  li button {
+  li > button {
     display: block;
     width: 100%;
     min-height: 44px;
@@ -44,8 +44,21 @@ export const styles = css`
     text-align: start;
     overflow-wrap: anywhere;
   }
-  li button > * {
+  li > button > * {
     display: block;
+  }
+  .message {
+    display: grid;
+    justify-items: start;
+    gap: 8px;
+    margin: 0 8px 8px;
+    padding: 8px 12px;
+    border: 1px solid var(--line);
+    border-radius: var(--radius);
+    overflow-wrap: anywhere;
+  }
+  .message p {
+    margin: 0;
   }
   li strong {
     font-weight: 600;

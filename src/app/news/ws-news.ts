@@ -14,7 +14,8 @@ import type { DocumentsView, ListedDocument } from '../documents/documents-contr
 import { nameOfDevice } from '../people/device-name.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { located, type NewsEntry } from './findings.ts';
-import { guestSentence } from './guest-bookings.ts';
+import { copyText } from '../sharing/copy-text.ts';
+import { guestSentence, messageFor } from './guest-bookings.ts';
 import { newsOf, type News } from './news.ts';
 import { notify } from './notifications.ts';
 import './ws-notify-switch.ts';
@@ -40,6 +41,8 @@ export class WsNews extends LitElement {
   @property({ attribute: false }) session!: SpaceSession;
   @property({ attribute: false }) view!: DocumentsView;
   @state() private isOpen = false;
+  /** The id of the entry whose message is on the clipboard. */
+  @state() private copied: string | undefined;
   @query('dialog') private dialog!: HTMLDialogElement;
   readonly #following = new Following<News>(this, news => {
     const ended = new AbortController();
@@ -129,6 +132,7 @@ export class WsNews extends LitElement {
 
   async #open(): Promise<void> {
     this.isOpen = true;
+    this.copied = undefined;
     await this.updateComplete;
     showModal(this.dialog);
   }
@@ -163,6 +167,20 @@ export class WsNews extends LitElement {
       </dialog>`;
   }
 
+  #message(entry: NewsEntry): TemplateResult | typeof nothing {
+    const message = messageFor(this.session, entry, this.#documentOf(entry)?.shown ?? '');
+    if (message === undefined) return nothing;
+    const copy = async (): Promise<void> => {
+      this.copied = (await copyText(message)) ? entry.id : undefined;
+    };
+    return html`<div class="message">
+      <p dir="auto">${message}</p>
+      <button type="button" class="button" aria-live="polite" @click=${copy}>
+        ${this.copied === entry.id ? strings.copied : strings.copyMessage}
+      </button>
+    </div>`;
+  }
+
   #list(entries: readonly NewsEntry[], changed: readonly ListedDocument[]): TemplateResult {
     const others = changed.filter(({ documentId }) => this.#news.countIn(documentId) === 0);
     const allSeen = (): void => {
@@ -187,6 +205,7 @@ export class WsNews extends LitElement {
                 <span dir="auto">${this.#textOf(entry)}</span>
                 <small>${this.#documentOf(entry)?.shown} · ${whenOf(entry.wallMs, Date.now())}</small>
               </button>
+              ${this.#message(entry)}
             </li>`,
         )}
       </ul>

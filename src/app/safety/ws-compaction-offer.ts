@@ -15,6 +15,7 @@ class WsCompactionOffer extends LitElement {
   static override styles = [base, styles];
 
   storage: StorageSession | undefined;
+  isFull = false;
   answered = (): void => undefined;
   @state() private failure: TemplateResult | string = '';
 
@@ -36,7 +37,7 @@ class WsCompactionOffer extends LitElement {
     return html`<section aria-label=${words.compact}>
       ${icons.disk}
       <div class="says">
-        ${noticeText([words.longHistory, words.compactCaution, words.compactOffer(this.storage?.compaction?.()?.signatureBytes ?? 0)])}
+        ${noticeText([this.isFull ? words.serverFull : words.longHistory, words.compactCaution, words.compactOffer(this.storage?.compaction?.()?.signatureBytes ?? 0)])}
         <p role="alert">${this.failure}</p>
       </div>
       <div class="buttons">
@@ -49,10 +50,15 @@ class WsCompactionOffer extends LitElement {
   }
 }
 
-export function offerCompaction(beside: Element, storage: StorageSession, answered: () => void): void {
+export function offerCompaction(
+  beside: Element,
+  storage: StorageSession,
+  answered: () => void,
+  isFull = false,
+): void {
   (beside.getRootNode() as ParentNode)
     .querySelector('.notices')
-    ?.append(Object.assign(new WsCompactionOffer(), { storage, answered }));
+    ?.append(Object.assign(new WsCompactionOffer(), { storage, answered, isFull }));
 }
 
 declare global {

@@ -51,8 +51,12 @@ export interface Compaction {
 
 const offeredBytes = 2_000_000;
 
-export const isWorthOffering = (compaction: Compaction | undefined): compaction is Compaction =>
-  compaction?.mayCompact === true && compaction.signatureBytes >= offeredBytes;
+/** `isFull`: the space's mailbox has no room, so any saving counts. */
+export const isWorthOffering = (
+  compaction: Compaction | undefined,
+  isFull: boolean,
+): compaction is Compaction =>
+  compaction?.mayCompact === true && compaction.signatureBytes >= (isFull ? 1 : offeredBytes);
 
 export interface StorageSession {
   /** Undefined while the history is short. */

@@ -146,6 +146,7 @@ export const storageStrings = {
       { bytes: bytesOf(bytes) },
     ),
   compact: t('settings.storage.compact', 'Compact this space'),
+  serverFull: t('settings.storage.serverFull', 'This space has used up its room on the server.'),
   longHistory: t('settings.storage.longHistory', 'This space has a long history.'),
   compactCaution: t(
     'settings.storage.compactCaution',

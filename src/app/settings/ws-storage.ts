@@ -194,7 +194,7 @@ export class WsStorage extends LitElement {
 
   #compaction(session: SpaceSession): TemplateResult | typeof nothing {
     const compaction = session.storage.compaction?.();
-    if (!isWorthOffering(compaction)) return nothing;
+    if (!isWorthOffering(compaction, session.mailbox?.status.failure === 'mailbox-full')) return nothing;
     const compact = () => void this.#do(() => compaction.compact().then(() => words.compacted));
     return html`<p>${words.compactOffer(compaction.signatureBytes)}</p>
       <div class="actions">

@@ -34,9 +34,10 @@ function isShown({ request, slot }: Booking): boolean {
 export const titleOfBooking = ({ request: { was }, slot }: Booking): string =>
   slot ? titleOf(slot) : was ? withLocalDates(was) : strings().gone;
 
-/** Where it stands in line, if that is known. */
+/** Where it stands in line, if that is known, or that it has left the line for a place. */
 export function outlookOf(view: View, person: GuestPerson, request: ShownRequest): string | undefined {
   if (stateOf(request) === 'waiting') return strings().position(request.position ?? 1);
+  if (request.state === 'confirmed' && request.waits) return strings().movedUp;
   const forecast = forecastOf(view, person, request);
   return forecast && strings().forecast[forecast];
 }

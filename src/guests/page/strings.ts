@@ -148,6 +148,7 @@ const translate = () => ({
         { count },
       ),
   },
+  movedUp: t('guestPage.movedUp', 'You moved up from the waiting list.'),
   position: (position: number): string =>
     t('guestPage.position', 'You are number {position} in line.', { position }),
   secondPlace: (name: string): string =>

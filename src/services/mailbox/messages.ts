@@ -30,6 +30,8 @@ export const answerBytesMax = mailboxPageBytesMax + listedMax * 64;
 
 /** The HTTP header with the host's limit for one attached file, in bytes. */
 export const fileLimitHeader = 'peerloom-file-limit';
+/** The host's limit for one mailbox, in bytes. Older hosts do not send it. */
+export const limitHeader = 'peerloom-mailbox-limit';
 /** For how many days after the last visit the host keeps a mailbox. */
 export const keptDaysHeader = 'peerloom-mailbox-days';
 /** The host's `protocolVersion`. Hosts of version 1 do not send it. */

@@ -25,9 +25,14 @@ export function* wait<T>(value: Later<T>): Steps<T> {
 /** `not-offered`: the server hosts no mailboxes. `locked`: a key rotation has replaced this mailbox's key. */
 export type MailboxFailure = Refusal | 'unreachable' | 'not-offered' | 'locked';
 
-/** An answer comes with the host's headers: `fileLimitHeader`, `keptDaysHeader` and `versionHeader`. */
+/** An answer comes with the host's headers: `limitHeader`, `fileLimitHeader`, `keptDaysHeader` and `versionHeader`. */
 export type Reply =
-  | (Answer & { readonly fileBytesMax?: number; readonly keptDays?: number; readonly hostVersion?: number })
+  | (Answer & {
+      readonly bytesMax?: number;
+      readonly fileBytesMax?: number;
+      readonly keptDays?: number;
+      readonly hostVersion?: number;
+    })
   | { readonly type: 'refused'; readonly reason: MailboxFailure };
 
 /** What an exchange reads of a `Replica`. */

@@ -24,6 +24,8 @@ export class MailboxConnection {
    * report it.
    */
   keptDays = 60;
+  /** The host's limit for one mailbox, if it has reported one. */
+  bytesMax: number | undefined;
   readonly roundTrip = new RoundTripEstimate();
   readonly #runtime: SpaceRuntime;
   readonly #isCutOff: () => boolean;
@@ -61,6 +63,7 @@ export class MailboxConnection {
     // A reply with parts would measure the bandwidth, not the latency.
     if (reply.type === 'parts' && reply.parts.every(({ bytes }) => bytes === undefined))
       this.roundTrip.sample(clock.monotonicMs() - sentMs);
+    if ('bytesMax' in reply) this.bytesMax = reply.bytesMax;
     if ('keptDays' in reply) this.keptDays = reply.keptDays ?? this.keptDays;
     return reply;
   }

@@ -38,6 +38,8 @@ export interface MailboxStatus {
   readonly isIncomplete: boolean;
   /** Why the last exchange did not finish. It is tried again. */
   readonly failure: MailboxFailure | undefined;
+  /** While `failure` is `mailbox-full`: the host's limit for one mailbox, unless the host is too old to report it. */
+  readonly bytesMax?: number;
   /** Set if the cause is on this device and not at the host: the error's message. `failure` is then `unreachable`. */
   readonly localError?: string;
   /** The mailbox of an earlier key has refused the access list that replaced it. */

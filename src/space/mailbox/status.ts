@@ -10,7 +10,7 @@ export function statusOf(
   hasFetchedBefore: boolean,
 ): MailboxStatus {
   const { replica, setting } = context;
-  const { isOffered } = context.connection;
+  const { isOffered, bytesMax } = context.connection;
   const { isOn, wasEverOn } = setting;
   const { outcome, isFetched } = rounds;
   const { exchange, files, handover } = rounds.opened ?? {};
@@ -29,6 +29,7 @@ export function statusOf(
     isFirstFetchDone,
     hasLooked: isFirstFetchDone,
     failure,
+    ...(failure === 'mailbox-full' && bytesMax !== undefined && { bytesMax }),
     ...(localError !== undefined && { localError }),
     isFetched,
     isIncomplete:

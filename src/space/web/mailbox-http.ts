@@ -7,6 +7,7 @@ import {
   fileLimitHeader,
   type Request,
   keptDaysHeader,
+  limitHeader,
   versionHeader,
 } from '../../services/mailbox/messages.ts';
 import type { MailboxFailure, Reply } from '../../services/mailbox/ports.ts';
@@ -47,12 +48,14 @@ export async function requestOf(
     const { signal } = stop;
     const response = await send(url, { method: 'POST', body, keepalive, redirect: 'error', signal });
     const answer = decodeAnswer(await bodyOf(response, progressed));
+    const bytesMax = parseInt(response.headers.get(limitHeader) ?? '', 10);
     const fileBytesMax = parseInt(response.headers.get(fileLimitHeader) ?? '', 10);
     const keptDays = parseFloat(response.headers.get(keptDaysHeader) ?? '');
     const hostVersion = parseInt(response.headers.get(versionHeader) ?? '', 10);
     return answer.ok
       ? {
           ...answer.value,
+          ...(bytesMax >= 0 && { bytesMax }),
           ...(fileBytesMax >= 0 && { fileBytesMax }),
           ...(keptDays >= 0 && { keptDays }),
           ...(hostVersion > 1 && { hostVersion }),

@@ -36,6 +36,7 @@ function sentencesOf({ effect, title = '', text, earlier = '' }: UndoStep): stri
     Boolean,
   );
   if (effect === 'text' && quotes.length > 0) return quotes;
+  if (effect === 'guest-place' || effect === 'guest-turn') return [strings.effects[effect](title)];
   const isComment = effect === 'comment-deleted' || effect === 'comment-kept';
   const sentence = strings.effects[effect](isComment ? excerptOf(title) : recordedTitle(title));
   // In full, since people copy from it what they want back.
@@ -44,9 +45,15 @@ function sentencesOf({ effect, title = '', text, earlier = '' }: UndoStep): stri
 
 export function previewOf(steps: readonly UndoStep[]): Map<Subject, Set<string>> {
   const preview = new Map<Subject, Set<string>>();
-  for (const step of steps)
+  const nameless = new Map<Subject, Set<string | undefined>>();
+  for (const step of steps) {
+    const { subject, effect, guest } = step;
     for (const sentence of sentencesOf(step))
-      preview.set(step.subject, (preview.get(step.subject) ?? new Set<string>()).add(sentence));
+      preview.set(subject, (preview.get(subject) ?? new Set<string>()).add(sentence));
+    if (effect === 'guest-answer')
+      nameless.set(subject, (nameless.get(subject) ?? new Set<string | undefined>()).add(guest));
+  }
+  for (const [subject, guests] of nameless) preview.get(subject)?.add(strings.namesDeleted(guests.size));
   return preview;
 }
 

@@ -34,6 +34,13 @@ export const strings = {
   willChange: t('changes.willChange', 'What will change'),
   forGood: t('changes.forGood', 'What goes for good'),
   keepComments: t('changes.keepComments', 'Keep their comments'),
+  putBack: t('changes.putBack', 'Put the wiped passages back. What was written there since stays.'),
+  namesDeleted: (count: number): string =>
+    t(
+      'changes.namesDeleted',
+      '{count, plural, one {# guest’s name was} other {# guests’ names were}} deleted.',
+      { count },
+    ),
   others: t('changes.others', 'Undo other people too'),
   before: (text: string): string => t('changes.before', 'Before: “{text}”', { text }),
   previewChanged: t('changes.previewChanged', 'Something has changed meanwhile. Check the list again.'),
@@ -89,6 +96,10 @@ export const strings = {
         'changes.effects.guestAnswer',
         'A guest’s answer that they removed stays removed. The guest can answer again.',
       ),
+    'guest-place': title =>
+      t('changes.effects.guestPlace', '{title} lost a place, and has to book again.', { title }),
+    'guest-turn': title =>
+      t('changes.effects.guestTurn', '{title} lost their turn on a waiting list.', { title }),
     'cancelled-booking': () =>
       t('changes.effects.cancelledBooking', 'A booking that they cancelled has to be made again.'),
     booking: () =>

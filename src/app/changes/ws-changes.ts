@@ -14,7 +14,13 @@ import { dialogStyles } from '../../ui/dialog.styles.ts';
 import { listOf, whenOf } from '../../ui/format.ts';
 import { applyUndo } from '../../workspace/changes/apply-undo.ts';
 import { listChanges, type ChangeList, type ListedChange } from '../../workspace/changes/list-changes.ts';
-import { isEdit, planUndo, type UndoStep } from '../../workspace/changes/plan-undo.ts';
+import {
+  isEdit,
+  planUndo,
+  withPassagesBack,
+  type UndoPlan,
+  type UndoStep,
+} from '../../workspace/changes/plan-undo.ts';
 import type { Subject } from '../../workspace/changes/space-layout.ts';
 import type { UndoRecord, UndoRequest } from '../../workspace/changes/undo-records.ts';
 import { readCatalogue, type CatalogueEntry } from '../../workspace/model/catalogue.ts';
@@ -47,6 +53,7 @@ class WsChanges extends LitElement {
   /** The undo to revert. Undefined while the dialog undoes people's changes. */
   @state() takingBack: UndoRecord | undefined;
   @state() private keepsComments = false;
+  @state() private putsBack = false;
   /** The plan changed between the preview and the press. */
   @state() private isOutdated = false;
   @state() stage: Stage = 'list';
@@ -124,7 +131,11 @@ class WsChanges extends LitElement {
   async #plan(): Promise<void> {
     this.sinceMs ??= this.list.changes.at(-1)?.fromMs;
     const request = this.#request;
-    if (request !== undefined) this.steps = (await planUndo(this.runtime, request)).steps;
+    if (request !== undefined) this.steps = (await this.#planOf(request)).steps;
+  }
+  async #planOf(request: UndoRequest): Promise<UndoPlan> {
+    const plan = await planUndo(this.runtime, request);
+    return this.putsBack && request.type === 'undo' ? { ...plan, steps: withPassagesBack(plan.steps) } : plan;
   }
 
   /** Others may have written since the preview, so it plans again. */
@@ -132,7 +143,7 @@ class WsChanges extends LitElement {
     const { session, runtime } = this;
     const request = this.#request;
     if (request === undefined) return;
-    const plan = await planUndo(runtime, request);
+    const plan = await this.#planOf(request);
     if (!this.dialog.open) return;
     if (losesMore(plan.steps, this.steps)) {
       this.steps = plan.steps;
@@ -208,7 +219,7 @@ class WsChanges extends LitElement {
       <select id="since" @change=${choose}>
         ${this.list.changes.map(change => html`<option value=${change.fromMs} .selected=${change.fromMs === this.sinceMs}>${whenOf(change.fromMs, Date.now())} · ${this.#sentenceOf(change)}</option>`)}
       </select>
-      ${this.#otherPeople()} ${this.#commentsChoice()}`;
+      ${this.#otherPeople()} ${this.#commentsChoice()} ${this.#passagesChoice()}`;
   }
 
   #checkbox(label: string, isChecked: boolean, toggle: () => void): TemplateResult {
@@ -240,6 +251,14 @@ class WsChanges extends LitElement {
     if (!this.keepsComments && !this.steps.some(({ effect }) => effect === 'comment-deleted')) return nothing;
     return this.#checkbox(strings.keepComments, this.keepsComments, () => {
       this.keepsComments = !this.keepsComments;
+      this.#run(() => this.#plan());
+    });
+  }
+
+  #passagesChoice(): TemplateResult | typeof nothing {
+    if (!this.steps.some(({ putBack }) => putBack !== undefined)) return nothing;
+    return this.#checkbox(strings.putBack, this.putsBack, () => {
+      this.putsBack = !this.putsBack;
       this.#run(() => this.#plan());
     });
   }

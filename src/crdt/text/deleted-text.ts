@@ -17,7 +17,7 @@ export interface KnownText {
   readonly text: string;
   /** The character that stood before it and stays, if others had written into the deleted text. */
   readonly behind?: OpId;
-  /** If given, it is restored directly after this character, apart from the text before it. */
+  /** If given, it is restored directly after this character, apart from the text before it. Pieces that share this object stay together. */
   readonly place?: OpId;
 }
 
@@ -91,7 +91,9 @@ export function planRestore(
   for (const atom of atoms) {
     const { target, text, behind, place } = atom;
     const group = plan[plan.length - 1];
-    if (last !== undefined && group !== undefined && place === undefined && stands(tree, last, atom)) {
+    const continues =
+      place === undefined ? last !== undefined && stands(tree, last, atom) : group?.place === place;
+    if (group !== undefined && continues) {
       group.text += text;
       group.ranges.push({ target, length: text.length });
     } else plan.push({ text, ranges: [{ target, length: text.length }], behind, place });

@@ -1,4 +1,5 @@
 /** A member books or answers for somebody else, who becomes a guest without a key (GUEST21). It needs no link. */
+import { singleEntryOf } from '../../services/bookings/waiting-list.ts';
 import { toHex } from '../../base/bytes.ts';
 import { guestIdPrefix, type DeviceId } from '../../base/ids.ts';
 import type { SheetReply } from '../../base/sheet-reply.ts';
@@ -70,6 +71,7 @@ export function cancelFor(document: Answerable['document'], requestId: string): 
   const requests = document.map('wishes');
   withdrawRequest(document, requestId);
   if (requests.has(requestId)) requests.map(requestId).set('cancelledFor', true);
+  else document.map('waiting').map(singleEntryOf(requestId)).set('cancelledFor', true);
 }
 
 /** A guest with a key is never found by name (GUEST14). */

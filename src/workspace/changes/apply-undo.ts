@@ -9,6 +9,7 @@ import { Note } from '../model/notes.ts';
 import { closeEntry, readReview, targetKey } from '../model/review.ts';
 import type { NoteSession, NoteText } from '../model/session.ts';
 import { isEdit, type UndoPlan } from './plan-undo.ts';
+import type { TextUndoing } from './text-replay.ts';
 import { addUndoRecord, type CounterRange } from './undo-records.ts';
 
 /**
@@ -31,7 +32,12 @@ export function applyUndo(
   const firstTextCounter = nextTextCounter();
   const documentCounters = new Map<DocumentId, CounterRange>();
   const followUps: (() => void)[] = [];
-  const edits = steps.filter(isEdit);
+  const writeText = (textId: DocumentId, { edit, separate }: TextUndoing): void => {
+    const followUp = revertText(textId, edit);
+    if (followUp !== undefined) followUps.push(followUp);
+    session.pageOf(textId).transact(separate);
+  };
+  const edits = steps.filter(step => isEdit(step) && step.putBack === undefined);
   for (const { documentId, write, text } of edits) {
     if (write !== undefined) {
       const values = session.valuesOf(documentId);
@@ -40,15 +46,14 @@ export function applyUndo(
       values.transact(write);
       documentCounters.set(documentId, [from, nextCounterOf(values.document)]);
     }
-    if (text === undefined) continue;
-    const followUp = revertText(documentId, text.edit);
-    if (followUp !== undefined) followUps.push(followUp);
-    session.pageOf(documentId).transact(text.separate);
+    if (text !== undefined) writeText(documentId, text);
   }
   const textCounters = [firstTextCounter, nextTextCounter()] as const;
   session.catalogue.transact(catalogue =>
     addUndoRecord(catalogue, replica, { request, wallMs, logEnds, textCounters, documentCounters }),
   );
+  // After the record, these are the admin's own edits, so no later undo judges them by the rule and removes them.
+  for (const { documentId, text, putBack } of steps) if (text && putBack) writeText(documentId, text);
   for (const followUp of followUps) followUp();
   for (const { subject, node, text } of edits)
     if (text !== undefined && node !== undefined)

@@ -4,18 +4,22 @@ import { knownKinds } from '../../base/document-kinds.ts';
 import { addSlotNode, addRequest, readShownSlots } from '../../services/bookings/booking-sheet.ts';
 import { closingKey, sharedQuestionKey } from '../../services/bookings/sign-up.ts';
 import { opKey } from '../../crdt/context.ts';
-import { markRemoved, readGuest } from '../../services/guest-links/records.ts';
+import { cancelFor } from '../../guests/members/on-behalf.ts';
+import { joinWaitingList } from '../../services/bookings/waiting-list.ts';
+import { trashNode } from '../model/edits.ts';
+import { markRemoved, readGuest, storeAnswer } from '../../services/guest-links/records.ts';
 import { writeDeleted, writeFile } from '../../space/files/file-list.ts';
 import { fileListIdOf } from '../../space/files/list-id.ts';
 import { bytesRead, reopen } from '../../space/history/scene.testing.ts';
 import { LogReader } from '../../space/reading/log-reader.ts';
-import { addCard, addColumn, boardTree } from '../model/board.ts';
+import { addCard, addColumn, boardTree, readBoard } from '../model/board.ts';
 import { addDocument, placeDocument, removeDocument, renameDocument } from '../model/catalogue.ts';
 import { Note } from '../model/notes.ts';
 import { addAnswer, ballotOf } from '../model/poll.ts';
 import { idOf, inClass, sessionOf, type Class } from './class.testing.ts';
 import { listChanges } from './list-changes.ts';
-import { isEdit, planUndo } from './plan-undo.ts';
+import { applyUndo } from './apply-undo.ts';
+import { isEdit, planUndo, withPassagesBack } from './plan-undo.ts';
 import { revertLatest, undo } from '../../sim/year/undoing/session.ts';
 import { addComment, readComments } from '../model/card-comments.ts';
 import { addUndoRecord } from './undo-records.ts';
@@ -317,3 +321,114 @@ story('[WHO13] taking an undo back keeps the word that someone has edited since'
   await revertLatest(teacher);
   expect(teacher.page.text()).toBe('caps');
 });
+
+story('[WHO15] a card or column that someone has added again is not doubled', ['rest'], async members => {
+  const { teacher, kim, pause, undoKim } = members;
+  const teachers = sessionOf(teacher).valuesOf(board);
+  const fill = (columns: Record<string, string[]>): void =>
+    teachers.transact(document => {
+      for (const [name, titles] of Object.entries(columns)) {
+        const column =
+          readBoard(document).columns.find(({ title }) => title === name)?.id ?? addColumn(document, name);
+        for (const title of titles) addCard(document, column, title);
+      }
+    });
+  const shown = () =>
+    readBoard(teachers.document).columns.map(
+      ({ title, cards }) =>
+        `${title}: ${cards
+          .map(card => card.title)
+          .sort()
+          .join(' ')}`,
+    );
+  fill({ Open: ['Nets', 'Oars', 'Rope', 'Sail'], Done: [], Later: ['Boat', 'Flag'] });
+  const sinceMs = await pause();
+  const { self, valuesOf } = sessionOf(kim);
+  valuesOf(board).transact(document => {
+    const tree = document.tree(boardTree);
+    const [open, done, later] = tree.children();
+    const [nets, oars, rope, sail] = tree.children(open);
+    for (const node of [nets!, oars!, later!]) trashNode(tree, node, self);
+    tree.move(rope!, { parent: done!, index: 0 });
+    tree.set(sail!, 'title', 'Junk');
+  });
+  await pause();
+  fill({ Open: ['nets', 'Rope', 'Sail'], Done: ['Oars'], Later: ['Flag'] });
+  const reacted = shown();
+  await undoKim(sinceMs);
+  expect(shown()).toEqual(['Open: Junk Oars Rope Sail nets', 'Done: Oars Rope', 'Later: Boat Flag']);
+  expect((await undoKim(sinceMs)).filter(isEdit)).toEqual([]);
+  await revertLatest(teacher);
+  await revertLatest(teacher);
+  expect(shown()).toEqual(reacted);
+});
+
+story('[WHO17] a wiped page can be put back beside what was written on it', ['rest'], async members => {
+  const { teacher, kim, bo, pause, undoKim } = members;
+  const session = sessionOf(teacher);
+  const text = 'Trip\nBring maps';
+  session.pageOf(page).replace(0, 0, text);
+  const sinceMs = await pause();
+  sessionOf(kim).pageOf(page).replace(0, text.length, '');
+  await pause();
+  sessionOf(bo).pageOf(page).replace(0, 0, 'who deleted this?');
+  await pause();
+  const devices = [kim.runtime.replica.deviceId];
+  const plan = await planUndo(teacher.runtime, { type: 'undo', devices, sinceMs, keepsComments: false });
+  expect(plan.steps.filter(isEdit)).toEqual([]);
+  const steps = withPassagesBack(plan.steps);
+  applyUndo(
+    teacher.runtime,
+    session,
+    { ...plan, steps },
+    (id, edit) => void session.pageOf(id).revertEdit(edit, false),
+  );
+  expect(await undoKim(sinceMs)).toEqual([]);
+  expect(sessionOf(bo).pageOf(page).text()).toBe(`who deleted this?\n${text}`);
+});
+
+story(
+  '[WHO8] the plan names guests who lost a place or their turn, and keeps removed words apart',
+  ['rest'],
+  async members => {
+    const { teacher, kim, pause, undoKim } = members;
+    const names = ['Pia', 'Una', 'Leo'];
+    const ids = names.map((_, n) => guestIdPrefix.padEnd(32, String(n)) as DeviceId);
+    const requestIds = ids.map(id => `${id}.${'0'.repeat(16)}`);
+    sessionOf(teacher).pageOf(page).replace(0, 0, 'a\nb');
+    sessionOf(teacher)
+      .valuesOf(sheet)
+      .transact(document => {
+        addSlotNode(document, { title: 'Wall', kind: 'slot', places: 2 });
+        const slot = readShownSlots(document, sheet)[0]!;
+        for (const [n, id] of ids.entries()) {
+          const name = names[n]!;
+          storeAnswer(
+            document,
+            { id, answer: { revision: 1, name, replies: {}, requests: [] }, hash: '' },
+            { receivedMs: 1 },
+          );
+          const author = { deviceId: id, who: name, colour: 1, wallMs: 1 };
+          if (name === 'Una') joinWaitingList(document, slot, author, requestIds[n]!);
+          else addRequest(document, { ...author, slot, place: 1, random: requestIds[n]! });
+        }
+      });
+    const sinceMs = await pause();
+    sessionOf(kim)
+      .valuesOf(sheet)
+      .transact(document => {
+        for (const requestId of requestIds) cancelFor(document, requestId);
+        markRemoved(document, ids[2]!);
+      });
+    sessionOf(kim).pageOf(page).replace(2, 2, 'two');
+    sessionOf(kim).pageOf(page).replace(0, 0, 'one');
+    const steps = await undoKim(sinceMs);
+    expect(steps.map(({ effect, title, text }) => [effect, title ?? text?.removed])).toEqual([
+      ['text', 'one two'],
+      ['guest-place', 'Pia'],
+      ['guest-turn', 'Una'],
+      ['guest-answer', undefined],
+      ['guest-answer', undefined],
+    ]);
+  },
+);

@@ -101,6 +101,8 @@ export function meaningOf(
         return field === 'release' && !isGuestId(key.slice(0, 32)) ? 'cancelled-booking' : undefined;
       if (field === 'withdrawn') return 'cancelled-booking';
       return field === 'who' ? 'booking' : undefined;
+    case 'waiting':
+      return field === 'cancelledFor' ? 'cancelled-booking' : undefined;
     // In a sheet, a map of this name holds the Raft group's answers.
     case pollTree:
       return path.length === 1 ? 'content' : undefined;

@@ -3,7 +3,7 @@
  * (WHO5 to WHO8). A **replay** is a value as it would be without those edits. A **subject** is a listed
  * document, or the list of documents or of files.
  */
-import type { DocumentId } from '../../base/ids.ts';
+import { isGuestId, type DeviceId, type DocumentId } from '../../base/ids.ts';
 import { cleanTitle } from '../../base/values.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { DocumentList } from '../../crdt/document/handles/list.ts';
@@ -11,6 +11,7 @@ import type { DocumentMap } from '../../crdt/document/handles/map.ts';
 import type { DocumentSet } from '../../crdt/document/handles/sets.ts';
 import type { Value } from '../../crdt/value.ts';
 import type { Replica } from '../../replica/replica.ts';
+import { readGuest } from '../../services/guest-links/records.ts';
 import { readFileList } from '../../space/files/file-list.ts';
 import { LogReader } from '../../space/reading/log-reader.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
@@ -38,6 +39,7 @@ export type Effect =
   | Irreversible
   | ('restored' | 'deleted' | 'kept' | 'renamed' | 'moved' | 'reordered')
   | ('text' | 'votes' | 'comments' | 'versions' | 'settings')
+  | ('guest-place' | 'guest-turn')
   | ('comment-deleted' | 'comment-kept' | 'guest-link-ends')
   | ('text-left' | 'name-left' | 'votes-left' | 'setting-left');
 
@@ -50,10 +52,14 @@ export interface UndoStep {
   /** The item's title, the name that comes back, or the text of a comment. */
   readonly title?: string;
   readonly node?: OpId;
+  /** The id of the guest whom it concerns. */
+  readonly guest?: string;
   /** For a value or a passage that is left as it is: what it held before the undone edits. */
   readonly earlier?: string;
   readonly write?: Write;
   readonly text?: TextUndoing;
+  /** For wiped lines that are left as they are: how to put them back all the same. See `withPassagesBack`. */
+  readonly putBack?: TextUndoing;
 }
 type ValueStep = Omit<UndoStep, 'subject' | 'documentId'>;
 
@@ -62,6 +68,10 @@ export interface UndoPlan extends Pick<UndoFacts, 'request' | 'logEnds'> {
 }
 
 export const isEdit = ({ write, text }: UndoStep): boolean => write !== undefined || text !== undefined;
+
+/** The same steps, if the admin wants wiped passages back beside what others have written there since (WHO17). */
+export const withPassagesBack = (steps: readonly UndoStep[]): UndoStep[] =>
+  steps.map(step => (step.putBack ? { ...step, effect: 'text', text: step.putBack } : step));
 
 /** By the first key of a path. All else is a setting. */
 const effects = new Map<string | undefined, Effect>([
@@ -122,6 +132,7 @@ class Planner {
     return new TreePlan(replay, this.#replica.document(documentId).tree(name), {
       by: this.#by,
       hasChoices: isChoiceTree(name),
+      isBoard: name === boardTree,
       noteUsedAt: node =>
         name === boardTree ? (this.#replay.usedAt.get(noteIdOf(documentId, node)) ?? -1) : -1,
       isElsewhere: id => this.#movedCards.isElsewhere({ documentId, id }),
@@ -167,10 +178,26 @@ class Planner {
         isPlanned(this.#layout.subjectOf(id)) ? this.#ofText(id, text) : [],
       ),
       ...irreversible.flatMap(({ type, subject, documentId, path }) =>
-        path[0] === 'guestLinks' || !isPlanned(subject) ? [] : { effect: type, subject, documentId },
+        path[0] === 'guestLinks' || !isPlanned(subject)
+          ? []
+          : { ...this.#ofIrreversible(type, documentId, path), subject, documentId },
       ),
     ];
     return [...steps, ...this.#guestLinks(steps)];
+  }
+
+  /** Names the guest who lost a place or their turn, unless their name was deleted too. */
+  #ofIrreversible(
+    effect: Irreversible,
+    documentId: DocumentId,
+    [top, key = '']: readonly string[],
+  ): ValueStep {
+    const id = key.slice(0, 32);
+    if ((effect !== 'cancelled-booking' && effect !== 'guest-answer') || !isGuestId(id)) return { effect };
+    const guest = readGuest(this.#replica.document(documentId), id as DeviceId);
+    if (effect === 'guest-answer' || guest === undefined || guest.isRemoved)
+      return { effect: 'guest-answer', guest: id };
+    return { effect: top === 'waiting' ? 'guest-turn' : 'guest-place', title: guest.name, guest: id };
   }
 
   /** Deleting a document ends its guest link for good. */
@@ -207,7 +234,11 @@ class Planner {
     };
     return [
       ...(undoing ? [{ ...where, effect: node ? 'item-changed' : 'text', text: undoing } as const] : []),
-      ...left.map(earlier => ({ ...where, effect: node ? 'item-left' : 'text-left', earlier }) as const),
+      ...left.map(({ earlier, putBack }): UndoStep =>
+        node
+          ? { ...where, effect: 'item-left', earlier }
+          : { ...where, effect: 'text-left', earlier, ...(putBack && { putBack }) },
+      ),
       ...adopted.map(title => ({ ...where, effect: 'item-kept', title }) as const),
     ];
   }

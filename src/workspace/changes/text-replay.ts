@@ -21,6 +21,7 @@ import type { MarkEdit, TextEdit } from '../../crdt/undo/text-edit.ts';
 import type { TextTransaction } from '../../crdt/undo/text-transaction.ts';
 import { positionOfCharacter } from '../../space/tables/labels.ts';
 import { isUndone, type Origin, type Role } from './origins.ts';
+import { createdAt, withReplacements } from './text-order.ts';
 import { judgeSpots, type Cell, type Verdict } from './text-spots.ts';
 
 /** One UTF-16 unit, under its latest id. Its `text` is empty until its first insertion has been replayed. */
@@ -45,6 +46,7 @@ interface Insertion {
   readonly counter: number;
   text: string;
   readonly writtenAt: number;
+  readonly author: string;
 }
 
 export interface TextUndoing {
@@ -60,8 +62,8 @@ export interface TextUndoing {
 export interface TextPlan {
   /** Undefined if nothing changes. */
   readonly undoing: TextUndoing | undefined;
-  /** The earlier text of each spot that is left as it is. */
-  readonly left: readonly string[];
+  /** Each spot that is left as it is. One that held several lines, or all of the text, can be put back on request. */
+  readonly left: readonly { readonly earlier: string; readonly putBack: TextUndoing | undefined }[];
   /** Added text that stays, since it is part of someone's word. */
   readonly adopted: readonly string[];
 }
@@ -81,6 +83,16 @@ function piecesOf(characters: readonly KnownText[]): KnownText[] {
     else pieces.push({ id, text });
   }
   return pieces;
+}
+
+/** A piece without a place would follow a moved neighbour, so the others name their own position. */
+function placed(restored: readonly Cell[], places: ReadonlyMap<Cell, OpId>): KnownText[] {
+  const staying = piecesOf(restored.filter(cell => !places.has(cell)));
+  const moved = restored.flatMap(cell => {
+    const place = places.get(cell);
+    return place ? { id: cell.id, text: cell.text, place } : [];
+  });
+  return moved.length === 0 ? staying : [...staying.map(piece => ({ ...piece, place: piece.id })), ...moved];
 }
 
 const isByEarlierUndo = ({ role }: Origin): boolean => role === 'compensating' || role === 'taken-back';
@@ -126,6 +138,9 @@ export class TextReplay {
   /** The ends of what others have deleted since the first undone edit. */
   readonly #cuts: { readonly id: OpId; readonly cutAt: number }[] = [];
 
+  /** The ends of all deletions of another person's text. */
+  readonly #taken: OpId[] = [];
+
   constructor(text: Text) {
     this.#text = text;
     this.#restores = this.#countRestored();
@@ -167,7 +182,8 @@ export class TextReplay {
   replay(op: TextOp, origin: Origin): void {
     this.#hasBegun ||= isUndone(origin);
     const time = this.#hasBegun && origin.role === 'kept' ? origin.time : -1;
-    if (op.type === 'insert') this.#noteInsertion(op, time);
+    if (op.type === 'insert') this.#noteInsertion(op, time, origin);
+    if (op.type === 'delete' && !isByEarlierUndo(origin)) this.#noteTaken(op, origin);
     if (op.type === 'delete' && time >= 0) this.#noteCut(op, time);
     if (op.type === 'mark' && op.start.id === null && op.end.id === null) {
       if (isUndone(origin)) this.#undoneFlags.push(op);
@@ -193,21 +209,32 @@ export class TextReplay {
     }
   }
 
-  #noteInsertion({ id, text }: InsertOp, writtenAt: number): void {
+  #noteInsertion({ id, text }: InsertOp, writtenAt: number, { author }: Origin): void {
     const insertions = this.#insertions.get(id.replicaId) ?? [];
     this.#insertions.set(id.replicaId, insertions);
     const last = insertions.at(-1);
-    if (last?.writtenAt === writtenAt && last.counter + last.text.length === id.counter) last.text += text;
-    else insertions.push({ counter: id.counter, text, writtenAt });
+    if (
+      last?.writtenAt === writtenAt &&
+      last.author === author &&
+      last.counter + last.text.length === id.counter
+    )
+      last.text += text;
+    else insertions.push({ counter: id.counter, text, writtenAt, author });
+  }
+  #noteTaken({ target, length }: DeleteOp, { author }: Origin): void {
+    for (const id of [target, idAt(target, length - 1)])
+      if (this.#insertionAt(id)?.author !== author) this.#taken.push(id);
   }
   #noteCut({ target, length }: DeleteOp, cutAt: number): void {
     for (const offset of new Set([0, length - 1])) this.#cuts.push({ id: idAt(target, offset), cutAt });
   }
-  #insertionOf({ replicaId, counter }: OpId): Pick<Cell, 'text' | 'writtenAt'> {
+  #insertionAt({ replicaId, counter }: OpId): Insertion | undefined {
     const insertions = this.#insertions.get(replicaId) ?? [];
-    const found =
-      insertions[lastWhere(insertions.length, at => (insertions[at] as Insertion).counter <= counter)];
-    return { text: found?.text.charAt(counter - found.counter) ?? '', writtenAt: found?.writtenAt ?? -1 };
+    return insertions[lastWhere(insertions.length, at => (insertions[at] as Insertion).counter <= counter)];
+  }
+  #insertionOf(id: OpId): Pick<Cell, 'text' | 'writtenAt'> {
+    const found = this.#insertionAt(id);
+    return { text: found?.text.charAt(id.counter - found.counter) ?? '', writtenAt: found?.writtenAt ?? -1 };
   }
 
   #cellOf(present: Character, isShownNow: boolean): Cell {
@@ -224,11 +251,12 @@ export class TextReplay {
   }
 
   /** By the index of the shown character after them, in the order of the text. */
-  #tombstones(): Map<number, Cell[]> {
+  #tombstones(earlier: readonly Cell[]): Map<number, Cell[]> {
     const { tree } = this.#text;
     const touched = [...this.#touched.values()].filter(({ text }) => text !== '');
     const cuts = this.#cuts.filter(({ id }) => !this.#touched.has(opKey(this.#current(id))));
     const cells = [
+      ...earlier,
       ...touched.map(character => this.#cellOf(character, false)),
       ...cuts.map(({ id, cutAt }): Cell => {
         return { ...untouched, ...this.#insertionOf(id), id: this.#current(id), cutAt, state: 'gone' };
@@ -245,8 +273,23 @@ export class TextReplay {
     return byIndex;
   }
 
-  #cells(): Cell[] {
-    const tombstones = this.#tombstones();
+  /** In the order of `withReplacements`, which also has to see what was deleted before the undone edits. */
+  #orderedCells(): ReturnType<typeof withReplacements> {
+    const taken = new Map(this.#taken.map(id => this.#current(id)).map(id => [opKey(id), id]));
+    const cut = new Set(this.#cuts.map(({ id }) => opKey(this.#current(id))));
+    const earlier = new Set(
+      [...taken].flatMap(([key, id]): Cell[] =>
+        this.#touched.has(key) || cut.has(key)
+          ? []
+          : [{ ...untouched, id, text: '', cutAt: 0, state: 'gone' }],
+      ),
+    );
+    const { cells, places } = withReplacements(this.#cells([...earlier]), ({ id }) => taken.has(opKey(id)));
+    return { cells: cells.filter(cell => !earlier.has(cell)), places };
+  }
+
+  #cells(earlier: readonly Cell[]): Cell[] {
+    const tombstones = this.#tombstones(earlier);
     const cells: Cell[] = [];
     let index = 0;
     for (const piece of knownText(this.#text.tree, 0, this.#text.length))
@@ -274,8 +317,30 @@ export class TextReplay {
     });
   }
 
+  /** Restores a passage on lines of its own. Undefined if the text has it already. */
+  #puttingBack(passage: readonly Cell[]): TextUndoing | undefined {
+    const text = this.#text;
+    const restored = textOf(passage);
+    if (text.toString().includes(restored.trim())) return undefined;
+    const separate = (transaction: TextTransaction): void => {
+      const edges = [
+        text.indexOf({ id: (passage.at(-1) as Cell).id, assoc: -1 }),
+        text.indexOf({ id: (passage[0] as Cell).id, assoc: 1 }),
+      ];
+      for (const at of edges)
+        if (at !== undefined && at > 0 && at < text.length && !text.slice(at - 1, at + 1).includes('\n'))
+          transaction.replace(at, at, '\n');
+    };
+    return {
+      edit: { inserted: [], deleted: piecesOf(passage), marked: [] },
+      removed: '',
+      restored,
+      separate,
+    };
+  }
+
   finish(): TextPlan {
-    const cells = this.#cells();
+    const { cells, places } = this.#orderedCells();
     const verdict = judgeSpots(cells.filter(({ state }) => state !== 'provisional'));
     const { wanted, lineStarts } = wantedCells(cells, verdict);
     const isShown = ({ id }: Cell): boolean => positionOfCharacter(this.#text, id)?.isShown === true;
@@ -287,10 +352,10 @@ export class TextReplay {
     const undoing: TextUndoing = {
       edit: {
         inserted: piecesOf(removed).map(({ id, text }) => ({ target: id, length: text.length })),
-        deleted: piecesOf(restored),
+        deleted: placed(restored, places),
         marked,
       },
-      removed: textOf(removed),
+      removed: passagesOf(new Set(removed), cells).map(textOf).join(' '),
       restored: passagesOf(new Set(restored), cells).map(textOf).join(' '),
       separate: transaction => {
         for (const { id } of lineStarts) {
@@ -299,11 +364,23 @@ export class TextReplay {
         }
       },
     };
+    const oldestAt = cells.reduce(
+      (oldest, cell) =>
+        wanted.has(cell) && cell.text.trim() !== '' ? Math.min(oldest, createdAt(cell)) : oldest,
+      Infinity,
+    );
+    const isWiped = (span: readonly Cell[]): boolean =>
+      textOf(span).trim().includes('\n') || span.every(({ undoneAt }) => undoneAt < oldestAt);
     const editCount = removed.length + restored.length + lineStarts.length + marked.length;
     // A spot of someone who was undone earlier is listed again only if its verdict has changed.
     return {
       undoing: editCount > 0 ? undoing : undefined,
-      left: verdict.left.filter(span => span.some(cell => isRequested(cell) || isShown(cell))).map(textOf),
+      left: verdict.left
+        .filter(span => span.some(cell => isRequested(cell) || isShown(cell)))
+        .map(span => ({
+          earlier: textOf(span),
+          putBack: isWiped(span) ? this.#puttingBack(span) : undefined,
+        })),
       adopted: verdict.adopted
         .filter(span => span.some(cell => isRequested(cell) || !isShown(cell)))
         .map(textOf),
@@ -326,12 +403,12 @@ function wantedCells(cells: readonly Cell[], verdict: Verdict): { wanted: Set<Ce
   return { wanted, lineStarts: [...lineStarts] };
 }
 
-/** Groups the restored cells that nothing shown will separate. */
-function passagesOf(restored: ReadonlySet<Cell>, cells: readonly Cell[]): Cell[][] {
+/** Groups the restored or removed cells that nothing shown will separate. */
+function passagesOf(edited: ReadonlySet<Cell>, cells: readonly Cell[]): Cell[][] {
   const passages: Cell[][] = [];
   let open: Cell[] | undefined;
   for (const cell of cells) {
-    if (!restored.has(cell)) {
+    if (!edited.has(cell)) {
       if (cell.state === 'stays') open = undefined;
       continue;
     }

@@ -156,3 +156,49 @@ test.for([
     expect(page.text).toBe(expected);
   },
 );
+
+const word = fc.constantFrom('120', 'nine', 'the station', '😀');
+
+for (const [suffix, numRuns, tags] of runs)
+  test(
+    `[WHO12] words return where they were, whatever others write directly beside their replacement${suffix}`,
+    { tags: [...tags] },
+    () =>
+      fc.assert(
+        fc.property(
+          word,
+          fc.array(fc.tuple(fc.constantFrom('Kim', 'Noor'), fc.constantFrom('999', 'pub', 'x y')), {
+            minLength: 1,
+            maxLength: 3,
+          }),
+          fc.array(fc.constantFrom('about ', '~', ' €', ' entrance', ' (be early)', '!'), {
+            minLength: 1,
+            maxLength: 3,
+          }),
+          fc.constantFrom('', ' today', '\nBring maps'),
+          fc.constantFrom(...orders),
+          (original, replacements, reactions, rest, order) => {
+            const page = new Page(`Pay ${original}${rest}`);
+            const from = 'Pay '.length;
+            let present: string = original;
+            for (const [author, typed] of replacements) {
+              page.edit(author, transaction => transaction.replace(from, from + present.length, typed));
+              present = typed;
+            }
+            let before = '';
+            let after = '';
+            for (const typed of reactions) {
+              const isBefore = typed === 'about ' || typed === '~';
+              const at = from + before.length + (isBefore ? 0 : present.length);
+              page.edit('Ana', transaction => transaction.replace(at, at, typed));
+              if (isBefore) before += typed;
+              else after = typed + after;
+            }
+            for (const culprits of order) page.undo(...culprits);
+            expect(page.text).toBe(`Pay ${before}${original}${after}${rest}`);
+            expect(page.undo('Kim', 'Noor')).toBe(false);
+          },
+        ),
+        { numRuns: numRuns / 4 },
+      ),
+  );

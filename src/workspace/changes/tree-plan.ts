@@ -28,6 +28,8 @@ export interface TreeContext {
   readonly by: PersonRef;
   /** Its nodes are a poll's answers or a booking sheet's slots. */
   readonly hasChoices: boolean;
+  /** Its nodes are columns and cards, of which only those in one parent can be the same. */
+  readonly isBoard: boolean;
   /** When someone else last wrote in a node's note; -1 if nobody has. */
   readonly noteUsedAt: (node: OpId) => number;
   /** Whether a deleted card lives on as its copy on another board. */
@@ -52,15 +54,15 @@ export class TreePlan {
   readonly #live: DocumentTree;
   readonly #context: TreeContext;
   /** By identity: the nodes that others have given it, and when. */
-  readonly #titled = new Map<string, { readonly key: string; readonly time: number }[]>();
+  readonly #titled = new Map<string, { readonly node: OpId; readonly time: number }[]>();
 
   constructor(replay: TreeReplay, live: DocumentTree, context: TreeContext) {
     this.#replay = replay;
     this.#live = live;
     this.#context = context;
-    for (const { node, title, time } of context.hasChoices ? replay.keptTitles : []) {
+    for (const { node, title, time } of context.hasChoices || context.isBoard ? replay.keptTitles : []) {
       for (const identity of identitiesOf(title, replay.tree.get(node, 'when')))
-        this.#titled.set(identity, [...(this.#titled.get(identity) ?? []), { key: opKey(node), time }]);
+        this.#titled.set(identity, [...(this.#titled.get(identity) ?? []), { node, time }]);
     }
   }
 
@@ -126,21 +128,64 @@ export class TreePlan {
     // A raised number of places stays: it takes nothing from those who have booked.
     return key === 'places' && Number(kept) > Number(wanted) ? kept : wanted;
   }
-  /** Whether others have since added what this node would be after the undo, or was under one of `otherTitles`. */
-  #isAddedAgain(id: OpId, otherTitles: Iterable<Value | undefined> = []): boolean {
+  /** What others have since added that this node would be after the undo, or was under one of `otherTitles`. */
+  #twinOf(id: OpId, otherTitles: Iterable<Value | undefined> = []): OpId | undefined {
     const identities = [
       ...identitiesOf(this.#wantedValue(id, 'title'), this.#wantedValue(id, 'when')),
       ...[...otherTitles].flatMap(title => identitiesOf(title)),
     ];
+    const { tree } = this.#replay;
+    const standsInItsPlace = (node: OpId): boolean =>
+      identitiesOf(tree.get(node, 'title')).some(
+        identity => identity !== '' && identities.includes(identity),
+      ) && parentKey(tree.spotOf(node)?.parent) === parentKey(this.#homeOf(id));
+    const since = Math.min(this.undoneSince(id), this.#columnMissingSince(id));
     return identities
       .flatMap(identity => this.#titled.get(identity) ?? [])
-      .some(({ key, time }) => key !== opKey(id) && time > this.undoneSince(id));
+      .find(
+        ({ node, time }) =>
+          opKey(node) !== opKey(id) && time > since && (!this.#context.isBoard || standsInItsPlace(node)),
+      )?.node;
+  }
+  #isAddedAgain(id: OpId, otherTitles?: Iterable<Value | undefined>): boolean {
+    return this.#twinOf(id, otherTitles) !== undefined;
+  }
+  #columnMissingSince(id: OpId): number {
+    const parent = this.#replay.tree.spotOf(id)?.parent;
+    return this.#context.isBoard && typeof parent === 'object' && this.isMissing(parent)
+      ? this.undoneSince(parent)
+      : Infinity;
+  }
+  /** The column that someone has added in place of this missing one. It gets the cards. */
+  #successorOf(column: Parent | undefined): OpId | undefined {
+    const isColumn =
+      this.#context.isBoard &&
+      typeof column === 'object' &&
+      this.#replay.tree.spotOf(column)?.parent === 'root';
+    return isColumn && this.isMissing(column)
+      ? this.#twinOf(column, this.#replay.titles.get(opKey(column)))
+      : undefined;
+  }
+  /** Its parent after the undo. */
+  #homeOf(id: OpId): Parent | undefined {
+    const parent = this.#replay.tree.spotOf(id)?.parent;
+    return this.#successorOf(parent) ?? parent;
+  }
+  /** A card that was moved away stays there, if someone has added it again where it was. */
+  #isReplacedAtHome(id: OpId): boolean {
+    const isAway = parentKey(this.#live.spotOf(id)?.parent) !== parentKey(this.#homeOf(id));
+    return (
+      this.#context.isBoard && this.#isMoved(id) && !this.#isInTrash(id) && isAway && this.#isAddedAgain(id)
+    );
   }
   /** Why a missing node does not come back. */
   #obstacleTo(id: OpId): 'item-added-again' | 'item-elsewhere' | undefined {
     if (!this.isMissing(id)) return undefined;
-    if (this.#isAddedAgain(id, this.#replay.titles.get(opKey(id)))) return 'item-added-again';
-    return this.#context.isElsewhere(id) ? 'item-elsewhere' : undefined;
+    const elsewhere = this.#context.isElsewhere(id) ? 'item-elsewhere' : undefined;
+    return (
+      elsewhere ??
+      (this.#isAddedAgain(id, this.#replay.titles.get(opKey(id))) ? 'item-added-again' : undefined)
+    );
   }
 
   #step(effect: NodeStep['effect'], node: OpId, write?: Write): NodeStep {
@@ -157,6 +202,7 @@ export class TreePlan {
     const touched = [...this.#replay.touched.values()];
     return [
       ...this.#moves(),
+      ...this.#childrenOf('root').flatMap(column => this.#toSuccessor(column)),
       // A pool node only groups the slots of a series, and does not show.
       ...touched
         .toReversed()
@@ -171,7 +217,9 @@ export class TreePlan {
     // The loop also visits what it adds, so parents are in place before their children.
     const parents: Parent[] = ['root'];
     for (const parent of parents) {
-      const wanted = this.#childrenOf(parent).filter(id => !this.isDropped(id) && !this.#obstacleTo(id));
+      const wanted = this.#childrenOf(parent).filter(
+        id => !this.isDropped(id) && !this.#obstacleTo(id) && !this.#isReplacedAtHome(id),
+      );
       for (const id of wanted) parents.push(id);
       const wantedKeys = new Set(wanted.map(opKey));
       // The wanted children, in their order after the steps so far.
@@ -192,6 +240,19 @@ export class TreePlan {
       }
     }
     return steps;
+  }
+
+  #toSuccessor(column: OpId): NodeStep[] {
+    const live = this.#live;
+    const parent = this.#successorOf(column);
+    if (parent === undefined) return [];
+    return this.#childrenOf(column).flatMap(id => {
+      const isThere = parentKey(live.spotOf(id)?.parent) === opKey(parent);
+      if (isThere || this.isDropped(id) || this.#obstacleTo(id) || this.#isReplacedAtHome(id)) return [];
+      if (this.#isAddedAgain(id)) return this.#step('item-added-again', id);
+      const effect = live.isDeleted(id) ? 'item-restored' : 'item-moved';
+      return this.#step(effect, id, () => moveBehind(live, id, parent, live.children(parent).at(-1)));
+    });
   }
 
   #ofRevived(id: OpId): NodeStep[] {
@@ -217,7 +278,8 @@ export class TreePlan {
       if (!live.isDeleted(id)) steps.push(this.#step('item-kept', id));
     } else if (
       earlierParent !== undefined &&
-      parentKey(earlierParent) !== parentKey(this.#replay.tree.spotOf(id)?.parent)
+      (parentKey(earlierParent) !== parentKey(this.#replay.tree.spotOf(id)?.parent) ||
+        this.#isReplacedAtHome(id))
     )
       steps.push(
         this.#left(id, typeof earlierParent === 'object' ? live.get(earlierParent, 'title') : undefined),

@@ -74,7 +74,10 @@ function withRequest(
 ): Pick<GuestAnswer, 'requests' | 'replies'> {
   const since = person.answer.revision + 1;
   const requests = [...person.requests.filter(stands), { ...request, since }];
-  return { requests, replies: repliesFor(requests, person.own, new Map([[since, reply]])) };
+  return {
+    requests,
+    replies: repliesFor(requests, person.own, new Map(reply.text === '' ? [] : [[since, reply]])),
+  };
 }
 
 export class GuestClient {
@@ -182,6 +185,29 @@ export class GuestClient {
     return this.#change(person, name, () =>
       this.isSignUpClosed || this.exhausted ? undefined : withRequest(person, { ...request, view }, reply),
     );
+  }
+  /** The requests stay as they are, so no version of a writer cancels one. */
+  changeReply(
+    name: string,
+    { since }: GuestRequest,
+    reply: SheetReply,
+    person = this.person,
+  ): Promise<boolean> {
+    return this.#change(person, name, () =>
+      person.isOutOfChanges
+        ? undefined
+        : { replies: repliesFor(person.answer.requests, person.own, new Map([[since, reply]])) },
+    );
+  }
+  /** Whether `changeReply` has room for this reply. */
+  fitsChangedReply(
+    name: string,
+    { since }: GuestRequest,
+    reply: SheetReply,
+    { answer, own }: GuestPerson,
+  ): boolean {
+    const replies = repliesFor(answer.requests, own, new Map([[since, reply]]));
+    return checked({ ...answer, name, replies }) !== undefined;
   }
   rename(name: string, person: GuestPerson): Promise<boolean> {
     return this.#change(person, name, () => (person.isOutOfChanges ? undefined : {}));

@@ -74,6 +74,12 @@ export function cancelFor(document: Answerable['document'], requestId: string): 
   else document.map('waiting').map(singleEntryOf(requestId)).set('cancelledFor', true);
 }
 
+/** Changes the reply of someone whom a member has entered. Their request stays as it is. */
+export function changeReplyFor(target: Answerable, entry: Entry, guest: Guest, reply: SheetReply): void {
+  const replies = encodeReplies(new Map(guest.requests.map(({ since }) => [since, reply])));
+  enter(target, entry, { requests: guest.requests, replies }, guest);
+}
+
 /** A guest with a key is never found by name (GUEST14). */
 export const enteredAs = (document: Answerable['document'], name: string): Guest | undefined =>
   readGuests(document).find(guest => guest.enteredBy !== undefined && isSameName(guest.name, name));

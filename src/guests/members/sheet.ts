@@ -18,7 +18,13 @@ import {
 import { clashingRequests } from '../../services/bookings/clashes.ts';
 import { conflictsIn } from '../../services/bookings/conflicts.ts';
 import { rivalsAhead, undecided } from '../../services/bookings/forecast.ts';
-import { closingOf, questionOf, sharesReplies } from '../../services/bookings/sign-up.ts';
+import {
+  closingOf,
+  earlierQuestionOf,
+  questionOf,
+  sameTagsOf,
+  sharesReplies,
+} from '../../services/bookings/sign-up.ts';
 import {
   joinWaitingList,
   readWaiters,
@@ -252,7 +258,9 @@ export function* showSheet(
   const replyTo = replyReader(document);
   /** A reply is published only if its author was told that it would be, and has not withdrawn (GUEST20). */
   const sharedReplyOf = ({ name, isWithdrawn }: BookingRequest): string => {
-    const { text, isShared } = replyTo(name);
+    const reply = replyTo(name);
+    const { text, isShared } = reply;
+    if (earlierQuestionOf(document, reply) !== undefined) return '';
     return isShared && !isWithdrawn ? text : '';
   };
   const guestValues = slotValues.filter(({ isForGuests }) => isForGuests);
@@ -353,6 +361,7 @@ export function* showSheet(
         })),
         description: descriptionOf(document) || undefined,
         question: questionOf(document) || undefined,
+        sameTags: sameTagsOf(document),
         sharesReplies: isSharing || undefined,
         lacksReplies: (isSharing && !extent.hasReplies) || undefined,
         hasWaitingLists: true,

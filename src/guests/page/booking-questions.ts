@@ -1,6 +1,6 @@
 /** What the page asks before it books or cancels. */
 import { html, nothing, type TemplateResult } from 'lit';
-import type { SheetReply } from '../../base/sheet-reply.ts';
+import { answers, questionTagOf, type SheetReply } from '../../base/sheet-reply.ts';
 import { isOverlapping } from '../../base/time-span.ts';
 import type { GuestClient } from '../client.ts';
 import { guestLimits } from '../../services/guest-links/limits.ts';
@@ -10,6 +10,7 @@ import { titleOf } from './dates.ts';
 import { choices, showDialog, slotHead } from './dialog.ts';
 import { icons } from './icons.ts';
 import { placesOf, type Offer } from './offers.ts';
+import type { Booking } from './own-bookings.ts';
 import { nameField, nameOf } from './people.ts';
 import { peopleIn } from './sheet.ts';
 import { slotOf } from './slots.ts';
@@ -52,11 +53,23 @@ function seatField({
     >`;
 }
 
-function replyField(client: GuestClient, question: string, isShared: boolean): TemplateResult {
+/** What the dialog shows is what the reply records, whatever the sheet becomes meanwhile. */
+const replyTo = ({ question, sharesReplies }: SheetContent, text: string): SheetReply => ({
+  text,
+  isShared: sharesReplies === true,
+  question: question && questionTagOf(question),
+});
+
+function replyField(
+  content: SheetContent,
+  hasRoom: (name: string, reply: SheetReply) => boolean,
+  text = '',
+): TemplateResult {
+  const { question, sharesReplies: isShared } = content;
   const check = ({ target }: Event): void => {
     const field = target as HTMLTextAreaElement;
     // The name may still change, so the longest one must fit.
-    const fits = client.fitsReply('€'.repeat(guestLimits.nameLength), { text: field.value, isShared });
+    const fits = hasRoom('€'.repeat(guestLimits.nameLength), replyTo(content, field.value));
     field.setCustomValidity(field.value === '' || fits ? '' : strings().replyTooLong);
   };
   // A reply is one line, which this field wraps.
@@ -73,6 +86,7 @@ function replyField(client: GuestClient, question: string, isShared: boolean): T
       enterkeyhint="send"
       aria-describedby="reply-seen"
       maxlength=${guestLimits.replyLength}
+      .value=${text}
       @input=${check}
       @keydown=${submit}
     ></textarea>
@@ -86,7 +100,7 @@ export interface BookingForm {
   readonly reply: SheetReply;
 }
 
-/** Undefined if the guest goes back. The dialog never changes, so `isShared` is what it has told them (GUEST20). */
+/** Undefined if the guest goes back.  */
 export async function askBeforeBooking(
   client: GuestClient,
   { showsNames }: View,
@@ -95,7 +109,7 @@ export async function askBeforeBooking(
 ): Promise<BookingForm | undefined> {
   const { slot, own, askedPlaces, action } = offer;
   const { name } = client.answer;
-  const isShared = content.sharesReplies === true;
+
   const warnings = warningsOf(client, content, slot);
   const people = slot.replies ? peopleIn(slot) : [];
   const { request } = strings();
@@ -107,14 +121,35 @@ export async function askBeforeBooking(
     html`${warnings.map(warning => html`<p class="note warning">${icons.broken}<span>${warning}</span></p>`)}
       ${people.length === 0 ? nothing : html`<p class="people replies">${people.map(line => html`<bdi>${line}</bdi> `)}</p>`}
       ${nameField(name, showsNames ? strings().nameShown : strings().namesHidden)} ${seatField(offer)}
-      ${content.question && replyField(client, content.question, isShared)}
+      ${content.question && replyField(content, (longest, reply) => client.fitsReply(longest, reply))}
       <p class="note">${icons.waiting}<span>${note}</span></p>
       ${choices(action === 'wait' ? strings().wait : booking)}`,
     slotHead(slot, placesOf(offer)),
   );
   if (choice !== 'yes') return undefined;
   const text = (fields.get('reply') as string | null) ?? '';
-  return { name: fields.get('name') as string, place: Number(fields.get('seat')), reply: { text, isShared } };
+  return {
+    name: fields.get('name') as string,
+    place: Number(fields.get('seat')),
+    reply: replyTo(content, text),
+  };
+}
+
+/** Undefined if the guest goes back. */
+export async function askForReply(
+  client: GuestClient,
+  content: SheetContent,
+  { person, request }: Booking,
+): Promise<SheetReply | undefined> {
+  const earlier = person.replyTo(request);
+  const text = answers(earlier, content.question ?? '', content.sameTags) ? earlier.text : '';
+  const hasRoom = (name: string, reply: SheetReply): boolean =>
+    client.fitsChangedReply(name, request, reply, person);
+  const { choice, fields } = await showDialog(
+    strings().changeReply,
+    html`${replyField(content, hasRoom, text)} ${choices(strings().saveReply)}`,
+  );
+  return choice === 'yes' ? replyTo(content, fields.get('reply') as string) : undefined;
 }
 
 export async function askBeforeCancelling(name: string, title: string): Promise<boolean> {

@@ -1,5 +1,6 @@
 /** The top of a sheet's page: what each of this browser's people has asked for, and what has changed. */
 import { html, nothing, type TemplateResult } from 'lit';
+import { answers } from '../../base/sheet-reply.ts';
 import { withLocalDates } from '../../ui/wall-dates.ts';
 import { nodeHashOf } from '../../services/guest-links/answer.ts';
 import type { GuestClient } from '../client.ts';
@@ -126,26 +127,30 @@ export function ownBookings(
     .map(card);
 }
 
-/** Shows all about a booking. Resolves with whether the guest wants to cancel it. */
+/** Shows all about a booking. Resolves with what the guest wants to do. */
 export async function showBooking(
   view: View,
   booking: Booking,
   calendar: (slot: Slot) => unknown,
-): Promise<boolean> {
+): Promise<'cancel' | 'reply' | undefined> {
   const { person, request, slot } = booking;
   const outlook = outlookOf(view, person, request);
   const change = changeOf(booking);
-  const { text } = person.replyTo(request);
-  const question = view.content.kind === 'sheet' ? view.content.question : undefined;
+  const reply = person.replyTo(request);
+  const { text } = reply;
+  const { question = '', sameTags } = view.content.kind === 'sheet' ? view.content : {};
+  const asked = answers(reply, question, sameTags) ? question : strings().earlierReply;
+  const mayReply = question !== '' && stands(request) && !person.isOutOfChanges;
   const cancel = isOnWaitingList(request) ? strings().leave : strings().cancel;
   const { choice } = await showDialog(
     titleOfBooking(booking),
     html`${slot && stateLine(stateOf(request))} ${outlook && html`<p>${outlook}</p>`}
     ${change && html`<p class="problem">${change}</p>`}
-    ${text && html`<p><b dir="auto">${question}</b> <q dir="auto">${text}</q></p>`}
+    ${text && html`<p><b dir="auto">${asked}</b> <q dir="auto">${text}</q></p>`}
+    ${mayReply ? html`<p><button value="reply">${strings().changeReply}</button></p>` : nothing}
     ${slot && request.state === 'confirmed' ? calendar(slot) : nothing}
     ${stands(request) ? html`<div class="pinned"><button value="cancel">${cancel}</button></div>` : nothing}`,
     slot && slotHead(slot, [seatOf(request), person.answer.name].filter(Boolean).join(' · ')),
   );
-  return choice === 'cancel';
+  return choice === 'cancel' || choice === 'reply' ? choice : undefined;
 }

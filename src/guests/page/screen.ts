@@ -6,7 +6,7 @@ import type { GuestClient } from '../client.ts';
 import type { Draft } from '../draft.ts';
 import type { GuestPerson } from '../person.ts';
 import type { PollContent, SheetContent, Slot, View } from '../../services/guest-links/view.ts';
-import { askBeforeBooking, askBeforeCancelling } from './booking-questions.ts';
+import { askBeforeBooking, askBeforeCancelling, askForReply } from './booking-questions.ts';
 import { calendarButton } from './calendar-button.ts';
 import { ageOf, titleOf } from './dates.ts';
 import { DayPicker } from './day-picker.ts';
@@ -122,7 +122,12 @@ export class GuestScreen {
   async #showBooking(view: View, booking: Booking): Promise<void> {
     const client = this.#client;
     const { person, request } = booking;
-    if (!(await showBooking(view, booking, slot => calendarButton(client, view, slot, person)))) return;
+    const choice = await showBooking(view, booking, slot => calendarButton(client, view, slot, person));
+    if (choice === 'reply' && view.content.kind === 'sheet') {
+      const reply = await askForReply(client, view.content, booking);
+      if (reply) await this.#withdraw(person, name => client.changeReply(name, request, reply, person));
+    }
+    if (choice !== 'cancel') return;
     if (await askBeforeCancelling(nameOf(client, person), titleOfBooking(booking)))
       await this.#withdraw(person, name => client.cancel(name, request, person));
   }

@@ -1,8 +1,9 @@
 /** A sheet's question, and whether it accepts new requests (BOOK6). Versions before 1.3 ignore both. */
 import { plainLine } from '../../base/plain-line.ts';
-import type { SheetReply } from '../../base/sheet-reply.ts';
+import { answers, questionTagOf, type SheetReply } from '../../base/sheet-reply.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { Value } from '../../crdt/value.ts';
+import { memberEntryOf } from './waiting-list.ts';
 
 export const questionLengthMax = 120;
 
@@ -14,20 +15,93 @@ export const questionOf = ({ root }: Document): string => lineOf(root.get('quest
 
 /** Its value is the question whose replies are shared, so another question from an older version is private. */
 export const sharedQuestionKey = 'sharedQuestion';
+/** In its place once the sheet has had another question, since version 1.4 would publish the replies to that too. */
+export const sharedLaterQuestionKey = 'sharedLaterQuestion';
 /** Whether guests see the replies (GUEST20). */
 export const sharesReplies = (document: Document): boolean =>
-  questionOf(document) !== '' && lineOf(document.root.get(sharedQuestionKey)) === questionOf(document);
+  questionOf(document) !== '' &&
+  [sharedQuestionKey, sharedLaterQuestionKey].some(
+    key => lineOf(document.root.get(key)) === questionOf(document),
+  );
+
+/** Pairs of a reply's tag, or `''` for none, and the latest spelling of its question. */
+export const wordingsKey = 'questionWordings';
+const itemsOf = (value: Value | undefined): readonly Value[] =>
+  Array.isArray(value) ? (value as readonly Value[]) : [];
+const wordingsOf = ({ root }: Document): Map<string, string> =>
+  new Map(
+    itemsOf(root.get(wordingsKey))
+      .map(itemsOf)
+      .map(([tag, wording]) => [lineOf(tag), lineOf(wording)]),
+  );
+
+/** For `answers`. */
+export function sameTagsOf(document: Document): string[] | undefined {
+  const wordings = wordingsOf(document);
+  if (wordings.size === 0) return undefined;
+  return [...wordings].flatMap(([tag, wording]) => (wording === questionOf(document) ? tag : []));
+}
+
+/** Undefined if the reply answers the present question. Empty if the wording of its own is not known. */
+export const earlierQuestionOf = (document: Document, reply: SheetReply): string | undefined =>
+  answers(reply, questionOf(document), sameTagsOf(document))
+    ? undefined
+    : (wordingsOf(document).get(reply.question ?? '') ?? '');
+
+export interface QuestionChange {
+  readonly question: string;
+  readonly isShared: boolean;
+  /** It is the same question, and keeps its replies. */
+  readonly isCorrection: boolean;
+}
+
+/** The values of the sheet's root after this change (GUEST27). */
+export function questionValues(document: Document, change: QuestionChange): Record<string, Value> {
+  const before = questionOf(document);
+  const question = lineOf(change.question);
+  const wordings = wordingsOf(document);
+  if (before !== '' && before !== question) {
+    if (!wordings.has('')) wordings.set('', before);
+    wordings.set(questionTagOf(before), before);
+    for (const [tag, wording] of wordings)
+      if (change.isCorrection && question !== '' && wording === before) wordings.set(tag, question);
+  }
+  const isOnlyQuestion = [...wordings.values()].every(wording => wording === question);
+  return {
+    question,
+    [wordingsKey]: wordings.size === 0 ? null : [...wordings],
+    [sharedQuestionKey]: change.isShared && isOnlyQuestion ? question : null,
+    [sharedLaterQuestionKey]: change.isShared && !isOnlyQuestion ? question : null,
+  };
+}
+
+/** Released versions take a write to `wishes/ID` for the end of a wait, so a waiting entry keeps its reply. */
+const replyEntryOf = (document: Document, requestId: string) =>
+  memberEntryOf(document, requestId) ?? document.map('wishes').map(requestId);
 
 /** A guest's reply is part of their stored answer instead, so that it is erased with them. */
 export function memberReplyOf(document: Document, requestId: string): SheetReply {
-  const entry = document.map('wishes').map(requestId);
-  return { text: lineOf(entry.get('reply')), isShared: entry.get('replyShared') === true };
+  const entry = replyEntryOf(document, requestId);
+  const text = lineOf(entry.get('reply'));
+  const [question, isShared] = itemsOf(entry.get('replyTo'));
+  return typeof question === 'string'
+    ? { text, isShared: isShared === true, question }
+    : { text, isShared: entry.get('replyShared') === true };
 }
-export function setMemberReply(document: Document, requestId: string, { text, isShared }: SheetReply): void {
-  if (lineOf(text) === '') return;
-  const entry = document.map('wishes').map(requestId);
+/** `requestId`: also the id of a member's waiting entry. */
+export function setMemberReply(
+  document: Document,
+  requestId: string,
+  { text, isShared, question }: SheetReply,
+): void {
+  const entry = replyEntryOf(document, requestId);
+  if (lineOf(text) === '' && !entry.has('reply')) return;
   entry.set('reply', lineOf(text));
-  if (isShared) entry.set('replyShared', true);
+  if (question !== undefined || entry.has('replyTo'))
+    entry.set('replyTo', question === undefined ? null : [question, isShared]);
+  // Version 1.4 publishes a reply with this flag under any question.
+  const isFlagged = isShared && question === undefined;
+  if (isFlagged || entry.has('replyShared')) entry.set('replyShared', isFlagged);
 }
 
 export interface SignUpClosing {

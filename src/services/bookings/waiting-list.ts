@@ -13,6 +13,7 @@
 import { toHex } from '../../base/bytes.ts';
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
+import type { DocumentMap } from '../../crdt/document/handles/map.ts';
 import {
   addRequest,
   deviceOf,
@@ -110,6 +111,12 @@ export function isWaiting(document: Document, waiter: Waiter, group: Decisions):
   const attempt = attemptOf(waiter, group);
   if (waiter.hasLeft || attempt === undefined) return false;
   return group.decisionOf(attempt) === undefined && !document.map('wishes').has(attempt);
+}
+
+/** The entry of a member's request, if it came from a waiting list or still waits there. */
+export function memberEntryOf(document: Document, requestId: string): DocumentMap | undefined {
+  const name = attemptName(requestId, 0);
+  return entries(document).has(name) ? entries(document).map(name) : undefined;
 }
 
 /** Whether this request came from a waiting list. */

@@ -1,5 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { fromHex } from '../../base/bytes.ts';
+import { questionTagOf } from '../../base/sheet-reply.ts';
 import { parseAnswer } from './answer.ts';
 import { decodeReplies, encodeReplies } from './question-replies.ts';
 
@@ -25,4 +27,28 @@ test('[GUEST20] a line break starts no other reply, and bytes that are no text g
   const replies = encodeReplies(new Map([[1, { text: 'a\n2 b\n+1', isShared: false }]]));
   expect([...decodeReplies({ replies })]).toEqual([[1, { text: 'a 2 b +1', isShared: false }]]);
   expect(decodeReplies({ replies: { ffffffffffffffff: 'y' } }).size).toBe(0);
+});
+
+test('[GUEST27] a reply keeps its question, also when it is emptied, and has no mark by which 1.4 would publish it', () => {
+  const tagged = fc.record({
+    text: fc.oneof(reply, fc.constant('')),
+    isShared: fc.boolean(),
+    question: reply.map(questionTagOf),
+  });
+  fc.assert(
+    fc.property(fc.array(tagged, { maxLength: 6 }), given => {
+      const replies = new Map(given.map((one, at) => [at + 1, { ...one }]));
+      const encoded = encodeReplies(replies);
+      expect(decodeReplies({ replies: encoded })).toEqual(replies);
+      const body = new TextDecoder().decode(
+        fromHex(
+          Object.keys(encoded)
+            .sort()
+            .map(key => key.slice(2))
+            .join(''),
+        ),
+      );
+      expect(body).not.toMatch(/^\+/m);
+    }),
+  );
 });

@@ -35,10 +35,13 @@ const keyOf = (revision: number, hash: string): string => `${String(revision).pa
 const removal = 'removed';
 
 function carriedReplyIn(value: Value): [string, SheetReply][] {
-  const [request, text, isShared] = Array.isArray(value) ? (value as readonly Value[]) : [];
-  return typeof request === 'string' && typeof text === 'string'
-    ? [[request, { text, isShared: isShared === true }]]
+  const [request, text, isShared, question, isSharedThere] = Array.isArray(value)
+    ? (value as readonly Value[])
     : [];
+  if (typeof request !== 'string' || typeof text !== 'string') return [];
+  return typeof question === 'string'
+    ? [[request, { text, isShared: isSharedThere === true, question }]]
+    : [[request, { text, isShared: isShared === true }]];
 }
 
 /** 0 for a guest who has not answered. */
@@ -130,7 +133,9 @@ export function storeAnswer(
       receivedMs,
       askedMs,
       kept,
-      carriedReplies.map(([requestId, { text, isShared }]) => [requestId, text, isShared]),
+      carriedReplies.map(([requestId, { text, isShared, question }]) =>
+        question === undefined ? [requestId, text, isShared] : [requestId, text, false, question, isShared],
+      ),
       enteredBy ?? null,
     ]);
 }

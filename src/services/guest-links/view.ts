@@ -104,6 +104,8 @@ export interface SheetContent {
   readonly description?: string | undefined;
   /** Asked with each booking. */
   readonly question?: string | undefined;
+  /** Which replies answer `question`: see `answers` in base/sheet-reply.ts. */
+  readonly sameTags?: readonly string[] | undefined;
   /** Guests see the replies, and must be told so before they answer (GUEST20). */
   readonly sharesReplies?: true | undefined;
   /** Replies are shared, but they do not fit. */

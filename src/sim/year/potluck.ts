@@ -6,14 +6,21 @@
 import { assert, assertNever } from '../../base/assert.ts';
 import type { DeviceId } from '../../base/ids.ts';
 import { SeededRandom } from '../../base/random.ts';
-import type { SheetReply } from '../../base/sheet-reply.ts';
+import { questionTagOf, type SheetReply } from '../../base/sheet-reply.ts';
 import {
   addRequest,
   readBookings,
   markWithdrawn,
   type SheetSlot,
 } from '../../services/bookings/booking-sheet.ts';
-import { sharedQuestionKey, sharesReplies } from '../../services/bookings/sign-up.ts';
+import type { Document } from '../../crdt/document/document.ts';
+import {
+  questionOf,
+  questionValues,
+  sharedQuestionKey,
+  sharesReplies,
+  type QuestionChange,
+} from '../../services/bookings/sign-up.ts';
 import {
   isWaiting,
   joinWaitingList,
@@ -21,7 +28,7 @@ import {
   singleAttemptOf,
 } from '../../services/bookings/waiting-list.ts';
 import type { GuestClient } from '../../guests/client.ts';
-import { requestIdOf } from '../../guests/members/guest-requests.ts';
+import { replyOf, requestIdOf } from '../../guests/members/guest-requests.ts';
 import { itemOf } from '../../guests/members/items.ts';
 import { bookFor, cancelFor } from '../../guests/members/on-behalf.ts';
 import { profileOf, readGuests } from '../../services/guest-links/records.ts';
@@ -52,8 +59,10 @@ const places = 2;
 const question = 'What will you bring?';
 const cooks = ['Pia', 'Quin', 'Ravi', 'Sol', 'Teo', 'Una'];
 
+const corrections = ['changeReply', 'changeReply', 'emptyReply', 'newQuestion', 'correctQuestion'] as const;
+
 interface Step {
-  readonly kind: keyof typeof weights;
+  readonly kind: keyof typeof weights | (typeof corrections)[number];
   readonly who: number;
   readonly pauseMs: number;
 }
@@ -67,18 +76,25 @@ export function planPotluck(seed: string): PotluckPlan {
   const random = new SeededRandom(seed).split('potluck');
   const showsNames = random.below(2) === 0;
   const kinds = weighted({ ...weights, releasedTab: random.below(3) === 0 ? weights.releasedTab : 0 });
-  const steps = Array.from({ length: stepCount }, () => ({
+  const steps: Step[] = Array.from({ length: stepCount }, () => ({
     kind: pick(random, kinds),
     who: random.below(cooks.length),
     pauseMs: random.below(pick(random, [50, 2000, 6000])),
   }));
+  const later = new SeededRandom(seed).split('corrections');
+  for (let left = later.below(8); left > 0; left--)
+    steps.splice(later.below(steps.length + 1), 0, {
+      kind: pick(later, corrections),
+      who: later.below(cooks.length),
+      pauseMs: later.below(2000),
+    });
   return { seed, showsNames, steps };
 }
 
 /** A request of a guest, with or without a key. */
 interface Asked {
   readonly wish: string;
-  readonly reply: SheetReply;
+  reply: SheetReply;
   readonly waits: boolean;
   /** Undefined if a member has entered it. */
   readonly cook: number | undefined;
@@ -133,6 +149,10 @@ class Potluck {
   /** In the order in which they were made. */
   readonly #asked: Asked[] = [];
   #hasReleasedTab = false;
+  /** By wording: which question it is. A correction keeps the number. */
+  readonly #questions = new Map([[questionTagOf(question), 0]]);
+  /** Every reply that was given, also those that were changed since. */
+  readonly #replies: SheetReply[] = [];
 
   constructor(world: VirtualWorld, plan: PotluckPlan) {
     this.#world = world;
@@ -185,14 +205,13 @@ class Potluck {
     );
     const view = JSON.stringify(page.view);
     const isSharing = sheetIn(page).sharesReplies === true;
-    const leaked = this.#asked.find(
-      ({ reply }) => !(reply.isShared && isSharing) && view.includes(reply.text),
+    const leaked = [...this.#asked.map(({ reply }) => reply), ...this.#replies].find(
+      reply =>
+        reply.text !== '' &&
+        !(reply.isShared && isSharing && this.#answers(reply, sheetIn(page).question)) &&
+        view.includes(reply.text),
     );
-    must(
-      leaked === undefined,
-      'no view has a private reply',
-      () => `${String(leaked?.reply.text)} is in ${view}`,
-    );
+    must(leaked === undefined, 'no view has a private reply', () => `${String(leaked?.text)} is in ${view}`);
     must(
       this.#plan.showsNames || !/Pia|Quin|Ravi|Sol|Teo|Una|Caller/.test(view),
       'guests see one document',
@@ -201,10 +220,62 @@ class Potluck {
     return page;
   }
 
+  #answers(reply: SheetReply, wording = ''): boolean {
+    return this.#questions.get(reply.question ?? '') === this.#questions.get(questionTagOf(wording));
+  }
+
+  async #changeReply(cook: number, text: string): Promise<void> {
+    const page = await this.#open(cook);
+    const request = page.requests.find(stands);
+    if (request === undefined) return;
+    const requestId = requestIdOf({ id: page.person.id as DeviceId }, request);
+    const asked = this.#asked.find(({ wish }) => wish === requestId);
+    assert(asked !== undefined, 'a page has only the requests that it has made');
+    const { question: wording = '', sharesReplies: isTold } = sheetIn(page);
+    this.#replies.push(asked.reply);
+    asked.reply = { text, isShared: isTold === true, question: questionTagOf(wording) };
+    await page.changeReply(cooks[cook] ?? '', request, asked.reply);
+    this.#count('changedReplies');
+  }
+
+  /** Only Ana does this, since concurrent changes of a question have no order that the oracle could know. */
+  async #changeQuestion(change: (document: Document) => QuestionChange, at: number): Promise<void> {
+    await this.#ana.visit();
+    const { document, transact } = targetOf(this.#ana, 'bookings', shiftsId);
+    const changed = change(document);
+    const same = changed.isCorrection ? this.#questions.get(questionTagOf(questionOf(document))) : undefined;
+    this.#questions.set(questionTagOf(changed.question), same ?? at + 1);
+    const values = Object.entries(questionValues(document, changed));
+    transact(() => values.forEach(([key, value]) => document.root.set(key, value)));
+  }
+
   async #step({ kind, who }: Step, at: number): Promise<void> {
     const text = `Dish ${String(at)}.`;
     if (kind === 'ask' || kind === 'askUntold' || kind === 'bookAnyway') return this.#ask(kind, who, text);
     if (kind === 'dropOut') return this.#dropOut(who);
+    if (kind === 'changeReply' || kind === 'emptyReply')
+      return this.#changeReply(who, kind === 'emptyReply' ? '' : text);
+    if (kind === 'newQuestion' || kind === 'correctQuestion') {
+      this.#count('changedQuestions');
+      const isCorrection = kind === 'correctQuestion';
+      return this.#changeQuestion(
+        document => ({
+          question: `Question ${String(at)}?`,
+          isShared: sharesReplies(document),
+          isCorrection,
+        }),
+        at,
+      );
+    }
+    if (kind === 'toggleSharing')
+      return this.#changeQuestion(
+        document => ({
+          question: questionOf(document),
+          isShared: !sharesReplies(document),
+          isCorrection: true,
+        }),
+        at,
+      );
     const member = this.#members[who % 2] ?? this.#ana;
     await member.visit();
     const { deviceId } = member.runtime.replica;
@@ -215,9 +286,7 @@ class Potluck {
       case 'leave':
         for (const { runtime } of this.#members) await runtime.close();
         return;
-      case 'toggleSharing':
-        sheet.transact(() => document.root.set(sharedQuestionKey, sharesReplies(document) ? null : question));
-        return;
+
       case 'memberWaits':
         sheet.transact(() =>
           joinWaitingList(
@@ -229,7 +298,11 @@ class Potluck {
         );
         return;
       case 'waitFor': {
-        const reply = { text, isShared: sharesReplies(document) };
+        const reply = {
+          text,
+          isShared: sharesReplies(document),
+          question: questionTagOf(questionOf(document)),
+        };
         const entry = { name: `Caller ${String(at)}`, by: deviceId, random };
         const requestId = bookFor(sheet, entry, tableOf(member), 'waiting-list', reply);
         assert(requestId !== undefined, 'the sheet has room for a guest');
@@ -259,8 +332,12 @@ class Potluck {
   /** `askUntold`: on a page that promises privacy. `bookAnyway`: on one that still shows a free place. */
   async #ask(kind: 'ask' | 'askUntold' | 'bookAnyway', cook: number, text: string): Promise<void> {
     const page = await this.#open(cook);
-    const { items, sharesReplies: isTold } = sheetIn(page);
-    const reply = { text, isShared: isTold === true && kind !== 'askUntold' };
+    const { items, sharesReplies: isTold, question: wording = '' } = sheetIn(page);
+    const reply = {
+      text,
+      isShared: isTold === true && kind !== 'askUntold',
+      question: questionTagOf(wording),
+    };
     const waits = items.at(-1)?.free === 0 && kind !== 'bookAnyway';
     const name = cooks[cook] ?? '';
     const item = itemsOf(page).at(-1) ?? '';
@@ -306,6 +383,11 @@ class Potluck {
         state === 'confirmed' || state === 'waiting' || (state === 'taken' && isRefusable),
         'a waiting guest keeps their turn, and then their place',
         () => `for ${name}, ${reply.text} is ${state}`,
+      );
+      must(
+        state === 'taken' || replyOf(document, requestId) === reply.text,
+        'members see each reply as it is now',
+        () => `${name} has “${replyOf(document, requestId)}” for “${reply.text}”`,
       );
       if (waits && state === 'confirmed') this.#count('guestsMovedUp');
     }
@@ -358,7 +440,11 @@ class Potluck {
     const shared = this.#asked
       .filter(
         ({ wish: requestId, reply }) =>
-          reply.isShared && sharesReplies(document) && decisions.decisionOf(requestId)?.type === 'confirmed',
+          reply.text !== '' &&
+          this.#answers(reply, questionOf(document)) &&
+          reply.isShared &&
+          sharesReplies(document) &&
+          decisions.decisionOf(requestId)?.type === 'confirmed',
       )
       .map(({ reply }) => reply.text)
       .sort();

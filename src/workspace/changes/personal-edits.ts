@@ -2,7 +2,12 @@
 import { isGuestId, type DeviceId } from '../../base/ids.ts';
 import type { DocumentKind } from '../../base/document-kinds.ts';
 import { sheetTree } from '../../services/bookings/booking-sheet.ts';
-import { closingKey, sharedQuestionKey } from '../../services/bookings/sign-up.ts';
+import {
+  closingKey,
+  sharedLaterQuestionKey,
+  sharedQuestionKey,
+  wordingsKey,
+} from '../../services/bookings/sign-up.ts';
 import { isAutomatic } from '../../replica/documents/automatic-edits.ts';
 import type { Replica } from '../../replica/replica.ts';
 import type { Batch, Section } from '../../sync/batch.ts';
@@ -57,7 +62,16 @@ const keysByKind: Readonly<Record<DocumentKind, KindKeys>> = {
   board: { content: [boardTree, 'tags', 'people', cardCommentsMap] },
   poll: { content: [pollTree, 'by', 'several', 'description', 'closed', 'winner'], choices: pollTree },
   bookings: {
-    content: [sheetTree, 'limit', 'offlineSignUp', 'question', sharedQuestionKey, closingKey],
+    content: [
+      sheetTree,
+      'limit',
+      'offlineSignUp',
+      'question',
+      sharedQuestionKey,
+      sharedLaterQuestionKey,
+      wordingsKey,
+      closingKey,
+    ],
     choices: sheetTree,
   },
 };

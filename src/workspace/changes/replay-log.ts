@@ -46,7 +46,7 @@ const replayClasses = new Map<number, new () => ReplayedValue['replay']>([
 ]);
 
 /** The registers of a poll or a sheet that say what a vote or a booking means. Its title is in the catalogue. */
-const termKeys = new Set(['title', 'by', 'several', 'question']);
+const termKeys = new Set(['title', 'by', 'several', 'question', 'questionWordings']);
 
 export class LogReplay {
   readonly texts = new Map<DocumentId, TextReplay>();

@@ -1,13 +1,14 @@
 /** The content operations of a booking sheet (../kind.ts): creating, copying, exporting and searching it. */
 import type { DocumentId } from '../../../base/ids.ts';
 import { setOfflineSignUp } from '../../../services/bookings/held-tickets.ts';
-import { questionOf, sharedQuestionKey } from '../../../services/bookings/sign-up.ts';
+import { questionOf, sharedLaterQuestionKey, sharedQuestionKey } from '../../../services/bookings/sign-up.ts';
 import { replyReader } from '../../../guests/members/guest-requests.ts';
 import { viewerZone } from '../../../base/time-span.ts';
 import { descriptionOf } from '../../../workspace/model/description.ts';
 import type { ValuesSession } from '../../session/document-session.ts';
 import type { Part } from '../search-parts.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
+import { shownReply } from './shown-replies.ts';
 import { strings } from './strings.ts';
 import { literal, literalLines } from '../../../workspace/export/literal.ts';
 import { type Table, markdownTable } from '../../../workspace/export/tables.ts';
@@ -56,7 +57,7 @@ export function copy(session: SpaceSession, from: DocumentId, to: DocumentId, sh
   const slots = sheetOf(session, from).slots.map(slot => shifted(slot, shift));
   const values = session.valuesOf(to);
   values.transact(setLimit(limitOf(session.valuesOf(from).document)));
-  for (const key of ['description', 'question', sharedQuestionKey]) {
+  for (const key of ['description', 'question', sharedQuestionKey, sharedLaterQuestionKey]) {
     const text = session.valuesOf(from).document.root.get(key);
     if (text !== undefined) values.transact(({ root }) => void root.set(key, text));
   }
@@ -166,12 +167,8 @@ export function asPaper(
   const replyTo = replyReader(document);
   const replies = new Map<string, string[]>();
   for (const request of sheet.requests.filter(one => isOpen(one, session.group))) {
-    const { text } = replyTo(request.name);
-    if (text !== '')
-      replies.set(request.resource, [
-        ...(replies.get(request.resource) ?? []),
-        strings.question.reply(request.who, text),
-      ]);
+    const shown = shownReply(document, replyTo(request.name), request.who);
+    if (shown !== '') replies.set(request.resource, [...(replies.get(request.resource) ?? []), shown]);
   }
   const pages = new Map<string, SheetSlot[]>();
   for (const slot of sheet.slots) {

@@ -1,7 +1,7 @@
 /** A sheet's lists: a printed page for each name or day, and a spreadsheet with a row for each booking. */
 import { confirmedOf, type BookingSheet, type Decisions } from '../../../services/bookings/booking-sheet.ts';
 import type { Document } from '../../../crdt/document/document.ts';
-import { replyOf } from '../../../guests/members/guest-requests.ts';
+import { replyReader } from '../../../guests/members/guest-requests.ts';
 import { plainName } from '../../../services/guest-links/records.ts';
 import { saveFile } from '../../../ui/save-file.ts';
 import { tell } from '../../../ui/tell.ts';
@@ -11,6 +11,7 @@ import type { Table } from '../../../workspace/export/tables.ts';
 import { reportUnloaded } from '../dates/dates.ts';
 import type { Editing } from '../editing.ts';
 import type {} from '../print-request.ts';
+import { shownReply } from './shown-replies.ts';
 import { strings } from './strings.ts';
 
 /** Date, start and end, in the slot's own zone. An end on another day has its date. */
@@ -27,6 +28,7 @@ export function bookingsTable(
   group: Decisions,
 ): Table {
   const named = new Map(requests.map(request => [request.name, request]));
+  const replyTo = replyReader(document);
   const hasSeats = slots.some(({ kind }) => kind === 'seats');
   const rows = slots.flatMap(slot =>
     [...confirmedOf(group, slot, name => named.get(name))].map(([place, name]) => {
@@ -35,7 +37,7 @@ export function bookingsTable(
         ...(slot.when ? timeCells(slot.when) : ['', '', '']),
         slot.when?.label ?? slot.title,
         request && plainName(request.deviceId, request.who),
-        replyOf(document, name),
+        shownReply(document, replyTo(name)),
         ...(hasSeats ? [slot.kind === 'seats' ? place : undefined] : []),
       ];
     }),

@@ -1,15 +1,22 @@
 /** Rendered below a slot: who has its tickets or seats, and its waiting list. */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { SheetSlot } from '../../../services/bookings/booking-sheet.ts';
-import { joinWaitingList, leaveWaitingList } from '../../../services/bookings/waiting-list.ts';
-import { ask } from '../../../ui/ask.ts';
+import type { SheetReply } from '../../../base/sheet-reply.ts';
+import { replyReader } from '../../../guests/members/guest-requests.ts';
+import { memberReplyOf, setMemberReply } from '../../../services/bookings/sign-up.ts';
+import {
+  joinWaitingList,
+  leaveWaitingList,
+  singleAttemptOf,
+} from '../../../services/bookings/waiting-list.ts';
 import type { MenuItem } from '../../../ui/ws-menu.ts';
 import { selfOf } from '../../people/directory.ts';
 import type { Editing } from '../editing.ts';
 import type { Edit } from '../../../workspace/model/edits.ts';
 import type { Allowance } from '../../../workspace/model/allowance.ts';
 import type { SlotState } from './slot-state.ts';
-import { warningOf } from './sign-up.ts';
+import { shownReply } from './shown-replies.ts';
+import { askBeforeBooking } from './sign-up.ts';
 import { strings } from './strings.ts';
 import { fullTitle } from '../dates/local-dates.ts';
 
@@ -44,24 +51,28 @@ export function holdersOf({ slot: { kind }, owners }: SlotState): TemplateResult
 
 /** Undoing it leaves the list; redoing it joins at the end. */
 const joining =
-  (editing: Editing, slot: SheetSlot): Edit =>
+  (editing: Editing, slot: SheetSlot, reply: SheetReply): Edit =>
   document => {
     const { deviceId, name: who, colour } = selfOf(editing.session);
     const random = crypto.getRandomValues(new Uint8Array(7));
     const name = joinWaitingList(document, slot, { deviceId, who, colour, wallMs: Date.now() }, random);
+    setMemberReply(document, name, reply);
     return leaving(editing, slot, [name]);
   };
 const leaving =
   (editing: Editing, slot: SheetSlot, names: readonly string[]): Edit =>
   document => {
     for (const name of names) leaveWaitingList(document, name);
-    return joining(editing, slot);
+    return joining(editing, slot, memberReplyOf(document, names[0] ?? ''));
   };
 
 function join(editing: Editing, slot: SheetSlot, warnings: readonly string[]): void {
-  const apply = (): void => editing.apply(joining(editing, slot));
-  if (warnings.length === 0) apply();
-  else void ask(warningOf(warnings, strings.waiting.join)).then(isAgreed => isAgreed && apply());
+  askBeforeBooking(
+    editing,
+    warnings,
+    reply => editing.apply(joining(editing, slot, reply)),
+    strings.waiting.join,
+  );
 }
 
 /** Free places go to the waiting list first. */
@@ -114,21 +125,27 @@ export function waitersOf(
 ): TemplateResult | typeof nothing {
   if (waiters.length === 0) return nothing;
   const own = waiters.filter(({ isMine }) => isMine).map(({ name }) => name);
+  const { document } = editing.values;
+  const replyTo = replyReader(document);
+  const replies = waiters
+    .map(({ name, who }) => shownReply(document, replyTo(singleAttemptOf(name) ?? name), who))
+    .filter(Boolean);
   return html`<p class="wish waiters">
-    <span class="words"
-      >${strings.waiting.list(waiters.map(({ who, isMine }) => (isMine ? strings.waiting.you : who)))}</span
-    >
-    ${
-      own.length === 0
-        ? nothing
-        : html`<button
-            type="button"
-            class="button quiet"
-            aria-label="${strings.waiting.leave}: ${fullTitle(slot)}"
-            @click=${() => editing.apply(leaving(editing, slot, own))}
-          >
-            ${strings.waiting.leave}
-          </button>`
-    }
-  </p>`;
+      <span class="words"
+        >${strings.waiting.list(waiters.map(({ who, isMine }) => (isMine ? strings.waiting.you : who)))}</span
+      >
+      ${
+        own.length === 0
+          ? nothing
+          : html`<button
+              type="button"
+              class="button quiet"
+              aria-label="${strings.waiting.leave}: ${fullTitle(slot)}"
+              @click=${() => editing.apply(leaving(editing, slot, own))}
+            >
+              ${strings.waiting.leave}
+            </button>`
+      }
+    </p>
+    ${replies.map(reply => html`<p class="trace">${reply}</p>`)}`;
 }

@@ -1,6 +1,6 @@
 /** A sheet's sign-up question and closing time, on the members' screen. */
 import { html, nothing, type TemplateResult } from 'lit';
-import { noReply, type SheetReply } from '../../../base/sheet-reply.ts';
+import { noReply, questionTagOf, type SheetReply } from '../../../base/sheet-reply.ts';
 import { isOverlapping } from '../../../base/time-span.ts';
 import type { SheetSlot, BookingRequest } from '../../../services/bookings/booking-sheet.ts';
 import {
@@ -9,29 +9,32 @@ import {
   closingValue,
   questionLengthMax,
   questionOf,
-  sharedQuestionKey,
+  questionValues,
   sharesReplies,
 } from '../../../services/bookings/sign-up.ts';
+import type { Value } from '../../../crdt/value.ts';
 import { guestLimits } from '../../../services/guest-links/limits.ts';
-import { isLate, replyOf } from '../../../guests/members/guest-requests.ts';
+import { isLate, replyReader } from '../../../guests/members/guest-requests.ts';
 import { ask, askFor, type Question } from '../../../ui/ask.ts';
 import type { MenuItem } from '../../../ui/ws-menu.ts';
 import { setValue, type Edit } from '../../../workspace/model/edits.ts';
 import { fullTitle } from '../dates/local-dates.ts';
 import type { Editing } from '../editing.ts';
+import { shownReply } from './shown-replies.ts';
 import { strings } from './strings.ts';
 
-export function replyField({ values: { document } }: Editing): TemplateResult | typeof nothing {
+export function replyField({ values: { document } }: Editing, text = ''): TemplateResult | typeof nothing {
   const question = questionOf(document);
   if (question === '') return nothing;
-  // The hidden field records the notice that this form showed, even if the sheet changes before it is
-  // submitted.
+  // The hidden fields record the question and the notice that this form showed, even if the sheet changes
+  // before it is submitted.
   const notice = html`<input type="hidden" name="told" />
     <p id="told" class="whole">${strings.question.told}</p>`;
   const isShared = sharesReplies(document);
-  return html`<label class="whole"
+  return html`<input type="hidden" name="asked" value=${questionTagOf(question)} /><label class="whole"
       >${question}<input
         name="reply"
+        value=${text}
         dir="auto"
         autocomplete="off"
         aria-describedby=${isShared ? 'told' : nothing}
@@ -41,6 +44,7 @@ export function replyField({ values: { document } }: Editing): TemplateResult | 
 export const replyIn = (form: FormData): SheetReply => ({
   text: (form.get('reply') as string | null) ?? '',
   isShared: form.has('told'),
+  question: (form.get('asked') as string | null) ?? undefined,
 });
 
 /** Warnings about booking `chosen`, for a person who has already requested `own`. */
@@ -54,7 +58,7 @@ export function warningsFor(chosen: readonly SheetSlot[], own: readonly SheetSlo
   return [...new Set(warnings)];
 }
 
-export const warningOf = (warnings: readonly string[], yes = strings.warning.yes): Question => ({
+const warningOf = (warnings: readonly string[], yes = strings.warning.yes): Question => ({
   title: strings.warning.title,
   text: warnings.join(' '),
   no: strings.question.asking.no,
@@ -66,27 +70,29 @@ export function askBeforeBooking(
   editing: Editing,
   warnings: readonly string[],
   book: (reply: SheetReply) => void,
+  yes?: string,
 ): void {
   const field = replyField(editing);
-  const question = warnings.length > 0 ? warningOf(warnings) : strings.question.asking;
+  const question =
+    warnings.length > 0 ? warningOf(warnings, yes) : { ...strings.question.asking, ...(yes && { yes }) };
   if (field !== nothing) void askFor(question, field).then(form => form && book(replyIn(form)));
   else if (warnings.length > 0) void ask(question).then(isAgreed => isAgreed && book(noReply));
   else book(noReply);
 }
 
-const settingQuestion =
-  (question: string, isShared: boolean): Edit =>
-  document => {
-    const undo = settingQuestion(questionOf(document), sharesReplies(document));
-    const changes = [
-      setValue(undefined, 'question', question)(document),
-      setValue(undefined, sharedQuestionKey, isShared ? question : null)(document),
-    ];
-    return changes.some(Boolean) ? undo : undefined;
+const settingAll =
+  (values: Readonly<Record<string, Value>>): Edit =>
+  ({ root }) => {
+    const before = Object.fromEntries(Object.keys(values).map(key => [key, root.get(key) ?? null]));
+    const changed = Object.entries(values).filter(
+      ([key, value]) => JSON.stringify(value) !== JSON.stringify(before[key]),
+    );
+    for (const [key, value] of changed) root.set(key, value);
+    return changed.length > 0 ? settingAll(before) : undefined;
   };
 
 async function askQuestion(editing: Editing): Promise<void> {
-  const { setting, field, example, share } = strings.question;
+  const { setting, field, example, share, correction } = strings.question;
   const { document } = editing.values;
   const form = await askFor(
     setting,
@@ -99,11 +105,18 @@ async function askQuestion(editing: Editing): Promise<void> {
           placeholder=${example}
           value=${questionOf(document)}
       /></label>
+      ${questionOf(document) === '' ? nothing : html`<label class="tick whole"><input type="checkbox" name="correction" />${correction}</label>`}
       <label class="tick whole"
         ><input type="checkbox" name="shared" ?checked=${sharesReplies(document)} />${share}</label
       >`,
   );
-  if (form !== undefined) editing.apply(settingQuestion(form.get('question') as string, form.has('shared')));
+  if (form === undefined) return;
+  const change = {
+    question: form.get('question') as string,
+    isShared: form.has('shared'),
+    isCorrection: form.has('correction'),
+  };
+  editing.apply(settingAll(questionValues(document, change)));
 }
 
 export function signUpItems(editing: Editing): MenuItem[] {
@@ -120,9 +133,9 @@ export function signUpItems(editing: Editing): MenuItem[] {
 
 /** A request's reply, and whether it came late. */
 export function notesOn({ values: { document } }: Editing, { name, who }: BookingRequest): string[] {
-  const reply = replyOf(document, name);
+  const reply = shownReply(document, replyReader(document)(name), who);
   return [
-    ...(reply === '' ? [] : [strings.question.reply(who, reply)]),
+    ...(reply === '' ? [] : [reply]),
     ...(isLate(document, closingOf(document), name) ? [strings.closing.late(who)] : []),
   ];
 }

@@ -117,6 +117,17 @@ export const strings = {
     field: t('bookings.question.field', 'Question'),
     example: t('bookings.question.example', 'What will you bring?'),
     share: t('bookings.question.share', 'Show new replies to guests too'),
+    correction: t(
+      'bookings.question.correction',
+      'I’m only correcting its spelling: keep the replies with it',
+    ),
+    change: t('bookings.question.change', 'Change your reply…'),
+    changeFor: (who: string): string =>
+      t('bookings.question.changeFor', 'Change the reply of {who}…', { who: nameOf(who) }),
+    toEarlier: (reply: string): string =>
+      t('bookings.question.toEarlier', '{reply} (to an earlier question)', { reply }),
+    toQuestion: (reply: string, question: string): string =>
+      t('bookings.question.toQuestion', '{reply} (to “{question}”)', { reply, question }),
     told: t('bookings.question.told', 'Everyone with the guest link can see this reply.'),
     setting: {
       title: t('bookings.question.setting.title', 'Ask a question with each booking'),

@@ -1,7 +1,13 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import type { DeviceId, DocumentId } from '../../../base/ids.ts';
-import { closingKey, closingValue, setMemberReply } from '../../../services/bookings/sign-up.ts';
+import {
+  closingKey,
+  closingValue,
+  questionValues,
+  setMemberReply,
+  sharesReplies,
+} from '../../../services/bookings/sign-up.ts';
 import type { RaftGroupView } from '../../../replica/raft-group/view.ts';
 import { addSlotNode, addRequest, readBookings } from '../../../services/bookings/booking-sheet.ts';
 import { datedTitle } from '../../../base/time-span.ts';
@@ -425,6 +431,52 @@ test('[BOOK6] [GUEST21] a closed sheet marks a late request, and takes a caller�
   await userEvent.keyboard('{Control>}z{/Control}');
   await expect.element(page.getByText(/Rowing/)).not.toBeInTheDocument();
 });
+
+test(
+  '[GUEST27] a waiting member’s reply can be changed, and stays with its question',
+  { tags: 'rest' },
+  async () => {
+    const values = session.valuesOf(sheetId);
+    const { document } = values;
+    const ask = (question: string, isCorrection: boolean): void =>
+      values.transact(({ root }) => {
+        for (const [key, value] of Object.entries(
+          questionValues(document, { question, isShared: true, isCorrection }),
+        ))
+          root.set(key, value);
+      });
+    ask('Phoen?', false);
+    const requestId = requestOf(device(1), 'Bo', 1, 0, 1);
+    owns(0, 1, requestId);
+    session.group.requests.set(requestId, { type: 'confirmed', place: 1 });
+    open();
+    const choose = async (name: string): Promise<void> => {
+      await page
+        .getByRole('button', { name: /: more$/ })
+        .first()
+        .click();
+      await page.getByRole('menuitem', { name }).click();
+    };
+    await choose('Join waiting list');
+    await page.getByLabelText('Phoen?').fill('555 01');
+    await userEvent.keyboard('{Enter}');
+    await expect.element(page.getByText(/“555 01”$/)).toBeVisible();
+    ask('Phone?', true);
+    await choose('Change your reply…');
+    await expect.element(page.getByLabelText('Phone?')).toHaveValue('555 01');
+    await page.getByLabelText('Phone?').fill('555 02');
+    await userEvent.keyboard('{Enter}');
+    await expect.element(page.getByText(/“555 02”$/)).toBeVisible();
+    expect([document.map('wishes').keys(), document.root.get('sharedQuestion')]).toEqual([
+      [requestId],
+      'Phone?',
+    ]);
+    ask('Allergies?', false);
+    await expect.element(page.getByText(/“555 02” \(to “Phone\?”\)$/)).toBeVisible();
+    // Version 1.4 would publish every reply that has its mark.
+    expect([sharesReplies(document), document.root.get('sharedQuestion')]).toEqual([true, null]);
+  },
+);
 
 test('the CSV has a row for each confirmed booking, and replies stay text', () => {
   const values = session.valuesOf(sheetId);

@@ -27,6 +27,7 @@ import {
   waitingOffers,
 } from './foot.ts';
 import { noPlaceList, refusedGuests, type Miss } from './no-place.ts';
+import { changeReplyItems } from './change-reply.ts';
 import { holdersOf, joinButton, joinItems, waitersOf, type WaitingState } from './people-of-slot.ts';
 import { askBeforeBooking, notesOn, warningsFor } from './sign-up.ts';
 import { conflictsOf } from './take-over.ts';
@@ -257,6 +258,7 @@ export class WsBookings extends DocumentScreen {
         run: () => this.#request(slot, kind === 'slot' ? 1 : 0, true),
       },
       ...joinItems(this.editing, slotState, waiting, () => this.#warningsFor([slot])),
+      ...changeReplyItems(this.editing, slotState, waiting, this.#requests),
       ...(this.isOrganising ? bookForItems(this, this.editing, slotState, waiting) : []),
       ...cancelForItems(this.editing, slotState, waiting, this.#requests, this.isOrganising),
       ...(kind === 'slot' || places >= placesMax || !this.isOrganising

@@ -2,6 +2,7 @@
 import { isEdit, type UndoStep } from '../../workspace/changes/plan-undo.ts';
 import type { Subject } from '../../workspace/changes/space-layout.ts';
 import { shownExcerpt } from '../../workspace/text/shown-text.ts';
+import { nameOf } from '../../ui/names.ts';
 import { strings } from './strings.ts';
 import { recordedTitle } from '../documents/dates/local-dates.ts';
 
@@ -36,7 +37,7 @@ function sentencesOf({ effect, title = '', text, earlier = '' }: UndoStep): stri
     Boolean,
   );
   if (effect === 'text' && quotes.length > 0) return quotes;
-  if (effect === 'guest-place' || effect === 'guest-turn') return [strings.effects[effect](title)];
+  if (effect === 'guest-place' || effect === 'guest-turn') return [strings.effects[effect](nameOf(title))];
   const isComment = effect === 'comment-deleted' || effect === 'comment-kept';
   const sentence = strings.effects[effect](isComment ? excerptOf(title) : recordedTitle(title));
   // In full, since people copy from it what they want back.

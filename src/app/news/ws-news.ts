@@ -14,7 +14,6 @@ import type { DocumentsView, ListedDocument } from '../documents/documents-contr
 import { nameOfDevice } from '../people/device-name.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { located, type NewsEntry } from './findings.ts';
-import { copyText } from '../sharing/copy-text.ts';
 import { guestSentence, messageFor } from './guest-bookings.ts';
 import { newsOf, type News } from './news.ts';
 import { notify } from './notifications.ts';
@@ -170,9 +169,12 @@ export class WsNews extends LitElement {
   #message(entry: NewsEntry): TemplateResult | typeof nothing {
     const message = messageFor(this.session, entry, this.#documentOf(entry)?.shown ?? '');
     if (message === undefined) return nothing;
-    const copy = async (): Promise<void> => {
-      this.copied = (await copyText(message)) ? entry.id : undefined;
-    };
+    // If the browser refuses, the message is on the screen to select.
+    const copy = (): void =>
+      void navigator.clipboard.writeText(message).then(
+        () => (this.copied = entry.id),
+        () => (this.copied = undefined),
+      );
     return html`<div class="message">
       <p dir="auto">${message}</p>
       <button type="button" class="button" aria-live="polite" @click=${copy}>

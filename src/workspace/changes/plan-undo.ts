@@ -3,7 +3,7 @@
  * (WHO5 to WHO8). A **replay** is a value as it would be without those edits. A **subject** is a listed
  * document, or the list of documents or of files.
  */
-import { isGuestId, type DeviceId, type DocumentId } from '../../base/ids.ts';
+import { isGuestId, type DocumentId } from '../../base/ids.ts';
 import { cleanTitle } from '../../base/values.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { DocumentList } from '../../crdt/document/handles/list.ts';
@@ -11,7 +11,7 @@ import type { DocumentMap } from '../../crdt/document/handles/map.ts';
 import type { DocumentSet } from '../../crdt/document/handles/sets.ts';
 import type { Value } from '../../crdt/value.ts';
 import type { Replica } from '../../replica/replica.ts';
-import { readGuest } from '../../services/guest-links/records.ts';
+import { profileOf } from '../../services/bookings/booking-sheet.ts';
 import { readFileList } from '../../space/files/file-list.ts';
 import { LogReader } from '../../space/reading/log-reader.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
@@ -190,14 +190,15 @@ class Planner {
   #ofIrreversible(
     effect: Irreversible,
     documentId: DocumentId,
-    [top, key = '']: readonly string[],
+    [top = '', key = '']: readonly string[],
   ): ValueStep {
     const id = key.slice(0, 32);
     if ((effect !== 'cancelled-booking' && effect !== 'guest-answer') || !isGuestId(id)) return { effect };
-    const guest = readGuest(this.#replica.document(documentId), id as DeviceId);
-    if (effect === 'guest-answer' || guest === undefined || guest.isRemoved)
-      return { effect: 'guest-answer', guest: id };
-    return { effect: top === 'waiting' ? 'guest-turn' : 'guest-place', title: guest.name, guest: id };
+    const document = this.#replica.document(documentId);
+    const isRemoved = document.map('guests').map(id).keys().at(-1)?.endsWith('removed') === true;
+    if (effect === 'guest-answer' || isRemoved) return { effect: 'guest-answer', guest: id };
+    const [title] = profileOf(document.map(top).map(key).get('who'));
+    return { effect: top === 'waiting' ? 'guest-turn' : 'guest-place', title, guest: id };
   }
 
   /** Deleting a document ends its guest link for good. */

@@ -1,4 +1,5 @@
 /** A member books or answers for somebody else, who becomes a guest without a key (GUEST21). It needs no link. */
+import { singleEntryOf } from '../../services/bookings/waiting-list.ts';
 import { toHex } from '../../base/bytes.ts';
 import { guestIdPrefix, type DeviceId } from '../../base/ids.ts';
 import type { SheetReply } from '../../base/sheet-reply.ts';
@@ -70,6 +71,13 @@ export function cancelFor(document: Answerable['document'], requestId: string): 
   const requests = document.map('wishes');
   withdrawRequest(document, requestId);
   if (requests.has(requestId)) requests.map(requestId).set('cancelledFor', true);
+  else document.map('waiting').map(singleEntryOf(requestId)).set('cancelledFor', true);
+}
+
+/** Changes the reply of someone whom a member has entered. Their request stays as it is. */
+export function changeReplyFor(target: Answerable, entry: Entry, guest: Guest, reply: SheetReply): void {
+  const replies = encodeReplies(new Map(guest.requests.map(({ since }) => [since, reply])));
+  enter(target, entry, { requests: guest.requests, replies }, guest);
 }
 
 /** A guest with a key is never found by name (GUEST14). */

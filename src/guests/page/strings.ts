@@ -166,6 +166,7 @@ const translate = () => ({
         { count },
       ),
   },
+  movedUp: t('guestPage.movedUp', 'You moved up from the waiting list.'),
   position: (position: number): string =>
     t('guestPage.position', 'You are number {position} in line.', { position }),
   secondPlace: (name: string): string =>
@@ -202,6 +203,9 @@ const translate = () => ({
   sharePersonal: t('guestPage.sharePersonal', 'Send it to myself'),
   booked: t('guestPage.booked', 'Booked'),
   allDay: t('guestPage.allDay', 'All day'),
+  changeReply: t('guestPage.changeReply', 'Change your reply'),
+  saveReply: t('guestPage.saveReply', 'Save'),
+  earlierReply: t('guestPage.earlierReply', 'Your reply to an earlier question:'),
   replyShared: t('guestPage.replyShared', 'Optional. Everyone with this link sees your reply.'),
   replyHelp: t('guestPage.replyHelp', 'Optional. Only the organisers see this.'),
   replyTooLong: t('guestPage.replyTooLong', 'Your replies together are too long. Please shorten this one.'),

@@ -1,15 +1,16 @@
 /** The content operations of a booking sheet (../kind.ts): creating, copying, exporting and searching it. */
 import type { DocumentId } from '../../../base/ids.ts';
 import { setOfflineSignUp } from '../../../services/bookings/held-tickets.ts';
-import { questionOf, sharedQuestionKey } from '../../../services/bookings/sign-up.ts';
+import { questionOf, sharedLaterQuestionKey, sharedQuestionKey } from '../../../services/bookings/sign-up.ts';
 import { replyReader } from '../../../guests/members/guest-requests.ts';
 import { viewerZone } from '../../../base/time-span.ts';
 import { descriptionOf } from '../../../workspace/model/description.ts';
 import type { ValuesSession } from '../../session/document-session.ts';
 import type { Part } from '../search-parts.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
+import { shownReply } from './shown-replies.ts';
 import { strings } from './strings.ts';
-import { literal } from '../../../workspace/export/literal.ts';
+import { literal, literalLines } from '../../../workspace/export/literal.ts';
 import { type Table, markdownTable } from '../../../workspace/export/tables.ts';
 import {
   addSlotNode,
@@ -35,7 +36,8 @@ import {
   slotValueFields,
 } from '../../../workspace/model/fields.ts';
 import { showSpan, shownTitle, fullTitle } from '../dates/local-dates.ts';
-import type { PagesBy, Upcoming } from '../kind.ts';
+import type { DayShift, PagesBy, Upcoming } from '../kind.ts';
+import { daysAmong, shifted } from '../shifted.ts';
 import { isOpen, isPast } from '../../../workspace/model/sheet.ts';
 import { limitOf, setLimit } from '../../../workspace/model/allowance.ts';
 import { fieldStrings } from '../field-strings.ts';
@@ -48,11 +50,14 @@ export function begin(values: ValuesSession): void {
   values.transact(document => setOfflineSignUp(document, false));
 }
 
-export function copy(session: SpaceSession, from: DocumentId, to: DocumentId): void {
-  const { slots } = sheetOf(session, from);
+export const daysOf = (session: SpaceSession, documentId: DocumentId): readonly string[] =>
+  daysAmong(sheetOf(session, documentId).slots);
+
+export function copy(session: SpaceSession, from: DocumentId, to: DocumentId, shift?: DayShift): void {
+  const slots = sheetOf(session, from).slots.map(slot => shifted(slot, shift));
   const values = session.valuesOf(to);
   values.transact(setLimit(limitOf(session.valuesOf(from).document)));
-  for (const key of ['description', 'question', sharedQuestionKey]) {
+  for (const key of ['description', 'question', sharedQuestionKey, sharedLaterQuestionKey]) {
     const text = session.valuesOf(from).document.root.get(key);
     if (text !== undefined) values.transact(({ root }) => void root.set(key, text));
   }
@@ -162,12 +167,8 @@ export function asPaper(
   const replyTo = replyReader(document);
   const replies = new Map<string, string[]>();
   for (const request of sheet.requests.filter(one => isOpen(one, session.group))) {
-    const { text } = replyTo(request.name);
-    if (text !== '')
-      replies.set(request.resource, [
-        ...(replies.get(request.resource) ?? []),
-        strings.question.reply(request.who, text),
-      ]);
+    const shown = shownReply(document, replyTo(request.name), request.who);
+    if (shown !== '') replies.set(request.resource, [...(replies.get(request.resource) ?? []), shown]);
   }
   const pages = new Map<string, SheetSlot[]>();
   for (const slot of sheet.slots) {
@@ -189,7 +190,7 @@ export function asPaper(
     return [
       `# ${literal(heading || title)}`,
       heading && literal(title),
-      literal(descriptionOf(document)),
+      literalLines(descriptionOf(document)).join('\n'),
       limit === 0 ? '' : strings.limit.line(limit, limit),
       markdownTable({
         head: [

@@ -162,7 +162,7 @@ const tableRules = [
 const finerRules = [
   never('sync', 'crdt', 'Sync orders operations and never applies one.', atRunTime),
   never('ui', 'crdt replica services', 'Shared UI describes a space and never runs one.', atRunTime),
-  only(`${ADAPTERS} space workspace app toolkit/cluster /headless /signaling-server`, ADAPTERS, 'A port does not know its adapters.'),
+  only(`${ADAPTERS} space workspace app playground/frame toolkit/cluster /headless /signaling-server`, ADAPTERS, 'A port does not know its adapters.'),
   only('net/node-webrtc space/(process|node) /headless /signaling-server', 'net/node-webrtc', 'No page has Node.'),
   never('space/(runtime|services|access|mailbox|files|history)', `${ADAPTERS} space/(tab|process|web)`, 'These also run in virtual time.', atRunTime),
   only('replica sim lab space/(runtime|history|tab/commit\\.worker)', 'replica/(replica|replica-driver|open-replica) space/runtime/platform-driver', 'Only SpaceRuntime opens a space.', atRunTime),
@@ -176,7 +176,7 @@ const finerRules = [
   rule(
     'markdown',
     'Only what draws, edits or repairs Markdown parses it. Other tools use workspace/text/shown-text.ts.',
-    { pathNot: paths('workspace/text app/(editor|merge/(text|formatted)|page/page-elements|import/references|history/past-view)') },
+    { pathNot: paths('workspace/(text|merge/(text|markup)) app/(editor|merge/formatted|page/page-elements|import/references|history/past-view)') },
     { path: [npm('(@lezer|@codemirror/language)'), ...paths('workspace/text/syntax app/editor/(markup|markdown)')] },
   ),
 ];

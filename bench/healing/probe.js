@@ -15,7 +15,7 @@
     },
     expect(word) {
       this.shownMs = undefined;
-      const observer = new MutationObserver(() => {
+      const observer = new globalThis.MutationObserver(() => {
         if (!this.has(word)) return;
         this.shownMs = nowMs();
         observer.disconnect();

@@ -90,9 +90,12 @@ test('a planted bug turns each verdict red @rest', async ({ browser, server }) =
   const act = (name: string, action: 'count' | 'book') =>
     playground.page.evaluate(
       ([who, what]) => {
-        const app = document
-          .querySelector('ws-playground')
-          ?.playground?.devices.find(one => one.name === who)?.app;
+        const { playground: running } = document.querySelector('ws-playground') as unknown as {
+          playground: {
+            devices: { name: string; app: { count(amount: number): void; book(slot: string): void } }[];
+          };
+        };
+        const app = running.devices.find(one => one.name === who)?.app;
         if (what === 'count') app?.count(-1);
         else app?.book('Dinghy');
       },

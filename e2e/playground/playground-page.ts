@@ -51,7 +51,7 @@ export class PlaygroundPage {
     return this.page.frameLocator(`iframe[title="${name}"]`);
   }
   async frame(name: string): Promise<Frame> {
-    const frame = await (await this.page.locator(`iframe[title="${name}"]`).elementHandle())?.contentFrame();
+    const frame = await (await this.page.locator(`iframe[title="${name}"]`).elementHandle()).contentFrame();
     if (!frame) throw new Error(`${name} has no frame.`);
     return frame;
   }

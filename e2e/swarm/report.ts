@@ -104,7 +104,7 @@ function timeline({ plan, faults, operations, leaders, distances }: Run): string
   const viewBox = `0 0 ${String(width)} ${String(chartY + 6)}`;
   return tag(
     'svg',
-    { viewBox: viewBox, role: 'img', 'aria-label': 'Faults, operations and leaders of each peer over time' },
+    { viewBox, role: 'img', 'aria-label': 'Faults, operations and leaders of each peer over time' },
     [...ticks, ...lanes, ...bars, ...marks, ...terms, chart].join(''),
   );
 }

@@ -70,14 +70,11 @@ async function openPeers(peers: Peer[], { browser, server, plan, schedule, say }
   peers.push(founder);
   await createDocuments(founder.page, schedule.slots);
   await founder.page.waitForFunction(() => globalThis.peerloom?.session.group.confirmers !== undefined);
-  const link = await founder.page.evaluate(
-    count => {
-      const session = globalThis.peerloom?.session;
-      session?.group.confirmers?.choose('majority', count);
-      return session?.shareLink() ?? '';
-    },
-    voters as 3 | 5,
-  );
+  const link = await founder.page.evaluate(count => {
+    const session = globalThis.peerloom?.session;
+    session?.group.confirmers?.choose('majority', count);
+    return session?.shareLink() ?? '';
+  }, voters);
   while (peers.length < plan.peers) {
     peers.push(await Peer.open(browser, peers.length, link));
     if (peers.length % 4 === 0) say(`${String(peers.length)} of ${String(plan.peers)} peers are open`);

@@ -92,9 +92,15 @@ function storageOf(items: Map<string, string>, isFrozen: () => boolean): Storage
     },
     key: index => [...items.keys()][index] ?? null,
     getItem: key => items.get(key) ?? null,
-    setItem: (key, value: unknown) => void (isFrozen() || items.set(key, String(value))),
-    removeItem: key => void (isFrozen() || items.delete(key)),
-    clear: () => void (isFrozen() || items.clear()),
+    setItem(key, value: unknown) {
+      if (!isFrozen()) items.set(key, String(value));
+    },
+    removeItem(key) {
+      if (!isFrozen()) items.delete(key);
+    },
+    clear() {
+      if (!isFrozen()) items.clear();
+    },
   };
   // `Object.keys(localStorage)` lists the items.
   return new Proxy(storage, {

@@ -14,7 +14,10 @@ export interface DevicePorts extends Pick<FrameHost, 'profile' | 'firstStep'> {
   readonly changed: (device: FramedDevice) => void;
 }
 
-type Disk = { readonly prefix: string; readonly localStorage: Map<string, string> };
+interface Disk {
+  readonly prefix: string;
+  readonly localStorage: Map<string, string>;
+}
 
 type DeviceState =
   | { readonly type: 'starting' | 'crashed' }

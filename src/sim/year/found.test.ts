@@ -88,6 +88,6 @@ test(
       planYear('3', { ...settingsOf('3'), repairs: true, erases: true }),
     );
     expect(violation).toBeUndefined();
-    expect(counts.repairs).toBeGreaterThan(0);
+    expect(counts).toMatchObject({ repairs: expect.toSatisfy((count: number) => count > 0) });
   },
 );

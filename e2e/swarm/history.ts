@@ -40,7 +40,7 @@ export interface Violation {
 export interface Heal {
   readonly fault: Fault;
   readonly atMs: number;
-  /** Until every peer had all that anybody had at that moment. Undefined if that never came. */
+  /** Until every running peer had all that anybody had at that moment. Undefined if that never came. */
   tookMs?: number;
   /** Another fault was in the way meanwhile. */
   isOverlapped: boolean;

@@ -56,10 +56,14 @@ export class Monitor {
     }
     this.#noteLeader(peer.index, state.ledTerm, atMs);
     for (const [heal, wanted] of this.#healing) {
-      if (this.#peers.some(one => lacked(one.state?.clock ?? {}, wanted) > 0)) continue;
+      if (this.#peers.some(one => !one.isAway && lacked(one.state?.clock ?? {}, wanted) > 0)) continue;
       heal.tookMs = atMs - heal.atMs;
       this.#healing.delete(heal);
     }
+  }
+
+  get latestLeader(): Leadership | undefined {
+    return this.leaders.toSorted((a, b) => b.term - a.term)[0];
   }
 
   faultBegan(): void {

@@ -4,7 +4,7 @@ import { commandOf } from './options.ts';
 import { describeAction, describeFault, faultKinds, nameOf, type Fault } from './schedule.ts';
 
 const [width, left, laneHeight, chartHeight] = [1100, 80, 26, 70];
-const faultHues = [25, 0, 320, 280, 55, 200, 350, 185, 230];
+const faultHues = [25, 0, 320, 280, 55, 200, 120, 175, 230];
 
 const escape = (text: string): string => text.replace(/[&<>"]/g, sign => `&#${String(sign.charCodeAt(0))};`);
 const seconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`;

@@ -42,6 +42,8 @@ export interface Fault {
   readonly peers: readonly number[];
   /** The peer that reaches both sides of a `bridge`. */
   readonly bridge?: number;
+  /** Whoever leads when it begins takes the place of the first of `peers`. Chance alone would seldom cause an election. */
+  readonly hitsLeader: boolean;
 }
 
 export interface Schedule {
@@ -146,11 +148,19 @@ function faultsOf(plan: Plan, family: readonly FaultKind[], dice: Dice): Fault[]
       fromMs,
       toMs,
       peers: kind === 'server' ? [] : hit,
+      hitsLeader: dice.below(3) === 0,
       ...(kind === 'bridge' && { bridge: first }),
     });
     fromMs = toMs + 3000 + dice.below(4000);
   }
   return faults;
+}
+
+/** The fault as it is made while `leader` leads. */
+export function aimed(fault: Fault, leader: number | undefined): Fault {
+  const { hitsLeader, peers, bridge } = fault;
+  if (!hitsLeader || leader === undefined || leader === bridge || peers.includes(leader)) return fault;
+  return { ...fault, peers: peers.map((peer, at) => (at === 0 ? leader : peer)) };
 }
 
 export function describeFault({ kind, peers, bridge }: Fault): string {

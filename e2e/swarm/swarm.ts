@@ -8,6 +8,7 @@ import { Monitor } from './monitor.ts';
 import { Nemesis, type Server } from './nemesis.ts';
 import { Peer, stuckAfterMs } from './peer.ts';
 import {
+  aimed,
   describeAction,
   describeFault,
   nameOf,
@@ -180,8 +181,9 @@ class Swarm {
 
   /** One after another, however late the one before has ended. */
   async #inflict(faults: readonly Fault[]): Promise<void> {
-    for (const fault of faults) {
-      await sleep(Math.max(0, fault.fromMs - this.#nowMs()));
+    for (const planned of faults) {
+      await sleep(Math.max(0, planned.fromMs - this.#nowMs()));
+      const fault = aimed(planned, this.#monitor.latestLeader?.peer);
       if (this.#stuck.size > 0) return;
       let fromMs = this.#nowMs();
       try {
@@ -287,7 +289,7 @@ class Swarm {
   }
 
   #reportProgress(): void {
-    const leader = this.#monitor.leaders.toSorted((a, b) => b.term - a.term)[0];
+    const leader = this.#monitor.latestLeader;
     const parts = [
       `${String(this.#operations.length)} of ${String(this.#schedule.steps.length)} operations`,
       `copies ${String(this.#monitor.distances.at(-1)?.batches ?? 0)} batches apart`,

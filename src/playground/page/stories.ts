@@ -164,7 +164,7 @@ const oneBoat: Story = {
     showEverywhere(playground, 'sheet');
     const termBefore = playground.leader?.raft?.term ?? 0;
     const waiting = (): FramedDevice | undefined =>
-      playground.running.find(({ reading }) => reading?.hasQuorum === false);
+      playground.running.findLast(({ reading }) => reading?.hasQuorum === false);
     const isElected = (): boolean =>
       (playground.leader?.raft?.term ?? 0) > termBefore && playground.leader?.reading?.hasQuorum === true;
     const sideOf = (device: FramedDevice | undefined): number => playground.faults.sideOf(device?.name ?? '');

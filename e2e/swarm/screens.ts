@@ -1,6 +1,7 @@
 /** The space of a swarm, as one peer uses and reads it: through the screens. */
 import { expect, type Page } from '@playwright/test';
 import type { Operation, Screens } from './history.ts';
+import { stuckAfterMs } from './peer.ts';
 import { answers, cards, columns, counters } from './schedule.ts';
 
 const titles = { board: 'Jobs', poll: 'Harbour', counters: 'Fruit', sheet: 'Boats' } as const;
@@ -36,7 +37,10 @@ export async function createDocuments(page: Page, slots: readonly string[]): Pro
   ): Promise<void> => {
     await rail(page).getByRole('button', { name: 'New document' }).click();
     await page.getByRole('menuitem', { name: kind, exact: true }).click();
-    await page.getByRole('textbox', { name: `Name of the ${field}` }).fill(title);
+    const name = page.getByRole('textbox', { name: `Name of the ${field}` });
+    // Until then it may be the field of the document before.
+    await expect(name).toHaveValue('', { timeout: stuckAfterMs });
+    await name.fill(title);
     await page.keyboard.press('Enter');
     for (const item of items) {
       await page.getByRole('textbox', { name: adder }).fill(item);

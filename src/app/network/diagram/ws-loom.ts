@@ -21,7 +21,7 @@ import { experimentOf, momentOf } from './experiment-of.ts';
 import { LiveRecorder } from './live-recording.ts';
 import { styles } from './ws-loom.styles.ts';
 import { strings } from './strings.ts';
-import { labelOf, ownLabelOf, shadeOf, shades } from '../actors.ts';
+import { initialsOfActor, shadeOf, shades } from '../actors.ts';
 import type { Actor } from '../observation.ts';
 
 /** To read and draw a full minute takes 30 ms on a busy machine (8,000 messages, 7 peers). */
@@ -71,8 +71,12 @@ export class WsLoom extends LitElement {
   #read(): void {
     const recorder = this.#recorder;
     if (recorder === undefined) return;
+    // A lane has room for a few letters, and a tab's number must be among them.
     const labels = new Map(
-      this.actors.map((actor, at) => [actor.id, at === 0 ? ownLabelOf(actor) : labelOf(actor)]),
+      this.actors.flatMap((actor, at) => {
+        if (actor.tab !== undefined) return [[actor.id, initialsOfActor(actor)] as const];
+        return at === 0 ? [] : [[actor.id, actor.name] as const];
+      }),
     );
     this.timeline = new Timeline(recorder.read(performance.now(), labels));
     const colours = recorder.lanes.map(id => colourOf(this.actors.find(actor => actor.id === id)));

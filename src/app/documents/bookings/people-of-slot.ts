@@ -118,6 +118,13 @@ export function joinButton(
   </button>`;
 }
 
+export function repliesOf({ values: { document } }: Editing, { waiters }: WaitingState): string[] {
+  const replyTo = replyReader(document);
+  return waiters
+    .map(({ name, who }) => shownReply(document, replyTo(singleAttemptOf(name) ?? name), who))
+    .filter(Boolean);
+}
+
 export function waitersOf(
   editing: Editing,
   slot: SheetSlot,
@@ -125,27 +132,22 @@ export function waitersOf(
 ): TemplateResult | typeof nothing {
   if (waiters.length === 0) return nothing;
   const own = waiters.filter(({ isMine }) => isMine).map(({ name }) => name);
-  const { document } = editing.values;
-  const replyTo = replyReader(document);
-  const replies = waiters
-    .map(({ name, who }) => shownReply(document, replyTo(singleAttemptOf(name) ?? name), who))
-    .filter(Boolean);
+
   return html`<p class="wish waiters">
-      <span class="words"
-        >${strings.waiting.list(waiters.map(({ who, isMine }) => (isMine ? strings.waiting.you : who)))}</span
-      >
-      ${
-        own.length === 0
-          ? nothing
-          : html`<button
-              type="button"
-              class="button quiet"
-              aria-label="${strings.waiting.leave}: ${fullTitle(slot)}"
-              @click=${() => editing.apply(leaving(editing, slot, own))}
-            >
-              ${strings.waiting.leave}
-            </button>`
-      }
-    </p>
-    ${replies.map(reply => html`<p class="trace">${reply}</p>`)}`;
+    <span class="words"
+      >${strings.waiting.list(waiters.map(({ who, isMine }) => (isMine ? strings.waiting.you : who)))}</span
+    >
+    ${
+      own.length === 0
+        ? nothing
+        : html`<button
+            type="button"
+            class="button quiet"
+            aria-label="${strings.waiting.leave}: ${fullTitle(slot)}"
+            @click=${() => editing.apply(leaving(editing, slot, own))}
+          >
+            ${strings.waiting.leave}
+          </button>`
+    }
+  </p> `;
 }

@@ -451,10 +451,7 @@ test(
     session.group.requests.set(requestId, { type: 'confirmed', place: 1 });
     open();
     const choose = async (name: string): Promise<void> => {
-      await page
-        .getByRole('button', { name: /: more$/ })
-        .first()
-        .click();
+      await page.getByRole('button', { name: 'Saturday 10:00: more' }).click();
       await page.getByRole('menuitem', { name }).click();
     };
     await choose('Join waiting list');

@@ -28,7 +28,14 @@ import {
 } from './foot.ts';
 import { noPlaceList, refusedGuests, type Miss } from './no-place.ts';
 import { changeReplyItems } from './change-reply.ts';
-import { holdersOf, joinButton, joinItems, waitersOf, type WaitingState } from './people-of-slot.ts';
+import {
+  holdersOf,
+  joinButton,
+  joinItems,
+  repliesOf,
+  waitersOf,
+  type WaitingState,
+} from './people-of-slot.ts';
 import { askBeforeBooking, notesOn, warningsFor } from './sign-up.ts';
 import { conflictsOf } from './take-over.ts';
 import { awaitedOf, noRoomStrings, type RequestStrings } from '../../../ui/booking-strings.ts';
@@ -462,11 +469,12 @@ export class WsBookings extends DocumentScreen {
             .some(request => isOpen(request, group) && group.decisionOf(request.name) === undefined),
         brief: slot => briefOf(slot, stateOf(slot).owners),
         row: slot => {
-          const [slotState, traces] = [stateOf(slot), this.#traces(slot)];
+          const slotState = stateOf(slot);
           const waitingState = {
             waiters: waiting.get(slot.resource) ?? [],
             mayAsk: !isClosed && left > 0 && !isPast(slot),
           };
+          const traces = [...this.#traces(slot), ...repliesOf(editing, waitingState)];
           const isRenamed = this.isRenaming(slot.key);
           // A click changes one of up to two thousand rows.
           return guard(

@@ -45,6 +45,7 @@ export const DEPENDANTS = [
     'e2e/lab/lab-run.spec.ts',
   ],
   [/^src\/workspace\//, 'e2e/library/card-bot.spec.ts'],
+  [/^src\/playground\/|^(?:playground|device)\.html$/, 'e2e/playground/stories.spec.ts'],
   [/^headless\//, 'e2e/storage/always-on.spec.ts'],
   [/^examples\/.*\.html$/, 'e2e/library/examples.spec.ts'],
 ];

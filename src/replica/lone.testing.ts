@@ -111,7 +111,7 @@ export class Lone {
   #busy = false;
 
   /** `isAlone`: until the test calls `peerNetwork`. */
-  constructor({ device = 0, tabIndex = 0, stored = nothing, isAlone = false } = {}) {
+  constructor({ device = 0, tabIndex = 0, stored = nothing, isAlone = false, coalesces = false } = {}) {
     const { deviceKey, sealingKey } = deviceOf(device);
     this.#deviceKey = deviceKey;
     this.replica = new Replica(
@@ -127,6 +127,7 @@ export class Lone {
         random: new SeededRandom('lone'),
         session: '10'.repeat(16),
         traced: true,
+        ...(coalesces && { coalesces }),
       },
       stored,
     );

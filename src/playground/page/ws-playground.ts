@@ -64,9 +64,9 @@ export class WsPlayground extends LitElement {
   };
   #changed(): void {
     this.#drawTimer ??= setTimeout(() => {
-      this.story?.advance();
       this.#drawTimer = undefined;
       this.requestUpdate();
+      this.story?.advance();
     }, drawEveryMs);
   }
 

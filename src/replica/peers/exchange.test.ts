@@ -170,6 +170,25 @@ describe('asking', () => {
     expect(lone.sentOf('request', 'second').length).toBe(1);
   });
 
+  test('[SYNC21] an author that says hello again, as after its network was off, is asked at once', () => {
+    const lone = new Lone({ coalesces: true });
+    const author = new Author(1);
+    lone.attachNetwork('link', author.replicaId);
+    lone.batches('link', author.certificate());
+    lone.clockOf('link', author.clock());
+    author.write('while switched off');
+    lone.clockOf('link', author.clock());
+    expect(lone.sentOf('request')).toEqual([]);
+    lone.receive('link', {
+      type: 'hello',
+      version: protocolVersion,
+      replicaId: author.replicaId,
+      heard: true,
+    });
+    lone.clockOf('link', author.clock());
+    expect(lone.sentOf('request').length).toBe(1);
+  });
+
   test('[SYNC20] one peer is asked at a time; when it is silent for 3 s, another', () => {
     const lone = new Lone();
     const author = new Author(5);

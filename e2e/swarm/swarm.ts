@@ -66,7 +66,7 @@ interface Setting {
 }
 
 async function openPeers(peers: Peer[], { browser, server, plan, schedule, say }: Setting): Promise<void> {
-  const voters = plan.peers >= 5 ? 5 : 3;
+  const voters: 3 | 5 = plan.peers >= 5 ? 5 : 3;
   const founder = await Peer.open(browser, 0, server.url);
   peers.push(founder);
   await createDocuments(founder.page, schedule.slots);

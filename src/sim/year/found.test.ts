@@ -75,7 +75,7 @@ test('[BOOK6] [GUEST20] [GUEST21] closing, replies and acting for others keep th
 });
 
 test('[GUEST20] [GUEST23] guests move up in their order, and see only shared replies', async () => {
-  const { violation, counts } = await runPotluck(planPotluck('0'));
+  const { violation, counts } = await runPotluck(planPotluck('3'));
   expect(violation).toBeUndefined();
   expect(Object.keys(counts)).toEqual(expect.arrayContaining(['guestsMovedUp', 'sharedReplyChecks']));
 });

@@ -8,9 +8,9 @@ import { scenarioOf } from './sync/scenarios.ts';
 
 export const goldenRuns: readonly (readonly [scenario: string, seed: string, hash: string])[] = [
   ['sync', '1', '4e9f07c38b7463a8'],
-  ['sync', '4', '891926b813292c67'],
+  ['sync', '4', '2ee2a39adee52466'],
   ['sync', '9', '75b5c43ff19e0223'],
-  ['the-network-is-reliable', '0', '72708ede4a7720ff'],
+  ['the-network-is-reliable', '0', 'a1bd8305c48a5792'],
   ['crash-recovery', '0', '4fa9c76a2bf30e0f'],
   ['byzantine-oversized', '0', '6ba35e4ab8f82c46'],
 ];

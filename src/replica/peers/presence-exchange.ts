@@ -11,6 +11,9 @@ import { Notices } from './notices.ts';
 import type { Link } from './peers.ts';
 import type { ExchangeContext, Send } from './exchange-context.ts';
 
+/** Gossip names a newcomer before its link is up. That is no reason for notices. */
+const linkedWithinMs = 3000;
+
 export class PresenceExchange {
   readonly notices: Notices;
   readonly #context: ExchangeContext;
@@ -20,6 +23,8 @@ export class PresenceExchange {
   readonly #due = new PresenceDue();
   /** Our presence, with the time of day, goes with the next heartbeat. */
   #isClockDue = false;
+  /** Since when some present member has had no link with us. Infinite while all have one. */
+  #unlinkedSinceMs = Infinity;
 
   constructor(
     context: ExchangeContext,
@@ -32,10 +37,9 @@ export class PresenceExchange {
     this.#send = send;
     this.notices = new Notices({
       ...context,
-      // The Lab's replicas do not coalesce, and its shared links replay as they were recorded.
       hasDistantMembers: () =>
         context.members.presentCount > fullMeshMax ||
-        (context.coalesces && context.members.presentCount > links.size + 1),
+        context.nowMs() - this.#unlinkedSinceMs >= linkedWithinMs,
       nowMs: () => context.nowMs(),
       neighbours: () => [...context.members.active].filter(peer => links.has(peer)),
       memberOf: peer => context.members.memberOf(peer),
@@ -63,6 +67,10 @@ export class PresenceExchange {
     return Math.min(this.#due.nextDueMs(), this.notices.nextDueMs());
   }
   tick(nowMs: number): void {
+    const { members, coalesces } = this.#context;
+    // The Lab's replicas do not coalesce, and its shared links replay as they were recorded.
+    const isSomeoneUnlinked = coalesces && members.presentCount > this.#links.size + 1;
+    this.#unlinkedSinceMs = isSomeoneUnlinked ? Math.min(this.#unlinkedSinceMs, nowMs) : Infinity;
     this.notices.tick(nowMs);
     if (this.#due.drain(nowMs)) for (const link of this.#links.values()) this.sendTo(link, 'control');
   }

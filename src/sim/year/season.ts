@@ -280,7 +280,10 @@ class Season {
       when && !isOutside && when.endMs > this.#nowMs ? when.startMs : [],
     );
     // The tickets take one place among the slots that guests are offered.
-    const expected = coming.slice(0, guestLimits.slots - 1);
+    const fitting = coming.slice(0, guestLimits.slots - 1);
+    // The window ends with a whole day.
+    const dayOf = (startMs = NaN): number => Math.floor(startMs / (24 * hourMs));
+    const expected = fitting.filter(startMs => dayOf(startMs) !== dayOf(coming[fitting.length]));
     const untilMs = expected.length < coming.length ? expected.at(-1) : undefined;
     must(
       String(offered) === String(expected) && reach?.untilMs === untilMs,

@@ -55,7 +55,7 @@ export class Exchange {
         this.presence.sendTo(link);
       },
       forget: linkId => this.#requests.forget(linkId),
-      peerDown: peer => this.presence.notices.linkDown(peer),
+      peerDown: peer => this.presence.linkDown(peer),
       linkDown: link => {
         this.bundler.forget(link.linkId);
         this.#requests.linkDown(link.linkId);

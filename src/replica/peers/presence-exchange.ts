@@ -75,6 +75,11 @@ export class PresenceExchange {
     if (this.#due.drain(nowMs)) for (const link of this.#links.values()) this.sendTo(link, 'control');
   }
 
+  /** Only in a crowd does every change go into a notice. Elsewhere the last one may be older than what the link brought. */
+  linkDown(peer: ReplicaId): void {
+    if (this.#context.members.presentCount > fullMeshMax) this.notices.linkDown(peer);
+  }
+
   /** Called in the step that sends heartbeats. */
   beat(): void {
     if (this.#isClockDue) for (const link of this.#links.values()) this.sendTo(link, 'control');

@@ -121,7 +121,7 @@ test(
         const [line, words] = [frame.people[name] ?? '', frame.links[name] ?? ''];
         if (lever === undefined || words === '') continue;
         // The same value on both, at every frame: no grace.
-        const cut = words === 'Cut here';
+        const cut = words.startsWith('Cut here');
         if (words !== 'Tab is off')
           tally.hold('People and the network view agree', line.startsWith('Link off') === cut, () => at);
         if (Math.min(lever.frames, tab.frames) <= settledFrames) continue;

@@ -98,7 +98,12 @@ export class WsNetwork extends LitElement {
     const { view, session } = this;
     const { sample } = this.#network;
     if (view === undefined || session === undefined || sample === undefined) return nothing;
-    const watched: Watched = { ...sample, session, read: () => this.#network.read() };
+    const watched: Watched = {
+      ...sample,
+      session,
+      shownPeers: view.status.peers,
+      read: () => this.#network.read(),
+    };
     return html`<section aria-label=${strings.networkView}>
       <button type="button" class="close" @click=${() => tell(this, 'network-view-closed')}>
         ${icons.close}<span class="sr-only">${strings.closeNetworkView}</span>

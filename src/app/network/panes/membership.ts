@@ -17,8 +17,11 @@ const delaysMs = [0, 50, 200, 1000, 3000];
 const delayOf = (ms: number): string => (ms < 1000 ? roundTripOf(ms) : wholeDuration(ms));
 
 function linkState(watched: Watched, { actor }: MemberRow): TemplateResult {
+  const peer = peerOf(watched, actor);
+  // People may be open beside this, and the two must change in the same frame.
+  const { linkOn } = watched.shownPeers.find(({ replicaId }) => replicaId === actor.id) ?? peer;
   const { tone, label } = linkStrings(
-    peerOf(watched, actor),
+    { ...peer, linkOn },
     isSwitchedOn(watched),
     watched.reading.links.get(actor.id)?.relayed,
   );

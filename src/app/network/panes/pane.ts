@@ -12,6 +12,8 @@ import type { NetworkSample } from '../observer.ts';
 /** All panes draw from one sample, so they never disagree. */
 export interface Watched extends NetworkSample {
   readonly session: SpaceSession;
+  /** The peers as People shows them, which is a moment behind the sample. */
+  readonly shownPeers: readonly PeerStatus[];
   /** Reads the network again at once, after a control has changed. */
   readonly read: () => void;
 }

@@ -66,11 +66,11 @@ test('the example is short and has no cast, and shapes refuse what does not fit 
     const notes = space.document<{ notes: { id: string; body: string; x: number }[]; votes: number }>('notes');
     notes.collection('notes', { texts: ['body'] }).update(notes.collection('notes').add({ body: '', x: 1 }), { x: 2 });
     space.document('untyped').collection('any name', { texts: ['body'] }).add({ body: '', tags: ['a'] });
-    // @ts-expect-error
+    // @ts-expect-error: fields are missing
     notes.collection('notes').add({ x: 1 });
-    // @ts-expect-error
+    // @ts-expect-error: a number cannot be a text
     notes.collection('notes', { texts: ['x'] });
-    // @ts-expect-error
+    // @ts-expect-error: a counter is not a collection
     notes.collection('votes');
     board.tree('outline').create({ parent: 'root', index: 0 }, { title: '', tags: [] });
     space.document('untyped').map('any name').text('words').insert(0, 'a');

@@ -42,7 +42,7 @@ export interface Fault {
   readonly peers: readonly number[];
   /** The peer that reaches both sides of a `bridge`. */
   readonly bridge?: number;
-  /** Whoever leads when it begins takes the place of the first of `peers`. Chance alone would seldom cause an election. */
+  /** The leader at its start replaces the first of `peers`. Chance alone would seldom cause an election. */
   readonly hitsLeader: boolean;
 }
 

@@ -14,6 +14,7 @@ import type { MergeSession } from './session.ts';
 /** A text, or else yes or none. */
 export type ShownValue = string | boolean;
 
+/** Any member may have written `text`, so a damaged one is expected, and gives no values. */
 function parsed(text: string): readonly Value[] {
   try {
     return [JSON.parse(text) as unknown].flat() as Value[];

@@ -60,8 +60,10 @@ export class Observer {
     });
     // A candidacy can be over before the next tick.
     const stopRaft = group.subscribe(() => {
-      const [own] = this.sample.observation.raft;
-      if (own?.role !== this.#ownRole() || own.term !== group.view()?.term) read();
+      const { raft, voters } = this.sample.observation;
+      const view = group.view();
+      const isSameRole = raft[0]?.role === this.#ownRole() && raft[0]?.term === view?.term;
+      if (!isSameRole || voters.length !== (view?.voters.length ?? 0)) read();
     });
     return () => {
       stopTicks();

@@ -89,6 +89,11 @@ export class Driver extends EngineDriver<LogChange, RaftEngine> {
     const result = this.engine.raft.proposeChange(change);
     return { result, effects: this.work() };
   }
+  /** Starts an election without waiting for the election timeout. Does nothing on a leader or a learner. */
+  campaign(): readonly DriverEffect[] {
+    this.engine.raft.campaign();
+    return this.work();
+  }
   /** Hands leadership over if another member can lead: this tab is hidden, or about to freeze. */
   handOver(may: (id: MemberId) => boolean = () => true): readonly DriverEffect[] {
     const { raft } = this.engine;

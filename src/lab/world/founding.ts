@@ -13,8 +13,9 @@ import { signatureOf } from '../../sim/signer.ts';
 import type { World } from '../../sim/sync/world.ts';
 import type { DeviceIndex } from '../../recording/experiment.ts';
 
+export const labTuning: RaftGroupTuning = { ...raftGroupTuningDefault, formsEagerly: false };
 export const fixedVoters: RaftGroupTuning = {
-  ...raftGroupTuningDefault,
+  ...labTuning,
   bounds: { ...raftGroupTuningDefault.bounds, areVotersFixed: true },
 };
 

@@ -50,6 +50,8 @@ async function start(host: FrameHost): Promise<void> {
   const opened = sessionOfApp();
   await import(/* @vite-ignore */ new URL(appEntry, location.href).href);
   const session = await opened;
+  // The app loads its Raft group when it is idle, and frames that start together leave it no idle time.
+  void session.group.decisions().catch(reportError);
   if (firstStep?.type === 'found') prepareSpace(session, firstStep.voters);
   host.started(new FramedApp(session, cutPower, () => host.changed()));
 }

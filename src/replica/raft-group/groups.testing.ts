@@ -86,6 +86,8 @@ export class Tab {
   client!: RaftGroupClient;
   isUp = false;
   hasSaidGoodbye = false;
+  /** Its peers have its certificate, and so know its key. */
+  isCertified = true;
   diskFails = false;
   clockOffsetMs = 0;
   signMs = 2;
@@ -133,7 +135,7 @@ export class Tab {
       deviceId: this.deviceId,
       gate: this.options.gate ?? this.options.lock,
       deviceOf: peer => world.tabOf(peer)?.deviceId,
-      keyOf: peer => world.tabOf(peer)?.deviceKey,
+      keyOf: peer => (world.tabOf(peer)?.isCertified === true ? world.tabOf(peer)?.deviceKey : undefined),
       reached: () => world.reachedFrom(this),
       hasLeft: (peer, device) =>
         world.tabOf(peer)?.hasSaidGoodbye === true &&

@@ -7,6 +7,7 @@
  * It is loaded lazily and attached by `Replica.join`. Earlier messages are dropped, and peers resend.
  */
 import type { ReplicaId } from '../../base/ids.ts';
+import type { Configuration } from '../../consensus/raft/configuration.ts';
 import type { Driver } from '../../consensus/raft/driver.ts';
 import type { Booked, Decision } from '../../consensus/machine/bookings.ts';
 import type { Command } from '../../consensus/machine/commands.ts';
@@ -33,6 +34,10 @@ export class RaftGroup {
   readonly #epochs: Epochs;
   readonly #receiver: RaftGroupReceiver;
   readonly #leadership: Leadership;
+  /** It has just founded the space's first group, so no other member can lead or vote yet. */
+  #isFounding: boolean;
+  /** The driver and its configuration, as `#form` last saw them. */
+  #formed: { readonly driver: Driver | undefined; readonly configuration: Configuration | undefined };
 
   constructor(replica: RaftGroupHost, config: RaftGroupConfig) {
     const context = raftGroupContextOf(replica, config, (from, bytes) => this.#receiver.relayed(from, bytes));
@@ -42,7 +47,9 @@ export class RaftGroup {
     this.#epochs = new Epochs(context, this.#local);
     this.#receiver = new RaftGroupReceiver(context, this.#local, this.#epochs.signing);
     this.#leadership = new Leadership(context.knownMembers, context.tuning.bounds);
-    if (this.#local.isNew && config.isFounder) this.found();
+    this.#formed = { driver: this.#local.driver, configuration: this.#local.driver?.configuration };
+    this.#isFounding = this.#local.isNew && config.isFounder;
+    if (this.#isFounding) this.found();
   }
 
   /** The replicated state as applied here. It is committed, but may be stale. */
@@ -189,9 +196,25 @@ export class RaftGroup {
       this.#context.primaryTab?.places.stored(token, result) === true
     )
       this.#local.notifyIfChanged();
+    this.#form();
   }
   message(peer: ReplicaId, bytes: Uint8Array): void {
     this.#receiver.message(peer, bytes);
+    this.#form();
+  }
+  /** Once a member has started or a configuration is applied, takes the next step before the tick (AGREE40). */
+  #form(): void {
+    const { driver, isStopped } = this.#local;
+    if (!this.#context.tuning.formsEagerly || driver === undefined || driver.isFrozen || isStopped) return;
+    const before = this.#formed;
+    if (driver === before.driver && driver.configuration === before.configuration) return;
+    this.#formed = { driver, configuration: driver.configuration };
+    if (this.#isFounding) this.#local.carryOut(driver.campaign());
+    this.#isFounding = false;
+    if (driver !== before.driver) this.#sendStatus();
+    this.#leadership.observe(driver);
+    if (driver.isLeader) this.#lead(this.#nowMs, driver);
+    this.#local.notifyIfChanged();
   }
   /** A copy of our store was seen running elsewhere. */
   copied(): void {
@@ -219,6 +242,7 @@ export class RaftGroup {
     const nowMs = this.#nowMs;
     this.#local.writes.tick(nowMs);
     this.#context.relay.tick();
+    this.#receiver.tick();
     if (this.#local.isPaused) return;
     if (this.#context.doubles.isThere) this.copied();
     if (!this.#local.isStopped) this.#advance(nowMs);

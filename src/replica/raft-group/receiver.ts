@@ -6,11 +6,15 @@ import { decodeRaftGroupMessage, type RaftGroupMessage } from './messages.ts';
 import type { RaftGroupContext } from './context.ts';
 import type { LocalMember } from './local-member.ts';
 
+type StatusMessage = Extract<RaftGroupMessage, { type: 'standing' }>;
+
 export class RaftGroupReceiver {
   readonly #context: RaftGroupContext;
   readonly #host: RaftGroupHost;
   readonly #local: LocalMember;
   readonly #epochSigning: EpochSigning;
+  /** The latest status of each neighbour whose certificate has not arrived. Its member id depends on the key. */
+  readonly #early = new Map<ReplicaId, StatusMessage>();
 
   constructor(context: RaftGroupContext, local: LocalMember, epochSigning: EpochSigning) {
     this.#context = context;
@@ -25,9 +29,26 @@ export class RaftGroupReceiver {
     const message = this.#decode(peer, bytes);
     if (message?.type === 'relayed') this.#context.relay.came(peer, message.relayed);
     else if (message !== undefined) {
+      if (message.type === 'standing' && this.#context.tuning.formsEagerly) this.#meet(peer, message);
       this.#route(peer, message);
       const said = message.type === 'standing' ? this.#context.knownMembers.of(peer) : undefined;
       if (said !== undefined && said.member === this.#local.driver?.id) this.#context.doubles.received(peer);
+    }
+  }
+  /** Spares a newcomer the wait for the periodic statuses (AGREE40). */
+  #meet(peer: ReplicaId, message: StatusMessage): void {
+    if (this.#context.knownMembers.of(peer) !== undefined) return;
+    // It dropped our messages until its group had loaded.
+    if (message.status.epochId === undefined && !this.#early.has(peer))
+      this.#context.sender.repeatStatus(peer);
+    if (this.#host.keyOf(peer) === undefined) this.#early.set(peer, message);
+    else this.#early.delete(peer);
+  }
+  tick(): void {
+    for (const [peer, message] of this.#early) {
+      const hasKey = this.#host.keyOf(peer) !== undefined;
+      if (hasKey && this.#context.knownMembers.of(peer) === undefined) this.#route(peer, message);
+      if (hasKey || !this.#isLinked(peer)) this.#early.delete(peer);
     }
   }
   /** A verified message that a neighbour forwarded. It may be stale, so a direct link takes precedence. */

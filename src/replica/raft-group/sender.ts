@@ -29,12 +29,14 @@ const relayedHeartbeatEveryMs = 1000;
 interface Sent {
   readonly bytes: Uint8Array;
   readonly atMs: number;
+  readonly epochId: string | undefined;
 }
 
 export class RaftGroupSender {
   readonly #host: RaftGroupHost;
   readonly #knownMembers: KnownMembers;
   readonly #relay: Relay;
+  readonly #formsEagerly: boolean;
   readonly #sent = new Map<LinkId, Sent>();
   readonly #relayed = new Map<ReplicaId, Sent>();
   /** When a routine heartbeat was last relayed to each peer. */
@@ -43,7 +45,8 @@ export class RaftGroupSender {
   #isLeader = false;
   #epochRecordSentMs = -Infinity;
 
-  constructor(host: RaftGroupHost, knownMembers: KnownMembers, relay: Relay) {
+  constructor(host: RaftGroupHost, knownMembers: KnownMembers, relay: Relay, formsEagerly: boolean) {
+    this.#formsEagerly = formsEagerly;
     this.#host = host;
     this.#knownMembers = knownMembers;
     this.#relay = relay;
@@ -53,6 +56,7 @@ export class RaftGroupSender {
   status(status: MemberStatus, epochRecord: SignedEpochRecord | undefined, isVoter: boolean): void {
     this.#isLeader = status.role === 'leader';
     const nowMs = this.#host.clock.monotonicMs();
+    const { epochId } = status;
     const bytes = encodeMemberStatus(status);
     // Those that need its progress learn it from its frames.
     let lasting: Uint8Array | undefined;
@@ -65,14 +69,15 @@ export class RaftGroupSender {
         const isNeeded = isVoter || !followSameLeader(status, this.#knownMembers.of(replicaId));
         const everyMs = isNeeded ? relayedStatusEveryMs : learnerStatusEveryMs;
         if (!isConnected || !isDue(this.#relayed.get(replicaId), lasting, nowMs, everyMs)) continue;
-        this.#relayed.set(replicaId, { bytes: lasting, atMs: nowMs });
+        this.#relayed.set(replicaId, { bytes: lasting, atMs: nowMs, epochId });
         this.#relay.send(replicaId, bytes);
         continue;
       }
       links.add(linkId);
       const sent = this.#sent.get(linkId);
-      if (!isDue(sent, bytes, nowMs, statusEveryMs)) continue;
-      this.#sent.set(linkId, { bytes, atMs: nowMs });
+      const isNewEpoch = this.#formsEagerly && sent?.epochId !== epochId;
+      if (!isNewEpoch && !isDue(sent, bytes, nowMs, statusEveryMs)) continue;
+      this.#sent.set(linkId, { bytes, atMs: nowMs, epochId });
       // When a link begins its control lane may open a moment later, and lose what comes before.
       const lane = sent === undefined ? 'data' : 'control';
       const routine = sent !== undefined && equalBytes(sent.bytes, bytes) ? 'standing' : undefined;
@@ -82,6 +87,12 @@ export class RaftGroupSender {
     for (const linkId of this.#sent.keys()) if (!links.has(linkId)) this.#sent.delete(linkId);
     for (const peer of this.#relayed.keys()) if (!apart.has(peer)) this.#relayed.delete(peer);
     for (const peer of this.#heartbeatMs.keys()) if (!apart.has(peer)) this.#heartbeatMs.delete(peer);
+  }
+
+  /** Treats the peer's link as new: the next status is sent on it, with the epoch record. */
+  repeatStatus(peer: ReplicaId): void {
+    for (const { replicaId, linkId, through } of this.#host.reached())
+      if (replicaId === peer && through === undefined) this.#sent.delete(linkId);
   }
 
   /**

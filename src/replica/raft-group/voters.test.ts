@@ -44,6 +44,51 @@ test('[VOTE14] five vote without waiting to be stable, and three of them decide 
   expect(ana.group.view().decides).toBe(false);
 });
 
+test('[AGREE40] the founder leads before an election timeout, and five vote within two more', async () => {
+  const world = new Groups();
+  const founder = await world.add({ isFounder: true });
+  founder.group.setVoterRule(majorityOf(5));
+  world.pass(2 * tuning.tickMs);
+  expect(founder.group.view().role).toBe('leader');
+  for (let at = 1; at < 5; at++) (await world.add()).group.setVoterRule(majorityOf(5));
+  world.pass(2 * tuning.electionTicks * tuning.tickMs);
+  expect(world.tabs.map(tab => isSettled(tab, 5))).toEqual([true, true, true, true, true]);
+});
+
+test('[AGREE40] a member whose group loads late joins within two ticks', async () => {
+  const { world, tabs } = await group(1, undefined, 1);
+  // Its link is up, and it drops what arrives.
+  const late = await world.add({
+    changed: effect => (effect.type === 'send' ? { ...effect, linkId: '' } : effect),
+  });
+  late.group.message = () => undefined;
+  world.pass(300);
+  late.options = {};
+  await late.open();
+  world.pass(2 * tuning.tickMs);
+  expect(late.group.epochId).toBe(tabs[0].group.epochId);
+});
+
+test('[AGREE40] a status that arrives before its certificate counts as soon as that has arrived', async () => {
+  const { world, tabs } = await group(1, undefined, 1);
+  const joiner = await world.add();
+  joiner.isCertified = false;
+  world.pass(3 * tuning.tickMs);
+  expect(tabs[0].group.view().learners).toBe(0);
+  joiner.isCertified = true;
+  world.pass(tuning.tickMs);
+  expect(tabs[0].group.view().learners).toBe(1);
+});
+
+test('[AGREE40] a sole voter that restarts waits for its election timeout', async () => {
+  const { world, tabs } = await group(1, undefined, 1);
+  tabs[0].kill();
+  await tabs[0].open();
+  world.pass(tuning.tickMs * (tuning.electionTicks - 1));
+  expect(world.leader).toBeUndefined();
+  world.until(() => world.leader === tabs[0]);
+});
+
 test('[VOTE14] with four of five devices, three vote', async () => {
   const { world, tabs } = await group(4, majorityOf(5));
   world.pass(10_000);

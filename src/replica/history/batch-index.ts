@@ -159,7 +159,7 @@ export class BatchIndex implements StoredIndex {
   }
 
   /** Sets the fingerprint of a stored batch, in case it is unknown. */
-  learn(batch: Batch): void {
+  learn(batch: Numbered & Pick<Batch, 'id'>): void {
     const logIndex = this.logIndexOf(batch.id, batch);
     if (logIndex !== undefined) this.#set(logIndex, batch.id);
   }

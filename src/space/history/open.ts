@@ -5,12 +5,12 @@
 import type { ReplicaConfig } from '../../replica/config.ts';
 import type { SpaceState } from '../../replica/disk/snapshot.ts';
 import { isCheckpoint, readingListOf } from '../../replica/history/checkpoint.ts';
-import { checkpointVersion } from '../../replica/history/history.ts';
+import { checkpointVersion, longLogBatches } from '../../replica/history/history.ts';
 import { PackDirectory } from '../../replica/history/pack-directory.ts';
 import { decodeShared, sharedCheckpointVersion } from '../../replica/history/shared-checkpoint.ts';
 import { openWithHistory, type openReplica } from '../../replica/open-replica.ts';
 import type { Replica } from '../../replica/replica.ts';
-import type { PackReader, Snapshot, StoredSpace, StoreTransaction } from '../../storage/store.ts';
+import type { BatchKey, PackReader, Snapshot, StoredSpace, StoreTransaction } from '../../storage/store.ts';
 import type { Batch } from '../../sync/batch.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { signaturesKeyOf } from '../../sync/packs/key.ts';
@@ -58,7 +58,8 @@ export class HistoryEngine {
   ): Promise<Replica | undefined> {
     const open = async (readsBlocks: boolean) =>
       (await this.resumer(platform, stored, [], readsBlocks))?.(config, stored, incarnationMin);
-    // A later batch may have a dependency that only a block of the index (index-blocks.ts) knows.
+    // A later batch may have a dependency that only a block of the index (index-blocks.ts) knows, or,
+    // under a shared checkpoint, only the stored batch itself.
     const replica = (await open(false)) ?? (await open(true));
     // The platform holds `stored` while the space is open, and a checkpoint has megabytes.
     if (stored.snapshot) Object.assign(stored.snapshot, { state: Uint8Array.of(checkpointVersion) });
@@ -79,6 +80,7 @@ export class HistoryEngine {
     const { keys, areNeeded, packsOfBranches } = readingListOf(snapshot.state);
     const records = readsBlocks || areNeeded ? await this.#reader.readPacks(keys) : undefined;
     const blocks = records && new Map(keys.map((key, at) => [key, records[at]]));
+    const covered = isShared && readsBlocks ? await coveredOnDisk(platform, snapshot) : [];
     const { directory, packed } = await this.#unpack(read, snapshot, new Set(packsOfBranches));
     return (config, stored, incarnationMin) => {
       // A fork has dropped it meanwhile.
@@ -92,6 +94,7 @@ export class HistoryEngine {
             : port.restoreCheckpoint(snapshot.state, history, blocks);
           if (state === undefined || isErased(history, state)) throw new UnusableCheckpoint();
           history.summary.count = history.index.size;
+          history.unverified?.assume(covered);
           // What waits is a fork, which renames what the checkpoint holds, or lacks a dependency.
           if (!port.replay(stored, packed, state) || port.log.waitingCount > 0)
             throw new UnusableCheckpoint();
@@ -150,6 +153,20 @@ export class HistoryEngine {
     unpacked.sort(([a], [b]) => (a?.stamp.wallMs ?? 0) - (b?.stamp.wallMs ?? 0));
     return { directory, packed: unpacked.flat() };
   }
+}
+
+/** The single batches that a shared checkpoint covers. Few of them are stored: most come in packs. */
+async function coveredOnDisk({ disk }: Platform, { clock }: Snapshot): Promise<BatchKey[]> {
+  const covered: BatchKey[] = [];
+  let after: BatchKey | undefined;
+  do {
+    const step = await disk.scrub(after, longLogBatches);
+    if (!step.ok) break;
+    for (const { replicaId, sequence, batchId } of step.whole)
+      if (sequence < (clock.get(replicaId) ?? 0)) covered.push({ replicaId, sequence, batchId });
+    after = step.next;
+  } while (after !== undefined);
+  return covered;
 }
 
 /** Its signatures were checked before it was stored. */

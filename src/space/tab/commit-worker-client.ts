@@ -103,10 +103,14 @@ export class CommitWorkerClient implements OutboxCarrier {
     this.#isSlow = isSlow;
   }
 
+  /** The app starts the Worker once its page shows, but opening a space may have to read or repair the disk. */
+  #beginIfOpening(): void {
+    if (!this.#settings.has('key')) this.begin();
+  }
+
   /** Signs, persists, then sends. Never rejects. */
   commit(commit: CommitRequest): Promise<Committed> {
-    // The app starts the Worker once its page shows, but a repair of the disk comes before that.
-    if (!this.#settings.has('key')) this.begin();
+    this.#beginIfOpening();
     const number = ++this.#lastNumber;
     return new Promise(resolve => {
       this.#waiting.set(number, resolve);
@@ -116,6 +120,7 @@ export class CommitWorkerClient implements OutboxCarrier {
 
   /** Like the store's `scrub`. */
   scrub(after: BatchKey | undefined, recordsMax: number): Promise<ScrubStep> {
+    this.#beginIfOpening();
     const number = ++this.#lastNumber;
     return new Promise(resolve => {
       this.#scrubs.set(number, resolve);

@@ -6,7 +6,7 @@ import { VirtualDevice } from '../../../sim/year/device.ts';
 import { nobleCrypto } from '../../../base/crypto.ts';
 import { copyLog } from '../../backup/copy-log.ts';
 import { until } from '../../until.ts';
-import { Scene } from '../scene.testing.ts';
+import { reopen, Scene } from '../scene.testing.ts';
 
 const plain: Arrival = { seed: '1', byMailbox: false, past: 'nothing', lie: 'none', interruption: 'none' };
 const arrive = async (plan: Partial<Arrival>) =>
@@ -75,6 +75,41 @@ story(
     await scene.settle(20_000);
     expect([ana, guest].map(device => device.runtime.replica.status().copies.holding)).toEqual([2, 2]);
     expect((await copyLog(runtime)).missing).toBe(0);
+  },
+);
+
+story(
+  '[START1] a guest that wrote before the checkpoint arrived still has the page after a reload, without peers',
+  [],
+  async (scene, guest) => {
+    const { ana } = scene;
+    const history = await ana.runtime.history();
+    const pieces = await history.share();
+    const certificate = (await history.readSome([0]))[0]!;
+    vi.spyOn(history, 'share').mockImplementation(() => scene.settle(1000).then(() => pieces));
+    vi.spyOn(ana.store, 'readPacks').mockRejectedValue(new DOMException('EIO', 'UnknownError'));
+    const { replica } = await guest.open();
+    await scene.settle(100);
+    replica.historyPort.admit(certificate, certificate.replicaId);
+    await scene.settle(400);
+    // So its edit depends on Ana's certificate, which the checkpoint covers and does not name.
+    expect(replica.clock.get(certificate.replicaId)).toBe(1);
+    guest.append('b');
+    await scene.settle(2000);
+    const text = guest.page.text();
+    expect([text.length, replica.verification.type]).toEqual([typed.length + 1, 'promised']);
+
+    scene.isolate('Ana', 'Bo');
+    await reopen(guest);
+    expect([guest.page.text(), guest.runtime.replica.verification.type]).toEqual([text, 'promised']);
+    vi.restoreAllMocks();
+    scene.isolate();
+    await scene.settle(30_000);
+    expect(ana.page.text()).toContain('b');
+    expect([guest.page.text(), guest.runtime.replica.verification.type]).toEqual([
+      ana.page.text(),
+      'verified',
+    ]);
   },
 );
 

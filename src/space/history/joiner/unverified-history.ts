@@ -21,6 +21,7 @@ import {
 import type { Link } from '../../../replica/peers/peers.ts';
 import type { Verdict } from '../../../replica/history/verifier.ts';
 import { requestTimeoutMs } from '../../../replica/peers/requests.ts';
+import type { BatchKey } from '../../../storage/store.ts';
 import { type Batch, decodeBatch } from '../../../sync/batch.ts';
 import type { Numbered } from '../../../sync/branches.ts';
 import { certificateHolds } from '../../../sync/certificate.ts';
@@ -53,6 +54,7 @@ export class UnverifiedHistory {
   readonly #range: UnverifiedRange;
   readonly #clock: ReadonlyVectorClock;
   readonly #signer: DeviceId;
+  #assumed: readonly BatchKey[] = [];
   #verifier: Promise<VerifierPort> | undefined;
   #hasWorkerFailed = false;
   #forgetService: (() => void) | undefined;
@@ -114,6 +116,15 @@ export class UnverifiedHistory {
     return this.#verdict?.type === 'needs' ? this.#verdict : undefined;
   }
 
+  /**
+   * Takes stored batches for the checkpoint's of the same numbers, so that what depends on them can be
+   * delivered. The checkpoint names only the last batch of each log. Verifying checks the assumption.
+   */
+  assume(stored: readonly BatchKey[]): void {
+    this.#assumed = stored;
+    for (const key of stored) this.#index.learn({ ...key, id: key.batchId });
+  }
+
   /** Called when the disk has more of the history. */
   stored(): void {
     this.#isDue = true;
@@ -134,8 +145,9 @@ export class UnverifiedHistory {
       this.#verdict = { type: 'other-history' };
       this.#isDue = true;
     }
-    if (this.#isStalled !== nowMs - this.#progressMs > stalledAfterMs) {
-      this.#isStalled = !this.#isStalled;
+    const isStalled = nowMs - this.#progressMs > stalledAfterMs;
+    if (isStalled !== this.#isStalled) {
+      this.#isStalled = isStalled;
       queueMicrotask(() => context.flush());
     }
     if (this.#isDue || this.#nextSource(nowMs) !== undefined)
@@ -246,11 +258,13 @@ export class UnverifiedHistory {
     return step.whole.filter(({ replicaId }) => replicaId === next.replicaId).map(({ bytes }) => bytes);
   }
 
-  async #conclude(context: Context, verdict: Verdict): Promise<void> {
+  async #conclude(context: Context, replayed: Verdict): Promise<void> {
     const port = this.#port;
+    if (replayed.type === 'true') this.#index.fill(this.#range, replayed.fingerprints);
+    const isAsAssumed = this.#assumed.every(key => this.#index.logIndexOf(key.batchId, key) !== undefined);
+    const verdict: Verdict = isAsAssumed ? replayed : { type: 'other-history' };
     if (verdict.type === 'true') {
       await context.commit({ droppedPacks: [unverifiedKey] });
-      this.#index.fill(this.#range, verdict.fingerprints);
       context.state.unverified = undefined;
       // A record that closes a log may name a batch that was known only by its sequence number.
       for (const record of this.#shared.records)

@@ -192,8 +192,8 @@ function tidyDeclarations(folder, names) {
  * @param {string} folder
  */
 export async function buildReference(folder) {
-  await ensureInstalled(join(ROOT, 'manual'));
-  const { ok, output } = await run(join(ROOT, 'manual', 'reference.mjs'), [folder]);
+  await ensureInstalled(join(ROOT, 'docs', 'site'));
+  const { ok, output } = await run(join(ROOT, 'docs', 'site', 'reference.mjs'), [folder]);
   if (!ok) throw new Error(output);
 }
 

@@ -3,8 +3,8 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import process from 'node:process';
 import { parseArgs } from 'node:util';
-import { isOffSite, listedPages } from '../manual/contents.mjs';
-import { PAGES, copyPages } from '../manual/pages.mjs';
+import { isOffSite, listedPages } from '../docs/site/contents.mjs';
+import { PAGES, copyPages } from '../docs/site/pages.mjs';
 import { buildDeclarations, buildReference } from './build-package.mjs';
 import { ensureChromium } from './chromium.mjs';
 import { serveSite } from './docs/serve.mjs';
@@ -41,8 +41,8 @@ async function buildSite(base) {
   await buildDeclarations(join(PAGES, 'dist-lib'));
   await buildReference(join(PAGES, 'dist-lib'));
   copyPages(listedPages(), isOffSite);
-  const vitepress = join(ROOT, 'manual/node_modules/vitepress/bin/vitepress.js');
-  const { ok, output } = await run(vitepress, ['build', 'manual'], { env: { PEERLOOM_DOCS_BASE: base } });
+  const vitepress = join(ROOT, 'docs/site/node_modules/vitepress/bin/vitepress.js');
+  const { ok, output } = await run(vitepress, ['build', 'docs/site'], { env: { PEERLOOM_DOCS_BASE: base } });
   if (!ok) throw new Error(output);
   process.stdout.write('Built dist-docs/.\n');
 }

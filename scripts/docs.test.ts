@@ -5,7 +5,7 @@ import { posix } from 'node:path';
 import { micromark } from 'micromark';
 import { gfmTable, gfmTableHtml } from 'micromark-extension-gfm-table';
 import { expect, test } from 'vitest';
-import { listedPages } from '../manual/contents.mjs';
+import { listedPages } from '../docs/site/contents.mjs';
 import manifest from '../package.json' with { type: 'json' };
 import { ROOT } from './run.mjs';
 
@@ -124,7 +124,7 @@ test.each([...pages, 'NOTICE'])('%s', { tags: 'rest' }, page => {
 });
 
 test('every page of docs/ but the decisions is in exactly one sidebar of the site', () => {
-  const inDocs = (all: string[]): string[] => all.filter(page => /^docs\/(?!adr)/.test(page)).sort();
+  const inDocs = (all: string[]): string[] => all.filter(page => /^docs\/(?!adr|site)/.test(page)).sort();
   expect(inDocs(listedPages())).toEqual(inDocs(pages));
 });
 

@@ -74,6 +74,7 @@ test('what is packed is what package.json names, built, and nothing else', { tag
   const paths = listed.files.map(({ path }) => path);
   expect(paths.filter(path => !belongs.test(path) || /\.(?:test|model|testing)\./.test(path))).toEqual([]);
   expect(paths).toContain('signaling-server/peerloom.mjs');
+  expect(paths.filter(path => path.startsWith('docs/site/'))).toEqual([]);
   // The README's manuals and pictures come along, and so do the manuals that those link to.
   const linked = paths
     .filter(path => path.endsWith('.md') && !path.startsWith('dist'))

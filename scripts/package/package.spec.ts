@@ -7,6 +7,7 @@ import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { narrowScreen, PlaygroundPage } from '../../e2e/playground/playground-page.ts';
 import { freePort } from '../../e2e/support/server.ts';
 import { expect, test } from '../../e2e/support/test.ts';
 import { Writer } from '../../e2e/support/writer.ts';
@@ -72,6 +73,23 @@ test('it serves, two browsers write one page, and what --keep has outlives them 
     const eve = await Writer.open(await browser.newContext(), link, 'Eve');
     await expect.poll(() => eve.text()).toBe(wrote);
     expect(eve.errors).toEqual([]);
+  } finally {
+    await stop('SIGKILL');
+    await rm(folder, { recursive: true, force: true });
+  }
+});
+
+test('its playground starts, and its devices sync', async ({ browser }) => {
+  const folder = await mkdtemp(join(tmpdir(), 'peerloom-playground-'));
+  const port = await freePort();
+  const stop = await start(folder, port);
+  try {
+    const context = await browser.newContext(narrowScreen);
+    const playground = await PlaygroundPage.open(context, `http://127.0.0.1:${String(port)}`);
+    await playground.type('Cleo', ' and pegs');
+    await expect(playground.editor('Ana')).toContainText('Tent and pegs');
+    await playground.isSound(3);
+    await context.close();
   } finally {
     await stop('SIGKILL');
     await rm(folder, { recursive: true, force: true });

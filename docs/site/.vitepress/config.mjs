@@ -45,7 +45,7 @@ export default defineConfig({
   description: 'A shared workspace that lives on its members’ devices.',
   base: process.env.PEERLOOM_DOCS_BASE,
   srcDir: PAGES,
-  outDir: '../dist-docs',
+  outDir: '../../dist-docs',
   metaChunk: true,
   ignoreDeadLinks: 'localhostLinks',
   transformHead: ({ siteData }) => [['link', { rel: 'icon', href: `${siteData.base}icon.svg` }]],

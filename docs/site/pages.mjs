@@ -4,9 +4,9 @@
  */
 import { cpSync, existsSync, readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import { ROOT } from '../scripts/run.mjs';
+import { ROOT } from '../../scripts/run.mjs';
 
-export const PAGES = join(ROOT, 'manual', '.pages');
+export const PAGES = join(ROOT, 'docs', 'site', '.pages');
 
 /**
  * Paths from the repository's root, sorted.
@@ -57,6 +57,6 @@ export function copyPages(roots, isOffSite) {
   }
   copy('docs/pictures');
   copy('public/icon.svg');
-  const home = readFileSync(join(ROOT, 'manual', 'index.md'), 'utf8');
-  writeFileSync(join(PAGES, 'index.md'), home.replaceAll('](../', '](./'));
+  const home = readFileSync(join(ROOT, 'docs', 'site', 'index.md'), 'utf8');
+  writeFileSync(join(PAGES, 'index.md'), home.replaceAll('](../', '](./docs/'));
 }

@@ -3,7 +3,7 @@ import { readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import process from 'node:process';
 import { Application, Converter, ReflectionKind, TSConfigReader } from 'typedoc';
-import { entryPoints } from '../scripts/api-report.mjs';
+import { entryPoints } from '../../scripts/api-report.mjs';
 
 const folder = realpathSync(process.argv[2]);
 const titles = new Map(entryPoints(folder).map(([title, file]) => [file, title]));

@@ -136,6 +136,9 @@ export const tableStyles = css`
     font: 11px/18px var(--mono);
     text-align: center;
   }
+  .log .skipped {
+    border-color: transparent;
+  }
   .log .committed {
     border-color: transparent;
     background: var(--line);

@@ -6,6 +6,7 @@ import { colourClassOf, initialsOfActor, labelOf } from './actors.ts';
 import { phiText } from './event-strings.ts';
 import { logsOf } from './logs.ts';
 import { roleText } from './network-strings.ts';
+import { alignLogs } from './log-columns.ts';
 import type { Actor, CopyRow, LogCell, MemberRow, NetworkEvent, RaftRow } from './observation.ts';
 import { strings } from './view-strings.ts';
 import './ws-phi.ts';
@@ -133,10 +134,10 @@ export function replicationTable(
   </table>`;
 }
 
-/** Entries of `latestTerm` stand out. */
-export const logCells = (log: readonly LogCell[], latestTerm: number): TemplateResult =>
+/** Entries of `latestTerm` stand out. `skipped`: empty columns before them. */
+export const logCells = (log: readonly LogCell[], latestTerm: number, skipped = 0): TemplateResult =>
   html`<span class="log" role="list" aria-label=${strings.logEnd}
-    >${log.map(
+    >${Array.from({ length: skipped }, () => html`<span class="skipped" aria-hidden="true"></span>`)}${log.map(
       ({ index, term, isCommitted }) =>
         html`<span
           role="listitem"
@@ -155,6 +156,15 @@ export function raftTable(
   hasLogs = false,
 ): TemplateResult {
   const latestTerm = Math.max(...rows.map(({ log }) => log?.at(-1)?.term ?? 0));
+  const aligned = alignLogs(rows.map(({ log = [] }) => log));
+  const logOf = ({ log = [] }: RaftRow, at: number): TemplateResult => {
+    const { cells = [], skipped } = aligned[at] ?? {};
+    const last = log.at(-1);
+    // A log that is far behind has no column left, and names its last index.
+    return cells.length === 0 && last !== undefined
+      ? html`#${last.index}`
+      : logCells(cells, latestTerm, skipped);
+  };
   return html`<table class="rows agreement">
     <caption class="sr-only">
       ${strings.roleTermCommit}
@@ -169,12 +179,12 @@ export function raftTable(
     </thead>
     <tbody>
       ${rows.map(
-        row =>
+        (row, at) =>
           html`<tr>
             ${rowHead(row.actor, label(row))}
             <td class="role ${row.role}">${roleText(row.role)}</td>
             <td class="figure">${row.term}</td>
-            ${hasLogs ? html`<td>${logCells(row.log ?? [], latestTerm)}</td>` : html`<td class="figure">${row.commitIndex}</td>`}
+            ${hasLogs ? html`<td>${logOf(row, at)}</td>` : html`<td class="figure">${row.commitIndex}</td>`}
           </tr>`,
       )}
     </tbody>

@@ -110,6 +110,12 @@ async function show(root: HTMLElement, arrival: Arrival): Promise<void> {
   Object.assign(globalThis, { peerloom: { session } });
   // A joiner who reloads before anything has arrived is still joining.
   const isBlank = session.lastDocument === undefined || session.page.text() === '';
+  root.addEventListener(
+    'tools-ready',
+    ({ target }) =>
+      void whenLoaded('tools').then(tools => tools.startWatchers(session, target as HTMLElement)),
+    { once: true },
+  );
   shell.showSpace(root, session, { joining: isJoiner && isBlank });
   afterOpening(() => {
     gathered.tabNetwork.connectNow();

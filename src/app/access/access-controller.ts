@@ -7,7 +7,7 @@ import { Following } from '../../ui/following.ts';
 export class AccessController {
   readonly #host: ReactiveControllerHost;
   readonly #following: Following<Locks>;
-  #session: SpaceSession | undefined;
+  #session: Pick<SpaceSession, 'locks'> | undefined;
   hasFailed = false;
 
   constructor(host: ReactiveControllerHost) {
@@ -21,7 +21,7 @@ export class AccessController {
   }
 
   /** After a failure, `again` loads them once more. */
-  follow(session: SpaceSession | undefined, again = false): void {
+  follow(session: Pick<SpaceSession, 'locks'> | undefined, again = false): void {
     if (session === undefined || (session === this.#session && !(again && this.hasFailed))) return;
     this.#session = session;
     this.hasFailed = false;

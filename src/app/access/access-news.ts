@@ -4,7 +4,7 @@
  */
 import { isId, type DeviceId } from '../../base/ids.ts';
 import type { LockInForce, LockState } from '../../space/access/api.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { PeopleSession, ReplicaSession } from '../session/space-session.ts';
 import { keepChoice, storedPreference } from '../../ui/preferences.ts';
 
 /** Pinned: stored by field name. */
@@ -18,12 +18,12 @@ export interface AccessNews {
   readonly isRead: boolean;
 }
 
-const keyOf = ({ spaceId }: SpaceSession): string => `peerloom-lock-${spaceId}`;
+const keyOf = ({ spaceId }: ReplicaSession): string => `peerloom-lock-${spaceId}`;
 const idOf = ({ deviceId, wallMs }: LockInForce): string => `${deviceId} ${String(wallMs)}`;
 
 /** `before`: the previous result, used if the browser has no storage. */
 export function newsOf(
-  session: SpaceSession,
+  session: PeopleSession,
   { lock, links, role, removed }: LockState,
   before: AccessNews | undefined,
 ): AccessNews | undefined {
@@ -45,12 +45,12 @@ export function newsOf(
   return keepNews(session, { lock: idOf(lock), out, went, isRead: cameAfter });
 }
 
-export function keepNews(session: SpaceSession, news: AccessNews): AccessNews {
+export function keepNews(session: ReplicaSession, news: AccessNews): AccessNews {
   keepChoice(keyOf(session), JSON.stringify(news));
   return news;
 }
 
-function keptNews(session: SpaceSession): AccessNews | undefined {
+function keptNews(session: ReplicaSession): AccessNews | undefined {
   const ids = (value: unknown): DeviceId[] =>
     Array.isArray(value) ? value.filter((one): one is DeviceId => typeof one === 'string' && isId(one)) : [];
   try {

@@ -3,7 +3,7 @@ import type { DeviceId } from '../../base/ids.ts';
 import type { LockState } from '../../space/access/api.ts';
 import { ask } from '../../ui/ask.ts';
 import { tell } from '../../ui/tell.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { ReplicaSession, SpaceSession } from '../session/space-session.ts';
 import { strings } from './strings.ts';
 
 export interface AdminQuestion {
@@ -12,13 +12,13 @@ export interface AdminQuestion {
   readonly name: string;
 }
 
-export const isAdmin = ({ deviceId }: SpaceSession, { isFounder, admins }: LockState): boolean =>
+export const isAdmin = ({ deviceId }: ReplicaSession, { isFounder, admins }: LockState): boolean =>
   isFounder || admins?.includes(deviceId) === true;
 
 /** For all devices of that person. */
 export async function askToMakeAdmin(
   host: HTMLElement,
-  session: SpaceSession,
+  session: Pick<SpaceSession, 'devicesOfPerson' | 'locks'>,
   { device, name }: AdminQuestion,
 ): Promise<void> {
   const { title, about, yes, done, refused } = strings.admin;

@@ -6,13 +6,22 @@ import { readCatalogue } from '../../workspace/model/catalogue.ts';
 import { shownTitleOf } from '../documents/deleted-documents.ts';
 import { isDrawnName } from '../people/first-profile.ts';
 import { isAlwaysOn } from '../session/devices.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type {
+  ContentSession,
+  DocumentsSession,
+  PeopleSession,
+  SpaceSession,
+} from '../session/space-session.ts';
 import { storedName, knownName } from './names.ts';
 import type { Listed } from './staying.ts';
 import { strings, type EditedLocation } from './rotation-strings.ts';
 import { whenOf } from '../../ui/format.ts';
 
-export function listedOf(session: SpaceSession, candidate: Candidate, isLate: boolean): Listed {
+export function listedOf(
+  session: PeopleSession & Pick<SpaceSession, 'group'>,
+  candidate: Candidate,
+  isLate: boolean,
+): Listed {
   const { deviceId } = candidate;
   const name = knownName(session, deviceId);
   const stored = storedName(session, deviceId);
@@ -31,7 +40,7 @@ export function listedOf(session: SpaceSession, candidate: Candidate, isLate: bo
 }
 
 /** When and by which link it joined, and what it last wrote. */
-export function factsOf(session: SpaceSession, one: Listed, nowMs: number): readonly [string, string] {
+export function factsOf(session: ContentSession, one: Listed, nowMs: number): readonly [string, string] {
   const { link, lastEdit } = one;
   const when = whenOf(one.firstMs, nowMs);
   const byLinkOf = (deviceId: DeviceId): string =>
@@ -50,7 +59,7 @@ export function factsOf(session: SpaceSession, one: Listed, nowMs: number): read
 }
 
 function locationOf(
-  session: SpaceSession,
+  session: DocumentsSession,
   { documentId }: NonNullable<Candidate['lastEdit']>,
 ): EditedLocation {
   if (documentId === catalogueIdOf(nobleCrypto, session.spaceId)) return { kind: 'list', title: '' };

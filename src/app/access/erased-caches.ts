@@ -6,7 +6,7 @@ import { keepChoice, storedPreference } from '../../ui/preferences.ts';
 import { readCatalogue } from '../../workspace/model/catalogue.ts';
 import { forgetDeletedQuote } from '../comments/comment-drafts.ts';
 import { newsOf } from '../news/news.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { DocumentsSession, ReplicaSession, SpaceSession } from '../session/space-session.ts';
 import { browserStores, removeKeys, type BrowserStore } from '../../storage/indexeddb/browser-stores.ts';
 import { ignoreExpected } from '../../space/runtime/failures.ts';
 
@@ -21,7 +21,7 @@ const cleaners: Readonly<Record<NonNullable<BrowserStore['quotes']>, Cleaner | u
 
 /** Call it once the device has erased its own log. Idempotent. */
 export function forgetErased(session: SpaceSession): void {
-  const gate = session.runtime?.replica.gate;
+  const { gate } = session.replica;
   if (gate === undefined || gate.isBehind) return;
   const doneKey = `peerloom/erased/${session.spaceId}`;
   const isDone = storedPreference(doneKey) === String(gate.generation);
@@ -33,16 +33,16 @@ export function forgetErased(session: SpaceSession): void {
 }
 
 /** The undo stacks that earlier replicas of this tab have stored for a reload. */
-function forgetUndo({ spaceId, runtime }: SpaceSession, store: BrowserStore): void {
+function forgetUndo({ spaceId, replica }: ReplicaSession, store: BrowserStore): void {
   try {
-    removeKeys(store, spaceId, key => key.endsWith(runtime?.replica.replicaId ?? ''));
+    removeKeys(store, spaceId, key => key.endsWith(replica.replicaId));
   } catch (error) {
     // A browser that denies storage has none.
     ignoreExpected(error);
   }
 }
 
-function forgetDrafts(session: SpaceSession): void {
+function forgetDrafts(session: DocumentsSession): void {
   const { documents } = readCatalogue(session.catalogue.document, session.firstPage);
   for (const id of [
     session.firstPage,

@@ -7,7 +7,7 @@ import type { Offer } from '../../space/access/api.ts';
 import { nameOf } from '../../ui/names.ts';
 import { whenOf } from '../../ui/format.ts';
 import { adminsOf } from '../session/naming.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { PeopleSession } from '../session/space-session.ts';
 import type { NoticeText } from '../status/notice-text.ts';
 import { knownName, namesOf, namesOfRemoved, signerOf } from './names.ts';
 import { notices, strings } from './notice-strings.ts';
@@ -33,7 +33,7 @@ export type LastWrites = ReadonlyMap<DeviceId, number> | undefined;
  * space without an admin.
  */
 function adviceOn(
-  session: SpaceSession,
+  session: PeopleSession,
   offer: Offer,
   lastWrites: LastWrites,
 ): { readonly about: string; readonly isDoubtful: boolean } | undefined {
@@ -57,7 +57,7 @@ function adviceOn(
   return { about: strings.takeover.lastActive(name, whenOf(activeMs, nowMs)), isDoubtful: isRecent };
 }
 
-export function offerQuestion(session: SpaceSession, offer: Offer, lastWrites: LastWrites): OfferQuestion {
+export function offerQuestion(session: PeopleSession, offer: Offer, lastWrites: LastWrites): OfferQuestion {
   const { devices: staying, lost = [], isByAdmin = false } = offer;
   const who = isByAdmin || offer.isByFounder === true ? nameOf(offer.name) : signerOf(session, offer);
   const advice = isByAdmin ? undefined : adviceOn(session, offer, lastWrites);

@@ -10,17 +10,17 @@ import { addDocument, removeDocument } from '../../workspace/model/catalogue.ts'
 import { beginPoll, readPoll } from '../../workspace/model/poll.ts';
 import { showSpace } from '../shell.ts';
 import { accessibilityFaults } from '../testing/axe.ts';
-import { PlainSession } from '../testing/plain-session.ts';
+import { openSession, type TestSession } from '../testing/session.ts';
 import { device, peer, status } from '../testing/plain-status.ts';
 import { screenForEach } from '../testing/screen.ts';
 import { documentHref } from '../session/route.ts';
 
 const root = screenForEach();
-let session: PlainSession;
+let session: TestSession;
 const id = 'e'.repeat(32) as DocumentId;
 
-beforeEach(() => {
-  session = new PlainSession('# Plan\n\n- [ ] Book the boat');
+beforeEach(async () => {
+  session = await openSession('# Plan\n\n- [ ] Book the boat');
   session.plainAccess.show({ role: 'reader', isFounder: false });
   const pill = { type: 'together', holding: 2, known: 2, keeping: false, signaling: 'connected' } as const;
   session.show(status(pill, { peers: [peer(1)] }), ['Ana']);
@@ -72,6 +72,7 @@ test('the rail, People and the palette have nothing that writes', { tags: 'rest'
     'Search all documents',
     expect.stringContaining('Commands'),
     'Plan: more',
+    'Files',
   ]);
   expect(controlsOf('ws-panel')).not.toContain('Ana: more');
   await page.getByRole('button', { name: 'Plan: more' }).click();

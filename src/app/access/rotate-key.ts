@@ -1,10 +1,10 @@
 /** Starts a key rotation from the UI. */
 import type { LockRefusal, Locks, NewLock } from '../../space/access/api.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { PeopleSession } from '../session/space-session.ts';
 
 /** Resolves with undefined once the tab works under the new key. */
 export async function rotateKey(
-  session: SpaceSession,
+  session: PeopleSession,
   access: Locks,
   wanted: Omit<NewLock, 'name'>,
 ): Promise<LockRefusal | 'unconfirmed' | undefined> {

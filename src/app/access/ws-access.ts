@@ -9,7 +9,7 @@ import { live } from 'lit/directives/live.js';
 import type { Locks } from '../../space/access/api.ts';
 import { nameOf } from '../../ui/names.ts';
 import { strings as sharing } from '../sharing/strings.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { PeopleSession, SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
 import type { SessionView } from '../session/session-controller.ts';
@@ -60,7 +60,7 @@ export class WsAccess extends LitElement {
   get #isUnchosen(): boolean {
     return this.kind === 'edit' && this.session?.lockState()?.hasEditLink === false;
   }
-  async #choose(session: SpaceSession, kind: LinkKind): Promise<void> {
+  async #choose(session: Pick<SpaceSession, 'locks'>, kind: LinkKind): Promise<void> {
     this.kind = kind;
     tell(this, 'access-pressed');
     if (!this.#isUnchosen) return;
@@ -72,7 +72,7 @@ export class WsAccess extends LitElement {
     tell(this, 'link-chosen', { link: this.#link, kind: this.kind, meaning });
   }
 
-  async #allowReading(session: SpaceSession, access: Locks): Promise<void> {
+  async #allowReading(session: PeopleSession, access: Locks): Promise<void> {
     if (this.isRotating) return;
     this.isRotating = true;
     this.failure = '';
@@ -87,7 +87,7 @@ export class WsAccess extends LitElement {
     this.isRotating = false;
   }
 
-  #why(session: SpaceSession): TemplateResult | typeof nothing {
+  #why(session: PeopleSession & Pick<SpaceSession, 'awaitedSince'>): TemplateResult | typeof nothing {
     const { locks: access, hasFailed } = this.#access;
     const says = (text: string): TemplateResult => html`<p>${text}</p>`;
     if (access === undefined) return hasFailed && this.#link === '' ? says(all.failed) : nothing;

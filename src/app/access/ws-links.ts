@@ -2,7 +2,7 @@
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import type { EditingLink } from '../../space/access/api.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { PeopleSession, SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
 import type { SessionView } from '../session/session-controller.ts';
@@ -22,7 +22,9 @@ const onlyLink: EditingLink = { deviceId: undefined, wallMs: 0, entered: [] };
 export class WsLinks extends LitElement {
   static override styles = [base, styles];
 
-  @property({ attribute: false }) session: SpaceSession | undefined;
+  @property({ attribute: false }) session:
+    | (PeopleSession & Pick<SpaceSession, 'awaitedSince' | 'locks'>)
+    | undefined;
   @property({ attribute: false }) view: SessionView | undefined;
   readonly #access = new AccessController(this);
 
@@ -30,7 +32,7 @@ export class WsLinks extends LitElement {
     this.#access.follow(this.session);
   }
 
-  #link(session: SpaceSession, { deviceId, wallMs, entered }: EditingLink): TemplateResult {
+  #link(session: PeopleSession, { deviceId, wallMs, entered }: EditingLink): TemplateResult {
     const [maker] = deviceId === undefined ? [] : namesOf(session, [deviceId]);
     const unused = maker === undefined ? strings.canEdit : strings.unused;
     return html`<li>

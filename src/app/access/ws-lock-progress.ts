@@ -1,7 +1,7 @@
 /** Shows how many devices have the new access list, for as long as some lack it. */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { PeopleSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
 import type { SessionView } from '../session/session-controller.ts';
 import { needsLink } from '../session/devices.ts';
@@ -15,7 +15,7 @@ const strings = all.progress;
 export class WsLockProgress extends LitElement {
   static override styles = [base, styles];
 
-  @property({ attribute: false }) session: SpaceSession | undefined;
+  @property({ attribute: false }) session: PeopleSession | undefined;
   @property({ attribute: false }) view: SessionView | undefined;
 
   override render(): TemplateResult | typeof nothing {

@@ -9,14 +9,14 @@ import { setRestored } from '../session/restored.ts';
 import { showSpace } from '../shell.ts';
 import { accessibilityFaults, faultsInTheme } from '../testing/axe.ts';
 import type { PlainAccess } from '../testing/plain-access.ts';
-import { PlainSession } from '../testing/plain-session.ts';
+import { openSession, type TestSession } from '../testing/session.ts';
 import { device, peer, status } from '../testing/plain-status.ts';
 import { screenForEach } from '../testing/screen.ts';
 import { quietMs } from './staying.ts';
 import { notices } from './notice-strings.ts';
 
 const root = screenForEach();
-let session: PlainSession;
+let session: TestSession;
 let locks: PlainAccess;
 
 const together = { type: 'together', holding: 4, known: 4, keeping: false, signaling: 'connected' } as const;
@@ -29,8 +29,8 @@ const lockOf = (writers: readonly number[], lacking: readonly number[] = []): Lo
 });
 const anas: Partial<LockState> = { isFounder: false, founder: device(1) };
 
-beforeEach(() => {
-  session = new PlainSession('# Plan');
+beforeEach(async () => {
+  session = await openSession('# Plan');
   locks = session.plainAccess;
   localStorage.removeItem(`peerloom-lock-${session.spaceId}`);
   localStorage.removeItem(`peerloom-offer-${session.spaceId}`);
@@ -504,7 +504,7 @@ describe('notices', () => {
       ['after', 60_000, 'This device is no longer in the space'],
     ])('is left out by an access list from %s the restore', async (_, offsetMs, text) => {
       if (met === 'nobody') session.metBefore.clear();
-      session.group.isRestored = true;
+      session.group.wasRestored = true;
       setRestored(session.spaceId, true);
       locks.show({ leftOut: { ...signed, wallMs: Date.now() + offsetMs } });
       open();
@@ -522,8 +522,8 @@ describe('notices', () => {
   });
 
   test('a guest with an old link is told so in place of the page', { tags: 'rest' }, async () => {
-    session = new PlainSession('');
-    session.awaitedSince = 'now';
+    session = await openSession();
+    session.invitedWhen = 'now';
     open();
     await expect.element(page.getByRole('textbox', { name: 'Page' })).toBeVisible();
     session.plainAccess.show({ leftOut: signed });

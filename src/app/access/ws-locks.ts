@@ -10,7 +10,12 @@ import type { LeftBehind, LockState, Offer } from '../../space/access/api.ts';
 import { dismissReports } from '../../space/access/removal.ts';
 import { nameOf } from '../../ui/names.ts';
 import { adminsOf } from '../session/naming.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type {
+  DocumentsSession,
+  PeopleSession,
+  ReplicaSession,
+  SpaceSession,
+} from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
 import { keepChoice, storedPreference } from '../../ui/preferences.ts';
 import type { SessionView } from '../session/session-controller.ts';
@@ -151,7 +156,7 @@ export class WsLocks extends LitElement {
   }
 
   /** The latest change of access, until it is closed. */
-  #change(session: SpaceSession, { lock }: LockState): Line | undefined {
+  #change(session: PeopleSession, { lock }: LockState): Line | undefined {
     const { news } = this;
     if (lock === undefined || news === undefined || news.isRead) return undefined;
     const who =
@@ -184,7 +189,7 @@ export class WsLocks extends LitElement {
   }
 
   /** A button that hides a notice for good. Undefined once it was pressed. */
-  #closer({ spaceId }: SpaceSession, notice: string, about: string): TemplateResult | undefined {
+  #closer({ spaceId }: ReplicaSession, notice: string, about: string): TemplateResult | undefined {
     const key = `peerloom/closed/${spaceId}/${notice}`;
     const close = (): void => {
       keepChoice(key, about);
@@ -195,12 +200,15 @@ export class WsLocks extends LitElement {
       : this.#button(all.close, close);
   }
 
-  #split(session: SpaceSession, { split }: LockState): Line | undefined {
+  #split(session: ReplicaSession, { split }: LockState): Line | undefined {
     const close = split && this.#closer(session, 'split', split.deviceId);
     return close && line(notices.split(nameOf(split.name), split.wallMs), close);
   }
 
-  #declined(session: SpaceSession, { declined }: LockState): Line | undefined {
+  #declined(
+    session: DocumentsSession & Pick<SpaceSession, 'locks'>,
+    { declined }: LockState,
+  ): Line | undefined {
     const close = declined && this.#closer(session, 'declined', String(declined.wallMs));
     if (declined?.isByAdmin !== true || close === undefined) return undefined;
     const name = nameOf(declined.name);
@@ -216,9 +224,9 @@ export class WsLocks extends LitElement {
     );
   }
 
-  #reported(session: SpaceSession, state: LockState): Line | undefined {
+  #reported(session: PeopleSession, state: LockState): Line | undefined {
     const report = state.reportedLost?.find(({ deviceId }) => deviceId !== session.deviceId);
-    const parts = session.runtime?.locks.loaded;
+    const parts = session.access.loaded;
     if (report === undefined || parts === undefined || !isAdmin(session, state)) return undefined;
     const { deviceId, kind, by } = report;
     const name = nameOf(knownName(session, by) ?? '');
@@ -237,7 +245,7 @@ export class WsLocks extends LitElement {
     );
   }
 
-  #noRoom({ mailbox }: SpaceSession): Line | undefined {
+  #noRoom({ mailbox }: Pick<SpaceSession, 'mailbox'>): Line | undefined {
     const { keepsEarlier = false, failure, filesLeftOut = [] } = this.view?.mailbox ?? {};
     const lacksRoom =
       failure?.endsWith('-full') === true || filesLeftOut.some(({ reason }) => reason === 'no-room');
@@ -251,7 +259,7 @@ export class WsLocks extends LitElement {
 
   /** Not on a further device of the founder. */
   #nowAdmin(
-    session: SpaceSession,
+    session: DocumentsSession & Pick<SpaceSession, 'group'>,
     { isFounder, admins = [], founder, leftOut }: LockState,
   ): Line | undefined {
     if (
@@ -266,7 +274,7 @@ export class WsLocks extends LitElement {
   }
 
   /** For an admin whom a member has left out. Removing that member ends the offer for all who have not accepted it. */
-  #removeAsker(session: SpaceSession, asker: LeftBehind): TemplateResult | undefined {
+  #removeAsker(session: PeopleSession, asker: LeftBehind): TemplateResult | undefined {
     const admins = adminsOf(session);
     if (!admins.includes(session.deviceId) || admins.includes(asker.deviceId)) return undefined;
     const name = signerOf(session, asker);
@@ -277,7 +285,11 @@ export class WsLocks extends LitElement {
     );
   }
 
-  #leftBehind(session: SpaceSession, leftBehind: LeftBehind, acceptedBy: DeviceId): Line {
+  #leftBehind(
+    session: PeopleSession & Pick<SpaceSession, 'locks'>,
+    leftBehind: LeftBehind,
+    acceptedBy: DeviceId,
+  ): Line {
     const [other = ''] = namesOf(session, [acceptedBy]);
     const facts = [signerOf(session, leftBehind), leftBehind.wallMs, other] as const;
     if (session.isReader) return line(notices.takenOver(...facts));
@@ -292,7 +304,7 @@ export class WsLocks extends LitElement {
       : line(notices.takeoverAccepted(...facts), html`${separately} ${remove}`, strings.pausedAdmin);
   }
 
-  #offer(session: SpaceSession, offer: Offer): Line {
+  #offer(session: PeopleSession & Pick<SpaceSession, 'locks'>, offer: Offer): Line {
     if (offer.isByAdmin !== true) this.#readLastWrites(session).catch(console.warn);
     const { text, no, yes, isDoubtful = false } = offerQuestion(session, offer, this.lastWrites);
     const answer = (label: string, accepts: boolean): TemplateResult =>
@@ -305,10 +317,10 @@ export class WsLocks extends LitElement {
   }
 
   /** Runs again whenever more of an admin's log arrives, for example from the mailbox. */
-  async #readLastWrites(session: SpaceSession): Promise<void> {
+  async #readLastWrites(session: PeopleSession & Pick<SpaceSession, 'locks'>): Promise<void> {
     const admins = adminsOf(session);
-    const logs = [...(session.replica?.clock ?? [])]
-      .filter(([name]) => admins.some(admin => admin === session.replica?.deviceOf(name)))
+    const logs = [...session.replica.clock]
+      .filter(([name]) => admins.some(admin => admin === session.replica.deviceOf(name)))
       .join();
     if (logs === this.#adminLogs) return;
     this.#adminLogs = logs;

@@ -15,7 +15,7 @@ import type { SpaceAccess } from '../../space/access/space-access.ts';
 import { ownDevicesIn } from '../../space/recovery/lost-device.ts';
 import { Naming } from '../session/naming.ts';
 import { lostHref } from '../session/route.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { ContentSession, PeopleSession, SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
 import { dialogStyles } from '../../ui/dialog.styles.ts';
 import { Following } from '../../ui/following.ts';
@@ -197,7 +197,7 @@ export class WsNewLock extends LitElement {
   }
 
   get #parts(): SpaceAccess | undefined {
-    return this.session?.runtime?.locks.loaded;
+    return this.session?.access.loaded;
   }
 
   get #codes(): (CodeAtStake & { readonly isKept: boolean })[] {
@@ -367,7 +367,7 @@ export class WsNewLock extends LitElement {
   }
 
   /** The recovery codes that the rotation would revoke, and what becomes of the old mailbox. */
-  #terms(session: SpaceSession, isRotating: boolean): TemplateResult {
+  #terms(session: PeopleSession & Pick<SpaceSession, 'mailbox'>, isRotating: boolean): TemplateResult {
     const labels = strings.codes;
     const codes = this.#codes.map(
       ({ fingerprint, deviceId, reason, isKept }) =>
@@ -400,7 +400,7 @@ export class WsNewLock extends LitElement {
     ${session.mailbox?.status.isOn === true ? atOnce : nothing}`;
   }
 
-  #device(session: SpaceSession, naming: Naming, row: Row): TemplateResult {
+  #device(session: ContentSession, naming: Naming, row: Row): TemplateResult {
     const { deviceId, name = all.unmet, reason } = row;
     const stays = this.chosen.get(deviceId) ?? row.stays;
     const choose = (to: boolean): void => {
@@ -452,9 +452,12 @@ function reportedWith(asked: Asked): DeviceId[] {
  * The person's record of their devices comes first (LOCK40). Their other spaces then say that the device is
  * still in them.
  */
-async function noteLoss({ runtime }: SpaceSession, keys: readonly PublicKey[]): Promise<void> {
+async function noteLoss(
+  { runtime }: Pick<SpaceSession, 'runtime'>,
+  keys: readonly PublicKey[],
+): Promise<void> {
   const { ownPerson } = await import('../people/own-person.ts');
-  if (runtime !== undefined) await (await ownPerson(runtime)).lose(keys);
+  await (await ownPerson(runtime)).lose(keys);
 }
 
 /** The founder's device, if the new access list omits it. */

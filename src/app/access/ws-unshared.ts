@@ -38,7 +38,7 @@ export class WsUnshared extends LitElement {
     `,
   ];
 
-  @property({ attribute: false }) session: SpaceSession | undefined;
+  @property({ attribute: false }) session: Pick<SpaceSession, 'unsharedText'> | undefined;
   @state() private documents: readonly UnsharedText[] = [];
   @query('dialog') private dialog!: HTMLDialogElement;
 

@@ -16,10 +16,10 @@ export interface Addition {
 
 class Additions extends EventTarget {
   all: readonly Addition[] = [];
-  readonly #session: SpaceSession;
+  readonly #session: Pick<SpaceSession, 'files'>;
   #last: Promise<unknown> = Promise.resolve();
 
-  constructor(session: SpaceSession) {
+  constructor(session: Pick<SpaceSession, 'files'>) {
     super();
     this.#session = session;
   }
@@ -53,7 +53,7 @@ class Additions extends EventTarget {
     };
     try {
       addition.startedMs = performance.now();
-      const file = await (await this.#session.files?.())?.add(content, { signal, onProgress });
+      const file = await (await this.#session.files())?.add(content, { signal, onProgress });
       this.dismiss(addition);
       return file;
     } catch (error) {

@@ -4,12 +4,17 @@ import type { Files } from '../../space/files/files.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 
 /** Undefined in a space that has never had a file: then nothing is loaded. */
-export async function filesIfAny(session: SpaceSession): Promise<Files | undefined> {
-  return hasFiles(session.valuesOf(fileListIdOf(session.spaceId)).document) ? session.files?.() : undefined;
+export async function filesIfAny(
+  session: Pick<SpaceSession, 'files' | 'spaceId' | 'valuesOf'>,
+): Promise<Files | undefined> {
+  return hasFiles(session.valuesOf(fileListIdOf(session.spaceId)).document) ? session.files() : undefined;
 }
 
 /** Calls `found` once the space has a file. From then on this tab stores and serves copies. */
-export function watchFiles(session: SpaceSession, found?: (files: Files) => void): () => void {
+export function watchFiles(
+  session: Pick<SpaceSession, 'files' | 'spaceId' | 'valuesOf'>,
+  found?: (files: Files) => void,
+): () => void {
   const check = (): void =>
     void filesIfAny(session).then(files => {
       if (files === undefined || isOver) return;

@@ -2,11 +2,11 @@
 import type { ReactiveControllerHost } from 'lit';
 import type { Files } from '../../space/files/files.ts';
 import { keysFirst } from '../../ui/keys-first.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { ContentSession, SpaceSession } from '../session/space-session.ts';
 import { sessionAround } from './open-files.ts';
 
 export class FilesController {
-  session: SpaceSession | undefined;
+  session: (ContentSession & Pick<SpaceSession, 'files'>) | undefined;
   files: Files | undefined;
   readonly #host: ReactiveControllerHost & HTMLElement;
   #unsubscribe: (() => void) | undefined;
@@ -19,7 +19,7 @@ export class FilesController {
   hostConnected(): void {
     const host = this.#host;
     this.session = sessionAround(host);
-    this.session?.files?.().then(files => {
+    this.session?.files().then(files => {
       if (!host.isConnected) return;
       this.#unsubscribe?.();
       this.#unsubscribe = files.subscribe(() => keysFirst(() => host.requestUpdate()));

@@ -9,7 +9,7 @@ import { additionsOf } from './additions.ts';
 const opened = new WeakMap<SpaceSession, Files>();
 
 /** This device holds files that have too few copies elsewhere, and that no mailbox will deliver. */
-const holdsUnsafe = (files: Files, { mailbox }: SpaceSession): boolean =>
+const holdsUnsafe = (files: Files, { mailbox }: Pick<SpaceSession, 'mailbox'>): boolean =>
   files
     .list()
     .some(

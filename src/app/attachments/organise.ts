@@ -4,11 +4,11 @@ import { writeFile } from '../../space/files/file-list.ts';
 import { askFor } from '../../ui/ask.ts';
 import type { MenuItem } from '../../ui/ws-menu.ts';
 import { rowsOf } from '../../workspace/model/folders.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { DocumentsSession } from '../session/space-session.ts';
 import { fileListOf, listedFiles, moveFile } from './listed-files.ts';
 import { strings } from './strings.ts';
 
-export function organiseItems(session: SpaceSession, id: string): MenuItem[] {
+export function organiseItems(session: DocumentsSession, id: string): MenuItem[] {
   const file = listedFiles(session).find(one => one.id === id);
   if (file === undefined) return [];
   const folders = rowsOf(session.catalogue.document, []);

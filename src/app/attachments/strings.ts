@@ -4,7 +4,7 @@ import type { Files, FileStatus, ReleaseOutcome, SpaceFile } from '../../space/f
 import { FileFailure } from '../../space/files/failure.ts';
 import { bytesOf, listOf, wholeDuration, wholeListOf } from '../../ui/format.ts';
 import { nameOfDevice } from '../people/device-name.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { PeopleSession } from '../session/space-session.ts';
 import { t } from '../../ui/messages.ts';
 import { quoted } from '../../ui/quote-strings.ts';
 import { nameOf } from '../../ui/names.ts';
@@ -91,14 +91,14 @@ export const strings = {
   },
 } as const;
 
-const deviceName = (session: SpaceSession, device: string): string => {
+const deviceName = (session: PeopleSession, device: string): string => {
   const name = nameOfDevice(session, device as DeviceId);
   return name === undefined ? t('files.status.otherDevice', 'another device') : nameOf(name);
 };
 
 /** Where the copies are, and whether that is enough. */
 export function copiesSentence(
-  session: SpaceSession,
+  session: PeopleSession,
   { holders, needed, isSafe, keptFor, silentHolders }: FileStatus,
 ): string {
   const silent =

@@ -5,7 +5,7 @@
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
 import type { TextEdit } from '../../crdt/undo/text-edit.ts';
 import { openConflicts, resolveConflict } from '../../workspace/merge/conflicts.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { DocumentsSession } from '../session/space-session.ts';
 import { takeBack } from '../../workspace/merge/tables/undo.ts';
 
 /**
@@ -13,7 +13,7 @@ import { takeBack } from '../../workspace/merge/tables/undo.ts';
  * function restores the other value.
  */
 export function undoText(
-  session: SpaceSession,
+  session: DocumentsSession,
   devices: readonly DeviceId[],
   textId: DocumentId,
   edit: TextEdit,

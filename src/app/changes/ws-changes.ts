@@ -28,7 +28,7 @@ import { shownTitleOf } from '../documents/deleted-documents.ts';
 import { mayManage, Naming } from '../session/naming.ts';
 import { documentHref } from '../session/route.ts';
 import { undosInForce } from '../session/undos.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { ContentSession, PeopleSession, SpaceSession } from '../session/space-session.ts';
 import { losesMore, previewOf, stepsIn, type Section } from './preview.ts';
 import { undoText } from './undo-text.ts';
 import { strings } from './strings.ts';
@@ -46,7 +46,7 @@ const spanGrowth = 7;
 class WsChanges extends LitElement {
   static override styles = [base, dialogStyles, styles];
 
-  session!: SpaceSession;
+  session!: ContentSession;
   runtime!: SpaceRuntime;
   /** The person whom the dialog was opened for comes first. */
   @state() people: readonly Devices[] = [];
@@ -357,17 +357,16 @@ function open(
   takingBack?: UndoRecord,
 ): void {
   const { runtime } = session;
-  if (runtime !== undefined)
-    document.body.append(Object.assign(new WsChanges(), { session, runtime, people, stage, takingBack }));
+  document.body.append(Object.assign(new WsChanges(), { session, runtime, people, stage, takingBack }));
 }
 
 /** A lost device still belongs to its person, but is listed separately. */
-function devicesWith(session: SpaceSession, deviceId: DeviceId): Devices {
+function devicesWith(session: PeopleSession, deviceId: DeviceId): Devices {
   const isRemoved = session.lockState()?.removed.includes(deviceId) === true;
   return isRemoved ? [deviceId] : session.devicesOfPerson(deviceId);
 }
 
-function peopleOf(session: SpaceSession, devices: Iterable<DeviceId>): Devices[] {
+function peopleOf(session: PeopleSession, devices: Iterable<DeviceId>): Devices[] {
   const people: Devices[] = [];
   for (const device of devices)
     if (!people.some(one => one.includes(device))) people.push(devicesWith(session, device));
@@ -375,9 +374,9 @@ function peopleOf(session: SpaceSession, devices: Iterable<DeviceId>): Devices[]
 }
 
 /** Everyone else who has a log here, former members too. */
-function writersIn(session: SpaceSession): Devices[] {
-  const replica = session.runtime?.replica;
-  const devices = [...(replica?.clock.keys() ?? [])].flatMap(name => replica?.deviceOf(name) ?? []);
+function writersIn(session: PeopleSession): Devices[] {
+  const { replica } = session;
+  const devices = [...replica.clock.keys()].flatMap(name => replica.deviceOf(name) ?? []);
   return peopleOf(session, devices).filter(one => !one.includes(session.deviceId));
 }
 

@@ -10,8 +10,11 @@ import { markdownType } from '../editor/transfer/copy.ts';
 import { imageIdOf } from '../images/image-store.ts';
 import { eventually } from '../testing/eventually.ts';
 import { PlainPage } from '../testing/plain-page.ts';
-import { PlainSession, PlainValues } from '../testing/plain-session.ts';
+import { PlainValues } from '../testing/plain-values.ts';
+import { sessionForEach } from '../testing/session.ts';
 import { clipboard } from './clipboard.ts';
+
+const space = sessionForEach();
 
 let ends: (() => void)[] = [];
 afterEach(() => {
@@ -20,7 +23,7 @@ afterEach(() => {
 });
 
 /** `text`: what is between `[[` and `]]` is selected; `¦` is the caret. */
-function open(text = '', imageStore = new ImageStore(new PlainSession())) {
+function open(text = '', imageStore = new ImageStore(space())) {
   const anchor = Math.max(0, text.indexOf('[['), text.indexOf('¦'));
   const head = text.includes('[[') ? text.indexOf(']]') - 2 : anchor;
   const page = new PlainPage(text.replace(/\[\[|\]\]|¦/g, ''));

@@ -1,21 +1,21 @@
 import { describe, expect, test } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import { beginThread, deleteComment, readThreads, setResolved, type CommentThread } from './comments.ts';
-import { documentOf, syncAll } from '../../crdt/document/shared.testing.ts';
 import { faultsInTheme } from '../testing/axe.ts';
-import { PlainSession } from '../testing/plain-session.ts';
+import { openSession, type TestSession } from '../testing/session.ts';
 import { peer, status } from '../testing/plain-status.ts';
 import { screenForEach } from '../testing/screen.ts';
 import { expectFocus, focused } from '../testing/focus.ts';
 import { showSpace } from '../shell.ts';
 
 const root = screenForEach();
-let session: PlainSession;
+let session: TestSession;
+const ana = { name: 'Ana', colour: 2 };
 const plan = 'The ferry leaves at nine. The first there holds the table.';
 
 /** Ana has asked about the ferry. */
 async function open(): Promise<void> {
-  session = new PlainSession(plan);
+  session = await openSession(plan);
   session.show(
     status(
       { type: 'together', holding: 2, known: 2, keeping: false, signaling: 'connected' },
@@ -23,18 +23,19 @@ async function open(): Promise<void> {
     ),
     ['Ana'],
   );
-  const theirs = documentOf('b2');
-  theirs.transact(() =>
-    beginThread(
-      theirs,
-      '01'.repeat(16),
-      { anchor: session.page.anchorOf(4, 9), quote: 'ferry' },
-      { name: 'Ana', colour: 2, wallMs: Date.now(), text: 'Which of the two?' },
-    ),
+  await session.receive(ana, theirs =>
+    theirs
+      .valuesOf(theirs.firstPage)
+      .transact(document =>
+        beginThread(
+          document,
+          '01'.repeat(16),
+          { anchor: theirs.page.anchorOf(4, 9), quote: 'ferry' },
+          { ...ana, wallMs: Date.now(), text: 'Which of the two?' },
+        ),
+      ),
   );
-  const values = session.valuesOf(session.firstPage);
-  values.receive(theirs, { name: 'Ana', colour: 2 });
-  expect(readThreads(values.document).length).toBe(1);
+  expect(threads().length).toBe(1);
   showSpace(root(), session);
   await expect.element(page.getByRole('textbox', { name: 'Page' })).toBeVisible();
 }
@@ -95,9 +96,9 @@ test(
       .toHaveAttribute('aria-selected', 'true');
     await expect.element(page.getByText('Which of the two?')).toBeVisible();
     expect(root().querySelector('.cm-comment-active')).not.toBeNull();
-    session.page.receive([{ from: 0, to: 0, insert: 'Well: ' }], { name: 'Ana', colour: 2 });
+    await session.receive(ana, theirs => theirs.page.replace(0, 0, 'Well: '));
     await expect.poll(() => root().querySelector('.cm-comment')?.textContent).toBe('ferry');
-    session.page.receive([{ from: 6, to: 20, insert: '' }], { name: 'Ana', colour: 2 });
+    await session.receive(ana, theirs => theirs.page.replace(6, 20, ''));
     await expect.poll(() => root().querySelector('.cm-comment')).toBeNull();
     await expect.element(page.getByText('(this text is gone)')).toBeVisible();
   },
@@ -114,12 +115,11 @@ test('what is deleted and undone carries its comment again', { tags: 'rest' }, a
   await expect.poll(() => root().querySelector('.cm-comment')?.textContent).toBe('ferry');
 });
 
-test('two documents that met say the same of their threads', async () => {
+test('a device that has synced reads the same threads', async () => {
   await open();
-  const mine = session.valuesOf(session.firstPage).document;
-  const theirs = documentOf('c3');
-  syncAll(mine, theirs);
-  expect(readThreads(theirs)).toEqual(readThreads(mine));
+  let read: unknown;
+  await session.receive(ana, theirs => (read = readThreads(theirs.valuesOf(theirs.firstPage).document)));
+  expect(read).toEqual(threads());
 });
 
 describe('an unsent text', () => {

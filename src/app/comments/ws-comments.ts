@@ -200,9 +200,10 @@ export class WsComments extends LitElement {
     const known = this.session?.writerOf(comment.author);
     const { name, colour } = known?.profile ?? comment.profile;
     const signer = known?.self === true ? strings.you : nameOf(name);
-    const who = isErasedLog(this.session?.replica, comment.author)
-      ? namingStrings.unverified(signer)
-      : signer;
+    const who =
+      this.session !== undefined && isErasedLog(this.session.replica, comment.author)
+        ? namingStrings.unverified(signer)
+        : signer;
     return html`<li class="comment">
       <ws-avatar name=${name} colour=${colour}></ws-avatar>
       <p class="who"><b>${who}</b> <span class="when">${whenOf(comment.wallMs, nowMs)}</span></p>

@@ -6,17 +6,17 @@ import { addDocument, removeDocument } from '../../workspace/model/catalogue.ts'
 import { documentHref } from '../session/route.ts';
 import { showSpace } from '../shell.ts';
 import { faultsInTheme } from '../testing/axe.ts';
-import { PlainSession } from '../testing/plain-session.ts';
+import { openSession, type TestSession } from '../testing/session.ts';
 import { screenForEach } from '../testing/screen.ts';
 
 const root = screenForEach();
 const menu = 'ab'.repeat(16) as DocumentId;
 const remover = { name: 'A name that proves nothing', wallMs: Date.now() };
 const editor = page.getByRole('textbox', { name: 'Page' });
-let session: PlainSession;
+let session: TestSession;
 
-beforeEach(() => {
-  session = new PlainSession('# Ferry notes');
+beforeEach(async () => {
+  session = await openSession('# Ferry notes');
   session.pageOf(menu).edit([{ from: 0, to: 0, insert: '# Menu' }]);
 });
 const add = () => session.catalogue.transact(document => addDocument(document, menu, 'page', ''));
@@ -76,7 +76,7 @@ test(
 );
 
 test('the address names the page that is shown, once there are words on it', async () => {
-  session = new PlainSession();
+  session = await openSession();
   showSpace(root(), session);
   await expect.element(editor).toBeVisible();
   await new Promise(resolve => requestIdleCallback(resolve));
@@ -90,7 +90,7 @@ test(
   'going back from the first new document leads to the page that was there before',
   { tags: 'rest' },
   async () => {
-    session = new PlainSession();
+    session = await openSession();
     showSpace(root(), session);
     await expect.element(editor).toBeVisible();
     add();

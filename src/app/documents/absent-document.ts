@@ -1,13 +1,13 @@
 /** What is shown in place of a document that is in no list. It loads later than absence.ts. */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { DocumentsView } from './documents-controller.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { DocumentsSession } from '../session/space-session.ts';
 import { isErased } from './deleted-documents.ts';
 import { strings } from './absent-strings.ts';
 
 /** `restore`: puts it back into the list. A reader has none. */
 export function absentDocument(
-  session: SpaceSession,
+  session: DocumentsSession,
   view: DocumentsView,
   restore: (() => void) | undefined,
 ): TemplateResult {

@@ -3,10 +3,11 @@ import { expect, test } from 'vitest';
 import { shownText } from '../../workspace/text/shown-text.ts';
 import { fragmentOf } from '../page/as-html.ts';
 import { ImageStore } from '../images/image-store.ts';
-import { PlainSession } from '../testing/plain-session.ts';
+import { sessionForEach } from '../testing/session.ts';
 import { readText } from './list.ts';
 
-const imageStore = new ImageStore(new PlainSession());
+const space = sessionForEach();
+const imageStore = () => new ImageStore(space());
 const words = [
   'Book the hall',
   'Ask Bo, then Cleo',
@@ -42,7 +43,7 @@ test('whatever Copy writes of a page’s lines is pasted as their words alone', 
       const from = lines.slice(0, first).join('\n').length + Number(first > 0);
       const copied = shownText(markdown, { hasMarkers: true }).within({ from, to: markdown.length }).text;
       const box = document.createElement('div');
-      box.append(fragmentOf(markdown.slice(from), imageStore));
+      box.append(fragmentOf(markdown.slice(from), imageStore()));
       const list = readText(copied, box.innerHTML);
       expect('items' in list && list.items.map(({ title }) => title), `${copied}\n${box.innerHTML}`).toEqual(
         all.slice(first).map(({ title }) => title),

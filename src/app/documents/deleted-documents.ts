@@ -2,11 +2,11 @@
 import { readCatalogue, type CatalogueEntry } from '../../workspace/model/catalogue.ts';
 import { isPurged } from '../../workspace/model/folders.ts';
 import { titleOf, titleUnits } from '../../workspace/model/titles.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { DocumentsSession } from '../session/space-session.ts';
 import { untitledOf, kinds } from './by-kind.ts';
 
 /** Of a deleted document. Erasing history leaves its entry, and nothing in it. */
-export function isErased(session: SpaceSession, { documentId, title }: CatalogueEntry): boolean {
+export function isErased(session: DocumentsSession, { documentId, title }: CatalogueEntry): boolean {
   if (title !== '' || !isPurged(session.catalogue.document, documentId)) return false;
   const { root } = session.valuesOf(documentId).document;
   return (
@@ -14,12 +14,12 @@ export function isErased(session: SpaceSession, { documentId, title }: Catalogue
   );
 }
 
-export const restorableDocuments = (session: SpaceSession): CatalogueEntry[] =>
+export const restorableDocuments = (session: DocumentsSession): CatalogueEntry[] =>
   readCatalogue(session.catalogue.document, session.firstPage).removed.filter(
     entry => !isErased(session, entry),
   );
 
-export function shownTitleOf(session: SpaceSession, { documentId, kind, title }: CatalogueEntry): string {
+export function shownTitleOf(session: DocumentsSession, { documentId, kind, title }: CatalogueEntry): string {
   if (title !== '' || kind !== 'page') return title || untitledOf(kind);
   const line = titleOf(session.pageOf(documentId).start(titleUnits).split('\n'));
   return line === kinds.page.storedUntitled ? kinds.page.untitled : line;

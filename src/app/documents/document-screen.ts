@@ -88,8 +88,7 @@ export abstract class DocumentScreen extends LitElement implements DocumentEleme
   /** A user who has added something, is about to, or left Edit on. */
   #isOrganiser(): boolean {
     const { replica, deviceId } = this.session;
-    if (replica === undefined || this.items.agreed === undefined || draftOf(`${this.documentId}/new`) !== '')
-      return true;
+    if (this.items.agreed === undefined || draftOf(`${this.documentId}/new`) !== '') return true;
     if (storedPreference(this.#editKey) === 'on') return true;
     const authors = new Set(
       this.editing.values.document

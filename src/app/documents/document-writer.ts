@@ -14,7 +14,7 @@ import { addSlotNode } from '../../services/bookings/booking-sheet.ts';
 import { addAnswer, beginPoll, setSeveral } from '../../workspace/model/poll.ts';
 import { keyOf } from '../../base/values.ts';
 import type { DocumentKind } from '../../base/document-kinds.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { DocumentsSession } from '../session/space-session.ts';
 import type { ValuesSession } from '../session/document-session.ts';
 import type { Content, IncomingCard } from './incoming.ts';
 import { cardOf, wholeNoteOf } from './list-limits.ts';
@@ -36,7 +36,11 @@ export const pause = (): Promise<void> =>
     else whenIdle(resolve);
   });
 
-export async function writePage(session: SpaceSession, documentId: DocumentId, text: string): Promise<void> {
+export async function writePage(
+  session: DocumentsSession,
+  documentId: DocumentId,
+  text: string,
+): Promise<void> {
   const page = session.pageOf(documentId);
   for (let at = 0; at < text.length;) {
     let end = Math.min(text.length, at + pieceUnits);
@@ -117,7 +121,7 @@ export async function addCards(
 
 /** Fills a new document. Returns its kind. */
 export async function writeContent(
-  session: SpaceSession,
+  session: DocumentsSession,
   documentId: DocumentId,
   content: Exclude<Content, { readonly kind: 'page' | 'table' }>,
   progress?: Progress,

@@ -3,7 +3,7 @@ import { page } from 'vitest/browser';
 import { newDocumentId } from '../../base/ids.ts';
 import { addDocument } from '../../workspace/model/catalogue.ts';
 import { showSpace } from '../shell.ts';
-import { PlainSession } from '../testing/plain-session.ts';
+import { openSession, type TestSession } from '../testing/session.ts';
 import { screenForEach } from '../testing/screen.ts';
 import { documentHref, homeHref, settingsHref } from '../session/route.ts';
 
@@ -11,10 +11,10 @@ const root = screenForEach();
 const pollId = newDocumentId(new Uint8Array(16).fill(2));
 
 /** Shows a space whose address names nothing yet. The page rests only when `rest` is called. */
-async function shown(): Promise<{ session: PlainSession; rest: () => void }> {
+async function shown(): Promise<{ session: TestSession; rest: () => void }> {
   const idle = vi.spyOn(window, 'requestIdleCallback').mockReturnValue(0);
   onTestFinished(() => idle.mockRestore());
-  const session = new PlainSession('# Plan for Saturday');
+  const session = await openSession('# Plan for Saturday');
   session.catalogue.transact(catalogue => addDocument(catalogue, pollId, 'poll', 'Which harbour?'));
   showSpace(root(), session);
   await expect.element(page.getByRole('textbox', { name: 'Page' })).toBeVisible();
@@ -33,7 +33,7 @@ test('once the page rests, the address names what is shown', async () => {
 test.each([
   ['Home', () => homeHref],
   ['the settings', () => settingsHref],
-  ['a document', ({ spaceId }: PlainSession) => documentHref(spaceId, pollId)],
+  ['a document', ({ spaceId }: TestSession) => documentHref(spaceId, pollId)],
 ])(
   'a link to %s holds if the page rests before the browser tells of it',
   { tags: 'rest' },

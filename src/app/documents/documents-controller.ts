@@ -25,7 +25,7 @@ import { keysFirst } from '../../ui/keys-first.ts';
 import { documentHref, parseRoute } from '../session/route.ts';
 import { whenIdle } from '../../space/tab/when-idle.ts';
 import type { RecentDocument } from '../session/space-list-session.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { ContentSession, DocumentsSession, SpaceSession } from '../session/space-session.ts';
 import { titleOf, titleUnits } from '../../workspace/model/titles.ts';
 import { afterFrame } from '../../ui/after-frame.ts';
 import { Following } from '../../ui/following.ts';
@@ -257,7 +257,7 @@ export class DocumentsController {
     });
   }
 
-  #viewOf(session: SpaceSession, { name, documents, removed }: Catalogue): DocumentsView {
+  #viewOf(session: ContentSession, { name, documents, removed }: Catalogue): DocumentsView {
     const shown = this.#listOf(session, documents, this.view?.documents);
     // Nothing of it could be restored.
     const restorable = removed.filter(entry => !isBlankFirstPage(session, entry));
@@ -287,7 +287,7 @@ export class DocumentsController {
       atSettings: this.#atSettings,
     };
   }
-  #absenceOf(session: SpaceSession, removed: Catalogue['removed'], documentId: DocumentId): Absence {
+  #absenceOf(session: ContentSession, removed: Catalogue['removed'], documentId: DocumentId): Absence {
     const entry = removed.find(one => one.documentId === documentId);
     if (entry === undefined) return { type: 'unknown' };
     return { type: 'removed', isRead: documentId === this.#readId, deletion: deletionOf(session, entry) };
@@ -295,14 +295,14 @@ export class DocumentsController {
 
   /** Returns `before` if the list looks the same. */
   #listOf(
-    session: SpaceSession,
+    session: DocumentsSession,
     entries: readonly CatalogueEntry[],
     before: readonly ListedDocument[] = [],
   ): readonly ListedDocument[] {
     const listed = entries.map(entry => this.#listedOf(session, entry));
     return listed.length === before.length && listed.every((one, at) => one === before[at]) ? before : listed;
   }
-  #listedOf(session: SpaceSession, entry: CatalogueEntry): ListedDocument {
+  #listedOf(session: DocumentsSession, entry: CatalogueEntry): ListedDocument {
     const { documentId, title } = entry;
     const known = this.#listed.get(entry);
     if (known !== undefined && (title !== '' || !this.#written.has(documentId))) return known;
@@ -319,7 +319,7 @@ export class DocumentsController {
     this.#listed.set(entry, listed);
     return listed;
   }
-  #lineOf(session: SpaceSession, { documentId, kind }: CatalogueEntry): string {
+  #lineOf(session: DocumentsSession, { documentId, kind }: CatalogueEntry): string {
     if (kind === 'unknown') return 'Made by a newer version';
     if (kind !== 'page') return kinds[kind].storedUntitled;
     return titleOf(session.pageOf(documentId).start(titleUnits).split('\n'));
@@ -352,7 +352,7 @@ export class DocumentsController {
     this.open(documentId);
   }
   /** The space has only the empty page that it began with, and nobody else has come or is awaited. */
-  #isUntouched(session: SpaceSession): boolean {
+  #isUntouched(session: DocumentsSession & Pick<SpaceSession, 'awaitedSince' | 'status'>): boolean {
     const [first, second] = this.view?.documents ?? [];
     const isAlone = session.awaitedSince === undefined && session.status().devices.length === 0;
     return isAlone && first !== undefined && second === undefined && isBlankFirstPage(session, first);
@@ -372,7 +372,7 @@ export class DocumentsController {
   }
   /** Asks first if that would end a guest link, which restoring does not bring back. */
   askToRemove({ documentId, shown }: ListedDocument): void {
-    if (this.#session?.guestLinks?.().some(link => link.documentId === documentId) !== true)
+    if (this.#session?.guestLinks().some(link => link.documentId === documentId) !== true)
       this.#remove(documentId);
     else
       void whenLoaded('guests').then(
@@ -417,7 +417,7 @@ export class DocumentsController {
 }
 
 /** The page that a space begins with, if nobody has ever written on it or named it. */
-const isBlankFirstPage = (session: SpaceSession, { documentId, title }: CatalogueEntry): boolean =>
+const isBlankFirstPage = (session: DocumentsSession, { documentId, title }: CatalogueEntry): boolean =>
   documentId === session.firstPage &&
   title === '' &&
   [...session.page.crdt().tree.agents.all()].every(({ end }) => end === 0);

@@ -5,7 +5,7 @@ import { newDocumentId, type DocumentId } from '../../base/ids.ts';
 import { documentHref } from '../session/route.ts';
 import { showSpace } from '../shell.ts';
 import { accessibilityFaults } from '../testing/axe.ts';
-import { PlainSession } from '../testing/plain-session.ts';
+import { openSession, type TestSession } from '../testing/session.ts';
 import { device } from '../testing/plain-status.ts';
 import { expectFocus } from '../testing/focus.ts';
 import { screenForEach } from '../testing/screen.ts';
@@ -22,10 +22,10 @@ const [boardId, pollId, otherPollId] = [1, 2, 3].map(n => newDocumentId(new Uint
 ];
 const bo = { deviceId: device(7), name: 'Bo', colour: 3 };
 const root = screenForEach();
-let session: PlainSession;
+let session: TestSession;
 
-beforeEach(() => {
-  session = new PlainSession('# Plan');
+beforeEach(async () => {
+  session = await openSession('# Plan');
   session.catalogue.transact(catalogue => {
     addDocument(catalogue, boardId, 'board', 'Jobs');
     addDocument(catalogue, pollId, 'poll', 'Which harbour?');

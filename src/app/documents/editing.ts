@@ -10,7 +10,7 @@ import type { StoredText, Typing } from '../../ui/field.ts';
 import { listOf } from '../../ui/format.ts';
 import { cleanTitle, keyOf } from '../../base/values.ts';
 import { directoryOf, selfOf } from '../people/directory.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { ContentSession, SpaceSession } from '../session/space-session.ts';
 import type { ValuesSession } from '../session/document-session.ts';
 import {
   recordRename,
@@ -32,18 +32,24 @@ export type Step = () => Step | undefined;
 
 const stepsMax = 200;
 
-const all = new WeakMap<ValuesSession, Editing>();
+const all = new WeakMap<ValuesSession, Editing<ContentSession>>();
 
 /** The same object as long as the space is open, so undo survives a visit to another document. */
-export function editingOf(session: SpaceSession, documentId: DocumentId, items: Items): Editing {
+export function editingOf<Session extends ContentSession>(
+  session: Session,
+  documentId: DocumentId,
+  items: Items,
+): Editing<Session> {
   const values = session.valuesOf(documentId);
-  const editing = all.get(values) ?? new Editing(session, documentId, items);
+  // A document's values belong to one session.
+  const editing =
+    (all.get(values) as Editing<Session> | undefined) ?? new Editing(session, documentId, items);
   all.set(values, editing);
   return editing;
 }
 
-export class Editing {
-  readonly session: SpaceSession;
+export class Editing<Session extends ContentSession = SpaceSession> {
+  readonly session: Session;
   readonly documentId: DocumentId;
   readonly values: ValuesSession;
   readonly items: Items;
@@ -55,7 +61,7 @@ export class Editing {
   /** Collects the inverses during `asOneStep`. */
   #group: Step[] | undefined;
 
-  constructor(session: SpaceSession, documentId: DocumentId, items: Items) {
+  constructor(session: Session, documentId: DocumentId, items: Items) {
     this.session = session;
     this.documentId = documentId;
     this.values = session.valuesOf(documentId);
@@ -244,7 +250,7 @@ export class Editing {
     const others = [nodes].flat().flatMap(node => this.#others(node));
     const names = [...new Set(others.map(({ name }) => name))];
     if (names.length === 0 || this.items.agreed === undefined) return undefined;
-    const hasLink = this.session.guestLinks?.().some(link => link.documentId === this.documentId) === true;
+    const hasLink = this.session.guestLinks().some(link => link.documentId === this.documentId);
     const affected = strings.affected(listOf(names.map(nameOf)), names.length, this.items.agreed.verb);
     return {
       ...question,

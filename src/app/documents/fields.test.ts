@@ -20,7 +20,7 @@ import { lostValueOf } from '../merge/lost-value.ts';
 import { entriesFor } from '../merge/own-entries.ts';
 import { News } from '../news/news.ts';
 import { selfOf } from '../people/directory.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { ContentSession } from '../session/space-session.ts';
 import { twoDevices } from '../testing/two-devices.ts';
 import * as board from './board/content.ts';
 import * as bookings from './bookings/content.ts';
@@ -67,13 +67,13 @@ function club(kind: Kind) {
     node,
     news,
     newsOfBo,
-    on: (session: SpaceSession) => editingOf(session, id, contents[kind].items),
+    on: (session: ContentSession) => editingOf(session, id, contents[kind].items),
   };
 }
 
 type Sample = readonly [
   RegExp,
-  (document: Document, node: OpId, bo: SpaceSession, ana: SpaceSession) => unknown,
+  (document: Document, node: OpId, bo: ContentSession, ana: ContentSession) => unknown,
 ];
 const card = (shown: RegExp, fields: object): Sample => [
   shown,
@@ -83,7 +83,7 @@ const replied = (given: Reply): Sample => [
   /Boris/,
   (document, node, bo) => reply(selfOf(bo), keyOf(node), given, directory)(document),
 ];
-const request = (document: Document, { deviceId }: SpaceSession) => ({
+const request = (document: Document, { deviceId }: ContentSession) => ({
   deviceId,
   who: 'Boris',
   colour: 1,

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { DocumentId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import { entriesFor } from '../merge/own-entries.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { ContentSession } from '../session/space-session.ts';
 import { twoDevices } from '../testing/two-devices.ts';
 import {
   addDocument,
@@ -23,10 +23,10 @@ import {
 
 const ids = ['a', 'b', 'c'].map(digit => digit.repeat(32) as DocumentId);
 const [first] = ids as [DocumentId];
-const rows = ({ catalogue: { document }, firstPage }: SpaceSession) =>
+const rows = ({ catalogue: { document }, firstPage }: ContentSession) =>
   rowsOf(document, readCatalogue(document, firstPage).documents);
-const folders = (session: SpaceSession) => rows(session).flatMap(({ folder }) => folder ?? []);
-const edit = (session: SpaceSession, change: (catalogue: Document) => unknown) =>
+const folders = (session: ContentSession) => rows(session).flatMap(({ folder }) => folder ?? []);
+const edit = (session: ContentSession, change: (catalogue: Document) => unknown) =>
   session.catalogue.transact(catalogue => void change(catalogue));
 
 function space() {

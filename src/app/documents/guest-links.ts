@@ -3,15 +3,15 @@ import { isGuestLinkKind } from '../../base/document-kinds.ts';
 import { tell } from '../../ui/tell.ts';
 import { readCatalogue } from '../../workspace/model/catalogue.ts';
 import { titleOf } from '../../workspace/model/titles.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { ReplicaSession, SpaceSession } from '../session/space-session.ts';
 import type { ListedDocument } from './documents-controller.ts';
 import { guestLinkStrings } from './guest-link-strings.ts';
 import { quoted } from '../../ui/quote-strings.ts';
 
 export { guestLinkStrings };
 
-export const canHaveGuests = (session: SpaceSession, { kind }: ListedDocument): boolean =>
-  session.guests !== undefined && !session.isReader && isGuestLinkKind(kind);
+export const canHaveGuests = (session: ReplicaSession, { kind }: ListedDocument): boolean =>
+  !session.isReader && isGuestLinkKind(kind);
 
 /** Opens Share with that document's guest link chosen. */
 export const openGuestLink = (host: HTMLElement, document: ListedDocument): void =>
@@ -30,7 +30,7 @@ export function guestLinksWarning(
     pageOf(documentId: ListedDocument['documentId']): { text(): string };
   },
 ): string {
-  const linked = new Set(session.guestLinks?.().map(({ documentId }) => documentId));
+  const linked = new Set(session.guestLinks().map(({ documentId }) => documentId));
   if (linked.size === 0) return '';
   const titles = readCatalogue(session.catalogue.document, session.firstPage)
     .documents.filter(({ documentId }) => linked.has(documentId))

@@ -8,7 +8,7 @@ import type { DocumentId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { Party } from '../../workspace/model/agreed.ts';
 import type { Part } from './search-parts.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { ContentSession, SpaceSession } from '../session/space-session.ts';
 import type { ValuesSession } from '../session/document-session.ts';
 import type { IconName } from '../../ui/all-icons.ts';
 import type { Table } from '../../workspace/export/tables.ts';
@@ -45,12 +45,12 @@ export interface Items {
   /** It has two levels. */
   readonly isNested?: boolean;
   /** What an item holds beside its title, as lines of text. It may be deleted. */
-  contents(session: SpaceSession, documentId: DocumentId, node: OpId): readonly string[];
+  contents(session: ContentSession, documentId: DocumentId, node: OpId): readonly string[];
   /** Absent if nobody commits to an item. */
   readonly agreed?: {
     readonly verb: Verb;
     /** Who has committed to the item with this key or, without one, to any item. */
-    parties(session: SpaceSession, documentId: DocumentId, key: string | undefined): readonly Party[];
+    parties(session: ContentSession, documentId: DocumentId, key: string | undefined): readonly Party[];
   };
 }
 
@@ -77,26 +77,26 @@ export interface Content {
   /** Fills a new document. */
   begin(values: ValuesSession): void;
   /** Fills the new document `to` with what people put into `from`, without their votes, bookings and ticks. */
-  copy(session: SpaceSession, from: DocumentId, to: DocumentId, shift?: DayShift): void;
+  copy(session: ContentSession, from: DocumentId, to: DocumentId, shift?: DayShift): void;
   /** The days of its dates, as `2027-01-02`. */
-  daysOf?(session: SpaceSession, documentId: DocumentId): readonly string[];
+  daysOf?(session: ContentSession, documentId: DocumentId): readonly string[];
   /** `title`: its name. */
-  asMarkdown(session: SpaceSession, documentId: DocumentId, title: string): string;
+  asMarkdown(session: ContentSession, documentId: DocumentId, title: string): string;
   /** The Markdown to print, if that differs. */
-  asPaper?(session: SpaceSession, documentId: DocumentId, title: string, pagesBy?: PagesBy): string;
-  upcoming?(session: SpaceSession, documentId: DocumentId): readonly Upcoming[];
+  asPaper?(session: ContentSession, documentId: DocumentId, title: string, pagesBy?: PagesBy): string;
+  upcoming?(session: ContentSession, documentId: DocumentId): readonly Upcoming[];
   /**
    * Its tables, the most detailed one last: programs get only that one. Undefined: it is no document
    * of rows.
    */
-  asTables?(session: SpaceSession, documentId: DocumentId): readonly Table[];
+  asTables?(session: ContentSession, documentId: DocumentId): readonly Table[];
   /**
    * For other programs, and to bring it back: what people see, without any history. The form is in
    * docs/protocols/documents-as-json.md.
    */
-  asJson(session: SpaceSession, documentId: DocumentId): Readonly<Record<string, unknown>>;
+  asJson(session: ContentSession, documentId: DocumentId): Readonly<Record<string, unknown>>;
   /** The text by which the search finds it, besides its name. */
-  partsOf(session: SpaceSession, documentId: DocumentId): readonly Part[];
+  partsOf(session: ContentSession, documentId: DocumentId): readonly Part[];
 }
 
 export interface Shown {

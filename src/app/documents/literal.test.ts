@@ -9,15 +9,16 @@ import { gfmTaskListItem, gfmTaskListItemHtml } from 'micromark-extension-gfm-ta
 import { expect, test } from 'vitest';
 import { fragmentOf } from '../page/as-html.ts';
 import { ImageStore } from '../images/image-store.ts';
-import { PlainSession } from '../testing/plain-session.ts';
+import { sessionForEach } from '../testing/session.ts';
 import { literal, literalLines } from '../../workspace/export/literal.ts';
 import { cleanTitle } from '../../base/values.ts';
 
-const imageStore = new ImageStore(new PlainSession());
+const space = sessionForEach();
+const imageStore = () => new ImageStore(space());
 
 function ours(markdown: string): HTMLElement {
   const box = document.createElement('div');
-  box.append(fragmentOf(markdown, imageStore));
+  box.append(fragmentOf(markdown, imageStore()));
   return box;
 }
 function theirs(markdown: string): HTMLElement {

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { DocumentId } from '../../base/ids.ts';
 import { entriesFor } from '../merge/own-entries.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { ContentSession } from '../session/space-session.ts';
 import { twoDevices } from '../testing/two-devices.ts';
 import { addCard, addColumn, boardTree, readBoard } from '../../workspace/model/board.ts';
 import { contextOf } from './board/items.ts';
@@ -15,25 +15,25 @@ function withOldNote(stored: string) {
   const { ana, bo, meet } = twoDevices();
   ana.catalogue.transact(catalogue => catalogue.map('documents').map(boardId).set('kind', 'board'));
   ana.valuesOf(boardId).transact(document => addCard(document, addColumn(document, 'To do'), 'Shed'));
-  const cardOf = (session: SpaceSession) =>
+  const cardOf = (session: ContentSession) =>
     readBoard(session.valuesOf(boardId).document, undefined, contextOf(session, boardId)).columns[0]!
       .cards[0]!;
   const { id } = cardOf(ana);
-  const treeOf = (session: SpaceSession) => session.valuesOf(boardId).document.tree(boardTree);
-  const asOlderTab = (session: SpaceSession, note: string) =>
+  const treeOf = (session: ContentSession) => session.valuesOf(boardId).document.tree(boardTree);
+  const asOlderTab = (session: ContentSession, note: string) =>
     session.valuesOf(boardId).transact(() => treeOf(session).set(id, 'note', note));
   if (stored !== '') asOlderTab(ana, stored);
   meet();
-  const noteOf = (session: SpaceSession) => new Note(session, boardId, boardTree, id);
+  const noteOf = (session: ContentSession) => new Note(session, boardId, boardTree, id);
   return {
     ana,
     bo,
     meet,
     noteOf,
     asOlderTab,
-    storedOn: (session: SpaceSession) => treeOf(session).get(id, 'note'),
-    shownOn: (session: SpaceSession) => cardOf(session).note,
-    edit: (session: SpaceSession, from: number, to: number, insert: string) => {
+    storedOn: (session: ContentSession) => treeOf(session).get(id, 'note'),
+    shownOn: (session: ContentSession) => cardOf(session).note,
+    edit: (session: ContentSession, from: number, to: number, insert: string) => {
       noteOf(session).settle();
       noteOf(session).page.edit([{ from, to, insert }]);
       noteOf(session).mirror();

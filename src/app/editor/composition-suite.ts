@@ -8,7 +8,7 @@ import type { EditorView } from '@codemirror/view';
 import { afterEach, expect, test, vi } from 'vitest';
 import { cdp } from 'vitest/browser';
 import { PlainPage } from '../testing/plain-page.ts';
-import { PlainValues } from '../testing/plain-session.ts';
+import { PlainValues } from '../testing/plain-values.ts';
 import { replica } from '../testing/plain-status.ts';
 import type { openEditor } from './editor.ts';
 import { press } from '../testing/random-user/keyboard.ts';

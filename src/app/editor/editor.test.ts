@@ -3,7 +3,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { userEvent } from 'vitest/browser';
 import '../../ui/tokens.css';
 import { PlainPage } from '../testing/plain-page.ts';
-import { PlainValues } from '../testing/plain-session.ts';
+import { PlainValues } from '../testing/plain-values.ts';
 import { replica } from '../testing/plain-status.ts';
 import { openEditor, type PageEditor } from './editor.ts';
 import { safeHref } from '../../workspace/export/safe-href.ts';

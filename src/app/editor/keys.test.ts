@@ -4,7 +4,7 @@ import { afterEach, expect, test } from 'vitest';
 import { userEvent } from 'vitest/browser';
 import '../../ui/tokens.css';
 import { PlainPage } from '../testing/plain-page.ts';
-import { PlainValues } from '../testing/plain-session.ts';
+import { PlainValues } from '../testing/plain-values.ts';
 import type { Commenting } from './comment-marks.ts';
 import { openEditor } from './editor.ts';
 import { eventually } from '../testing/eventually.ts';

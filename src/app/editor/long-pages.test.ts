@@ -5,7 +5,7 @@ import { userEvent } from 'vitest/browser';
 import '../../ui/tokens.css';
 import { pageLengthMax } from '../documents/markdown-files.ts';
 import { PlainPage } from '../testing/plain-page.ts';
-import { PlainValues } from '../testing/plain-session.ts';
+import { PlainValues } from '../testing/plain-values.ts';
 import { openEditor } from './editor.ts';
 import { language } from './markdown.ts';
 import { preview } from './preview/preview.ts';

@@ -4,7 +4,7 @@ import { page as screen } from 'vitest/browser';
 import '../../ui/tokens.css';
 import { accessibilityFaults } from '../testing/axe.ts';
 import { PlainPage } from '../testing/plain-page.ts';
-import { PlainValues } from '../testing/plain-session.ts';
+import { PlainValues } from '../testing/plain-values.ts';
 import { press, type } from '../testing/random-user/keyboard.ts';
 import { copy, drag, drawnIn, find, pasteText } from '../testing/random-user/probe.ts';
 import { openEditor, type PageEditor } from './editor.ts';

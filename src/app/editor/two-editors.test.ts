@@ -7,9 +7,12 @@ import fc from 'fast-check';
 import { expect, inject, test, vi } from 'vitest';
 import '../../ui/tokens.css';
 import { LinkedPage } from '../testing/linked-page.ts';
-import { PlainSession, PlainValues } from '../testing/plain-session.ts';
+import { PlainValues } from '../testing/plain-values.ts';
+import { sessionForEach } from '../testing/session.ts';
 import { openEditor } from './editor.ts';
 import { ImageStore, preview, intake } from './preview/preview.ts';
+
+const space = sessionForEach();
 
 const links = fc.constantFrom(
   '[a link](https://example.org/a?b=c "its title")',
@@ -116,7 +119,7 @@ function openWriter(number: number) {
   const parent = document.createElement('div');
   parent.style.cssText = 'height: 300px; width: 500px';
   document.body.append(parent);
-  const imageStore = new ImageStore(new PlainSession());
+  const imageStore = new ImageStore(space());
   const onPlain = vi.fn();
   const editor = openEditor({
     parent,

@@ -20,7 +20,7 @@ import { preview } from './preview/preview.ts';
 import { restingCaret } from './caret.ts';
 import { editorExtensions } from './setup.ts';
 import { load } from '../chunks.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { ContentSession } from '../session/space-session.ts';
 import { nameOf } from '../../ui/names.ts';
 
 const small = Prec.high(
@@ -45,7 +45,7 @@ export class WsNote extends LitElement implements Attaching {
   `;
 
   @property({ attribute: false }) note!: Note<PageSession>;
-  @property({ attribute: false }) session: SpaceSession | undefined;
+  @property({ attribute: false }) session: ContentSession | undefined;
   @property() label = '';
   #close: (() => void) | undefined;
   #view: EditorView | undefined;

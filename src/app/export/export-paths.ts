@@ -6,7 +6,7 @@ import type { ListedDocument } from '../documents/documents-controller.ts';
 import { rowsOf } from '../../workspace/model/folders.ts';
 import type { Named } from '../documents/manifest.ts';
 import { freeName } from '../documents/markdown-files.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { DocumentsSession } from '../session/space-session.ts';
 import { storedTitleOf } from '../documents/by-kind.ts';
 
 export interface ExportPaths {
@@ -17,7 +17,11 @@ export interface ExportPaths {
 }
 
 /** `end`: the extension of the documents' files. */
-export function pathsOf(session: SpaceSession, listed: readonly ListedDocument[], end: string): ExportPaths {
+export function pathsOf(
+  session: DocumentsSession,
+  listed: readonly ListedDocument[],
+  end: string,
+): ExportPaths {
   // The export has folders of these names for itself.
   const top = {
     prefix: '',

@@ -1,12 +1,12 @@
 import { strFromU8, unzipSync } from 'fflate';
-import { describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import type { DocumentId } from '../../base/ids.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
 import { addCard, beginBoard, readBoard, fillCard } from '../../workspace/model/board.ts';
 import { addSlotNode, addRequest, readBookings } from '../../services/bookings/booking-sheet.ts';
 import { beginPoll, readPoll, vote } from '../../workspace/model/poll.ts';
 import { ImageStore } from '../images/image-store.ts';
-import { PlainSession } from '../testing/plain-session.ts';
+import { openSession } from '../testing/session.ts';
 import { device } from '../testing/plain-status.ts';
 import { fragmentOf, htmlFile } from '../page/as-html.ts';
 import { exportDocument, exportSpace } from './exports.ts';
@@ -29,7 +29,7 @@ async function picture(): Promise<Uint8Array> {
 }
 
 async function furnished() {
-  const session = new PlainSession();
+  const session = await openSession();
   const address = new ImageStore(session).put(await picture());
   session.pageOf(id(1)).edit([
     {
@@ -93,7 +93,7 @@ describe('a space as files', () => {
   });
 
   test('a link from page to page leads from file to file', async () => {
-    const session = new PlainSession();
+    const session = await openSession();
     session.pageOf(id(1)).edit([{ from: 0, to: 0, insert: `See [it](peerloom:${id(2)}).` }]);
     const documents = [listed(id(1), 'page', 'Plan'), listed(id(2), 'page', 'Ferry notes')];
     const { blob } = await exportSpace(session, 'Harbour', documents, 'markdown');
@@ -101,10 +101,10 @@ describe('a space as files', () => {
     expect(strFromU8(files['Plan.md']!)).toBe('See [it](<Ferry notes.md>).');
   });
 
-  test('Hebrew and Arabic run from the right in the HTML, each paragraph for itself', () => {
+  test('Hebrew and Arabic run from the right in the HTML, each paragraph for itself', async () => {
     const text = 'שלום, זה מבחן.\n\nThis is English.';
     const box = document.createElement('div');
-    box.append(fragmentOf(text, new ImageStore(new PlainSession())));
+    box.append(fragmentOf(text, new ImageStore(await openSession())));
     document.body.append(box);
     expect([...box.querySelectorAll('p')].map(one => getComputedStyle(one).direction)).toEqual([
       'rtl',
@@ -117,7 +117,7 @@ describe('a space as files', () => {
     'documents that share a name longer than a file’s have files of their own',
     { tags: 'rest' },
     async () => {
-      const session = new PlainSession();
+      const session = await openSession();
       const title = 'Minutes '.repeat(15).trim();
       const documents = Array.from({ length: 300 }, (_, n) => listed(id(n + 1), 'page', title));
       const { blob } = await exportSpace(session, 'Harbour', documents, 'markdown');
@@ -189,7 +189,10 @@ describe('a space as files', () => {
 });
 
 describe('what a page says cannot act', () => {
-  const imageStore = new ImageStore(new PlainSession());
+  let imageStore: ImageStore;
+  beforeEach(async () => {
+    imageStore = new ImageStore(await openSession());
+  });
   const hostile = `<img src=x onerror="harmed=1"> <script>harmed=2</script>
 
 <svg onload="harmed=3"><a xlink:href="javascript:harmed=4">x</a></svg>

@@ -17,8 +17,11 @@ import { preview } from '../editor/preview/preview.ts';
 import { ImageStore } from '../images/image-store.ts';
 import { eventually } from '../testing/eventually.ts';
 import { PlainPage } from '../testing/plain-page.ts';
-import { PlainSession, PlainValues } from '../testing/plain-session.ts';
+import { PlainValues } from '../testing/plain-values.ts';
+import { sessionForEach } from '../testing/session.ts';
 import { htmlOf } from '../page/as-html.ts';
+
+const space = sessionForEach();
 
 const badge = '[![Logo](https://example.org/b.svg)](https://example.org/)';
 const badgeHtml = '<a href="https://example.org/">Logo</a>';
@@ -159,7 +162,7 @@ function plain(box: HTMLElement): string {
 }
 function ofText(text: string): HTMLElement {
   const box = document.createElement('div');
-  box.innerHTML = htmlOf(text, new ImageStore(new PlainSession()));
+  box.innerHTML = htmlOf(text, new ImageStore(space()));
   return box;
 }
 

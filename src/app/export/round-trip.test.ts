@@ -7,7 +7,7 @@ import { addDocument, readCatalogue } from '../../workspace/model/catalogue.ts';
 import { addFolder, moveInto, rowsOf } from '../../workspace/model/folders.ts';
 import { titleOf } from '../../workspace/model/titles.ts';
 import { Delivery } from '../import/delivery.ts';
-import { PlainSession } from '../testing/plain-session.ts';
+import { openSession, type TestSession } from '../testing/session.ts';
 import { exportSpace } from './exports.ts';
 
 const words = fc.constantFrom(
@@ -26,7 +26,7 @@ const space = fc.record({
   pages: fc.array(fc.record({ name, text, parent: fc.nat() }), { minLength: 1, maxLength: 5 }),
 });
 
-const pagesOf = (session: PlainSession) =>
+const pagesOf = (session: TestSession) =>
   readCatalogue(session.catalogue.document, session.firstPage)
     .documents.filter(({ documentId }) => documentId !== session.firstPage)
     .map(page => {
@@ -35,7 +35,7 @@ const pagesOf = (session: PlainSession) =>
     });
 
 /** Each folder and page, after the names of the folders above it. */
-function outlineOf(session: PlainSession, format: string): string[] {
+function outlineOf(session: TestSession, format: string): string[] {
   // HTML keeps the words of a text, but not how its Markdown was spelled.
   const kept = (text?: string) =>
     format === 'html' ? text?.replace(/[\s\\>]|\(peerloom:\w+\)|[[\]]/g, '') : text;
@@ -54,7 +54,7 @@ test.each(['markdown', 'json', 'html'] as const)(
   async format => {
     await fc.assert(
       fc.asyncProperty(space, async ({ folders, pages }) => {
-        const first = new PlainSession();
+        const first = await openSession();
         const ids: (OpId | undefined)[] = [undefined];
         for (const folder of folders)
           first.catalogue.transact(
@@ -69,7 +69,7 @@ test.each(['markdown', 'json', 'html'] as const)(
           });
         }
         const file = await exportSpace(first, 'Space', pagesOf(first), format);
-        const session = new PlainSession();
+        const session = await openSession();
         const files = [{ path: file.name, file: file.blob }];
         const { leftOut } = await new Delivery({ session, files, onStage: () => undefined }).run();
         expect(leftOut).toEqual([]);

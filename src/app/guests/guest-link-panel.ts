@@ -64,13 +64,12 @@ export class GuestLinkPanel {
     document: ListedDocument,
     signal: AbortSignal,
   ): Promise<GuestLinkPanel | undefined> {
-    const { runtime } = session;
-    const [service, isCovered] = await Promise.all([session.guests?.(), runtime && hasCode(runtime)]);
-    if (service === undefined || signal.aborted) return undefined;
+    const [service, isCovered] = await Promise.all([session.guests(), hasCode(session.runtime)]);
+    if (signal.aborted) return undefined;
     const panel = new GuestLinkPanel(host, session, service, document);
     const isAlone = session.status().devices.length === 0;
     const isFirstLink = readGuestLinks(session.catalogue.document).length === 0;
-    panel.#offersCode = isCovered === false && (isAlone || isFirstLink);
+    panel.#offersCode = !isCovered && (isAlone || isFirstLink);
     signal.addEventListener(
       'abort',
       service.subscribe(() => host.update()),

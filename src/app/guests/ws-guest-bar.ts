@@ -44,7 +44,7 @@ export class WsGuestBar extends LitElement {
   );
 
   protected override firstUpdated(): void {
-    void this.session.guests?.().then(service => {
+    void this.session.guests().then(service => {
       this.service = service;
       this.#following.follow(service);
     });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { DocumentId } from '../../base/ids.ts';
 import { imagesAwaitedMax } from '../../base/limits.ts';
-import { PlainValues } from '../testing/plain-session.ts';
+import { PlainValues } from '../testing/plain-values.ts';
 import { ImageStore, imageIdFor } from './image-store.ts';
 
 /** Only the head of a picture: the tests here read nothing more. */

@@ -8,14 +8,14 @@ import { moveInto, rowsOf } from '../../workspace/model/folders.ts';
 import { readPoll } from '../../workspace/model/poll.ts';
 import { titleOf } from '../../workspace/model/titles.ts';
 import { exportDocument, type Format } from '../export/exports.ts';
-import { PlainSession } from '../testing/plain-session.ts';
+import { openSession, type TestSession } from '../testing/session.ts';
 import { documentHref } from '../session/route.ts';
 import { Delivery, revertImport, type ImportedDocument, type DeliveryOptions } from './delivery.ts';
 import { brought, greyDot, redDotData, samples, tables } from './exports-of-others.testing.ts';
 import type { Brought } from '../documents/incoming.ts';
 
 async function deliver(files: readonly Brought[], options: Partial<DeliveryOptions> = {}) {
-  const session = (options.session as PlainSession | undefined) ?? new PlainSession();
+  const session = (options.session as TestSession | undefined) ?? (await openSession());
   const delivery: Delivery = new Delivery({
     session,
     files,
@@ -29,7 +29,7 @@ async function deliver(files: readonly Brought[], options: Partial<DeliveryOptio
 }
 
 async function exported(
-  session: PlainSession,
+  session: TestSession,
   { documentId, kind, title }: ImportedDocument,
   format: Format = 'markdown',
 ): Promise<Uint8Array> {
@@ -94,10 +94,8 @@ test(
       { type: 'pictures-elsewhere', count: 1 },
       { type: 'pictures-missing', count: 1 },
     ]);
-    expect(outcome.leftOut).toEqual([
-      { path: 'Trip_files/filelist.xml', reason: 'hidden' },
-      { path: 'app.html', reason: 'web-page' },
-    ]);
+    expect(outcome.leftOut).toEqual([{ path: 'Trip_files/filelist.xml', reason: 'hidden' }]);
+    expect(outcome.attached).toEqual([{ path: 'app.html', reason: 'web-page' }]);
     expect(document.title).not.toBe('ran');
   },
 );
@@ -147,7 +145,7 @@ test(
   'a list is added to the board, the poll or the sheet that it is dropped on',
   { tags: 'slow' },
   async () => {
-    const session = new PlainSession();
+    const session = await openSession();
     const documentId = 'ab'.repeat(16) as ImportedDocument['documentId'];
     const list = [brought('names.txt', 'Ana\nBo\n')];
     for (const kind of ['board', 'poll', 'bookings'] as const)
@@ -162,7 +160,7 @@ test(
 
 test('what came in can be stopped, and taken back', { tags: 'rest' }, async () => {
   const files = Array.from({ length: 40 }, (_, n) => brought(`${String(n)}.md`, `Note ${String(n)}`));
-  const session = new PlainSession();
+  const session = await openSession();
   const delivery: Delivery = new Delivery({
     session,
     files,

@@ -197,7 +197,6 @@ export class Delivery {
         type: 'open',
         files,
         asList: into !== undefined,
-        attaches: session.files !== undefined,
         labels,
       });
       all = opened.type === 'opened' ? opened.count : 0;
@@ -214,7 +213,7 @@ export class Delivery {
         if (performance.now() - this.#listedMs > listedTogetherMs) this.#list();
       }
       this.#list();
-      const wanted = session.files === undefined ? [] : leftOut.filter(({ reason }) => !unwanted.has(reason));
+      const wanted = leftOut.filter(({ reason }) => !unwanted.has(reason));
       for (const [done, { path }] of wanted.entries()) {
         this.#options.onStage({ type: 'attaching', done, all: wanted.length });
         await this.#attach(path);
@@ -379,9 +378,8 @@ export class Delivery {
   }
   async #add(path: string): Promise<{ readonly address: string } | { readonly reason: Reason }> {
     const answer = await this.#ask({ type: 'file', source: path });
-    const files = await this.#options.session.files?.();
-    if (answer.type !== 'file' || answer.file === undefined || files === undefined)
-      return { reason: 'unreadable' };
+    const files = await this.#options.session.files();
+    if (answer.type !== 'file' || answer.file === undefined) return { reason: 'unreadable' };
     if (typeof answer.file === 'string') return { reason: answer.file };
     const { signal } = this.#stopped;
     try {
@@ -413,7 +411,10 @@ export class Delivery {
 }
 
 /** Deletes what was imported, and its folders that are then empty. The documents can be restored. */
-export function revertImport(session: SpaceSession, { documents: became, folders }: Outcome): void {
+export function revertImport(
+  session: Pick<SpaceSession, 'catalogue' | 'firstPage' | 'profile'>,
+  { documents: became, folders }: Outcome,
+): void {
   const remover = { name: session.profile().name, wallMs: Date.now() };
   session.catalogue.transact(catalogue => {
     for (const { documentId, added } of became)

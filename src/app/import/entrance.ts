@@ -10,7 +10,7 @@ import { isListKind } from '../../base/document-kinds.ts';
 import { preload } from '../chunks.ts';
 import { documentKinds } from '../documents/by-kind.ts';
 import { extensionOf } from '../documents/file-names.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { ReplicaSession } from '../session/space-session.ts';
 import { kindOfFile } from './file-kinds.ts';
 import { tell } from '../../ui/tell.ts';
 import type {} from '../documents/dates/dates.ts';
@@ -52,7 +52,7 @@ const around = (event: Event, selector: string): EventTarget | undefined =>
   event.composedPath().find(one => one instanceof Element && one.matches(selector));
 const isIn = (event: Event, selector: string): boolean => around(event, selector) !== undefined;
 
-type Host = ReactiveControllerHost & HTMLElement & { readonly session?: SpaceSession | undefined };
+type Host = ReactiveControllerHost & HTMLElement & { readonly session?: ReplicaSession | undefined };
 
 export class EntranceController implements ReactiveController {
   readonly #host: Host;

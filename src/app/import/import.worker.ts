@@ -21,7 +21,7 @@ async function receive(message: ToWorker): Promise<void> {
     case 'open':
       parcel = new Parcel({
         asList: message.asList,
-        attaches: message.attaches,
+        attaches: true,
         labels: message.labels,
         progress: (done, all) => send({ type: 'read', done, all }),
         ask: (path, readings) => {

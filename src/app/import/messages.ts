@@ -9,7 +9,6 @@ export type ToWorker =
       readonly type: 'open';
       readonly files: readonly Brought[];
       readonly asList: boolean;
-      readonly attaches: boolean;
       readonly labels: Labels;
     }
   | { readonly type: 'encoding'; readonly encoding: string | undefined }

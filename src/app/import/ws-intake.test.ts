@@ -10,7 +10,7 @@ import { workbookOf } from '../documents/spreadsheets.ts';
 import { showSpace } from '../shell.ts';
 import { faultsInTheme } from '../testing/axe.ts';
 import { eventually } from '../testing/eventually.ts';
-import { PlainSession } from '../testing/plain-session.ts';
+import { openSession, type TestSession } from '../testing/session.ts';
 import { screenForEach } from '../testing/screen.ts';
 import { documentHref } from '../session/route.ts';
 import { encodedIn } from './encoded.testing.ts';
@@ -19,7 +19,8 @@ import { cardReader } from '../documents/table-reader.ts';
 
 const root = screenForEach();
 
-async function open(session = new PlainSession('# Plan')): Promise<PlainSession> {
+async function open(given?: TestSession): Promise<TestSession> {
+  const session = given ?? (await openSession('# Plan'));
   showSpace(root(), session);
   await expect.element(page.getByRole('link', { name: 'Plan' })).toBeVisible();
   return session;
@@ -32,7 +33,7 @@ function drop(target: Element, ...files: readonly File[]): void {
   expect(target.dispatchEvent(new DragEvent('drop', how))).toBe(false);
 }
 const list = () => page.getByRole('navigation', { name: 'Documents' }).element();
-const titles = ({ catalogue, firstPage }: PlainSession) =>
+const titles = ({ catalogue, firstPage }: TestSession) =>
   readCatalogue(catalogue.document, firstPage).documents.map(({ title }) => title);
 
 test.each(['light', 'dark'])(

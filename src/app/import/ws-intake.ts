@@ -7,7 +7,7 @@ import { customElement, property, state } from 'lit/decorators.js';
 import { assertNever } from '../../base/assert.ts';
 import { isListKind } from '../../base/document-kinds.ts';
 import { takenSentence } from '../settings/strings.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { ContentSession, ReplicaSession, SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
 import type { DocumentsView } from '../documents/documents-controller.ts';
@@ -164,7 +164,7 @@ export class WsIntake extends LitElement {
   }
 
   /** A single document that was imported without warnings opens at once, with no summary. */
-  #finish(session: SpaceSession, outcome: Outcome): void {
+  #finish(session: ReplicaSession, outcome: Outcome): void {
     const { documents: became, leftOut, restored, end } = outcome;
     const [only] = became;
     const isOne = became.length === 1 && only !== undefined;
@@ -223,7 +223,7 @@ export class WsIntake extends LitElement {
       </div>`;
   }
 
-  #line(session: SpaceSession, one: ImportedDocument): TemplateResult {
+  #line(session: ReplicaSession, one: ImportedDocument): TemplateResult {
     return html`<li>
       <a href=${documentHref(session.spaceId, one.documentId)}>${one.title || one.path}</a>
       <small>${importedFrom[one.kind](one.path)}</small>
@@ -247,7 +247,7 @@ export class WsIntake extends LitElement {
     );
   }
 
-  #summary(session: SpaceSession, outcome: Outcome): TemplateResult {
+  #summary(session: ContentSession, outcome: Outcome): TemplateResult {
     const { documents: became, leftOut, attached, restored } = outcome;
     const hintFor = (reason: Reason): string =>
       reason === 'word-processor' || reason === 'spreadsheet'
@@ -308,7 +308,7 @@ export class WsIntake extends LitElement {
     </button>`;
   }
 
-  #content(session: SpaceSession): TemplateResult | typeof nothing {
+  #content(session: ContentSession): TemplateResult | typeof nothing {
     const { shown } = this;
     switch (shown.type) {
       case 'nothing':

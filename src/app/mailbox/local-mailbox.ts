@@ -35,12 +35,12 @@ export class LocalMailbox extends MailboxService implements MailboxSession {
   constructor(
     runtime: SpaceRuntime,
     names: NamesService,
-    session: SpaceSession,
+    session: Pick<SpaceSession, 'catalogue' | 'files' | 'spaceList'>,
     changed: () => void,
     isCutOff: () => boolean,
   ) {
     // The Content Security Policy allows no request to a server that only a link names.
-    super(runtime, { names, servers: pageServers(), files: () => session.files?.(), isCutOff });
+    super(runtime, { names, servers: pageServers(), files: () => session.files(), isCutOff });
     this.#runtime = runtime;
     this.#names = names;
     this.#isCutOff = isCutOff;

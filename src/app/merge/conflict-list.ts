@@ -7,14 +7,14 @@ import type { DocumentId } from '../../base/ids.ts';
 import { tableOrders } from '../../space/tables/order.ts';
 import { nameOf } from '../../ui/names.ts';
 import { nameOfDevice } from '../people/device-name.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { ContentSession } from '../session/space-session.ts';
 import type { Conflict, ConflictVersion } from '../../workspace/merge/conflicts.ts';
 import { versionInPlace } from './formatted.ts';
 import { strings as acts } from './act-strings.ts';
 import { conflictStrings as words } from './conflict-strings.ts';
 
 export function conflictItem(
-  session: SpaceSession,
+  session: ContentSession,
   { key, documentId, from, to, versions, isSplice }: Conflict,
   titleOf: (id: DocumentId) => string,
   resolve: (text?: string) => void,

@@ -19,7 +19,7 @@ import { setValue } from '../../workspace/model/edits.ts';
 import { addToReview, closeEntry, type ReviewEntry, type Target } from '../../workspace/model/review.ts';
 import { storedTitle } from '../../workspace/model/stored-title.ts';
 import { selfOf } from '../people/directory.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { ContentSession } from '../session/space-session.ts';
 import { twoDevices } from '../testing/two-devices.ts';
 import { untypedKeyOf } from '../../workspace/merge/losses.ts';
 import { entriesFor } from './own-entries.ts';
@@ -53,10 +53,10 @@ function board() {
   };
 }
 type Board = ReturnType<typeof board>;
-const on = (session: SpaceSession) => editingOf(session, documentId, items);
+const on = (session: ContentSession) => editingOf(session, documentId, items);
 
 /** One write for each keystroke. */
-function type(session: SpaceSession, target: Target, more: string): string {
+function type(session: ContentSession, target: Target, more: string): string {
   const title = storedTitle(session, target);
   const before = title.read();
   for (let n = 1; n <= more.length; n++) title.write(before + more.slice(0, n), { before, previous: before });
@@ -81,7 +81,7 @@ test.each<[string, (board: Board) => Target]>([
   expect(review()).toEqual([]);
 });
 
-const setDescription = (session: SpaceSession, text: string) =>
+const setDescription = (session: ContentSession, text: string) =>
   on(session).apply(setValue(undefined, 'description', text));
 const inCatalogue = {
   title: ({ ana, bo }: Board) => {
@@ -134,7 +134,7 @@ test('a loss that version 1.0 also stores shows once, and one that it closed is 
 
 test('a loser stays in Review although a later title has its letters around others', () => {
   const { ana, bo, review } = board();
-  const write = (session: SpaceSession, ...titles: string[]) => {
+  const write = (session: ContentSession, ...titles: string[]) => {
     for (const title of titles)
       storedTitle(session, { documentId }).write(title, { before: '', previous: '' });
   };

@@ -3,7 +3,7 @@ import { readLostValue, type ShownValue } from '../../workspace/merge/lost-value
 import { setValue } from '../../workspace/model/edits.ts';
 import type { ReviewEntry } from '../../workspace/model/review.ts';
 import type { Editing } from '../documents/editing.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { ContentSession, SpaceSession } from '../session/space-session.ts';
 import { strings } from './strings.ts';
 
 function textOf(value: ShownValue): string {
@@ -23,7 +23,7 @@ export function lostValueOf(session: Pick<SpaceSession, 'catalogue' | 'valuesOf'
     lost,
     now: textOf(read.now),
     canRestore,
-    restore: (editing: Editing): void =>
+    restore: (editing: Editing<ContentSession>): void =>
       field === 'when' && node
         ? editing.retitle(node.id, lost, value)
         : editing.apply(setValue(node, field, value)),

@@ -3,9 +3,9 @@ import { openEntries } from '../../workspace/merge/open-entries.ts';
 import { quoteRivals } from '../../workspace/merge/rivals.ts';
 import { joinDisplaced } from '../../workspace/merge/tables/displaced-text.ts';
 import { readReview, type ReviewEntry } from '../../workspace/model/review.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { ContentSession } from '../session/space-session.ts';
 
-export function entriesFor(session: SpaceSession): readonly ReviewEntry[] {
+export function entriesFor(session: ContentSession): readonly ReviewEntry[] {
   if (session.isReader) return [];
   const own = session.devicesOfPerson(session.deviceId);
   const entries = readReview(session.catalogue.document).filter(

@@ -5,12 +5,14 @@ import { showSpace } from '../shell.ts';
 import { writtenApart, type ApartEdit } from '../testing/apart.ts';
 import { accessibilityFaults } from '../testing/axe.ts';
 import { expectFocus, focused } from '../testing/focus.ts';
-import { PlainSession } from '../testing/plain-session.ts';
+import type { PlainPage } from '../testing/plain-page.ts';
+import { openSession, type TestSession } from '../testing/session.ts';
 import { peer, replica, status } from '../testing/plain-status.ts';
 import { screenForEach } from '../testing/screen.ts';
 
 const root = screenForEach();
-let session: PlainSession;
+let session: TestSession;
+let first: PlainPage;
 
 const before = 'Supper at eight.\n\nBring knives.\n\nThe end';
 const yoko = ' Yoko brings the table.';
@@ -31,7 +33,8 @@ const button = (name: string) => view.getByRole('button', { name, exact: true })
 /** `names`: who wrote; the first is Yoko, who looks at the page. */
 async function open(names: readonly string[], edits: readonly (readonly ApartEdit[])[]): Promise<void> {
   const written = writtenApart(before, ...edits);
-  session = new PlainSession(written.page);
+  first = written.page;
+  session.showPage(first);
   const peers = names.map((_name, n) => peer(n + 1));
   session.mergedOn = [{ documentId: session.firstPage, text: written.text }];
   const bead = (n: number) => ({
@@ -54,8 +57,8 @@ async function open(names: readonly string[], edits: readonly (readonly ApartEdi
   await expect.element(view).toBeVisible();
 }
 
-beforeEach(() => {
-  session = new PlainSession();
+beforeEach(async () => {
+  session = await openSession();
 });
 
 test.each([
@@ -125,17 +128,15 @@ test(
   async () => {
     await open(['Ana'], usual);
     const at = session.page.text().indexOf('table');
-    session.page.receive([{ from: at, to: at, insert: 'LONG ' }], { name: 'Ana', colour: 2 });
-    session.changed(session.firstPage);
+    first.receive([{ from: at, to: at, insert: 'LONG ' }], { name: 'Ana', colour: 2 });
     await expect.element(places.first()).toHaveTextContent('Yoko brings the LONG table.');
     // Ana keeps only her text, on her device.
     const from = session.page.text().indexOf(' Yoko');
     const long = session.page.text().indexOf('LONG');
-    session.page.receive([
+    first.receive([
       { from: long + 5, to: long + 11, insert: '' },
       { from, to: long, insert: '' },
     ]);
-    session.changed(session.firstPage);
     await expect.element(places.first()).toHaveTextContent('Your sentence removed. Undo');
     await expect.element(view).toHaveTextContent('Some of it has been removed since.');
     await button('Undo').click();
@@ -150,7 +151,6 @@ test('several others are “theirs”, and nothing can be done to a page that wa
   session.catalogue.transact(document =>
     removeDocument(document, session.firstPage, { name: 'Bo', wallMs: 0 }),
   );
-  session.changed(session.firstPage);
   await expect.element(view.getByRole('heading', { name: 'A page that was deleted' })).toBeVisible();
   await expect.element(button('Keep only theirs')).not.toBeInTheDocument();
   await expect.element(view).not.toHaveTextContent('Nothing was lost');

@@ -18,7 +18,7 @@ import { closeEntry, type ReviewEntry } from '../../workspace/model/review.ts';
 import type { StoredText } from '../../ui/field.ts';
 import { storedTitle } from '../../workspace/model/stored-title.ts';
 import { nameOfDevice } from '../people/device-name.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { ContentSession, DocumentsSession, SpaceSession } from '../session/space-session.ts';
 import { noteOf } from '../../workspace/merge/open-entries.ts';
 import { strings as all } from './strings.ts';
 import { styles } from './ws-merged.styles.ts';
@@ -34,7 +34,7 @@ const closeLabels: Partial<Record<ReviewEntry['type'], string>> = {
   rivals: strings.keep,
 };
 
-const isMoved = (session: SpaceSession, { documentId, node }: ReviewEntry['target']): boolean =>
+const isMoved = (session: DocumentsSession, { documentId, node }: ReviewEntry['target']): boolean =>
   typeof (
     documentId &&
     node &&
@@ -42,7 +42,7 @@ const isMoved = (session: SpaceSession, { documentId, node }: ReviewEntry['targe
   ) === 'string';
 
 /** What happened, in one sentence. */
-export function sentenceOf(session: SpaceSession, entry: ReviewEntry): string {
+export function sentenceOf(session: ContentSession, entry: ReviewEntry): string {
   const { type, target, author } = entry;
   const isOwn = author !== undefined && session.devicesOfPerson(session.deviceId).includes(author);
   const name = nameOf((author && nameOfDevice(session, author)) ?? '');
@@ -132,8 +132,7 @@ export class WsReviewList extends LitElement {
     const [{ documentId }, [removed = '', added = '']] = [entry.target, entry.text.split('\n')];
     const undo = async (): Promise<void> => {
       const { undoLateEdit } = await import('../../workspace/merge/late-edits.ts');
-      const { runtime } = this.session;
-      if (runtime !== undefined) await undoLateEdit(runtime, this.session, entry);
+      await undoLateEdit(this.session.runtime, this.session, entry);
       this.#close(entry);
     };
     return html`<li>

@@ -4,7 +4,7 @@ import type { ReplicaId } from '../../base/ids.ts';
 import type { PeerStatus, SyncStatus } from '../../replica/status.ts';
 import { initialsOf, nameOf } from '../../ui/names.ts';
 import { Naming } from '../session/naming.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { PeopleSession } from '../session/space-session.ts';
 import type { Actor } from './observation.ts';
 import { strings } from './view-strings.ts';
 
@@ -18,7 +18,7 @@ interface Actors {
 }
 
 export function actorsOf(
-  session: SpaceSession,
+  session: PeopleSession,
   status: SyncStatus,
   tabIndexes: ReadonlyMap<ReplicaId, number>,
 ): Actors {

@@ -78,7 +78,7 @@ export class Observer {
     const session = this.#session;
     const atMs = nowMs();
     // Counted as in People, which may be open beside the network view.
-    const status = session.shownStatus?.() ?? session.status();
+    const status = session.shownStatus();
     const reading = session.network.read();
     for (const [id, tabIndex] of reading.tabIndexes) this.#tabIndexes.set(id, tabIndex);
     const { self, others } = actorsOf(session, status, this.#tabIndexes);
@@ -149,7 +149,7 @@ export class Observer {
     ];
   }
   get #member() {
-    return this.#session.runtime?.replica.group?.member;
+    return this.#session.replica.group?.member;
   }
   /** Peers report a pre-candidate as a candidate. */
   #ownRole(): RaftRole {

@@ -24,7 +24,7 @@ import {
 } from './doctor-strings.ts';
 import { ServerChecks } from './server-checks.ts';
 import { icons } from '../../ui/all-icons.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { PeopleSession, SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
 import { styles } from './ws-doctor.styles.ts';
 
@@ -38,7 +38,9 @@ const nothingAsked: Asked = { stun: undefined, turn: undefined, relay: undefined
 export class WsDoctor extends LitElement {
   static override styles = [base, styles];
 
-  @property({ attribute: false }) session: SpaceSession | undefined;
+  @property({ attribute: false }) session:
+    | (PeopleSession & Pick<SpaceSession, 'network' | 'shownStatus'>)
+    | undefined;
   @state() private asked: Asked = nothingAsked;
   readonly #servers = new ServerChecks(() => this.requestUpdate());
   #asking: AbortController | undefined;
@@ -94,8 +96,8 @@ export class WsDoctor extends LitElement {
     ]);
   }
 
-  #steps(session: SpaceSession): readonly Step[] {
-    const status = session.shownStatus?.() ?? session.status();
+  #steps(session: PeopleSession & Pick<SpaceSession, 'network' | 'shownStatus'>): readonly Step[] {
+    const status = session.shownStatus();
     const people = session.people();
     const { links, neighbours } = session.network.read();
     const nameOf = (id: ReplicaId): string =>

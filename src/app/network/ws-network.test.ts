@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import { faultsInTheme } from '../testing/axe.ts';
 import { expectFocus } from '../testing/focus.ts';
-import { PlainSession } from '../testing/plain-session.ts';
+import { openSession, type TestSession } from '../testing/session.ts';
 import { peer, replica, status } from '../testing/plain-status.ts';
 import { screenForEach } from '../testing/screen.ts';
 import { showSpace } from '../shell.ts';
@@ -18,12 +18,12 @@ const clock = new Map([
 ]);
 
 const root = screenForEach();
-let session: PlainSession;
+let session: TestSession;
 const pill = () => page.getByRole('button', { name: /^(?:Saved|Offline)/ });
 const view = () => page.getByRole('region', { name: 'Network view' });
 
 async function open(): Promise<void> {
-  session = new PlainSession('# Plan\n\nwords');
+  session = await openSession('# Plan\n\nwords');
   session.network.reading = {
     ...session.network.reading,
     clock,

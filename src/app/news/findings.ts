@@ -16,7 +16,7 @@ import { isNoteOf } from '../../workspace/model/note-ids.ts';
 import { noteIdOf } from '../../workspace/model/notes.ts';
 import { decodePerson, type Directory } from '../../workspace/model/people.ts';
 import { directoryOf } from '../people/directory.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { DocumentsSession, ContentSession } from '../session/space-session.ts';
 import { readResult } from '../../workspace/model/date-poll.ts';
 import { registerFields, cardFields } from '../../workspace/model/fields.ts';
 import { readReview } from '../../workspace/model/review.ts';
@@ -83,12 +83,15 @@ export interface Writing {
 }
 
 export class Finder {
-  readonly #session: SpaceSession;
+  readonly #session: ContentSession;
   readonly #reader: { readonly deviceId: DeviceId; readonly name: string };
   #listed: Directory | undefined;
 
   /** `reader`: for whom things are news. */
-  constructor(session: SpaceSession, reader = { deviceId: session.deviceId, name: session.profile().name }) {
+  constructor(
+    session: ContentSession,
+    reader = { deviceId: session.deviceId, name: session.profile().name },
+  ) {
     this.#reader = reader;
     this.#session = session;
   }
@@ -142,7 +145,7 @@ export class Finder {
       const { comments = [] } =
         readThreads(this.#session.valuesOf(documentId).document).find(({ id }) => id === key) ?? {};
       const comment = comments.find(one => one.key === keyOf(op.id));
-      const isInvolved = comments.some(({ author }) => this.isOwn(this.#session.replica?.deviceOf(author)));
+      const isInvolved = comments.some(({ author }) => this.isOwn(this.#session.replica.deviceOf(author)));
       return comment ? [{ ...found, id: comment.key, ...this.#commentEntry(comment.text, isInvolved) }] : [];
     });
   }
@@ -253,7 +256,7 @@ export class Finder {
       )
       .flatMap(({ at, line }): NewsEntry[] => {
         const { id } = page.anchorOf(at, at + 1).start;
-        const by = id === null ? undefined : this.#session.replica?.deviceOf(id.replicaId);
+        const by = id === null ? undefined : this.#session.replica.deviceOf(id.replicaId);
         if (id === null || this.isOwn(by)) return [];
 
         const mention = { id: keyOf(id), type: 'mention', by, wallMs, text: line } as const;
@@ -290,7 +293,7 @@ export class Finder {
         .filter(({ resolved }) => !resolved)
         .flatMap(({ id: key, comments }) =>
           comments.flatMap(({ key: id, author, wallMs, text }) =>
-            inComment({ id, documentId, key, by: this.#session.replica?.deviceOf(author), wallMs, text }),
+            inComment({ id, documentId, key, by: this.#session.replica.deviceOf(author), wallMs, text }),
           ),
         );
       return [...inText(documentId), ...inThreads];
@@ -328,7 +331,7 @@ export class Finder {
 }
 
 /** Where its subject is now: a card may have moved to another board. */
-export function located(session: SpaceSession, entry: NewsEntry): NewsEntry {
+export function located(session: DocumentsSession, entry: NewsEntry): NewsEntry {
   const id = nodeOf(entry.key);
   const card = id && followMoves(session, { documentId: entry.documentId, id });
   return card ? { ...entry, documentId: card.documentId, key: keyOf(card.id) } : entry;

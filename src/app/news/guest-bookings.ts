@@ -8,13 +8,13 @@ import { itemIdsOf } from '../../guests/members/items.ts';
 import { profileOf, readGuests } from '../../services/guest-links/records.ts';
 import { isPast } from '../../workspace/model/sheet.ts';
 import { shownTitle } from '../documents/dates/local-dates.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { DocumentsSession, ContentSession } from '../session/space-session.ts';
 import type { NewsEntry } from './findings.ts';
 import { strings } from './strings.ts';
 
 /** What guests have done in answers that `known` lacks. It adds those answers to `known`. */
 export function guestBookingsIn(
-  session: SpaceSession,
+  session: Pick<ContentSession, 'group' | 'valuesOf'>,
   documentId: DocumentId,
   known: Set<string>,
   sinceMs: number,
@@ -73,7 +73,7 @@ export function guestBookingsIn(
  * an organiser has to tell them. It adds to `known` those that are no news.
  */
 export function movedUpIn(
-  session: SpaceSession,
+  session: Pick<ContentSession, 'group' | 'valuesOf'>,
   documentId: DocumentId,
   known: Set<string>,
   sinceMs: number,
@@ -109,12 +109,16 @@ export function movedUpIn(
 }
 
 /** A decision that this tab has not loaded yet takes no place away. */
-const hasPlace = (session: SpaceSession, documentId: DocumentId, requestId: string): boolean =>
+const hasPlace = (
+  session: Pick<ContentSession, 'group' | 'valuesOf'>,
+  documentId: DocumentId,
+  requestId: string,
+): boolean =>
   (session.group.decisionOf(requestId)?.type ?? 'confirmed') === 'confirmed' &&
   !isRequestWithdrawn(session.valuesOf(documentId).document, requestId);
 
 /** What to send to a guest who moved up, with the slot as it is now. Undefined for any other entry. */
-export function messageFor(session: SpaceSession, entry: NewsEntry, sheet: string): string | undefined {
+export function messageFor(session: DocumentsSession, entry: NewsEntry, sheet: string): string | undefined {
   if (entry.request?.isMovedUp !== true) return undefined;
   const { document } = session.valuesOf(entry.documentId);
   const guest = guestOf(document, entry.request.wish);
@@ -135,7 +139,10 @@ export function withChanges(fresh: readonly NewsEntry[]): NewsEntry[] {
 }
 
 /** With the request's present outcome. Undefined once its guest is removed, or has lost the place that they moved up to. */
-export function guestSentence(session: SpaceSession, { documentId, request }: NewsEntry): string | undefined {
+export function guestSentence(
+  session: Pick<ContentSession, 'group' | 'valuesOf'>,
+  { documentId, request }: NewsEntry,
+): string | undefined {
   const { document } = session.valuesOf(documentId);
   const guest = request && guestOf(document, request.wish);
   if (request === undefined || guest === undefined || guest.isRemoved) return undefined;

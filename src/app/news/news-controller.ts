@@ -20,7 +20,7 @@ export class NewsController {
         loaded.follow(this.news);
         host.requestUpdate();
       };
-      if (session.replica) whenIdle(() => void load().catch((error: unknown) => console.warn(error)));
+      whenIdle(() => void load().catch((error: unknown) => console.warn(error)));
       return () => undefined;
     });
   }

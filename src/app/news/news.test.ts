@@ -15,7 +15,6 @@ import { addDocument } from '../../workspace/model/catalogue.ts';
 import { Note } from '../../workspace/model/notes.ts';
 import { Directory } from '../../workspace/model/people.ts';
 import { selfOf } from '../people/directory.ts';
-import type { PlainSession } from '../testing/plain-session.ts';
 import { twoDevices } from '../testing/two-devices.ts';
 import { guestSentence, messageFor } from './guest-bookings.ts';
 import { News } from './news.ts';
@@ -128,7 +127,7 @@ test('a guest who moved up is named with a message, while they have the place', 
   expect(found()).toEqual([]);
   for (const step of moveUp(document, sheetId, bo.group, 2)) sheet.transact(step);
   expect(found()).toEqual([]);
-  (bo as PlainSession).group.requests.set(name, { type: 'confirmed', place: 1 });
+  bo.group.requests.set(name, { type: 'confirmed', place: 1 });
   found();
   found();
   expect(news.entries.map(entry => [guestSentence(bo, entry), messageFor(bo, entry, 'Climbing')])).toEqual([
@@ -158,7 +157,7 @@ test('the answer to a booking is news, unless the person watched it come', () =>
         wallMs: 5,
         random,
       });
-      (bo as PlainSession).group.requests.set(name, { type, place: 1 });
+      bo.group.requests.set(name, { type, place: 1 });
     });
   news.show(sheetId);
   ask('Kayak', 'confirmed');

@@ -13,7 +13,7 @@ import { loggedEditsOf } from '../../replica/documents/concurrent-edits.ts';
 import { keepChoice, storedPreference } from '../../ui/preferences.ts';
 import { readCatalogue, type CatalogueEntry } from '../../workspace/model/catalogue.ts';
 import { noteIdPrefix } from '../../workspace/model/note-ids.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { ContentSession, SpaceSession } from '../session/space-session.ts';
 import { Finder, type NewsEntry } from './findings.ts';
 import { closeEntry } from '../../workspace/model/review.ts';
 import { readGuestLinks } from '../../services/guest-links/links.ts';
@@ -68,7 +68,7 @@ function latestOf(entries: readonly NewsEntry[]): NewsEntry[] {
 }
 
 export class News {
-  readonly #session: SpaceSession;
+  readonly #session: ContentSession;
   readonly #key: string;
   readonly #subscribers = new Set<(fresh: readonly NewsEntry[]) => void>();
   #state: Stored;
@@ -77,7 +77,7 @@ export class News {
   #timer: number | undefined;
   #stop: (() => void) | undefined;
 
-  constructor(session: SpaceSession) {
+  constructor(session: ContentSession) {
     this.#session = session;
     this.#key = `peerloom/news/${session.spaceId}`;
     this.#state = {
@@ -267,7 +267,7 @@ export class News {
   ): NewsEntry[] {
     const texts = new Map<DocumentId, number>();
     const found = batches.flatMap(batch => {
-      const writing = { by: this.#session.replica?.deviceOf(batch.replicaId), wallMs: batch.stamp.wallMs };
+      const writing = { by: this.#session.replica.deviceOf(batch.replicaId), wallMs: batch.stamp.wallMs };
       return loggedEditsOf([batch]).flatMap(({ documentId, entries }) => {
         changed.add(noteIdPrefix(documentId));
         if (entries.length === 0) texts.set(documentId, writing.wallMs);
@@ -286,7 +286,6 @@ export class News {
     const seen = new Map(this.#state.clock);
     const clock = new Map(seen);
     const batches: Batch[] = [];
-    if (replica === undefined) return { batches, count: 0, clock: [...clock] };
     let missing = 0;
     for (const [id, length] of replica.clock) {
       if (length <= (seen.get(id) ?? 0) || finder.isOwn(replica.deviceOf(id))) continue;

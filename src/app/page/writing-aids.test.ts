@@ -4,7 +4,7 @@ import { userEvent } from 'vitest/browser';
 import '../../ui/tokens.css';
 import type { DocumentId } from '../../base/ids.ts';
 import { PlainPage } from '../testing/plain-page.ts';
-import { PlainValues } from '../testing/plain-session.ts';
+import { PlainValues } from '../testing/plain-values.ts';
 import { eventually } from '../testing/eventually.ts';
 import type { Commenting } from '../editor/comment-marks.ts';
 import { openEditor } from '../editor/editor.ts';

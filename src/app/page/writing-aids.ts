@@ -13,7 +13,7 @@ import { insertButton } from '../editor/insert-button.ts';
 import { mentionMenu } from '../editor/mention-menu.ts';
 import { tableMenu } from '../editor/table-menu.ts';
 import { peopleToMention } from '../people/mention-choices.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { PeopleSession, SpaceSession } from '../session/space-session.ts';
 import type { PageEditor } from '../editor/editor.ts';
 import { PageNotes, hrefIn, type PageNotesOptions } from './page-notes.ts';
 import { styleKeys } from '../editor/style-keys.ts';
@@ -25,11 +25,11 @@ export interface WritingAidsOptions {
   readonly documents: () => readonly LinkedDocument[];
   readonly hrefOf: (id: DocumentId) => string;
   /** Whose members `@` suggests. */
-  readonly session?: SpaceSession;
+  readonly session?: PeopleSession;
 }
 
 /** The features that a card's note has too. */
-export const formatting = (session: SpaceSession | undefined): Extension => [
+export const formatting = (session: PeopleSession | undefined): Extension => [
   caretMenu,
   slashMenu,
   tableMenu,

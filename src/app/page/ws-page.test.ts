@@ -4,7 +4,8 @@ import { load } from '../chunks.ts';
 import '../../ui/tokens.css';
 import { accessibilityFaults } from '../testing/axe.ts';
 import { PlainPage } from '../testing/plain-page.ts';
-import { PlainSession, PlainValues } from '../testing/plain-session.ts';
+import { PlainValues } from '../testing/plain-values.ts';
+import { openSession } from '../testing/session.ts';
 import { WsPage } from './ws-page.ts';
 import { eventually } from '../testing/eventually.ts';
 
@@ -19,7 +20,7 @@ async function open(text: string, prepare?: (page: PlainPage) => void) {
   prepare?.(page);
   const element = new WsPage();
   element.style.height = '1000px';
-  Object.assign(element, { page, values: new PlainValues(), session: new PlainSession() });
+  Object.assign(element, { page, values: new PlainValues(), session: await openSession() });
   const said: string[] = [];
   element.addEventListener('remark-made', ({ detail }) => said.push(detail));
   document.body.append(element);

@@ -1,15 +1,15 @@
 /** Display names and labels for devices. */
 import type { DeviceId } from '../../base/ids.ts';
 import { Naming } from '../session/naming.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { PeopleSession } from '../session/space-session.ts';
 import { kindName } from './kind-strings.ts';
 
 /** The display name of the person who uses a device; undefined if unknown. */
-export const nameOfDevice = (session: SpaceSession, deviceId: DeviceId): string | undefined =>
+export const nameOfDevice = (session: PeopleSession, deviceId: DeviceId): string | undefined =>
   deviceNamer(session)(deviceId);
 
 /** `nameOfDevice` for many devices: the status, which is costly to derive, is read once. */
-export function deviceNamer(session: SpaceSession): (deviceId: DeviceId) => string | undefined {
+export function deviceNamer(session: PeopleSession): (deviceId: DeviceId) => string | undefined {
   const naming = new Naming(session);
   return deviceId => {
     const name = naming.chosenName(deviceId);

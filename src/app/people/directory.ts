@@ -3,11 +3,11 @@ import type { ReactiveControllerHost } from 'lit';
 import type { DeviceId } from '../../base/ids.ts';
 import { Following } from '../../ui/following.ts';
 import { Naming } from '../session/naming.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { PeopleSession } from '../session/space-session.ts';
 import { isDrawnName } from './first-profile.ts';
 import { type PersonRef, type Listing, Directory } from '../../workspace/model/people.ts';
 
-export function directoryOf(session: SpaceSession): Directory {
+export function directoryOf(session: PeopleSession): Directory {
   const { peers, devices: inLog } = session.status();
   const colours = new Map([...session.met()].map(([deviceId, { profile }]) => [deviceId, profile.colour]));
   for (const { deviceId, replicaId } of peers)
@@ -27,10 +27,10 @@ export function directoryOf(session: SpaceSession): Directory {
     for (const device of devices)
       listings.set(device, { devices, name: profile?.name, label, colour: profile?.colour });
   }
-  return new Directory(listings, session.replica && (write => new Naming(session).authorOf(write)));
+  return new Directory(listings, write => new Naming(session).authorOf(write));
 }
 
-export const selfOf = (session: SpaceSession): PersonRef => ({
+export const selfOf = (session: PeopleSession): PersonRef => ({
   deviceId: session.deviceId,
   ...session.profile(),
 });
@@ -39,7 +39,7 @@ export const selfOf = (session: SpaceSession): PersonRef => ({
 export class DirectoryController {
   /** The same object until something changes. */
   directory = new Directory();
-  readonly #following: Following<SpaceSession>;
+  readonly #following: Following<PeopleSession>;
 
   constructor(host: ReactiveControllerHost) {
     this.#following = new Following(host, session => {
@@ -54,7 +54,7 @@ export class DirectoryController {
     });
   }
 
-  follow(session: SpaceSession): void {
+  follow(session: PeopleSession): void {
     this.#following.follow(session);
   }
 }

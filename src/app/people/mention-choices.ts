@@ -2,7 +2,7 @@
 import { beginsWord } from '../../base/text-match.ts';
 import { handleOf } from '../../ui/mentions.ts';
 import { nameOf } from '../../ui/names.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { PeopleSession } from '../session/space-session.ts';
 import { directoryOf } from './directory.ts';
 import { strings } from './mention-strings.ts';
 
@@ -16,7 +16,7 @@ export interface MentionChoice {
 const choicesMax = 8;
 
 /** `typed`: what follows the `@`, in lower case. A name that is typed out needs no suggestion. */
-export function peopleToMention(session: SpaceSession, typed: string): MentionChoice[] {
+export function peopleToMention(session: PeopleSession, typed: string): MentionChoice[] {
   const directory = directoryOf(session);
   const all = directory.everyone();
   const here = session

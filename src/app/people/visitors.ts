@@ -11,7 +11,7 @@ import { readBackwards } from '../../workspace/changes/list-changes.ts';
 import { isPersonalBatch } from '../../workspace/changes/personal-batch.ts';
 import { adminsOf } from '../session/naming.ts';
 import { isAlwaysOn, latestName } from '../session/devices.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { PeopleSession } from '../session/space-session.ts';
 import { isDrawnName } from './first-profile.ts';
 
 interface Search {
@@ -21,12 +21,12 @@ interface Search {
 }
 
 export class Visitors {
-  readonly #session: SpaceSession;
+  readonly #session: PeopleSession;
   readonly #runtime: SpaceRuntime;
   readonly #changed: () => void;
   readonly #searches = new Map<DeviceId, Search>();
 
-  constructor(session: SpaceSession, runtime: SpaceRuntime, changed: () => void) {
+  constructor(session: PeopleSession, runtime: SpaceRuntime, changed: () => void) {
     this.#session = session;
     this.#runtime = runtime;
     this.#changed = changed;

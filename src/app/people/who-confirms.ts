@@ -5,24 +5,26 @@ import type { ConfirmerChoice, Confirmers } from '../../services/bookings/who-co
 import { askFor } from '../../ui/ask.ts';
 import { directoryOf } from './directory.ts';
 import { adminsOf } from '../session/naming.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { PeopleSession, SpaceSession } from '../session/space-session.ts';
 import { strings } from './confirmer-strings.ts';
 import { nameOf } from '../../ui/names.ts';
 import { wholeListOf } from '../../ui/format.ts';
 
-const isAlwaysOn = (session: SpaceSession, device: DeviceId): boolean =>
+const isAlwaysOn = (session: PeopleSession, device: DeviceId): boolean =>
   session.named().names.get(device)?.isAlwaysOn === true;
 
-export const confirmersOf = (session: SpaceSession): Confirmers | undefined =>
+export const confirmersOf = (session: PeopleSession & Pick<SpaceSession, 'group'>): Confirmers | undefined =>
   session.group.confirmers?.status(device => isAlwaysOn(session, device));
 
-export const isAdmin = (session: SpaceSession): boolean => adminsOf(session).includes(session.deviceId);
+export const isAdmin = (session: PeopleSession): boolean => adminsOf(session).includes(session.deviceId);
 
-export const isOwnChoice = ({ group }: SpaceSession, choice: ConfirmerChoice | undefined): boolean =>
-  group.ours.some(device => device === choice);
+export const isOwnChoice = (
+  { group }: Pick<SpaceSession, 'group'>,
+  choice: ConfirmerChoice | undefined,
+): boolean => group.ours.some(device => device === choice);
 
 function pendingSentence(
-  session: SpaceSession,
+  session: PeopleSession & Pick<SpaceSession, 'group'>,
   { choice, count, voters, pending }: Confirmers,
 ): string | undefined {
   if (pending === undefined || choice === undefined) return undefined;
@@ -48,21 +50,23 @@ function pendingSentence(
     : `${first} ${strings.pendingPerson[pending](now, ownerOf(choice))}`;
 }
 
-export function pendingLine(session: SpaceSession): TemplateResult | typeof nothing {
+export function pendingLine(
+  session: PeopleSession & Pick<SpaceSession, 'group'>,
+): TemplateResult | typeof nothing {
   const confirmers = confirmersOf(session);
   const sentence = confirmers && pendingSentence(session, confirmers);
   return sentence === undefined ? nothing : html`<p class="promise pending">${sentence}</p>`;
 }
 
 /** This browser has the space open in several tabs. */
-export const hasOtherTabs = (session: SpaceSession): boolean =>
+export const hasOtherTabs = (session: PeopleSession): boolean =>
   session.status().peers.some(({ sameDevice, state }) => sameDevice && state !== 'gone');
 
-export function tabsLine(session: SpaceSession): TemplateResult | typeof nothing {
+export function tabsLine(session: PeopleSession): TemplateResult | typeof nothing {
   return hasOtherTabs(session) ? html`<p class="promise">${strings.tabsShareVote}</p>` : nothing;
 }
 
-export async function askWhoConfirms(session: SpaceSession): Promise<void> {
+export async function askWhoConfirms(session: PeopleSession & Pick<SpaceSession, 'group'>): Promise<void> {
   const confirmers = confirmersOf(session);
   if (confirmers === undefined) return;
   const { choice, count, voters } = confirmers;
@@ -111,7 +115,7 @@ export async function askWhoConfirms(session: SpaceSession): Promise<void> {
   );
 }
 
-export const whoConfirmsButton = (session: SpaceSession): TemplateResult =>
+export const whoConfirmsButton = (session: PeopleSession & Pick<SpaceSession, 'group'>): TemplateResult =>
   html`<button type="button" class="button" @click=${() => void askWhoConfirms(session)}>
     ${strings.open}
   </button>`;

@@ -1,7 +1,7 @@
 /** Suggests people after an `@` in the text area that it shares a parent with. */
 import { LitElement, css, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { PeopleSession } from '../session/space-session.ts';
 import { peopleToMention, type MentionChoice } from './mention-choices.ts';
 import { frameStrings } from '../session/frame-strings.ts';
 
@@ -52,7 +52,7 @@ export class WsMentions extends LitElement {
     }
   `;
 
-  @property({ attribute: false }) session: SpaceSession | undefined;
+  @property({ attribute: false }) session: PeopleSession | undefined;
   @state() private choices: readonly MentionChoice[] = [];
   @state() private chosen = 0;
   /** Where the `@` is. */

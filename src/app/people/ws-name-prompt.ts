@@ -12,7 +12,7 @@ import { nameOf } from '../../ui/names.ts';
 import { tell } from '../../ui/tell.ts';
 import { isPersonalBatch } from '../../workspace/changes/personal-batch.ts';
 import { frameStrings } from '../session/frame-strings.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { DocumentsSession, PeopleSession, SpaceSession } from '../session/space-session.ts';
 import { isDrawnName } from './first-profile.ts';
 import { strings } from './strings.ts';
 
@@ -86,14 +86,14 @@ export class WsNamePrompt extends LitElement {
     if (this.session !== undefined && this.#following.follow(this.session)) this.#check(this.session);
   }
 
-  #check(session: SpaceSession): void {
+  #check(session: DocumentsSession & Pick<SpaceSession, 'awaitedSince' | 'profile'>): void {
     const isWanted = isDrawnName(session.profile().name) && storedPreference(skippedKey) === undefined;
     this.isShown =
       isWanted && (session.isReader ? session.awaitedSince === undefined : this.#findEdit(session));
   }
 
-  #findEdit({ replica, opening, deviceId }: SpaceSession): boolean {
-    if (replica === undefined || this.#hasEdited) return this.#hasEdited;
+  #findEdit({ replica, opening, deviceId }: DocumentsSession): boolean {
+    if (this.#hasEdited) return true;
     const { delivered, replicaId, clock } = replica;
     const ownLength = clock.get(replicaId) ?? 0;
     let unsearched = ownLength - (this.#searched ?? opening.clock.get(replicaId) ?? 0);
@@ -108,7 +108,7 @@ export class WsNamePrompt extends LitElement {
     return this.#hasEdited;
   }
 
-  #save(event: SubmitEvent, session: SpaceSession): void {
+  #save(event: SubmitEvent, session: PeopleSession): void {
     event.preventDefault();
     const name = this.renderRoot.querySelector('input')?.value.trim() ?? '';
     tell(this, 'profile-changed', { ...session.profile(), name });

@@ -156,7 +156,7 @@ export class WsPeople extends LitElement {
       label,
       run: () => tell(this, 'person-asked', { type, device: key as DeviceId, name }),
     });
-    const { isFounder, admins = [] } = this.session?.runtime?.locks.state ?? {};
+    const { isFounder, admins = [] } = this.session?.access.state ?? {};
     const canPromote =
       (isFounder === true || admins.some(one => one === this.session?.deviceId)) &&
       !admins.includes(key as DeviceId) &&

@@ -3,17 +3,18 @@ import { beforeEach, describe, expect, test } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import { showSpace } from '../shell.ts';
 import { faultsInTheme } from '../testing/axe.ts';
-import { PlainSession, type PlainPersons } from '../testing/plain-session.ts';
+import { openSession, type TestSession } from '../testing/session.ts';
+import type { StagedPersons } from '../testing/staged-peers.ts';
 import { device, peer, status } from '../testing/plain-status.ts';
 import { screenForEach } from '../testing/screen.ts';
 import './ws-person.ts';
 
 const root = screenForEach();
-let session: PlainSession;
-let persons: PlainPersons;
+let session: TestSession;
+let persons: StagedPersons;
 
 beforeEach(async () => {
-  session = new PlainSession('# Plan');
+  session = await openSession('# Plan');
   persons = await session.group.loadPersons();
 });
 async function open(): Promise<void> {

@@ -8,7 +8,7 @@ import type { DeviceId } from '../../base/ids.ts';
 import { tell } from '../../ui/tell.ts';
 import { load } from '../chunks.ts';
 import type { PersonSession } from '../session/raft-group-session.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { PeopleSession, SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
 import { dialogStyles } from '../../ui/dialog.styles.ts';
 import { Following } from '../../ui/following.ts';
@@ -139,7 +139,7 @@ export class WsPerson extends LitElement {
     }
   }
 
-  #asked(session: SpaceSession, persons: PersonSession): TemplateResult {
+  #asked(session: PeopleSession, persons: PersonSession): TemplateResult {
     const name = nameOf((persons.asker && nameOfDevice(session, persons.asker)) ?? '');
     const { asked } = strings;
     return html`<section class="asked" aria-label=${asked.label}>

@@ -42,14 +42,14 @@ function audienceOf(runtime: SpaceRuntime): string {
 }
 
 export class OwnBells {
-  readonly #session: SpaceSession;
+  readonly #session: Pick<SpaceSession, 'mailbox' | 'spaceList'>;
   readonly #runtime: SpaceRuntime;
   readonly #server: string;
   /** All inputs of the last finished renewal. */
   #renewedFor = '';
   #subscriptionChanges = 0;
 
-  constructor(session: SpaceSession, runtime: SpaceRuntime, server: string) {
+  constructor(session: Pick<SpaceSession, 'mailbox' | 'spaceList'>, runtime: SpaceRuntime, server: string) {
     this.#session = session;
     this.#runtime = runtime;
     this.#server = server;

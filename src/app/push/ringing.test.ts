@@ -4,6 +4,7 @@ import type { DocumentId } from '../../base/ids.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { addDocument } from '../../workspace/model/catalogue.ts';
 import { bellsMap } from '../../workspace/model/bells.ts';
+import type { MailboxSession } from '../session/mailbox-session.ts';
 import { twoDevices } from '../testing/two-devices.ts';
 import { Ringing } from './ringing.ts';
 
@@ -13,8 +14,8 @@ test('a mention rings an absent member once the mailbox has it, and again only i
   const { ana, bo, meet } = twoDevices();
   const status = { isOn: true, isCurrent: false };
   const names = new Map([[bo.deviceId, { name: 'Bo', wallMs: 1 }]]);
-  Object.assign(ana, { mailbox: { status }, named: () => ({ names }) });
-  const ringing = new Ringing(ana, { replica: ana.replica } as SpaceRuntime, 'ws://localhost/signal', 0);
+  const session = Object.assign(ana, { mailbox: { status } as MailboxSession, named: () => ({ names }) });
+  const ringing = new Ringing(session, { replica: ana.replica } as SpaceRuntime, 'ws://localhost/signal', 0);
   const sent = vi.spyOn(globalThis, 'fetch').mockResolvedValue(new Response(null, { status: 204 }));
   onTestFinished(() => sent.mockRestore());
   bo.catalogue.transact(catalogue => {

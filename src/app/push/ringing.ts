@@ -13,12 +13,12 @@ import { bellsMap, bellsOf } from '../../workspace/model/bells.ts';
 import { nodeOf } from '../../workspace/model/edits.ts';
 import { Finder } from '../news/findings.ts';
 import { Naming } from '../session/naming.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { ContentSession, SpaceSession } from '../session/space-session.ts';
 
 type Edits = ReturnType<typeof loggedEditsOf>;
 
 export class Ringing {
-  readonly #session: SpaceSession;
+  readonly #session: ContentSession & Pick<SpaceSession, 'mailbox'>;
   readonly #runtime: SpaceRuntime;
   readonly #server: string;
   readonly #sinceMs: number;
@@ -31,7 +31,12 @@ export class Ringing {
   readonly #due = new Set<string>();
 
   /** Nothing written before `sinceMs` rings. */
-  constructor(session: SpaceSession, runtime: SpaceRuntime, server: string, sinceMs: number) {
+  constructor(
+    session: ContentSession & Pick<SpaceSession, 'mailbox'>,
+    runtime: SpaceRuntime,
+    server: string,
+    sinceMs: number,
+  ) {
     this.#session = session;
     this.#runtime = runtime;
     this.#server = server;

@@ -7,9 +7,8 @@ import type { RaftGroupClient, WishState } from '../../replica/raft-group/client
 import type { RaftGroupView, RecoveryRefusal } from '../../replica/raft-group/view.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { whenLoaded } from '../chunks.ts';
-import type { PersonBook } from '../people/person-book.ts';
 import type { ValuesSession } from '../session/document-session.ts';
-import type { RaftGroupSession } from '../session/raft-group-session.ts';
+import type { PersonSession, RaftGroupSession } from '../session/raft-group-session.ts';
 import type { RaftGroupServices } from './raft-group-services.ts';
 
 /** A busy page may never be idle. */
@@ -107,10 +106,10 @@ export class LocalRaftGroup implements RaftGroupSession {
     (await this.#join()).restored();
   }
 
-  get persons(): PersonBook | undefined {
+  get persons(): PersonSession | undefined {
     return this.#joined?.persons;
   }
-  async loadPersons(): Promise<PersonBook | undefined> {
+  async loadPersons(): Promise<PersonSession | undefined> {
     return (await this.#join()).loadPersons();
   }
   get ours(): readonly DeviceId[] {

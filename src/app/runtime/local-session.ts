@@ -9,7 +9,6 @@ import {
 } from '../../base/ids.ts';
 import type { SpaceKeys } from '../../base/space-keys.ts';
 import { TraceRing } from '../../base/trace.ts';
-import type { DeviceNames } from '../../replica/peers/device-names.ts';
 import type { Shown } from '../../replica/replica-driver.ts';
 import type { Replica } from '../../replica/replica.ts';
 import type { Locks, LockState } from '../../space/access/api.ts';
@@ -313,7 +312,7 @@ export class LocalSession implements SpaceSession {
   met(): ReadonlyMap<DeviceId, Met> {
     return this.#people.book.met;
   }
-  named(): DeviceNames {
+  named(): ReturnType<SpaceSession['named']> {
     return this.#people.names;
   }
   isProtected(): boolean {
@@ -346,6 +345,9 @@ export class LocalSession implements SpaceSession {
 
   shareLink(): string {
     return this.runtime.locks.shareLink();
+  }
+  get access(): SpaceSession['access'] {
+    return this.runtime.locks;
   }
   get isReader(): boolean {
     return this.replica.isReader;

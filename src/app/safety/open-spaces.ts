@@ -58,7 +58,7 @@ export class OpenSpaces {
   readonly #signal: AbortSignal;
 
   /** `signal` closes all but the space on the screen. */
-  constructor({ mailbox }: SpaceSession, runtime: SpaceRuntime, signal: AbortSignal) {
+  constructor({ mailbox }: Pick<SpaceSession, 'mailbox'>, runtime: SpaceRuntime, signal: AbortSignal) {
     this.#shown = { runtime, mailbox };
     this.#signal = signal;
     const close = async (): Promise<void> => {

@@ -18,7 +18,11 @@ const offerCheckMs = 60_000;
 const recordCheckMs = 5000;
 
 /** `beside`: an element of the space's frame. */
-export function watchOwnCode(session: SpaceSession, runtime: SpaceRuntime, beside: Element): void {
+export function watchOwnCode(
+  session: Pick<SpaceSession, 'mailbox' | 'spaceList'>,
+  runtime: SpaceRuntime,
+  beside: Element,
+): void {
   const watch = async (): Promise<void> => {
     // A task in Settings, or another tab, may make the record at any time.
     while (!hasRecord()) await new Promise(resolve => setTimeout(resolve, recordCheckMs));

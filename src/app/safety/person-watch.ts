@@ -27,7 +27,7 @@ const fetchMs = 60_000;
 const appliedKey = 'peerloom recovery applied';
 
 export async function watchPerson(
-  session: SpaceSession,
+  session: Pick<SpaceSession, 'mailbox' | 'spaceList'>,
   runtime: SpaceRuntime,
   beside: Element,
 ): Promise<void> {
@@ -76,7 +76,7 @@ function exchangeOf(person: Person, runtime: SpaceRuntime): () => Promise<void> 
 /** Another device has replaced the code, which must also end in spaces that nobody opens here. */
 async function applyEverywhere(
   { record, withheld, key }: Person,
-  session: SpaceSession,
+  session: Pick<SpaceSession, 'mailbox' | 'spaceList'>,
   runtime: SpaceRuntime,
 ): Promise<void> {
   const [choice] = record.choices;

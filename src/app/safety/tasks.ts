@@ -25,7 +25,7 @@ import { adoptLegacyCodes, legacyCodesOf } from '../people/own-person.ts';
 import { appRoot } from '../session/app-root.ts';
 import { pageServers } from '../session/page-servers.ts';
 import { settingsHref } from '../session/route.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { PeopleSession, SpaceSession } from '../session/space-session.ts';
 import { type OpenSpaces, type OpenSpace, applyAndSend, applyRecord } from './open-spaces.ts';
 import { printoutOf } from './printout.ts';
 import { strings } from './strings.ts';
@@ -52,7 +52,7 @@ export interface SpaceLine {
 }
 
 export interface TaskContext {
-  readonly session: SpaceSession;
+  readonly session: PeopleSession & Pick<SpaceSession, 'setProfile' | 'spaceList'>;
   readonly runtime: SpaceRuntime;
   readonly tools: Rendezvous;
   readonly person: Person;

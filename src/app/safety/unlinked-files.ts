@@ -4,7 +4,7 @@ import { writeDeleted } from '../../space/files/file-list.ts';
 import { readCatalogue } from '../../workspace/model/catalogue.ts';
 import { fileListOf, listedFiles } from '../attachments/listed-files.ts';
 import { contentOf } from '../documents/by-kind.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { DocumentsSession, SpaceSession } from '../session/space-session.ts';
 
 /** Documents in the trash link nothing: they are about to be erased. */
 export async function unlinkedFiles(session: SpaceSession): Promise<ReturnType<typeof listedFiles>> {
@@ -19,7 +19,7 @@ export async function unlinkedFiles(session: SpaceSession): Promise<ReturnType<t
   return files.filter(({ id }) => !linked.has(id));
 }
 
-export function setDeleted(session: SpaceSession, ids: readonly string[], isDeleted: boolean): void {
+export function setDeleted(session: DocumentsSession, ids: readonly string[], isDeleted: boolean): void {
   for (const id of ids)
     fileListOf(session).transact(list => writeDeleted(list, id, isDeleted ? Date.now() : undefined));
 }

@@ -25,7 +25,7 @@ export class WsErase extends LitElement {
 
   /** Resolves to the status message. After an erasure the page reloads. */
   async #erase(session: SpaceSession): Promise<string> {
-    const [access] = await Promise.all([session.locks(), session.loadMailbox?.()]);
+    const [access] = await Promise.all([session.locks(), session.loadMailbox()]);
     const { isFounder, admins = [] } = access.state;
     if (!isFounder && !admins.includes(session.deviceId)) return strings.refused['not-admin'];
     const [{ openConflicts, versionTexts }, { entriesFor }] = await Promise.all([
@@ -64,7 +64,7 @@ export class WsErase extends LitElement {
     this.message = strings.busy;
     this.isBusy = true;
     const { runtime } = session;
-    const unsubscribe = runtime?.driver.subscribe(
+    const unsubscribe = runtime.driver.subscribe(
       () => (this.progress = runtime.locks.erasure?.progress ?? 0),
     );
     const outcome = await access.eraseHistory(session.profile().name).finally(unsubscribe);

@@ -123,7 +123,7 @@ export class WsSafety extends LitElement {
     const runtime = this.session?.runtime;
     if (runtime !== undefined && hasRecord())
       ownPerson(runtime).then(person => (this.person = person), console.warn);
-    this.session?.vault?.().then(vault => (this.vault = vault), console.warn);
+    this.session?.vault().then(vault => (this.vault = vault), console.warn);
   }
   readonly #takeLink = (): void => {
     const [, secret] = location.hash.split(addHref);
@@ -135,8 +135,9 @@ export class WsSafety extends LitElement {
   };
 
   async #run(task: Task): Promise<void> {
-    const [{ session }, runtime] = [this, this.session?.runtime];
-    if (session === undefined || runtime === undefined) return;
+    const { session } = this;
+    if (session === undefined) return;
+    const { runtime } = session;
     this.#task.abort();
     const { signal } = (this.#task = new AbortController());
     this.lines = new Map();
@@ -152,7 +153,7 @@ export class WsSafety extends LitElement {
         await aborted(signal);
         lock?.release();
       });
-      const [person] = await Promise.all([ownPerson(runtime), session.loadMailbox?.(), findPublicRoot()]);
+      const [person] = await Promise.all([ownPerson(runtime), session.loadMailbox(), findPublicRoot()]);
       this.person = person;
       await task({
         session,

@@ -10,16 +10,16 @@ import type { StoredPerson } from '../../workspace/model/people.ts';
 import { latestName } from './devices.ts';
 import { skeletonOf } from './name-skeleton.ts';
 import { namingStrings as words } from './naming-strings.ts';
-import type { SpaceSession } from './space-session.ts';
+import type { PeopleSession, SpaceSession } from './space-session.ts';
 
 /** In an unrestricted space, its founder. Empty in a space whose secret names no founder. */
-export function adminsOf(session: SpaceSession): readonly DeviceId[] {
-  const { admins, founder } = session.lockState() ?? session.runtime?.locks.state ?? {};
+export function adminsOf(session: PeopleSession): readonly DeviceId[] {
+  const { admins, founder } = session.lockState() ?? session.access.state;
   return admins ?? (founder === undefined ? [] : [founder]);
 }
 
 /** An admin or, where there is none, any writer. */
-export function mayManage(session: SpaceSession): boolean {
+export function mayManage(session: PeopleSession): boolean {
   const admins = adminsOf(session);
   return !session.isReader && (admins.length === 0 || admins.includes(session.deviceId));
 }
@@ -29,10 +29,7 @@ export function mayManage(session: SpaceSession): boolean {
  * them into a new log.
  */
 export const isErasedLog = (replica: SpaceSession['replica'], name: ReplicaId): boolean =>
-  replica !== undefined &&
-  (replica.gate?.generation ?? 0) > 0 &&
-  name !== replica.replicaId &&
-  (replica.clock.get(name) ?? 0) <= 1;
+  (replica.gate?.generation ?? 0) > 0 && name !== replica.replicaId && (replica.clock.get(name) ?? 0) <= 1;
 
 /**
  * `short`: only what a clash of names calls for. `full`: also the mark of an admin and, for admins, earlier names.
@@ -48,12 +45,12 @@ const adminSkeleton = skeletonOf('admin');
 
 /** It holds for one moment. Make a new one for each rendering. */
 export class Naming {
-  readonly #session: SpaceSession;
+  readonly #session: PeopleSession;
   /** The devices that are in the space, with the names that those online have announced. */
   readonly #present = new Map<DeviceId, string | undefined>();
   #skeletons: (readonly [DeviceId, string])[] | undefined;
 
-  constructor(session: SpaceSession, { peers, devices } = session.status(), people = session.people()) {
+  constructor(session: PeopleSession, { peers, devices } = session.status(), people = session.people()) {
     this.#session = session;
     const names = new Map(people.map(({ replicaId, profile }) => [replicaId, profile.name]));
     for (const { deviceId } of devices) this.#present.set(deviceId, undefined);
@@ -86,17 +83,14 @@ export class Naming {
   /** The label of whoever signed an operation. */
   authorOf({ replicaId }: OpId, detail?: Detail): string {
     const { replica } = this.#session;
-    const deviceId = replica?.deviceOf(replicaId);
-    const label =
-      deviceId === undefined
-        ? nameOf(replica ? '' : this.#session.writerOf(replicaId).profile.name)
-        : this.label(deviceId, undefined, detail);
+    const deviceId = replica.deviceOf(replicaId);
+    const label = deviceId === undefined ? nameOf('') : this.label(deviceId, undefined, detail);
     return isErasedLog(replica, replicaId) ? words.unverified(label) : label;
   }
 
   /** An import, or a card's move to another board, copies other people's comments under its own signature. */
   commenter(write: OpId, stored: StoredPerson): string {
-    const signer = this.#session.replica?.deviceOf(write.replicaId);
+    const signer = this.#session.replica.deviceOf(write.replicaId);
     if (signer === undefined) return nameOf(stored.name);
     const isOwn = this.#session.devicesOfPerson(signer).some(device => device === stored.deviceId);
     return isOwn ? this.authorOf(write) : words.copied(nameOf(stored.name), this.authorOf(write));

@@ -1,6 +1,6 @@
 import { LitElement } from 'lit';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { PlainSession } from '../testing/plain-session.ts';
+import { openSession } from '../testing/session.ts';
 import { peer, status } from '../testing/plain-status.ts';
 import { SessionController } from './session-controller.ts';
 
@@ -13,8 +13,8 @@ const together = (holding: number, keeping: boolean) =>
   ({ type: 'together', holding, known: 3, keeping, signaling: 'connected' }) as const;
 const peers = [peer(1), peer(2)];
 
-test('while changes are on their way the screens are not drawn again, unless the disk refuses', () => {
-  const session = new PlainSession('');
+test('while changes are on their way the screens are not drawn again, unless the disk refuses', async () => {
+  const session = await openSession();
   session.show(status(together(1, true), { peers }));
   const host = document.body.appendChild(new Host());
   onTestFinished(() => host.remove());

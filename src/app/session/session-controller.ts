@@ -167,7 +167,7 @@ export class SessionController {
   #read(): void {
     const session = this.#session;
     if (session === undefined) return;
-    const status = session.shownStatus?.() ?? session.status();
+    const status = session.shownStatus();
     const people = session.people();
     const naming = new Naming(session, status, people);
     const labelled = people.map(person => {
@@ -196,7 +196,7 @@ export class SessionController {
       calm,
       missing,
       lostCopy: session.lostCopy(),
-      isSlowed: session.isSlowed?.() === true,
+      isSlowed: session.isSlowed(),
       people: labelled,
       nameNotes: Object.fromEntries(
         [session.deviceId, ...devices.others.map(({ key }) => key as DeviceId)].map(id => [
@@ -236,7 +236,7 @@ export class SessionController {
       keysFirst(() => {
         this.#endDip();
         // Takes the status as it is by now: what came since is no news of its own.
-        const present = this.#session?.shownStatus?.() ?? this.#session?.status() ?? status;
+        const present = this.#session?.shownStatus() ?? status;
         if (this.view !== undefined)
           this.view = { ...this.view, calm: this.#session?.visitors?.leaveOut(present) ?? present };
         this.#read();

@@ -1,6 +1,6 @@
 /**
- * The UI's interface to an open space. start.ts gives the components the real session, a replica over
- * WebRTC and IndexedDB. Component tests give them a small one, which lacks the optional members.
+ * The UI's interface to an open space. `LocalSession` implements it: in the app over WebRTC and IndexedDB, and
+ * in component tests on an in-memory platform. A component takes the part that it needs.
  */
 import type { Changed } from '../../space/document-sessions.ts';
 import type { DeviceId, DocumentId, ReplicaId, SpaceId } from '../../base/ids.ts';
@@ -19,6 +19,8 @@ import type { StorageSession } from './storage-session.ts';
 import type { RaftGroupSession } from './raft-group-session.ts';
 import type { MergedPage, Merge } from './merge-session.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
+import type { AccessService } from '../../space/services/access.ts';
+import type { Decisions } from '../../services/bookings/booking-sheet.ts';
 import type { GuestLink } from '../../services/guest-links/links.ts';
 import type { GuestService } from '../../guests/members/service.ts';
 
@@ -51,11 +53,12 @@ export interface UnsharedText {
   readonly page: string;
 }
 
-export interface SpaceSession {
-  readonly group: RaftGroupSession;
-  readonly lecture: LectureSession;
-  /** The log, for what is new. Absent in a session that has none. */
-  readonly replica?: Pick<
+/** Which space this is, and which replica of it. */
+export interface ReplicaSession {
+  readonly spaceId: SpaceId;
+  readonly deviceId: DeviceId;
+  /** For reading the log. A key rotation replaces it. */
+  readonly replica: Pick<
     Replica,
     | 'clock'
     | 'delivered'
@@ -66,11 +69,16 @@ export interface SpaceSession {
     | 'automatically'
     | 'gate'
     | 'replicaId'
+    | 'group'
   >;
+  /** This device joined by a reading link. Edits through this session change nothing. */
+  readonly isReader: boolean;
+}
+
+/** The documents of the space, and the log that they are built from. */
+export interface DocumentsSession extends ReplicaSession {
   /** When this session began, and the vector clock then. Code that loads later starts here, and misses nothing. */
   readonly opening: { readonly wallMs: number; readonly clock: ReadonlyMap<ReplicaId, number> };
-  readonly spaceId: SpaceId;
-  readonly deviceId: DeviceId;
   readonly firstPage: DocumentId;
   /** The first page. */
   readonly page: PageSession;
@@ -80,6 +88,44 @@ export interface SpaceSession {
   valuesOf(documentId: DocumentId): ValuesSession;
   /** Called when anybody changes something in a document: at once, and often. */
   subscribeDocuments(notify: (documentId: DocumentId, changed?: Changed) => void): () => void;
+}
+
+/** Who is in the space, what they are called, and what they may do. */
+export interface PeopleSession extends ReplicaSession {
+  status(): SyncStatus;
+  /** Ourselves first, then the peers of `status().peers` in a stable order. */
+  people(): readonly Person[];
+  /** Who writes this log, present or not, and whether they do so on this device. */
+  writerOf(replicaId: ReplicaId): { readonly profile: Profile; readonly self: boolean };
+  /** All devices of the person who owns this one, ascending. Readers know them too. */
+  devicesOfPerson(deviceId: DeviceId): readonly DeviceId[];
+  /** The other devices that this device has ever connected to in this space. */
+  met(): ReadonlyMap<DeviceId, Met>;
+  /** What the log says of each device, also of those that never connected to this one. */
+  named(): Pick<DeviceNames, 'names' | 'allNames' | 'rekeyedMs'>;
+  profile(): Profile;
+  /** The founder and the admins, also in an unrestricted space; and the access control code, once it is loaded. */
+  readonly access: Pick<AccessService, 'state' | 'loaded'>;
+  /** Undefined until an access list is received or `locks` is called. `subscribe` reports changes. */
+  lockState(): LockState | undefined;
+  /**
+   * Called when the status, the people or the profile changed; changes are gathered over some tens
+   * of milliseconds.
+   */
+  subscribe(notify: () => void): () => void;
+}
+
+/** For code that reads documents as people see them: with names, decided bookings and guest links. */
+export interface ContentSession extends DocumentsSession, PeopleSession {
+  readonly group: Decisions & Pick<RaftGroupSession, 'subscribe'>;
+  /** The guest links that have not ended. */
+  guestLinks(): readonly GuestLink[];
+}
+
+/** The whole session, for the frame and for screens that span several features. */
+export interface SpaceSession extends ContentSession {
+  readonly group: RaftGroupSession;
+  readonly lecture: LectureSession;
   readonly spaceList: SpaceList;
   /** The document that was shown when the space was last open here. */
   readonly lastDocument: DocumentId | undefined;
@@ -97,35 +143,18 @@ export interface SpaceSession {
   merge(): Merge | undefined;
   /** The pages that both sides wrote on; none if there was no such disconnection. */
   mergedPages(): Promise<readonly MergedPage[]>;
-  status(): SyncStatus;
   /** How many changes this tab has shown before a reload and does not have now. */
   missing(): number;
   /** The browser had lost this device's copy, and the user has not dismissed the notice yet. */
   lostCopy(): boolean;
   /** Dismisses the notices about missing, lost and recovered changes. */
   goOn(): void;
-  /** Ourselves first, then the peers of `status().peers` in a stable order. */
-  people(): readonly Person[];
-  /** Who writes this log, present or not, and whether they do so on this device. */
-  writerOf(replicaId: ReplicaId): { readonly profile: Profile; readonly self: boolean };
   /** Where a peer's caret is, if it is anywhere. */
   caretOf(replicaId: ReplicaId): { readonly documentId: DocumentId; readonly at: number } | undefined;
-  /** All devices of the person who owns this one, ascending. Readers know them too. */
-  devicesOfPerson(deviceId: DeviceId): readonly DeviceId[];
-  /** The other devices that this device has ever connected to in this space. */
-  met(): ReadonlyMap<DeviceId, Met>;
-  /** What the log says of each device, also of those that never connected to this one. */
-  named(): Pick<DeviceNames, 'names' | 'allNames' | 'rekeyedMs'>;
   /**
    * Whether the browser has promised not to evict this device's copy when disk space runs short.
    */
   isProtected(): boolean;
-  profile(): Profile;
-  /**
-   * Called when the status, the people or the profile changed; changes are gathered over some tens
-   * of milliseconds.
-   */
-  subscribe(notify: () => void): () => void;
   setProfile(profile: Profile): void;
   /** The network switch of this tab. */
   setNetwork(on: boolean): void;
@@ -136,38 +165,33 @@ export interface SpaceSession {
    * what this device may do.
    */
   shareLink(): string;
-  /** This device joined by a reading link. Edits through this session change nothing. */
-  readonly isReader: boolean;
-  /** Undefined until an access list is received or `locks` is called. `subscribe` reports changes. */
-  lockState(): LockState | undefined;
   /** Loads the code for access lists. */
   locks(): Promise<Locks>;
   /** What this device wrote before it became a reader, and nobody else has. */
   unsharedText(): Promise<readonly UnsharedText[]>;
   readonly pasted: PastedTexts;
   readonly storage: StorageSession;
-  /** Loads its code. Absent where there is no network to find a vault on. */
-  vault?(): Promise<VaultSession>;
+  /** Loads the vault's code. */
+  vault(): Promise<VaultSession>;
   /** `status`, with changes counted as History counts them, and not in batches. */
-  shownStatus?(): SyncStatus;
+  shownStatus(): SyncStatus;
   /** Undefined until the code that finds them has loaded (people/visitors.ts). */
-  readonly visitors?:
+  readonly visitors:
     | { among(status: SyncStatus): readonly DeviceId[]; leaveOut(status: SyncStatus): SyncStatus }
     | undefined;
-  /** Loads their code. Absent where there is no disk and no network. */
-  files?(): Promise<Files>;
+  /** Loads the code for attachments. */
+  files(): Promise<Files>;
   /** Undefined until `loadMailbox` has succeeded. `subscribe` reports changes. */
-  readonly mailbox?: MailboxSession | undefined;
-  /** Loads its code, and polls it. Never rejects. */
-  loadMailbox?(): Promise<void>;
+  readonly mailbox: MailboxSession | undefined;
+  /** Loads the code for the mailbox, and polls it. Never rejects. */
+  loadMailbox(): Promise<void>;
   /** Whether the server's limits hold up a relayed link. */
-  isSlowed?(): boolean;
-  /** Those that have not ended. */
-  guestLinks?(): readonly GuestLink[];
+  isSlowed(): boolean;
   /** The mailbox and this sheet's inboxes were read after its last change. */
-  hasAllRequests?(documentId: DocumentId): boolean;
-  guests?(): Promise<GuestService>;
-  /** For features that run services of their own. */
-  readonly runtime?: SpaceRuntime;
+  hasAllRequests(documentId: DocumentId): boolean;
+  /** Loads the code for guest links, and starts serving them. */
+  guests(): Promise<GuestService>;
+  /** For a lazy feature that starts a service or a job of its own. Screens read state through the other members. */
+  readonly runtime: SpaceRuntime;
   close(): void;
 }

@@ -9,8 +9,8 @@ import { withdrawClaims } from '../../space/files/withdraw-claims.ts';
 import { quoted } from '../../ui/quote-strings.ts';
 import { strings } from './remove-strings.ts';
 
-function warningsOf(session: SpaceSession): string[] {
-  const { pill, devices } = session.shownStatus?.() ?? session.status();
+function warningsOf(session: Pick<SpaceSession, 'group' | 'shownStatus'>): string[] {
+  const { pill, devices } = session.shownStatus();
   if (devices.length === 0) return [strings.last];
   const changes = 'changes' in pill ? pill.changes : 0;
   return [
@@ -41,7 +41,7 @@ export async function removeSpace(session: SpaceSession): Promise<string> {
   const tabs = held.filter(({ name = '' }) => name.startsWith(`peerloom/${spaceId}/`));
   if (new Set(tabs.map(({ clientId }) => clientId)).size > 1) return strings.otherTabs;
   if (isLast) {
-    await session.loadMailbox?.();
+    await session.loadMailbox();
     const question = { title: strings.staysTitle, text: strings.stays, no: strings.no, yes: strings.anyway };
     if ((await session.mailbox?.withdraw()) === false && !(await ask(question))) return '';
   }

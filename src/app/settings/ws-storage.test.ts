@@ -4,16 +4,19 @@ import type { DocumentId } from '../../base/ids.ts';
 import { addDocument, readCatalogue, removeDocument } from '../../workspace/model/catalogue.ts';
 import { purge } from '../../workspace/model/folders.ts';
 import { accessibilityFaults, faultsInTheme } from '../testing/axe.ts';
-import { PlainSession } from '../testing/plain-session.ts';
+import { openSession } from '../testing/session.ts';
 import { takenSentence } from './strings.ts';
 import type { WsStorage } from './ws-storage.ts';
 import './ws-storage.ts';
 
 let element: WsStorage;
 
+const ownBackup = async (): Promise<File> =>
+  new File([(await element.session!.storage.wholeSpace()).file], 'backup.peerloom');
+
 beforeEach(async () => {
   element = document.createElement('ws-storage');
-  element.session = new PlainSession('words');
+  element.session = await openSession('words');
   document.body.append(element);
   await page.getByText('Storage and more').click();
 });
@@ -53,7 +56,7 @@ test('keyboard: asking the browser, and its answer is said', async () => {
 
 test('a file that is read in: what became of it is said, in words for each refusal', async () => {
   const input = page.getByLabelText('Restore from a file');
-  await userEvent.upload(input, new File([new Uint8Array(3)], 'changes.peerloom'));
+  await userEvent.upload(input, await ownBackup());
   await expect.element(page.getByText('You already have everything in that file.')).toBeVisible();
   const refusals = ['not-a-backup', 'newer-version', 'another-space', 'seal', 'incomplete'] as const;
   const said = refusals.map((reason): string => takenSentence({ ok: false, reason, added: 2 }));
@@ -76,9 +79,9 @@ test(
       expect.stringMatching(/^words \d{4}-\d\d-\d\d\.peerloom$/),
       expect.stringMatching(/^words \d{4}-\d\d-\d\d link\.txt$/),
     ]);
-    const { storage } = element.session ?? new PlainSession();
+    const { storage } = element.session!;
     vi.spyOn(storage, 'importFile').mockResolvedValue({ ok: false, reason: 'another-space', added: 0 });
-    const carry = vi.spyOn(storage, 'carry');
+    const carry = vi.spyOn(storage, 'carry').mockResolvedValue('other-link');
     await userEvent.upload(page.getByLabelText('Restore from a file'), new File(['x'], 'other.peerloom'));
     await page.getByRole('textbox', { name: 'Link of that space' }).fill('https://example.org/s#abc');
     expect(await accessibilityFaults()).toEqual([]);
@@ -131,7 +134,7 @@ test('[WHO9] a backup offers what was emptied from the trash, but not what was e
       purge(catalogue, id);
     }
   });
-  await userEvent.upload(page.getByLabelText('Restore from a file'), new File(['x'], 'backup.peerloom'));
+  await userEvent.upload(page.getByLabelText('Restore from a file'), await ownBackup());
   await page.getByRole('button', { name: 'Restore “' }).click();
   await expect.element(page.getByText('“words” is back in the list.')).toBeVisible();
   expect(readCatalogue(session.catalogue.document, session.firstPage).removed).toMatchObject([

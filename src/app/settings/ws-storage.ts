@@ -9,7 +9,7 @@ import { restorableDocuments, shownTitleOf } from '../documents/deleted-document
 import { fileNameOf } from '../documents/markdown-files.ts';
 import { saveFile } from '../../ui/save-file.ts';
 import { icons } from '../../ui/all-icons.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { DocumentsSession, PeopleSession, SpaceSession } from '../session/space-session.ts';
 import {
   type EncryptedCopy,
   type StorageReading,
@@ -86,10 +86,10 @@ export class WsStorage extends LitElement {
     });
   }
   /** Of a long name, the day is still there. */
-  #fileName(session: SpaceSession, nameOf: NameOf, end: string): string {
+  #fileName(session: DocumentsSession, nameOf: NameOf, end: string): string {
     return fileNameOf(nameOf(spaceNameOf(session).slice(0, 50), dayOf(new Date())), end);
   }
-  #saveLink(session: SpaceSession): void {
+  #saveLink(session: DocumentsSession & Pick<SpaceSession, 'shareLink'>): void {
     const text = words.linkFile(spaceNameOf(session), session.shareLink(), session.isReader);
     saveFile(this.#fileName(session, words.linkName, 'txt'), new Blob([text], { type: 'text/plain' }));
   }
@@ -115,7 +115,7 @@ export class WsStorage extends LitElement {
       return words.carried[await session.storage.carry(file, await note.text())];
     });
   }
-  #open(session: SpaceSession, file: File): void {
+  #open(session: Pick<SpaceSession, 'storage'>, file: File): void {
     const text = this.link?.value ?? '';
     void this.#do(async () => words.carried[await session.storage.carry(file, text)]);
   }
@@ -153,7 +153,7 @@ export class WsStorage extends LitElement {
   }
 
   /** For each device that lacks something: a file to carry there. */
-  #carried(session: SpaceSession): TemplateResult | typeof nothing {
+  #carried(session: PeopleSession & Pick<SpaceSession, 'storage'>): TemplateResult | typeof nothing {
     const lacking = session.status().devices.filter(({ lacks }) => lacks !== 0);
     if (lacking.length === 0) return nothing;
     const names = lacking.map(({ deviceId }) => nameOf(nameOfDevice(session, deviceId) ?? ''));
@@ -179,7 +179,7 @@ export class WsStorage extends LitElement {
       </ul>`;
   }
 
-  #deleted(session: SpaceSession): TemplateResult | typeof nothing {
+  #deleted(session: DocumentsSession): TemplateResult | typeof nothing {
     if (this.deleted.length === 0) return nothing;
     const restore = (entry: CatalogueEntry): void => {
       session.catalogue.transact(catalogue => restoreDocument(catalogue, entry.documentId));
@@ -192,7 +192,7 @@ export class WsStorage extends LitElement {
       </div>`;
   }
 
-  #compaction(session: SpaceSession): TemplateResult | typeof nothing {
+  #compaction(session: Pick<SpaceSession, 'mailbox' | 'storage'>): TemplateResult | typeof nothing {
     const compaction = session.storage.compaction?.();
     if (!isWorthOffering(compaction, session.mailbox?.status.failure === 'mailbox-full')) return nothing;
     const compact = () => void this.#do(() => compaction.compact().then(() => words.compacted));
@@ -269,7 +269,9 @@ export class WsStorage extends LitElement {
   }
 
   /** Where a backup needs a link: to be saved with it, or to be opened. */
-  #linkOf(session: SpaceSession): TemplateResult | typeof nothing {
+  #linkOf(
+    session: DocumentsSession & Pick<SpaceSession, 'shareLink' | 'storage'>,
+  ): TemplateResult | typeof nothing {
     const { foreign } = this;
     if (foreign !== undefined)
       return html`<form

@@ -5,7 +5,7 @@
 import type { LitElement, PropertyValues } from 'lit';
 import type { SyncStatus } from '../../replica/status.ts';
 import { afterOpening, load, whenLoaded } from '../chunks.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { PeopleSession, SpaceSession } from '../session/space-session.ts';
 import type { RemarkController } from '../status/remark-controller.ts';
 import type { DocumentsController } from '../documents/documents-controller.ts';
 import { nobodyAfterMs } from './joiner-timeouts.ts';
@@ -16,7 +16,7 @@ import { frameStrings } from '../session/frame-strings.ts';
 const joinerMs = 5000;
 
 interface Host extends LitElement {
-  readonly session: SpaceSession | undefined;
+  readonly session: Pick<SpaceSession, 'firstPage' | 'mailbox' | 'page'> | undefined;
   joining: boolean;
 }
 
@@ -50,7 +50,10 @@ export class JoinerController {
   }
 
   /** Call it before the space is drawn. */
-  beforeRender(session: SpaceSession, changed: PropertyValues<Host>): void {
+  beforeRender(
+    session: PeopleSession & Pick<SpaceSession, 'awaitedSince' | 'page'>,
+    changed: PropertyValues<Host>,
+  ): void {
     const space = this.#space;
     if (changed.has('session') && session.awaitedSince !== undefined) space.joining = true;
     // Also for a joiner that finished before the page was drawn, so that the user still sees the steps.
@@ -69,7 +72,7 @@ export class JoinerController {
     if (waited && !this.#waits) this.#welcome();
   }
 
-  #come(session: SpaceSession): void {
+  #come(session: Pick<SpaceSession, 'awaitedSince' | 'page'>): void {
     this.#isJoiner = true;
     // They have waited before, and opened the page again.
     if (session.awaitedSince === 'earlier' && this.#isBlank(session)) {
@@ -84,7 +87,7 @@ export class JoinerController {
     });
   }
   /** Nothing has arrived, and nothing was written or made here. */
-  #isBlank(session: SpaceSession): boolean {
+  #isBlank(session: Pick<SpaceSession, 'awaitedSince' | 'page'>): boolean {
     if (session.awaitedSince === undefined) return false;
     return (this.#documents.view?.documents.length ?? 0) <= 1 && session.page.text().trim() === '';
   }

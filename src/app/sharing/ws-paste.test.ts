@@ -3,15 +3,31 @@ import { page, userEvent } from 'vitest/browser';
 import { faultsInTheme } from '../testing/axe.ts';
 import { fromHex } from '../../base/bytes.ts';
 import { wordsOf } from '../network/fingerprint.ts';
+import type { PastedTexts } from '../session/network-session.ts';
 import { expectFocus } from '../testing/focus.ts';
-import { PlainSession } from '../testing/plain-session.ts';
+import { openSession, type TestSession } from '../testing/session.ts';
 import { screenForEach } from '../testing/screen.ts';
 import { showSpace } from '../shell.ts';
 
 const root = screenForEach();
 
+/** The other device's offer is `an offer`, and its answer is `an answer`. */
+const pasted: PastedTexts = {
+  offer: () => Promise.resolve('an offer'),
+  answer: offer =>
+    Promise.resolve(
+      offer === 'an offer' ? { ok: true, text: 'an answer' } : { ok: false, reason: 'malformed' },
+    ),
+  accept: answer => Promise.resolve(answer === 'an answer' ? { ok: true } : { ok: false, reason: 'used' }),
+};
+let session: TestSession;
+
+async function show(): Promise<void> {
+  session = Object.assign(await openSession('words'), { pasted });
+  showSpace(root(), session, { joining: false });
+}
 async function open(): Promise<void> {
-  showSpace(root(), new PlainSession('words'), { joining: false });
+  await show();
   await page.getByRole('button', { name: 'Share' }).click();
   await page.getByText('Options').click();
   await page.getByText('Trouble connecting?').click();
@@ -39,7 +55,7 @@ test(
   { tags: 'rest' },
   async () => {
     await page.viewport(1280, 800);
-    showSpace(root(), new PlainSession('words'), { joining: false });
+    await show();
     await page.getByRole('button', { name: 'Share' }).click();
     await expectFocus(page.getByRole('button', { name: 'Copy link' }));
     await userEvent.keyboard('{Shift>}{Tab}{Tab}{/Shift}{Enter}');
@@ -79,6 +95,6 @@ describe('what it does', () => {
 
 test('people who want to know whether it is the right space compare its words', async () => {
   await open();
-  const words = wordsOf(fromHex(new PlainSession().spaceId)).join(' ');
+  const words = wordsOf(fromHex(session.spaceId)).join(' ');
   await expect.element(page.getByText(words)).toBeVisible();
 });

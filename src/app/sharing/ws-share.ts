@@ -71,13 +71,13 @@ export class WsShare extends LitElement {
     this.leads = true;
     // Someone who asks for a link that exists has come to manage it, and with two concurrent access lists
     // only a new link helps.
-    const hasLink = this.session?.guestLinks?.().some(link => link.documentId === forGuests?.documentId);
+    const hasLink = this.session?.guestLinks().some(link => link.documentId === forGuests?.documentId);
     this.showsOptions = hasLink === true || this.session?.lockState()?.lock?.isSeveral === true;
     this.access = isReader ? 'read' : 'edit';
     this.meaning = isReader ? [] : strings.meaning;
     // Most people want only the link; if the rest does not load, they still have that.
     preload('withoutServer', 'accessScreens');
-    void this.session?.loadMailbox?.().then(() => this.requestUpdate());
+    void this.session?.loadMailbox().then(() => this.requestUpdate());
     void findPublicRoot().then(() => this.requestUpdate());
     await this.updateComplete;
     showModal(this.dialog);

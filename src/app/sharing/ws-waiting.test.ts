@@ -3,7 +3,7 @@ import { page, userEvent } from 'vitest/browser';
 import { nobodyAfterMs } from './joiner-timeouts.ts';
 import { accessibilityFaults } from '../testing/axe.ts';
 import { expectFocus } from '../testing/focus.ts';
-import { PlainSession } from '../testing/plain-session.ts';
+import { openSession, type TestSession } from '../testing/session.ts';
 import { onlyHere, peer, status } from '../testing/plain-status.ts';
 import { screenForEach } from '../testing/screen.ts';
 import { showSpace } from '../shell.ts';
@@ -22,9 +22,9 @@ async function hasCaret(): Promise<void> {
   await expectFocus(editor);
 }
 /** The page of someone who has waited before, opened again. */
-function comeBack(): PlainSession {
-  const session = new PlainSession();
-  session.awaitedSince = 'earlier';
+async function comeBack(): Promise<TestSession> {
+  const session = await openSession();
+  session.invitedWhen = 'earlier';
   showSpace(root(), session);
   return session;
 }
@@ -36,7 +36,7 @@ describe.each([
   test('of what is said in the place of the page', { tags: 'rest' }, async () => {
     document.documentElement.style.setProperty('color-scheme', scheme);
     await page.viewport(width, 780);
-    const session = comeBack();
+    const session = await comeBack();
     await expect.element(title).toBeVisible();
     expect(await accessibilityFaults()).toEqual([]);
     session.show(status(onlyHere, { signaling: 'unreachable' }));
@@ -50,7 +50,7 @@ test(
   'there is no page, nothing to share and no copy of nothing until someone is reached, and then a caret',
   { tags: 'rest' },
   async () => {
-    const session = comeBack();
+    const session = await comeBack();
     await expect.element(title).toBeVisible();
     for (const absent of [
       page.getByRole('region', { name: 'People' }),
@@ -69,7 +69,7 @@ test(
 );
 
 test('people who made the space, or have met the others before, are never kept from the page', async () => {
-  const session = new PlainSession();
+  const session = await openSession();
   // Opened by their own link.
   showSpace(root(), session, { joining: true });
   await hasCaret();
@@ -77,7 +77,7 @@ test('people who made the space, or have met the others before, are never kept f
 });
 
 test('the network that is off in this tab is switched on there', { tags: 'rest' }, async () => {
-  const session = comeBack();
+  const session = await comeBack();
   await expect.element(title).toBeVisible();
   await page.getByRole('button', { name: 'Looking for the others…' }).click();
   await page.getByRole('switch', { name: 'Network' }).click();
@@ -95,8 +95,8 @@ test.each([
   { tags: 'rest' },
   async (_, words, stays) => {
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
-    const session = new PlainSession();
-    session.awaitedSince = 'now';
+    const session = await openSession();
+    session.invitedWhen = 'now';
     showSpace(root(), session, { joining: true });
     const passes = async (ms: number) => {
       await vi.advanceTimersByTimeAsync(ms);

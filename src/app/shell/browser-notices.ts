@@ -12,7 +12,7 @@ import { pageServers } from '../session/page-servers.ts';
 import { findPublicRoot } from '../session/public-root.ts';
 import { settingsHref } from '../session/route.ts';
 import { isSafariTab } from '../session/safari.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { PeopleSession, SpaceSession } from '../session/space-session.ts';
 import { strings } from './browser-strings.ts';
 
 const askServerEveryMs = 60_000;
@@ -23,7 +23,11 @@ const safariWarnedKey = 'peerloom-safari-warned';
 type Show = (notice: Notice | undefined) => void;
 
 /** `beside`: an element of the space's frame. */
-export function watchBrowser(session: SpaceSession, runtime: SpaceRuntime, beside: Element): void {
+export function watchBrowser(
+  session: PeopleSession & Pick<SpaceSession, 'group'>,
+  runtime: SpaceRuntime,
+  beside: Element,
+): void {
   const jobs = new Jobs(runtime.platform, runtime.stopped);
   void findPublicRoot();
   watchOtherTabs(session, runtime, lineBeside(beside));
@@ -45,7 +49,7 @@ function lineBeside(beside: Element): Show {
   };
 }
 
-function watchOtherTabs({ group }: SpaceSession, runtime: SpaceRuntime, show: Show): void {
+function watchOtherTabs({ group }: Pick<SpaceSession, 'group'>, runtime: SpaceRuntime, show: Show): void {
   runtime.use({
     tick: () =>
       show(
@@ -54,7 +58,7 @@ function watchOtherTabs({ group }: SpaceSession, runtime: SpaceRuntime, show: Sh
   });
 }
 
-function watchRedirects(session: SpaceSession, jobs: Jobs, show: Show): void {
+function watchRedirects(session: PeopleSession, jobs: Jobs, show: Show): void {
   let isOpening = true;
   const job = new RecurringJob(jobs, 'asking the server for redirects', async () => {
     const mayLeave = isOpening;
@@ -81,7 +85,7 @@ function watchRedirects(session: SpaceSession, jobs: Jobs, show: Show): void {
 }
 
 /** A refused socket looks like a server that is down, so the page asks why. */
-function watchLimits(session: SpaceSession, jobs: Jobs, show: Show): void {
+function watchLimits(session: PeopleSession, jobs: Jobs, show: Show): void {
   const isUnreachable = (): boolean => session.status().signaling === 'unreachable';
   const ask = (url: string) => faultOf(url, location.origin, AbortSignal.timeout(questionDeadlineMs([url])));
   const job = new RecurringJob(jobs, 'asking the server for its limits', async () => {

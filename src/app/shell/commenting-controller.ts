@@ -73,7 +73,7 @@ export class CommentingController {
   /** Another document is shown. */
   enter(documentId: DocumentId | undefined): void {
     const { session } = this.#space;
-    if (documentId !== undefined && session?.runtime?.replica.gate?.generation)
+    if (documentId !== undefined && session?.replica.gate?.generation)
       forgetDeletedQuote(documentId, () => session.pageOf(documentId).text());
     this.draft = storedDraft(documentId);
     this.thread = undefined;

@@ -8,7 +8,7 @@ import { addCard, addColumn, fillCard, readBoard } from '../../workspace/model/b
 import { addAnswer, readPoll } from '../../workspace/model/poll.ts';
 import { unticked } from '../../workspace/text/unticked.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
-import { PlainSession } from '../testing/plain-session.ts';
+import { openSession, type TestSession } from '../testing/session.ts';
 import { duplicate } from './duplicate.ts';
 
 const documentId = 'e'.repeat(32) as DocumentId;
@@ -24,7 +24,7 @@ const spans = [at('2027-03-06T18:00+01:00'), at('2027-03-20T18:00+01:00')];
 const moved = ['Grill, Sat 20 Mar 2027, 18:00–19:00 (Berlin)', 'Grill, Sat 3 Apr 2027, 18:00–19:00 (Berlin)'];
 
 /** Duplicates the document to begin a fortnight later. */
-async function copyOf(session: PlainSession, kind: ListedDocument['kind']) {
+async function copyOf(session: TestSession, kind: ListedDocument['kind']) {
   const { hash } = location;
   onTestFinished(() => history.replaceState(null, '', hash || location.pathname + location.search));
   const done = duplicate(session, { documentId, kind, title: 'Fair', shown: 'Fair' } as ListedDocument, []);
@@ -37,7 +37,7 @@ async function copyOf(session: PlainSession, kind: ListedDocument['kind']) {
 }
 
 test('a poll’s copy moves all dates to the new first day, at the same time on the clock', async () => {
-  const session = new PlainSession();
+  const session = await openSession();
   session
     .valuesOf(documentId)
     .transact(document => spans.forEach(when => addAnswer(document, datedTitle(when), when)));
@@ -46,7 +46,7 @@ test('a poll’s copy moves all dates to the new first day, at the same time on 
 });
 
 test('so does a sheet’s, with single and pooled slots', { tags: 'rest' }, async () => {
-  const session = new PlainSession();
+  const session = await openSession();
   const values = session.valuesOf(documentId);
   values.transact(
     document =>
@@ -58,7 +58,7 @@ test('so does a sheet’s, with single and pooled slots', { tags: 'rest' }, asyn
 });
 
 test('a board’s copy moves its due days, and nothing in it is done', { tags: 'rest' }, async () => {
-  const session = new PlainSession();
+  const session = await openSession();
   session.valuesOf(documentId).transact(document => {
     const card = addCard(document, addColumn(document, 'To do'), 'Hall')!;
     fillCard(document, card, { due: '2027-03-06', isDone: true, note: '- [x] key', tags: [], people: [] });

@@ -16,7 +16,7 @@ import type { ValuesSession } from '../session/document-session.ts';
 import { documentKinds, kinds } from '../documents/by-kind.ts';
 import { addDocument } from '../../workspace/model/catalogue.ts';
 import { documentHref } from '../session/route.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { DocumentsSession } from '../session/space-session.ts';
 import { strings } from './folder-strings.ts';
 
 async function askNewFolder(catalogue: ValuesSession, parent?: OpId): Promise<void> {
@@ -61,7 +61,7 @@ async function askToEmpty(catalogue: ValuesSession, removed: readonly DocumentId
   for (const documentId of removed) catalogue.transact(document => purge(document, documentId));
 }
 
-async function askNewHere(session: SpaceSession, folder: Folder): Promise<void> {
+async function askNewHere(session: DocumentsSession, folder: Folder): Promise<void> {
   const form = await askFor(
     strings.here(folder.title),
     html`<label

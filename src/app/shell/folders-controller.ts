@@ -20,7 +20,7 @@ import {
   type Folder,
   type Row,
 } from '../../workspace/model/folders.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { DocumentsSession, SpaceSession } from '../session/space-session.ts';
 import type { folderDialogs } from './folder-dialogs.ts';
 import { strings } from './strings.ts';
 import { listedFiles, fileListOf, moveFile } from '../attachments/listed-files.ts';
@@ -45,7 +45,7 @@ export class FoldersController {
   /** The folder that is being dragged. */
   dragged: Folder | undefined;
   readonly #host: LitElement;
-  readonly #following: Following<SpaceSession>;
+  readonly #following: Following<DocumentsSession>;
   #documents: readonly ListedDocument[] | undefined;
   #all: readonly Row<ListedDocument>[] = [];
   #shown: readonly RailRow[] = [];
@@ -88,7 +88,7 @@ export class FoldersController {
   }
 
   /** Without what is inside closed folders. */
-  rows(session: SpaceSession, documents: readonly ListedDocument[]): readonly RailRow[] {
+  rows(session: DocumentsSession, documents: readonly ListedDocument[]): readonly RailRow[] {
     if (!this.#following.follow(session) && documents === this.#documents) return this.#shown;
     this.#documents = documents;
     this.#all = rowsOf(session.catalogue.document, documents);

@@ -56,7 +56,11 @@ export class FollowController implements ReactiveController {
     return this.#space.page !== null && this.#space.shown === documentId;
   }
 
-  #start(session: SpaceSession, replicaId: ReplicaId, area: HTMLElement): void {
+  #start(
+    session: Pick<SpaceSession, 'caretOf' | 'page' | 'subscribe'>,
+    replicaId: ReplicaId,
+    area: HTMLElement,
+  ): void {
     this.#stop();
     this.replicaId = replicaId;
     const unlisten = new AbortController();
@@ -82,7 +86,7 @@ export class FollowController implements ReactiveController {
     this.#space.requestUpdate();
   }
 
-  #check(session: SpaceSession, replicaId: ReplicaId): void {
+  #check(session: Pick<SpaceSession, 'caretOf'>, replicaId: ReplicaId): void {
     const caret = session.caretOf(replicaId);
     if (caret === undefined) return;
     const holder = this.#documents.view?.documents.find(one => isNoteOf(caret.documentId, one.documentId));

@@ -7,7 +7,7 @@ import { iconOf } from '../documents/by-kind.ts';
 import { isErased } from '../documents/deleted-documents.ts';
 import type { DocumentsView, ListedDocument } from '../documents/documents-controller.ts';
 import { isPurged } from '../../workspace/model/folders.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { DocumentsSession } from '../session/space-session.ts';
 import type { FoldersController } from './folders-controller.ts';
 import { RowsController } from './rows-controller.ts';
 import { strings } from './strings.ts';
@@ -30,7 +30,10 @@ export class RailTrash {
     this.#rows = new RowsController(host, find(`.removed.${list}`), find('nav'));
   }
 
-  render(session: SpaceSession, { removed: all, mayManage }: DocumentsView): TemplateResult | typeof nothing {
+  render(
+    session: DocumentsSession,
+    { removed: all, mayManage }: DocumentsView,
+  ): TemplateResult | typeof nothing {
     const { catalogue, isReader } = session;
     const isTrash = this.#list === 'deleted';
     const removed = all.filter(one =>

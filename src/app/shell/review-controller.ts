@@ -4,7 +4,7 @@ import { Following } from '../../ui/following.ts';
 import { lineIsFree, load } from '../chunks.ts';
 import type { DocumentsController } from '../documents/documents-controller.ts';
 import type { Merge } from '../session/merge-session.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { DocumentsSession, SpaceSession } from '../session/space-session.ts';
 import type { WsSpace } from './ws-space.ts';
 
 export class ReviewController {
@@ -12,7 +12,7 @@ export class ReviewController {
   isOpen = false;
   readonly #space: WsSpace;
   readonly #documents: DocumentsController;
-  readonly #following: Following<SpaceSession>;
+  readonly #following: Following<DocumentsSession>;
   #hasEntries = false;
   #isLoaded = false;
   #isSetAside = false;

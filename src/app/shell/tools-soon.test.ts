@@ -3,7 +3,7 @@ import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import { showSpace } from '../shell.ts';
 import { expectFocus } from '../testing/focus.ts';
-import { PlainSession } from '../testing/plain-session.ts';
+import { openSession } from '../testing/session.ts';
 import { screenForEach } from '../testing/screen.ts';
 import { loadToolsSoon } from './tools-soon.ts';
 
@@ -18,13 +18,13 @@ beforeEach(() => {
 
 test('a space that has left the screen leaves the key to the next one', { tags: 'rest' }, async () => {
   const editor = page.getByRole('textbox', { name: 'Page' });
-  showSpace(root(), new PlainSession('First'));
+  showSpace(root(), await openSession('First'));
   await expect.element(editor).toBeVisible();
   root().remove();
 
   const next = document.body.appendChild(document.createElement('div'));
   onTestFinished(() => next.remove());
-  showSpace(next, new PlainSession('Second'));
+  showSpace(next, await openSession('Second'));
   await expect.element(editor).toBeVisible();
   await userEvent.keyboard('{ControlOrMeta>}k{/ControlOrMeta}');
   await expectFocus(page.getByRole('combobox', { name: 'Command or document' }));

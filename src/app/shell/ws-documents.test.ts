@@ -11,7 +11,7 @@ import { documentHref } from '../session/route.ts';
 import { showSpace } from '../shell.ts';
 import { faultsInTheme } from '../testing/axe.ts';
 import { expectFocus } from '../testing/focus.ts';
-import { PlainSession } from '../testing/plain-session.ts';
+import { openSession, type TestSession } from '../testing/session.ts';
 import { device } from '../testing/plain-status.ts';
 import { screenForEach } from '../testing/screen.ts';
 
@@ -19,10 +19,10 @@ const idOf = (n: number): DocumentId => newDocumentId(new Uint8Array(16).fill(n)
 const [boardId, pollId] = [idOf(1), idOf(2)];
 
 const root = screenForEach();
-let session: PlainSession;
+let session: TestSession;
 
-beforeEach(() => {
-  session = new PlainSession('# Plan for Saturday');
+beforeEach(async () => {
+  session = await openSession('# Plan for Saturday');
   session.catalogue.transact(catalogue => {
     addDocument(catalogue, boardId, 'board', 'Who brings what');
     addDocument(catalogue, pollId, 'poll', 'Which harbour?');

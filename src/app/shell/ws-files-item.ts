@@ -61,7 +61,7 @@ export class WsFilesItem extends LitElement {
 
   override render(): TemplateResult | typeof nothing {
     const { session, unsafe } = this;
-    if (session?.files === undefined) return nothing;
+    if (session === undefined) return nothing;
     return html`<button
       type="button"
       class="item home"

@@ -2,17 +2,21 @@ import { describe, expect, test } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import { faultsInTheme } from '../testing/axe.ts';
 import { focused } from '../testing/focus.ts';
-import { PlainSession } from '../testing/plain-session.ts';
+import { PlainPage } from '../testing/plain-page.ts';
+import { openSession, type TestSession } from '../testing/session.ts';
 import { screenForEach } from '../testing/screen.ts';
 import { showSpace } from '../shell.ts';
 
 const ana = { name: 'Ana', colour: 2 };
 const root = screenForEach();
-let session: PlainSession;
+let session: TestSession;
+let first: PlainPage;
 
 async function open(): Promise<void> {
-  session = new PlainSession('');
-  const { history } = session.page;
+  session = await openSession();
+  first = new PlainPage();
+  session.showPage(first);
+  const { history } = first;
   history.note('One.', ana, false, 1_000_000);
   history.note('One. Two.', ana, false, 1_030_000);
   history.note('One. Three.', { name: 'Yoko', colour: 1 }, true, 2_000_000);
@@ -98,9 +102,9 @@ describe('behaviour', () => {
     { tags: 'rest' },
     async () => {
       await open();
-      session.page.history.note('# One\n\nTwo **words**', ana, false, 3_000_000);
-      session.page.history.note('# One\n\nThree **words**', { name: 'Yoko', colour: 1 }, true, 4_000_000);
-      session.page.history.note('# One', ana, false, 5_000_000);
+      first.history.note('# One\n\nTwo **words**', ana, false, 3_000_000);
+      first.history.note('# One\n\nThree **words**', { name: 'Yoko', colour: 1 }, true, 4_000_000);
+      first.history.note('# One', ana, false, 5_000_000);
       await history().click();
       await lines().nth(1).getByRole('button').click();
       await expect.element(asItWas()).toBeVisible();
@@ -120,7 +124,7 @@ describe('behaviour', () => {
     await history().click();
     await lines().nth(1).getByRole('button').click();
     await page.getByRole('button', { name: 'Restore this version' }).click();
-    expect(session.page.history.restored).toBe(2);
+    expect(first.history.restored).toBe(2);
     await expect.element(asItWas()).not.toBeInTheDocument();
   });
 

@@ -5,12 +5,11 @@
 import { beforeEach, expect, test, vi } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import { newDocumentId, type DocumentId } from '../../base/ids.ts';
-import { documentOf } from '../../crdt/document/shared.testing.ts';
 import { addDocument, readCatalogue, renameDocument } from '../../workspace/model/catalogue.ts';
 import { showSpace } from '../shell.ts';
 import { accessibilityFaults } from '../testing/axe.ts';
 import { expectFocus } from '../testing/focus.ts';
-import { PlainSession } from '../testing/plain-session.ts';
+import { openSession, type TestSession } from '../testing/session.ts';
 import { screenForEach } from '../testing/screen.ts';
 
 const count = 1000;
@@ -18,13 +17,13 @@ const idOf = (n: number): DocumentId =>
   newDocumentId(Uint8Array.from({ length: 16 }, (_, at) => (at < 2 ? n >> (8 * at) : 7)));
 
 const root = screenForEach();
-let session: PlainSession;
+let session: TestSession;
 const rail = () => root().querySelector('ws-space')?.shadowRoot?.querySelector('ws-rail')?.shadowRoot;
 const rows = () => [...(rail()?.querySelectorAll('.documents > li') ?? [])];
 const link = (n: number) => page.getByRole('link', { name: `Document ${String(n)}`, exact: true });
 
 beforeEach(async () => {
-  session = new PlainSession('# Plan for Saturday\n\nThe ferry leaves at nine.');
+  session = await openSession('# Plan for Saturday\n\nThe ferry leaves at nine.');
   session.catalogue.transact(catalogue => {
     for (let n = 2; n <= count; n++) addDocument(catalogue, idOf(n), 'page', `Document ${String(n)}`);
   });
@@ -111,12 +110,11 @@ test(
   'what others did to many documents is read once, and of each document what has changed',
   { tags: 'rest' },
   async () => {
-    const other = documentOf('b2');
-    for (const batch of session.catalogue.document.batchesSince(other.version) ?? []) other.apply(batch);
     const read = vi.spyOn(session.catalogue.document, 'list');
-    for (let n = 2; n <= count; n++)
-      other.transact(() => renameDocument(other, idOf(n), `Song ${String(n)}`));
-    session.catalogue.receive(other, { name: 'Bo', colour: 2 });
+    await session.receive({ name: 'Bo', colour: 2 }, ({ catalogue }) => {
+      for (let n = 2; n <= count; n++)
+        catalogue.transact(document => renameDocument(document, idOf(n), `Song ${String(n)}`));
+    });
     await expect.element(page.getByRole('link', { name: 'Song 2', exact: true })).toBeVisible();
     expect(read.mock.calls.length).toBeLessThan(10);
   },

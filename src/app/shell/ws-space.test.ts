@@ -3,7 +3,7 @@ import { describe, expect, test, vi } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import { accessibilityFaults, faultsInTheme } from '../testing/axe.ts';
 import { expectFocus } from '../testing/focus.ts';
-import { PlainSession } from '../testing/plain-session.ts';
+import { openSession, type TestSession } from '../testing/session.ts';
 import { peer, replica, status } from '../testing/plain-status.ts';
 import { screenForEach } from '../testing/screen.ts';
 import { showSpace } from '../shell.ts';
@@ -16,10 +16,10 @@ const together = (changes: Parameters<typeof status>[1] = {}) =>
   );
 
 const root = screenForEach();
-let session: PlainSession;
+let session: TestSession;
 
 async function open(text = '# Plan\n\nwords', joining = false): Promise<void> {
-  session = new PlainSession(text);
+  session = await openSession(text);
   showSpace(root(), session, { joining });
   await expect.element(page.getByRole('textbox', { name: 'Page' })).toBeVisible();
 }

@@ -8,14 +8,14 @@ import { addDocument } from '../../workspace/model/catalogue.ts';
 import { showSpace } from '../shell.ts';
 import { faultsInTheme } from '../testing/axe.ts';
 import { expectFocus } from '../testing/focus.ts';
-import { PlainSession } from '../testing/plain-session.ts';
+import { openSession, type TestSession } from '../testing/session.ts';
 import { screenForEach } from '../testing/screen.ts';
 
 const root = screenForEach();
-let session: PlainSession;
+let session: TestSession;
 
 beforeEach(async () => {
-  session = new PlainSession('# Plan for Saturday\n\nThe ferry leaves at nine.');
+  session = await openSession('# Plan for Saturday\n\nThe ferry leaves at nine.');
   session.catalogue.transact(catalogue => {
     addDocument(catalogue, newDocumentId(new Uint8Array(16).fill(2)), 'poll', 'Which harbour?');
   });

@@ -2,20 +2,17 @@
  * The app's keyboard shortcuts, and the dialogs that they open. commands.ts lists the commands; the component
  * that shows the space says what they do here.
  */
-import { LitElement, html, type PropertyValues, type TemplateResult } from 'lit';
+import { LitElement, html, type TemplateResult } from 'lit';
 import { customElement, property, query } from 'lit/decorators.js';
 import { createKeybindingsHandler } from 'tinykeys';
 import { load } from '../chunks.ts';
-import { watchCompaction } from '../safety/compaction-offer.ts';
 import { commands, type Command, type CommandActions, type CommandId } from './commands.ts';
 import type { DocumentsView } from '../documents/documents-controller.ts';
 import { isFormer } from '../../ui/keys.ts';
 import { isLetter } from '../../ui/letter-key.ts';
 import { chooseTheme } from '../../ui/theme.ts';
-import { takenSentence } from '../settings/strings.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { tell } from '../../ui/tell.ts';
-import { watchVault } from '../vault/vault-watch.ts';
 import type { Printed } from '../documents/print-request.ts';
 import { PrintController } from '../export/print-controller.ts';
 import '../export/ws-export.ts';
@@ -24,10 +21,6 @@ import './ws-shortcuts.ts';
 import type { WsExport } from '../export/ws-export.ts';
 import type { WsPalette } from './ws-palette.ts';
 import type { WsShortcuts } from './ws-shortcuts.ts';
-import { watchOwnCode } from '../safety/own-code.ts';
-import { watchBrowser } from './browser-notices.ts';
-import { listAnswerable } from '../documents/answerable.ts';
-import { watchBells } from '../push/watch.ts';
 
 /** Whether the target is a text input. */
 function isText(target: EventTarget | undefined): boolean {
@@ -65,22 +58,8 @@ export class WsTools extends LitElement {
     });
   }
 
-  /** Starts the mailbox and the background watchers, and imports a backup that this tab has brought from another space. */
-  protected override updated(changed: PropertyValues<this>): void {
-    if (!changed.has('session')) return;
-    void this.session?.loadMailbox?.();
-    if (this.session?.runtime !== undefined) {
-      watchBrowser(this.session, this.session.runtime, this);
-      watchOwnCode(this.session, this.session.runtime, this);
-      watchCompaction(this.session, this);
-      watchBells(this.session, this.session.runtime);
-      listAnswerable(this.session.runtime);
-    }
-    if (this.session !== undefined) watchVault(this.session, message => tell(this, 'remark-made', message));
-    this.session?.storage.importCarried()?.then(
-      taken => tell(this, 'remark-made', takenSentence(taken)),
-      (error: unknown) => console.error(error),
-    );
+  protected override firstUpdated(): void {
+    tell(this, 'tools-ready');
   }
 
   #bindings({ id, keys, former }: Command): [string, (event: KeyboardEvent) => void][] {
@@ -147,6 +126,10 @@ export class WsTools extends LitElement {
 }
 
 declare global {
+  interface HTMLElementEventMap {
+    /** The space's frame is drawn, and the chunk of its tools has loaded. */
+    'tools-ready': CustomEvent<null>;
+  }
   interface HTMLElementTagNameMap {
     'ws-tools': WsTools;
   }

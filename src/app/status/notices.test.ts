@@ -6,7 +6,7 @@ import { offerCode } from '../safety/code-offer.ts';
 import { noticeBeside } from '../safety/ws-notice.ts';
 import { offerCompaction } from '../safety/ws-compaction-offer.ts';
 import { showSpace } from '../shell.ts';
-import { PlainSession } from '../testing/plain-session.ts';
+import { openSession, type TestSession } from '../testing/session.ts';
 import { device, peer, status } from '../testing/plain-status.ts';
 import { screenForEach } from '../testing/screen.ts';
 import { goodNewsMs } from './expiry-controller.ts';
@@ -14,7 +14,7 @@ import { markNews } from '../session/space-news.ts';
 import type { SpaceId } from '../../base/ids.ts';
 
 const root = screenForEach();
-let session: PlainSession;
+let session: TestSession;
 
 const together = { type: 'together', holding: 2, known: 2, keeping: false, signaling: 'connected' } as const;
 const editor = page.getByRole('textbox', { name: 'Page' });
@@ -33,8 +33,8 @@ function merge(): void {
   session.show(status(together, { peers: [peer(1)] }), ['Ana']);
 }
 
-beforeEach(() => {
-  session = new PlainSession('Plan\nSupper');
+beforeEach(async () => {
+  session = await openSession('Plan\nSupper');
 });
 afterEach(() => {
   vi.restoreAllMocks();

@@ -15,7 +15,7 @@ import {
   type TableEdit,
 } from '../editor/table-edits.ts';
 import { entriesFor } from '../merge/own-entries.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { ContentSession } from '../session/space-session.ts';
 import { twoDevices } from '../testing/two-devices.ts';
 import { restoreDisplaced } from './restore-cells.ts';
 import { revertEdit } from '../../workspace/merge/tables/undo.ts';
@@ -30,7 +30,7 @@ function shared() {
   return devices;
 }
 
-function run(session: SpaceSession, edit: TableEdit, row = 1, column = 1): void {
+function run(session: ContentSession, edit: TableEdit, row = 1, column = 1): void {
   const page = session.pageOf(id);
   const doc = page.text();
   const state = EditorState.create({ doc });
@@ -42,7 +42,7 @@ function run(session: SpaceSession, edit: TableEdit, row = 1, column = 1): void 
   writeStructure(page, state.update(edit(state, { table, row, column })!));
 }
 
-const overtype = (session: SpaceSession, insert: string): void =>
+const overtype = (session: ContentSession, insert: string): void =>
   session.pageOf(id).edit([{ from: costs.indexOf('120'), to: costs.indexOf('120') + 3, insert }]);
 
 test.each(Object.entries({ row: deleteRow, column: deleteColumn, table: deleteTable }))(

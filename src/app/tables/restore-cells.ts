@@ -15,7 +15,7 @@ import {
 } from '../../space/tables/labels.ts';
 import type { ReviewEntry } from '../../workspace/model/review.ts';
 import type { PageSession } from '../session/document-session.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { DocumentsSession } from '../session/space-session.ts';
 import {
   compareIds,
   displacedIn,
@@ -108,7 +108,7 @@ async function readDeletions(page: PageSession, parts: readonly ReviewEntry[]): 
 }
 
 export async function restoreDisplaced(
-  session: SpaceSession,
+  session: DocumentsSession,
   { target: { documentId }, parts = [] }: ReviewEntry,
 ): Promise<void> {
   if (documentId === undefined) return;

@@ -2,21 +2,23 @@
 import type { Candidate, LockRefusal, LockState, Locks, NewLock } from '../../space/access/api.ts';
 import { device } from './plain-status.ts';
 
+export const unrestricted: LockState = {
+  role: 'writer',
+  isFounder: true,
+  founder: device(0),
+  lock: undefined,
+  links: [],
+  leftOut: undefined,
+  leftBehind: undefined,
+  offer: undefined,
+  removed: [],
+  hasEditLink: true,
+  isInvited: false,
+  isMoving: false,
+};
+
 export class PlainAccess implements Locks {
-  state: LockState = {
-    role: 'writer',
-    isFounder: true,
-    founder: device(0),
-    lock: undefined,
-    links: [],
-    leftOut: undefined,
-    leftBehind: undefined,
-    offer: undefined,
-    removed: [],
-    hasEditLink: true,
-    isInvited: false,
-    isMoving: false,
-  };
+  state = unrestricted;
   /** An access list was received, or its code was requested. */
   isKnown = false;
   others: readonly Candidate[] = [];

@@ -1,9 +1,24 @@
 /** A space's status for tests: numbered peers, and no faults. */
-import type { DeviceId, ReplicaId } from '../../base/ids.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
+import { deviceIdOf, replicaIdOf, type DeviceId, type ReplicaId } from '../../base/ids.ts';
+import { spaceKeysOf } from '../../base/space-keys.ts';
 import type { PeerStatus, Pill, SyncStatus } from '../../replica/status.ts';
 
-export const replica = (n: number): ReplicaId => n.toString(16).padStart(32, '0') as ReplicaId;
-export const device = (n: number): DeviceId => n.toString(16).padStart(32, '0') as DeviceId;
+export const spaceSecret = new Uint8Array(32).fill(0xc0);
+export const ownDeviceKey = new Uint8Array(32).fill(1);
+const ownDevice = deviceIdOf(nobleCrypto, ownDeviceKey);
+const ownReplica = replicaIdOf(
+  nobleCrypto,
+  ownDeviceKey,
+  spaceKeysOf(nobleCrypto, spaceSecret).spaceId,
+  0,
+  0,
+);
+
+const numbered = (n: number): string => n.toString(16).padStart(32, '0');
+/** Number 0 is the replica of the session under test. */
+export const replica = (n: number): ReplicaId => (n === 0 ? ownReplica : (numbered(n) as ReplicaId));
+export const device = (n: number): DeviceId => (n === 0 ? ownDevice : (numbered(n) as DeviceId));
 
 export function peer(n: number, overrides: Partial<PeerStatus> = {}): PeerStatus {
   return {

@@ -6,11 +6,14 @@ export const entryKey = 'vault';
 export const notesKeyOf = (spaceId: string): string => `peerloom vault ${spaceId}`;
 
 /** `report`: shows a message, whichever screen is open. */
-export function watchVault(session: SpaceSession, report: (message: string) => void): void {
+export function watchVault(
+  session: Pick<SpaceSession, 'catalogue' | 'spaceId' | 'vault'>,
+  report: (message: string) => void,
+): void {
   const { catalogue, spaceId } = session;
   const begin = (): void => {
     unsubscribe();
-    session.vault?.().then(vault => vault.reportWith(report), console.error);
+    session.vault().then(vault => vault.reportWith(report), console.error);
   };
   const check = (): void => {
     if (catalogue.document.root.has(entryKey)) begin();

@@ -14,7 +14,7 @@ import { fetchedSentence, strings } from './strings.ts';
 export class WsVaultFetch extends LitElement {
   static override styles = [base, styles];
 
-  @property({ attribute: false }) session: SpaceSession | undefined;
+  @property({ attribute: false }) session: Pick<SpaceSession, 'vault'> | undefined;
   @state() private message = '';
   @state() private isBusy = false;
   @query('input') private input!: HTMLInputElement;
@@ -23,7 +23,7 @@ export class WsVaultFetch extends LitElement {
     if (this.isBusy) return;
     this.isBusy = true;
     const space = document.querySelector('ws-space');
-    const vault = await this.session?.vault?.();
+    const vault = await this.session?.vault();
     this.message = vault === undefined ? '' : fetchedSentence(await vault.fetch(this.input.value));
     this.isBusy = false;
     // The first content that arrives removes the waiting screen.

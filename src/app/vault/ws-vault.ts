@@ -4,7 +4,7 @@ import { customElement, property, state } from 'lit/decorators.js';
 import { fileNameOf } from '../documents/markdown-files.ts';
 import { saveFile } from '../../ui/save-file.ts';
 import { dayOf, spaceNameOf } from '../settings/space-name.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { DocumentsSession, ReplicaSession, SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
 import type { VaultSession, VaultView } from '../session/vault-session.ts';
 import { styles } from './vault.styles.ts';
@@ -43,7 +43,7 @@ export class WsVault extends LitElement {
 
   async #follow(signal: AbortSignal): Promise<void> {
     await this.updateComplete;
-    const vault = (this.vault = await this.session?.vault?.());
+    const vault = (this.vault = await this.session?.vault());
     if (vault === undefined || signal.aborted) return;
     const redraw = (): void => this.requestUpdate();
     const timer = setInterval(redraw, redrawEveryMs);
@@ -103,7 +103,7 @@ export class WsVault extends LitElement {
       <ws-vault-fetch .session=${session}></ws-vault-fetch>`;
   }
 
-  #without(session: SpaceSession, vault: VaultSession): TemplateResult {
+  #without(session: ReplicaSession, vault: VaultSession): TemplateResult {
     return html`<p>${strings.about}</p>
       ${
         session.isReader
@@ -112,7 +112,11 @@ export class WsVault extends LitElement {
       }`;
   }
 
-  #pending(session: SpaceSession, vault: VaultSession, view: VaultView): TemplateResult {
+  #pending(
+    session: DocumentsSession & Pick<SpaceSession, 'shareLink'>,
+    vault: VaultSession,
+    view: VaultView,
+  ): TemplateResult {
     const { fault = 'away' } = view;
     return html`${this.#command(view)}
       <p role="status">${fault === 'away' ? strings.waiting : faultStrings[fault]}</p>
@@ -130,7 +134,11 @@ export class WsVault extends LitElement {
       </div>`;
   }
 
-  #saveBoth(session: SpaceSession, vault: VaultSession, { link, keeper }: VaultView): TemplateResult {
+  #saveBoth(
+    session: DocumentsSession & Pick<SpaceSession, 'shareLink'>,
+    vault: VaultSession,
+    { link, keeper }: VaultView,
+  ): TemplateResult {
     return this.#button(strings.saveBoth, () => {
       const [space, spaceLink] = [spaceNameOf(session), session.shareLink()];
       if (spaceLink === '') return strings.noSpaceLink;
@@ -143,7 +151,11 @@ export class WsVault extends LitElement {
     });
   }
 
-  #inUse(session: SpaceSession, vault: VaultSession, view: VaultView): TemplateResult {
+  #inUse(
+    session: DocumentsSession & Pick<SpaceSession, 'shareLink'>,
+    vault: VaultSession,
+    view: VaultView,
+  ): TemplateResult {
     const { keeper, reading, fault, behind } = view;
     const state = [
       reading === undefined

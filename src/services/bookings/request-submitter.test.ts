@@ -1,7 +1,7 @@
 /** Who submits which booking request, and when. The Raft group here is a list of what it was asked. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
-import { PlainSession } from '../../app/testing/plain-session.ts';
+import { openSession, type TestSession } from '../../app/testing/session.ts';
 import { device } from '../../app/testing/plain-status.ts';
 import { addDocument } from '../../workspace/model/catalogue.ts';
 import { addSlotNode, addRequest, readBookings, markWithdrawn } from './booking-sheet.ts';
@@ -9,7 +9,7 @@ import { sheetsOf } from '../../space/services/bookings.ts';
 import { isAmong, RequestSubmitter } from './request-submitter.ts';
 
 const sheetId = 'e'.repeat(32) as DocumentId;
-let session: PlainSession;
+let session: TestSession;
 let submitter: RequestSubmitter;
 let asked: string[];
 let answers: (() => void)[];
@@ -41,9 +41,9 @@ const request = (deviceId: DeviceId, who: string, wallMs: number, isHeld = false
   return name;
 };
 
-beforeEach(() => {
+beforeEach(async () => {
   vi.useFakeTimers();
-  session = new PlainSession('');
+  session = await openSession();
   session.catalogue.transact(catalogue => addDocument(catalogue, sheetId, 'bookings', 'Court'));
   session
     .valuesOf(sheetId)

@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { twoDevices } from '../../app/testing/two-devices.ts';
-import type { SpaceSession } from '../../app/session/space-session.ts';
+import type { ContentSession } from '../../app/session/space-session.ts';
 import type { DocumentId } from '../../base/ids.ts';
 import { resourcesMax } from '../../base/limits.ts';
 import { Bookings } from '../../consensus/machine/bookings.ts';
@@ -42,15 +42,18 @@ function club(places = 1) {
   const { ana, bo, meet } = twoDevices();
   const group = new TestBookings();
   let count = 0;
-  const values = (session: SpaceSession) => session.valuesOf(sheetId);
-  const sheet = (session: SpaceSession) => readBookings(values(session).document, sheetId);
-  const person = (session: SpaceSession, who: string) => ({
+  const values = (session: ContentSession) => session.valuesOf(sheetId);
+  const sheet = (session: ContentSession) => readBookings(values(session).document, sheetId);
+  const person = (session: ContentSession, who: string) => ({
     deviceId: session.deviceId,
     who,
     colour: 1,
     wallMs: ++count,
   });
-  const run = <T>(session: SpaceSession, edit: (document: SpaceSession['catalogue']['document']) => T): T => {
+  const run = <T>(
+    session: ContentSession,
+    edit: (document: ContentSession['catalogue']['document']) => T,
+  ): T => {
     let result: T | undefined;
     values(session).transact(document => (result = edit(document)));
     return result as T;
@@ -67,7 +70,7 @@ function club(places = 1) {
       run(ana, document =>
         addSlotNode(document, { title: 'Boat', kind: places > 1 ? 'tickets' : 'slot', places }),
       ),
-    book: (session: SpaceSession, who: string, at = 0) =>
+    book: (session: ContentSession, who: string, at = 0) =>
       run(session, document =>
         addRequest(document, {
           ...person(session, who),
@@ -77,7 +80,7 @@ function club(places = 1) {
         }),
       ),
     /** `requestId`: the id of a guest's single attempt. */
-    wait: (session: SpaceSession, who: string, requestId?: string) =>
+    wait: (session: ContentSession, who: string, requestId?: string) =>
       run(session, document =>
         joinWaitingList(
           document,
@@ -86,12 +89,12 @@ function club(places = 1) {
           requestId ?? new Uint8Array(7).fill(count),
         ),
       ),
-    promote: (session: SpaceSession, wallMs = 0) => {
+    promote: (session: ContentSession, wallMs = 0) => {
       for (const step of moveUp(values(session).document, sheetId, group, wallMs))
         values(session).transact(step);
     },
     /** What every version does: it submits the booking requests for the top-level slots. */
-    submit: (session: SpaceSession) => {
+    submit: (session: ContentSession) => {
       const { document } = values(session);
       for (const { resource, places: all } of readShownSlots(document, sheetId))
         for (const request of readRequests(document, sheetId).filter(one => one.resource === resource)) {

@@ -2,7 +2,7 @@
 import type { DocumentId } from '../../../base/ids.ts';
 import { shownText } from '../../../workspace/text/shown-text.ts';
 import type { Part } from '../search-parts.ts';
-import type { SpaceSession } from '../../session/space-session.ts';
+import type { ContentSession } from '../../session/space-session.ts';
 import type { ValuesSession } from '../../session/document-session.ts';
 import type { Table } from '../../../workspace/export/tables.ts';
 import {
@@ -31,7 +31,7 @@ import { nameOf } from '../../../ui/names.ts';
 
 export { items } from './items.ts';
 
-function boardOf(session: SpaceSession, documentId: DocumentId): Board {
+function boardOf(session: ContentSession, documentId: DocumentId): Board {
   const [{ document }, context] = [session.valuesOf(documentId), contextOf(session, documentId)];
   return withComments(document, readBoard(document, undefined, context), context.directory);
 }
@@ -41,10 +41,10 @@ export function begin(values: ValuesSession): void {
 }
 
 /** A column at a time: all of it might be more than fits into one edit. */
-export const daysOf = (session: SpaceSession, documentId: DocumentId): readonly string[] =>
+export const daysOf = (session: ContentSession, documentId: DocumentId): readonly string[] =>
   boardOf(session, documentId).columns.flatMap(({ cards }) => cards.flatMap(({ due }) => due ?? []));
 
-export function copy(session: SpaceSession, from: DocumentId, to: DocumentId, shift?: DayShift): void {
+export function copy(session: ContentSession, from: DocumentId, to: DocumentId, shift?: DayShift): void {
   for (const { title, cards } of boardOf(session, from).columns)
     session.valuesOf(to).transact(document => {
       const column = addColumn(document, title);
@@ -57,7 +57,7 @@ export function copy(session: SpaceSession, from: DocumentId, to: DocumentId, sh
     });
 }
 
-export function asMarkdown(session: SpaceSession, documentId: DocumentId, title: string): string {
+export function asMarkdown(session: ContentSession, documentId: DocumentId, title: string): string {
   return boardAsMarkdown(title, boardOf(session, documentId));
 }
 
@@ -66,17 +66,17 @@ const factsOf = (card: Card): string[] => [
   ...cardValueEntries(card).map(([key, value]) => strings.paper[key](String(value))),
 ];
 
-export const asPaper = (session: SpaceSession, documentId: DocumentId, title: string): string =>
+export const asPaper = (session: ContentSession, documentId: DocumentId, title: string): string =>
   boardAsPaper(title, boardOf(session, documentId), {
     untitled: strings.untitled,
     untitledColumn: strings.untitledColumn,
     factsOf,
   });
 
-export const asTables = (session: SpaceSession, documentId: DocumentId): readonly Table[] =>
+export const asTables = (session: ContentSession, documentId: DocumentId): readonly Table[] =>
   boardTables(boardOf(session, documentId));
 
-export function asJson(session: SpaceSession, documentId: DocumentId): Readonly<Record<string, unknown>> {
+export function asJson(session: ContentSession, documentId: DocumentId): Readonly<Record<string, unknown>> {
   const columns = boardOf(session, documentId).columns.map(column => ({
     title: column.title,
     cards: column.cards.map(card => ({
@@ -97,7 +97,7 @@ export function asJson(session: SpaceSession, documentId: DocumentId): Readonly<
   return { columns };
 }
 
-export function partsOf(session: SpaceSession, documentId: DocumentId): Part[] {
+export function partsOf(session: ContentSession, documentId: DocumentId): Part[] {
   return boardOf(session, documentId).columns.flatMap(({ key, title, cards }) => [
     { key, from: 0, text: title },
     ...cards.map(card => ({
@@ -112,7 +112,7 @@ export function partsOf(session: SpaceSession, documentId: DocumentId): Part[] {
 }
 
 /** Cards with a due date that are this person's, or nobody's. */
-export function upcoming(session: SpaceSession, documentId: DocumentId): Upcoming[] {
+export function upcoming(session: ContentSession, documentId: DocumentId): Upcoming[] {
   const [{ document }, self, directory] = [
     session.valuesOf(documentId),
     selfOf(session),

@@ -4,7 +4,7 @@ import type { OpId } from '../../../crdt/context.ts';
 import { draftOf } from '../../../ui/drafts.ts';
 import { keyOf } from '../../../base/values.ts';
 import { directoryOf } from '../../people/directory.ts';
-import type { SpaceSession } from '../../session/space-session.ts';
+import type { ContentSession } from '../../session/space-session.ts';
 import type { Items } from '../kind.ts';
 import { Note } from '../../../workspace/model/notes.ts';
 import { storedTitle } from '../../../workspace/model/stored-title.ts';
@@ -15,7 +15,7 @@ import { cardFields, searchable } from '../../../workspace/model/fields.ts';
 import { shownFields } from '../shown-fields.ts';
 
 export const contextOf = (
-  session: SpaceSession,
+  session: ContentSession,
   documentId: DocumentId,
   directory = directoryOf(session),
 ): BoardContext => ({ directory, noteOf: card => new Note(session, documentId, boardTree, card).read() });

@@ -2,7 +2,7 @@
 import type { DocumentId } from '../../../base/ids.ts';
 import { moveCardToBoard, type CardRef } from '../../../workspace/model/card-moves.ts';
 import { selfOf } from '../../people/directory.ts';
-import type { SpaceSession } from '../../session/space-session.ts';
+import type { ContentSession } from '../../session/space-session.ts';
 
-export const moveToBoard = (session: SpaceSession, from: CardRef, board: DocumentId): CardRef | undefined =>
+export const moveToBoard = (session: ContentSession, from: CardRef, board: DocumentId): CardRef | undefined =>
   moveCardToBoard(session, from, board, selfOf(session));

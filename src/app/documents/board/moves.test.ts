@@ -5,7 +5,7 @@ import { entriesFor } from '../../merge/own-entries.ts';
 import { sentenceOf } from '../../merge/ws-review-list.ts';
 import { Directory } from '../../../workspace/model/people.ts';
 import { selfOf } from '../../people/directory.ts';
-import type { SpaceSession } from '../../session/space-session.ts';
+import type { ContentSession } from '../../session/space-session.ts';
 import { twoDevices } from '../../testing/two-devices.ts';
 import { editingOf } from '../editing.ts';
 import { Note, noteLengthMax } from '../../../workspace/model/notes.ts';
@@ -24,19 +24,19 @@ import { contextOf, items } from './items.ts';
 import { moveToBoard } from './move-to-board.ts';
 
 const boards = ['a', 'b', 'c'].map(digit => digit.repeat(32) as DocumentId);
-const boardOf = (session: SpaceSession, id: DocumentId) =>
+const boardOf = (session: ContentSession, id: DocumentId) =>
   readBoard(session.valuesOf(id).document, undefined, contextOf(session, id));
-const cardsOf = (session: SpaceSession) =>
+const cardsOf = (session: ContentSession) =>
   boards.flatMap(documentId =>
     boardOf(session, documentId).columns.flatMap(({ cards }) => cards.map(card => ({ ...card, documentId }))),
   );
-const cardOf = (session: SpaceSession) => cardsOf(session)[0]!;
-const editing = (session: SpaceSession) => editingOf(session, cardOf(session).documentId, items);
+const cardOf = (session: ContentSession) => cardsOf(session)[0]!;
+const editing = (session: ContentSession) => editingOf(session, cardOf(session).documentId, items);
 
-const move = (session: SpaceSession, to: number) => moveToBoard(session, cardOf(session), boards[to]!);
-const comment = (session: SpaceSession, text: string) =>
+const move = (session: ContentSession, to: number) => moveToBoard(session, cardOf(session), boards[to]!);
+const comment = (session: ContentSession, text: string) =>
   editing(session).apply(addComment(cardOf(session).id, { by: selfOf(session), wallMs: 1, text }));
-function drag(session: SpaceSession): void {
+function drag(session: ContentSession): void {
   const { id, key, documentId } = cardOf(session);
   const other = boardOf(session, documentId).columns.find(({ cards }) =>
     cards.every(card => card.key !== key),
@@ -44,7 +44,7 @@ function drag(session: SpaceSession): void {
   editing(session).apply(moveCard(id, other!.id, 0));
 }
 /** On the card, and in what Review shows. */
-function commentsFound(session: SpaceSession): string {
+function commentsFound(session: ContentSession): string {
   const { documentId, id } = cardOf(session);
   const reviewed = entriesFor(session).flatMap(({ target }) =>
     items.contents(session, target.documentId!, target.node!.id),

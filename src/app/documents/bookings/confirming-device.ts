@@ -12,7 +12,7 @@ const isOwnOther = (session: SpaceSession, deviceId: DeviceId): boolean =>
 
 /** As in Settings on that device. */
 function labelOf(session: SpaceSession, deviceId: DeviceId): string {
-  const statements = session.runtime?.locks.loaded?.statements;
+  const statements = session.access.loaded?.statements;
   return deviceLabel(statements && kindIn(statements, deviceId), deviceId);
 }
 

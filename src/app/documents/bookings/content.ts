@@ -7,7 +7,7 @@ import { viewerZone } from '../../../base/time-span.ts';
 import { descriptionOf } from '../../../workspace/model/description.ts';
 import type { ValuesSession } from '../../session/document-session.ts';
 import type { Part } from '../search-parts.ts';
-import type { SpaceSession } from '../../session/space-session.ts';
+import type { ContentSession } from '../../session/space-session.ts';
 import { shownReply } from './shown-replies.ts';
 import { strings } from './strings.ts';
 import { literal, literalLines } from '../../../workspace/export/literal.ts';
@@ -50,10 +50,10 @@ export function begin(values: ValuesSession): void {
   values.transact(document => setOfflineSignUp(document, false));
 }
 
-export const daysOf = (session: SpaceSession, documentId: DocumentId): readonly string[] =>
+export const daysOf = (session: ContentSession, documentId: DocumentId): readonly string[] =>
   daysAmong(sheetOf(session, documentId).slots);
 
-export function copy(session: SpaceSession, from: DocumentId, to: DocumentId, shift?: DayShift): void {
+export function copy(session: ContentSession, from: DocumentId, to: DocumentId, shift?: DayShift): void {
   const slots = sheetOf(session, from).slots.map(slot => shifted(slot, shift));
   const values = session.valuesOf(to);
   values.transact(setLimit(limitOf(session.valuesOf(from).document)));
@@ -70,7 +70,7 @@ export function copy(session: SpaceSession, from: DocumentId, to: DocumentId, sh
   for (const edit of slotEdits(pooled, 1, true)) values.transact(edit);
 }
 
-export function asMarkdown(session: SpaceSession, documentId: DocumentId, title: string): string {
+export function asMarkdown(session: ContentSession, documentId: DocumentId, title: string): string {
   const sheet = sheetOf(session, documentId);
   if (session.isReader) {
     const lines = requestsOf(sheet, session.group).flatMap(one => [
@@ -87,7 +87,7 @@ export function asMarkdown(session: SpaceSession, documentId: DocumentId, title:
     factsOn(session, documentId, sheet),
   );
 }
-export function asTables(session: SpaceSession, documentId: DocumentId): readonly Table[] {
+export function asTables(session: ContentSession, documentId: DocumentId): readonly Table[] {
   const sheet = sheetOf(session, documentId);
   const requests = requestsOf(sheet, session.group).flatMap(({ slot, requests }) =>
     requests.map(request => {
@@ -109,7 +109,7 @@ export function asTables(session: SpaceSession, documentId: DocumentId): readonl
   ];
 }
 
-export function asJson(session: SpaceSession, documentId: DocumentId): Readonly<Record<string, unknown>> {
+export function asJson(session: ContentSession, documentId: DocumentId): Readonly<Record<string, unknown>> {
   const sheet = sheetOf(session, documentId);
   const factsOf = factsOn(session, documentId, sheet);
   const bookings = requestsOf(sheet, session.group).map(({ slot, requests: bookingRequests }) => {
@@ -143,7 +143,7 @@ export function asJson(session: SpaceSession, documentId: DocumentId): Readonly<
   return { bookings, ...(description && { description }) };
 }
 
-export function partsOf(session: SpaceSession, documentId: DocumentId): Part[] {
+export function partsOf(session: ContentSession, documentId: DocumentId): Part[] {
   const sheet = sheetOf(session, documentId);
   const factsOf = factsOn(session, documentId, sheet);
   return sheet.slots.map(slot => ({
@@ -155,7 +155,7 @@ export function partsOf(session: SpaceSession, documentId: DocumentId): Part[] {
 
 /** A grid, in which a free slot has an empty cell to write in. */
 export function asPaper(
-  session: SpaceSession,
+  session: ContentSession,
   documentId: DocumentId,
   title: string,
   pagesBy?: PagesBy,
@@ -220,7 +220,7 @@ function onPage(slot: SheetSlot, pagesBy: PagesBy | undefined): { heading: strin
 }
 
 /** This person's bookings, requests and waiting list entries. Those without a date come last. */
-export function upcoming(session: SpaceSession, documentId: DocumentId): Upcoming[] {
+export function upcoming(session: ContentSession, documentId: DocumentId): Upcoming[] {
   const [{ slots, requests }, { group }] = [sheetOf(session, documentId), session];
   const own = session.devicesOfPerson(session.deviceId);
   const claims = [

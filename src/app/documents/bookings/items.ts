@@ -3,7 +3,7 @@ import type { DocumentId } from '../../../base/ids.ts';
 import { sheetTree, type BookingSheet, requestsFor } from '../../../services/bookings/booking-sheet.ts';
 import { keyOf } from '../../../base/values.ts';
 import { directoryOf } from '../../people/directory.ts';
-import type { SpaceSession } from '../../session/space-session.ts';
+import type { ContentSession } from '../../session/space-session.ts';
 import type { Party } from '../../../workspace/model/agreed.ts';
 import type { Items } from '../kind.ts';
 import { readSheet, partiesOf, slotFacts, waitersIn } from '../../../workspace/model/sheet.ts';
@@ -13,21 +13,21 @@ import { describeShown } from '../shown-fields.ts';
 
 /** The sheet, with people's present names. */
 export function sheetOf(
-  session: SpaceSession,
+  session: ContentSession,
   documentId: DocumentId,
   directory = directoryOf(session),
 ): BookingSheet {
   return readSheet(session.valuesOf(documentId).document, documentId, directory, session.group);
 }
 
-export const waitersOn = (session: SpaceSession, documentId: DocumentId) =>
+export const waitersOn = (session: ContentSession, documentId: DocumentId) =>
   waitersIn(session.valuesOf(documentId).document, documentId, session.group, directoryOf(session));
 
-export const factsOn = (session: SpaceSession, documentId: DocumentId, sheet: BookingSheet) =>
+export const factsOn = (session: ContentSession, documentId: DocumentId, sheet: BookingSheet) =>
   slotFacts(sheet, waitersOn(session, documentId), session.group);
 
 /** Reads no other slots, since a series asks for each of its own. */
-function parties(session: SpaceSession, documentId: DocumentId, key: string | undefined): Party[] {
+function parties(session: ContentSession, documentId: DocumentId, key: string | undefined): Party[] {
   const [{ document }, directory] = [session.valuesOf(documentId), directoryOf(session)];
   const waiters = waitersIn(document, documentId, session.group, directory).filter(
     ({ resource }) => key === undefined || resource.endsWith(`/${key}`),

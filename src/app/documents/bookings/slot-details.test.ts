@@ -12,7 +12,7 @@ import { registerFields } from '../../../workspace/model/fields.ts';
 import { Directory } from '../../../workspace/model/people.ts';
 import { documentHref } from '../../session/route.ts';
 import { showSpace } from '../../shell.ts';
-import { PlainSession } from '../../testing/plain-session.ts';
+import { openSession, type TestSession } from '../../testing/session.ts';
 import { screenForEach } from '../../testing/screen.ts';
 import { writeContent } from '../document-writer.ts';
 import { editingOf } from '../editing.ts';
@@ -24,7 +24,7 @@ import * as content from './content.ts';
 const [sheetId, otherId] = ['e'.repeat(32), 'f'.repeat(32)] as [DocumentId, DocumentId];
 const when = { startMs: 4e12, endMs: 4e12 + 3.6e6, zone: 'UTC', isAllDay: false, label: 'Canoe' };
 const root = screenForEach();
-let session: PlainSession;
+let session: TestSession;
 
 describe.each(slotValues)('the field $key of a slot', ({ key, label, isForGuests }) => {
   const slotsOf = (id: DocumentId) => readBookings(session.valuesOf(id).document, id).slots;
@@ -33,8 +33,8 @@ describe.each(slotValues)('the field $key of a slot', ({ key, label, isForGuests
       .map(slot => slotValueOf(slot, key))
       .sort();
 
-  beforeEach(() => {
-    session = new PlainSession();
+  beforeEach(async () => {
+    session = await openSession();
     session.catalogue.transact(catalogue => addDocument(catalogue, sheetId, 'bookings', 'Boats'));
     const values = session.valuesOf(sheetId);
     values.transact(document =>

@@ -17,7 +17,9 @@ test('a recent decision counts as the decider’s presence, so no takeover is of
   const offered = (decidedMs: number | undefined): boolean => {
     const group = { recoverable: () => undefined, isRestored: false, decidedMs } as RaftGroupSession;
     const view = { state: 'member' } as RaftGroupView;
-    return textOf(takeOverFrom({ group }, view, longAgoMs)).includes('They’re gone for good');
+    return textOf(takeOverFrom({ group, mailbox: undefined }, view, longAgoMs)).includes(
+      'They’re gone for good',
+    );
   };
   expect([undefined, longAgoMs, Date.now() - givenUpAfterMs / 2].map(offered)).toEqual([true, true, false]);
 });

@@ -15,7 +15,7 @@ import { addDocument } from '../../../workspace/model/catalogue.ts';
 import { documentHref } from '../../session/route.ts';
 import { showSpace } from '../../shell.ts';
 import { accessibilityFaults, faultsInTheme } from '../../testing/axe.ts';
-import { PlainSession } from '../../testing/plain-session.ts';
+import { openSession, type TestSession } from '../../testing/session.ts';
 import { device } from '../../testing/plain-status.ts';
 import { screenForEach } from '../../testing/screen.ts';
 import { WsMenu } from '../../../ui/ws-menu.ts';
@@ -24,7 +24,7 @@ import { bookingsTable } from './lists.ts';
 import { csvOf } from '../../../workspace/export/csv.ts';
 
 const sheetId = 'e'.repeat(32) as DocumentId;
-let session: PlainSession;
+let session: TestSession;
 const root = screenForEach();
 
 const view = (reachable: number): RaftGroupView => ({
@@ -79,8 +79,8 @@ const owns = (which: number, place: number, requestId: string): void => {
   session.group.placesOf.get(slots[which]?.resource ?? '')?.set(place, requestId);
 };
 
-beforeEach(() => {
-  session = new PlainSession('# Plan for Saturday');
+beforeEach(async () => {
+  session = await openSession('# Plan for Saturday');
   session.group.show(view(3));
   session.catalogue.transact(catalogue => addDocument(catalogue, sheetId, 'bookings', 'Boat house'));
   session.valuesOf(sheetId).transact(document => {

@@ -437,7 +437,7 @@ export class WsBookings extends DocumentScreen {
       lastKnownVoters(this.session),
     );
     const { limit, left, over, waiting } = allowanceOf(document, documentId, this.#sheet, group, this.viewer);
-    const hasForecast = view?.decides !== true && this.session.hasAllRequests?.(documentId) === true;
+    const hasForecast = view?.decides !== true && this.session.hasAllRequests(documentId);
     const stateOf = (slot: SheetSlot): SlotState => {
       const slotState = this.#requests.stateOf(slot, group, view, awaited, held =>
         holdersOfTickets(this.session, held),

@@ -4,14 +4,14 @@ import { exportedMarkdown } from '../../../space/pages/shown-markdown.ts';
 import { pageViewOf } from '../../../workspace/text/shown-text.ts';
 import { unticked } from '../../../workspace/text/unticked.ts';
 import { type Part } from '../search-parts.ts';
-import type { SpaceSession } from '../../session/space-session.ts';
+import type { DocumentsSession } from '../../session/space-session.ts';
 import { copyMark } from './strings.ts';
 
 export function begin(): void {
   // A new page starts empty.
 }
 /** A page is named by its first line, so that line is marked as a copy. */
-export function copy(session: SpaceSession, from: DocumentId, to: DocumentId): void {
+export function copy(session: DocumentsSession, from: DocumentId, to: DocumentId): void {
   const text = unticked(exportedMarkdown(session, from));
   const line = /\S[^\n]*/.exec(text);
   const end = line === null ? 0 : line.index + line[0].trimEnd().length;
@@ -19,10 +19,10 @@ export function copy(session: SpaceSession, from: DocumentId, to: DocumentId): v
   if (insert !== '') session.pageOf(to).edit([{ from: 0, to: 0, insert }]);
 }
 export const asMarkdown = exportedMarkdown;
-export function asJson(session: SpaceSession, documentId: DocumentId): { readonly text: string } {
+export function asJson(session: DocumentsSession, documentId: DocumentId): { readonly text: string } {
   return { text: exportedMarkdown(session, documentId) };
 }
-export function partsOf(session: SpaceSession, documentId: DocumentId): Part[] {
+export function partsOf(session: DocumentsSession, documentId: DocumentId): Part[] {
   return [
     { key: '', from: 0, text: session.pageOf(documentId).text(), view: pageViewOf(session, documentId) },
   ];

@@ -1,7 +1,7 @@
 /** The content operations of a poll (../kind.ts): creating, copying, exporting and searching it. */
 import type { DocumentId } from '../../../base/ids.ts';
 import type { Part } from '../search-parts.ts';
-import type { SpaceSession } from '../../session/space-session.ts';
+import type { ContentSession } from '../../session/space-session.ts';
 import type { ValuesSession } from '../../session/document-session.ts';
 import { directoryOf } from '../../people/directory.ts';
 import type { Table } from '../../../workspace/export/tables.ts';
@@ -19,17 +19,17 @@ import { shownCell, shownFields } from '../shown-fields.ts';
 
 export { items } from './items.ts';
 
-const pollOf = (session: SpaceSession, documentId: DocumentId) =>
+const pollOf = (session: ContentSession, documentId: DocumentId) =>
   readResult(session.valuesOf(documentId).document, directoryOf(session));
 
 export function begin(values: ValuesSession): void {
   values.transact(document => beginPoll(document, 'votes', []));
 }
 
-export const daysOf = (session: SpaceSession, documentId: DocumentId): readonly string[] =>
+export const daysOf = (session: ContentSession, documentId: DocumentId): readonly string[] =>
   daysAmong(pollOf(session, documentId).answers);
 
-export function copy(session: SpaceSession, from: DocumentId, to: DocumentId, shift?: DayShift): void {
+export function copy(session: ContentSession, from: DocumentId, to: DocumentId, shift?: DayShift): void {
   const { by, several, answers, description } = pollOf(session, from);
   session.valuesOf(to).transact(document => {
     beginPoll(document, by, []);
@@ -40,14 +40,14 @@ export function copy(session: SpaceSession, from: DocumentId, to: DocumentId, sh
   });
 }
 
-export function asMarkdown(session: SpaceSession, documentId: DocumentId, title: string): string {
+export function asMarkdown(session: ContentSession, documentId: DocumentId, title: string): string {
   return pollAsMarkdown(title, pollOf(session, documentId));
 }
 
-export const asTables = (session: SpaceSession, documentId: DocumentId): readonly Table[] =>
+export const asTables = (session: ContentSession, documentId: DocumentId): readonly Table[] =>
   pollTables(pollOf(session, documentId));
 
-export function asJson(session: SpaceSession, documentId: DocumentId): Readonly<Record<string, unknown>> {
+export function asJson(session: ContentSession, documentId: DocumentId): Readonly<Record<string, unknown>> {
   const { by, several, answers, people, description, closedBy, winner } = pollOf(session, documentId);
   const those = (key: string, reply: string) =>
     people.filter(one => one.replies.get(key) === reply).map(({ name }) => name);
@@ -66,7 +66,7 @@ export function asJson(session: SpaceSession, documentId: DocumentId): Readonly<
   };
 }
 
-export function partsOf(session: SpaceSession, documentId: DocumentId): Part[] {
+export function partsOf(session: ContentSession, documentId: DocumentId): Part[] {
   const poll = pollOf(session, documentId);
   const parts = poll.answers.map(answer => ({
     key: answer.key,
@@ -78,7 +78,7 @@ export function partsOf(session: SpaceSession, documentId: DocumentId): Part[] {
   return poll.description === '' ? parts : [{ key: '', from: 0, text: poll.description }, ...parts];
 }
 
-export const asPaper = (session: SpaceSession, documentId: DocumentId, title: string): string =>
+export const asPaper = (session: ContentSession, documentId: DocumentId, title: string): string =>
   pollAsGrid(title, pollOf(session, documentId), {
     ...strings.paper,
     titleOf: shownTitle,
@@ -87,7 +87,7 @@ export const asPaper = (session: SpaceSession, documentId: DocumentId, title: st
   });
 
 /** The poll while it lacks this person's answer, and then its chosen date. */
-export function upcoming(session: SpaceSession, documentId: DocumentId): Upcoming[] {
+export function upcoming(session: ContentSession, documentId: DocumentId): Upcoming[] {
   const { by, several, answers, people, closedBy, winner } = pollOf(session, documentId);
   if (winner?.when && winner.when.endMs > Date.now())
     return [

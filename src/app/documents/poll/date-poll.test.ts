@@ -3,7 +3,7 @@ import type { DocumentId } from '../../../base/ids.ts';
 import { keyOf } from '../../../base/values.ts';
 import { Directory } from '../../../workspace/model/people.ts';
 import { selfOf } from '../../people/directory.ts';
-import type { SpaceSession } from '../../session/space-session.ts';
+import type { ContentSession } from '../../session/space-session.ts';
 import { twoDevices } from '../../testing/two-devices.ts';
 import type { Edit } from '../../../workspace/model/edits.ts';
 import {
@@ -24,7 +24,7 @@ const directory = new Directory();
 function poll() {
   const devices = twoDevices();
   const keys: string[] = [];
-  const apply = (session: SpaceSession, edit: Edit) => {
+  const apply = (session: ContentSession, edit: Edit) => {
     let inverse: Edit | undefined;
     session.valuesOf(pollId).transact(document => (inverse = edit(document)));
     return inverse;
@@ -42,7 +42,7 @@ function poll() {
     keys,
     document,
     people,
-    say: (session: SpaceSession, ...given: Reply[]) =>
+    say: (session: ContentSession, ...given: Reply[]) =>
       given.map((one, at) => apply(session, reply(selfOf(session), keys[at]!, one, directory))),
     grid: () => people().map(({ name, replies }) => [name, ...keys.map(key => replies.get(key))]),
   };

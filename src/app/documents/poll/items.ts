@@ -2,7 +2,7 @@
 import type { DocumentId } from '../../../base/ids.ts';
 import { keyOf } from '../../../base/values.ts';
 import { directoryOf } from '../../people/directory.ts';
-import type { SpaceSession } from '../../session/space-session.ts';
+import type { ContentSession } from '../../session/space-session.ts';
 import type { Party } from '../../../workspace/model/agreed.ts';
 import type { Items } from '../kind.ts';
 import { pollTree } from '../../../workspace/model/poll.ts';
@@ -10,7 +10,7 @@ import { partiesOf, readRespondents, readResult, answerFacts } from '../../../wo
 import { answerFields } from '../../../workspace/model/fields.ts';
 import { describeShown } from '../shown-fields.ts';
 
-const parties = (session: SpaceSession, documentId: DocumentId, key: string | undefined): Party[] =>
+const parties = (session: ContentSession, documentId: DocumentId, key: string | undefined): Party[] =>
   partiesOf(readRespondents(session.valuesOf(documentId).document, directoryOf(session)), key);
 
 export const items: Items = {

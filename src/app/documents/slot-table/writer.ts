@@ -7,7 +7,7 @@ import { identityOf, type Dated } from '../../../base/time-span.ts';
 import { readCatalogue } from '../../../workspace/model/catalogue.ts';
 import { addAnswer, readPoll, setSeveral } from '../../../workspace/model/poll.ts';
 import { resourcesUsed } from '../../../workspace/model/sheet.ts';
-import type { SpaceSession } from '../../session/space-session.ts';
+import type { DocumentsSession } from '../../session/space-session.ts';
 import { strings as sheetWords } from '../bookings/strings.ts';
 import { addAll, type Progress } from '../document-writer.ts';
 import type { IncomingSlot } from '../incoming.ts';
@@ -16,7 +16,7 @@ import { strings } from './strings.ts';
 import { pickSlotValues } from '../../../services/bookings/slot-values.ts';
 
 interface Target {
-  readonly session: SpaceSession;
+  readonly session: DocumentsSession;
   readonly documentId: DocumentId;
 }
 

@@ -5,7 +5,7 @@ import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { cdp } from 'vitest/browser';
 import { eventually } from '../../testing/eventually.ts';
 import { PlainPage } from '../../testing/plain-page.ts';
-import { PlainValues } from '../../testing/plain-session.ts';
+import { PlainValues } from '../../testing/plain-values.ts';
 import { press, type, useClipboard } from '../../testing/random-user/keyboard.ts';
 import { openEditor, type PageEditor } from '../editor.ts';
 import { listDepthMax } from '../../../workspace/text/syntax/parser.ts';

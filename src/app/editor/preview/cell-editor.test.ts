@@ -3,7 +3,8 @@ import { cdp, userEvent } from 'vitest/browser';
 import '../../../ui/tokens.css';
 import { formatting } from '../../page/writing-aids.ts';
 import { PlainPage } from '../../testing/plain-page.ts';
-import { PlainSession, PlainValues } from '../../testing/plain-session.ts';
+import { PlainValues } from '../../testing/plain-values.ts';
+import { openSession } from '../../testing/session.ts';
 import { openEditor } from '../editor.ts';
 import { shownMarkdown } from '../../../space/pages/shown-markdown.ts';
 import { editTable } from '../../tables/editing.ts';
@@ -29,7 +30,7 @@ async function open(text: string, cell?: number) {
     onTitle: () => undefined,
     preview,
   });
-  const session = new PlainSession();
+  const session = await openSession();
   session.setProfile({ name: 'Sam Hill', colour: 1 });
   editor.extend(formatting(session));
   close = () => {

@@ -3,11 +3,14 @@ import { afterEach, expect, test } from 'vitest';
 import { userEvent } from 'vitest/browser';
 import '../../../ui/tokens.css';
 import { PlainPage } from '../../testing/plain-page.ts';
-import { PlainSession, PlainValues } from '../../testing/plain-session.ts';
+import { PlainValues } from '../../testing/plain-values.ts';
+import { sessionForEach } from '../../testing/session.ts';
 import { chooseImage } from '../choose-image.ts';
 import { openEditor } from '../editor.ts';
 import { ImageStore, preview, intake } from './preview.ts';
 import { eventually } from '../../testing/eventually.ts';
+
+const space = sessionForEach();
 
 let close = (): void => undefined;
 afterEach(() => close());
@@ -17,7 +20,7 @@ function open(text: string) {
   const root = document.createElement('div');
   root.style.cssText = 'height: 400px; width: 700px';
   document.body.append(root);
-  const imageStore = new ImageStore(new PlainSession());
+  const imageStore = new ImageStore(space());
   const said: string[] = [];
   const editor = openEditor({
     parent: root,

@@ -4,18 +4,21 @@ import { userEvent } from 'vitest/browser';
 import '../../../ui/tokens.css';
 import { imageIdFor } from '../../images/image-store.ts';
 import { PlainPage } from '../../testing/plain-page.ts';
-import { PlainSession, PlainValues } from '../../testing/plain-session.ts';
+import { PlainValues } from '../../testing/plain-values.ts';
+import { sessionForEach } from '../../testing/session.ts';
 import { openEditor } from '../editor.ts';
 import { markdownType } from '../transfer/copy.ts';
 import { ImageStore, preview, intake } from './preview.ts';
 import { accessibilityFaults } from '../../testing/axe.ts';
 import { eventually } from '../../testing/eventually.ts';
 
+const space = sessionForEach();
+
 let close = (): void => undefined;
 afterEach(() => close());
 
 function open(text: string) {
-  const session = new PlainSession();
+  const session = space();
   const page = new PlainPage(text);
   const root = document.createElement('div');
   root.style.cssText = 'height: 400px; width: 700px';
@@ -372,7 +375,6 @@ describe('pictures', () => {
     ]);
     for (const name of [id, 'ab'.repeat(16) as typeof id]) {
       session.valuesOf(name).transact(document => document.root.set('bytes', bytes));
-      session.changed(name);
     }
     await eventually(() => expect(root.querySelectorAll('img.md-image').length).toBe(1));
     expect(root.querySelectorAll('.md-missing').length).toBe(1);

@@ -8,15 +8,18 @@ import '../../../ui/tokens.css';
 import { accessibilityFaults } from '../../testing/axe.ts';
 import { imageIdFor } from '../../images/image-store.ts';
 import { PlainPage } from '../../testing/plain-page.ts';
-import { PlainSession, PlainValues } from '../../testing/plain-session.ts';
+import { PlainValues } from '../../testing/plain-values.ts';
+import { sessionForEach } from '../../testing/session.ts';
 import { openEditor } from '../editor.ts';
 import { ImageStore, preview, intake } from './preview.ts';
 import { eventually } from '../../testing/eventually.ts';
 
+const space = sessionForEach();
+
 let close = (): void => undefined;
 afterEach(() => close());
 
-function open(text: string, imageStore = new ImageStore(new PlainSession())): HTMLElement {
+function open(text: string, imageStore = new ImageStore(space())): HTMLElement {
   const parent = document.createElement('div');
   parent.style.cssText = 'container-type: inline-size; height: 500px; width: 342px';
   document.body.append(parent);
@@ -71,7 +74,7 @@ test('a picture is no wider than the page', async () => {
   const blob = await new Promise<Blob | null>(resolve => canvas.toBlob(resolve));
   const bytes = new Uint8Array(await blob!.arrayBuffer());
   const id = imageIdFor(bytes);
-  const session = new PlainSession();
+  const session = space();
   session.valuesOf(id).transact(document => document.root.set('bytes', bytes));
   const parent = open(`![wide](peerloom:${id})`, new ImageStore(session));
   await eventually(() => expect(parent.querySelector<HTMLImageElement>('img.md-image')?.complete).toBe(true));

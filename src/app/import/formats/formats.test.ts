@@ -6,7 +6,7 @@ import { rowsOf } from '../../../workspace/model/folders.ts';
 import { readCatalogue } from '../../../workspace/model/catalogue.ts';
 import { contentOf } from '../../documents/by-kind.ts';
 import { workbookOf } from '../../documents/spreadsheets.ts';
-import { PlainSession } from '../../testing/plain-session.ts';
+import { openSession } from '../../testing/session.ts';
 import { Delivery } from '../delivery.ts';
 import { brought } from '../exports-of-others.testing.ts';
 
@@ -51,10 +51,10 @@ test.each([
   ],
   ['a.zip', zipSync({ 'Café/यात्रा/a.md': strToU8('Rope') }), 'Rope', ['Café', 'यात्रा']],
 ])(
-  '%s comes in with its folders, and is refused if it is truncated',
+  '%s comes in with its folders, and is only attached if it is truncated',
   { tags: 'rest' },
   async (path, bytes, text, folders) => {
-    const session = new PlainSession();
+    const session = await openSession();
     const deliver = (content: Uint8Array) =>
       new Delivery({ session, files: [brought(path, content.slice())], onStage: () => undefined }).run();
     const { documents: became, leftOut } = await deliver(bytes);
@@ -67,7 +67,7 @@ test.each([
     expect(rows.find(row => row.document?.documentId === documentId)?.depth).toBe(folders.length);
     const cut = await deliver(bytes.subarray(0, Math.floor(0.7 * bytes.length)));
     expect(cut.documents).toEqual([]);
-    expect(cut.leftOut[0]?.reason).toMatch(/^(?:damaged|broken-archive)$/);
+    expect(cut.attached?.[0]?.reason).toMatch(/^(?:damaged|broken-archive)$/);
   },
 );
 

@@ -7,7 +7,7 @@ import { toHex } from '../../../base/bytes.ts';
 import { contentOf } from '../../documents/by-kind.ts';
 import { readCatalogue } from '../../../workspace/model/catalogue.ts';
 import { exportSpace } from '../../export/exports.ts';
-import { PlainSession } from '../../testing/plain-session.ts';
+import { openSession } from '../../testing/session.ts';
 import { Delivery } from '../delivery.ts';
 
 const canvas = new OffscreenCanvas(8, 8);
@@ -17,7 +17,7 @@ const picture = /!\[[^\]]*\]\(peerloom:[\da-f]{32}\)/;
 
 /** The documents that the file becomes, as Markdown. */
 async function imported(path: string, content: BlobPart) {
-  const session = new PlainSession();
+  const session = await openSession();
   const files = [{ path, file: new Blob([content]) }];
   const { documents: became, leftOut } = await new Delivery({
     session,

@@ -2,7 +2,7 @@ import { beforeEach, expect, test } from 'vitest';
 import { readExperiment } from '../../../recording/read-experiment.ts';
 import { encodeGossip } from '../../../membership/codec.ts';
 import { encodeSyncMessage } from '../../../sync/messages.ts';
-import { PlainSession } from '../../testing/plain-session.ts';
+import { openSession, type TestSession } from '../../testing/session.ts';
 import { peer, replica, status } from '../../testing/plain-status.ts';
 import { experimentOf } from './experiment-of.ts';
 import { LiveRecorder } from './live-recording.ts';
@@ -20,9 +20,9 @@ const heartbeat = (sequence: number) =>
   });
 const end = () => encodeSyncMessage({ type: 'end', more: false });
 
-let session: PlainSession;
-beforeEach(() => {
-  session = new PlainSession();
+let session: TestSession;
+beforeEach(async () => {
+  session = await openSession();
   const pill = { type: 'together', holding: 3, known: 3, keeping: false, signaling: 'connected' } as const;
   session.show(status(pill, { peers: [peer(1), peer(2)] }), ['Ana', 'Bo']);
 });

@@ -14,7 +14,7 @@ import '../../../recording/diagram/lab-loom.ts';
 import { Related } from '../../../recording/diagram/related.ts';
 import { Timeline, type Happening } from '../../../recording/diagram/timeline.ts';
 import { saveFile } from '../../../ui/save-file.ts';
-import type { SpaceSession } from '../../session/space-session.ts';
+import type { PeopleSession, SpaceSession } from '../../session/space-session.ts';
 import { base } from '../../../ui/base.styles.ts';
 import { keysFirst } from '../../../ui/keys-first.ts';
 import { experimentOf, momentOf } from './experiment-of.ts';
@@ -38,7 +38,9 @@ const colourOf = (actor: Actor | undefined): string =>
 export class WsLoom extends LitElement {
   static override styles = [base, styles];
 
-  @property({ attribute: false }) session: SpaceSession | undefined;
+  @property({ attribute: false }) session:
+    | (PeopleSession & Pick<SpaceSession, 'group' | 'network'>)
+    | undefined;
   /** This tab first. */
   @property({ attribute: false, hasChanged: () => false }) actors: readonly Actor[] = [];
   /** The canvas reads its colours once, so it is replaced when they change. */

@@ -3,19 +3,19 @@ import { beforeEach, describe, expect, test } from 'vitest';
 import { page } from 'vitest/browser';
 import { showSpace } from '../../shell.ts';
 import { faultsInTheme } from '../../testing/axe.ts';
-import { PlainSession } from '../../testing/plain-session.ts';
+import { openSession, type TestSession } from '../../testing/session.ts';
 import { peer, replica, status } from '../../testing/plain-status.ts';
 import { screenForEach } from '../../testing/screen.ts';
 
 const root = screenForEach();
-let session: PlainSession;
+let session: TestSession;
 const [ana, bo, cleo] = [replica(1), replica(2), replica(3)];
 const together = { type: 'together', holding: 4, known: 4, keeping: false, signaling: 'connected' } as const;
 const show = () =>
   session.show(status(together, { peers: [peer(1), peer(2), peer(3)] }), ['Ana', 'Bo', 'Cleo']);
 
-beforeEach(() => {
-  session = new PlainSession('# Plan');
+beforeEach(async () => {
+  session = await openSession('# Plan');
 });
 function open(): void {
   showSpace(root(), session);

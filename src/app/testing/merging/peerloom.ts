@@ -6,7 +6,7 @@ import { webSystem } from '../../../space/web/system.ts';
 import { entriesFor } from '../../merge/own-entries.ts';
 import { withVersions } from '../../merge/with-versions.ts';
 import { blocksOf } from '../../page/page-elements.ts';
-import type { SpaceSession } from '../../session/space-session.ts';
+import type { ContentSession } from '../../session/space-session.ts';
 import type { Device } from '../random-user/driver.ts';
 import { openInPage } from '../random-user/in-page.ts';
 import { indexOfWord, readPage } from './page.ts';
@@ -32,7 +32,7 @@ const menuEntries: Partial<Record<Command, string>> = {
   deleteRow: 'deleteRow',
 };
 
-function editorOn(device: Device & { readonly session: SpaceSession }): Editor {
+function editorOn(device: Device & { readonly session: ContentSession }): Editor {
   const { session } = device;
   const page = session.pageOf(documentId);
   const positionOf = ({ word, side }: Spot): number => {

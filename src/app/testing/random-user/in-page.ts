@@ -17,8 +17,8 @@ import { entriesFor } from '../../merge/own-entries.ts';
 import '../../merge/ws-review-list.ts';
 import { formatting } from '../../page/writing-aids.ts';
 import '../../page/ws-reading.ts';
-import type { SpaceSession } from '../../session/space-session.ts';
-import { PlainValues } from '../plain-session.ts';
+import type { ContentSession } from '../../session/space-session.ts';
+import { PlainValues } from '../plain-values.ts';
 import { deviceOn } from '../two-devices.ts';
 import { drawnIn } from './drawn.ts';
 import {
@@ -53,7 +53,7 @@ const restMs = 3000;
 const roundsMax = 12;
 
 class InPageDevice implements Device {
-  readonly session: SpaceSession;
+  readonly session: ContentSession;
   /** What the editor has caught. */
   readonly errors: unknown[] = [];
   readonly #mesh: Mesh;

@@ -5,7 +5,7 @@
 import type { EditorView, KeyBinding } from '@codemirror/view';
 import { isDrawable, openConflicts, versionTexts } from '../../../space/pages/conflicts.ts';
 import { entriesFor } from '../../merge/own-entries.ts';
-import type { SpaceSession } from '../../session/space-session.ts';
+import type { ContentSession } from '../../session/space-session.ts';
 import { drawnIn } from './drawn.ts';
 import type { Snapshot, Device, PasteSource } from './driver.ts';
 import { focusedField, useClipboard } from './keyboard.ts';
@@ -13,7 +13,7 @@ import { microtasks } from './microtasks.ts';
 
 export { drawnIn };
 
-export function snapshotOf({ state, contentDOM }: EditorView, session: SpaceSession): Snapshot {
+export function snapshotOf({ state, contentDOM }: EditorView, session: ContentSession): Snapshot {
   const open = contentDOM.querySelector<HTMLTableCellElement>('[data-open]') ?? undefined;
   const tables = [...contentDOM.querySelectorAll('table')];
   const entries = entriesFor(session);

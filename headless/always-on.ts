@@ -18,8 +18,8 @@ import type { SpaceRuntime } from '../src/space/runtime/space-runtime.ts';
 import { useBookings } from '../src/space/services/bookings.ts';
 import { useFiles } from '../src/space/services/files.ts';
 import { MailboxService } from '../src/space/services/mailbox.ts';
-import { NamesService } from '../src/space/services/names.ts';
-import { serveGuests } from '../src/guests/members/serve.ts';
+import { useNames } from '../src/space/services/names.ts';
+import { useGuests } from '../src/guests/members/serve.ts';
 
 export interface AlwaysOnOptions extends FolderOptions {
   /** The name that people see. */
@@ -60,10 +60,10 @@ export class AlwaysOn {
       }),
     );
     const { runtime } = peer;
-    const names = new NamesService(runtime);
+    const names = useNames(runtime);
     runtime.use(observer);
     const started = runtime.start();
-    const mailbox = offline ? undefined : new MailboxService(runtime, { names, files: () => peer.files });
+    const mailbox = offline ? undefined : new MailboxService(runtime);
     if (mailbox !== undefined) {
       // A removal may have been uploaded to the mailbox while this copy was down.
       runtime.locks.holdLinksUntil(mailbox.catchUp());
@@ -74,7 +74,7 @@ export class AlwaysOn {
     peer.files = useFiles(runtime, { isAlwaysOn: true, bytesMax: filesBytesMax });
     // It votes, and is preferred to devices that come and go.
     const bookings = useBookings(runtime, tuning);
-    serveGuests(runtime, names, { mailbox, decisions: bookings.knownDecisions() });
+    useGuests(runtime, { mailbox, decisions: bookings.knownDecisions() });
     return peer;
   }
 

@@ -19,7 +19,7 @@ import type { RuntimeOptions, SpaceRuntime } from './runtime/space-runtime.ts';
 import { linger, whenDelivered } from './services/delivery.ts';
 import { useFiles } from './services/files.ts';
 import type { MailboxService } from './services/mailbox.ts';
-import { NamesService } from './services/names.ts';
+import { useNames, type NamesService } from './services/names.ts';
 import { SpaceDocument } from './space-document.ts';
 import { SpaceText } from './space-text.ts';
 import { spaceStatusOf, type SpaceStatus } from './status.ts';
@@ -151,7 +151,8 @@ export class Space {
         mailbox && runtime.platform.load.mailbox(runtime.spaceId),
       ]);
       signal?.throwIfAborted();
-      const [network, names] = [new Network(runtime), new NamesService(runtime)];
+      const network = new Network(runtime);
+      const names = useNames(runtime);
       // Services that write are added after recovery.
       await runtime.start();
       signal?.throwIfAborted();
@@ -160,9 +161,7 @@ export class Space {
       if (storeCode && space.#connection) space.#store = new storeCode.Store(space.#connection);
       if (mailboxCode)
         space.#mailbox = new mailboxCode.MailboxService(runtime, {
-          names,
           isOnByDefault: mailbox !== 'if-on',
-          files: () => space.#files,
         });
       if (runtime.mustReopen) space.#ended();
       return space;

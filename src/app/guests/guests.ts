@@ -1,5 +1,5 @@
 /** The entry of the chunk with the members' side of guest links. */
-import { serveGuests } from '../../guests/members/serve.ts';
+import { useGuests } from '../../guests/members/serve.ts';
 import { ask } from '../../ui/ask.ts';
 import { guardClosing } from '../../ui/close-guards.ts';
 import { strings } from './strings.ts';
@@ -8,8 +8,8 @@ import './ws-guest-bar.ts';
 export { GuestLinkPanel } from './guest-link-panel.ts';
 
 /** An organiser who sees "Confirmed" and closes the tab at once would otherwise leave the guest waiting. */
-export const serveGuestsInTab: typeof serveGuests = (runtime, names, sources) => {
-  const service = serveGuests(runtime, names, sources);
+export const serveGuestsInTab: typeof useGuests = (runtime, sources) => {
+  const service = useGuests(runtime, sources);
   const closing = (): boolean => {
     void service.sync();
     return true;

@@ -2,7 +2,7 @@
 import { promisesOf } from '../../space/mailbox/promises.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { MailboxService } from '../../space/services/mailbox.ts';
-import type { NamesService } from '../../space/services/names.ts';
+import { useNames } from '../../space/services/names.ts';
 import { endsWithin } from '../../space/until.ts';
 import type { MailboxSession, MailboxView } from '../session/mailbox-session.ts';
 import type { SpaceList } from '../session/space-list-session.ts';
@@ -27,22 +27,19 @@ const declinedKey = 'mailboxDeclined';
 
 export class LocalMailbox extends MailboxService implements MailboxSession {
   readonly #runtime: SpaceRuntime;
-  readonly #names: NamesService;
   readonly #catalogue: SpaceSession['catalogue'];
   readonly #spaceList: SpaceList;
   readonly #isCutOff: () => boolean;
 
   constructor(
     runtime: SpaceRuntime,
-    names: NamesService,
     session: Pick<SpaceSession, 'catalogue' | 'files' | 'spaceList'>,
     changed: () => void,
     isCutOff: () => boolean,
   ) {
     // The Content Security Policy allows no request to a server that only a link names.
-    super(runtime, { names, servers: pageServers(), files: () => session.files(), isCutOff });
+    super(runtime, { servers: pageServers(), files: () => session.files(), isCutOff });
     this.#runtime = runtime;
-    this.#names = names;
     this.#isCutOff = isCutOff;
     this.#spaceList = session.spaceList;
     this.#catalogue = session.catalogue;
@@ -67,7 +64,7 @@ export class LocalMailbox extends MailboxService implements MailboxSession {
   override setOn(isOn: boolean): void {
     super.setOn(isOn);
     // This writes the device's name, so that the first upload has it.
-    this.#names.tick();
+    useNames(this.#runtime).tick();
   }
 
   /** They concern other spaces, so they outlive this one's keys. */

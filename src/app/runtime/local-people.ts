@@ -3,7 +3,7 @@ import type { DeviceId, ReplicaId } from '../../base/ids.ts';
 import { cleanName, type Profile } from '../../replica/peers/profile.ts';
 import { isOtherDevice, type SyncStatus } from '../../replica/status.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
-import { NamesService } from '../../space/services/names.ts';
+import { useNames, type NamesService } from '../../space/services/names.ts';
 import type { SeenDevice, SeenStore } from '../../storage/indexeddb/seen-store.ts';
 import { clearerColour } from '../people/first-profile.ts';
 import { MetBook } from '../people/met-book.ts';
@@ -46,7 +46,7 @@ export class LocalPeople {
     this.#storeProfile = storeProfile;
     this.#isColourRandom = isNewProfile;
     this.book = runtime.use(new MetBook(meetings.store, meetings.known, peer => this.#profileOf(peer)));
-    this.names = new NamesService(runtime);
+    this.names = useNames(runtime);
     this.names.setName(runtime.profile.name);
     runtime.documents.authorOf = replicaId =>
       performance.now() - this.#openedMs < catchingUpMs ? undefined : this.#profileOf(replicaId);

@@ -292,7 +292,7 @@ export class LocalSession implements SpaceSession {
   lostCopy(): boolean {
     return this.storage.wasCleared && !this.#isLossDismissed;
   }
-  goOn(): void {
+  dismissLoss(): void {
     this.#seen.forget();
     this.#isLossDismissed = true;
     this.#updates.request();
@@ -381,7 +381,6 @@ export class LocalSession implements SpaceSession {
     if (this.mailbox !== undefined) return this.mailbox;
     this.mailbox = new code.LocalMailbox(
       this.runtime,
-      this.#people.names,
       this,
       this.#updates.request,
       () => this.network.hasCutLink,
@@ -411,7 +410,7 @@ export class LocalSession implements SpaceSession {
       whenLoaded('mailbox'),
       this.group.decisions(),
     ]);
-    this.#guests ??= serveGuestsInTab(this.runtime, this.#people.names, {
+    this.#guests ??= serveGuestsInTab(this.runtime, {
       mailbox: this.#useMailbox(mailboxCode),
       decisions,
     });

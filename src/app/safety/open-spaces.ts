@@ -8,7 +8,7 @@ import { PersonService } from '../../space/recovery/person-sync.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { useFiles } from '../../space/services/files.ts';
 import { MailboxService } from '../../space/services/mailbox.ts';
-import { NamesService } from '../../space/services/names.ts';
+import { useNames, type NamesService } from '../../space/services/names.ts';
 import { claimTabIndex } from '../../space/runtime/tab-locks.ts';
 import { readSpace } from '../../space/tab/tab-platform.ts';
 import { until } from '../../space/until.ts';
@@ -115,10 +115,10 @@ export class OpenSpaces {
       { profiles, record, tabClaim, stored: await readSpace(spaceId, 'resume') },
       outbox => webNetwork({ webRtc: browserPlatform, signalingUrls: pageServers(), outbox }),
     );
-    const names = new NamesService(runtime);
+    const names = useNames(runtime);
     await runtime.start();
-    const files = useFiles(runtime);
-    const mailbox = new MailboxService(runtime, { names, files: () => files });
+    useFiles(runtime);
+    const mailbox = new MailboxService(runtime);
     askWhileSending(mailbox, runtime);
     // A new access list may be waiting there.
     await mailbox.catchUp();

@@ -116,7 +116,7 @@ export class SessionController {
       // The click that ended the name's field may already need the name.
       this.#read();
     });
-    host.addEventListener('arrears-dismissed', () => this.#session?.goOn());
+    host.addEventListener('arrears-dismissed', () => this.#session?.dismissLoss());
     this.#following = new Following(host, session => {
       let hasRead = false;
       const unsubscribe = session.subscribe(() => {

@@ -45,7 +45,7 @@ export interface Met {
   readonly metMs: number;
 }
 
-/** Of one document. */
+/** The text of one document that no other device has. */
 export interface UnsharedText {
   readonly title: string;
   readonly passages: readonly string[];
@@ -148,7 +148,7 @@ export interface SpaceSession extends ContentSession {
   /** The browser had lost this device's copy, and the user has not dismissed the notice yet. */
   lostCopy(): boolean;
   /** Dismisses the notices about missing, lost and recovered changes. */
-  goOn(): void;
+  dismissLoss(): void;
   /** Where a peer's caret is, if it is anywhere. */
   caretOf(replicaId: ReplicaId): { readonly documentId: DocumentId; readonly at: number } | undefined;
   /**

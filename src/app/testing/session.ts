@@ -162,10 +162,10 @@ export class TestSession extends LocalSession {
     this.positions.push(position);
     super.storePosition(position);
   }
-  override goOn(): void {
+  override dismissLoss(): void {
     this.calls.push('go on');
     this.missingNow = 0;
-    super.goOn();
+    super.dismissLoss();
     this.#notify();
   }
   override setProfile(profile: Profile): void {

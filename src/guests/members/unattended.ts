@@ -9,13 +9,12 @@ import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { sheetsOf, useBookings, type BookingService } from '../../space/services/bookings.ts';
 import { decidersOf } from '../../space/services/decisions.ts';
 import type { MailboxService } from '../../space/services/mailbox.ts';
-import { NamesService } from '../../space/services/names.ts';
 import { within } from '../../space/until.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { inboxTokenOf } from '../../services/guest-links/keys.ts';
 import { liveLinks } from '../../services/guest-links/links.ts';
 import { readGuests } from '../../services/guest-links/records.ts';
-import { serveGuests } from './serve.ts';
+import { useGuests } from './serve.ts';
 import { linkKeysOf } from './views.ts';
 
 /** Longer than any timer of a submitter. A request that is open after that is left for the next visit. */
@@ -48,7 +47,7 @@ export async function serveUnattended(runtime: SpaceRuntime, mailbox: MailboxSer
   // At any other tab index, this member would take the device's vote from the primary tab.
   const bookings = hasSheets && platform.disk.tabIndex === 0 ? useBookings(runtime) : undefined;
   const decisions = bookings?.knownDecisions() ?? recordedDecisions(runtime);
-  const guests = serveGuests(runtime, new NamesService(runtime), { mailbox, decisions });
+  const guests = useGuests(runtime, { mailbox, decisions });
   const { links } = guests;
   const answers = (): string =>
     JSON.stringify(links.map(({ documentId }) => readGuests(runtime.replica.document(documentId))));

@@ -40,7 +40,7 @@ export class Checkers {
   async #wordsBy(link: string, fileIds: readonly string[] = []): Promise<string[]> {
     const joiner = Object.assign(new VirtualDevice(this.#world, 'Guest', link), { isProbe: true });
     const files = useFiles(await joiner.open());
-    const mailbox = new MailboxService(joiner.runtime, { isUnattended: true, files: () => files });
+    const mailbox = new MailboxService(joiner.runtime, { isUnattended: true });
     await mailbox.sync();
     const patience = new AbortController();
     const cancel = this.#world.system.after(20_000, () => patience.abort());

@@ -3,11 +3,11 @@ import { mailboxKeysOf } from '../../services/mailbox/keys.ts';
 import { promisesOf, type Promises } from '../../space/mailbox/promises.ts';
 import type { RaftGroupService } from '../../space/services/raft-group.ts';
 import { MailboxService } from '../../space/services/mailbox.ts';
-import { NamesService } from '../../space/services/names.ts';
+import { useNames } from '../../space/services/names.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { VirtualDevice } from './device.ts';
 import { catalogueIdOf } from '../../base/ids.ts';
-import { serveGuests } from '../../guests/members/serve.ts';
+import { useGuests } from '../../guests/members/serve.ts';
 import type { GuestService } from '../../guests/members/service.ts';
 import type { Checkpoint } from '../../replica/log/concurrent-batches.ts';
 import { MergeService } from '../../workspace/merge/merge-service.ts';
@@ -64,11 +64,11 @@ export class Member extends VirtualDevice {
     this.usedMs = this.world.nowMs;
     if (this.isOpen) return;
     const runtime = await this.open();
-    const names = new NamesService(runtime);
-    const files = (this.files = useFiles(runtime));
-    this.mailbox = new MailboxService(runtime, { names, files: () => files });
+    const names = useNames(runtime);
+    this.files = useFiles(runtime);
+    this.mailbox = new MailboxService(runtime);
     names.setName(this.name);
-    this.#joinGroup(names);
+    this.#joinGroup();
     if (this.world.repairs) this.#startRepair();
     [this.isOpen, this.hasOutlivedFolder, this.#unsaved] = [true, false, []];
     runtime.use({
@@ -81,13 +81,13 @@ export class Member extends VirtualDevice {
     });
   }
 
-  #joinGroup(names: NamesService): void {
+  #joinGroup(): void {
     const { runtime } = this;
     const bookings = useBookings(runtime);
     const { group } = bookings;
     this.group = group;
     this.decisions = bookings.knownDecisions();
-    this.guests = serveGuests(runtime, names, { mailbox: this.mailbox, decisions: this.decisions });
+    this.guests = useGuests(runtime, { mailbox: this.mailbox, decisions: this.decisions });
     this.takeover = new Takeover(runtime, group, bookings, {
       wallMs: () => this.restoredMs,
       clear: () => (this.restoredMs = undefined),

@@ -14,7 +14,7 @@ export interface MailboxOptions {
   readonly isUnattended?: boolean;
   /** Switches it on unless somebody has decided. That decision may be waiting in the mailbox. */
   readonly isOnByDefault?: boolean;
-  /** Without it, no attached file is uploaded or fetched. */
+  /** For a page that loads their code on demand. By default, the runtime's files, if it has started them. */
   readonly files?: FilesSource;
   /** While it returns true, no request is made. A mailbox would carry changes across a link that was cut on purpose. */
   readonly isCutOff?: () => boolean;

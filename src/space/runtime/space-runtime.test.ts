@@ -4,7 +4,7 @@ import { toHex } from '../../base/bytes.ts';
 import { whenDelivered } from '../services/delivery.ts';
 import { RaftGroupService } from '../services/raft-group.ts';
 import { MailboxService } from '../services/mailbox.ts';
-import { NamesService } from '../services/names.ts';
+import { useNames } from '../services/names.ts';
 import { until } from '../until.ts';
 import { VirtualDevice } from '../../sim/year/device.ts';
 import { VirtualWorld } from '../../sim/year/world.ts';
@@ -126,7 +126,7 @@ async function visits({ ana, bo, cy, world }: Club): Promise<string> {
   const pending = new Map(devices.map(device => [device, [] as string[]]));
   const promised: string[] = [];
   const serve = (device: VirtualDevice): void => {
-    const names = new NamesService(device.runtime);
+    const names = useNames(device.runtime);
     mailboxes.set(device, (names.mailbox = new MailboxService(device.runtime, { isOnByDefault: true })));
     names.setName(device.name);
     new RaftGroupService(device.runtime);
@@ -169,18 +169,26 @@ async function visits({ ana, bo, cy, world }: Club): Promise<string> {
   return toHex(ana.runtime.replica.fingerprint());
 }
 
-test('a seed repeats exactly, so nothing reaches the world past the platform', { tags: 'slow' }, async () => {
-  expect(await inClub(visits, 7)).toBe(await inClub(visits, 7));
-});
+test(
+  'a seed repeats exactly, so nothing bypasses the platform’s time and randomness',
+  { tags: 'slow' },
+  async () => {
+    expect(await inClub(visits, 7)).toBe(await inClub(visits, 7));
+  },
+);
 
 test.for([1, 2, 3])(
-  'crashes, closes and key changes lose nothing that was promised (seed %i)',
+  'crashes, closes and key changes lose nothing that was acknowledged (seed %i)',
   { tags: 'slow' },
   async seed => {
     await inClub(visits, seed);
   },
 );
 
-test.for(Array.from({ length: 60 }, (_, at) => 10 + at))('nor with seed %i', { tags: 'slow' }, async seed => {
-  await inClub(visits, seed);
-});
+test.for(Array.from({ length: 60 }, (_, at) => 10 + at))(
+  'crashes, closes and key changes lose nothing, with further seed %i',
+  { tags: 'slow' },
+  async seed => {
+    await inClub(visits, seed);
+  },
+);

@@ -3,13 +3,15 @@ import type { FileHost } from '../files/file-driver.ts';
 import { Files } from '../files/files.ts';
 import { fileListIdOf } from '../files/list-id.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
+import { startedFiles } from './started.ts';
 
+/** Starts the service. The runtime's mailbox then carries the files too. */
 export function useFiles(
   runtime: SpaceRuntime,
   limits: Pick<FileHost, 'isAlwaysOn' | 'bytesMax'> = {},
 ): Files {
   const { documents, driver, platform, spaceId } = runtime;
-  return runtime.use(
+  const files = runtime.use(
     new Files({
       ...limits,
       driver,
@@ -21,4 +23,6 @@ export function useFiles(
       isProtected: () => runtime.isProtected,
     }),
   );
+  startedFiles.set(runtime, files);
+  return files;
 }

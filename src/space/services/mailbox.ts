@@ -5,7 +5,6 @@
  * A device polls the mailbox even if its copy of the space has none: the news that somebody has switched it
  * on may be waiting there. It uploads only while the space has it switched on.
  */
-import type { NamesService } from './names.ts';
 import { deadlineMs, type Deadline } from '../../base/deadlines.ts';
 import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import { GuestEndings } from '../../services/guest-links/endings.ts';
@@ -23,6 +22,7 @@ import type { HostEvent } from '../runtime/platform.ts';
 import type { Service } from '../runtime/service.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { endsWithin, within } from '../until.ts';
+import { startedFiles, startedNames } from './started.ts';
 
 /** Closing lets a step of archiving run this long. A script may never stay for longer. */
 const archivedWithinMs = 2000;
@@ -46,15 +46,13 @@ export class MailboxService implements Mailbox, Service {
   #latest: KeySession;
   #status: MailboxStatus;
 
-  constructor(
-    runtime: SpaceRuntime,
-    { names, ...given }: MailboxOptions & { readonly names?: NamesService } = {},
-  ) {
+  /** Starts the service. It works with the runtime's names, which must be started first, and with its files. */
+  constructor(runtime: SpaceRuntime, given: MailboxOptions = {}) {
     const options = {
       servers: runtime.platform.network.servers.urls,
       isUnattended: false,
       isOnByDefault: false,
-      files: () => undefined,
+      files: () => startedFiles.get(runtime),
       isCutOff: () => false,
       ...given,
     };
@@ -71,6 +69,7 @@ export class MailboxService implements Mailbox, Service {
     this.#latest = this.#startSession();
     this.#status = statusOf(this.#latest.context, this.#latest.exchange, false);
     runtime.locks.catchUp = () => this.catchUp();
+    const names = startedNames.get(runtime);
     if (names !== undefined) names.mailbox = this;
     let wasPaused = false;
     const resumeAfterOffer = (): void => {

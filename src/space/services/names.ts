@@ -4,6 +4,7 @@ import { DeviceNames } from '../../replica/peers/device-names.ts';
 import type { Mailbox } from '../mailbox/mailbox.ts';
 import type { Service } from '../runtime/service.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
+import { startedNames } from './started.ts';
 
 /** A changed name goes into the log once it has been unchanged for this long, and not letter by letter. */
 const renameDebounceMs = 1000;
@@ -38,6 +39,13 @@ export class NamesService extends DeviceNames implements Service {
     if (name === undefined || state !== 'running') return;
     this.publish({ name, isAlwaysOn: replica.isAlwaysOn }, this.mailbox?.status.isOn);
   }
+}
+
+/** Starts the service, unless the runtime has it. */
+export function useNames(runtime: SpaceRuntime): NamesService {
+  const names = startedNames.get(runtime) ?? new NamesService(runtime);
+  startedNames.set(runtime, names);
+  return names;
 }
 
 /** As the log has it now. */

@@ -78,7 +78,7 @@ test(
   },
 );
 
-test('[PEER6] a copied or restored folder is another member of the group, with its log; one that is moved, or stays, is the same member', async () => {
+test('[PEER6] a copied or restored folder is another member of the Raft group, with its log; one that is moved, or stays, is the same member', async () => {
   const folder = join(root, 'seat');
   const seat = {
     nonce: new Uint8Array(8).fill(1),

@@ -281,7 +281,7 @@ test.concurrent(
 );
 
 test.concurrent(
-  '[VAULT10] the space hears of a vault only once it has answered, and believes only the owner',
+  '[VAULT10] a vault is recorded in the space only once it has answered, and only its owner’s entry is trusted',
   { tags: 'rest' },
   async () => {
     const [ana, stop] = [await laptop(), new AbortController()];
@@ -301,7 +301,7 @@ test.concurrent(
 );
 
 test.concurrent(
-  '[VAULT11] after locks the vault gets the last key, another vault in its room gets none, and the old key finds nothing',
+  '[VAULT11] after key rotations the vault gets the last key, another vault in its room gets none, and the old key finds nothing',
   { tags: 'slow' },
   async () => {
     const { ana, vault, dataDir } = await filled();

@@ -23,7 +23,7 @@ for (const point of pointsOf())
   );
 
 test(
-  'planted: a store that answers before it has written loses what was promised, and is found',
+  'planted bug: a store that answers before it has written loses acknowledged data, and is detected',
   { tags: 'slow' },
   async () => {
     const { violations } = await crashPoints({

@@ -102,7 +102,7 @@ test(
   },
 );
 
-test('[MAIL25] a socket hears of the stored parts of its mailbox, and of no others', async () => {
+test('[MAIL25] a socket is notified of uploads to its mailbox, and of no others', async () => {
   const { port, url } = await start();
   const uploader = new Uploader(port);
   const heard = await watch(url, uploader);

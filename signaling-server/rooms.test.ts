@@ -25,7 +25,7 @@ function seated(rooms: Rooms, n: number, inTopic = topic): { member: TestMember;
   return { member, occupant: joined.occupant };
 }
 
-test('a newcomer is welcomed with who is there, and they hear of it; so of leaving', () => {
+test('a new peer gets the list of peers, and they are notified when it joins and leaves', () => {
   const rooms = new Rooms(4096);
   const first = seated(rooms, 1);
   const second = seated(rooms, 2);

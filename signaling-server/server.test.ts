@@ -16,7 +16,7 @@ const joined = harness.joined.bind(harness);
 afterEach(() => harness.stop());
 
 describe('relay', () => {
-  test('peers of a room hear of each other and exchange signals', async () => {
+  test('peers of a room are notified of each other and exchange signals', async () => {
     const server = await started();
     const a = await joined(server, alice);
     const b = await connected(server);

@@ -79,7 +79,7 @@ async function write(browser: Browser, url: string, text: string, hasMailbox: bo
     async ({ text, step, hasMailbox }) => {
       const session = (globalThis as unknown as InPage).peerloom?.session;
       if (session === undefined) throw new Error('the page has no session');
-      await session.loadMailbox?.();
+      await session.loadMailbox();
       session.mailbox?.setOn(hasMailbox);
       for (let at = 0; at < text.length; at += step) {
         session.page.edit([{ from: at, to: at, insert: text.slice(at, at + step) }]);

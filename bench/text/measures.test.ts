@@ -23,7 +23,7 @@ const concurrent = {
 };
 
 test.each([peerloom, logoot])(
-  'histories that begin with a text are replayed, told and read back, its pairs left whole',
+  'histories that begin with a text are replayed, reported and read back, with surrogate pairs intact',
   open => {
     const library = open();
     for (const raw of [sequential, concurrent]) {

@@ -251,7 +251,7 @@ test('[ERASE20] [ERASE21] what was quoted, cached or attached leaves every scree
     await ana.page.keyboard.insertText('\nThe door opens with zebraDOOR.');
     await comment(ana, '@Bo zebraNEWS');
     await ana.page.evaluate(async () => {
-      const files = await globalThis.peerloom?.session.files?.();
+      const files = await globalThis.peerloom?.session.files();
       await files?.add(new Blob(['zebraFILE']), { name: 'zebraNAME.txt' });
     });
     await expect
@@ -269,7 +269,7 @@ test('[ERASE20] [ERASE21] what was quoted, cached or attached leaves every scree
       .getByRole('tabpanel')
       .getByRole('button', { name: /^Delete/ })
       .click();
-    await ana.page.evaluate(async () => (await globalThis.peerloom?.session.files?.())?.list()[0]?.delete());
+    await ana.page.evaluate(async () => (await globalThis.peerloom?.session.files())?.list()[0]?.delete());
     await ana.editor.press('ControlOrMeta+a');
     await ana.page.keyboard.insertText('Choir');
     await erase(ana);
@@ -324,7 +324,7 @@ test('[ERASE22] erasing lists the files that no document links, and takes only t
   const { page } = ana;
   await page.evaluate(async () => {
     const { session } = globalThis.peerloom!;
-    const files = await session.files!();
+    const files = await session.files();
     const { id } = await files.add(new Blob(['map']), { name: 'Map.txt' });
     await files.add(new Blob(['zebraFILE']), { name: 'zebraNAME.txt' });
     await files.add(new Blob(['rules']), { name: 'Rules.txt' });
@@ -344,7 +344,7 @@ test('[ERASE22] erasing lists the files that no document links, and takes only t
   await button(ana, 'Erase history').click();
   await expect(notice(ana)).toContainText('You erased the history', soon);
   const names = await page.evaluate(async () =>
-    (await globalThis.peerloom!.session.files!()).list().map(({ name }) => name),
+    (await globalThis.peerloom!.session.files()).list().map(({ name }) => name),
   );
   expect(names.sort()).toEqual(['Map.txt', 'Rules.txt']);
   await expect.poll(async () => markedIn(await storageOf(ana))).toEqual([]);

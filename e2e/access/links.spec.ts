@@ -44,7 +44,7 @@ test('a reading link shows the page as it is written, and nothing to write with 
   expect([...ana.errors, ...rae.errors]).toEqual([]);
 });
 
-test('a new link ends the old one, whose guest is told whom to ask; members go on @slow', async ({
+test('a new link ends the old one, whose user is told whom to ask; members go on @slow', async ({
   browser,
   server,
 }) => {
@@ -113,7 +113,7 @@ test('the removed are told, keep their copy, and come back by a new link @slow',
 });
 
 test(
-  'a guest whose link nobody confirms is told so, and loses nothing',
+  'a joining device whose link nobody confirms is told so, and loses nothing',
   { tag: '@slow' },
   async ({ browser, server }) => {
     const ana = await come(browser, server.url, 'Ana');

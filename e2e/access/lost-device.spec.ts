@@ -112,7 +112,7 @@ test('[LOCK37] [LOCK40] a stolen founder’s device leaves two spaces in one ste
   expect((await asked).type()).toBe('beforeunload');
 });
 
-test('[LOCK33] [LOCK40] a tablet that hears of a thief’s code first ends up with the owner’s @slow', async ({
+test('[LOCK33] [LOCK40] a tablet that receives a thief’s recovery code first ends up with the owner’s @slow', async ({
   browser,
   startServer,
 }, { outputDir }) => {

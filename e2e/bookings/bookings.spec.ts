@@ -220,7 +220,7 @@ async function linkOf({ page }: Booker): Promise<string> {
   return page.evaluate(() => globalThis.peerloom?.session.shareLink() ?? '');
 }
 
-test('a ticket that a device has in hand is certain at once while nobody else is there; the next one waits @slow', async ({
+test('a ticket that a device has booked ahead is confirmed at once while nobody else is online; the next one waits @slow', async ({
   browser,
   server,
 }) => {

@@ -103,7 +103,7 @@ test('renaming a booked slot asks first, tells its owner wherever they are, and 
   expect(errorsOf([ana, ben])).toEqual([]);
 });
 
-test('a question that is asked before the device has joined the group arrives all the same @rest', async ({
+test('a question that is asked before the device has joined the Raft group arrives all the same @rest', async ({
   browser,
   server,
 }) => {

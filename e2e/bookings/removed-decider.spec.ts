@@ -45,7 +45,10 @@ test('[AGREE28] Eli’s device decides and is removed: what was confirmed stays 
   expect(errorsOf([ana, bo])).toEqual([]);
 });
 
-test('the ticket that a removed device had in hand goes back on sale @slow', async ({ browser, server }) => {
+test('the ticket that a removed device had booked ahead goes back on sale @slow', async ({
+  browser,
+  server,
+}) => {
   const [ana, eli] = (await bookers(browser, server.url, ['Ana', 'Eli'], { voters: 1 })) as [Booker, Booker];
   await ana.page.getByRole('combobox', { name: 'How it is booked' }).selectOption('tickets');
   await ana.offer('Lantern');

@@ -103,7 +103,7 @@ export async function openFiles({ page }: Writer): Promise<Locator> {
 export const statusOf = ({ page }: Writer, name: string) =>
   page.evaluate(
     async name =>
-      (await globalThis.peerloom?.session.files?.())?.list().find(file => file.name === name)?.status,
+      (await globalThis.peerloom?.session.files())?.list().find(file => file.name === name)?.status,
     name,
   );
 export async function has(writer: Writer, name: string): Promise<void> {

@@ -161,7 +161,7 @@ test('freeing space needs two confirmed copies, also from a second tab, and a da
   await cleo.page.evaluate(async () => {
     const request = indexedDB.open(`peerloom-files-${globalThis.peerloom?.session.spaceId ?? ''}`);
     await new Promise(resolve => (request.onsuccess = resolve));
-    const id = (await globalThis.peerloom?.session.files?.())?.list()[0]?.id ?? '';
+    const id = (await globalThis.peerloom?.session.files())?.list()[0]?.id ?? '';
     const transaction = request.result.transaction('pieces', 'readwrite');
     transaction.objectStore('pieces').put(new Blob([new Uint8Array(256 * 1024)]), [id, 2]);
     await new Promise(resolve => (transaction.oncomplete = resolve));

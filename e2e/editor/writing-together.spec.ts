@@ -62,7 +62,7 @@ test('an invited browser sees the text, then name, colour and cursor; both type 
   expect([...ana.errors, ...bo.errors]).toEqual([]);
 });
 
-test('two who have drawn the same colour are told apart @slow', async ({ browser, server }) => {
+test('two people who got the same colour end with different ones @slow', async ({ browser, server }) => {
   const open = async (url: string): Promise<Writer> => {
     const context = await browser.newContext();
     await context.addInitScript(() => {

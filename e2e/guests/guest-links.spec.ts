@@ -265,7 +265,7 @@ test('200 guests behind one address count once, for two members and a tab of c55
   await ana.writer.switchLinks(['Bo'], true);
   await Promise.all(
     [ana, bo].map(({ page }) =>
-      page.evaluate(async () => (await globalThis.peerloom!.session.guests!()).sync()),
+      page.evaluate(async () => (await globalThis.peerloom!.session.guests()).sync()),
     ),
   );
   const totals = [/\b200 yes/, /\b50 yes.*\b30 if/];

@@ -128,7 +128,9 @@ test('under a path behind nginx, as in the example @rest', async ({ startServer 
 });
 
 for (const proxy of ['nginx', 'caddy'] as const)
-  test(`[MAIL25] behind ${proxy}, a waiting tab hears of a new part @slow`, async ({ startServer }, info) => {
+  test(`[MAIL25] behind ${proxy}, a waiting tab is notified of a new upload to the mailbox @slow`, async ({
+    startServer,
+  }, info) => {
     const server = await startServer([...behindProxy, '--mailboxes', info.outputPath('mailboxes')]);
     const ana = await Writer.open(await device(), `${(await before(proxy, server)).url}/loom/`, 'Ana');
     const heard: string[] = [];

@@ -13,11 +13,11 @@ import { expect, needs, test } from '../support/test.ts';
 const stallUploads = ({ page }: PuppetWriter) =>
   page.evaluate(async () => {
     const { session } = globalThis.peerloom!;
-    await session.loadMailbox!();
+    await session.loadMailbox();
     session.mailbox!.sync = () => new Promise(() => undefined);
   });
 
-test('with no tab open, a guest’s request and a mention notify the organiser, and an ended link ends her bells @rest', async ({
+test('with no tab open, a guest’s request and a mention notify the organiser, and an ended link ends her push notifications @rest', async ({
   browser,
 }, info) => {
   needs('firefox-esr');
@@ -111,7 +111,7 @@ test('with no tab open, a guest’s request and a mention notify the organiser, 
     await stallUploads(back);
     const before = await bell();
     const documentId = await bo.page.evaluate(async () => {
-      const guests = await globalThis.peerloom!.session.guests!();
+      const guests = await globalThis.peerloom!.session.guests();
       const link = guests.links[0]!;
       guests.end(link);
       return link.documentId;
@@ -123,7 +123,7 @@ test('with no tab open, a guest’s request and a mention notify the organiser, 
     const [channel] = service.channels;
     await back.page.close();
     await bo.page.evaluate(async documentId => {
-      const guests = await globalThis.peerloom!.session.guests!();
+      const guests = await globalThis.peerloom!.session.guests();
       const link = await guests.create(documentId, {});
       if (typeof link === 'string') throw new Error(link);
       guests.end(link);

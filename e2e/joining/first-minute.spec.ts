@@ -89,8 +89,8 @@ test('opening Share creates nothing, and it shows at most 50 words @rest', async
   await peek('This poll', 'The link keeps an encrypted copy');
   await ana.kept();
   const made = await page.evaluate(() => {
-    const { mailbox, guestLinks } = peerloom!.session;
-    return [mailbox?.status.wasEverOn, guestLinks?.call(peerloom!.session).length];
+    const { session } = peerloom!;
+    return [session.mailbox?.status.wasEverOn, session.guestLinks().length];
   });
   expect(made).toEqual([false, 0]);
 });

@@ -5,7 +5,7 @@ import { newPuppetPage } from '../support/browsers.ts';
 import { startFirefox } from '../support/puppets.ts';
 import { expect, needs, test } from '../support/test.ts';
 
-test('Firefox plays each experiment as Node and Chromium do', { tag: '@slow' }, async ({ server }) => {
+test('Firefox runs each experiment as Node and Chromium do', { tag: '@slow' }, async ({ server }) => {
   needs('firefox-esr');
   test.setTimeout(900_000);
   const firefox = await startFirefox();

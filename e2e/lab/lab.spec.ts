@@ -205,7 +205,7 @@ test('who has opened it has it without a network @slow', async ({ browser, serve
   await expect(page.locator('lab-map')).toBeVisible();
 });
 
-test('a damaged link is told as that, and the first experiment is there @rest', async ({ page, server }) => {
+test('a damaged link is reported, and the first experiment is there @rest', async ({ page, server }) => {
   await page.goto(`${server.url}/lab#AQdamaged`);
   await expect(page.getByRole('alert')).toContainText('This link is damaged');
   await expect(page.getByRole('heading', { name: /^Consensus/, level: 1 })).toBeVisible();

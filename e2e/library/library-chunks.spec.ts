@@ -99,7 +99,7 @@ test('tabs that never asked for `locks` follow a removal, and a reading link ope
   expect(await itemsOf(cy)).not.toContain('after');
 });
 
-test('a page that hears of an access list and cannot load its code stops under the old key @slow', async ({
+test('a page that receives an access list and cannot load its code stops under the old key @slow', async ({
   browser,
 }) => {
   const contexts = [await browser.newContext(), await browser.newContext()];

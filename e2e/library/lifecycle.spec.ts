@@ -71,7 +71,7 @@ async function found(context: BrowserContext) {
 async function leaveInMailbox({ page }: Writer): Promise<void> {
   const isUploaded = async () => {
     const { session } = peerloom!;
-    await session.loadMailbox?.();
+    await session.loadMailbox();
     session.mailbox!.setOn(true);
     return (await session.mailbox!.sync()).isCurrent;
   };

@@ -59,7 +59,7 @@ class Tally {
 }
 
 test(
-  'pill, People and network view say at every frame of a minute of random cuts what was done',
+  'the status indicator, People and the network view are accurate at every frame of a minute of random link cuts',
   { tag: '@slow' },
   async ({ browser, server }) => {
     test.setTimeout(400_000);

@@ -41,7 +41,7 @@ async function sit({ page }: Booker, row: number): Promise<void> {
   await question.getByRole('button', { name: 'Yes, in this lecture' }).click();
 }
 
-test(`a hall of ${String(devices)} is parted by its rows, both sides write and book, and it heals @rest`, async ({
+test(`a lecture of ${String(devices)} devices is partitioned by rows, both sides write and book, and it heals @rest`, async ({
   browser,
   server,
 }) => {

@@ -34,7 +34,7 @@ for (const [dialler, self] of [
   ['Node', 'f'.repeat(32)],
   ['the page', '0'.repeat(32)],
 ] as const) {
-  test(`a mesh in Node and a page in Chromium meet when ${dialler} dials, and hear each other on both lanes @rest`, async ({
+  test(`a mesh in Node and a page in Chromium connect when ${dialler} dials, and exchange messages on both data channels @rest`, async ({
     browser,
     server,
   }) => {

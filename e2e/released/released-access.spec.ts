@@ -182,7 +182,7 @@ for (const { commit, origin } of releases) {
 
   if (has('always-on'))
     test(
-      `${commit}: the always-on folder opens with the link from before both locks, and serves writers and readers`,
+      `${commit}: the always-on folder opens with the link from before both key rotations, and serves writers and readers`,
       { tag: '@rest' },
       async ({ browser, server }) => {
         const link = linkOf('ended-edit', server.url);
@@ -205,7 +205,7 @@ for (const { commit, origin } of releases) {
       },
     );
 
-  test(`${commit}: the sealed file opens with its link @rest`, async ({ browser, server }) => {
+  test(`${commit}: the encrypted backup opens with its link @rest`, async ({ browser, server }) => {
     const writer = await Writer.open(await browser.newContext(tall), linkOf('edit', server.url));
     await writer.page.goto(`${server.url}/#/settings`);
     await writer.page.getByLabel('Restore from a file').setInputFiles(releasedPath(commit, 'space.peerloom'));

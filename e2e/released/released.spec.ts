@@ -136,7 +136,7 @@ test(
   },
 );
 
-test('the folder of an always-on replica opens, and hands everything to a guest; a sealed file brings the same @rest', async ({
+test('the folder of an always-on replica opens, and hands everything to a new device; an encrypted backup brings the same @rest', async ({
   browser,
   server,
 }) => {

@@ -3,7 +3,7 @@ import type { SpaceSession } from '../../src/app/session/space-session.ts';
 import { expect, test } from '../support/test.ts';
 import { Writer, allEqual } from '../support/writer.ts';
 
-test('[SYNC132] each letter is stored and sent while the page hears no answer @rest', async ({
+test('[SYNC132] each letter is stored and sent while the page receives no answer from its Worker @rest', async ({
   browser,
   server,
 }) => {

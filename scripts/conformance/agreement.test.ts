@@ -12,7 +12,7 @@ import { play as playTendermint } from './tendermint/play.ts';
 import { play as playZab } from './zab/play.ts';
 import { conformanceData as data, describeWithData } from './data.ts';
 
-test('a story that goes otherwise is told, with its line', () => {
+test('a script whose output differs is reported, with its line', () => {
   const quorums = { role: 'quorum', acceptors: 4, classic: 3, fast: 3 };
   expect(playCasPaxos(JSON.stringify(quorums))).toBeUndefined();
   expect(playCasPaxos(JSON.stringify({ ...quorums, fast: 4 }))).toEqual({

@@ -24,7 +24,7 @@ const get = { get: { key: 'a' } };
 const unknown = { unknown: true };
 
 describe('stories on one store', () => {
-  test('an answer that is not as told fails, at its line', () => {
+  test('an answer that is not as expected fails, at its line', () => {
     const text = story([put('1'), { revision: 2 }], [get, { count: 0 }]);
     expect(play(text)).toEqual({
       line: 3,
@@ -87,7 +87,7 @@ describe('stories on one store', () => {
   });
 });
 
-test('the command tells each wrong story with its line, as one JSON object', { tags: 'slow' }, () => {
+test('the command reports each failing script with its line, as one JSON object', { tags: 'slow' }, () => {
   const folder = mkdtempSync(join(tmpdir(), 'etcd-kv-'));
   writeFileSync(join(folder, 'good.json'), story([put('1'), { revision: 2 }]));
   writeFileSync(join(folder, 'bad.json'), '{"log": [], "watches": [],\n"breaks": "Ordered"}');

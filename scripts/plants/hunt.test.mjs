@@ -26,7 +26,7 @@ testFound(bugs, 'by a schedule that passes without it', async ({ name }) => {
   }
 });
 
-test('where nothing is planted no schedule shows anything', { tags: 'slow' }, () => {
+test('without a planted bug, no schedule finds a violation', { tags: 'slow' }, () => {
   for (let n = 0; n < share(80); n++) {
     const experiment = scheduleOf(`${String(commitSeed())} ${String(n)}`);
     const wrong = play(experiment).verdicts.filter(({ holds }) => !holds);

@@ -13,7 +13,7 @@ afterEach(() => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-test('a run goes on with what it has played, without the line that it died in', () => {
+test('a run resumes from its recorded results, without the half-written last line', () => {
   const file = join(folder, 'long');
   openRecord(file, head).add({ seed: '4' });
   appendFileSync(file, '{"seed":"5","inv');

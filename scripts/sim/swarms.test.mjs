@@ -62,7 +62,7 @@ for (const row of swarms.filter(({ mustBreak }) => mustBreak))
     expect(idleness(sum, row)).toBeUndefined();
   });
 
-test('small worlds, explored exhaustively, break no invariant', { tags: 'slow' }, async () => {
+test('small configurations, explored exhaustively, break no invariant', { tags: 'slow' }, async () => {
   const scopes = await runSim(sim.script, ['exhaust']);
   expect(scopes.length).toBeGreaterThan(0);
   expect(scopes.filter(({ played, invariant }) => played === 0 || invariant !== undefined)).toEqual([]);

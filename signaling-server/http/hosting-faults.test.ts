@@ -63,7 +63,7 @@ test('an origin that is not listed is named, unless it is not fit for a terminal
   ]);
 });
 
-test('a proxy that passes on neither Upgrade nor Host hears of both at once', async () => {
+test('a proxy that passes on neither Upgrade nor Host gets both faults reported together', async () => {
   const headers = { 'sec-websocket-key': 'a', origin: 'https://example.org' };
   expect((await ask(await harness.started(), '/signal', { headers })).status).toBe(400);
   expect(lines).toEqual([expect.stringContaining('Upgrade header'), expect.stringContaining('Host header')]);

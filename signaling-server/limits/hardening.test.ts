@@ -119,7 +119,7 @@ describe('who is let in', () => {
 describe('what a socket may send', () => {
   const signal = (to: string): string => encodeClientMessage({ type: 'signal', to, body: 'x' });
 
-  test('beyond its bucket messages are dropped, told with the time to wait, and end the socket when they go on', async () => {
+  test('messages beyond the rate limit are dropped with a time to wait, and close the socket if they continue', async () => {
     const server = await harness.started({ limits: { messageBytesBurst: 4096, messageBytesPerSecond: 1 } });
     const a = await harness.joined(server, alice);
     const b = await harness.joined(server, bob);
@@ -375,7 +375,7 @@ describe('STUN and TURN', () => {
     expect(server.metrics.get('stunDropped', 'too long')).toBe(1);
   });
 
-  test('an address that asks too fast hears nothing, and is counted', async () => {
+  test('an address that asks too fast gets no answer, and is counted', async () => {
     const server = await harness.started({
       withoutStun: false,
       limits: { stunBurst: 3, stunPerSecond: 1e-3 },

@@ -57,7 +57,7 @@ test('it grants and refuses exactly as a bucket that counts', () => {
   );
 });
 
-test('a wait that was told is enough, and a millisecond less is not', () => {
+test('the reported wait is enough, and a millisecond less is not', () => {
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 50 }), fc.integer({ min: 1, max: 500 }), (burst, perSecond) => {
       const bucket = new TokenBucket();

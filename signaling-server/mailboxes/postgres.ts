@@ -57,7 +57,7 @@ export class PostgresStore implements DurableStore {
   readonly #database: Database;
   /** The last sum of all payers, with what this process has committed since. */
   #totalBytes = 0;
-  /** Of this process's puts that are admitted and not yet committed. */
+  /** The size of this process's puts that are admitted and not yet committed. */
   #pendingBytes = 0;
   #summed: { readonly atMs: number; readonly salt: Promise<Uint8Array> } | undefined;
 

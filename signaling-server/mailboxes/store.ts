@@ -42,7 +42,7 @@ export type OnUnreadable = (error: unknown) => void;
 
 /** What serving requests needs. A method rejects if the disk or the database fails. */
 export interface MailboxStore {
-  /** Of all mailboxes, as the limits count it. Other processes' changes show with a delay. */
+  /** The size of all mailboxes, as the limits count it. Other processes' changes show with a delay. */
   readonly usedBytes: number;
   /** Runs in turn with the mailbox's other changes. The change is durable when it resolves with undefined. */
   change(name: string, address: string, decide: Decide): Promise<Refusal | undefined>;

@@ -103,7 +103,7 @@ describe('rooms across processes', () => {
     expect(await elsewhere.drain()).toEqual([]);
   });
 
-  test('a process hears of a room only while it has a peer there, and local signals stay local', async () => {
+  test('a process receives a room’s messages only while it has a peer there, and local signals stay local', async () => {
     const { one, two } = await cluster();
     const [a, b] = await pair(one, two);
     const [otherA, otherB] = await pair(one, two, '22'.repeat(32));

@@ -36,7 +36,7 @@ test('[PUSH2] retries back off, and their end is reported', async () => {
   expect(gaveUp).toHaveBeenCalledOnce();
 });
 
-test('[PUSH3] bells and calls are bounded', () => {
+test('[PUSH3] queued push notifications and requests to push services are bounded', () => {
   const send = vi.fn(() => new Promise<Result>(() => undefined));
   const deliveries = new Deliveries({ send, gaveUp: vi.fn(), nowMs: () => 0 });
   for (let count = 0; count < bellsMax; count++) deliveries.add(bellOf(String(count)));

@@ -45,7 +45,7 @@ async function setUp(listsMock: boolean, address = contact) {
   return { lines, service, clock, harness, metrics, keys, post, ring };
 }
 
-test('[PUSH1] [PUSH4] a bell is forwarded with a valid VAPID header, once in ten minutes, and its keys outlast the process', async () => {
+test('[PUSH1] [PUSH4] a push notification is forwarded with a valid VAPID header, once in ten minutes, and its keys outlast the process', async () => {
   const { service, clock, harness, keys, metrics, ring } = await setUp(true);
   const endpoint = `${service.origin}/a`;
   for (const ms of [0, 599_000]) {
@@ -101,7 +101,7 @@ test('the list has only https to the makers’ own hosts', () => {
   expect([...allowed, ...others].filter(url => isPushService(new URL(url)))).toEqual(allowed);
 });
 
-test('junk and expired bells are refused, and a redirect is not followed', async () => {
+test('junk and expired push notifications are refused, and a redirect is not followed', async () => {
   const { service, metrics, post, ring } = await setUp(true);
   expect([
     await post(''),

@@ -11,7 +11,7 @@ export interface Draft {
 interface StoredDraft extends Draft {
   /** Their id; empty for somebody who has not answered yet. */
   readonly person: string;
-  /** Of the answer that it changes. */
+  /** The revision of the answer that it changes. */
   readonly revision: number;
 }
 

@@ -75,7 +75,7 @@ const later = encodeSpan({
   isAllDay: true,
 });
 
-test('[GUEST7] of two guests the first gets the last place, and only once the group has decided', () =>
+test('[GUEST7] of two guests the first gets the last place, and only once the Raft group has decided', () =>
   withLink(shiftsId, async ({ ana, bo, world, link, pia, settle }) => {
     await ana.runtime.close();
     await book(pia, 0);
@@ -118,7 +118,7 @@ test('[GUEST7] guests get every ticket, also one that is cancelled in the same r
 );
 
 test(
-  '[GUEST5] writers that take in different revisions while apart end with the later one',
+  '[GUEST5] writers that ingest different revisions while partitioned converge to the later one',
   { tags: 'slow' },
   () =>
     withLink(pollId, async ({ ana, bo, world, pia, settle }) => {
@@ -438,7 +438,7 @@ test(
 );
 
 test(
-  '[GUEST7] with the decider online on a line of 100 ms, a guest is confirmed within three virtual seconds',
+  '[GUEST7] with the Raft leader online on a line of 100 ms, a guest is confirmed within three virtual seconds',
   rest,
   () =>
     withLink(shiftsId, async ({ ana, world, pia }) => {
@@ -630,7 +630,7 @@ test('[GUEST18] a member’s request counts as a rival, and a later guest spoils
   }));
 
 test(
-  '[GUEST20] the largest answer is taken in, and its replies outlast an answer that lacks them',
+  '[GUEST20] the largest answer is ingested, and its replies outlast an answer that lacks them',
   rest,
   () =>
     withLink(

@@ -30,7 +30,7 @@ export interface GuestStorage {
   delete(key: string): unknown;
 }
 
-/** Of the latest answer (GUEST7). */
+/** The delivery state of the latest answer (GUEST7). */
 export type Delivery = 'none' | 'unsent' | 'sent' | 'received' | 'removed';
 
 export interface ShownRequest extends Omit<ReceivedRequest, 'state'> {

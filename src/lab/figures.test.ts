@@ -47,7 +47,7 @@ test('figures count from the first step on, and each has its moment', () => {
   ]);
 });
 
-test('of a play in which nothing was asked there are no moments', () => {
+test('a run without requests has no moments to show', () => {
   const { work: _, ...silent } = { ...played, messages: [], bookings: [] };
   expect(figuresOf(silent).map(({ value, from }) => [value, from])).toEqual(
     Array.from({ length: 8 }, () => [0, undefined]),

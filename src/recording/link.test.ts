@@ -50,7 +50,7 @@ test('who opens a link has the same experiment, at the same moment', { tags: 're
   );
 });
 
-test('a link that was cut off or changed is told as damaged', () => {
+test('a link that was cut off or changed is reported as damaged', () => {
   fc.assert(
     fc.property(moments, fc.nat(), fc.nat(63), ([experiment, atMs], place, by) => {
       const link = linkTo({ experiment, atMs, hash });
@@ -73,7 +73,7 @@ test('whatever stands in a fragment, opening it throws nothing', () => {
   );
 });
 
-test('a link of a later version is told as newer, and a whole one that says nonsense as refused', () => {
+test('a link of a later version is reported as newer, and an intact one with invalid content as refused', () => {
   const [{ experiment }] = stories as [(typeof stories)[0]];
   const link = linkTo({ experiment, atMs: 0, hash });
   expect(openLink(`Aw${link.slice(2)}`)).toEqual({ type: 'newer' });

@@ -24,7 +24,7 @@ test('ShiViz reads every event, and each host counts its own from one on', () =>
   }
 });
 
-test('who hears a message knows what its sender knew, and nobody knows what was lost', () => {
+test('the receiver of a message knows what its sender knew, and nobody knows what was lost', () => {
   const events = readAsShiviz(shivizLog(recording));
   const asked = events.findIndex(({ event }) => event === 'sends asks for a vote to Dov');
   const heard = events.findIndex(({ event }) => event === 'hears asks for a vote of Cleo');

@@ -206,7 +206,7 @@ describe('keeping', () => {
     expect(scene.textOf(1)).toBe('ab');
   });
 
-  test('[SYNC14] a crash before the commit loses what nobody was promised; after it, nothing', () => {
+  test('[SYNC14] a crash before the commit loses only unacknowledged edits; after it, nothing', () => {
     const scene = settled(2);
     scene.type(0, 'kept');
     scene.run(1000);

@@ -256,7 +256,7 @@ const doing: fc.Arbitrary<Doing> = fc.oneof(
 );
 
 test(
-  '[SYNC55] whatever is done and told, all end with the same documents, as if the copy had had another name',
+  '[SYNC55] after any edits and deliveries, all end with the same documents, as if the copy had had another name',
   { tags: 'slow' },
   () => {
     fc.assert(

@@ -113,7 +113,7 @@ describe('batches nobody may bring', () => {
     );
   });
 
-  test('[SYNC4] a sealing key of small order, with which anybody reads what is sealed to it', () => {
+  test('[SYNC4] an encryption key of small order, with which anybody could read what is encrypted to it', () => {
     const { deviceKey } = new Author(3).device;
     const device = { deviceKey, sealingKey: new Uint8Array(32) };
     const stranger = new Author(3);

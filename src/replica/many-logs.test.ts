@@ -87,7 +87,7 @@ test(
 );
 
 describe('[SYNC111] with more logs than a clock says at once', () => {
-  test('members hear each other, and no message names them all', { tags: 'slow' }, () => {
+  test('members sync with each other, and no message names them all', { tags: 'slow' }, () => {
     const scene = settled(2);
     let largest = 0;
     scene.onSend = ({ bytes }) => {

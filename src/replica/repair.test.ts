@@ -61,7 +61,7 @@ test(
   },
 );
 
-test('[SYNC44] a record that rots while the replica runs is found by the scrub and written again', () => {
+test('[SYNC44] a record that is corrupted while the replica runs is found by the background scrub and written again', () => {
   const scene = new Scene({ replicas: 1 });
   scene.run(1000);
   for (let edit = 0; edit < 40; edit++) {

@@ -8,7 +8,7 @@ export function statusFactsOf(
     readonly isBatching: boolean;
   },
 ): StatusFacts {
-  const { config, commits, devices, freshBatches: fresh, loader, peerNetwork, writeQueue } = wiring;
+  const { config, commits, devices, freshBatches, loader, peerNetwork, writeQueue } = wiring;
   const { isBatching, ...facts } = own;
   return {
     ...facts,
@@ -19,7 +19,7 @@ export function statusFactsOf(
     failure: wiring.ownLog.isShutOut && isBatching ? 'crowded' : writeQueue.failure,
     unkept: writeQueue.ownUnstored + Number(isBatching),
     beyond: clock => loader.ends.countBeyond(clock),
-    areFresh: (lacks, clock) => fresh.areAll(lacks, clock),
+    areFresh: (lacks, clock) => freshBatches.areAll(lacks, clock),
     ahead: clock => loader.ends.countLacked(clock),
     durable: writeQueue.durable,
     isHeld: writeQueue.unstoredCount === 0,

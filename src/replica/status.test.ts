@@ -158,7 +158,7 @@ test(
   },
 );
 
-test('[SYNC91] each other device of the space is told with what it lacks, or that it has not said', () => {
+test('[SYNC91] each other device of the space is listed with what it lacks, or as unknown', () => {
   const scene = new Scene({ replicas: 1 });
   scene.run(500);
   scene.add({ device: 1 });

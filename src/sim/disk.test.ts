@@ -84,7 +84,7 @@ test('a full disk refuses and changes nothing', () => {
   expect(sequences(disk)).toEqual([1]);
 });
 
-test('a rotten record differs in one byte, and is told as damaged', () => {
+test('a corrupted record differs in one byte, and is reported as damaged', () => {
   const disk = new Disk();
   disk.commit(transaction(1, 'strict'));
   const before = disk.record(7)!;

@@ -102,7 +102,7 @@ export class Node<D extends Machine = Device, P extends Pick<Process, 'setOnline
   /** Counts starts. */
   session = 0;
   /** Its last process was closed in order, or there was none. */
-  closedWell = true;
+  wasClosedCleanly = true;
   /** How many faults keep it frozen. */
   freezes = 0;
   /** Timers run at whole multiples of this, as in a hidden tab; 0 is no throttle. */

@@ -58,20 +58,16 @@ describe('peerloom/testing', () => {
     expect(() => network.partition(['anna'])).toThrow('no device "anna"');
   });
 
-  test(
-    'the store waits for its decider, and commits when the partition heals',
-    { tags: 'rest' },
-    async () => {
-      const [ana, bo] = await open(true);
-      await bo.store.transact(tx => tx.put('n', 1));
-      network.partition(['bo']);
-      const increment = bo.store.transact(tx => tx.put('n', Number(tx.get('n')) + 1));
-      await ana.store.transact(tx => tx.put('n', 10));
-      network.heal();
-      await increment;
-      expect(await ana.store.get('n')).toBe(11);
-    },
-  );
+  test('the store waits for its leader, and commits when the partition heals', { tags: 'rest' }, async () => {
+    const [ana, bo] = await open(true);
+    await bo.store.transact(tx => tx.put('n', 1));
+    network.partition(['bo']);
+    const increment = bo.store.transact(tx => tx.put('n', Number(tx.get('n')) + 1));
+    await ana.store.transact(tx => tx.put('n', 10));
+    network.heal();
+    await increment;
+    expect(await ana.store.get('n')).toBe(11);
+  });
 
   test('a link that is cut stays cut when its member comes back', { tags: 'rest' }, async () => {
     const [ana, bo] = [await network.open('ana'), await network.open('bo')];

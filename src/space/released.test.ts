@@ -118,7 +118,7 @@ test('c55d35de: a compacted history opens from its checkpoint', async () => {
   expectLongHistory(await openReleased('c55d35de', 'copy'));
 });
 
-test('c55d35de: a sealed file of packs is imported', { tags: 'rest' }, async () => {
+test('c55d35de: an encrypted backup of a compressed history is imported', { tags: 'rest' }, async () => {
   const link = releasedFragment('c55d35de', 'library');
   await promisify(execFile)(process.execPath, [
     join(root, 'headless', 'peerloom-peer.mjs'),

@@ -165,7 +165,7 @@ test('a snapshot is frozen, and only the way to a change is new', async () => {
   expect([after, after.items, after.items[0], after.tree[0]].every(part => Object.isFrozen(part))).toBe(true);
 });
 
-test('subscribers hear what changed, and whether it was local', { tags: 'rest' }, async () => {
+test('subscribers are told what changed, and whether it was local', { tags: 'rest' }, async () => {
   const [ana, bo, agree] = await two();
   ana.list('items').push('milk');
   await agree();

@@ -106,7 +106,7 @@ export function storeSuite(name: string, open: () => Promise<OpenedStores>): voi
       expect((await first.load()).batches.length).toBe(2);
     });
 
-    test('[STORE8] a value with a flipped bit, cut or under another key is told as damaged and not loaded', async () => {
+    test('[STORE8] a value with a flipped bit, cut or under another key is reported as damaged and not loaded', async () => {
       const { first, values } = await openBoth();
       const batches = [0, 1, 2, 3].map(sequence => batchOf(alice, sequence));
       const head = { replicaId: alice, sequence: 3, batchId: batchOf(alice, 3).batchId };
@@ -248,7 +248,7 @@ export function storeSuite(name: string, open: () => Promise<OpenedStores>): voi
       expect(damaged).toEqual([]);
     });
 
-    test('[STORE15] what the group wrote is loaded by key, written over, forgotten, and told when damaged', async () => {
+    test('[STORE15] Raft’s records are loaded by key, overwritten, deleted, and reported when damaged', async () => {
       const { first, values } = await openBoth();
       const row = (n: number, ...bytes: number[]) => ({
         key: Uint8Array.of(0, n),

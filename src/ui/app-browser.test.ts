@@ -27,7 +27,7 @@ test.each([
   expect(around(userAgent)).toBe(program);
 });
 
-test('Telegram is told by what it adds to the page', () => {
+test('Telegram is recognised by what it adds to the page', () => {
   expect(around(`${iPhone} Version/18.4 Mobile/15E148 Safari/604.1`, { isTelegram: true })).toBe('Telegram');
 });
 

@@ -27,7 +27,7 @@ export class CardMotion implements ReactiveController {
   }
 
   /** Call it after an update: plays the motion from the positions that were measured before it. */
-  played(): void {
+  play(): void {
     const before = this.#rects;
     if (before.size === 0) return;
     for (const card of this.#cards()) {

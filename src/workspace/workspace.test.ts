@@ -185,7 +185,7 @@ test('seats are chosen, every ticket is given out once, and limits hold', { tags
   await expect(sheet.book(seats)).rejects.toMatchObject({ reason: 'limit' });
 });
 
-test('without a decider a booking waits, until it is aborted, its slot is deleted or the space closes', async () => {
+test('without a Raft leader a booking waits, until it is aborted, its slot is deleted or the space closes', async () => {
   const [ana, space] = await open('Ana');
   const sheet = ana.create('bookings', 'Boats');
   const slot = sheet.addSlot('Dinghy');

@@ -12,7 +12,7 @@ import { strings as all } from './strings.ts';
 import { styles } from './ws-links.styles.ts';
 
 import { nameOf } from '../../ui/names.ts';
-import { notices, strings as noticeWords } from './notice-strings.ts';
+import { notices, strings as noticeStrings } from './notice-strings.ts';
 
 const strings = all.links;
 /** An unrestricted space has one link, and no record of who used it. */
@@ -60,7 +60,7 @@ export class WsLinks extends LitElement {
           ? html`<p class="renew">
               ${notices.declined(nameOf(state.declined.name), false)[0]}
               <button type="button" class="button" @click=${() => this.#access.locks?.answer(true)}>
-                ${noticeWords.acceptLate(nameOf(state.declined.name))}
+                ${noticeStrings.acceptLate(nameOf(state.declined.name))}
               </button>
             </p>`
           : nothing

@@ -378,7 +378,7 @@ describe('Share', () => {
 
 describe('notices', () => {
   test(
-    'a new access list is told until it is closed, with those who went at this one',
+    'a new access list shows a notice until it is dismissed, naming whom it removed',
     { tags: 'rest' },
     async () => {
       locks.show({ lock: lockOf([0, 1, 2, 3]) });
@@ -463,7 +463,7 @@ describe('notices', () => {
   });
 
   test(
-    'an offer without this device is told; once it is accepted, the person has to decide',
+    'a proposed access list without this device shows a notice; once others accept it, the user has to decide',
     { tags: 'rest' },
     async () => {
       locks.show({ ...anas, leftBehind: { ...signed, acceptedBy: undefined } });
@@ -512,7 +512,7 @@ describe('notices', () => {
     });
   });
 
-  test('an older copy can go on before the page has joined the group', async () => {
+  test('an older copy can continue before the page has joined the Raft group', async () => {
     setRestored(session.spaceId, true);
     const founder = 'f0'.repeat(16) as never;
     locks.show({ founder, isFounder: false, leftOut: { ...signed, wallMs: Date.now() - 60_000 } });
@@ -521,7 +521,7 @@ describe('notices', () => {
     await expect.element(page.getByRole('button', { name: 'Ask the others to agree' })).toBeVisible();
   });
 
-  test('a guest with an old link is told so in place of the page', { tags: 'rest' }, async () => {
+  test('a joining device with an old link is told so in place of the page', { tags: 'rest' }, async () => {
     session = await openSession();
     session.invitedWhen = 'now';
     open();

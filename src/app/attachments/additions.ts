@@ -53,7 +53,7 @@ class Additions extends EventTarget {
     };
     try {
       addition.startedMs = performance.now();
-      const file = await (await this.#session.files())?.add(content, { signal, onProgress });
+      const file = await (await this.#session.files()).add(content, { signal, onProgress });
       this.dismiss(addition);
       return file;
     } catch (error) {

@@ -58,7 +58,7 @@ async function undone(
     const replay = new LogReplay(
       new LogReader(ana.replica as Replica),
       layout,
-      new Origins(ana.replica as Replica, request, []),
+      new Origins(ana.replica, request, []),
     );
     await replay.run();
     const step = replay.texts.get(id)?.finish().undoing;

@@ -20,9 +20,9 @@ export async function formatted(clip: Clip, taker: PictureTaker): Promise<string
   if (clip.html === '') return tableOf(clip.text);
   if (isCode(clip)) return codeOf(clip);
   const local = localPictures(clip);
-  const take = async ({ source, altText: words }: NamedPicture): Promise<readonly string[] | undefined> => {
+  const take = async ({ source, altText }: NamedPicture): Promise<readonly string[] | undefined> => {
     const picture = pictureInUrl(source) ?? (isLocal.test(source) ? local.shift() : undefined);
-    return picture && storePicture(picture, altTextOf(words), taker);
+    return picture && storePicture(picture, altTextOf(altText), taker);
   };
   const { markdown, isPlain, linked, missing } = await markdownFromHtml(clip.html, take);
   const remarks = [linked > 0 && strings.linked(linked), missing > 0 && strings.missing(missing)];

@@ -5,7 +5,7 @@ import { titleOf, titleUnits } from '../../workspace/model/titles.ts';
 import type { DocumentsSession } from '../session/space-session.ts';
 import { untitledOf, kinds } from './by-kind.ts';
 
-/** Of a deleted document. Erasing history leaves its entry, and nothing in it. */
+/** For a deleted document. Erasing history leaves its entry, and nothing in it. */
 export function isErased(session: DocumentsSession, { documentId, title }: CatalogueEntry): boolean {
   if (title !== '' || !isPurged(session.catalogue.document, documentId)) return false;
   const { root } = session.valuesOf(documentId).document;

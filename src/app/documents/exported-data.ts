@@ -14,7 +14,7 @@ import { readCardValues } from '../../workspace/model/card-values.ts';
 import type { Content, Flaw, IncomingCard, IncomingSlot } from './incoming.ts';
 import { pickSlotValues } from '../../services/bookings/slot-values.ts';
 
-/** Of the format that this version writes. */
+/** The version of the format that this version writes. */
 const versionMax = 1;
 
 export interface ExportedDocument {

@@ -135,7 +135,7 @@ test.each(
   Object.entries({ board: cardFields, poll: answerFields, bookings: slotFields }).flatMap(([kind, fields]) =>
     Object.keys(fields).map(label => [kind as Kind, label] as const),
   ),
-)('%s: “%s” is searched, printed, exported, and told before and after deleting', (kind, label) => {
+)('%s: “%s” is searched, printed, exported, and described before and after deleting', (kind, label) => {
   const { ana, bo, meet, node, on, newsOfBo } = club(kind);
   const [shown, write] = samples[label]!;
   bo.valuesOf(id).transact(document => void write(document, node, bo, ana));

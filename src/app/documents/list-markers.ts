@@ -5,9 +5,9 @@
 const numbered = /^(\d{1,3})[.)]\s+(.*)$/su;
 const bulleted = /^[-*+•◦▪·–]\s+/u;
 
-/** Of a task: as Markdown has it, or as Copy draws it. */
+/** A task's checkbox: as Markdown has it, or as Copy draws it. */
 const box = /^(?:\[[ xX]?\]|[☐☑☒]\ufe0f?)\s+/u;
-/** Of languages that write a dot after the day. */
+/** The locales of languages that write a dot after the day. */
 const locales = ['de', 'de-AT', 'da', 'nb', 'fi', 'cs', 'sk', 'sl', 'hr', 'et', 'lv', 'is', 'en'];
 let months: ReadonlySet<string> | undefined;
 

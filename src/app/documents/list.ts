@@ -26,7 +26,7 @@ export interface ListItem {
   readonly places: number | undefined;
   /** What the list calls that number. */
   readonly placesName?: string;
-  /** Of a slot or an answer. The title has it too. */
+  /** The time of a slot or an answer. The title has it too. */
   readonly when?: Dated;
   /** The descriptive fields of a slot. */
   readonly slot?: SlotValues;

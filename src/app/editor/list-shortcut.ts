@@ -12,9 +12,9 @@ export function writeListShortcut(page: PageSession, transaction: Transaction): 
   if (change?.insert !== ' ' || change.from < change.to || more.length > 0) return false;
   const { head } = transaction.newSelection.main;
   const line = transaction.newDoc.lineAt(head);
-  const { sign, gap, content: words } = marksOf(line.text.slice(0, head - line.from));
+  const { sign, gap, content } = marksOf(line.text.slice(0, head - line.from));
   const isNew =
-    sign !== '' && gap === ' ' && words === '' && line.text.charAt(head - line.from - 2) === sign.at(-1);
+    sign !== '' && gap === ' ' && content === '' && line.text.charAt(head - line.from - 2) === sign.at(-1);
   if (!isNew || textStartOf(transaction.state, line) < head) return false;
   const at = change.from - 1;
   page.transact(edit => {

@@ -101,7 +101,7 @@ test.each([
   ['a table', '| a | b |\n|---|---|\n'],
   ['a quote with an open star in each line', '> *said\n'],
 ])(
-  '%s of any length is read in stretches, so that a key has one of them read again',
+  '%s of any length is read in ranges, so that a keystroke re-parses only one',
   { tags: 'rest' },
   (_, line) => {
     const tree = language.parser.parse(lines(500_000, line));

@@ -83,8 +83,8 @@ export const slashMenu: Extension = [
     ...insertMenu,
     opening: '/',
     opensAfter(line) {
-      const { quotes, heading, content: words } = marksOf(line);
-      return quotes + heading + words === '/';
+      const { quotes, heading, content } = marksOf(line);
+      return quotes + heading + content === '/';
     },
   }),
   keymap.of([

@@ -12,7 +12,7 @@ export { cellsIn, isDelimiterRow, pipesIn, textsIn, type CellText };
 export interface Table extends TextSpan {
   /** With the head, and without the line of dashes. */
   readonly rows: number;
-  /** Of its widest row: Markdown would hide the cells that have no heading. */
+  /** The number of cells in its widest row: Markdown would hide the cells that have no heading. */
   readonly columns: number;
   /** Undefined if it is drawn as it is stored. */
   readonly order?: TableOrder | undefined;

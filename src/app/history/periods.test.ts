@@ -12,7 +12,7 @@ const moment = (n: number, wallMs: number) => ({
   wallMs,
 });
 
-test('a pause and another author end a stretch, and every moment is in one', () => {
+test('a pause and another author end a period of the history, and every change is in one', () => {
   const moments = [
     moment(1, 0),
     moment(1, 5000),

@@ -77,7 +77,7 @@ afterEach(() => {
 });
 
 test(
-  'a picture gets small enough whatever it is, and what no browser reads is told from it',
+  'a picture gets small enough whatever it is, and an undecodable one is detected',
   { tags: 'slow' },
   async () => {
     await shrunk(await drawn('image/png', 1400, 1400, noise));

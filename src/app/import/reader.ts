@@ -35,7 +35,7 @@ export interface Read {
   /** For a page, its Markdown. */
   readonly content: string | Exclude<Content, { readonly kind: 'page' }>;
   readonly flaws: readonly Flaw[];
-  /** Of a document in Peerloom's JSON: its id there, or '' if the file does not say. */
+  /** A document's id in Peerloom's JSON, or '' if the file does not say. */
   readonly exportedId?: string;
 }
 type Header = Omit<Read, 'content'>;
@@ -46,7 +46,7 @@ const withFlaws = (header: Header, flaws: readonly Flaw[]): Header => ({
 });
 
 export class Reader {
-  /** Of Peerloom's JSON: `data:` addresses by the ids of pictures. */
+  /** From Peerloom's JSON: `data:` addresses by the ids of pictures. */
   readonly exportedPictures = new Map<string, string>();
   readonly #contents: Contents;
   readonly #options: ReaderOptions;

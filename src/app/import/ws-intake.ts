@@ -34,7 +34,7 @@ import { importedFrom } from '../documents/import-strings.ts';
 
 /** The list of documents has the rest. */
 const linesMax = 200;
-/** Of files that were left out for the same reason. */
+/** The most paths listed for files that were left out for the same reason. */
 const pathsMax = 20;
 /** While something is dragged over the window, the browser says so several times a second. */
 const overMs = 400;

@@ -38,7 +38,7 @@ const rotationsFollowedMax = 3;
 
 /** What a visit has dealt with. */
 interface Seen {
-  /** Of the mailbox and the inboxes. */
+  /** The ids of the parts of the mailbox and the inboxes. */
   readonly partIds: readonly string[];
   readonly inboxes: readonly Uint8Array[];
   /** Then a visit is due each day. */

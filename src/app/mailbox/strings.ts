@@ -181,7 +181,7 @@ function filesSentence(files: readonly FileLeftOut[]): string {
   );
 }
 
-/** Of a mailbox that is on. */
+/** The status text of a mailbox that is on. */
 export function mailboxStrings(status: ShownStatus, isReader: boolean): MailboxStrings {
   const { isCurrent, isIncomplete, failure, filesLeftOut: files } = status;
   const [, trouble] = troubleOf(status);

@@ -11,7 +11,7 @@ import type { ContentSession } from '../session/space-session.ts';
 import type { Conflict, ConflictVersion } from '../../workspace/merge/conflicts.ts';
 import { versionInPlace } from './formatted.ts';
 import { strings as acts } from './act-strings.ts';
-import { conflictStrings as words } from './conflict-strings.ts';
+import { conflictStrings } from './conflict-strings.ts';
 
 export function conflictItem(
   session: ContentSession,
@@ -26,18 +26,18 @@ export function conflictItem(
   const version = ({ author, text }: ConflictVersion): TemplateResult => {
     const isOwn = author !== undefined && session.devicesOfPerson(session.deviceId).includes(author);
     const name = nameOf((author && nameOfDevice(session, author)) ?? '');
-    const by = text.trim() === '' ? words.deleted : words.wrote;
+    const by = text.trim() === '' ? conflictStrings.deleted : conflictStrings.wrote;
     const keep = isOwn ? acts.keepMine : acts.keepNamed(name);
     return html`<div class="version">
-      <p class="sum">${author === undefined ? words.now : by(isOwn, name)}</p>
-      <div class="words" dir="auto">${versionInPlace(page, from, to, text, order?.columns)}</div>
+      <p class="sum">${author === undefined ? conflictStrings.now : by(isOwn, name)}</p>
+      <div class="conflictStrings" dir="auto">${versionInPlace(page, from, to, text, order?.columns)}</div>
       <button type="button" class="button" @click=${() => resolve(text)}>
-        ${author === undefined ? words.keepThis : keep}
+        ${author === undefined ? conflictStrings.keepThis : keep}
       </button>
     </div>`;
   };
   return html`<li class="conflict" data-key=${key} tabindex="-1">
-    <p class="place">${words.place(titleOf(documentId))}</p>
+    <p class="place">${conflictStrings.place(titleOf(documentId))}</p>
     <div class="versions">${versions.map(version)}</div>
     <div class="acts">
       <button
@@ -48,7 +48,7 @@ export function conflictItem(
       >
         ${versions.length === 2 ? acts.keepBoth : acts.keepAll}
       </button>
-      ${isSplice ? html`<button type="button" class="link" @click=${() => resolve()}>${words.leave}</button>` : nothing}
+      ${isSplice ? html`<button type="button" class="link" @click=${() => resolve()}>${conflictStrings.leave}</button>` : nothing}
     </div>
   </li>`;
 }

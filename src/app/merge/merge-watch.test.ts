@@ -3,7 +3,7 @@ import { Line } from '../../replica/line.testing.ts';
 import { peer } from '../testing/plain-status.ts';
 import { MergeWatch } from './merge-watch.ts';
 
-test('a stretch apart that begins right after a first meeting is noticed', () => {
+test('a partition that begins right after a first connection is noticed', () => {
   const line = new Line(5);
   const [ana, bo] = line.ends;
   const watch = new MergeWatch(ana.replica);

@@ -19,7 +19,7 @@ export interface PlacedPeer extends Point {
 export interface MeshMap {
   readonly width: number;
   readonly height: number;
-  /** Of a peer's disc. */
+  /** The radius of a peer's disc. */
   readonly radius: number;
   /** Letters for which a name has room. */
   readonly lettersMax: number;

@@ -23,7 +23,7 @@ export const strings = {
 
   putRoomOn: t(
     'networkView.putRoomOn',
-    'Put the room on the wall. With everybody’s consent, part it by rows: both sides write and book, and then it heals.',
+    'Put the room on the wall. With everybody’s consent, split it by rows: both sides write and book, and then it heals.',
   ),
   holdLectureHere: t('networkView.holdLectureHere', 'Hold a lecture here'),
 

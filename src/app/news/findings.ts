@@ -46,11 +46,11 @@ export interface NewsEntry {
     | 'changed'
     | 'notice';
   readonly documentId: DocumentId;
-  /** Of a card, a thread or a slot; empty for the document itself. */
+  /** The key of a card, a thread or a slot; empty for the document itself. */
   readonly key: string;
   /** Where a mention is in a page's text. */
   readonly at?: number;
-  /** Of a guest on a sheet. `wish` is the booking request's id; the name is stored. */
+  /** A guest's request on a sheet. `wish` is the booking request's id; the name is stored. */
   readonly request?: {
     readonly wish: string;
     /** Tabs of released versions read the same list, and know only these. */

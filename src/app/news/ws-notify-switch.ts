@@ -9,7 +9,7 @@ import { formStyles } from '../../ui/form.styles.ts';
 import { pageServers } from '../session/page-servers.ts';
 import { canNotify, notifies, setNotifying } from './notifications.ts';
 import { pushRefusal, setPushRefusal, wantsPush } from './push/refusal.ts';
-import { strings as pushWords } from './push/strings.ts';
+import { strings as pushStrings } from './push/strings.ts';
 import { strings } from './strings.ts';
 
 const styles = css`
@@ -35,7 +35,7 @@ export class WsNotifySwitch extends LitElement {
   /** Undefined unless it offers push, and this browser has it. */
   @state() private pushServer: string | undefined;
   @state() private isBlocked = false;
-  @state() private test: keyof typeof pushWords.test | undefined;
+  @state() private test: keyof typeof pushStrings.test | undefined;
 
   constructor() {
     super();
@@ -86,9 +86,9 @@ export class WsNotifySwitch extends LitElement {
     const server = this.pushServer;
     if (!canNotify() || (this.forPush && server === undefined)) return nothing;
     const refusal = server === undefined ? undefined : pushRefusal();
-    const status = refusal ? pushWords.refusal[refusal] : this.test && pushWords.test[this.test];
+    const status = refusal ? pushStrings.refusal[refusal] : this.test && pushStrings.test[this.test];
     return html`${server === undefined ? this.#tick('notify', notifies()) : this.#tick('push', wantsPush())}
-      ${server !== undefined && wantsPush() ? html`<button type="button" class="button" @click=${() => void this.#sendTest(server)}>${pushWords.sendTest}</button>` : nothing}
+      ${server !== undefined && wantsPush() ? html`<button type="button" class="button" @click=${() => void this.#sendTest(server)}>${pushStrings.sendTest}</button>` : nothing}
       <p role="status">${this.isBlocked ? strings.blocked : (status ?? nothing)}</p>
       ${refusal && !this.forPush ? this.#tick('notify', notifies()) : nothing}`;
   }

@@ -12,7 +12,7 @@ import { readWorkerLanguage } from './worker-language.ts';
 interface AppFile extends PrecachedFile {
   /** Not needed to open a page and write on it. */
   readonly later?: true;
-  /** Of a catalogue. Only those of the device's language are cached ahead. */
+  /** The language of a catalogue. Only those of the device's language are cached ahead. */
   readonly language?: string;
 }
 /** scripts/build/precache.ts writes it in front of this script. */

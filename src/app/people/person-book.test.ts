@@ -87,7 +87,7 @@ test('[AGREE22] one device asks, and what the other answers makes them one perso
 });
 
 test.each(['unavailable', 'in-doubt'] as const)(
-  '[AGREE22] a question and its answer are repeated when the group is %s',
+  '[AGREE22] a question and its answer are repeated when the Raft group is %s',
   async reason => {
     trouble = reason;
     await phone!.book.ask(laptop!.id);

@@ -46,7 +46,7 @@ export const strings = {
     history: t('people.tabs.history', 'History'),
   },
   unread: (count: number): string => t('people.unread', '{count} unread', { count }),
-  /** Of the others, while this device is offline. */
+  /** The status of the others, while this device is offline. */
   unreachable: t('people.unreachable', 'Unknown while you’re offline'),
   close: t('people.close', 'Close'),
   standing: {

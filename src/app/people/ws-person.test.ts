@@ -64,7 +64,7 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
 });
 
 test(
-  'by keyboard: a device is asked whether it is ours, and the answer is told',
+  'by keyboard: a device is asked whether it is ours, and the answer is announced',
   { tags: 'rest' },
   async () => {
     await open();

@@ -22,7 +22,10 @@ export class Ringing {
   readonly #runtime: SpaceRuntime;
   readonly #server: string;
   readonly #sinceMs: number;
-  /** Of the scanned operations. A text also has earlier mentions, which must not ring again. */
+  /**
+   * The lowest counter of the scanned operations. A text also has earlier mentions, which must not ring
+   * again.
+   */
   #firstCounter = Infinity;
   /** The length of our log, as far as it has been scanned. */
   #scanned: number;

@@ -21,7 +21,7 @@ import {
 } from '../../space/recovery/lost-device.ts';
 import { isBlank, sendRecord } from '../../space/recovery/person-sync.ts';
 import { askFor } from '../../ui/ask.ts';
-import { strings as lockWords } from '../access/strings.ts';
+import { strings as accessStrings } from '../access/strings.ts';
 import { type OpenSpace, applyRecord } from './open-spaces.ts';
 import type { Task, TaskContext } from './tasks.ts';
 import { strings as all } from './strings.ts';
@@ -226,7 +226,7 @@ async function takeOut(
     .catch(() => 'not-kept' as const);
   if (refusal !== undefined) {
     setState(
-      `${strings.notYet} ${refusal === 'new-device' ? strings.newDevice : lockWords.refused[refusal]}`,
+      `${strings.notYet} ${refusal === 'new-device' ? strings.newDevice : accessStrings.refused[refusal]}`,
     );
     return;
   }

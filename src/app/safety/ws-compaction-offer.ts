@@ -5,7 +5,7 @@ import { icons } from '../../ui/all-icons.ts';
 import { base } from '../../ui/base.styles.ts';
 import { styles } from '../access/ws-locks.styles.ts';
 import type { StorageSession } from '../session/storage-session.ts';
-import { storageStrings as words } from '../settings/strings.ts';
+import { storageStrings } from '../settings/strings.ts';
 import { setUrgency } from '../status/urgency.ts';
 import { noticeText } from '../status/notice-text.ts';
 import { errorText } from '../status/error-strings.ts';
@@ -34,16 +34,18 @@ class WsCompactionOffer extends LitElement {
   }
 
   override render(): TemplateResult {
-    return html`<section aria-label=${words.compact}>
+    return html`<section aria-label=${storageStrings.compact}>
       ${icons.disk}
       <div class="says">
-        ${noticeText([this.isFull ? words.serverFull : words.longHistory, words.compactCaution, words.compactOffer(this.storage?.compaction?.()?.signatureBytes ?? 0)])}
+        ${noticeText([this.isFull ? storageStrings.serverFull : storageStrings.longHistory, storageStrings.compactCaution, storageStrings.compactOffer(this.storage?.compaction?.()?.signatureBytes ?? 0)])}
         <p role="alert">${this.failure}</p>
       </div>
       <div class="buttons">
-        <button type="button" class="button" @click=${() => this.#answer(false)}>${words.keepAsItIs}</button>
+        <button type="button" class="button" @click=${() => this.#answer(false)}>
+          ${storageStrings.keepAsItIs}
+        </button>
         <button type="button" class="button primary" @click=${() => this.#answer(true)}>
-          ${words.compactNow}
+          ${storageStrings.compactNow}
         </button>
       </div>
     </section>`;

@@ -207,8 +207,8 @@ export class WsSafety extends LitElement {
       vault?.keeper === 'this' || vault?.keeper === 'other',
     ];
     const [isInMailbox, isInVault] = [mailbox?.isCurrent === true, hasVault && vault?.behind === 0];
-    const reach = (key && runtime?.locks.loaded?.pointerHosts.reachOf(key)) ?? 'nowhere';
-    const untilMs = key && runtime && recoverableUntilMs(runtime, mailbox, key);
+    const reach = (key && runtime.locks.loaded?.pointerHosts.reachOf(key)) ?? 'nowhere';
+    const untilMs = key && recoverableUntilMs(runtime, mailbox, key);
     const hasWayBack =
       own.some(one => current.includes(one)) ||
       untilMs !== undefined ||
@@ -251,7 +251,7 @@ export class WsSafety extends LitElement {
         <button type="button" class="button primary" @click=${steps[next]}>${labelOf(next)}</button>
       </div>`;
     const rows = [
-      [facts.thisDevice, deviceLabel(runtime && ownKind(runtime.platform), session.deviceId)],
+      [facts.thisDevice, deviceLabel(ownKind(runtime.platform), session.deviceId)],
       [facts.devices, facts.copies(devices.length, current.length)],
       [facts.own, facts.copies(own.length, own.filter(one => current.includes(one)).length)],
       [facts.mailbox, hasMailbox ? stateOf(true, isInMailbox) : facts.off],
@@ -265,7 +265,7 @@ export class WsSafety extends LitElement {
       [facts.vault, stateOf(hasVault, isInVault)],
       ...(key ? [[facts.fingerprint, fingerprintOf(key)]] : []),
     ];
-    const code = key && runtime && [[facts.code, coverageOf({ runtime, mailbox: session.mailbox }, key)]];
+    const code = key && [[facts.code, coverageOf({ runtime, mailbox: session.mailbox }, key)]];
     const [strong, rest] = strings.verdict[verdict];
     return html`<p><b class=${verdict === 'safe' ? 'safe' : 'waiting'}>${strong}</b> ${rest}</p>
       ${code && factList(code)} ${recommended}

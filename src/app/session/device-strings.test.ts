@@ -5,7 +5,7 @@ import { clockText, deviceLine, peerLine } from './device-strings.ts';
 import { behindText, copiesText, protectedText } from '../status/copy-strings.ts';
 import { onDevices } from '../../ui/pill-strings.ts';
 
-test('how many devices have everything is one sentence, of the numbers that the pill shows', () => {
+test('how many devices have everything is one sentence, of the numbers that the status indicator shows', () => {
   const words = (holding: number, known: number, coming = 0, missing = 0) =>
     copiesText({ holding, known, coming }, missing);
   expect(words(1, 1)).toBe('Only on this device so far.');

@@ -10,7 +10,7 @@ const person = (n: number, name: string, away = false): Person => ({
   away,
 });
 
-test('two tabs of one browser are one line, which says what the tab says that is heard best', () => {
+test('two tabs of one browser are one line, which shows the state of the best-connected tab', () => {
   const gone = peer(1, { deviceId: device(7), state: 'gone', silentMs: 90_000 });
   const here = peer(2, { deviceId: device(7) });
   const { others } = devicesOf(

@@ -24,7 +24,7 @@ export interface DeviceView {
   /** An always-on copy that must be restarted with a new invitation: see `needsLink`. */
   readonly needsLink: boolean;
   readonly isOurs: boolean;
-  /** Of the same person as the one before it, or ours: lists show a person once. */
+  /** The device belongs to the same person as the one before it, or ours: lists show a person once. */
   readonly isAnother: boolean;
   /** This device may declare that it no longer belongs to its owner. */
   readonly canTakeOut: boolean;

@@ -23,7 +23,7 @@ async function inClass(kimsName: string, founder: number | undefined): Promise<T
 }
 
 test.for(['Ms Lind', 'MS. LIND', 'Мs Lіnd', 'Ms\u200b L1nd\u3164', 'Ｍs Línd', 'Ms Lind (teacher)'])(
-  '[WHO2] %s is told from the admin',
+  '[WHO2] %s is distinguished from the admin',
   async name => {
     const naming = new Naming(await inClass(name, 1));
     expect(naming.label(device(1))).toBe('Ms Lind (admin)');

@@ -9,7 +9,7 @@ import { nameOf } from '../../ui/names.ts';
 import type { StoredPerson } from '../../workspace/model/people.ts';
 import { latestName } from './devices.ts';
 import { skeletonOf } from './name-skeleton.ts';
-import { namingStrings as words } from './naming-strings.ts';
+import { namingStrings } from './naming-strings.ts';
 import type { PeopleSession, SpaceSession } from './space-session.ts';
 
 /** In an unrestricted space, its founder. Empty in a space whose secret names no founder. */
@@ -70,13 +70,13 @@ export class Naming {
    */
   label(deviceId: DeviceId, name?: string, detail: Detail = 'short'): string {
     const stored = name ?? englishName(this.chosenName(deviceId) ?? '');
-    const facts = this.#facts(deviceId, stored, detail, words.inline, earlierNamesInline);
+    const facts = this.#facts(deviceId, stored, detail, namingStrings.inline, earlierNamesInline);
     return facts.length === 0 ? (name ?? nameOf(stored)) : `${nameOf(stored)} (${facts.join(', ')})`;
   }
 
   /** The same in full, for a list that shows the chosen name above them. */
   notes(deviceId: DeviceId, hasTag = true): string[] {
-    const wording = { ...words.notes, ...(!hasTag && { tag: () => '' }) };
+    const wording = { ...namingStrings.notes, ...(!hasTag && { tag: () => '' }) };
     return this.#facts(deviceId, this.chosenName(deviceId) ?? '', 'full', wording, earlierNamesMax);
   }
 
@@ -85,7 +85,7 @@ export class Naming {
     const { replica } = this.#session;
     const deviceId = replica.deviceOf(replicaId);
     const label = deviceId === undefined ? nameOf('') : this.label(deviceId, undefined, detail);
-    return isErasedLog(replica, replicaId) ? words.unverified(label) : label;
+    return isErasedLog(replica, replicaId) ? namingStrings.unverified(label) : label;
   }
 
   /** An import, or a card's move to another board, copies other people's comments under its own signature. */
@@ -93,7 +93,7 @@ export class Naming {
     const signer = this.#session.replica.deviceOf(write.replicaId);
     if (signer === undefined) return nameOf(stored.name);
     const isOwn = this.#session.devicesOfPerson(signer).some(device => device === stored.deviceId);
-    return isOwn ? this.authorOf(write) : words.copied(nameOf(stored.name), this.authorOf(write));
+    return isOwn ? this.authorOf(write) : namingStrings.copied(nameOf(stored.name), this.authorOf(write));
   }
 
   #facts(deviceId: DeviceId, name: string, detail: Detail, wording: Wording, earlierMax: number): string[] {

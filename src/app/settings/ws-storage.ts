@@ -20,7 +20,7 @@ import { base } from '../../ui/base.styles.ts';
 import { nameOf } from '../../ui/names.ts';
 import { lostSentences } from '../status/notice-strings.ts';
 import { dayOf, spaceNameOf } from './space-name.ts';
-import { storageStrings as words, takenSentence } from './strings.ts';
+import { storageStrings, takenSentence } from './strings.ts';
 import { styles } from './ws-storage.styles.ts';
 import { isSafariTab } from '../session/safari.ts';
 import { deviceLabel, nameOfDevice } from '../people/device-name.ts';
@@ -82,16 +82,21 @@ export class WsStorage extends LitElement {
       const name = this.#fileName(session, nameOf, missing > 0 ? 'incomplete.peerloom' : 'peerloom');
       saveFile(name, file);
       this.needsLink = needsLink;
-      return missing > 0 ? words.savedIncomplete(name, missing) : words.savedAs(name, file.size);
+      return missing > 0
+        ? storageStrings.savedIncomplete(name, missing)
+        : storageStrings.savedAs(name, file.size);
     });
   }
-  /** Of a long name, the day is still there. */
+  /** A long name is cut, so that the date still fits. */
   #fileName(session: DocumentsSession, nameOf: NameOf, end: string): string {
     return fileNameOf(nameOf(spaceNameOf(session).slice(0, 50), dayOf(new Date())), end);
   }
   #saveLink(session: DocumentsSession & Pick<SpaceSession, 'shareLink'>): void {
-    const text = words.linkFile(spaceNameOf(session), session.shareLink(), session.isReader);
-    saveFile(this.#fileName(session, words.linkName, 'txt'), new Blob([text], { type: 'text/plain' }));
+    const text = storageStrings.linkFile(spaceNameOf(session), session.shareLink(), session.isReader);
+    saveFile(
+      this.#fileName(session, storageStrings.linkName, 'txt'),
+      new Blob([text], { type: 'text/plain' }),
+    );
   }
 
   #import(input: HTMLInputElement): void {
@@ -108,32 +113,32 @@ export class WsStorage extends LitElement {
       const taken = await session.storage.importFile(file);
       if (!session.isReader && (taken.ok || taken.reason === 'incomplete'))
         this.deleted = restorableDocuments(session);
-      if (taken.ok && taken.added === 0 && this.deleted.length > 0) return words.nothingNew;
+      if (taken.ok && taken.added === 0 && this.deleted.length > 0) return storageStrings.nothingNew;
       if (taken.ok || taken.reason !== 'another-space') return takenSentence(taken);
       this.foreign = file;
       if (note === undefined) return takenSentence(taken);
-      return words.carried[await session.storage.carry(file, await note.text())];
+      return storageStrings.carried[await session.storage.carry(file, await note.text())];
     });
   }
   #open(session: Pick<SpaceSession, 'storage'>, file: File): void {
     const text = this.link?.value ?? '';
-    void this.#do(async () => words.carried[await session.storage.carry(file, text)]);
+    void this.#do(async () => storageStrings.carried[await session.storage.carry(file, text)]);
   }
 
   #safety({ usedBytes, quotaBytes, isProtected }: StorageReading): TemplateResult {
     const share = quotaBytes === 0 ? 0 : usedBytes / quotaBytes;
-    const [strong, rest] = words.safe;
+    const [strong, rest] = storageStrings.safe;
     return html`<p>
-        ${words.used(usedBytes, quotaBytes)}
-        ${isProtected ? html`<b class="safe">${strong}</b> ${rest}` : words.atRisk}
+        ${storageStrings.used(usedBytes, quotaBytes)}
+        ${isProtected ? html`<b class="safe">${strong}</b> ${rest}` : storageStrings.atRisk}
       </p>
       <meter
-        aria-label=${words.meter}
+        aria-label=${storageStrings.meter}
         min="0"
         max="1"
         high="0.9"
         value=${share}
-        title=${words.usedOf(usedBytes, quotaBytes)}
+        title=${storageStrings.usedOf(usedBytes, quotaBytes)}
       ></meter>
       ${
         isProtected
@@ -144,10 +149,12 @@ export class WsStorage extends LitElement {
               ?disabled=${this.busy}
               @click=${() =>
                 void this.#do(async () =>
-                  (await this.session?.storage.protect()) === true ? words.granted : words.refused,
+                  (await this.session?.storage.protect()) === true
+                    ? storageStrings.granted
+                    : storageStrings.refused,
                 )}
             >
-              ${words.ask}
+              ${storageStrings.ask}
             </button>`
       }`;
   }
@@ -157,7 +164,7 @@ export class WsStorage extends LitElement {
     const lacking = session.status().devices.filter(({ lacks }) => lacks !== 0);
     if (lacking.length === 0) return nothing;
     const names = lacking.map(({ deviceId }) => nameOf(nameOfDevice(session, deviceId) ?? ''));
-    return html`<p class="quiet">${words.carry}</p>
+    return html`<p class="quiet">${storageStrings.carry}</p>
       <ul>
         ${lacking.map(({ deviceId, lacks }, at) => {
           const owner = names[at] ?? '';
@@ -169,10 +176,13 @@ export class WsStorage extends LitElement {
               class="button"
               ?disabled=${this.busy}
               @click=${() => {
-                this.#save(progress => session.storage.changesFor(deviceId, progress), words.changesName);
+                this.#save(
+                  progress => session.storage.changesFor(deviceId, progress),
+                  storageStrings.changesName,
+                );
               }}
             >
-              ${icons.download}${words.forPerson(name, lacks)}
+              ${icons.download}${storageStrings.forPerson(name, lacks)}
             </button>
           </li>`;
         })}
@@ -184,22 +194,22 @@ export class WsStorage extends LitElement {
     const restore = (entry: CatalogueEntry): void => {
       session.catalogue.transact(catalogue => restoreDocument(catalogue, entry.documentId));
       this.deleted = restorableDocuments(session);
-      this.message = words.restoredOne(shownTitleOf(session, entry));
+      this.message = storageStrings.restoredOne(shownTitleOf(session, entry));
     };
-    return html`<p>${words.deleted}</p>
+    return html`<p>${storageStrings.deleted}</p>
       <div class="actions">
-        ${this.deleted.map(entry => html`<button type="button" class="button" @click=${() => restore(entry)}>${words.restoreOne(shownTitleOf(session, entry))}</button>`)}
+        ${this.deleted.map(entry => html`<button type="button" class="button" @click=${() => restore(entry)}>${storageStrings.restoreOne(shownTitleOf(session, entry))}</button>`)}
       </div>`;
   }
 
   #compaction(session: Pick<SpaceSession, 'mailbox' | 'storage'>): TemplateResult | typeof nothing {
     const compaction = session.storage.compaction?.();
     if (!isWorthOffering(compaction, session.mailbox?.status.failure === 'mailbox-full')) return nothing;
-    const compact = () => void this.#do(() => compaction.compact().then(() => words.compacted));
-    return html`<p>${words.compactOffer(compaction.signatureBytes)}</p>
+    const compact = () => void this.#do(() => compaction.compact().then(() => storageStrings.compacted));
+    return html`<p>${storageStrings.compactOffer(compaction.signatureBytes)}</p>
       <div class="actions">
         <button type="button" class="button" ?disabled=${this.busy} @click=${compact}>
-          ${words.compact}
+          ${storageStrings.compact}
         </button>
       </div>`;
   }
@@ -214,22 +224,22 @@ export class WsStorage extends LitElement {
             </p>`
           : nothing
       }
-      ${reading?.isProtected === false && isSafariTab() ? html`<p>${words.sevenDays}</p>` : nothing}
+      ${reading?.isProtected === false && isSafariTab() ? html`<p>${storageStrings.sevenDays}</p>` : nothing}
       <ul class="steps">
         <li>
           <button
             type="button"
             ?disabled=${this.busy}
             @click=${() => {
-              this.#save(progress => session.storage.wholeSpace(progress), words.backupName, true);
+              this.#save(progress => session.storage.wholeSpace(progress), storageStrings.backupName, true);
             }}
           >
-            ${words.backUp}${icons.download}
+            ${storageStrings.backUp}${icons.download}
           </button>
         </li>
         <li>
           <label>
-            ${words.restore}${icons.upload}
+            ${storageStrings.restore}${icons.upload}
             <input
               class="sr-only"
               type="file"
@@ -243,18 +253,18 @@ export class WsStorage extends LitElement {
           </label>
         </li>
       </ul>
-      ${this.progress === undefined ? nothing : html`<progress aria-label=${words.writing} value=${this.progress}></progress>`}
-      <p class="said" role="status">${this.progress === undefined ? this.message : words.writing}</p>
+      ${this.progress === undefined ? nothing : html`<progress aria-label=${storageStrings.writing} value=${this.progress}></progress>`}
+      <p class="said" role="status">${this.progress === undefined ? this.message : storageStrings.writing}</p>
       ${this.#deleted(session)} ${this.#linkOf(session)}
-      <p class="quiet">${words.aboutBackup}</p>
+      <p class="quiet">${storageStrings.aboutBackup}</p>
       <details>
-        <summary>${words.more}</summary>
+        <summary>${storageStrings.more}</summary>
         ${reading && this.#safety(reading)} ${this.#carried(session)} ${this.#compaction(session)}
       </details>
       <ul class="steps">
         <li>
           <button type="button" @click=${() => void this.#remove(session)}>
-            ${words.remove}${icons.next}
+            ${storageStrings.remove}${icons.next}
           </button>
         </li>
       </ul>`;
@@ -283,19 +293,19 @@ export class WsStorage extends LitElement {
       >
         <input
           class="link"
-          aria-label=${words.linkOf}
-          placeholder=${words.linkOf}
+          aria-label=${storageStrings.linkOf}
+          placeholder=${storageStrings.linkOf}
           autocomplete="off"
           spellcheck="false"
           required
         />
-        <button class="button" ?disabled=${this.busy}>${words.openBackup}</button>
+        <button class="button" ?disabled=${this.busy}>${storageStrings.openBackup}</button>
       </form>`;
     if (!this.needsLink) return nothing;
-    return html`<p>${words.needsLink}</p>
+    return html`<p>${storageStrings.needsLink}</p>
       <div class="actions">
         <button type="button" class="button" @click=${() => this.#saveLink(session)}>
-          ${icons.download}${words.saveLink}
+          ${icons.download}${storageStrings.saveLink}
         </button>
       </div>`;
   }

@@ -5,7 +5,7 @@ import { Jobs, RecurringJob } from '../../space/runtime/jobs.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { storageManager } from '../../storage/indexeddb/storage-manager.ts';
 import { keepChoice, storedPreference } from '../../ui/preferences.ts';
-import { strings as pushWords } from '../news/push/strings.ts';
+import { strings as pushStrings } from '../news/push/strings.ts';
 import { findRedirect, fromServerHref } from '../offline/redirects.ts';
 import { noticeBeside, type Notice } from '../safety/ws-notice.ts';
 import { pageServers } from '../session/page-servers.ts';
@@ -108,7 +108,7 @@ function watchLimits(session: PeopleSession, jobs: Jobs, show: Show): void {
 }
 
 function watchPush({ signal }: Jobs, show: Show): void {
-  const { off: title, dismiss: yes, refusal } = pushWords;
+  const { off: title, dismiss: yes, refusal } = pushStrings;
   const showUnlessSeen = ({ defaultPrevented, detail }: WindowEventMap['push-refused']): void => {
     if (!defaultPrevented)
       show({ title, yes, about: refusal[detail], urgency: 'news', answered: () => show(undefined) });

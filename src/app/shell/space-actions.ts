@@ -14,7 +14,7 @@ interface SpaceParts {
   readonly documents: DocumentsController;
   readonly panels: PanelsController;
   readonly status: SessionController;
-  readonly way: NavigationController;
+  readonly navigation: NavigationController;
   readonly rail: () => WsRail;
   /** Null: no page is shown. */
   readonly page: () => WsPage | null;
@@ -23,7 +23,7 @@ interface SpaceParts {
 }
 
 export function actionsOf(parts: SpaceParts, on: ListedDocument | undefined): CommandActions {
-  const { documents, panels, status, way, rail } = parts;
+  const { documents, panels, status, navigation, rail } = parts;
   const { view } = documents;
   const shown = view === undefined || view.atHome || view.atSettings ? undefined : view.current;
   const document = on ?? shown;
@@ -39,7 +39,7 @@ export function actionsOf(parts: SpaceParts, on: ListedDocument | undefined): Co
     parts.exportShown();
   };
   const writing: CommandActions = {
-    ...Object.fromEntries(documentKinds.map(kind => [`new-${kind}`, () => way.create(kind)])),
+    ...Object.fromEntries(documentKinds.map(kind => [`new-${kind}`, () => navigation.create(kind)])),
     import: () => void load.beside().then(() => rail().chooseFiles()),
     'import-folder': () => void load.beside().then(() => rail().chooseFolder()),
     read: page === null ? undefined : () => void page.read(),
@@ -52,8 +52,8 @@ export function actionsOf(parts: SpaceParts, on: ListedDocument | undefined): Co
   return {
     ...(status.view?.isReader === true ? {} : writing),
     search: inRail(() => rail().searchFor()),
-    home: () => way.to(homeHref),
-    settings: () => way.to(settingsHref),
+    home: () => navigation.to(homeHref),
+    settings: () => navigation.to(settingsHref),
     // In the reading view, the browser's own search is used.
     find: page === null || page.isRead ? undefined : () => void page.find(),
     'copy-markdown': page === null || page.isRead ? undefined : () => page.copyMarkdown(),

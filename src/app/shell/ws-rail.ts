@@ -84,11 +84,10 @@ export class WsRail extends LitElement {
   @state() private withGuests = '';
   readonly #guestLinks = new Following<SpaceSession>(this, session => {
     const read = (): void => {
-      this.withGuests =
-        session
-          .guestLinks?.()
-          .map(({ documentId }) => documentId)
-          .join() ?? '';
+      this.withGuests = session
+        .guestLinks()
+        .map(({ documentId }) => documentId)
+        .join();
     };
     read();
     return session.catalogue.subscribe(read);

@@ -137,7 +137,7 @@ export class WsSpace extends LitElement {
         documents: this.#documents,
         panels: this.#panels,
         status: this.#status,
-        way: this.#navigation,
+        navigation: this.#navigation,
         rail: () => this.rail,
         page: () => this.page,
         exportShown: () => void this.#runCommand('export'),

@@ -11,7 +11,7 @@ import { base, brand } from '../../ui/base.styles.ts';
 import { MediaController, phone } from '../../ui/media-controller.ts';
 import { tell } from '../../ui/tell.ts';
 import { homeHref } from '../session/route.ts';
-import { frameStrings as words } from '../session/frame-strings.ts';
+import { frameStrings } from '../session/frame-strings.ts';
 import { styles } from './ws-topbar.styles.ts';
 import '../people/ws-avatar.ts';
 import '../status/ws-pill.ts';
@@ -56,14 +56,14 @@ export class WsTopbar extends LitElement {
     const { view, elsewhere } = this;
     if (view === undefined) return nothing;
     return html`<header>
-      <a class="brand" href=${homeHref} title=${words.spaces}>${mark}${wordmark}</a>
+      <a class="brand" href=${homeHref} title=${frameStrings.spaces}>${mark}${wordmark}</a>
       <button
         type="button"
         class="menu"
         aria-expanded=${this.railOpen ? 'true' : 'false'}
         @click=${() => tell(this, 'rail-pressed')}
       >
-        ${icons.menu}<span class="sr-only">${words.documents}</span>
+        ${icons.menu}<span class="sr-only">${frameStrings.documents}</span>
       </button>
       <div class="where ${this.titled ? 'titled' : ''}">
         ${this.spaceName === '' ? html`<span class="app">${wordmark}</span>` : html`<span class="space">${this.spaceName}</span>`}
@@ -78,7 +78,7 @@ export class WsTopbar extends LitElement {
         elsewhere
           ? nothing
           : html`<button type="button" class="button primary" @click=${() => tell(this, 'share-pressed')}>
-              ${icons.share}${words.share}
+              ${icons.share}${frameStrings.share}
             </button>`
       }
     </header>`;
@@ -107,11 +107,11 @@ export class WsTopbar extends LitElement {
       <button
         type="button"
         class="people"
-        title=${words.peopleHere}
+        title=${frameStrings.peopleHere}
         aria-expanded=${this.peopleOpen ? 'true' : 'false'}
         @click=${() => tell(this, 'people-pressed')}
       >
-        <span class="sr-only">${words.people(all)}</span>
+        <span class="sr-only">${frameStrings.people(all)}</span>
         ${avatar(profile)}
         ${isPhone ? shown.map(device => avatar(device.profile, isDoubted(device))) : nothing}
         ${isPhone && more > 0 ? html`<span class="more" aria-hidden="true">+${more}</span>` : nothing}
@@ -123,7 +123,7 @@ export class WsTopbar extends LitElement {
           : html`<button
               type="button"
               class="more"
-              aria-label=${words.morePeople(more)}
+              aria-label=${frameStrings.morePeople(more)}
               @click=${() => tell(this, 'people-pressed')}
             >
               +${more}
@@ -134,7 +134,7 @@ export class WsTopbar extends LitElement {
 
   #follow({ profile, best, tabs }: DeviceView, avatar: TemplateResult): TemplateResult {
     const isFollowed = tabs.some(({ replicaId }) => replicaId === this.following);
-    const label = words.follow(nameOf(profile.name));
+    const label = frameStrings.follow(nameOf(profile.name));
     return html`<button
       type="button"
       title=${label}

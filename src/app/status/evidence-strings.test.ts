@@ -22,7 +22,7 @@ test('the evidence tells the switch from the browser, and says what a server tha
   );
 });
 
-test('the number of copies is the pill’s, and each device that lacks something is named', () => {
+test('the number of copies is the status indicator’s, and each device that lacks something is named', () => {
   const profile = { name: 'Mika', colour: 4 };
   const others = [
     { key: device(2), profile, isProtected: false, lacks: 10 },

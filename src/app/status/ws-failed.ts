@@ -3,7 +3,7 @@ import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
 import { icons, mark, wordmark } from '../../ui/icons.ts';
 import { base, brand } from '../../ui/base.styles.ts';
-import { failureStrings as words, type Failure, type Remedy } from './failure-strings.ts';
+import { failureStrings, type Failure, type Remedy } from './failure-strings.ts';
 import { notice } from './notice.styles.ts';
 import { errorDetails } from './error-details.ts';
 
@@ -41,9 +41,9 @@ export class WsFailed extends LitElement {
         <p class="lead">${reason}</p>
         <div class="actions">${ways.map((way, at) => this.#button(way, at === 0))}</div>
         <p class="said" role="status">
-          ${copied === 'copied' ? words.copied : copied === 'refused' ? words.refused : nothing}
+          ${copied === 'copied' ? failureStrings.copied : copied === 'refused' ? failureStrings.refused : nothing}
         </p>
-        ${copied === 'refused' ? html`<input readonly aria-label=${words.link} .value=${this.#link} />` : nothing}
+        ${copied === 'refused' ? html`<input readonly aria-label=${failureStrings.link} .value=${this.#link} />` : nothing}
         ${errorDetails(details)}
       </main>`;
   }
@@ -51,7 +51,7 @@ export class WsFailed extends LitElement {
   #button(way: Remedy, isFirst: boolean): TemplateResult {
     const run = 'copy' in way ? () => void this.#copy(way.copy) : way.run;
     return html`<button type="button" class="button ${isFirst ? 'primary' : ''}" @click=${() => run()}>
-      ${'copy' in way ? html`${icons.copy}${words.copy}` : way.label}
+      ${'copy' in way ? html`${icons.copy}${failureStrings.copy}` : way.label}
     </button>`;
   }
 }

@@ -63,7 +63,7 @@ export class StagedLecture implements LectureSession {
 /** A test sets who owns which device. It records its calls. */
 export class StagedPersons implements PersonSession {
   ours: readonly DeviceId[] = [device(0)];
-  /** Of others. */
+  /** The devices of each other person. */
   theirs: readonly (readonly DeviceId[])[] = [];
   asker: DeviceId | undefined;
   readonly releases = new Map<string, string>();

@@ -107,7 +107,7 @@ test('[CAS3] after a restart no ballot and no question is used again', () => {
   expect(three.read(2)).toEqual([2, 'Bo']);
 });
 
-test('[CAS1][CAS2] what is below a promise is refused, and told what stands against it', () => {
+test('[CAS1][CAS2] a ballot below the promised one is refused, and the refusal names the promised ballot', () => {
   const { state } = prepare(nothingAccepted, ballot(3, 2));
   expect(prepare(state, ballot(3, 1)).answer).toMatchObject({ type: 'refused', conflict: ballot(3, 2) });
   expect(accept(state, ballot(2), utf8('a'))).toMatchObject({ state, answer: { type: 'refused' } });

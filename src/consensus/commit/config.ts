@@ -6,7 +6,7 @@ import type { MemberId } from '../member.ts';
 export interface CommitConfig {
   readonly id: MemberId;
   readonly clock: Pick<Clock, 'monotonicMs'>;
-  /** Of the transactions that this member coordinates. The default is 2. */
+  /** The number of phases of the transactions that this member coordinates. The default is 2. */
   readonly phases?: 2 | 3;
   /**
    * How long a member waits for an answer. Two-phase commit is safe with any value. Three-phase

@@ -13,7 +13,7 @@ import {
 
 export interface Decision {
   readonly outcome: CommitOutcome;
-  /** Of a commit whose coordinator has an interval clock. */
+  /** The timestamp of a commit whose coordinator has an interval clock. */
   readonly timestampMs: number | undefined;
 }
 

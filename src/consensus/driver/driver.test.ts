@@ -68,7 +68,7 @@ test('[DRIVE2] a follower acknowledges when it has written, and not before', () 
   expect(answers(drivers, leader.id, request)).toHaveLength(1);
 });
 
-test('[DRIVE3] who slept hears who leads before it stands for election', () => {
+test('[DRIVE3] a member that slept learns of the leader before it campaigns', () => {
   const drivers = new Drivers([1, 2, 3]);
   const leader = drivers.elect();
   const follower = drivers.get([1, 2, 3].find(id => id !== leader.id) ?? 0);
@@ -184,7 +184,7 @@ test('[DRIVE7] a transfer without headway is given up, and an older one does not
   expect(piece(5, 2).whole).toHaveLength(4);
 });
 
-test('[DRIVE7] a sender that was restarted is heard, whichever number its start has drawn', () => {
+test('[DRIVE7] a sender that was restarted is accepted, whichever transfer number it starts with', () => {
   for (const nonces of [
     [7, 6],
     [6, 7],
@@ -253,7 +253,7 @@ test('[DRIVE11] when a session is over its requests are in doubt, and not asked 
   expect(requests.due(1000, 100)).toEqual([]);
 });
 
-test('[DRIVE12] time is told while a lease counts on it, and never more than passed', () => {
+test('[DRIVE12] the machine’s time advances while a lease depends on it, and never by more than has elapsed', () => {
   const drivers = new Drivers([1, 2, 3]);
   const leader = drivers.elect();
   ask(drivers, leader, { type: 'grant', ttlMs: 60_000 });

@@ -58,7 +58,7 @@ export interface EngineDriverConfig {
    * something may. If not, an idle leader writes an entry every two minutes instead of every ten seconds.
    */
   readonly readsTime?: (machine: Machine) => boolean;
-  /** Of the entries in one message. */
+  /** The largest size of the entries in one message. */
   readonly messageBytesMax?: number;
 }
 
@@ -69,7 +69,7 @@ export interface EngineDriverConfig {
 export interface EngineKind<Change, Disk, Driver> {
   /** The store of a group's first voters. */
   founded(voters: readonly MemberId[]): Disk;
-  /** Of a member that joins: the leader sends it everything. */
+  /** The disk of a member that joins: the leader sends it everything. */
   empty(): Disk;
   /**
    * Of a member that joins with what another has agreed on: all of it, and none of that one's

@@ -327,7 +327,7 @@ test('[MACH31] tickets are the lowest numbers that are free, and none is given t
   expect(['e', 'd', 'b'].map(ticket)).toEqual([2, 'none', 'none']);
 });
 
-test('[MACH33] what would be refused for good is known before anybody asks', () => {
+test('[MACH33] what would be refused permanently is known before anybody asks', () => {
   const bench = new Bench();
   const offer = (n: number) => bench.ask({ type: 'offer', resource: `hour ${String(n)}`, places: 1 });
   for (let n = 1; n <= resourcesMax; n++) {

@@ -197,7 +197,7 @@ test('[MPX11] a follower tells of an acceptance when its disk has it, and not be
   expect(isAnswered(drivers, leader.id, request)).toBe(true);
 });
 
-test('[MPX12] others hear of a ballot when its owner has it on disk, and a restart uses a higher one', () => {
+test('[MPX12] a ballot is sent only once its owner has it on disk, and a restart uses a higher one', () => {
   const drivers = group([1, 2, 3]);
   drivers.slow.add(1).add(2).add(3);
   const prepares: Sent[] = [];
@@ -226,7 +226,7 @@ test('[MPX13] a member that was cut off does not take the lead from one that wor
   expect([leader.isLeader, leader.ballot, drivers.get(away).ballot]).toEqual([true, ballot, ballot]);
 });
 
-test('[MPX14] a leader that hears of no majority leads no more', () => {
+test('[MPX14] a leader steps down when no majority answers', () => {
   const drivers = group([1, 2, 3]);
   const leader = drivers.elect();
   drivers.cut.add(leader.id);
@@ -255,7 +255,7 @@ test('[MPX17] who leads does not learn from others', () => {
   expect(leader.decidedTo).toBe(decidedTo);
 });
 
-test('[MPX3] what was accepted is told in as many messages as it takes, by the new leader itself, too', () => {
+test('[MPX3] what was accepted is reported in as many messages as it takes, by the new leader itself, too', () => {
   const whole = multiPaxos(8);
   const run: typeof whole.run = (config, disk, nowMs) =>
     whole.run({ ...config, messageBytesMax: 100 }, disk, nowMs);

@@ -57,7 +57,7 @@ test('[MPX5] slots are forgotten up to where a snapshot allows, and what is abov
   }).toThrow('only below a snapshot');
 });
 
-test('[MPX3] a leader sends nothing out before a majority has promised', () => {
+test('[MPX3] a leader proposes nothing before a majority has promised', () => {
   const { learner } = started();
   const leader = new Leader(ballot(2), learner);
   leader.propose(command('a'));
@@ -75,7 +75,7 @@ test('[MPX3] of what was accepted, the value of the highest ballot is sent out a
   expect(leader.drain(0, ...all)?.values).toEqual([command('new')]);
 });
 
-test('[MPX3] a promise that told only a part of what was accepted opens only the slots it told of', () => {
+test('[MPX3] a promise that reports only some accepted values opens only those slots', () => {
   const { learner } = started();
   const leader = new Leader(ballot(5), learner);
   for (const text of ['x', 'y', 'z']) leader.propose(command(text));
@@ -99,7 +99,7 @@ test('[MPX4] a hole below something that was found becomes nothing', () => {
   expect(leader.drain(0, ...all)?.values).toEqual([nothing, nothing, command('found'), command('mine')]);
 });
 
-test('[MPX2] slots are decided in any order, and told in theirs', () => {
+test('[MPX2] slots are decided in any order, and delivered in slot order', () => {
   const { acceptor, learner } = started();
   const leader = new Leader(ballot(2), learner);
   for (const from of [1, 2]) leader.promised(from, told(ballot(2)));

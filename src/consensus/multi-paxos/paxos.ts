@@ -81,7 +81,7 @@ export class Paxos {
   get #slots(): MemorySlots {
     return this.acceptor.slots;
   }
-  /** Of the first slot that is not decided. */
+  /** The voters of the first slot that is not decided. */
   get #voters(): readonly MemberId[] {
     return votersAt(this.learner.members, this.learner.decidedTo + 1);
   }

@@ -17,7 +17,7 @@ test(
   },
 );
 
-test('[RAFT1] the same seed plays the same world', () => {
+test('[RAFT1] the same seed gives the same run', () => {
   const told = (seed: number) => {
     const world = new World(seed);
     world.play(1000);

@@ -80,7 +80,7 @@ test('[EPOCH3] everybody ranks records alike', () => {
   );
 });
 
-test('[EPOCH4] the old quorum freezes when it hears of a later epoch, and confirms nothing more', () => {
+test('[EPOCH4] the old quorum freezes when it learns of a later epoch, and confirms nothing more', () => {
   const drivers = new Drivers([1, 2, 3]);
   const leader = drivers.elect();
   const epochs = new Epochs(undefined);
@@ -95,7 +95,7 @@ test('[EPOCH4] the old quorum freezes when it hears of a later epoch, and confir
   expect([own.heard(record(1, 'aa')), own.isFrozen]).toEqual([false, false]);
 });
 
-test('[EPOCH4] members of two epochs do not hear each other', () => {
+test('[EPOCH4] members of two epochs ignore each other’s messages', () => {
   const config = {
     id: 1,
     random: { below: () => 0 },
@@ -116,7 +116,7 @@ test('[EPOCH4] members of two epochs do not hear each other', () => {
   expect(anew.status().term).toBe(0);
 });
 
-test('[EPOCH6] what the losing side confirmed and the winning one has not is told', () => {
+test('[EPOCH6] what the losing side confirmed and the winning one has not is reported as a conflict', () => {
   const drivers = new Drivers([1]);
   drivers.elect();
   expect(answered(drivers, 1, { type: 'offer', resource: 'room', places: 3 })).toBe(true);

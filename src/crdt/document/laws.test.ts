@@ -6,7 +6,7 @@ import { drawPlan, World } from './world.testing.ts';
 const runs = 100;
 
 test(
-  '[DOC1] [DOC3] [DOC4] [DOC5] [DOC7] [DOC9] [DOC11] [DOC14] the laws hold in random worlds of all types',
+  '[DOC1] [DOC3] [DOC4] [DOC5] [DOC7] [DOC9] [DOC11] [DOC14] the laws hold in random simulations of all types',
   { tags: 'rest' },
   () => {
     for (let run = 0; run < runs; run++) {

@@ -55,14 +55,19 @@ export class Transaction {
 
   /** Returns a function that drops what is noted from now on. */
   savepoint(): () => void {
-    const [end, entries, last] = [this.end, this.#entries.length, this.#entries.at(-1)];
-    const [counters = 0, ops = 0] = [last?.counters, last?.ops.length];
+    const { end } = this;
+    const entries = this.#entries.length;
+    const last = this.#entries.at(-1);
+    const counters = last?.counters ?? 0;
+    const ops = last?.ops.length ?? 0;
     const dropChanges = this.changes.savepoint();
     return () => {
       dropChanges();
       this.end = end;
       this.#entries.length = entries;
-      if (last !== undefined) [last.counters, last.ops.length] = [counters, ops];
+      if (last === undefined) return;
+      last.counters = counters;
+      last.ops.length = ops;
     };
   }
 

@@ -186,7 +186,7 @@ describe('list', () => {
     }
   });
 
-  test('[LIST1] a world of five with hundreds of edits ends alike', { tags: 'slow' }, () => {
+  test('[LIST1] five replicas with hundreds of edits converge', { tags: 'slow' }, () => {
     const world = new World(listKind, 5);
     const types = ['insert', 'move', 'set', 'move', 'delete', 'insert'] as const;
     let seed = 7;

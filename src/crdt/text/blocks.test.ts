@@ -3,7 +3,7 @@ import { Text } from './text.ts';
 import { replicaId } from './text.model.ts';
 
 test(
-  '[TEXT3] neighbours and the order of runs are those of the walk, however deep the tree of blocks is',
+  '[TEXT3] neighbours and the order of runs are those of the in-order traversal, however deep the tree of blocks is',
   { tags: 'rest' },
   () => {
     const text = new Text(replicaId('a'), { next: 0 });

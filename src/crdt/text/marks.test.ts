@@ -214,7 +214,7 @@ describe('making marks', () => {
     expect(alice.insertedMarks(0)).toEqual(new Map());
   });
 
-  test("[MARK2] what goes on one's own word has the marks it was told, though another deleted what stood behind it", () => {
+  test('[MARK2] text typed at the end of one’s own word has the marks that it was given, though another replica deleted what followed', () => {
     const { alice, bob } = pair('ap');
     const marked = alice.localMark(1, 2, 'bold', true, 'both');
     const typed = alice.localInsert(0, 'xy');

@@ -41,7 +41,7 @@ export interface PageCopy {
   readonly title: string;
   readonly nodes: readonly PageNode[];
   readonly atMs: number;
-  /** Of its text, to tell whether it has changed since. */
+  /** A hash of its text, to tell whether it has changed since. */
   readonly hash: string;
 }
 

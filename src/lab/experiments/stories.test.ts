@@ -78,7 +78,7 @@ describe.each(stories.map(story => [story.id, story] as const))('%s', (id, story
   });
 });
 
-test('a visitor who opens a link is told where today’s code plays it otherwise', { tags: 'rest' }, () => {
+test('a visitor who opens a link is told where today’s code runs it differently', { tags: 'rest' }, () => {
   const { hash, experiment } = playStory('one-sentence');
   const opened = openLink(linkTo({ experiment, atMs: 7000, hash }));
   if (opened.type !== 'moment') throw new Error(opened.type);
@@ -138,14 +138,18 @@ test('a pre-vote is shown as one, in the old term', { tags: 'rest' }, () => {
   expect([...new Set(roles)]).toEqual(['follower 1', 'pre-candidate 1', 'candidate 2', 'leader 2']);
 });
 
-test('the verdict names the refused token, and the liar that was caught', { tags: 'rest' }, () => {
-  expect(playStory('holder-slept').verdicts.at(-1)!.words).toMatch(
-    /^Refused Ana’s write: token 9 is older than \d+/,
-  );
-  expect(new Timeline(playStory('one-lies')).verdict(7500)!.words).toContain(
-    'Cleo holds two conflicting votes signed by Dov',
-  );
-});
+test(
+  'the verdict names the refused token, and the Byzantine member that was caught',
+  { tags: 'rest' },
+  () => {
+    expect(playStory('holder-slept').verdicts.at(-1)!.words).toMatch(
+      /^Refused Ana’s write: token 9 is older than \d+/,
+    );
+    expect(new Timeline(playStory('one-lies')).verdict(7500)!.words).toContain(
+      'Cleo holds two conflicting votes signed by Dov',
+    );
+  },
+);
 
 test('a protocol names a setting that it cannot take, and refuses a request that it does not know', () => {
   const { experiment } = storyOf('gossip');

@@ -18,7 +18,7 @@ const ask = (request: PlayRequest): Promise<PlayAnswer> =>
   });
 
 test(
-  'the Worker plays an experiment, and refuses with a reason what it would not end with',
+  'the Worker runs an experiment, and refuses with a reason one that would not end',
   { tags: 'rest' },
   async () => {
     const [[id, hash]] = storyHashes as [(typeof storyHashes)[0]];

@@ -35,7 +35,7 @@ async function open(ms: number) {
 }
 
 test(
-  'what stands before something that its author had read is told as too early, and each clock has a sentence',
+  'an event that is ordered before one that its author had read is reported as too early, and each clock has a sentence',
   { tags: 'rest' },
   async () => {
     const clocks = await open(8000);

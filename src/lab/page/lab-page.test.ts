@@ -254,7 +254,7 @@ test('the pictures and their tables tell the same, and one chooses in either', {
   await expect.element(page.getByRole('heading', { name: 'Ana’s device' })).toBeVisible();
 });
 
-test('what is told at this moment stands on the map and in the verdict', async () => {
+test('what is reported at this moment appears on the map and in the verdict', async () => {
   await open(10_000);
   await expect.element(device('Ana')).toHaveTextContent('Requested. Waiting for Dov’s device');
   await expect.element(page.getByText('Nobody has booked yet.')).toBeVisible();
@@ -265,7 +265,7 @@ test('what is told at this moment stands on the map and in the verdict', async (
 });
 
 test(
-  'from a play that the comparison opened, Back leads to the comparison, and Forward to the play',
+  'from a run that the comparison opened, Back leads to the comparison, and Forward to the run',
   { tags: 'rest' },
   async () => {
     await open();

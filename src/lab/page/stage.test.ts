@@ -79,7 +79,7 @@ test('one steps to an event and is told which, and what is chosen stays so', () 
   expect(stage.reached).toBeUndefined();
 });
 
-test('what cannot be played is told, and is no part of the experiment', async () => {
+test('a step that cannot run is reported, and is no part of the experiment', async () => {
   const { stage, played } = staged(9000);
   stage.act({ type: 'wipe', device: 0 });
   played[0]?.fail();

@@ -24,7 +24,7 @@ const knownAt = ({ knowledge }: Recording, device: number, atMs = Infinity) =>
 const isInOrder = (times: readonly number[]) => times.every((ms, n) => n === 0 || ms >= times[n - 1]!);
 
 test(
-  'whatever is done to it, a world goes on, nobody is promised what another has, and it is the same a second time',
+  'under any faults, a simulation continues, books no place twice, and is deterministic',
   { tags: 'slow' },
   () => {
     fc.assert(
@@ -53,29 +53,25 @@ test(
   },
 );
 
-test(
-  'what goes on from a moment of another play is what is played from the beginning',
-  { tags: 'slow' },
-  () => {
-    const experiment = experiments({ forMs: 8000, steps: 16, isHonest: true });
-    fc.assert(
-      fc.property(experiment, fc.integer({ min: 0, max: 8000 }), (whole, atMs) => {
-        const before = { ...whole, steps: whole.steps.filter(step => step.atMs <= atMs) };
-        const playing = new Playing(before);
-        while (playing.goOn(atMs));
-        const restores = (steps: readonly Step[]) => steps.filter(({ type }) => type === 'restore').length;
-        // What is done late, or needs a copy from the beginning, is run from there.
-        const isLate = whole.steps.some(step => step.atMs > atMs && step.atMs < playing.nowMs);
-        expect(playing.isBeginningOf(whole)).toBe(
-          !isLate && restores(whole.steps) === restores(before.steps) && playing.nowMs <= whole.forMs,
-        );
-        expect(playing.isBeginningOf({ ...whole, text: `${whole.text}!` })).toBe(false);
-        if (playing.isBeginningOf(whole)) expect(playing.finish(whole)).toEqual(play(whole));
-      }),
-      { numRuns: share(40) },
-    );
-  },
-);
+test('a run that branches from another equals the same run from the beginning', { tags: 'slow' }, () => {
+  const experiment = experiments({ forMs: 8000, steps: 16, isHonest: true });
+  fc.assert(
+    fc.property(experiment, fc.integer({ min: 0, max: 8000 }), (whole, atMs) => {
+      const before = { ...whole, steps: whole.steps.filter(step => step.atMs <= atMs) };
+      const playing = new Playing(before);
+      while (playing.goOn(atMs));
+      const restores = (steps: readonly Step[]) => steps.filter(({ type }) => type === 'restore').length;
+      // What is done late, or needs a copy from the beginning, is run from there.
+      const isLate = whole.steps.some(step => step.atMs > atMs && step.atMs < playing.nowMs);
+      expect(playing.isBeginningOf(whole)).toBe(
+        !isLate && restores(whole.steps) === restores(before.steps) && playing.nowMs <= whole.forMs,
+      );
+      expect(playing.isBeginningOf({ ...whole, text: `${whole.text}!` })).toBe(false);
+      if (playing.isBeginningOf(whole)) expect(playing.finish(whole)).toEqual(play(whole));
+    }),
+    { numRuns: share(40) },
+  );
+});
 
 test('it begins when all know who leads, and have the page', { tags: 'rest' }, () => {
   const recording = played();
@@ -166,7 +162,7 @@ test('nobody writes into the middle of a character, or behind the end', { tags: 
   expect(knowledge.at(-1)).toMatchObject({ text: '-😀b-', lastWritten: '-😀b-' });
 });
 
-test('healed, all hear each other again and read the same', { tags: 'rest' }, () => {
+test('after healing, all reconnect and read the same', { tags: 'rest' }, () => {
   const recording = played(
     { atMs: 4000, type: 'part', groups: [[0], [1], [2]] },
     { atMs: 5000, type: 'write', device: 0, at: 0, remove: 0, insert: 'Cheese. ' },

@@ -4,7 +4,7 @@ import { Timeline } from './timeline.ts';
 
 const timeline = new Timeline(recording);
 
-test('at every moment it says what is known, told and cut then', () => {
+test('at every moment it says what is known, reported and partitioned then', () => {
   expect(timeline.knowledge(2, 9799)?.role).toBe('follower');
   expect(timeline.knowledge(2, 9800)?.role).toBe('leader');
   expect(timeline.leader(9799)).toBe(1);

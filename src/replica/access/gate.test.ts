@@ -298,7 +298,7 @@ describe('what a device says under an access list', () => {
 });
 
 test(
-  'what waits aside is bounded, and a run deeper than the call stack is taken in its order',
+  'batches that wait for admission are bounded, and a chain deeper than the call stack is admitted in order',
   { tags: 'rest' },
   () => {
     const aside = new Aside<{ batch: Batch }>();

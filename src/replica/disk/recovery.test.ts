@@ -120,7 +120,7 @@ function namedIn(scene: Scene): Set<ReplicaId> {
 }
 
 test(
-  '[SYNC65] [SYNC66] the new log seals the old one, which clocks for peers that know the seal leave out',
+  '[SYNC65] [SYNC66] the new log closes the old one, and version vectors omit it for peers that know that',
   { tags: 'rest' },
   () => {
     const scene = forgetful();
@@ -168,7 +168,7 @@ test('[SYNC65] a log whose end has come back is over all the same, once another 
 });
 
 test(
-  '[SYNC65] what turns up beyond a seal is taken like anything else, and nothing is lost',
+  '[SYNC65] a batch that turns up beyond a closed log’s end is accepted like any other, and nothing is lost',
   { tags: 'rest' },
   () => {
     const { scene, before } = acquainted(3);

@@ -60,7 +60,7 @@ test('[SYNC40] what was kept and is not there any more is written again, at the 
   expect(rewritten(lone)).toEqual([0, 2, 3]);
 });
 
-test('[SYNC40] of a log that two have written, what rots or goes is written again on either branch, and nothing else', () => {
+test('[SYNC40] in a forked log, a corrupted or missing record is rewritten on either branch, and nothing else is', () => {
   const lone = new Lone();
   const [one, other] = [new Author(1), new Author(1)];
   lone.attachNetwork('link', one.replicaId);
@@ -125,7 +125,7 @@ test('[SYNC40] the damaged record of where its own log ends is written again, an
   expect(lone.transactions.flatMap(({ heads = [] }) => heads)).toMatchObject([{ replicaId, sequence: 0 }]);
 });
 
-test('[SYNC41] what was damaged when it was loaded is told as lost, asked of a peer, and then is not lost any more', () => {
+test('[SYNC41] what was damaged when it was loaded is reported as lost, and fetched from a peer', () => {
   const author = new Author(1);
   const batches = [author.certificate(), author.write('a'), author.write('b')];
   const stored = (batch: Batch): StoredBatch => ({ ...keyOf(batch), bytes: batch.bytes });

@@ -28,7 +28,9 @@ export interface LogEnd {
 }
 
 export interface SpaceState {
-  /** Of the access list's key under which it was made. Under another key, other batches are admitted. */
+  /**
+   * The hash of the access list's key under which it was made. Under another key, other batches are admitted.
+   */
   readonly keyHash?: Uint8Array | undefined;
   /** Who wrote the snapshot. A replica with the same tab index opens it as well. */
   readonly writer: ReplicaId;

@@ -23,7 +23,7 @@ export interface UnverifiedRange {
   readonly held: ReadonlyMap<ReplicaId, { readonly count: number; readonly id: BatchId }>;
 }
 
-/** Of all that is delivered. Undefined if a log has forked, or an own edit is not stored yet. */
+/** A checkpoint of all that is delivered. Undefined if a log has forked, or an own edit is not stored yet. */
 export function shareCheckpoint(
   { log, commits, delivery, writeQueue }: Wiring,
   { index, records }: CheckpointExtras,

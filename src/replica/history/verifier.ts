@@ -62,7 +62,7 @@ export class Verifier {
   readonly #shared: SharedCheckpoint;
   readonly #log: BatchLog;
   readonly #index: BatchIndex;
-  /** Of the unverified batches only. */
+  /** An index of the unverified batches only. */
   readonly #unverified: BatchIndex;
   readonly #documents: Documents;
   readonly #records: BatchId[] = [];

@@ -190,7 +190,7 @@ export class Acknowledgements {
 
   // ── What others' disks hold ───────────────────────────────────────────────────────────────────────────────
 
-  clockCame(link: Link, peer: ReplicaId, message: Extract<SyncMessage, { type: 'clock' }>): void {
+  onClock(link: Link, peer: ReplicaId, message: Extract<SyncMessage, { type: 'clock' }>): void {
     const { antiEntropy, durable } = this.#context;
     if (!message.partial) link.clock.clear();
     // A peer can have the signatures of a batch, and lack those of its dependencies (PACK5).
@@ -202,11 +202,11 @@ export class Acknowledgements {
     if (!message.partial && durable.size > clockSentMax) {
       // The peer has few logs yet, or its version does not know heads. Then only changes show it that there
       // is more.
-      link.isWordy = clock.size > clockSentMax;
-      this.#sendChanges(link, link.isWordy ? clockSentMax : changesForNewcomers);
+      link.sendsWholeClocks = clock.size > clockSentMax;
+      this.#sendChanges(link, link.sendsWholeClocks ? clockSentMax : changesForNewcomers);
     }
     this.#learned(link, peer, !message.partial);
-    if (message.root !== undefined) antiEntropy.clockCame(link, peer, clock, message.root);
+    if (message.root !== undefined) antiEntropy.onClock(link, peer, clock, message.root);
     if (lacksSignatures) this.#askBeyondClock(link, peer);
   }
 
@@ -246,7 +246,7 @@ export class Acknowledgements {
       link.resyncing = false;
       link.isPeerBack = false;
     }
-    requests.clockCame(link, isFirst);
+    requests.onClock(link, isFirst);
   }
 
   /** What a peer counts, including its folded logs. */
@@ -263,7 +263,7 @@ export class Acknowledgements {
   }
 
   /** A heartbeat carried the hash of the peer's durable clock and root. */
-  hashCame(link: Link, peer: ReplicaId, hash: Uint8Array): void {
+  onHash(link: Link, peer: ReplicaId, hash: Uint8Array): void {
     if (this.#summary?.isHash(hash) ?? equalBytes(hash, this.hash())) this.#agrees(link, peer);
     else this.#disagrees(link);
   }

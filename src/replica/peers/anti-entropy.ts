@@ -107,7 +107,7 @@ export class AntiEntropy {
    * A whole clock has arrived, with the root over what it covers. If the clocks are equal and the roots
    * differ, both sides notice it, and the one with the lower replica id begins.
    */
-  clockCame(link: Link, peer: ReplicaId, clock: ReadonlyVectorClock, root: Uint8Array): void {
+  onClock(link: Link, peer: ReplicaId, clock: ReadonlyVectorClock, root: Uint8Array): void {
     const { durable, replicaId } = this.#context;
     if (this.#isStuck()) this.#begin(link);
     if (replicaId > peer || !covers(clock, durable) || !covers(durable, clock)) return;

@@ -48,7 +48,7 @@ test.each([
   ['days ahead', 5 * dayMs],
   ['in another century', 90 * 365 * dayMs],
 ])(
-  '[SYNC94] of three the one is told whose clock is %s, nobody having written, and no longer once it is set',
+  '[SYNC94] of three devices, the one whose clock is %s is warned before anybody writes, until its clock is set',
   (_how, jumpMs) => {
     const scene = new Scene({ replicas: 3 });
     scene.run(2000);
@@ -68,7 +68,7 @@ test.each([
   },
 );
 
-test('[SYNC94] of two both are told that their clocks differ, as soon as they meet', () => {
+test('[SYNC94] two devices are both warned that their clocks differ, as soon as they connect', () => {
   const scene = new Scene({ replicas: 1 });
   scene.run(500);
   scene.add({ device: 1 });
@@ -98,7 +98,7 @@ function among(count: number): { lone: Lone; authors: Author[] } {
   return { lone, authors };
 }
 
-test('[SYNC94] who says no time and writes far ahead of our clock is told by how much, now and then, and nobody else is', () => {
+test('[SYNC94] a peer that sends no time, and whose timestamps are far ahead, is warned periodically of its offset, and nobody else is', () => {
   const { lone, authors } = among(2);
   const [wrong] = authors;
   const writes = (how: 'push' | 'batches') => {

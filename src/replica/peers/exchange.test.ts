@@ -287,7 +287,7 @@ describe('asking', () => {
     expect(lone.sentOf('request').map(({ goesOn }) => goesOn)).toEqual([false, true]);
   });
 
-  test('[SYNC77] what came in one message is told as one change, once its last signature is known', () => {
+  test('[SYNC77] what came in one message is reported as one change, once its last signature is known', () => {
     const { lone, author } = acquainted();
     const batches = ['one ', 'two ', 'three '].map(word => author.write(word));
     const alone = author.write('four ');

@@ -133,7 +133,7 @@ export class Exchange {
   /** A heartbeat of `peer` carried its hash. */
   stateHashCame(peer: ReplicaId, hash: Uint8Array): void {
     const link = this.linkTable.upByPeer.get(peer);
-    if (link !== undefined) this.#acknowledgements.hashCame(link, peer, hash);
+    if (link !== undefined) this.#acknowledgements.onHash(link, peer, hash);
   }
   /** Sends messages that are not sync's, such as membership's. */
   sendTo(peer: ReplicaId, lane: Lane, bytes: Uint8Array): void {
@@ -197,7 +197,7 @@ export class Exchange {
   #route(link: Link, peer: ReplicaId, message: Exclude<SyncMessage, { type: 'hello' }>): void {
     switch (message.type) {
       case 'clock':
-        this.#acknowledgements.clockCame(link, peer, message);
+        this.#acknowledgements.onClock(link, peer, message);
         break;
       case 'heads':
         this.#acknowledgements.headsCame(link, peer, message);

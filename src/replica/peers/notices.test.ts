@@ -128,7 +128,7 @@ describe('a notice', () => {
     expect(lone.came.length).toBe(1);
   });
 
-  test('[SYNC101] shares a message with those that come within a tenth of a second, so that a crowd at rest says little', () => {
+  test('[SYNC101] shares a message with those that come within a tenth of a second, so that a large idle group sends little', () => {
     const lone = new Lone();
     lone.passUntil(200);
     lone.messages = lone.sent.length = 0;
@@ -180,7 +180,7 @@ describe('a notice', () => {
     expect(lone.agreed).toEqual([idOf(5), idOf(6)]);
   });
 
-  test('[SYNC104] a new neighbour is told all that is known, but for what it said itself', () => {
+  test('[SYNC104] a new neighbour is sent all known notices, except those that it sent itself', () => {
     const lone = new Lone();
     lone.notices.came(idOf(1), noticeOf(5));
     lone.notices.came(idOf(1), noticeOf(3));

@@ -42,7 +42,7 @@ export interface Link {
    * It sends whole clocks however many logs there are: an earlier version, which does not understand `heads`
    * either.
    */
-  isWordy: boolean;
+  sendsWholeClocks: boolean;
   /** How many heads in a row did not show what differs. A walk can. */
   unexplained: number;
   /** We wait for its first whole clock since the link came up. */
@@ -77,7 +77,7 @@ export function openLink(linkId: LinkId, clock: HeldClock, nowMs: number, proven
     heardMs: nowMs,
     silent: false,
     clock,
-    isWordy: false,
+    sendsWholeClocks: false,
     unexplained: 0,
     resyncing: true,
     isPeerBack: false,

@@ -99,7 +99,7 @@ export class Requests {
     this.#askWhoHasMore(inVain);
   }
 
-  /** Of the request under way. */
+  /** The timeout of the request in flight. */
   get #timeoutMs(): number {
     const { links, members } = this.#context;
     const peer = this.#request && links.get(this.#request.linkId)?.peer;
@@ -117,7 +117,7 @@ export class Requests {
   }
 
   /** A clock has come. `first`: the first whole one since the link came up. */
-  clockCame(link: Link, first: boolean): void {
+  onClock(link: Link, first: boolean): void {
     if (this.lacks(link) === 0) return;
     // Its author is pushing it to us right now, so we need not ask a third peer.
     if (first || this.#authorIsAway(link)) this.#ask(link);
@@ -254,7 +254,7 @@ export class Requests {
       return;
     }
     // An earlier version cannot read a clock of so many logs.
-    if (link.isWordy && this.#context.log.clock.size > clockSentMax) {
+    if (link.sendsWholeClocks && this.#context.log.clock.size > clockSentMax) {
       this.#context.walk(link);
       return;
     }

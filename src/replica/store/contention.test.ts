@@ -20,7 +20,7 @@ const takeSeat = (tx: StoreTransaction): void => tx.put(`seat/${tx.list('seat/')
 const ignore = (): void => undefined;
 
 test(
-  '[STORE9] beside a decider that never stops writing, unrelated transactions run once',
+  '[STORE9] beside a leader that never stops writing, unrelated transactions run once',
   { tags: 'rest' },
   async () => {
     const { world, clients } = await oneDecider();

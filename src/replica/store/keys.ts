@@ -9,7 +9,7 @@ import type { KeyRange } from '../../consensus/machine/commands.ts';
 import { toWellFormed } from '../../crdt/text/surrogates.ts';
 import { immutable, readValue, writeValue, type Value } from '../../crdt/value.ts';
 
-/** Of a program's keys and locks. The group's own keys begin with `peerloom/`. */
+/** The prefix of a program's keys and locks. The group's own keys begin with `peerloom/`. */
 export const appPrefix = 'app/';
 /** Every commit puts the head of its epoch, so the heads also show what a takeover has kept. */
 export const headPrefix = 'store/head/';
@@ -28,7 +28,10 @@ export function checkedName(name: unknown, what: string, bytesMax = nameBytesMax
 }
 /** For names and ids of which one key may hold two. */
 export const checkedId = (id: unknown, what: string): string => checkedName(id, what, 256);
-/** Of the records of one outbox, saga, participant or lock. With its length, no name is a prefix of another. */
+/**
+ * The prefix of the records of one outbox, saga, participant or lock. With its length, no name is a prefix of
+ * another.
+ */
 export const systemPrefix = (
   kind: 'outbox' | 'saga' | 'participant' | 'reservation' | 'waiter',
   name: string,

@@ -124,7 +124,7 @@ interface Request {
   readonly queues: boolean;
 }
 interface Ticket extends Grant {
-  /** Of its key in the queue. */
+  /** The state of its key in the queue. */
   key?: 'sent' | 'stored';
   /** The lease for whose end it waits, or 0. */
   predecessor: number;

@@ -163,7 +163,10 @@ export type ParticipantStatus =
   | 'compensated'
   | 'failed-to-compensate';
 
-/** Of each step up to the pivot that has begun, by name. After a failure this shows what is left over. */
+/**
+ * The participants of each step up to the pivot that has begun, by name. After a failure this shows what is
+ * left over.
+ */
 export function participantsOf({ steps }: SagaShape, saga: SagaRecord): Record<string, ParticipantStatus> {
   const { status, step, results, failedWhile } = saga;
   const statusOf = (at: number, confirmedBy = Infinity): ParticipantStatus => {

@@ -12,10 +12,10 @@ import { failed, succeeded, type Cancel, type Done, type StoreOutcome } from './
 
 /** The last commit that a session has seen: the store's part of a session token. */
 export interface StorePosition {
-  /** Of the epoch in which it committed. */
+  /** The id of the epoch in which it committed. */
   readonly epochId: string;
   readonly revision: number;
-  /** Of the epoch in which it was seen. */
+  /** The rank of the epoch in which it was seen. */
   readonly rank: string;
 }
 

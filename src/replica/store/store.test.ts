@@ -67,7 +67,7 @@ test(
 );
 
 test(
-  '[STORE7] a removed decider cannot outrank the others, however often it takes over',
+  '[STORE7] a removed leader cannot outrank the others, however often it takes over',
   { tags: 'rest' },
   async () => {
     const { world, tabs, clients } = await oneDecider();
@@ -94,7 +94,7 @@ test(
 );
 
 test(
-  '[STORE5] [STORE8] a takeover undoes what only the decider had, and tokens and watches say so',
+  '[STORE5] [STORE8] a takeover undoes what only the old leader had, and tokens and watches say so',
   { tags: 'rest' },
   async () => {
     const { world, tabs, clients } = await oneDecider();

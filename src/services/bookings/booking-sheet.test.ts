@@ -76,7 +76,7 @@ test('there are more places later and never fewer; what is deleted keeps its req
   expect(sheet.requests.map(({ place }) => place)).toEqual([5]);
 });
 
-test('what was deleted is brought back to its place, with the same name for the group', () => {
+test('what was deleted is brought back to its place, with the same resource name in the Raft group', () => {
   const { ana, bo, slot } = hall();
   bo.transact(() => trashNode(bo.tree(sheetTree), slot.id, { deviceId: device(2), name: 'Bo', colour: 1 }));
   syncAll(ana, bo);
@@ -278,7 +278,7 @@ test('it says who decides, and what there is no spare for', () => {
   );
 });
 
-test('a device that has never reached the group names the recorded voters', () => {
+test('a device that has never reached the Raft group names the recorded voters', () => {
   const unreached = { ...three(0), state: 'none' } as const;
   const [ana, bo, cy] = three(0).voters.flatMap(({ deviceId }) => deviceId ?? []);
   const sentence = (...voters: DeviceId[]) => decidingStrings(unreached, nameOf, undefined, voters).sentence;

@@ -71,7 +71,7 @@ const placeIn = ({ kind, places }: SheetSlot, { place }: BookingRequest): number
   kind === 'slot' ? 1 : kind === 'seats' && place <= places ? place : 0;
 
 interface SheetDate {
-  /** Of its claim. */
+  /** The key of its claim. */
   readonly key: string;
   readonly endMs: number;
   readonly slots: readonly SheetSlot[];

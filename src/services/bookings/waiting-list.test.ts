@@ -223,7 +223,7 @@ test('a series is pooled near the limit, and said to be over it where that canno
 });
 
 test(
-  'more pooled slots than the group has resources are all booked, by what older versions submit',
+  'more pooled slots than the Raft group has resources are all booked, by what older versions submit',
   { tags: 'rest' },
   () => {
     const { ana, values, sheet, submit, group, run } = club();

@@ -38,7 +38,7 @@ export function encodeReplies(replies: QuestionReplies): GuestAnswer['replies'] 
   );
 }
 
-/** Of an answer that `parseAnswer` has accepted. */
+/** The replies of an answer that `parseAnswer` has accepted. */
 export function decodeReplies({ replies }: Pick<GuestAnswer, 'replies'>): QuestionReplies {
   const pieces = Object.keys(replies)
     .sort()

@@ -152,7 +152,7 @@ export interface View {
   readonly inboxKey: string;
   readonly title: string;
   readonly invitation?: Invitation | undefined;
-  /** Of the link's maker. A page starts in it if the browser asks for none of ours. */
+  /** The language of the link's maker. A page starts in it if the browser asks for none of ours. */
   readonly language?: string | undefined;
   readonly showsNames: boolean;
   /** No further guest is accepted. */

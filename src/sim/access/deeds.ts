@@ -108,7 +108,7 @@ export class Deeds {
     // Once she is given up, she signs nothing more.
     if (tab.device === this.#absentFounder) return true;
     const givenUp = node.index === bo && this.#absentFounder && deviceOf(this.#absentFounder);
-    // Of these, the runtime lists those that have a log and may write.
+    // The runtime lists only the devices that have a log and may write.
     const stay = world.devices
       .filter(({ deviceId, isHonest }) => deviceId !== givenUp && (isHonest || !removes))
       .map(({ deviceId }) => deviceId);

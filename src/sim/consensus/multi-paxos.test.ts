@@ -5,7 +5,7 @@ import { pickGroupPlan } from './plan.ts';
 import { runGroup } from './run.ts';
 
 test(
-  '[MPX18] one that was removed, restarted and forgotten by all hears in the end what was decided',
+  '[MPX18] a member that was removed, restarted and forgotten by all eventually learns what was decided',
   { tags: 'rest' },
   () => {
     const multiPaxos = simulatedEngines.find(({ name }) => name === 'multi-paxos');

@@ -48,7 +48,7 @@ test(
   },
 );
 
-test('the same seed plays the same world', { tags: 'rest' }, () => {
+test('the same seed gives the same run', { tags: 'rest' }, () => {
   const hash = (seed: string) => runGroup(pickGroupPlan(seed, 0.6)).hash;
   expect(hash('7')).toBe(hash('7'));
   expect(hash('7')).not.toBe(hash('8'));
@@ -89,7 +89,7 @@ test(
 const habitOf = (name: string) => habits.find(habit => habit.name === name)!;
 
 test(
-  'people who look in: so many bookings are certain at once, more where places are in hand, and all with an always-on copy',
+  'with brief visits, a known share of bookings is confirmed at once, more with tickets booked ahead, and all with an always-on replica',
   { tags: 'slow' },
   () => {
     const soon = (waits: readonly number[]) => waits.filter(ms => ms <= 10_000).length / waits.length;

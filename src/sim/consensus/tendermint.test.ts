@@ -6,7 +6,7 @@ import { runGroup } from './run.ts';
 
 const tendermint = simulatedEngines.find(({ name }) => name === 'tendermint')!;
 
-test('groups agree though one member lies, and the same seed plays the same world', { tags: 'rest' }, () => {
+test('groups agree though one member lies, and the same seed gives the same run', { tags: 'rest' }, () => {
   let lies = 0;
   const hashes = ['0', '1', '2', '3', '0'].map(seed => {
     const { violation, counts, hash } = runGroup(

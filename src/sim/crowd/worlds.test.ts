@@ -12,14 +12,14 @@ const crypto = sharedHashing(nobleCrypto);
 
 /** One seed in a message is all it takes to see it again: `runCrowd(seed, crypto)`. */
 test(
-  '[MEM50] 40 crowds: nobody well is buried, nobody returns by gossip, and in the end all believe what is so',
+  '[MEM50] in 40 large groups no healthy member is declared dead, gossip revives no dead one, and all views converge',
   { tags: 'slow' },
   () => {
     expect(hunt(40)).toBeUndefined();
   },
 );
 
-test('[MEM50] the same seed plays the same crowd', () => {
+test('[MEM50] the same seed gives the same run', () => {
   expect(runCrowd(7, crypto)).toEqual(runCrowd(7, crypto));
   expect(runCrowd(7, crypto)).not.toEqual(runCrowd(8, crypto));
 });

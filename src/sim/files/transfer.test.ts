@@ -119,7 +119,7 @@ describe('pacing', () => {
 });
 
 describe('copies', () => {
-  test('a stand-in keeps a file for an absent home, and drops it once the home has it', () => {
+  test('a substitute stores a file for an absent designated device, and drops it once that device has it', () => {
     const { files, world, device, pass, holders } = worldOf(4, {
       policy: { copies: 2, safe: 'two' },
       alwaysOn: [0, 1],

@@ -15,7 +15,7 @@ test.each(['leader', 'classic', 'fast'] as const)(
   },
 );
 
-test('the same seed plays the same world everywhere', () => {
+test('the same seed gives the same run everywhere', () => {
   const hash = (seed: string) => runRegisters(pickGroupPlan(seed, 0.6), 'leader').hash;
   expect([hash('7'), hash('8')]).toEqual(['d085470b5d9eabac', 'f2d8d2a3ecb7f8d7']);
 });

@@ -95,7 +95,7 @@ export class ReplicaProcess implements Process {
       coalesces: world.coalesces ?? node.index % 3 !== 2,
       pipelines: world.pipelines,
       detectorFrom: world.detectorFrom,
-      uncleanStop: !node.closedWell,
+      uncleanStop: !node.wasClosedCleanly,
     };
     const resumed = resumeReplica(config, device.resume());
     if (resumed !== undefined) world.counts.resumes++;

@@ -236,7 +236,7 @@ export class World implements Schedule {
     if (ending !== 'close') this.counts.crashes++;
     this.say(node.index, () => ending);
     process.stop(ending);
-    node.closedWell = ending === 'close';
+    node.wasClosedCleanly = ending === 'close';
     node.process = undefined;
     node.forget();
     if (process instanceof ReplicaProcess) this.watch.stopped(process, ending);

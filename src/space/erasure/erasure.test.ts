@@ -14,7 +14,7 @@ import type { VirtualWorld } from '../../sim/year/world.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { feedBatches } from '../backup/ingest-backup.ts';
 import { inClub, visit } from '../services/club.testing.ts';
-import { NamesService } from '../services/names.ts';
+import { useNames } from '../services/names.ts';
 
 const secret = 'hunter2';
 const erase = ({ runtime, name }: Member) => runtime.locks.eraseHistory(name);
@@ -57,7 +57,7 @@ test('[ERASE3] [ERASE6] [ERASE10] through the mailbox alone, all move, and what 
 
     // A member who has not moved keeps her name, and stays through a later key rotation.
     await ana.visit();
-    const names = new NamesService(ana.runtime);
+    const names = useNames(ana.runtime);
     await world.sleep(5000);
     expect(names.names.get(idOf(eli))?.name).toBe('Eli');
     await ana.runtime.locks.lock({

@@ -156,7 +156,7 @@ for (const away of ['', 'away'])
   );
 
 test(
-  '[READ1] a member that has heard of an erasure does not read the erased history into memory',
+  '[READ1] a member that has learned of an erasure does not read the erased history into memory',
   { tags: 'rest' },
   () => {
     const scene = new Scene();

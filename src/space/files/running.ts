@@ -98,7 +98,10 @@ export class Running {
     // Only while a peer is linked, so that it never shows as an unsent change.
     if (links.length > 0 && this.#files.list.files.size > 0) this.announce();
     node.setDevice(this.#files.device);
-    if (this.#given !== this.#files.list) node.setList((this.#given = this.#files.list));
+    if (this.#given !== this.#files.list) {
+      this.#given = this.#files.list;
+      node.setList(this.#given);
+    }
     const distant = peers.flatMap(({ state, deviceId }) =>
       state === 'through' && deviceId !== undefined && this.#files.list.devices.has(deviceId)
         ? [deviceId]

@@ -430,7 +430,7 @@ test(
   }),
 );
 
-test('the two versions of a printed code are told apart', () => {
+test('the two versions of a printed code are distinguished', () => {
   const secret = newCodeSecret(length => new Uint8Array(length));
   expect(([1, 2] as const).map(version => parseCode(formatCode(secret, 'a.org', version))?.version)).toEqual([
     1, 2,

@@ -41,7 +41,7 @@ test.each(Object.entries(starts))(
   },
 );
 
-test('a bug in a job fails the story', async () => {
+test('a bug in a job fails the simulation', async () => {
   const world = new VirtualWorld(1);
   const story = () => new Jobs(world.system).attempt('testing', () => Promise.reject(bug));
   await expect(world.run(story)).rejects.toMatchObject({ name: 'JobFailure', cause: bug });

@@ -42,7 +42,7 @@ async function takeOver(world: VirtualWorld, member: Member): Promise<void> {
 }
 
 test(
-  '[AGREE33] a decider stops once it has fetched a takeover, and both see what it confirmed before that',
+  '[AGREE33] a Raft leader stops once it has fetched a takeover, and both see what it confirmed before that',
   { tags: 'rest' },
   () =>
     inClub(async ({ ana, bo }, world) => {
@@ -139,7 +139,7 @@ test(
 );
 
 test(
-  '[AGREE34] bookings go on after the removal of a device whose takeover only the decider has seen',
+  '[AGREE34] bookings go on after the removal of a device whose takeover only the Raft leader has seen',
   { tags: 'rest' },
   () =>
     inClub(async ({ ana, bo, eli }, world) => {
@@ -163,7 +163,7 @@ test(
 );
 
 test(
-  '[AGREE33] a decider stops at a takeover although the founder has been replaced twice since',
+  '[AGREE33] a Raft leader stops at a takeover although the founder has been replaced twice since',
   { tags: 'rest' },
   () =>
     inClub(async ({ ana, bo, eli }, world) => {
@@ -185,7 +185,7 @@ test(
     }),
 );
 
-test('[AGREE22] two devices become one person through the mailbox, without the decider', () =>
+test('[AGREE22] two devices become one person through the mailbox, without the Raft leader', () =>
   inClub(async ({ ana, bo, eli }, world) => {
     await ana.runtime.close();
     await bo.visit();

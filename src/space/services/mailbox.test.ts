@@ -195,18 +195,21 @@ test(
     }),
 );
 
-test('[MAIL20] a round that began under the old key does not move a code’s pointer', { tags: 'rest' }, () =>
-  inClub(async ({ ana, bo }, world) => {
-    const checked = vi.fn();
-    ana.write('<1>');
-    await new Rights(world, checked).codeOutlasts(ana, async () => {
-      ana.line = { delayMs: 1500, uploadBytesMax: 3000 };
-      await ana.runtime.locks.lock({ stay: [bo.runtime.replica.deviceId], name: 'Ana' });
-      void ana.mailbox.sync();
-      await world.sleep(60_000);
-    });
-    expect(checked).toHaveBeenCalledOnce();
-  }),
+test(
+  '[MAIL20] a round that began under the old key does not move a recovery code’s encrypted link',
+  { tags: 'rest' },
+  () =>
+    inClub(async ({ ana, bo }, world) => {
+      const checked = vi.fn();
+      ana.write('<1>');
+      await new Rights(world, checked).codeOutlasts(ana, async () => {
+        ana.line = { delayMs: 1500, uploadBytesMax: 3000 };
+        await ana.runtime.locks.lock({ stay: [bo.runtime.replica.deviceId], name: 'Ana' });
+        void ana.mailbox.sync();
+        await world.sleep(60_000);
+      });
+      expect(checked).toHaveBeenCalledOnce();
+    }),
 );
 
 test('[MAIL7] a small edit gets through a line that breaks off the merged part', () =>

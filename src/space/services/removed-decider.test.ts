@@ -21,7 +21,7 @@ test.for([
   ['a pooled slot', 0],
   ['a slot of its own', 2],
 ] as const)(
-  '[BOOK7] %s that a removed decider confirmed unheard is a conflict for both',
+  '[BOOK7] %s that a removed Raft leader confirmed unknown to the others is a conflict for both',
   { tags: 'rest' },
   ([, at]) =>
     inClub(async ({ ana, bo, eli }, world) => {

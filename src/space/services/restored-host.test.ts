@@ -54,7 +54,7 @@ test('[MAIL27] a link ends again with the mailbox switched off', { tags: 'rest' 
 );
 
 test.for(ways)(
-  '[MAIL27] the lock is back, and own changes are withdrawn, after a restore %s',
+  '[MAIL27] the access list is back, and own changes are withdrawn, after a restore %s',
   { tags: 'rest' },
   way =>
     inClub(async ({ ana, bo }, world) => {

@@ -108,7 +108,7 @@ test(
 );
 
 test(
-  'takeOver continues without a lost decider, and founds a group where there is none',
+  'takeOver continues without a lost leader, and founds a group where there is none',
   { tags: 'slow' },
   async () => {
     const [ana, maker] = await Promise.all([open('ana'), open('maker', { store: false })]);
@@ -140,7 +140,7 @@ test(
 );
 
 test(
-  'after the decider is removed the others go on, with greater tokens; a reader has no store',
+  'after the leader is removed the others go on, with greater tokens; a reader has no store',
   { tags: 'slow' },
   async () => {
     let ana = await open('ana');

@@ -13,7 +13,7 @@ const keyOf = (spaceId: SpaceId, tabIndex: number): string =>
  * Call it only once: if the page is killed after that, it leaves no marker. `ends`: the ends of this device's
  * logs.
  */
-export function wasClosedWell(spaceId: SpaceId, tabIndex: number, ends: readonly BatchId[]): boolean {
+export function endedCleanly(spaceId: SpaceId, tabIndex: number, ends: readonly BatchId[]): boolean {
   try {
     const key = keyOf(spaceId, tabIndex);
     const end = localStorage.getItem(key);
@@ -24,7 +24,7 @@ export function wasClosedWell(spaceId: SpaceId, tabIndex: number, ends: readonly
   }
 }
 
-export function closedWell(spaceId: SpaceId, tabIndex: number, end: BatchId | undefined): void {
+export function markCleanEnd(spaceId: SpaceId, tabIndex: number, end: BatchId | undefined): void {
   try {
     if (end !== undefined) localStorage.setItem(keyOf(spaceId, tabIndex), end);
   } catch {

@@ -12,7 +12,7 @@ import { ignoreExpected } from '../runtime/failures.ts';
 import type { Disk, Host, OpenedPlatform, Platform, Scheduler } from '../runtime/platform.ts';
 import { webDevice } from '../web/device.ts';
 import { webSystem } from '../web/system.ts';
-import { closedWell, wasClosedWell } from './clean-shutdown.ts';
+import { endedCleanly, markCleanEnd } from './clean-shutdown.ts';
 import type { CommitWorkerClient } from './commit-worker-client.ts';
 import type { TabClaim } from '../runtime/tab-locks.ts';
 import { MemberStateStore } from '../../storage/indexeddb/member-state-store.ts';
@@ -46,7 +46,7 @@ export async function openTabPlatform(
   const { keys, device, record, tabClaim, stored } = storage;
   const { spaceId } = record;
   const ends = stored.heads.map(({ batchId }) => batchId);
-  const wasClosedCleanly = wasClosedWell(spaceId, tabClaim.number, ends);
+  const wasClosedCleanly = endedCleanly(spaceId, tabClaim.number, ends);
   // After the page's own first reads and writes.
   if (!wasClosedCleanly && !isEmpty(stored)) whenIdle(() => void beginNewLog().catch(() => undefined));
   const verifying = new Verifying(commitWorker);
@@ -130,7 +130,7 @@ function diskOf(
       raiseToken: () => memberStates.raiseToken(),
     },
     close: cleanEnd => {
-      closedWell(spaceId, tabClaim.number, cleanEnd);
+      markCleanEnd(spaceId, tabClaim.number, cleanEnd);
       commitWorker.close();
       memberStates.close();
       tabClaim.release();

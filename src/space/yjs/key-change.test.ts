@@ -15,7 +15,7 @@ function editor(space: Space, room: string) {
 }
 
 test(
-  'a Y.Doc continues unless it holds updates that a removal sets aside, and the removed device hears of it',
+  'a Y.Doc continues unless it holds updates that a removal sets aside, and the removed device is notified',
   { tags: 'rest' },
   async () => {
     const options = { store: false, autoReopen: true };

@@ -76,7 +76,7 @@ test('a record that the browser reads back as null is no keys: the device has ne
 });
 
 test.each(['Ed25519', 'X25519'])(
-  'a browser that cannot make %s keys is told apart from a disk that fails',
+  'a browser that cannot make %s keys is distinguished from a disk that fails',
   async algorithm => {
     vi.spyOn(subtle, 'generateKey').mockImplementation((asked: unknown, ...rest: unknown[]) =>
       asked === algorithm

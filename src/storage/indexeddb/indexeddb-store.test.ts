@@ -79,7 +79,7 @@ test('[STORE10] a database of version 1 is taken over whole, under checksums', a
   store.close();
 });
 
-test('[STORE11] an upgrade that an older tab blocks is told, and goes on once that tab lets go', async () => {
+test('[STORE11] an upgrade that an older tab blocks is reported, and continues once that tab lets go', async () => {
   const spaceId = freshSpace();
   const older = await oldDatabase(spaceId);
   let blocked = 0;

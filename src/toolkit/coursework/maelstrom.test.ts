@@ -49,7 +49,7 @@ test('--log-net-send and --log-net-recv print the messages', async () => {
 test.each([
   ['a b c', 'ac ab bc'],
   ['a b c d e', 'abe abc bcd cde ade'],
-])('in the ring %s, each node hears another majority', (nodes, heard) => {
+])('in the ring %s, each node reaches a different majority', (nodes, heard) => {
   const ring = nodes.split(' ');
   const partition = { fromMs: 0, untilMs: 1, side: [], ring };
   expect(ring.map(to => ring.filter(from => !separates(partition, from, to)).join('')).join(' ')).toBe(heard);

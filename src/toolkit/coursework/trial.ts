@@ -26,7 +26,7 @@ export interface Outcome {
   /** Without messages and logs unless the network was recording. */
   readonly run: NodeRun & { readonly failure: RunFailure | null };
   readonly counts: Network['counts'] & { readonly operations: number };
-  /** Of the operations that succeeded. */
+  /** The latencies of the operations that succeeded. */
   readonly latenciesMs: readonly number[];
   readonly staleMs: readonly number[];
   /** In real time: how long the runner was unable to keep up. */

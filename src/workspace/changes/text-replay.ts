@@ -30,7 +30,7 @@ type Character = { -readonly [Key in Exclude<keyof Cell, 'state'>]: Cell[Key] } 
   isUndone: boolean;
   /** The last edit of it that stays was an insertion. */
   isWanted: boolean;
-  /** Of the last undone edit of it. */
+  /** The role of the last undone edit of it. */
   role?: Role;
   isRequested: boolean;
 };

@@ -177,7 +177,7 @@ export interface PollResult extends Poll {
   readonly description?: string;
   readonly people?: readonly Respondent[];
   readonly closedBy?: string | undefined;
-  /** Of a closed poll: the answer that was chosen, or else the only best one. */
+  /** In a closed poll, the answer that was chosen, or else the only best one. */
   readonly winner?: Answer | undefined;
 }
 

@@ -46,7 +46,7 @@ export interface ReviewEntry {
   readonly type: (typeof entryTypes)[number];
   readonly target: Target;
   readonly text: string;
-  /** Of a notice. Versions up to 1.3 write none. */
+  /** The code of a notice. Versions up to 1.3 write none. */
   readonly code?: NoticeCode;
   readonly author?: DeviceId | undefined;
   readonly to?: DeviceId | undefined;

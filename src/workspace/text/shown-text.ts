@@ -35,7 +35,7 @@ export interface PageView {
 }
 
 interface Options extends PageView {
-  /** Of the whole text, if the caller has it. */
+  /** The syntax tree of the whole text, if the caller has it. */
   readonly tree?: Tree | undefined;
   /** Blocks outside this range are left out. */
   readonly within?: TextRange;

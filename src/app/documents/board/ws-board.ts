@@ -389,7 +389,7 @@ export class WsBoard extends DocumentScreen {
   }
 
   protected override updated(): void {
-    this.#motion.played();
+    this.#motion.play();
   }
 }
 

@@ -12,7 +12,7 @@ function textOf(template: unknown): string {
   return host.textContent;
 }
 
-test('a recent decision counts as the decider’s presence, so no takeover is offered', () => {
+test('a recent decision counts as the Raft leader’s presence, so no takeover is offered', () => {
   const longAgoMs = Date.now() - 2 * givenUpAfterMs;
   const offered = (decidedMs: number | undefined): boolean => {
     const group = { recoverable: () => undefined, isRestored: false, decidedMs } as RaftGroupSession;

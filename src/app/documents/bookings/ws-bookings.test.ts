@@ -305,7 +305,7 @@ test(
 );
 
 test(
-  'of three hundred lines a click draws one again, and what the group says of another that one',
+  'among three hundred rows, a click or a booking decision redraws only its own row',
   { tags: 'rest' },
   async () => {
     session.valuesOf(sheetId).transact(document => {

@@ -48,7 +48,10 @@ export function expandSeries(series: Series): TimeSpan[] {
   if (Temporal.PlainDate.compare(first, last) > 0) throw new DateError(strings.errors.backwards);
   const spans: TimeSpan[] = [];
   const { repeat, weekdays } = series;
-  /** Of the week of the first date. A series counts weeks from Monday in every locale, so all get the same dates. */
+  /**
+   * The Monday of the week of the first date. A series counts weeks from Monday in every locale, so all get
+   * the same dates.
+   */
   let monday: Temporal.PlainDate | undefined;
   for (let day = first; Temporal.PlainDate.compare(day, last) <= 0; day = day.add({ days: 1 })) {
     if (repeat !== 'monthly' && weekdays.length > 0 && !weekdays.includes(day.dayOfWeek)) continue;

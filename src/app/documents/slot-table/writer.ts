@@ -8,7 +8,7 @@ import { readCatalogue } from '../../../workspace/model/catalogue.ts';
 import { addAnswer, readPoll, setSeveral } from '../../../workspace/model/poll.ts';
 import { resourcesUsed } from '../../../workspace/model/sheet.ts';
 import type { DocumentsSession } from '../../session/space-session.ts';
-import { strings as sheetWords } from '../bookings/strings.ts';
+import { strings as sheetStrings } from '../bookings/strings.ts';
 import { addAll, type Progress } from '../document-writer.ts';
 import type { IncomingSlot } from '../incoming.ts';
 import type { ListItem } from '../list.ts';
@@ -53,10 +53,10 @@ export async function addSlotItems(
   if (singles.length > 0 && singles.length === slots.length && fitOf(used, singles.length, 1) === 'pooled') {
     for (const edit of slotEdits(singles, 1, true)) values.transact(edit);
     progress?.(singles.length);
-    return [...remarks, sheetWords.room.pooled(resourcesMax)];
+    return [...remarks, sheetStrings.room.pooled(resourcesMax)];
   }
   if (slots.length > 0 && used + slots.length > resourcesMax)
-    return [...remarks, sheetWords.room.over(resourcesMax, Math.max(0, resourcesMax - used))];
+    return [...remarks, sheetStrings.room.over(resourcesMax, Math.max(0, resourcesMax - used))];
   await addAll(values, slots, addSlotNode, progress);
   return remarks;
 }

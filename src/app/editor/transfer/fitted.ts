@@ -40,17 +40,17 @@ export interface Fitted {
 /** Items that are pasted at either end of an item's line, or into an empty item, become its siblings. */
 function fittedInList(doc: Text, at: number, markdown: string): Fitted | undefined {
   const line = doc.lineAt(at);
-  const { quotes, indent, sign, content: words } = marksOf(line.text);
+  const { quotes, indent, sign, content } = marksOf(line.text);
   const lines = markdown.replace(/\n$/, '').split('\n');
   const isList =
     kindOf(lines[0] ?? '') === 'list' && lines.every(text => kindOf(text) === 'list' || !/^\S/.test(text));
-  if (sign === '' || !isList || (at > line.to - words.length && at < line.to)) return undefined;
+  if (sign === '' || !isList || (at > line.to - content.length && at < line.to)) return undefined;
   const margin = marksOf(markdown).indent.length;
   const items = lines
     .map(text => text && quotes + indent + text.slice(Math.min(margin, marksOf(text).indent.length)))
     .join('\n');
   const end = line.from + items.length;
-  if (words === '') return { changes: { from: line.from, to: line.to, insert: items }, end };
+  if (content === '') return { changes: { from: line.from, to: line.to, insert: items }, end };
   if (at < line.to) return { changes: { from: line.from, to: line.from, insert: `${items}\n` }, end };
   return { changes: { from: at, to: at, insert: `\n${items}` }, end: at + 1 + items.length };
 }
@@ -85,26 +85,18 @@ export function fitted(
   const lines = markdown.split('\n');
   const [first, last] = [kindOf(lines[0] ?? ''), kindOf(lines.at(-1) ?? '')];
   const line = doc.lineAt(from);
-  const {
-    quotes,
-    indent,
-    sign,
-    gap,
-    box,
-    heading,
-    content: words,
-  } = marksOf(line.text.slice(0, from - line.from));
+  const { quotes, indent, sign, gap, box, heading, content } = marksOf(line.text.slice(0, from - line.from));
   const lead = quotes + indent;
   const mark = sign + gap + box + heading;
   // The user has already typed the marker that the pasted text begins with.
-  const isBegun = words === '' && mark !== '' && kindOf(mark) === first;
+  const isBegun = content === '' && mark !== '' && kindOf(mark) === first;
   const start = isBegun ? from - mark.length : from;
   const isItem = sign !== '';
   const inset = lead + (isItem && first !== 'list' ? ' '.repeat(sign.length + gap.length) : '');
 
   let before = 0;
   // A task or a heading holds only inline text.
-  if (words !== '' || (!isBegun && gapOf(first) > 1 && box + heading !== ''))
+  if (content !== '' || (!isBegun && gapOf(first) > 1 && box + heading !== ''))
     before = first === 'list' && isItem ? 1 : gapOf(first);
   else if (first === 'table' && line.number > 1 && doc.line(line.number - 1).text.trim() !== '') before = 1;
 

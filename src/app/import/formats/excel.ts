@@ -30,7 +30,7 @@ const isHidden = (element: Element, size: string): boolean =>
 const skipped = (what: NamedPart, names: readonly string[]): Flaw[] =>
   names.length === 0 ? [] : [{ type: 'skipped-named', what, names }];
 
-/** Of `B3`: column 2, row 3. */
+/** `B3` is column 2, row 3. */
 function positionOf(reference = ''): [column: number, row: number] {
   const letters = reference.match(/[A-Z]/g) ?? [];
   return [

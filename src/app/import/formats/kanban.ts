@@ -64,12 +64,12 @@ export function readKanban(text: string): { content: BoardContent } {
   const lanes: { title: string; isArchive: boolean; items: string[][] }[] = [];
   let isArchive = false;
   for (const line of body.split('\n')) {
-    const { quotes, indent, sign, heading, content: words } = marksOf(line);
+    const { quotes, indent, sign, heading, content } = marksOf(line);
     const isOutermost = quotes + indent === '';
     const isCard = isOutermost && sign.length === 1;
     const item = lanes.at(-1)?.items.at(-1);
     if (isOutermost && sign === '' && heading !== '')
-      lanes.push({ title: words.replace(/<br>/g, ' ').trim(), isArchive, items: [] });
+      lanes.push({ title: content.replace(/<br>/g, ' ').trim(), isArchive, items: [] });
     else if (/^\*\*\*\s*$/.test(line)) isArchive = true;
     else if (item !== undefined && !isCard) item.push(line);
     // A bold word below the heading marks the lane of completed cards.

@@ -94,7 +94,7 @@ test('one is asked once a lecture, and obeys only who was let', () => {
   expect(room.reachedFrom(lecturer).size).toBe(4);
 });
 
-test('what was let is taken back at any moment, and the person who does it hears everybody at once', () => {
+test('consent to a partition can be withdrawn at any moment, and that device reconnects to everybody at once', () => {
   lecture(lecturer).part(2, 60);
   room.look();
   expect(room.hears(back, front)).toBe(false);
@@ -104,7 +104,7 @@ test('what was let is taken back at any moment, and the person who does it hears
   expect(room.hears(back, front)).toBe(true);
 });
 
-test('a device that falls silent behind the cut is heard there again', () => {
+test('a device that falls silent behind the partition is heard from there again', () => {
   lecture(guest).sit(replica(lecturer), 6);
   lecture(lecturer).part(2, 60);
   room.look();

@@ -58,7 +58,7 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
       expect(await faultsInTheme(scheme)).toEqual([]);
     },
   );
-  test('of the wall, whole and parted', { tags: 'slow' }, async () => {
+  test('of the projected view, connected and partitioned', { tags: 'slow' }, async () => {
     document.documentElement.style.setProperty('color-scheme', scheme);
     await held();
     expect(await faultsInTheme(scheme)).toEqual([]);
@@ -69,7 +69,7 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
 });
 
 test(
-  'who says yes sits in a row, is parted with those behind the cut, and takes it back',
+  'a user who consents gets a row, is partitioned with those behind the cut, and can withdraw',
   { tags: 'rest' },
   async () => {
     await asked();
@@ -99,7 +99,7 @@ test('who says no is not asked again', async () => {
   await expect.element(question()).not.toBeInTheDocument();
 });
 
-test('the wall shows the rows, and where they are parted', { tags: 'rest' }, async () => {
+test('the projected view shows the rows, and where they are partitioned', { tags: 'rest' }, async () => {
   await held();
   await expect.element(wall().getByText('2 of them let you part it')).toBeVisible();
   await expect.element(wall().getByRole('region', { name: 'Row 4' })).toHaveTextContent('Bo');

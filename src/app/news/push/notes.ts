@@ -11,7 +11,7 @@ export interface BellNote {
   readonly endpoint: string;
   /** Changes when somebody who could ring loses that right. */
   readonly audience: string;
-  /** Of the encrypted texts. Up to 1.2 it was not noted, and always English. */
+  /** The language of the encrypted texts. Up to 1.2 it was not noted, and always English. */
   readonly language?: string;
   readonly isWritten: boolean;
   readonly atMs: number;

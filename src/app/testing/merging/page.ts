@@ -15,7 +15,7 @@ export interface PageLine {
   /** One for each unit of `text`. */
   readonly styles: Style[];
   isTicked?: boolean;
-  /** Of a numbered list's first item. */
+  /** The number of a numbered list's first item. */
   readonly start?: number;
   readonly row?: number;
   readonly column?: number;

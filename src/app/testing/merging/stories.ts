@@ -47,7 +47,7 @@ interface Target {
   readonly words: readonly string[];
   readonly isNested: boolean;
   readonly isParent: boolean;
-  /** Of its list. */
+  /** It is the first item of its list. */
   readonly isFirst: boolean;
   /** The next line is of the same kind and depth. */
   readonly mayJoin: boolean;

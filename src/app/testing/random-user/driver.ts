@@ -100,7 +100,7 @@ export interface Driver {
   readonly devices: readonly Device[];
   /** Whether one device loses the focus when another gets it. */
   readonly sharesFocus: boolean;
-  /** Of all present links, one way. */
+  /** Sets the delay of all present links, one way. */
   setDelay(delayMs: number): Promise<void>;
   wait(forMs: number): Promise<void>;
   /** Connects all devices, and waits until all is delivered. Throws if repairs do not converge. */

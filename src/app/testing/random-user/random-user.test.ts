@@ -60,7 +60,7 @@ async function expectStory(story: Story): Promise<void> {
 }
 
 const { VITE_STORY: story, VITE_SEEDS: seeds } = settings;
-if (story !== undefined) test('the given story passes', () => expectStory(JSON.parse(story) as Story));
+if (story !== undefined) test('the given scenario passes', () => expectStory(JSON.parse(story) as Story));
 else if (seeds !== undefined)
   test(`seeds ${seeds} pass`, { timeout: 0 }, () => expectSeeds(parseSeeds(seeds)));
 else {

@@ -35,7 +35,7 @@ export function quorumRun(setup: Setup, ledger: Ledger, sloppy: boolean): Run<Ui
   const isFar = (from: number, to: number): boolean => from < size !== to < size;
 
   const picture = choiceSetting(setup, 'picture', ['overlap', 'versions', 'ring', 'requests']);
-  /** Of a device that does not store the key. */
+  /** The role of a device that does not store the key. */
   const otherRole = sloppy || picture === 'ring' ? 'other node' : 'client';
 
   function describe(message: QuorumMessage, to: number): string {

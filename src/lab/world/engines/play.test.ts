@@ -24,7 +24,7 @@ const toldAt = ({ bookings }: ReturnType<typeof playGroup>, device: number, atMs
     ?.words;
 
 test(
-  'whatever is done to a group, nobody is promised what another has, and it is the same a second time',
+  'under any faults, a consensus group books no place twice, and the run is deterministic',
   { tags: 'slow' },
   () => {
     fc.assert(
@@ -49,7 +49,7 @@ test(
 );
 
 test.each(['tendermint', 'pbft'] as const)(
-  '%s bears a member of four that runs twice, whatever else is done to the group',
+  '%s tolerates one of four members running twice, under any other faults',
   { tags: 'rest' },
   engine => {
     const devices = ['Ana', 'Bo', 'Cleo', 'Dov', 'Dov’s twin'];

@@ -57,7 +57,7 @@ function playUndecided(roundsMax: number) {
 }
 
 test(
-  'for a thousand rounds nobody is told anything; left alone, both are told the same',
+  'for a thousand rounds nothing is decided; without interference, both learn the same decision',
   { tags: 'rest' },
   () => {
     const { rounds, early, owners } = playUndecided(1000);

@@ -7,7 +7,7 @@ import type { Knowledge, Verdict } from '../../../recording/recording.ts';
 import type { Played } from './verdicts.ts';
 
 /** The first entry that the two have decided differently. */
-function partsAt(one: Knowledge, other: Knowledge): number | undefined {
+function divergesAt(one: Knowledge, other: Knowledge): number | undefined {
   const from = Math.max(one.firstIndex, other.firstIndex);
   for (let index = from; index <= Math.min(one.committed, other.committed); index++) {
     const [own, others] = [one, other].map(({ entries, firstIndex }) => entries[index - firstIndex]);
@@ -23,7 +23,7 @@ export function judgeLogs({ knowledge, experiment }: Played): Verdict | undefine
     const { device, atMs } = known;
     latest.set(device, known);
     const leader = known.leader === undefined ? undefined : latest.get(known.leader);
-    const index = leader && partsAt(known, leader);
+    const index = leader && divergesAt(known, leader);
     if (leader === undefined || index === undefined) continue;
     const [name = '', leads = ''] = [device, leader.device].map(one => experiment.devices[one]);
     const words = `${name} now follows ${leads}, and has decided another entry ${String(index)}. Neither can take it back, so they never agree.`;

@@ -134,8 +134,9 @@ export class UnverifiedHistory {
       this.#verdict = { type: 'other-history' };
       this.#isDue = true;
     }
-    if (this.#isStalled !== nowMs - this.#progressMs > stalledAfterMs) {
-      this.#isStalled = !this.#isStalled;
+    const isStalled = nowMs - this.#progressMs > stalledAfterMs;
+    if (isStalled !== this.#isStalled) {
+      this.#isStalled = isStalled;
       queueMicrotask(() => context.flush());
     }
     if (this.#isDue || this.#nextSource(nowMs) !== undefined)

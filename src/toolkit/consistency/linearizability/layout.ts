@@ -10,7 +10,7 @@ export interface Bar {
   readonly told: Told;
   readonly label: string;
   readonly x: number;
-  /** Of one that never returned, the right edge. */
+  /** For an operation that never returned, this is the right edge. */
   readonly end: number;
   readonly y: number;
   /** Where in its time it is thought to have happened, if it is placed. */

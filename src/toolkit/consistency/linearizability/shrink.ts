@@ -17,7 +17,7 @@ import type { History, Model, Operation } from './operation.ts';
 
 export interface Shrunk<Input, Output> {
   readonly history: History<Input, Output>;
-  /** Of its operations, the indexes in the history it came from. */
+  /** The indexes of its operations in the history it came from. */
   readonly indexes: readonly number[];
   readonly verdict: NotLinearizable;
   /** Whether no operation can be taken away any more; false where the budget left that open. */

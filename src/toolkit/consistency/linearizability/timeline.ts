@@ -11,7 +11,7 @@ import type { History, Model, Operation } from './operation.ts';
 export interface Timeline {
   /** Numbers below this returned. */
   readonly completed: number;
-  /** Of each number, its index in the history. */
+  /** Each number's index in the history. */
   readonly indexes: readonly number[];
   /**
    * Of each number, when it was invoked and when it returned, as ranks among all events: no two are

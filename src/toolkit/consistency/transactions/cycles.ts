@@ -54,7 +54,7 @@ export function shortestCycle<E extends Edge>(
 
 interface Step<E> {
   readonly state: number;
-  /** Of the cycle that would close here. */
+  /** The length of the cycle that would close here. */
   readonly length: number;
   readonly edge?: E;
   readonly before?: Step<E>;

@@ -7,7 +7,7 @@ export type Element = string | number;
 /** A read, write or append within a transaction, in Elle's notation. */
 export type MicroOperation =
   | readonly ['append' | 'w', Key, Element]
-  /** Of a list its elements; of a register its value. `null`: nothing was there. */
+  /** A read gives a list's elements, or a register's value. `null`: nothing was there. */
   | readonly ['r', Key, readonly Element[] | Element | null];
 
 /** A transaction as its client observed it. */
@@ -57,9 +57,9 @@ export type Order = (typeof orders)[number];
 export interface Anomaly {
   readonly type: AnomalyType;
   readonly order: Order;
-  /** Of a cycle: in its order. Of a bad read: the reader, then the writer. */
+  /** For a cycle, in its order. For a bad read, the reader, then the writer. */
   readonly transactions: readonly string[];
-  /** Of a cycle: `edges[i]` leads from `transactions[i]` to the next, and has `explanation[i]`. */
+  /** For a cycle, `edges[i]` leads from `transactions[i]` to the next, and has `explanation[i]`. */
   readonly edges?: readonly DependencyKind[];
   readonly explanation: readonly string[];
 }

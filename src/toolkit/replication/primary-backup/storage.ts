@@ -96,6 +96,6 @@ export class MemoryReplicaStorage implements StoredReplica {
 /** The master's whole state. Each change replaces it. Pinned: stored by field name. */
 export interface StoredView {
   readonly view: View;
-  /** Of each replica, the incarnation for which the view was issued. */
+  /** Each replica's incarnation for which the view was issued. */
   readonly incarnations: ReadonlyMap<MemberId, number>;
 }

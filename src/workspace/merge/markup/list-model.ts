@@ -40,8 +40,8 @@ export function widthOf(blanks: string): number {
 }
 
 /** From the sign to the text. After more than four blanks the text is code, and only the first one counts. */
-export const signWidthOf = ({ sign, gap, box, content: words }: LineMarks): number =>
-  sign.length + (gap.length <= 4 && box + words !== '' ? gap.length : 1);
+export const signWidthOf = ({ sign, gap, box, content }: LineMarks): number =>
+  sign.length + (gap.length <= 4 && box + content !== '' ? gap.length : 1);
 
 /** Another bullet, or another sign after the number, begins another list. */
 export const continuesList = (above: LineMarks | undefined, { sign }: LineMarks): boolean =>

@@ -111,8 +111,8 @@ function regionsOf(text: Text, whole: string, edits: readonly Edit[]): Region[] 
 
 /** A number may have changed a list's start, and a second mark may be left from another line. */
 function hasFragileMarks(line: string): boolean {
-  const { quotes, sign, heading, number, content: words } = marksOf(line);
-  const marks = [...quotes.split(' '), sign, heading, prefixOf(`${words} `)].filter(Boolean);
+  const { quotes, sign, heading, number, content } = marksOf(line);
+  const marks = [...quotes.split(' '), sign, heading, prefixOf(`${content} `)].filter(Boolean);
   return number !== undefined || marks.length > 1;
 }
 

@@ -12,15 +12,17 @@ export function zoneMarkAt(line: Line, from: number): Match<string> | undefined 
   const written = line.slice(at, at + 1);
   if (!/^(?:gmt|utc)$/i.test(written))
     return abbreviation.test(written) ? { value: written, end: closed(at + 1) } : undefined;
-  const hours = line.joined('+-', at + 1) ? line.digits(at + 2, 1, 2) : undefined;
+  // The tokens of `+5:30`.
+  const [signAt, hoursAt, colonAt, minutesAt] = [at + 1, at + 2, at + 3, at + 4];
+  const hours = line.joined('+-', signAt) ? line.digits(hoursAt, 1, 2) : undefined;
   // People in Britain write GMT all year, so it is checked like any abbreviation. "(UTC)" is a city.
   if (hours === undefined || hours > 14)
     return written === 'UTC' && at > from ? undefined : { value: written.toUpperCase(), end: closed(at + 1) };
-  const minutes = line.joined(':', at + 3) ? line.digits(at + 4, 2) : undefined;
+  const minutes = line.joined(':', colonAt) ? line.digits(minutesAt, 2) : undefined;
   const offset = [hours, (minutes ?? 0) % 60].map(number => String(number).padStart(2, '0')).join(':');
   return {
-    value: (line.sign('+', at + 1) ? '+' : '-') + offset,
-    end: closed(at + (minutes === undefined ? 3 : 5)),
+    value: (line.sign('+', signAt) ? '+' : '-') + offset,
+    end: closed((minutes === undefined ? hoursAt : minutesAt) + 1),
   };
 }
 

@@ -2,7 +2,7 @@
 import { onTestFinished, vi } from 'vitest';
 import { pageLanguage } from '../../../../ui/language.ts';
 import { spanStrings } from '../../../../ui/span-strings.ts';
-import { strings as formatWords } from '../../../../ui/format-strings.ts';
+import { strings as formatStrings } from '../../../../ui/format-strings.ts';
 
 export const locales = ['en-GB', 'en-US', 'de-DE', 'de-AT', 'de-CH', 'fr-FR', 'fr-CA', 'es-ES', 'es-MX'];
 
@@ -35,7 +35,7 @@ export function useLocale(locale: string): void {
       vi.spyOn(spanStrings, id).mockImplementation(translated(id)),
     ),
     ...(['today', 'yesterday', 'onDate', 'dayAndTime', 'dateAndTime'] as const).map(id =>
-      vi.spyOn(formatWords, id).mockImplementation(translated(id)),
+      vi.spyOn(formatStrings, id).mockImplementation(translated(id)),
     ),
   ];
   onTestFinished(() => spies.forEach(spy => spy.mockRestore()));

@@ -159,7 +159,7 @@ describe('histories of the key-value store', () => {
     expect(historyOf(readKvAppend(log))).toMatchObject([{ input: { value: '"a\\ \né, :type {}' } }]);
   });
 
-  test('what nobody was told of stays open, what failed never happened, injected faults are passed over', () => {
+  test('an operation without a response stays open, a failed one never happened, and injected faults are skipped', () => {
     const log =
       line('invoke', 'put', '"a"') +
       line('info', 'put', '"a"') +

@@ -26,10 +26,10 @@ export type LockOutput =
   /** Answers of `acquire`. */
   | { readonly type: 'granted'; readonly token: number }
   | { readonly type: 'refused' }
-  /** Of `release`, the second also when the token was never the holder's. */
+  /** The results of `release`, the second also when the token was never the holder's. */
   | { readonly type: 'released' }
   | { readonly type: 'stale' }
-  /** Of `check`, beside `stale`. */
+  /** A result of `check`, beside `stale`. */
   | { readonly type: 'held' };
 
 interface LockState {

@@ -153,7 +153,7 @@ describe('lock with tokens', () => {
     expect(after(lockModel, [...second, check(1, 'held')])).toBe('not 3');
   });
 
-  test('a token nobody was told of lies above the last, so the next lies above that', () => {
+  test('a token whose response was lost is above the last, so the next is above that', () => {
     const lost = [granted(1), release(1, 'released'), [acquire, undefined]] as const;
     expect(after(lockModel, [...lost, granted(5)])).toBe('not 3');
     expect(after(lockModel, [...lost, [acquire, { type: 'refused' }]])).toMatchObject({ holder: 'unknown' });
@@ -181,7 +181,7 @@ describe('queue', () => {
     expect(after(queueModel, [[{ type: 'dequeue', queue: key }, { type: 'empty' }]])).toEqual([]);
   });
 
-  test('a taken value nobody was told of is gone all the same', () => {
+  test('a dequeued value whose response was lost is gone all the same', () => {
     expect(
       after(queueModel, [enqueue(1), enqueue(2), [{ type: 'dequeue', queue: key }, undefined], dequeue(2)]),
     ).toEqual([]);

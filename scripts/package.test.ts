@@ -382,6 +382,54 @@ describe('its libraries', () => {
     },
   );
 
+  test('a program loads merge repair only at its first concurrent edit', { tags: 'rest' }, async () => {
+    const program = `
+      import { Session } from 'node:inspector';
+      import { readFileSync } from 'node:fs';
+      import { setTimeout as sleep } from 'node:timers/promises';
+      import { TestNetwork } from 'peerloom/testing';
+      import { openWorkspace } from 'peerloom/workspace';
+
+      let isLoaded = false;
+      const inspector = new Session();
+      inspector.connect();
+      inspector.on('Debugger.scriptParsed', ({ params: { url } }) => {
+        if (url.includes('/dist-lib/')) isLoaded ||= /class MergeSearch|MergeSearch = class/.test(readFileSync(new URL(url), 'utf8'));
+      });
+      inspector.post('Debugger.enable');
+
+      const network = new TestNetwork();
+      const [ana, bo] = [await network.open('ana'), await network.open('bo')];
+      const first = (await openWorkspace(ana)).create('page', 'Trip');
+      await network.sync(ana, bo);
+      const second = (await openWorkspace(bo)).open('page', 'Trip');
+      for (const page of [first, second, first]) {
+        page.text.insert(page.text.length, ' In turn.');
+        await network.sync(ana, bo);
+      }
+      let ticks = 0;
+      bo.internals.runtime.use({ tick: () => ticks++ });
+      while (ticks < 5) await sleep(50);
+      console.log('in turn', isLoaded);
+
+      network.partition(['ana'], ['bo']);
+      for (const page of [first, second]) page.text.insert(page.text.length, ' Apart.');
+      network.heal();
+      while (!isLoaded) await sleep(50);
+      console.log('concurrently', isLoaded);
+      await network.close();`;
+    const natives = ['classic-level', 'node-datachannel'];
+    for (const one of natives)
+      symlinkSync(join(ROOT, 'node_modules', one), join(home, 'node_modules', one), 'junction');
+    try {
+      const options = { cwd: home, timeout: 120_000 };
+      const { stdout } = await runFile(process.execPath, ['--input-type=module', '-e', program], options);
+      expect(stdout).toBe('in turn false\nconcurrently true\n');
+    } finally {
+      for (const one of natives) rmSync(join(home, 'node_modules', one));
+    }
+  });
+
   test.each(examples)('$name says what it says there', ({ code }) => expectOutput(code, 3));
 
   async function expectOutput(code: string, linesMin: number): Promise<void> {

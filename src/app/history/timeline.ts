@@ -4,3 +4,4 @@ export { catchUp, readTimeline, readVersion } from '../../space/reading/read-tim
 export { labelsOf } from '../../space/tables/labels.ts';
 export { pastTableOrders } from '../../space/tables/past-order.ts';
 export { restoreVersion } from '../tables/editing.ts';
+export { mergedPages } from './merged-pages.ts';

@@ -1,9 +1,13 @@
 /** The mailbox of the space that is open in this tab. */
+import type { DocumentId } from '../../base/ids.ts';
+import type { GuestService } from '../../guests/members/service.ts';
+import { guestLinksMap, liveLinks } from '../../services/guest-links/links.ts';
 import { promisesOf } from '../../space/mailbox/promises.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { MailboxService } from '../../space/services/mailbox.ts';
 import { useNames } from '../../space/services/names.ts';
 import { endsWithin } from '../../space/until.ts';
+import { lineIsFree } from '../chunks.ts';
 import type { MailboxSession, MailboxView } from '../session/mailbox-session.ts';
 import type { SpaceList } from '../session/space-list-session.ts';
 import { pageServers } from '../session/page-servers.ts';
@@ -57,6 +61,13 @@ export class LocalMailbox extends MailboxService implements MailboxSession {
     };
     session.catalogue.subscribe(loadAdmins);
     loadAdmins();
+    const unsubscribe = session.catalogue.subscribe(() => serveGuests());
+    const serveGuests = (): void => {
+      if (!session.catalogue.document.root.has(guestLinksMap)) return;
+      unsubscribe();
+      void lineIsFree().then(() => session.guests());
+    };
+    serveGuests();
     markNews(runtime.spaceId, false);
     void endsWithin(runtime.platform, ownFirstMs, this.sync()).then(() => this.#startVisits());
   }
@@ -78,6 +89,16 @@ export class LocalMailbox extends MailboxService implements MailboxSession {
       visits.runIn(othersMs.every);
     });
     visits.runIn(othersMs.first);
+  }
+
+  /** The mailbox and this sheet's inboxes were read after its last change. */
+  hasAllRequests(documentId: DocumentId, guests: GuestService | undefined): boolean {
+    const { isOn, isFetched, isCurrent, failure } = this.status;
+    const { isOnline, gate } = this.#runtime.replica;
+    if (!isOn || !isFetched || !isCurrent || failure !== undefined || !isOnline) return false;
+    return liveLinks(this.#catalogue.document, gate).every(
+      link => link.documentId !== documentId || guests?.statusOf(link) === 'published',
+    );
   }
 
   get isUndecided(): boolean {

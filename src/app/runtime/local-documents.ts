@@ -1,12 +1,11 @@
 /**
  * The document sessions of the app. They extend the library's (src/space/document-sessions.ts) with what only
- * a page needs: earlier versions, and what was merged after a partition.
+ * a page needs: earlier versions, and who wrote on it.
  */
 import type { DocumentId, SpaceId } from '../../base/ids.ts';
 import { beginningsOf } from '../../crdt/text/beginnings.ts';
-import { textsIn, type Divergence } from '../../replica/log/divergence.ts';
+import { textsIn } from '../../replica/log/divergence.ts';
 import type { Replica } from '../../replica/replica.ts';
-import type { ApartRange } from '../../replica/documents/text-timeline.ts';
 import type { SpaceDocuments, TextSession } from '../../space/document-sessions.ts';
 import type { PageSession } from '../session/document-session.ts';
 import { LocalHistory, type AuthorOf } from '../history/local-history.ts';
@@ -110,12 +109,6 @@ export class LocalDocuments {
         }),
       subscribeCursors: notify => text.subscribeCursors(notify),
     };
-  }
-
-  /** What the two sides of a partition wrote on a page. */
-  async merged(documentId: DocumentId, lanes: Divergence): Promise<readonly ApartRange[]> {
-    const { LogReader, readTimeline } = await import('../history/timeline.ts');
-    return (await readTimeline(new LogReader(this.#replica), documentId, lanes.fork)).merge(lanes);
   }
 }
 

@@ -27,7 +27,7 @@ import { LocalRaftGroup } from './local-raft-group.ts';
 import { LocalStorage } from '../settings/local-storage.ts';
 import { countedInChanges } from '../history/written.ts';
 import { MergeWatch } from '../merge/merge-watch.ts';
-import { mergeOf, mergedPages } from './merged.ts';
+import { mergeOf } from './merged.ts';
 import { NetworkLevers } from './network-levers.ts';
 import { lineIsFree, load, whenLoaded } from '../chunks.ts';
 import { Seen } from './seen.ts';
@@ -36,7 +36,7 @@ import type { Watched } from '../../space/until.ts';
 import { LocalPeople, type PeopleContext } from './local-people.ts';
 import { StatusUpdates } from './status-updates.ts';
 import { lectureField, lectureFieldsOf } from '../session/lecture-presence.ts';
-import { guestLinksMap, liveLinks, type GuestLink } from '../../services/guest-links/links.ts';
+import { liveLinks, type GuestLink } from '../../services/guest-links/links.ts';
 import type { GuestService } from '../../guests/members/service.ts';
 import type { LocalMailbox } from '../mailbox/local-mailbox.ts';
 import { isSwitchedOff, storeSwitch } from './network-switch.ts';
@@ -262,9 +262,9 @@ export class LocalSession implements SpaceSession {
     return this.#merge;
   }
   async mergedPages(): Promise<readonly MergedPage[]> {
-    return this.#mergeWatch.merge === undefined
-      ? []
-      : mergedPages(this.#mergeWatch.merge.lanes, this.#documents);
+    const { merge } = this.#mergeWatch;
+    if (merge === undefined) return [];
+    return (await import('../history/timeline.ts')).mergedPages(this.replica, merge.lanes);
   }
   #noteMerge(status = this.status()): void {
     if (!this.#mergeWatch.note(status, performance.now(), Date.now())) return;
@@ -378,19 +378,12 @@ export class LocalSession implements SpaceSession {
   }
 
   #useMailbox(code: MailboxCode): LocalMailbox {
-    if (this.mailbox !== undefined) return this.mailbox;
-    this.mailbox = new code.LocalMailbox(
+    this.mailbox ??= new code.LocalMailbox(
       this.runtime,
       this,
       this.#updates.request,
       () => this.network.hasCutLink,
     );
-    const serveGuests = (): void => {
-      if (this.#guests === undefined && this.catalogue.document.root.has(guestLinksMap))
-        void lineIsFree().then(() => this.guests());
-    };
-    this.catalogue.subscribe(serveGuests);
-    serveGuests();
     return this.mailbox;
   }
 
@@ -398,11 +391,7 @@ export class LocalSession implements SpaceSession {
     return liveLinks(this.catalogue.document, this.replica.gate);
   }
   hasAllRequests(documentId: DocumentId): boolean {
-    const { isOn, isFetched, isCurrent, failure } = this.mailbox?.status ?? {};
-    if (!isOn || !isFetched || !isCurrent || failure !== undefined || !this.replica.isOnline) return false;
-    return this.guestLinks().every(
-      link => link.documentId !== documentId || this.#guests?.statusOf(link) === 'published',
-    );
+    return this.mailbox?.hasAllRequests(documentId, this.#guests) === true;
   }
   async guests(): Promise<GuestService> {
     const [{ serveGuestsInTab }, mailboxCode, decisions] = await Promise.all([

@@ -1,8 +1,5 @@
 /** Computes what was merged after a disconnection, for the UI. */
-import type { DocumentId } from '../../base/ids.ts';
-import type { Divergence } from '../../replica/log/divergence.ts';
-import type { Merge, MergedPage } from '../session/merge-session.ts';
-import type { LocalDocuments } from './local-documents.ts';
+import type { Merge } from '../session/merge-session.ts';
 import type { AuthorOf } from '../history/local-history.ts';
 import { changesIn } from '../history/written.ts';
 import type { WatchedMerge } from '../merge/merge-watch.ts';
@@ -19,11 +16,4 @@ export function mergeOf({ lanes, partitionedMs, joinedMs }: WatchedMerge, writer
     joinedMs,
     beads,
   };
-}
-
-export function mergedPages(lanes: Divergence, documents: LocalDocuments): Promise<readonly MergedPage[]> {
-  const ids = new Set<DocumentId>([...lanes.mine, ...lanes.theirs].flatMap(({ texts }) => texts));
-  return Promise.all(
-    [...ids].map(async documentId => ({ documentId, text: await documents.merged(documentId, lanes) })),
-  );
 }

@@ -37,7 +37,7 @@ export class LocalMailbox extends MailboxService implements MailboxSession {
 
   constructor(
     runtime: SpaceRuntime,
-    session: Pick<SpaceSession, 'catalogue' | 'files' | 'spaceList'>,
+    session: Pick<SpaceSession, 'catalogue' | 'files' | 'guests' | 'spaceList'>,
     changed: () => void,
     isCutOff: () => boolean,
   ) {

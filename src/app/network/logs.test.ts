@@ -7,8 +7,8 @@ const clock = (...entries: readonly (readonly [n: number, count: number])[]): Ma
   new Map(entries.map(([n, count]) => [replica(n), count]));
 
 test('every log is shown while there is room, in the order of the ids', () => {
-  const logs = logsOf({ clock: clock([2, 1], [0, 3]), clocks: new Map([[replica(1), clock([1, 4])]]) });
-  expect(logs).toEqual({ logs: [replica(0), replica(1), replica(2)], more: 0 });
+  const logs = logsOf({ clock: clock([2, 1], [3, 3]), clocks: new Map([[replica(1), clock([1, 4])]]) });
+  expect(logs).toEqual({ logs: [replica(1), replica(2), replica(3)], more: 0 });
 });
 
 test('when there is none, what differs somewhere is shown before what is equal everywhere', () => {

@@ -5,7 +5,7 @@ import { userEvent } from 'vitest/browser';
 import '../../ui/tokens.css';
 import { pageLengthMax } from '../documents/markdown-files.ts';
 import { PlainPage } from '../testing/plain-page.ts';
-import { PlainValues } from '../testing/plain-session.ts';
+import { PlainValues } from '../testing/plain-values.ts';
 import { openEditor } from './editor.ts';
 import { language } from './markdown.ts';
 import { preview } from './preview/preview.ts';
@@ -101,7 +101,7 @@ test.each([
   ['a table', '| a | b |\n|---|---|\n'],
   ['a quote with an open star in each line', '> *said\n'],
 ])(
-  '%s of any length is read in stretches, so that a key has one of them read again',
+  '%s of any length is read in ranges, so that a keystroke re-parses only one',
   { tags: 'rest' },
   (_, line) => {
     const tree = language.parser.parse(lines(500_000, line));

@@ -1,9 +1,13 @@
 /** The mailbox of the space that is open in this tab. */
+import type { DocumentId } from '../../base/ids.ts';
+import type { GuestService } from '../../guests/members/service.ts';
+import { guestLinksMap, liveLinks } from '../../services/guest-links/links.ts';
 import { promisesOf } from '../../space/mailbox/promises.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { MailboxService } from '../../space/services/mailbox.ts';
-import type { NamesService } from '../../space/services/names.ts';
+import { useNames } from '../../space/services/names.ts';
 import { endsWithin } from '../../space/until.ts';
+import { lineIsFree } from '../chunks.ts';
 import type { MailboxSession, MailboxView } from '../session/mailbox-session.ts';
 import type { SpaceList } from '../session/space-list-session.ts';
 import { pageServers } from '../session/page-servers.ts';
@@ -27,22 +31,19 @@ const declinedKey = 'mailboxDeclined';
 
 export class LocalMailbox extends MailboxService implements MailboxSession {
   readonly #runtime: SpaceRuntime;
-  readonly #names: NamesService;
   readonly #catalogue: SpaceSession['catalogue'];
   readonly #spaceList: SpaceList;
   readonly #isCutOff: () => boolean;
 
   constructor(
     runtime: SpaceRuntime,
-    names: NamesService,
-    session: SpaceSession,
+    session: Pick<SpaceSession, 'catalogue' | 'files' | 'guests' | 'spaceList'>,
     changed: () => void,
     isCutOff: () => boolean,
   ) {
     // The Content Security Policy allows no request to a server that only a link names.
-    super(runtime, { names, servers: pageServers(), files: () => session.files?.(), isCutOff });
+    super(runtime, { servers: pageServers(), files: () => session.files(), isCutOff });
     this.#runtime = runtime;
-    this.#names = names;
     this.#isCutOff = isCutOff;
     this.#spaceList = session.spaceList;
     this.#catalogue = session.catalogue;
@@ -60,6 +61,13 @@ export class LocalMailbox extends MailboxService implements MailboxSession {
     };
     session.catalogue.subscribe(loadAdmins);
     loadAdmins();
+    const unsubscribe = session.catalogue.subscribe(() => serveGuests());
+    const serveGuests = (): void => {
+      if (!session.catalogue.document.root.has(guestLinksMap)) return;
+      unsubscribe();
+      void lineIsFree().then(() => session.guests());
+    };
+    serveGuests();
     markNews(runtime.spaceId, false);
     void endsWithin(runtime.platform, ownFirstMs, this.sync()).then(() => this.#startVisits());
   }
@@ -67,7 +75,7 @@ export class LocalMailbox extends MailboxService implements MailboxSession {
   override setOn(isOn: boolean): void {
     super.setOn(isOn);
     // This writes the device's name, so that the first upload has it.
-    this.#names.tick();
+    useNames(this.#runtime).tick();
   }
 
   /** They concern other spaces, so they outlive this one's keys. */
@@ -81,6 +89,16 @@ export class LocalMailbox extends MailboxService implements MailboxSession {
       visits.runIn(othersMs.every);
     });
     visits.runIn(othersMs.first);
+  }
+
+  /** The mailbox and this sheet's inboxes were read after its last change. */
+  hasAllRequests(documentId: DocumentId, guests: GuestService | undefined): boolean {
+    const { isOn, isFetched, isCurrent, failure } = this.status;
+    const { isOnline, gate } = this.#runtime.replica;
+    if (!isOn || !isFetched || !isCurrent || failure !== undefined || !isOnline) return false;
+    return liveLinks(this.#catalogue.document, gate).every(
+      link => link.documentId !== documentId || guests?.statusOf(link) === 'published',
+    );
   }
 
   get isUndecided(): boolean {

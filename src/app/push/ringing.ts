@@ -13,16 +13,19 @@ import { bellsMap, bellsOf } from '../../workspace/model/bells.ts';
 import { nodeOf } from '../../workspace/model/edits.ts';
 import { Finder } from '../news/findings.ts';
 import { Naming } from '../session/naming.ts';
-import type { SpaceSession } from '../session/space-session.ts';
+import type { ContentSession, SpaceSession } from '../session/space-session.ts';
 
 type Edits = ReturnType<typeof loggedEditsOf>;
 
 export class Ringing {
-  readonly #session: SpaceSession;
+  readonly #session: ContentSession & Pick<SpaceSession, 'mailbox'>;
   readonly #runtime: SpaceRuntime;
   readonly #server: string;
   readonly #sinceMs: number;
-  /** Of the scanned operations. A text also has earlier mentions, which must not ring again. */
+  /**
+   * The lowest counter of the scanned operations. A text also has earlier mentions, which must not ring
+   * again.
+   */
   #firstCounter = Infinity;
   /** The length of our log, as far as it has been scanned. */
   #scanned: number;
@@ -31,7 +34,12 @@ export class Ringing {
   readonly #due = new Set<string>();
 
   /** Nothing written before `sinceMs` rings. */
-  constructor(session: SpaceSession, runtime: SpaceRuntime, server: string, sinceMs: number) {
+  constructor(
+    session: ContentSession & Pick<SpaceSession, 'mailbox'>,
+    runtime: SpaceRuntime,
+    server: string,
+    sinceMs: number,
+  ) {
     this.#session = session;
     this.#runtime = runtime;
     this.#server = server;

@@ -123,7 +123,7 @@ export class WsSafety extends LitElement {
     const runtime = this.session?.runtime;
     if (runtime !== undefined && hasRecord())
       ownPerson(runtime).then(person => (this.person = person), console.warn);
-    this.session?.vault?.().then(vault => (this.vault = vault), console.warn);
+    this.session?.vault().then(vault => (this.vault = vault), console.warn);
   }
   readonly #takeLink = (): void => {
     const [, secret] = location.hash.split(addHref);
@@ -135,8 +135,9 @@ export class WsSafety extends LitElement {
   };
 
   async #run(task: Task): Promise<void> {
-    const [{ session }, runtime] = [this, this.session?.runtime];
-    if (session === undefined || runtime === undefined) return;
+    const { session } = this;
+    if (session === undefined) return;
+    const { runtime } = session;
     this.#task.abort();
     const { signal } = (this.#task = new AbortController());
     this.lines = new Map();
@@ -152,7 +153,7 @@ export class WsSafety extends LitElement {
         await aborted(signal);
         lock?.release();
       });
-      const [person] = await Promise.all([ownPerson(runtime), session.loadMailbox?.(), findPublicRoot()]);
+      const [person] = await Promise.all([ownPerson(runtime), session.loadMailbox(), findPublicRoot()]);
       this.person = person;
       await task({
         session,
@@ -206,8 +207,8 @@ export class WsSafety extends LitElement {
       vault?.keeper === 'this' || vault?.keeper === 'other',
     ];
     const [isInMailbox, isInVault] = [mailbox?.isCurrent === true, hasVault && vault?.behind === 0];
-    const reach = (key && runtime?.locks.loaded?.pointerHosts.reachOf(key)) ?? 'nowhere';
-    const untilMs = key && runtime && recoverableUntilMs(runtime, mailbox, key);
+    const reach = (key && runtime.locks.loaded?.pointerHosts.reachOf(key)) ?? 'nowhere';
+    const untilMs = key && recoverableUntilMs(runtime, mailbox, key);
     const hasWayBack =
       own.some(one => current.includes(one)) ||
       untilMs !== undefined ||
@@ -250,7 +251,7 @@ export class WsSafety extends LitElement {
         <button type="button" class="button primary" @click=${steps[next]}>${labelOf(next)}</button>
       </div>`;
     const rows = [
-      [facts.thisDevice, deviceLabel(runtime && ownKind(runtime.platform), session.deviceId)],
+      [facts.thisDevice, deviceLabel(ownKind(runtime.platform), session.deviceId)],
       [facts.devices, facts.copies(devices.length, current.length)],
       [facts.own, facts.copies(own.length, own.filter(one => current.includes(one)).length)],
       [facts.mailbox, hasMailbox ? stateOf(true, isInMailbox) : facts.off],
@@ -264,7 +265,7 @@ export class WsSafety extends LitElement {
       [facts.vault, stateOf(hasVault, isInVault)],
       ...(key ? [[facts.fingerprint, fingerprintOf(key)]] : []),
     ];
-    const code = key && runtime && [[facts.code, coverageOf({ runtime, mailbox: session.mailbox }, key)]];
+    const code = key && [[facts.code, coverageOf({ runtime, mailbox: session.mailbox }, key)]];
     const [strong, rest] = strings.verdict[verdict];
     return html`<p><b class=${verdict === 'safe' ? 'safe' : 'waiting'}>${strong}</b> ${rest}</p>
       ${code && factList(code)} ${recommended}

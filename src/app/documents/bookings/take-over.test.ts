@@ -12,12 +12,14 @@ function textOf(template: unknown): string {
   return host.textContent;
 }
 
-test('a recent decision counts as the decider’s presence, so no takeover is offered', () => {
+test('a recent decision counts as the Raft leader’s presence, so no takeover is offered', () => {
   const longAgoMs = Date.now() - 2 * givenUpAfterMs;
   const offered = (decidedMs: number | undefined): boolean => {
     const group = { recoverable: () => undefined, isRestored: false, decidedMs } as RaftGroupSession;
     const view = { state: 'member' } as RaftGroupView;
-    return textOf(takeOverFrom({ group }, view, longAgoMs)).includes('They’re gone for good');
+    return textOf(takeOverFrom({ group, mailbox: undefined }, view, longAgoMs)).includes(
+      'They’re gone for good',
+    );
   };
   expect([undefined, longAgoMs, Date.now() - givenUpAfterMs / 2].map(offered)).toEqual([true, true, false]);
 });

@@ -3,19 +3,19 @@ import { beforeEach, describe, expect, test } from 'vitest';
 import { page } from 'vitest/browser';
 import { showSpace } from '../../shell.ts';
 import { faultsInTheme } from '../../testing/axe.ts';
-import { PlainSession } from '../../testing/plain-session.ts';
+import { openSession, type TestSession } from '../../testing/session.ts';
 import { peer, replica, status } from '../../testing/plain-status.ts';
 import { screenForEach } from '../../testing/screen.ts';
 
 const root = screenForEach();
-let session: PlainSession;
+let session: TestSession;
 const [ana, bo, cleo] = [replica(1), replica(2), replica(3)];
 const together = { type: 'together', holding: 4, known: 4, keeping: false, signaling: 'connected' } as const;
 const show = () =>
   session.show(status(together, { peers: [peer(1), peer(2), peer(3)] }), ['Ana', 'Bo', 'Cleo']);
 
-beforeEach(() => {
-  session = new PlainSession('# Plan');
+beforeEach(async () => {
+  session = await openSession('# Plan');
 });
 function open(): void {
   showSpace(root(), session);
@@ -58,7 +58,7 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
       expect(await faultsInTheme(scheme)).toEqual([]);
     },
   );
-  test('of the wall, whole and parted', { tags: 'slow' }, async () => {
+  test('of the projected view, connected and partitioned', { tags: 'slow' }, async () => {
     document.documentElement.style.setProperty('color-scheme', scheme);
     await held();
     expect(await faultsInTheme(scheme)).toEqual([]);
@@ -69,7 +69,7 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
 });
 
 test(
-  'who says yes sits in a row, is parted with those behind the cut, and takes it back',
+  'a user who consents gets a row, is partitioned with those behind the cut, and can withdraw',
   { tags: 'rest' },
   async () => {
     await asked();
@@ -99,7 +99,7 @@ test('who says no is not asked again', async () => {
   await expect.element(question()).not.toBeInTheDocument();
 });
 
-test('the wall shows the rows, and where they are parted', { tags: 'rest' }, async () => {
+test('the projected view shows the rows, and where they are partitioned', { tags: 'rest' }, async () => {
   await held();
   await expect.element(wall().getByText('2 of them let you part it')).toBeVisible();
   await expect.element(wall().getByRole('region', { name: 'Row 4' })).toHaveTextContent('Bo');

@@ -210,7 +210,8 @@ test('seats and tickets, by keyboard, on a phone as well @slow', async ({ browse
     if (n > 1) await bo.bookAnyway();
     await expect(bo.wish('Raffle').filter({ hasText: /^Confirmed/ })).toHaveCount(n);
   }
-  await expect(page.getByRole('button', { name: 'Sign up: Raffle' })).toBeDisabled();
+  await expect(page.getByRole('button', { name: 'Join waiting list: Raffle' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Sign up: Raffle' })).toHaveCount(0);
   const width = await bo.page.evaluate(() => document.documentElement.scrollWidth);
   expect(width).toBeLessThanOrEqual(390);
   expect(errorsOf([ana, bo])).toEqual([]);
@@ -230,7 +231,7 @@ test('a ticket that a device has in hand is certain at once while nobody else is
   await ana.allowOfflineSignUp();
   // Each has one ready for itself.
   for (const one of [ana, bo])
-    await expect(one.slot('Lantern').locator('.left')).toHaveText('11 of 12 left, 1 on other devices');
+    await expect(one.slot('Lantern').locator('.left')).toHaveText('11 of 12 free, 1 on other devices');
   await bo.writer.switchNetwork(false);
   const take = bo.page.getByRole('button', { name: 'Sign up: Lantern' });
   await take.click();
@@ -240,7 +241,7 @@ test('a ticket that a device has in hand is certain at once while nobody else is
   await expect(bo.wish('Lantern').last()).toHaveText(/^Requested\. Waiting for Ana/);
   await bo.writer.switchNetwork(true);
   await expect(bo.wish('Lantern')).toHaveText([/Confirmed/, /Confirmed/]);
-  await expect(ana.slot('Lantern').locator('.left')).toHaveText(/^10 of 12 left/);
+  await expect(ana.slot('Lantern').locator('.left')).toHaveText(/^10 of 12 free/);
   expect(errorsOf([ana, bo])).toEqual([]);
 });
 
@@ -266,7 +267,7 @@ test('[BOOK4] the last place waits for the device that holds it, until the organ
   await ana.offer('Lantern');
   await ana.allowOfflineSignUp();
   for (const one of [ana, bo])
-    await expect(one.slot('Lantern').locator('.left')).toHaveText('11 of 12 left, 1 on other devices');
+    await expect(one.slot('Lantern').locator('.left')).toHaveText('11 of 12 free, 1 on other devices');
   await bo.writer.switchNetwork(false);
   const signUp = ({ page }: Booker) => page.getByRole('button', { name: 'Sign up: Lantern' }).click();
   await signUp(bo);

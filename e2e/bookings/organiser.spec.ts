@@ -68,10 +68,10 @@ test('a series is corrected, printed and deleted, and a tie is settled @slow', a
   await look(page, 'fewer');
   await page.getByRole('spinbutton', { name: 'Places' }).fill('3');
   await button(page, 'Save').click();
-  await expect(ana.slot('East').nth(1)).toContainText('1 of 3 left');
+  await expect(ana.slot('East').nth(1)).toContainText('1 of 3 free');
   await button(page, /^Sign up: East, Sat 27 Mar/).click();
   await ana.bookAnyway();
-  await expect(ana.slot('East').nth(1)).toContainText('0 of 3 left');
+  await expect(ana.slot('East').nth(1)).toContainText('Full');
   await page.getByText('How bookings work').click();
   await choose(page, /^West, Sat 27 Mar.*more/, 'Remove this and following');
   await button(page, 'Delete').click();
@@ -108,6 +108,8 @@ test('a series is corrected, printed and deleted, and a tie is settled @slow', a
   await choose(page, 'Poll options', 'Close poll');
   await look(page, 'tie');
   await button(page, 'Choose as the result').last().click();
+  await expect(page.locator('.dates li').filter({ hasText: 'Chosen' })).toHaveText([/ 20 /]);
+  await expect(button(page, /Best/)).toHaveCount(0);
   await expect(page.getByRole('region', { name: 'Result' }).locator('strong')).toHaveText(/ 20 /);
   await button(page, 'Edit').click();
   await expect(button(page, 'Poll options')).toBeHidden();

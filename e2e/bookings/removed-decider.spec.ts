@@ -51,8 +51,8 @@ test('the ticket that a removed device had in hand goes back on sale @slow', asy
   await ana.offer('Lantern');
   await ana.allowOfflineSignUp();
   const left = ana.slot('Lantern').locator('.left');
-  await expect(left).toHaveText('11 of 12 left, 1 on other devices');
+  await expect(left).toHaveText('11 of 12 free, 1 on other devices');
   await lockWithout(ana.writer, [eli.writer]);
-  await expect(left).toHaveText('12 of 12 left');
+  await expect(left).toHaveText('12 of 12 free');
   expect(errorsOf([ana])).toEqual([]);
 });

@@ -123,6 +123,7 @@ test('a club plans a date, books, waits, assigns cards, and finds what is new af
   await choose(ana, 'Poll options', 'Close poll');
   await expect(bo.getByText('Ana closed this poll.')).toBeVisible();
   await expect(button(bo, /^Yes: /)).toHaveCount(0);
+  await expect(button(bo, /Chosen/)).toContainText('10 Apr 2038');
   expect((await calendar(bo, () => button(bo, 'Add to calendar').click())).times).toEqual([
     '2038-04-10T16:00 2038-04-10T18:00',
   ]);

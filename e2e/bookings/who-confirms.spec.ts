@@ -9,7 +9,7 @@ import {
   main,
   makeLink,
   member,
-  memberOf12,
+  releasedMember,
   phone,
 } from '../guests/guest-screens.ts';
 import { expect, test } from '../support/test.ts';
@@ -58,7 +58,7 @@ test('[VOTE12] beside faf9f73f: a handover, a pending choice, a reply, a late re
   test.slow();
   const ana = await member(browser, plainServer.url, 'Ana');
   const { page } = ana;
-  const old = await memberOf12(browser, await hallOf(ana), 'Old');
+  const old = await releasedMember(browser, 'faf9f73f', await hallOf(ana), 'Old');
   await old.decides(1);
   await choose(page, 'Sheet options', 'Ask a question…');
   await page.getByLabel('Question', { exact: true }).fill('What for?');

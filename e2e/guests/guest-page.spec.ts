@@ -3,7 +3,9 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import {
+  addDates,
   ask,
+  askQuestion,
   button,
   cancel,
   choose,
@@ -13,7 +15,7 @@ import {
   main,
   makeLink,
   member,
-  memberOf12,
+  releasedMember,
   ownBookings,
   phone,
   slot,
@@ -31,20 +33,6 @@ async function makeSheet(page: Page, title: string, description: string): Promis
   await choose(page, 'New document', 'Bookings');
   await page.getByRole('textbox', { name: 'Name of the booking sheet' }).fill(title);
   await page.getByRole('textbox', { name: 'Description' }).fill(description);
-}
-async function addDates(page: Page, fields: Record<string, string>, count: number): Promise<void> {
-  await button(page, 'Dates…').click();
-  for (const [label, value] of Object.entries(fields))
-    await dialog(page)
-      .getByLabel(new RegExp(`^${label}`))
-      .fill(value);
-  await button(page, new RegExp(`^Add ${String(count)} dates?$`)).click();
-}
-async function askQuestion(page: Page, question: string, isShared: boolean): Promise<void> {
-  await choose(page, 'Sheet options', 'Ask a question…');
-  await page.getByLabel('Question', { exact: true }).fill(question);
-  await page.getByLabel('Show new replies to guests too').setChecked(isShared);
-  await button(page, 'Save').click();
 }
 async function shareLink(page: Page, prepare?: () => Promise<void>): Promise<string> {
   await button(page, 'Share').tap();
@@ -355,7 +343,7 @@ test('[GUEST23] a tab of faf9f73f may answer a waiting guest with Taken, and lea
   const [una, ivy] = waiting as [Page, Page];
   await cancel(leo, 'Grill');
   await comesToSay(una, 'Confirmed');
-  const old = await memberOf12(browser, await invitationOf(ana), 'Bo');
+  const old = await releasedMember(browser, 'faf9f73f', await invitationOf(ana), 'Bo');
   await old.go('Shifts');
   await comesToSay(ivy, 'Taken');
   for (const one of [old, ana]) await expect(one.slot('Grill').locator('.owner')).toContainText('Una');

@@ -96,6 +96,21 @@ export async function choose(page: Page, menu: string | RegExp, item: string): P
   await button(page, menu).click();
   await page.getByRole('menuitem', { name: item }).click();
 }
+export async function addDates(page: Page, fields: Record<string, string>, count: number): Promise<void> {
+  await button(page, 'Dates…').click();
+  for (const [label, value] of Object.entries(fields))
+    await page
+      .getByRole('dialog')
+      .getByLabel(new RegExp(`^${label}`))
+      .fill(value);
+  await button(page, new RegExp(`^Add ${String(count)} dates?$`)).click();
+}
+export async function askQuestion(page: Page, question: string, isShared: boolean): Promise<void> {
+  await choose(page, 'Sheet options', 'Ask a question…');
+  await page.getByLabel('Question', { exact: true }).fill(question);
+  await page.getByLabel('Show new replies to guests too').setChecked(isShared);
+  await button(page, 'Save').click();
+}
 export async function makeLink(page: Page, title: string, showsNames = false): Promise<string> {
   await choose(page, `${title}: more`, 'Guest link…');
   if (showsNames) {
@@ -114,10 +129,15 @@ export async function invitationOf({ page, writer }: Booker): Promise<string> {
   return takeLink(writer);
 }
 
-/** A member whose tab runs the released 1.2.0. */
-export async function memberOf12(browser: Browser, url: string, name: string): Promise<Booker> {
+/** A member whose tab runs the released app in `archive`. */
+export async function releasedMember(
+  browser: Browser,
+  archive: string,
+  url: string,
+  name: string,
+): Promise<Booker> {
   const context = await browser.newContext({ ...berlin, serviceWorkers: 'block' });
-  const app = releasedPath('faf9f73f', 'app');
+  const app = releasedPath(archive, 'app');
   await context.route(/\/assets\//, route =>
     route.fulfill({ path: join(app, new URL(route.request().url()).pathname) }),
   );

@@ -16,7 +16,7 @@ import {
   main,
   makeLink,
   member,
-  memberOf12,
+  releasedMember,
   phone,
 } from './guest-screens.ts';
 import { releasedPath } from '../released/unpack.ts';
@@ -96,7 +96,7 @@ test('[GUEST22] past the window a page of 755f7a18 books and cancels, and a tab 
   await expect.poll(() => statesOf(quin), { timeout: 30_000 }).toEqual(['confirmed', 'confirmed']);
   expect(quin.answer.revision).toBe(101);
 
-  const old = await memberOf12(browser, await invitationOf(ana), 'Bo');
+  const old = await releasedMember(browser, 'faf9f73f', await invitationOf(ana), 'Bo');
   await old.page.getByRole('link', { name: 'Boat' }).first().click();
   await expect(old.page.getByText('3 bookings')).toBeVisible({ timeout: 30_000 });
   const laptop = ana.page.context();
@@ -114,6 +114,15 @@ test('[GUEST22] past the window a page of 755f7a18 books and cancels, and a tab 
   await comesToSay(pia, 'You can book up to');
   await expect(main(pia)).toContainText('Confirmed');
   await look(pia, 'season-guest');
+  // No member may come online for months, so the window's last day can pass.
+  const late = await phone(browser, 'about:blank');
+  await late.clock.setFixedTime(new Date('2038-07-20T23:00+02:00'));
+  await late.goto(link);
+  await expect(main(late)).toContainText(/You can book up to Tue,? 20 Jul/);
+  await late.clock.setFixedTime(new Date('2038-07-21T00:01+02:00'));
+  await comesToSay(late, 'Ask the organiser about them.');
+  await expect(main(late)).not.toContainText('You can book up to');
+  await late.close();
 
   await button(back, /18 Mar.*11:00.*14:00.*: more|Mar 18.*11:00.*2:00.*: more/).click();
   const cancel = back.getByRole('menuitem', { name: 'Cancel for them…' });

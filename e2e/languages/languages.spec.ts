@@ -1,7 +1,7 @@
 /** The app in other languages, and beside them. pseudo-language.spec.ts goes through the screens. */
 import type { Page } from '@playwright/test';
 import { Booker } from '../bookings/booking.ts';
-import { button, invitationOf, main, makeLink, memberOf12, phone } from '../guests/guest-screens.ts';
+import { button, invitationOf, main, makeLink, releasedMember, phone } from '../guests/guest-screens.ts';
 import { expect, test } from '../support/test.ts';
 import { Writer } from '../support/writer.ts';
 import { inLanguage } from './tour/pseudo-language.ts';
@@ -60,7 +60,7 @@ test('a German tab, an American one and one of 1.2.0 add the same date, and get 
   const ana = new Booker(await Writer.open(await contextIn('en-US'), plainServer.url, 'Ana'), 'Ana');
   await ana.makeSheet('Hall');
   const link = await invitationOf(ana);
-  const old = await memberOf12(browser, link, 'Old');
+  const old = await releasedMember(browser, 'faf9f73f', link, 'Old');
   const uta = await Writer.open(await contextIn('de-DE'), link, 'Uta');
   const apart = [ana.writer, old.writer];
   await expect(button(old.page, 'Dates…')).toBeVisible();

@@ -296,7 +296,7 @@ test('755f7a18: a waiting guest’s request arrives with its reply, and a closed
   const { page } = await Writer.open(await browser.newContext(tall), link);
   await open(page, 'Boat and cabins');
   const raft = page.getByRole('main').getByRole('listitem').filter({ hasText: 'Raft' }).first();
-  await expect(raft).toContainText(/Quin \(guest\): “A dog”[^]*Quin \(guest\) asked first/);
+  await expect(raft).toContainText(/Quin \(guest\) asked first.*: “A dog”/);
   await expect(page.getByRole('main')).toContainText(
     'New bookings are confirmed when Bo next opens Peerloom.',
   );

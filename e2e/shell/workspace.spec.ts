@@ -102,11 +102,9 @@ test('the search finds every card, a comment that has followed its words, and wh
   await page.getByRole('spinbutton', { name: 'How many' }).fill('1');
   await page.keyboard.press('Enter');
   const take = page.getByRole('button', { name: 'Sign up: Minibus' });
-  const colour = () => take.evaluate(button => getComputedStyle(button).color);
-  const enabled = await colour();
   await take.click();
-  await expect(take).toBeDisabled();
-  expect(await colour()).not.toBe(enabled);
+  await expect(page.getByRole('listitem').filter({ hasText: 'Minibus' }).getByText('Full')).toBeVisible();
+  await expect(take).toHaveCount(0);
   await search(page).fill('rosalind minibus');
   await expect(results(page)).toHaveText([/Minibus · Rosalind/]);
 

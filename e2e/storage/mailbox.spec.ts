@@ -110,9 +110,7 @@ test('with no two browsers open at once, a guest reads, votes and books, and lat
   await bo.page.locator('ws-poll .ballot').filter({ hasText: 'Saturday' }).click();
   await bo.go('Hall');
   await expect(bo.slot('Cabin').locator('.owner')).toHaveText(/Ana\s*$/);
-  await bo.page.getByRole('button', { name: 'Cabin: more' }).click();
-  await expect(bo.page.getByRole('menuitem', { name: 'Join waiting list' })).toBeVisible();
-  await bo.page.keyboard.press('Escape');
+  await expect(bo.page.getByRole('button', { name: 'Join waiting list: Cabin' })).toBeVisible();
   await bo.book('Boat');
   await expect(bo.wish('Boat')).toHaveText(/^Requested\. Waiting for/);
   await bo.page.getByText('How bookings work').click();

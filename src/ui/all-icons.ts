@@ -5,6 +5,8 @@ import { icon, icons as first } from './icons.ts';
 export const icons = {
   ...first,
   check: icon(svg`<path d="M20 6 9 17l-5-5"/>`),
+  confirmed: icon(svg`<circle cx="12" cy="12" r="10"/><path d="m8 12 3 3 5-6"/>`),
+  clock: icon(svg`<circle cx="12" cy="12" r="10"/><path d="M12 7v5l3.5 2.5"/>`),
   down: icon(svg`<path d="m6 9 6 6 6-6"/>`),
   next: icon(svg`<path d="m9 6 6 6-6 6"/>`),
   maybe: icon(svg`<path d="M4 14c2.5-5.5 5.5-5 8-2s5.5 3.5 8-2"/>`),

@@ -40,6 +40,22 @@ class WsQuestion extends LitElement {
       .fields .tick input {
         min-height: 0;
       }
+      .fields [role='radiogroup'] label {
+        display: flex;
+        align-items: center;
+        gap: 10px;
+        min-height: 44px;
+        padding-block: 4px;
+        color: var(--ink);
+      }
+      .fields [role='radiogroup'] input {
+        flex: none;
+        width: 18px;
+        height: 18px;
+        min-height: 0;
+        margin: 0;
+        accent-color: var(--thread);
+      }
       ::file-selector-button {
         height: 100%;
         min-height: 36px;

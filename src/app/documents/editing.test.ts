@@ -270,6 +270,28 @@ describe('what others voted for', () => {
   );
 });
 
+describe('a closed poll', () => {
+  const chosen = () =>
+    page
+      .getByText('Chosen', { exact: true })
+      .elements()
+      .map(mark => mark.closest('li')?.querySelector('.title')?.textContent);
+
+  test('marks its winner, and none while it is open or tied', async () => {
+    votes(bo, 0);
+    votes({ ...bo, deviceId: device(8), name: 'Cy' }, 1);
+    open(pollId);
+    await choose('Poll options', 'Close poll');
+    await expect.element(button('Choose as the result').last()).toBeVisible();
+    expect(chosen()).toEqual([]);
+    await button('Choose as the result').last().click();
+    await expect.poll(chosen).toEqual(['South']);
+    await expect.element(button(/^South, 1 vote/)).toHaveAccessibleDescription('Chosen');
+    await choose('Poll options', 'Reopen poll');
+    await expect.poll(chosen).toEqual([]);
+  });
+});
+
 describe('people', () => {
   test('two devices of one person have one vote, which either can change', { tags: 'rest' }, async () => {
     (await session.group.loadPersons()).ours = [device(0), device(1)];

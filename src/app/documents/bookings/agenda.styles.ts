@@ -7,19 +7,27 @@ export const agendaStyles = css`
   }
   .day h2,
   .turn h2 {
-    padding: 12px 0 2px;
     color: var(--ink-2);
     font-size: 14px;
+    font-weight: 600;
     line-height: 20px;
   }
-  .hours {
-    margin-inline-end: 4px;
-    font-variant-numeric: tabular-nums;
+  .day h2 {
+    padding: 16px 0 2px;
+    font-size: 15px;
   }
-  .title small {
-    color: var(--ink-3);
-    font-size: 13px;
-    white-space: nowrap;
+  .day h3 {
+    padding: 10px 0 2px;
+    font-size: 15px;
+    font-weight: 600;
+    line-height: 20px;
+    overflow-wrap: anywhere;
+  }
+  .day h2 + h3 {
+    padding-top: 4px;
+  }
+  .views + .tiles {
+    margin-top: 8px;
   }
   .views,
   .turn {
@@ -43,9 +51,6 @@ export const agendaStyles = css`
     justify-content: space-between;
     margin: 8px 0;
   }
-  .turn h2 {
-    padding: 0;
-  }
   .turn .button {
     min-width: 44px;
     font-size: 20px;
@@ -61,13 +66,19 @@ export const agendaStyles = css`
   }
   .week > div {
     display: grid;
-    flex: var(--columns) 1 calc(var(--columns) * 96px);
+    flex: var(--columns) 1 calc(var(--columns) * 112px);
     grid-template-columns: repeat(var(--columns), minmax(0, 1fr));
     gap: 4px;
   }
   .week > div > div {
     display: grid;
     gap: 4px;
+  }
+  .week + .day {
+    max-width: var(--measure);
+  }
+  .week + .day .tiles > ul {
+    grid-template-columns: minmax(0, 1fr);
   }
   .week h3 {
     grid-column: 1 / -1;
@@ -77,10 +88,20 @@ export const agendaStyles = css`
     font-size: 13px;
     font-weight: 400;
   }
+  .column {
+    padding-inline-start: 7px;
+    font-size: 14px;
+    font-weight: 600;
+    line-height: 20px;
+    overflow-wrap: anywhere;
+  }
   .cell {
+    position: relative;
+    display: flex;
+    flex-direction: column;
     min-height: 44px;
     padding: 4px 6px;
-    border: 1px solid var(--line-control);
+    border: 1px solid color-mix(in srgb, var(--thread) 65%, var(--sheet));
     border-radius: var(--radius);
     background: var(--sheet);
     font-size: 13px;
@@ -88,20 +109,22 @@ export const agendaStyles = css`
     text-align: start;
     overflow-wrap: anywhere;
   }
-  .cell :is(b, span) {
-    display: block;
+  .cell .vacant {
+    color: var(--thread);
   }
   .cell b {
+    color: var(--ink);
+    font-size: 14px;
     font-weight: 600;
   }
   .cell.gone {
     border-color: var(--line);
-    background: var(--shade);
+    background: color-mix(in srgb, var(--line-soft) 55%, var(--sheet));
     color: var(--ink-2);
   }
   .cell.mine {
-    border-color: var(--thread);
-    background: var(--thread-soft);
+    border-color: var(--safe);
+    background: color-mix(in srgb, var(--safe) 7%, var(--sheet));
   }
   .cell[aria-pressed='true'] {
     box-shadow: 0 0 0 2px var(--thread);

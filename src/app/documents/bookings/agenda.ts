@@ -1,55 +1,34 @@
 /**
  * Renders a sheet's slots in time order: undated ones first, then a heading for each of the viewer's days,
- * with the past collapsed. Alternatively one week as a grid, with the chosen slot's row below it.
+ * with the past collapsed. Alternatively one week as a grid, with the chosen slot's tile below it.
  */
 import { html, nothing, type LitElement, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import type { SheetSlot } from '../../../services/bookings/booking-sheet.ts';
 import { bundled } from '../../../ui/bundles.ts';
-import { viewerZone, wallTime, type TimeSpan } from '../../../base/time-span.ts';
+import { viewerZone, wallTime } from '../../../base/time-span.ts';
 import { reportUnloaded } from '../dates/dates.ts';
 import type { weekOf } from '../dates/series.ts';
 import { strings } from './strings.ts';
 import { isPast } from '../../../workspace/model/sheet.ts';
-import { showSpan, type ShownSpan } from '../dates/local-dates.ts';
+import { byName, daysOf, shownOf, type Day } from './days.ts';
+import { namesShown } from './people-of-slot.ts';
+import { dayGrid, type CellOwner, type WeekView } from './week-grid.ts';
 import { dayText } from '../../../ui/wall-dates.ts';
 
 const zone = viewerZone();
 
-/** Formatting is slow, and the sheet is read anew after each change. */
-const shownSpans = new Map<string, ShownSpan>();
-function shownOf(when: TimeSpan): ShownSpan {
-  const key = [when.startMs, when.endMs, when.zone, when.isAllDay].join();
-  const shown = shownSpans.get(key) ?? showSpan(when, zone);
-  shownSpans.set(key, shown);
-  return shown;
-}
-
-/** A slot's title. The day is in the heading above it. */
-export function titleOf({ title, when }: SheetSlot): TemplateResult {
-  if (when === undefined) return html`<span class="title">${title || strings.untitled}</span>`;
-  const { hours, elsewhere } = shownOf(when);
+/** A slot's title. The day is in a heading above it, and with `hasHeading` so is its name. */
+export function titleOf({ title, when }: SheetSlot, hasHeading: boolean): TemplateResult {
+  if (when === undefined) return html`<span class="title"><b>${title || strings.untitled}</b></span>`;
+  const { shortHours, ending, elsewhere } = shownOf(when);
   return html`<span class="title"
-    ><span class="hours">${hours}</span> ${when.label} ${elsewhere && html`<small>${elsewhere}</small>`}</span
+    ><b class="hours">${shortHours}</b> ${ending && html`<small class="ending">${ending}</small> `}<span
+      class=${hasHeading ? 'sr-only' : 'label'}
+      >${when.label}</span
+    >
+    ${elsewhere && html`<small class="elsewhere">${elsewhere}</small>`}</span
   >`;
-}
-
-interface Day {
-  readonly date: string;
-  readonly name: string;
-  readonly lines: SheetSlot[];
-}
-function daysOf(slots: readonly SheetSlot[]): Map<string, Day> {
-  const days = new Map<string, Day>();
-  for (const slot of slots) {
-    if (slot.when === undefined) continue;
-    const { date, day: name } = shownOf(slot.when);
-    const day = days.get(date) ?? { date, name, lines: [] };
-    days.set(date, day);
-    day.lines.push(slot);
-  }
-  // A whole day keeps its date in every zone, so the order of instants is not always that of days.
-  return new Map([...days].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
 export interface AgendaView {
@@ -58,9 +37,9 @@ export interface AgendaView {
   readonly isMine?: (slot: SheetSlot) => boolean;
   /** A slot with an undecided request is not folded away after its date. */
   readonly isUndecided?: (slot: SheetSlot) => boolean;
-  readonly row: (slot: SheetSlot) => unknown;
-  /** One word or two for a cell of the week. */
-  readonly brief: (slot: SheetSlot) => { readonly label: string; readonly state: 'free' | 'mine' | 'gone' };
+  /** `hasHeading`: the slot's name stands above its group. */
+  readonly tile: (slot: SheetSlot, hasHeading: boolean) => unknown;
+  readonly ownersOf: (slot: SheetSlot) => readonly CellOwner[];
 }
 
 export class Agenda {
@@ -98,12 +77,7 @@ export class Agenda {
     const slots = this.#isMineOnly && hasDates && view.isMine ? all.filter(view.isMine) : all;
     const nowMs = Date.now();
     const dated = slots.filter(({ when }) => when !== undefined);
-    const texts = bundled(
-      slots.filter(({ when }) => when === undefined),
-      58,
-      view.row,
-    );
-
+    const undated = slots.filter(({ when }) => when === undefined);
     const isFolded = (one: SheetSlot): boolean => isPast(one, nowMs) && view.isUndecided?.(one) !== true;
     const coming = dated.filter(one => !isFolded(one));
     const past = dated.filter(isFolded);
@@ -150,7 +124,7 @@ export class Agenda {
       </div>
       ${dated.some(({ when }) => when && shownOf(when).elsewhere !== '') ? html`<p class="promise">${strings.agenda.ownTime(zone)}</p>` : nothing}
       ${hasDates && slots.length === 0 ? html`<p class="promise">${strings.agenda.noneMine}</p>` : nothing}
-      ${texts}
+      ${undated.length > 0 ? tilesOf(undated, view) : nothing}
       ${this.#week && hasDates ? this.#grid(this.#week.days, dated, view) : html`${this.#past(past, view)}${list(coming, view)}`}
     </div>`;
   }
@@ -171,7 +145,7 @@ export class Agenda {
     const days = daysOf(dated);
     const [firstDay = '', lastDay = ''] = [week[0], week.at(-1)];
     const busy = week.flatMap(date => days.get(date) ?? []);
-    const chosen = week.flatMap(date => days.get(date)?.lines ?? []).find(({ key }) => key === this.#chosen);
+    const chosen = week.flatMap(date => days.get(date)?.slots ?? []).find(({ key }) => key === this.#chosen);
     const turn = (weeks: number, label: string, sign: string) =>
       html`<button
         type="button"
@@ -181,59 +155,62 @@ export class Agenda {
       >
         ${sign}
       </button>`;
-    const cell = (slot: SheetSlot): TemplateResult => {
-      const { label: said, state } = view.brief(slot);
-      const choose = async (): Promise<void> => {
-        this.#chosen = slot.key;
-        this.#host.requestUpdate();
-        await this.#host.updateComplete;
-        this.#host.renderRoot.querySelector<HTMLElement>(`[data-key="${slot.key}"]`)?.focus();
-      };
-      return html`<button
-        type="button"
-        class="cell ${state}"
-        aria-pressed=${slot === chosen ? 'true' : 'false'}
-        @click=${() => void choose()}
-      >
-        <b>${slot.when && shownOf(slot.when).brief}</b> ${slot.when?.label}
-        <span>${said}</span>
-      </button>`;
+    const choose = async ({ key }: SheetSlot): Promise<void> => {
+      this.#chosen = key;
+      this.#host.requestUpdate();
+      await this.#host.updateComplete;
+      this.#host.renderRoot.querySelector<HTMLElement>(`[data-key="${key}"]`)?.focus();
     };
+    const weekView: WeekView = { ownersOf: view.ownersOf, chosen, choose: slot => void choose(slot) };
     return html`<div class="turn">
         ${turn(-1, strings.agenda.before, '‹')}
         <h2 aria-live="polite">${dayText(firstDay)} – ${dayText(lastDay)}</h2>
         ${turn(1, strings.agenda.after, '›')}
       </div>
       <div class="week">
-        ${busy.length === 0 ? html`<p class="promise">${strings.agenda.empty}</p>` : busy.map(day => dayGrid(day, cell))}
+        ${busy.length === 0 ? html`<p class="promise">${strings.agenda.empty}</p>` : busy.map(day => dayGrid(day, weekView))}
       </div>
       ${chosen && list([chosen], view)}`;
   }
 }
 
-const list = (slots: readonly SheetSlot[], { row: line }: AgendaView): unknown =>
+/** Slots without a time have longer titles, and those with many places have more names. */
+const needsWidth = ({ when, places }: SheetSlot): boolean => when === undefined || places > namesShown;
+
+/** What a tile adds to the height of its grid, in pixels, as an estimate for tiles that are not drawn yet. */
+const heightOf = (isWide: boolean): number => (isWide ? 68 : 34);
+
+function tilesOf(slots: readonly SheetSlot[], view: AgendaView, hasHeading = false): TemplateResult {
+  const isWide = slots.some(needsWidth);
+  return html`<div class="tiles ${isWide ? 'wide' : ''}">
+    ${bundled(slots, heightOf(isWide), slot => view.tile(slot, hasHeading))}
+  </div>`;
+}
+
+/** By name if names have several times, as a bar or a teacher does. The guests' page has the same rule. */
+function dayOf(slots: readonly SheetSlot[], view: AgendaView): unknown {
+  const named = byName(slots);
+  if (named.some(({ label }) => label === '') || 2 * named.length > slots.length) return tilesOf(slots, view);
+  return repeat(
+    named,
+    ({ label }) => label,
+    group =>
+      html`<h3 dir="auto">${group.label}</h3>
+        ${tilesOf(group.slots, view, true)}`,
+  );
+}
+
+function daySection({ name, slots }: Day, view: AgendaView): TemplateResult {
+  const height = 40 + heightOf(slots.some(needsWidth)) * slots.length;
+  return html`<div class="day" .style=${`contain-intrinsic-height: auto ${String(height)}px`}>
+    <h2>${name}</h2>
+    ${dayOf(slots, view)}
+  </div>`;
+}
+
+const list = (slots: readonly SheetSlot[], view: AgendaView): unknown =>
   repeat(
     daysOf(slots).values(),
     ({ date }) => date,
-    ({ name, lines }) =>
-      html`<div class="day" .style=${`contain-intrinsic-height: auto ${String(40 + 58 * lines.length)}px`}>
-        <h2>${name}</h2>
-        ${bundled(lines, 58, line)}
-      </div>`,
+    day => daySection(day, view),
   );
-
-/** More names than these are no courts or rooms, and share one column. */
-const columnsMax = 6;
-
-/** A column for each name, such as a court, and a row for each start. */
-function dayGrid({ name, lines }: Day, cell: (slot: SheetSlot) => TemplateResult): TemplateResult {
-  const labels = [...new Set(lines.map(({ when }) => when?.label ?? ''))].sort((a, b) =>
-    a.localeCompare(b, undefined, { numeric: true }),
-  );
-  const starts = [...new Set(lines.map(({ when }) => when?.startMs))];
-  const columns = labels.length <= columnsMax && starts.length < lines.length ? labels : [undefined];
-  return html`<div role="group" aria-label=${name} .style=${`--columns: ${String(columns.length)}`}>
-    <h3>${name}</h3>
-    ${starts.map(start => columns.map(label => html`<div>${lines.filter(({ when }) => when?.startMs === start && (label === undefined || when?.label === label)).map(cell)}</div>`))}
-  </div>`;
-}

@@ -18,7 +18,7 @@ import { strings as editingWords } from '../editing-strings.ts';
 import type { Editing } from '../editing.ts';
 import { checkName, entryOf, nameIn, targetOf, theirNameField } from '../for-someone.ts';
 import type { SlotState, SheetRequests } from './slot-state.ts';
-import { isFull, type WaitingState } from './people-of-slot.ts';
+import { isFull, type WaitingState } from './waiting.ts';
 import { replyField, replyIn } from './sign-up.ts';
 import { strings } from './organiser-strings.ts';
 

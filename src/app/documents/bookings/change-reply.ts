@@ -11,7 +11,7 @@ import type { Edit } from '../../../workspace/model/edits.ts';
 import { isOpen } from '../../../workspace/model/sheet.ts';
 import type { Editing } from '../editing.ts';
 import { entryOf, targetOf } from '../for-someone.ts';
-import type { WaitingState } from './people-of-slot.ts';
+import type { WaitingState } from './waiting.ts';
 import { replyField, replyIn } from './sign-up.ts';
 import type { SheetRequests, SlotState } from './slot-state.ts';
 import { strings } from './strings.ts';
@@ -32,8 +32,11 @@ async function changeReply(editing: Editing, requestId: string): Promise<void> {
   const { document } = editing.values;
   const before = replyReader(document)(requestId);
   const text = earlierQuestionOf(document, before) === undefined ? before.text : '';
-  const { asking, setting } = strings.question;
-  const form = await askFor({ ...asking, yes: setting.yes }, html`${replyField(editing, text)}`);
+  const { asking, changeTitle, setting } = strings.question;
+  const form = await askFor(
+    { ...asking, title: changeTitle, yes: setting.yes },
+    html`${replyField(editing, text)}`,
+  );
   if (form !== undefined) editing.apply(replying(editing, requestId, replyIn(form)));
 }
 

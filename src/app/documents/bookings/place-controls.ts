@@ -1,42 +1,48 @@
-/** The controls that book a slot's places: a single place, numbered seats, or tickets. */
+/** What a slot offers: the text about its free places, the action that books one, and its numbered seats. */
 import { html, nothing, type TemplateResult } from 'lit';
 import { isPast } from '../../../workspace/model/sheet.ts';
 import type { SlotState } from './slot-state.ts';
 import type { Selection } from './selection.ts';
 import { strings } from './strings.ts';
-import '../../people/ws-avatar.ts';
+import type { SlotAction, TileState } from './tile.ts';
 import { nameOf } from '../../../ui/names.ts';
 import { fullTitle } from '../dates/local-dates.ts';
 
 type Book = (place: number) => void;
 
-export function slotControl(
-  { slot, owners: [owner], asked, hasRoom }: SlotState,
-  isAwaited: boolean,
-  selection: Selection,
-  book: Book,
-): TemplateResult | typeof nothing {
+/** `isFull` counts the waiting list, which gets free places first. */
+export function tileStateOf({ requests }: SlotState, isFull: boolean): TileState {
+  if (requests.some(({ tone }) => tone === 'waiting')) return 'requested';
+  if (requests.some(({ tone }) => tone === 'safe')) return 'confirmed';
+  return isFull ? 'full' : 'free';
+}
+
+/** Empty for a single place whose owner or request is shown instead. */
+export function placesText({ slot, owners, asked, kept, hasRoom }: SlotState, isFull: boolean): string {
+  if (!hasRoom) return strings.full;
+  if (slot.kind === 'slot' && owners.length + asked.length > 0) return '';
+  if (isFull) return strings.noneFree;
+  const left = Math.max(0, slot.places - owners.length - kept);
+  return kept > 0 && slot.places > 1
+    ? strings.freeElsewhere(left, slot.places, kept)
+    : strings.free(left, slot.places);
+}
+
+/** For a slot that is not full. Seats have a button each. */
+export function bookAction({ slot, asked, hasRoom }: SlotState, run: () => void): SlotAction | undefined {
+  if (slot.kind === 'seats' || isPast(slot)) return undefined;
+  const title = fullTitle(slot);
+  if (slot.kind === 'tickets')
+    return { verb: strings.take, label: strings.takeOne(title), isEnabled: hasRoom, run };
+  if (asked.length > 0) return undefined;
+  return { verb: strings.book, label: strings.bookOne(title), isEnabled: hasRoom, run };
+}
+
+/** While several places are being chosen, a single place has a checkbox in place of its action. */
+export function isSelectable({ slot, owners, asked, hasRoom }: SlotState, selection: Selection): boolean {
   const chosen = selection.placesOf(slot);
-  const isFree = owner === undefined && asked.length === 0 && hasRoom;
-  if (chosen !== undefined && (isFree || chosen.length > 0)) return selection.checkbox(slot);
-  if (owner !== undefined) {
-    const { who = strings.someone, colour, isMine, isHeld } = owner;
-    return html`<span class="owner"
-      ><ws-avatar name=${who} colour=${colour}></ws-avatar
-      >${isMine ? (isHeld ? strings.heldForYou : strings.yours) : isHeld ? strings.holds(who) : nameOf(who)}</span
-    >`;
-  }
-  // The text below shows the request's outcome.
-  if (asked.length > 0 || isAwaited || isPast(slot)) return nothing;
-  return html`<button
-    type="button"
-    class="button book"
-    aria-label=${strings.bookOne(fullTitle(slot))}
-    ?disabled=${!hasRoom}
-    @click=${() => book(1)}
-  >
-    ${strings.book}
-  </button>`;
+  const isFree = owners.length + asked.length === 0 && hasRoom;
+  return slot.kind === 'slot' && chosen !== undefined && (isFree || chosen.length > 0);
 }
 
 export function seatControls(
@@ -71,20 +77,4 @@ export function seatControls(
       </button>`;
     })}
   </div>`;
-}
-
-export function ticketControl({ slot, owners, kept, hasRoom }: SlotState, take: () => void): TemplateResult {
-  const left = Math.max(0, slot.places - owners.length - kept);
-  return html`<span class="left"
-      >${slot.places === 1 ? strings.free(left, 1) : strings.left(left, slot.places, kept)}</span
-    >
-    <button
-      type="button"
-      class="button book"
-      aria-label=${strings.takeOne(fullTitle(slot))}
-      ?disabled=${left + kept === 0 || !hasRoom}
-      @click=${take}
-    >
-      ${strings.take}
-    </button>`;
 }

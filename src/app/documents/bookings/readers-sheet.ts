@@ -2,12 +2,12 @@
  * A booking sheet for a reader, who is not in the Raft group and relies on the leader's record of its
  * decisions.
  */
-import { html, nothing, type TemplateResult } from 'lit';
+import { html, type TemplateResult } from 'lit';
 import type { SheetSlot, BookingSheet, Decisions } from '../../../services/bookings/booking-sheet.ts';
 import { titleOf, type Agenda } from './agenda.ts';
 import { askedText, requestsOf, type Requests } from './requests.ts';
 import { strings } from './strings.ts';
-import { nameOf } from '../../../ui/names.ts';
+import { tileOf } from './tile.ts';
 import { slotDetails } from './slot-details.ts';
 
 export function readersSheet(
@@ -23,36 +23,20 @@ export function readersSheet(
     ${title}
     <p class="promise deciding"><strong>${strong}</strong> ${rest}</p>
     ${agenda.render(sheet.slots, {
-      row: slot => slotRow(requestsFor(slot)),
-      brief: slot => briefOf(slot, requestsFor(slot).owners),
+      tile: (slot, hasHeading) => slotTile(requestsFor(slot), hasHeading),
+      ownersOf: slot => requestsFor(slot).owners,
     })}
   </div>`;
 }
 
-/** The text of a cell in the week view. */
-export function briefOf(
-  { kind, places }: SheetSlot,
-  owners: readonly { readonly who: string | undefined; readonly isMine?: boolean }[],
-): { readonly label: string; readonly state: 'free' | 'mine' | 'gone' } {
-  const left = Math.max(0, places - owners.length);
-  if (owners.some(({ isMine }) => isMine)) return { label: strings.yours, state: 'mine' };
-  const label =
-    kind !== 'slot'
-      ? strings.free(left, places)
-      : left > 0
-        ? strings.agenda.free
-        : nameOf(owners[0]?.who ?? '');
-  return { label, state: left > 0 ? 'free' : 'gone' };
-}
-
-function slotRow(requests: Requests): TemplateResult {
-  const { key, kind, places } = requests.slot;
-  return html`<li class="bookable" data-key=${key} tabindex="-1">
-    <div class="line">
-      ${titleOf(requests.slot)}
-      ${kind === 'slot' ? nothing : html`<span class="left">${strings.free(Math.max(0, places - requests.owners.length), places)}</span>`}
-    </div>
-    ${slotDetails(requests.slot)}
-    <p class="others">${askedText(requests)}</p>
-  </li>`;
+function slotTile(requests: Requests, hasHeading: boolean): TemplateResult {
+  const { slot, owners } = requests;
+  const left = Math.max(0, slot.places - owners.length);
+  return tileOf(slot, {
+    state: left > 0 ? 'free' : 'full',
+    title: titleOf(slot, hasHeading),
+    places: slot.kind === 'slot' ? '' : strings.free(left, slot.places),
+    details: html`${slotDetails(slot)}
+      <p class="others">${askedText(requests)}</p>`,
+  });
 }

@@ -14,13 +14,12 @@ import {
 } from '../../../services/bookings/sign-up.ts';
 import type { Value } from '../../../crdt/value.ts';
 import { guestLimits } from '../../../services/guest-links/limits.ts';
-import { isLate, replyReader } from '../../../guests/members/guest-requests.ts';
+import { isLate } from '../../../guests/members/guest-requests.ts';
 import { ask, askFor, type Question } from '../../../ui/ask.ts';
 import type { MenuItem } from '../../../ui/ws-menu.ts';
 import { setValue, type Edit } from '../../../workspace/model/edits.ts';
 import { fullTitle } from '../dates/local-dates.ts';
 import type { Editing } from '../editing.ts';
-import { shownReply } from './shown-replies.ts';
 import { strings } from './strings.ts';
 
 export function replyField({ values: { document } }: Editing, text = ''): TemplateResult | typeof nothing {
@@ -92,8 +91,14 @@ const settingAll =
   };
 
 async function askQuestion(editing: Editing): Promise<void> {
-  const { setting, field, example, share, correction } = strings.question;
+  const { setting, field, example, share, meaning, isNew, correction } = strings.question;
   const { document } = editing.values;
+  const before = questionOf(document);
+  const askIfChanged = ({ currentTarget }: Event): void => {
+    const { form, value } = currentTarget as HTMLInputElement;
+    const isReplaced = before !== '' && ![before, ''].includes(value.trim());
+    form?.querySelector('[role=radiogroup]')?.toggleAttribute('hidden', !isReplaced);
+  };
   const form = await askFor(
     setting,
     html`<label class="whole"
@@ -103,9 +108,13 @@ async function askQuestion(editing: Editing): Promise<void> {
           autocomplete="off"
           maxlength=${questionLengthMax}
           placeholder=${example}
-          value=${questionOf(document)}
+          value=${before}
+          @input=${askIfChanged}
       /></label>
-      ${questionOf(document) === '' ? nothing : html`<label class="tick whole"><input type="checkbox" name="correction" />${correction}</label>`}
+      <div class="whole" role="radiogroup" aria-label=${meaning} hidden>
+        <label><input type="radio" name="meaning" value="new" checked />${isNew}</label>
+        <label><input type="radio" name="meaning" value="correction" />${correction}</label>
+      </div>
       <label class="tick whole"
         ><input type="checkbox" name="shared" ?checked=${sharesReplies(document)} />${share}</label
       >`,
@@ -114,7 +123,7 @@ async function askQuestion(editing: Editing): Promise<void> {
   const change = {
     question: form.get('question') as string,
     isShared: form.has('shared'),
-    isCorrection: form.has('correction'),
+    isCorrection: form.get('meaning') === 'correction',
   };
   editing.apply(settingAll(questionValues(document, change)));
 }
@@ -131,11 +140,9 @@ export function signUpItems(editing: Editing): MenuItem[] {
   ];
 }
 
-/** A request's reply, and whether it came late. */
-export function notesOn({ values: { document } }: Editing, { name, who }: BookingRequest): string[] {
-  const reply = shownReply(document, replyReader(document)(name), who);
-  return [
-    ...(reply === '' ? [] : [reply]),
-    ...(isLate(document, closingOf(document), name) ? [strings.closing.late(who)] : []),
-  ];
-}
+/** Undefined unless the request came after sign-up had closed. */
+export const lateNoteOn = (
+  { values: { document } }: Editing,
+  { name, who }: BookingRequest,
+): string | undefined =>
+  isLate(document, closingOf(document), name) ? strings.closing.late(who) : undefined;

@@ -64,7 +64,12 @@ export interface SlotState {
   readonly asked: readonly number[];
   readonly requests: readonly OwnRequest[];
   /** Who has released what, then others' undecided requests, earliest first. */
-  readonly others: readonly string[];
+  readonly others: readonly OtherLine[];
+}
+interface OtherLine {
+  readonly text: string;
+  /** The id of the request, if the line is about one that is undecided. */
+  readonly name?: string;
 }
 
 /** A request that is decided this quickly need not be shown as pending first. */
@@ -211,7 +216,10 @@ export class SheetRequests {
             ),
         )
         .flatMap(request => this.#describe(request, group, view, awaited, holders)),
-      others: [...(group?.tracesOf(all) ?? []), ...this.#othersOf(all, slot, group, view)],
+      others: [
+        ...(group?.tracesOf(all) ?? []).map(text => ({ text })),
+        ...this.#othersOf(all, slot, group, view),
+      ],
     };
   }
 
@@ -231,10 +239,10 @@ export class SheetRequests {
     { kind }: SheetSlot,
     group: RaftGroupSession | undefined,
     view: RaftGroupView | undefined,
-  ): readonly string[] {
+  ): readonly OtherLine[] {
     const nowMs = Date.now();
     const firstOf = new Map<number, BookingRequest>();
-    const lines: string[] = [];
+    const lines: OtherLine[] = [];
     for (const request of all) {
       const { name, place, who, wallMs, deviceId } = request;
       const isAsked = !request.isHeld || request.isWanted;
@@ -245,10 +253,10 @@ export class SheetRequests {
       if (this.#isOurs(deviceId) || isJustNow) continue;
       const seat = kind === 'seats' && place > 0 ? `${strings.seat(place)}: ` : '';
       const when = wallMs === undefined ? undefined : whenOf(wallMs, nowMs);
-      lines.push(seat + strings.asked(who, firstOf.get(place) === request, when));
+      lines.push({ name, text: seat + strings.asked(who, firstOf.get(place) === request, when) });
     }
     const more = lines.length - othersShown;
-    return more > 1 ? [...lines.slice(0, othersShown), strings.moreAsked(more)] : lines;
+    return more > 1 ? [...lines.slice(0, othersShown), { text: strings.moreAsked(more) }] : lines;
   }
 
   /** Omits requests that are over. */

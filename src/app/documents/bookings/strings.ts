@@ -55,7 +55,8 @@ export const strings = {
     empty: t('bookings.agenda.empty', 'Nothing this week.'),
     before: t('bookings.agenda.before', 'Previous week'),
     after: t('bookings.agenda.after', 'Next week'),
-    free: t('bookings.agenda.free', 'Free'),
+    you: t('bookings.agenda.you', 'You'),
+    more: (count: number): string => t('bookings.agenda.more', '{count} more', { count }),
     past: (count: number): string => t('bookings.agenda.past', 'Past ({count})', { count }),
     ownTime: (zone: string) =>
       t('bookings.agenda.ownTime', 'Times are in your zone, {zone}.', { zone: zone.replaceAll('_', ' ') }),
@@ -81,10 +82,11 @@ export const strings = {
     join: t('bookings.waiting.join', 'Join waiting list'),
     leave: t('bookings.waiting.leave', 'Leave waiting list'),
     you: t('bookings.waiting.you', 'you'),
-    list: (names: readonly string[]) =>
+    /** `people`: as they are shown. Each begins a line. */
+    list: (people: readonly string[]) =>
       t('bookings.waiting.list', 'Waiting list: {names}', {
         names: wholeListOf(
-          names.map((name, at) => `${String(at + 1)}. ${nameOf(name)}`),
+          people.map((person, at) => `\n${String(at + 1)}. ${person}`),
           'comma',
         ),
       }),
@@ -117,11 +119,11 @@ export const strings = {
     field: t('bookings.question.field', 'Question'),
     example: t('bookings.question.example', 'What will you bring?'),
     share: t('bookings.question.share', 'Show new replies to guests too'),
-    correction: t(
-      'bookings.question.correction',
-      'I’m only correcting its spelling: keep the replies with it',
-    ),
+    meaning: t('bookings.question.meaning', 'What kind of change is this?'),
+    isNew: t('bookings.question.isNew', 'A new question: replies so far stay with the old one'),
+    correction: t('bookings.question.correction', 'Only a correction: replies so far still answer it'),
     change: t('bookings.question.change', 'Change your reply…'),
+    changeTitle: t('bookings.question.changeTitle', 'Change the reply'),
     changeFor: (who: string): string =>
       t('bookings.question.changeFor', 'Change the reply of {who}…', { who: nameOf(who) }),
     toEarlier: (reply: string): string =>
@@ -144,8 +146,9 @@ export const strings = {
       no: t('bookings.question.asking.no', 'Cancel'),
       yes: t('bookings.question.asking.yes', 'Book'),
     },
+    /** `who`: as it is shown. */
     reply: (who: string, reply: string): string =>
-      t('bookings.question.reply', '{who}: “{reply}”', { who: nameOf(who), reply }),
+      t('bookings.question.reply', '{who}: “{reply}”', { who, reply }),
   },
   warning: {
     title: t('bookings.warning.title', 'Another place?'),
@@ -263,17 +266,16 @@ export const strings = {
       ? t('bookings.free', '{left} of {all} free', { left, all })
       : t('bookings.single', '{isFree, select, true {Free} other {Booked}}', { isFree: left > 0 }),
 
-  left: (left: number, all: number, elsewhere: number) =>
-    elsewhere === 0
-      ? t('bookings.left', '{left} of {all} left', { left, all })
-      : t('bookings.leftElsewhere', '{left} of {all} left, {elsewhere} on other devices', {
-          left,
-          all,
-          elsewhere,
-        }),
+  freeElsewhere: (left: number, all: number, elsewhere: number) =>
+    t('bookings.leftElsewhere', '{left} of {all} free, {elsewhere} on other devices', {
+      left,
+      all,
+      elsewhere,
+    }),
   take: t('bookings.take', 'Sign up'),
   takeOne: (title: string): string => t('bookings.takeOne', 'Sign up: {title}', { title }),
   full: t('bookings.full', 'Limit reached'),
+  noneFree: t('bookings.noneFree', 'Full'),
 
   reader: {
     about: [

@@ -27,102 +27,6 @@ export const styles = css`
   .bookables {
     margin: 12px 0 4px;
   }
-  .bookables ul {
-    display: flex;
-    flex-direction: column;
-    gap: 8px;
-    padding: 4px 0;
-  }
-  .bookable {
-    padding: 6px 14px;
-    border: 1px solid var(--line);
-    border-radius: var(--radius);
-    background: var(--sheet);
-  }
-  .line {
-    display: flex;
-    flex-wrap: wrap;
-    justify-content: end;
-    align-items: center;
-    gap: 8px;
-    min-height: 36px;
-  }
-  /* Its picture ends where the lines of the card end. */
-  .line ws-menu {
-    margin-inline-end: -8px;
-    color: var(--ink-3);
-  }
-  .title {
-    flex: 1 1 96px;
-    min-width: 0;
-    overflow-wrap: anywhere;
-    font-size: 15px;
-    line-height: 20px;
-  }
-  .book:enabled {
-    color: var(--thread);
-  }
-  .owner {
-    display: flex;
-    align-items: center;
-    gap: 7px;
-    color: var(--ink-2);
-    font-size: 14px;
-  }
-  .owner ws-avatar {
-    --avatar: 22px;
-  }
-  .left {
-    color: var(--ink-3);
-    font-size: 13px;
-    font-variant-numeric: tabular-nums;
-    white-space: nowrap;
-  }
-  .seats {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 4px;
-    margin: 4px 8px 8px 0;
-  }
-  .seat {
-    display: grid;
-    place-items: center;
-    min-width: 36px;
-    height: 32px;
-    padding: 0 6px;
-    border: 1px solid var(--line-control);
-    border-radius: var(--radius);
-    font: 500 13px/1 var(--mono);
-    font-variant-numeric: tabular-nums;
-  }
-  .seat.free:hover {
-    border-color: var(--thread);
-    background: var(--thread-soft);
-  }
-  .seat.asked {
-    border-style: dashed;
-    border-color: var(--waiting);
-    color: var(--waiting);
-  }
-  .seat.mine {
-    border-color: var(--thread);
-    background: var(--thread);
-    color: var(--on-thread);
-  }
-  .seat.chosen {
-    border: 2px solid var(--thread);
-    background: var(--thread-soft);
-  }
-  .seat.gone {
-    border-color: var(--line);
-    background: var(--shade);
-    color: var(--ink-3);
-    text-decoration: line-through;
-  }
-  .seat:not(.free, .chosen) {
-    cursor: default;
-  }
-  .choose,
   .together {
     display: flex;
     align-items: center;
@@ -131,13 +35,6 @@ export const styles = css`
     color: var(--ink-2);
     font-size: 14px;
     line-height: 20px;
-  }
-  .choose input {
-    width: 20px;
-    height: 20px;
-    accent-color: var(--thread);
-  }
-  .together {
     flex-wrap: wrap;
     justify-content: end;
     margin-bottom: 8px;
@@ -153,73 +50,9 @@ export const styles = css`
   .together.choosing span {
     flex: 1 1 200px;
   }
-  .together span,
-  .with {
+  .together span {
     min-width: 0;
     overflow-wrap: anywhere;
-  }
-  .with {
-    flex: 1;
-    text-align: end;
-  }
-  .wish {
-    display: flex;
-    align-items: center;
-    gap: 8px;
-    min-height: 32px;
-    padding: 2px 0;
-    border-top: 1px solid var(--line-soft);
-    color: var(--ink-2);
-    font-size: 14px;
-    line-height: 20px;
-  }
-  .bookable .trace {
-    margin: 2px 0 6px;
-  }
-  .others {
-    padding: 2px 0 6px;
-    color: var(--ink-2);
-    font-size: 14px;
-    line-height: 20px;
-  }
-  .wish .words {
-    flex: 1;
-    min-width: 0;
-  }
-  .wish .button {
-    min-height: 28px;
-    padding: 0 10px;
-  }
-  .wish .quiet:last-child {
-    margin-inline-end: -10px;
-  }
-  .dot {
-    flex: none;
-    width: 8px;
-    height: 8px;
-    border-radius: 50%;
-    background: currentColor;
-  }
-  .wish.safe .dot,
-  .wish.safe .words {
-    color: var(--safe);
-  }
-  .wish.waiting .dot,
-  .wish.waiting .words {
-    color: var(--waiting);
-  }
-  .wish.broken .dot,
-  .wish.broken .words {
-    color: var(--broken);
-  }
-  .rename {
-    flex: 1;
-    min-width: 0;
-    min-height: 36px;
-    padding: 4px 10px;
-    border: 1px solid var(--line-control);
-    border-radius: var(--radius);
-    background: var(--sheet);
   }
   .new {
     display: flex;
@@ -300,15 +133,6 @@ export const styles = css`
   .how a {
     color: var(--thread);
   }
-  .bookable .holders {
-    flex-flow: row wrap;
-    gap: 0 16px;
-    padding: 0 0 6px;
-    color: var(--ink-2);
-    font-size: 14px;
-    line-height: 20px;
-    overflow-wrap: anywhere;
-  }
   summary {
     width: max-content;
     min-height: 28px;
@@ -333,12 +157,6 @@ export const styles = css`
     margin-top: 12px;
   }
   @media (pointer: coarse), (max-width: 699px) {
-    .seat {
-      min-width: 44px;
-      height: 44px;
-    }
-    .choose,
-    .wish .button,
     .new select,
     .new .places,
     summary {

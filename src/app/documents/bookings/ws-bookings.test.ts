@@ -10,7 +10,7 @@ import {
 } from '../../../services/bookings/sign-up.ts';
 import type { RaftGroupView } from '../../../replica/raft-group/view.ts';
 import { addSlotNode, addRequest, readBookings } from '../../../services/bookings/booking-sheet.ts';
-import { datedTitle } from '../../../base/time-span.ts';
+import { datedTitle, viewerZone } from '../../../base/time-span.ts';
 import { addDocument } from '../../../workspace/model/catalogue.ts';
 import { documentHref } from '../../session/route.ts';
 import { showSpace } from '../../shell.ts';
@@ -421,7 +421,7 @@ test('[BOOK6] [GUEST21] a closed sheet marks a late request, and takes a caller�
   await page.getByLabelText('Their name').fill('Leo');
   await page.getByLabelText('What for?').fill('<b>Rowing</b>');
   await userEvent.keyboard('{Enter}');
-  await expect.element(page.getByText('Leo (guest): “<b>Rowing</b>”')).toBeVisible();
+  await expect.element(page.getByText(/^Leo \(guest\) asked first.*: “<b>Rowing<\/b>”$/)).toBeVisible();
   await expect.element(page.getByText(/^Late:/)).toHaveTextContent('Bo');
   expect(
     asPaper(session, sheetId, 'Boats', 'name')
@@ -454,7 +454,7 @@ test(
       await page.getByRole('button', { name: 'Saturday 10:00: more' }).click();
       await page.getByRole('menuitem', { name }).click();
     };
-    await choose('Join waiting list');
+    await page.getByRole('button', { name: 'Join waiting list: Saturday 10:00' }).click();
     await page.getByLabelText('Phoen?').fill('555 01');
     await userEvent.keyboard('{Enter}');
     await expect.element(page.getByText(/“555 01”$/)).toBeVisible();
@@ -535,5 +535,108 @@ test(
     expect(requests()).toHaveLength(2);
     await page.getByRole('button', { name: 'Book anyway' }).click();
     await expect.poll(requests).toHaveLength(3);
+  },
+);
+
+/** Adds tickets for two at these hours of one day, in the viewer's zone. Returns the first slot's index. */
+function addShifts(labels: readonly string[], hours: readonly number[]): number {
+  const values = session.valuesOf(sheetId);
+  const at = (hour: number): number => new Date(2038, 6, 9, hour).getTime();
+  for (const hour of hours)
+    for (const label of labels) {
+      const when = { label, startMs: at(hour), endMs: at(hour + 4), zone: viewerZone(), isAllDay: false };
+      values.transact(
+        document => void addSlotNode(document, { title: datedTitle(when), kind: 'tickets', places: 2, when }),
+      );
+    }
+  return readBookings(values.document, sheetId).slots.findIndex(({ when }) => when);
+}
+/** Device `n` gets the first place if `n` is odd, and otherwise the second. */
+function confirmFor(n: number, who: string, which: number, reply = ''): void {
+  const values = session.valuesOf(sheetId);
+  const requestId = requestOf(device(n), who, n, which, 0);
+  const place = 1 + ((n - 1) % 2);
+  values.transact(document => setMemberReply(document, requestId, { text: reply, isShared: false }));
+  owns(which, place, requestId);
+  session.group.requests.set(requestId, { type: 'confirmed', place });
+}
+const tileOf = (control: Element): HTMLElement => control.closest('li')!;
+const textOf = (element: Element): string => (element as HTMLElement).innerText.replace(/\s+/g, ' ').trim();
+
+test('times are equal buttons below their name, two in a row on a phone, and a night shift is short', async () => {
+  addShifts(['Gate', 'Bar'], [14, 18, 22]);
+  await page.viewport(360, 1600);
+  open();
+  const buttons = page.getByRole('button', { name: /^Sign up: (Bar|Gate)/ });
+  await expect.element(buttons.first()).toBeVisible();
+  expect(page.getByRole('heading', { level: 3 }).elements().map(textOf)).toEqual(['Bar', 'Gate']);
+  const boxes = buttons.elements().map(button => button.getBoundingClientRect());
+  expect(boxes).toHaveLength(6);
+  expect(new Set(boxes.map(({ width }) => Math.round(width))).size).toBe(1);
+  expect(Math.min(...boxes.map(({ height }) => height))).toBeGreaterThanOrEqual(44);
+  expect([boxes[1]?.top, boxes[1]?.height]).toEqual([boxes[0]?.top, boxes[0]?.height]);
+  expect(textOf(tileOf(buttons.last().element()))).toBe('22:00–02:00 next day Gate 2 of 2 free · Sign up');
+});
+
+test('a full slot has one action, and names each person once, with their reply', async () => {
+  const bar = addShifts(['Bar'], [14]);
+  session.valuesOf(sheetId).transact(({ root }) => root.set('question', 'Phone?'));
+  confirmFor(1, 'Bo', bar, '555 01');
+  confirmFor(2, 'Cy', bar);
+  open();
+  const actions = page.getByRole('button', { name: /: Bar, / });
+  await expect.element(actions).toHaveAccessibleName(/^Join waiting list: /);
+  const tile = tileOf(actions.element());
+  await actions.click();
+  await page.getByLabelText('Phone?').fill('555 03');
+  await userEvent.keyboard('{Enter}');
+  await expect.element(actions).toHaveAccessibleName(/^Leave waiting list: /);
+  expect(textOf(tile)).toBe(
+    '14:00–18:00 Bar Full Bo: “555 01” Cy Waiting list: 1. you: “555 03” Leave waiting list',
+  );
+});
+
+test('the week names who has each time, and each column once', async () => {
+  const bar = addShifts(['Bar', 'Gate'], [18, 22]);
+  confirmFor(1, 'Bo', bar);
+  confirmFor(2, 'Cy', bar);
+  confirmFor(3, 'Di', bar + 2);
+  open();
+  await page.getByRole('button', { name: 'Week', exact: true }).click();
+  const day = page.getByRole('group', { name: /9 Jul 2038/ });
+  await expect.element(day).toBeVisible();
+  expect(day.getByRole('button').elements().map(textOf)).toEqual([
+    '18:00 Bar Bo, Cy',
+    '18:00 Gate 2 of 2 free',
+    '22:00 Bar Di 1 of 2 free',
+    '22:00 Gate 2 of 2 free',
+  ]);
+  const isDrawn = (element: Element): boolean => element.getBoundingClientRect().width > 1;
+  expect(day.getByText('Gate', { exact: true }).elements().filter(isDrawn)).toHaveLength(1);
+});
+
+test(
+  '[GUEST29] whoever changes a question says whether it is a new one or a correction',
+  { tags: 'rest' },
+  async () => {
+    session.valuesOf(sheetId).transact(({ root }) => root.set('question', 'Phoen?'));
+    confirmFor(1, 'Bo', 3, '555 01');
+    open();
+    const correction = page.getByRole('radio', { name: /^Only a correction/ });
+    const changeTo = async (question: string): Promise<void> => {
+      await page.getByRole('button', { name: 'Sheet options' }).click();
+      await page.getByRole('menuitem', { name: 'Ask a question…' }).click();
+      await expect.element(page.getByRole('dialog')).toBeVisible();
+      await expect.element(correction).not.toBeInTheDocument();
+      await page.getByLabelText('Question', { exact: true }).fill(question);
+      await expect.element(page.getByRole('radio', { name: /^A new question/ })).toBeChecked();
+    };
+    await changeTo('Phone?');
+    expect(await accessibilityFaults()).toEqual([]);
+    await correction.click();
+    await page.getByRole('button', { name: 'Save', exact: true }).click();
+    await changeTo('Allergies?');
+    await page.getByRole('button', { name: 'Save', exact: true }).click();
+    await expect.element(page.getByText('Bo: “555 01” (to “Phone?”)')).toBeVisible();
   },
 );

@@ -7,7 +7,7 @@ import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { guard } from 'lit/directives/guard.js';
 import type { DeviceId } from '../../../base/ids.ts';
-import type { SheetReply } from '../../../base/sheet-reply.ts';
+import { noReply, type SheetReply } from '../../../base/sheet-reply.ts';
 import { closingOf, memberReplyOf, setMemberReply } from '../../../services/bookings/sign-up.ts';
 import type { Document } from '../../../crdt/document/document.ts';
 import { descriptionField } from '../description.ts';
@@ -28,15 +28,14 @@ import {
 } from './foot.ts';
 import { noPlaceList, refusedGuests, type Miss } from './no-place.ts';
 import { changeReplyItems } from './change-reply.ts';
-import {
-  holdersOf,
-  joinButton,
-  joinItems,
-  repliesOf,
-  waitersOf,
-  type WaitingState,
-} from './people-of-slot.ts';
-import { askBeforeBooking, notesOn, warningsFor } from './sign-up.ts';
+import { ownerOf, peopleOf, type NamedReply } from './people-of-slot.ts';
+import { isFull, joinAction, waitersOf, type WaitingState } from './waiting.ts';
+import { askBeforeBooking, lateNoteOn, warningsFor } from './sign-up.ts';
+import { showReply } from './shown-replies.ts';
+import { tileOf } from './tile.ts';
+import { tileStyles } from './tile.styles.ts';
+import { replyReader } from '../../../guests/members/guest-requests.ts';
+import { singleAttemptOf } from '../../../services/bookings/waiting-list.ts';
 import { conflictsOf } from './take-over.ts';
 import { awaitedOf, noRoomStrings, type RequestStrings } from '../../../ui/booking-strings.ts';
 import { conflictsIn } from '../../../services/bookings/conflicts.ts';
@@ -57,7 +56,7 @@ import {
   type BookingSheet,
   type BookingRequest,
 } from '../../../services/bookings/booking-sheet.ts';
-import { briefOf, readersSheet } from './readers-sheet.ts';
+import { readersSheet } from './readers-sheet.ts';
 import { Selection, type Chosen } from './selection.ts';
 import { deletedOf } from './deleting.ts';
 import { SheetRequests, type SlotState, type OwnRequest } from './slot-state.ts';
@@ -78,7 +77,6 @@ import { tracesOf } from '../rename-traces.ts';
 import { DocumentScreen } from '../document-screen.ts';
 import type { Edit } from '../../../workspace/model/edits.ts';
 import { items, sheetOf } from './items.ts';
-import '../../people/ws-avatar.ts';
 import { menuStrings } from '../../../ui/menu-strings.ts';
 import { inGroup } from '../../../ui/ws-menu.ts';
 import { editItems, takeCalendars } from '../dates/dates.ts';
@@ -87,7 +85,7 @@ import { holdersOfTickets, releaseItems } from './offline-sign-up.ts';
 import { placesOf } from './places.ts';
 import { askSlots } from './add-slots.ts';
 import { shownTitle, fullTitle } from '../dates/local-dates.ts';
-import { seatControls, slotControl, ticketControl } from './place-controls.ts';
+import { bookAction, isSelectable, placesText, seatControls, tileStateOf } from './place-controls.ts';
 import { wholeListOf } from '../../../ui/format.ts';
 import { nameOf } from '../../../ui/names.ts';
 import { slotDetails, slotTextFields } from './slot-details.ts';
@@ -102,9 +100,22 @@ const acts: Readonly<
   'put-away': dismissRequest,
 };
 
+const toneIcons = { safe: icons.confirmed, waiting: icons.clock, calm: icons.clock, broken: icons.warning };
+
+/** All that a slot's tile shows. It is rendered again only if this has changed. */
+interface SlotView {
+  readonly slotState: SlotState;
+  readonly waiting: WaitingState;
+  readonly replies: readonly NamedReply[];
+  readonly waitingReplies: readonly NamedReply[];
+  readonly traces: readonly string[];
+  readonly isRenamed: boolean;
+  readonly hasHeading: boolean;
+}
+
 @customElement('ws-bookings')
 export class WsBookings extends DocumentScreen {
-  static override styles = [base, hues, documentStyles, dialogStyles, styles, agendaStyles];
+  static override styles = [base, hues, documentStyles, dialogStyles, styles, agendaStyles, tileStyles];
 
   constructor() {
     super();
@@ -120,7 +131,8 @@ export class WsBookings extends DocumentScreen {
   #directory: Directory | undefined;
   #ours: readonly DeviceId[] | undefined;
   #requests = new SheetRequests(this.#sheet);
-  #notes = new Map<BookingRequest, readonly string[]>();
+  #lateNotes = new Map<BookingRequest, string | undefined>();
+  #replyTo: (requestId: string) => SheetReply = () => noReply;
   #refused: readonly Miss[] = [];
   readonly #deciding = new RaftGroupController(this);
   readonly #selection = new Selection(this);
@@ -158,12 +170,13 @@ export class WsBookings extends DocumentScreen {
     this.#directory = directory;
     this.#sheet = sheetOf(this.session, this.documentId, directory);
     this.#requests = new SheetRequests(this.#sheet, this.#ours);
-    this.#notes = new Map(
+    this.#lateNotes = new Map(
       this.#sheet.requests.map(request => [
         request,
-        request.isWithdrawn ? [] : notesOn(this.editing, request),
+        request.isWithdrawn ? undefined : lateNoteOn(this.editing, request),
       ]),
     );
+    this.#replyTo = replyReader(this.editing.values.document);
     this.#refused = refusedGuests(this.editing.values.document, this.#sheet);
   }
 
@@ -264,7 +277,6 @@ export class WsBookings extends DocumentScreen {
         disabled: !hasRoom || owners.length >= places,
         run: () => this.#request(slot, kind === 'slot' ? 1 : 0, true),
       },
-      ...joinItems(this.editing, slotState, waiting, () => this.#warningsFor([slot])),
       ...changeReplyItems(this.editing, slotState, waiting, this.#requests),
       ...(this.isOrganising ? bookForItems(this, this.editing, slotState, waiting) : []),
       ...cancelForItems(this.editing, slotState, waiting, this.#requests, this.isOrganising),
@@ -310,9 +322,8 @@ export class WsBookings extends DocumentScreen {
     const title = fullTitle(slot);
     const isSeat = slot.kind === 'seats' && place > 0;
     return html`<p class="wish ${tone}">
-        <span class="dot" aria-hidden="true"></span
-        ><span class="words" title=${more ?? nothing}
-          >${isSeat ? `${strings.seat(place)}: ` : ''}${text}</span
+        <span class="words" title=${more ?? nothing}
+          >${toneIcons[tone]}${isSeat ? `${strings.seat(place)}: ` : ''}${text}</span
         >
         ${together.length === 0 ? nothing : html`<span class="with">${strings.together[tone === 'broken' ? 'neither' : 'with'](wholeListOf(together))}</span>`}
         ${actions.map(action => {
@@ -336,39 +347,50 @@ export class WsBookings extends DocumentScreen {
       ${forecast && html`<p class="others">${strings.forecast[forecast]}</p>`}`;
   }
 
-  #renderSlot(
-    slotState: SlotState,
-    waiting: WaitingState,
-    isRenamed: boolean,
-    traces: readonly string[],
-  ): TemplateResult {
+  /** Of requests or waiting list entries. */
+  #repliesOf(people: readonly { readonly name: string; readonly who: string }[]): NamedReply[] {
+    return people.flatMap(({ name, who }) => {
+      const reply = showReply(this.editing.values.document, this.#replyTo(singleAttemptOf(name) ?? name));
+      return reply ? { name, who, ...reply } : [];
+    });
+  }
+
+  #renderSlot({
+    slotState,
+    waiting,
+    replies,
+    waitingReplies,
+    traces,
+    isRenamed,
+    hasHeading,
+  }: SlotView): TemplateResult {
+    const { editing } = this;
     const { slot, owners, requests } = slotState;
-    const { kind, places } = slot;
+    const { kind } = slot;
+    const hasNoPlace = isFull(slotState, waiting);
     // Free places go to the waiting list first.
-    const isAwaited = waiting.waiters.length > 0 && owners.length + waiting.waiters.length >= places;
-    const book = (place: number): void => this.#request(slot, place);
+    const isAwaited = hasNoPlace && waiting.waiters.length > 0;
     const offered = { ...slotState, hasRoom: slotState.hasRoom && waiting.mayAsk && !isAwaited };
-    return html`<li class="bookable" data-key=${slot.key} tabindex="-1">
-      <div class="line">
-        ${isRenamed ? this.renameField(slot.id, strings.slot) : titleOf(slot)}
-        ${slotState.hasRoom ? nothing : html`<span class="left">${strings.full}</span>`}
-        ${joinButton(this.editing, slotState, waiting, () => this.#warningsFor([slot]))}
-        ${kind === 'slot' ? slotControl(offered, isAwaited, this.#selection, book) : nothing}
-        ${kind === 'tickets' ? ticketControl(offered, () => this.#bookTicket(slot)) : nothing}
-        ${
-          kind === 'seats'
-            ? html`<span class="left">${strings.free(Math.max(0, places - owners.length), places)}</span>`
-            : nothing
-        }
-        ${this.#menu(slotState, waiting, offered.hasRoom)}
-      </div>
-      ${slotDetails(slot)} ${kind === 'seats' ? seatControls(offered, this.#selection, book) : nothing}
-      ${holdersOf(slotState)} ${traces.map(trace => html`<p class="trace">${trace}</p>`)}
-      ${slotState.others.map(text => html`<p class="others">${text}</p>`)}
-      <div aria-live="polite">
-        ${requests.map(request => this.#own(slot, request))}${waitersOf(this.editing, slot, waiting)}
-      </div>
-    </li>`;
+    const book = (place: number): void => this.#request(slot, place);
+    const action = hasNoPlace
+      ? joinAction(editing, slotState, waiting, () => this.#warningsFor([slot]))
+      : bookAction(offered, () => (kind === 'tickets' ? this.#bookTicket(slot) : book(1)));
+    const hasCheckbox = isSelectable(offered, this.#selection);
+    const owner = kind === 'slot' ? owners[0] : undefined;
+    return tileOf(slot, {
+      state: tileStateOf(slotState, hasNoPlace),
+      title: isRenamed ? this.renameField(slot.id, strings.slot) : titleOf(slot, hasHeading),
+      places: hasCheckbox ? '' : placesText(slotState, hasNoPlace),
+      control: hasCheckbox ? this.#selection.checkbox(slot) : owner && ownerOf(owner, replies),
+      action: hasCheckbox || isRenamed ? undefined : action,
+      menu: this.#menu(slotState, waiting, offered.hasRoom),
+      details: html`${slotDetails(slot)}
+        ${kind === 'seats' ? seatControls(offered, this.#selection, book) : nothing}
+        ${peopleOf(slotState, replies)} ${traces.map(trace => html`<p class="trace">${trace}</p>`)}
+        <div aria-live="polite">
+          ${requests.map(request => this.#own(slot, request))}${waitersOf(editing, slot, waiting, waitingReplies)}
+        </div>`,
+    });
   }
 
   /** Without a slot: for the sheet's own title. */
@@ -391,8 +413,8 @@ export class WsBookings extends DocumentScreen {
       over > 0 ? strings.overbooked(over) : [],
       slot ? this.#overlaps(slot) : [],
       slot
-        ? requests.flatMap(
-            request => this.#notes.get(request)?.filter(() => isOpen(request, this.group)) ?? [],
+        ? requests.flatMap(request =>
+            isOpen(request, this.group) ? (this.#lateNotes.get(request) ?? []) : [],
           )
         : [],
     );
@@ -467,19 +489,21 @@ export class WsBookings extends DocumentScreen {
           this.#requests
             .for(slot)
             .some(request => isOpen(request, group) && group.decisionOf(request.name) === undefined),
-        brief: slot => briefOf(slot, stateOf(slot).owners),
-        row: slot => {
-          const slotState = stateOf(slot);
-          const waitingState = {
-            waiters: waiting.get(slot.resource) ?? [],
-            mayAsk: !isClosed && left > 0 && !isPast(slot),
+        ownersOf: slot => stateOf(slot).owners,
+        tile: (slot, hasHeading) => {
+          const waiters = waiting.get(slot.resource) ?? [];
+          const slotView: SlotView = {
+            slotState: stateOf(slot),
+            waiting: { waiters, mayAsk: !isClosed && left > 0 && !isPast(slot) },
+            replies: this.#repliesOf(this.#requests.for(slot).filter(request => isOpen(request, group))),
+            waitingReplies: this.#repliesOf(waiters),
+            traces: this.#traces(slot),
+            isRenamed: this.isRenaming(slot.key),
+            hasHeading,
           };
-          const traces = [...this.#traces(slot), ...repliesOf(editing, waitingState)];
-          const isRenamed = this.isRenaming(slot.key);
-          // A click changes one of up to two thousand rows.
-          return guard(
-            [JSON.stringify([slotState, waitingState, traces, this.#selection.placesOf(slot)]), isRenamed],
-            () => this.#renderSlot(slotState, waitingState, isRenamed, traces),
+          // A click changes one of up to two thousand tiles.
+          return guard([JSON.stringify([slotView, this.#selection.placesOf(slot)])], () =>
+            this.#renderSlot(slotView),
           );
         },
       })}

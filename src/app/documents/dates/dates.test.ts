@@ -60,6 +60,20 @@ describe('a series', () => {
     expect(showSpan(span!, 'Europe/Paris').elsewhere).toBe('');
   });
 
+  test('a night shift is short, and a longer time keeps its last day', () => {
+    const [night] = on('2027-01-02', { from: '22:00', to: '02:00' });
+    const shown = (hours: number) => showSpan({ ...night!, endMs: night!.startMs + hours * 3_600_000 }, zone);
+    expect(shown(2)).toMatchObject({ shortHours: '22:00–00:00', ending: '', brief: '22:00' });
+    expect(shown(4)).toMatchObject({ shortHours: '22:00–02:00', ending: 'next day', brief: '22:00' });
+    for (const hours of [26, 30])
+      expect(shown(hours)).toMatchObject({
+        shortHours: shown(hours).hours,
+        ending: '',
+        brief: shown(hours).hours,
+      });
+    expect(shown(30).hours).toBe('22:00 to Mon 4 Jan 2027, 04:00');
+  });
+
   test('an evening is on the next day in Sydney, but a whole day keeps its date', () => {
     const sydney = (more: Partial<Series>) => showSpan(on('2027-01-02', more)[0]!, 'Australia/Sydney');
     expect(sydney({ from: '20:00', to: '01:00' })).toMatchObject({

@@ -20,11 +20,17 @@ export interface ShownSpan {
   readonly day: string;
   /** `09:00–10:00`, `All day`. */
   readonly hours: string;
-  /** `hours`, without an end on the same day. */
+  /** `hours`, but without a date if it ends on the next day: `22:00–02:00`. */
+  readonly shortHours: string;
+  /** `next day` if `shortHours` ends on it; otherwise empty. */
+  readonly ending: string;
+  /** The start alone, if it lasts less than a day; otherwise `hours`. */
   readonly brief: string;
   /** `15:00 in Berlin`, if the clocks there show another time; otherwise empty. */
   readonly elsewhere: string;
 }
+
+const dayMs = 86_400_000;
 
 function timeElsewhere({ startMs, zone }: TimeSpan, viewer: string): string {
   if (zone === viewer) return '';
@@ -45,13 +51,22 @@ export function showSpan(span: TimeSpan, viewer: string): ShownSpan {
   const isOneDay = last.date === date;
   if (isAllDay) {
     const hours = isOneDay ? spanStrings.allDay() : spanStrings.until(dayText(last.date));
-    return { date, day, hours, brief: hours, elsewhere: '' };
+    return { date, day, hours, shortHours: hours, ending: '', brief: hours, elsewhere: '' };
   }
   const end = wallTime(endMs, where);
   const from = clockText(time);
   const to = clockText(end.time);
   const hours = isOneDay ? `${from}–${to}` : spanStrings.fromTo(from, `${dayText(end.date)}, ${to}`);
-  return { date, day, hours, brief: isOneDay ? from : hours, elsewhere: timeElsewhere(span, viewer) };
+  const isOvernight = Date.parse(last.date) - Date.parse(date) === dayMs && end.date === last.date;
+  return {
+    date,
+    day,
+    hours,
+    shortHours: isOvernight ? `${from}–${to}` : hours,
+    ending: isOvernight ? spanStrings.nextDay() : '',
+    brief: isOneDay || (isOvernight && end.time < time) ? from : hours,
+    elsewhere: timeElsewhere(span, viewer),
+  };
 }
 
 /** Name, day and hours in one line. */

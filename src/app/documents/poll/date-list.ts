@@ -9,11 +9,14 @@ import { dayText } from '../../../ui/wall-dates.ts';
 import { bestOf, replies, scoreOf, type Reply, type Respondent } from '../../../workspace/model/date-poll.ts';
 import type { Answer } from '../../../workspace/model/poll.ts';
 import { showSpan, shownTitle } from '../dates/local-dates.ts';
+import { chosenMark } from './outcome.ts';
 import { strings } from './strings.ts';
 
 export interface DateRows {
   /** Undefined while the poll is open. */
   readonly closedAtMs: number | undefined;
+  /** Of a closed poll, unless it ended in a tie. */
+  readonly winner: Answer | undefined;
   /** In the order of their dates. */
   readonly answers: readonly Answer[];
   readonly people: readonly Respondent[];
@@ -32,6 +35,9 @@ export interface DateRows {
 const signs = { yes: icons.check, maybe: icons.maybe, no: icons.close };
 const zone = viewerZone();
 
+const bestMark = (isBest: boolean): TemplateResult =>
+  html`<span class="top-choice ${isBest ? '' : 'unseen'}">${icons.star}${strings.dates.best}</span>`;
+
 function badgeOf({ when }: Answer): TemplateResult | typeof nothing {
   if (when === undefined) return nothing;
   const { date, day } = showSpan(when, zone);
@@ -44,10 +50,12 @@ function badgeOf({ when }: Answer): TemplateResult | typeof nothing {
 /** `hasYear`: the badge alone would leave the year in doubt. */
 function headOf({ when, title }: Answer, hasYear: boolean): TemplateResult {
   if (when === undefined) return html`<b>${title || strings.untitled}</b>`;
-  const { date, day, hours, elsewhere } = showSpan(when, zone);
-  const details = [when.label, elsewhere, hasYear ? date.slice(0, 4) : ''].filter(Boolean).join(' · ');
+  const { date, day, shortHours, ending, elsewhere } = showSpan(when, zone);
+  const details = [ending, when.label, elsewhere, hasYear ? date.slice(0, 4) : '']
+    .filter(Boolean)
+    .join(' · ');
   return html`<span class="sr-only">${day} </span
-    ><b>${hours}</b> ${details && html`<small>${details}</small>`}`;
+    ><b>${shortHours}</b> ${details && html`<small>${details}</small>`}`;
 }
 
 export class DateList {
@@ -84,7 +92,7 @@ export class DateList {
 
   render(rows: DateRows): TemplateResult {
     const answers = this.#sorted(rows);
-    const best = bestOf(answers, rows.people, rows.closedAtMs ?? Date.now());
+    const best = rows.winner ? [rows.winner] : bestOf(answers, rows.people, rows.closedAtMs ?? Date.now());
     const isByDate = this.#order === 'by-date';
     const sort = (): void => {
       if (isByDate) this.#rank(rows);
@@ -127,7 +135,7 @@ function row(answer: Answer, rows: DateRows, isBest: boolean, hasYear: boolean):
   >
     <span class="what">
       <span>${headOf(answer, hasYear)}</span>
-      <span class="top-choice ${isBest ? '' : 'unseen'}">${icons.star}${strings.dates.best}</span>
+      ${rows.winner ? (isBest ? chosenMark() : nothing) : bestMark(isBest)}
     </span>
     ${icons.down}
     <span class="shares">

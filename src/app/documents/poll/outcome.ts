@@ -1,5 +1,6 @@
 /** A poll's outcome: who has not answered, whether it is closed, and the actions for a date. */
 import { html, nothing, type TemplateResult } from 'lit';
+import { icons } from '../../../ui/all-icons.ts';
 import type { MenuItem } from '../../../ui/ws-menu.ts';
 import type { Directory } from '../../../workspace/model/people.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
@@ -27,6 +28,10 @@ export function dateItems(host: HTMLElement, editing: Editing, { when, key }: An
   };
   return editing.session.isReader ? [download] : [download, { label: strings.dates.toSlot, run: toSlot }];
 }
+
+/** Marks the winner of a closed poll among its answers. */
+export const chosenMark = (): TemplateResult =>
+  html`<span class="top-choice">${icons.confirmed}${strings.closing.chosen}</span>`;
 
 /** A tie shows this many of the best dates. */
 const bestShown = 3;

@@ -62,6 +62,14 @@ export const styles = css`
     border-color: var(--thread);
     box-shadow: inset 0 0 0 1px var(--thread);
   }
+  .winner :is(.ballot, .counter) {
+    border-color: var(--safe);
+    background: color-mix(in srgb, var(--safe) 8%, var(--sheet));
+    box-shadow: none;
+  }
+  .winner .bar rect {
+    fill: var(--safe);
+  }
   /* Along the lower edge: also a full one is seen as a result. */
   .bar {
     position: absolute;
@@ -74,7 +82,7 @@ export const styles = css`
     fill: var(--line-control);
     transition: width var(--quick) ease-out;
   }
-  [aria-pressed='true'] .bar rect {
+  li:where(:not(.winner)) [aria-pressed='true'] .bar rect {
     fill: var(--thread);
   }
   .mark {

@@ -36,10 +36,11 @@ import {
   type Respondent,
   partiesOf,
   readResult,
+  type PollResult,
   leadersOf,
   chooseWinner,
 } from '../../../workspace/model/date-poll.ts';
-import { closedPanel, dateItems, missingLine, declinesAll } from './outcome.ts';
+import { chosenMark, closedPanel, dateItems, missingLine, declinesAll } from './outcome.ts';
 import { items } from './items.ts';
 import {
   addAnswer,
@@ -238,7 +239,7 @@ export class WsPoll extends DocumentScreen {
     >`;
   }
 
-  #ballot(answer: Answer, poll: Poll): TemplateResult {
+  #ballot(answer: Answer, poll: Poll, isWinner: boolean): TemplateResult {
     const { voters } = answer;
     const mine = voters.some(voter => this.#isOwn(voter));
     const share = poll.voted === 0 ? 0 : voters.length / poll.voted;
@@ -252,6 +253,7 @@ export class WsPoll extends DocumentScreen {
       aria-pressed=${mine ? 'true' : 'false'}
       aria-disabled=${this.#isFixed ? 'true' : nothing}
       aria-label=${strings.answerWith(fullTitle(answer), voters.length, names)}
+      aria-description=${isWinner ? strings.closing.chosen : nothing}
       @click=${() => this.#vote(answer, voter => vote(voter, answer.key, this.viewer.directory))}
     >
       <svg class="bar" aria-hidden="true" focusable="false" preserveAspectRatio="none" viewBox="0 0 1 1">
@@ -259,14 +261,15 @@ export class WsPoll extends DocumentScreen {
       </svg>
       <span class="mark" ?hidden=${this.isReader}>${mine ? icons.check : nothing}</span>
       <span class="title">${fullTitle(answer) || strings.untitled}</span>
-      ${this.#faces(voters)}
+      ${isWinner ? chosenMark() : nothing} ${this.#faces(voters)}
       <span class="count">${voters.length}</span>
     </button>`;
   }
 
   /** Draws an answer again only if its content has changed. */
-  #guarded(answer: Answer, poll: Poll, people: readonly Respondent[]): unknown {
+  #guarded(answer: Answer, poll: PollResult, people: readonly Respondent[]): unknown {
     const { by, several, voted } = poll;
+    const isWinner = poll.winner?.key === answer.key;
     const isRenamed = this.isRenaming(answer.key);
     const traces = this.#traces(answer, people, answer.key);
     const signature = JSON.stringify([
@@ -274,6 +277,7 @@ export class WsPoll extends DocumentScreen {
       by,
       several,
       voted,
+      isWinner,
       isRenamed,
       traces,
       this.#isFixed,
@@ -283,13 +287,13 @@ export class WsPoll extends DocumentScreen {
     return guard(
       [signature, this.viewer.directory],
       () =>
-        html`<li data-key=${answer.key}>
+        html`<li data-key=${answer.key} class=${isWinner ? 'winner' : ''}>
           ${
             isRenamed
               ? this.renameField(answer.id, strings.answer)
               : by === 'votes'
-                ? this.#ballot(answer, poll)
-                : this.#counter(answer)
+                ? this.#ballot(answer, poll, isWinner)
+                : this.#counter(answer, isWinner)
           }
           ${by === 'votes' ? this.#namesButton(answer) : nothing} ${this.#menu(answer)}
           ${by === 'votes' ? this.#names(answer) : nothing}
@@ -310,10 +314,11 @@ export class WsPoll extends DocumentScreen {
     );
   }
 
-  #counter(answer: Answer): TemplateResult {
+  #counter(answer: Answer, isWinner: boolean): TemplateResult {
     const change = (amount: 1 | -1) => () => this.editing.apply(count(answer.key, amount));
     return html`<div class="counter">
       <span class="title">${fullTitle(answer) || strings.untitled}</span>
+      ${isWinner ? chosenMark() : nothing}
       <button
         type="button"
         class="step"
@@ -374,12 +379,13 @@ export class WsPoll extends DocumentScreen {
   }
 
   #dateList(
-    { answers }: Poll,
+    { answers, winner }: PollResult,
     people: readonly Respondent[],
     closedAtMs: number | undefined,
   ): TemplateResult {
     return this.#dates.render({
       closedAtMs,
+      winner,
       answers,
       people,
       own: people.find(person => this.#isOwn(person)),

@@ -23,15 +23,33 @@ export class WsGuestBar extends LitElement {
         display: flex;
         align-items: center;
         justify-content: space-between;
-        gap: 12px;
+        gap: 4px;
         min-height: 44px;
-        padding: 0 16px;
+        padding: 0 2px 0 16px;
         border-top: 1px solid var(--line);
         background: var(--shade);
         color: var(--ink-2);
         font-size: 14px;
         line-height: 20px;
         overflow-wrap: anywhere;
+      }
+      p {
+        padding-block: 6px;
+      }
+      b {
+        font-weight: 600;
+      }
+      .button {
+        flex: none;
+      }
+      @media (max-width: 699px) {
+        p {
+          font-size: 13px;
+          line-height: 17px;
+        }
+        b {
+          display: block;
+        }
       }
     `,
   ];

@@ -77,7 +77,7 @@ export function pollOf(
         <b>${item.when ? timeOf(item) : html`<bdi>${titleOf(item)}</bdi>`}</b>
         ${item.when && item.label !== '' ? html`<bdi>${item.label}</bdi>` : nothing}
         <small
-          >${strings().yesCount(item.yes)}${item.maybe > 0 ? ` · ${strings().maybeCount(item.maybe)}` : ''}</small
+          >${strings().yesCount(item.yes)}${item.maybe > 0 ? html` · <span>${strings().maybeCount(item.maybe)}</span>` : nothing}</small
         >
         ${item.isChosen && chosenMark()}
         ${hasAnswered && changed && !replies[item.id] ? html`<span class="state waiting">${strings().unanswered}</span>` : nothing}

@@ -1,10 +1,12 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { shownText } from '../../workspace/text/shown-text.ts';
+import { encodeMarkdown, markdownAttribute } from '../editor/transfer/copy.ts';
 import { fragmentOf } from '../page/as-html.ts';
 import { ImageStore } from '../images/image-store.ts';
 import { PlainSession } from '../testing/plain-session.ts';
 import { readText } from './list.ts';
+import { readerFor } from './table-readers.ts';
 
 const imageStore = new ImageStore(new PlainSession());
 const words = [
@@ -51,3 +53,56 @@ test('whatever Copy writes of a page’s lines is pasted as their words alone', 
     { numRuns: 400 },
   );
 });
+
+const cellOf = (texts: readonly string[]) =>
+  fc.record({ text: fc.constantFrom(...texts), style: fc.constantFrom('', '**', '*', '`') });
+const remarks = [
+  '',
+  'by Friday',
+  'in the shed, left',
+  'tea | coffee',
+  'the "big" one',
+  '"Big" one',
+  '"Big"',
+  "'=1",
+];
+const rows = fc.uniqueArray(fc.record({ title: cellOf(words), remark: cellOf(remarks) }), {
+  minLength: 2,
+  selector: ({ title }) => title.text,
+});
+
+test.for(['board', 'poll', 'bookings'] as const)(
+  'whatever Copy writes of a table’s rows is pasted as their cells, with an item for each row: %s',
+  async kind => {
+    const reader = await readerFor(kind);
+    const stored = ({ text, style }: { text: string; style: string }): string =>
+      text && `${style}${text.replaceAll('|', '\\|')}${style}`;
+    fc.assert(
+      fc.property(rows, fc.nat(), fc.boolean(), (all, skip, hasHead) => {
+        const body = all.map(({ title, remark }) => `| ${stored(title)} | ${stored(remark)} |`);
+        const lines = ['| Title | Notes |', '| --- | :-: |', ...body];
+        const first = hasHead ? 0 : skip % (all.length - 1);
+        const markdown = lines.join('\n');
+        const from = hasHead ? 0 : lines.slice(0, 2 + first).join('\n').length + 1;
+        const copied = shownText(markdown, { hasMarkers: true }).within({ from, to: markdown.length }).text;
+        const box = document.createElement('div');
+        box.setAttribute(markdownAttribute, encodeMarkdown(markdown.slice(from)));
+        box.append(fragmentOf(markdown.slice(from), imageStore));
+        const pasted = readText(copied, box.outerHTML);
+        const wanted = all.slice(first).map(({ title, remark }) => [title.text, remark.text]);
+        if ('rows' in pasted)
+          expect(
+            pasted.rows.slice(Number(hasHead)).map(([title, remark = '']) => [title, remark]),
+            copied,
+          ).toEqual(wanted);
+        else expect(wanted.map(([, remark]) => remark).join(''), copied).toBe('');
+        const list = 'rows' in pasted ? reader.read(pasted, reader.guess(pasted.rows)) : pasted;
+        expect(
+          list.items.map(({ title }) => title),
+          copied,
+        ).toEqual(wanted.map(([title]) => title));
+      }),
+      { numRuns: 100 },
+    );
+  },
+);

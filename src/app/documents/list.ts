@@ -7,7 +7,7 @@ import type { CardValues } from '../../workspace/model/card-values.ts';
 import { withoutMarkers } from './list-markers.ts';
 import { cleanText } from './markdown-files.ts';
 import { guessLayout, isKnown, isValue } from './table-layout.ts';
-import { parseRows, type ParsedRows } from './table-rows.ts';
+import { literalRows, parseRows, type ParsedRows } from './table-rows.ts';
 import type { SlotValues } from '../../services/bookings/slot-values.ts';
 
 /** A longer table in a file is refused. */
@@ -49,6 +49,9 @@ const unfenced = (text: string): string => /^\s*```\w*\n([^]*\n)```\s*$/.exec(te
 export const rowsOfFile = (source: string): ParsedRows =>
   parseRows(unfenced(cleanText(source)).replace(/^\s*\n/, ''));
 
+/** A page's Copy marks its HTML with `markdownAttribute`. Importing that would load the editor. */
+const isOwnCopy = (html: string): boolean => html.includes(' data-peerloom-markdown=');
+
 /** What somebody copied: lines, or cells of a spreadsheet. `html` is the same with its formatting, if any. */
 export function readText(source: string, html = ''): List | ParsedRows {
   const text = unfenced(cleanText(source));
@@ -57,7 +60,8 @@ export function readText(source: string, html = ''): List | ParsedRows {
   // A formatted list needs no guessing: its commas make no table, and its numbers are markers.
   if (!hasCells && /<[ou]l\b/.test(html))
     return listOfLines(withoutMarkers(text.split('\n'), /<ol\b/.test(html)));
-  const table = parseRows(text, hasCells ? '\t' : undefined);
+  const table =
+    hasCells && isOwnCopy(html) ? literalRows(text) : parseRows(text, hasCells ? '\t' : undefined);
   const { rows } = table;
   const layout = guessLayout(rows);
   const head = rows[layout.header] ?? [];

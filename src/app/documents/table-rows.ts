@@ -39,6 +39,12 @@ function parse(text: string, delimiter: string, preview: number): ParsedRows {
   return { rows, strayQuotes };
 }
 
+/** Cells between tabs, as a page's Copy writes them: nothing is quoted or guarded, so every sign is text. */
+export function literalRows(text: string): ParsedRows {
+  const rows = text.split('\n').map(line => line.split('\t').map(cell => cell.trim()));
+  return { rows: rows.filter(row => row.some(Boolean)), strayQuotes: [] };
+}
+
 /** 0: the separator does not make a table of the text. */
 function evenness(text: string, separator: string): number {
   const { rows, strayQuotes } = parse(text, separator, sampleRows);

@@ -142,6 +142,39 @@ test('the teacher finds who it was, removes her and restores everything in ten p
   expect([...teacher.errors, ...bo.writer.errors]).toEqual([]);
 });
 
+test('[WHO17] the passages of a wiped page come back if the teacher ticks that, and the question on it stays @rest', async ({
+  browser,
+  server,
+}) => {
+  const teacher = await come(browser, server.url, 'Ms Lind');
+  await teacher.type('Trip\nPay 120\nBring maps');
+  const kim = await come(browser, await teacher.shareLink(), 'Kim');
+  await kim.shows('Trip\nPay 120\nBring maps');
+  await kim.editor.press('ControlOrMeta+a');
+  await kim.editor.press('Backspace');
+  await teacher.shows('');
+  await teacher.append('who deleted this?');
+  await kim.shows('who deleted this?');
+
+  const dialog = teacher.page.getByRole('dialog');
+  await teacher.beside('People');
+  await choose(teacher, 'Kim: more', 'Show their changes…');
+  await button(teacher, 'Undo their changes since…').click();
+  const putBack = dialog.getByRole('checkbox', { name: /^Put the wiped passages back/ });
+  await expect(putBack).not.toBeChecked();
+  await expect(dialog).toContainText(/Before: “Trip/);
+  await look(teacher.page, 'wiped');
+  await putBack.check();
+  await expect(dialog).toContainText(/This text comes back.*Trip/);
+  await putBack.uncheck();
+  await expect(dialog).not.toContainText('This text comes back');
+  await putBack.check();
+  await expect(dialog).toContainText('This text comes back');
+  await look(teacher.page, 'wiped-put-back');
+  await button(teacher, 'Undo these changes').click();
+  await kim.shows('Trip\nPay 120\nBring maps\nwho deleted this?');
+});
+
 test('[WHO12] [WHO13] [WHO14] two pupils are undone after the teacher has reacted, and she takes that back @rest', async ({
   browser,
   server,

@@ -80,6 +80,7 @@ export const styles = css`
     margin: 0;
   }
   dt,
+  h3 + .note,
   [role='status']:not(:empty) {
     margin-top: 8px;
   }

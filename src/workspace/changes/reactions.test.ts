@@ -8,6 +8,7 @@ async function expectSoundUndos(seed: number): Promise<void> {
   const { violation, story, counts } = await runMischief(planMischief(String(seed)));
   expect(violation?.message, story.join('\n')).toBeUndefined();
   expect(counts).toHaveProperty('takeBackChecks');
+  expect(counts).toHaveProperty('reactionsBeside');
 }
 
 const seeds = fc.noShrink(fc.noBias(fc.nat()));

@@ -4,7 +4,7 @@
  * and restored (WHO12).
  */
 import type { OpId } from '../../crdt/context.ts';
-import type { Cell } from './text-spots.ts';
+import { stoodAsAdditionOf, type Cell } from './text-spots.ts';
 
 const isDeletedBy = ({ state, cutAt, undoneAt, undoneBy }: Cell, author: string): boolean =>
   (state === 'missing' || state === 'gone') && cutAt < 0 && undoneAt >= 0 && undoneBy === author;
@@ -33,8 +33,13 @@ function replacementEnd(
   let nearestOther = -1;
   for (let at = before.length - 1; at >= 0; at--) {
     const cell = before[at] as Cell;
-    if (cell.state === 'provisional' || isDeletedBy(cell, author)) continue;
-    if (createdAt(cell) < undoneAt) {
+    if (cell.state === 'provisional') continue;
+    if (isDeletedBy(cell, author)) {
+      if (cell.addedAt > undoneAt) typed.push(at);
+      continue;
+    }
+    // An undo inserts before it deletes.
+    if (createdAt(cell) < undoneAt && !cell.addedBy.has(author)) {
       if (wasDeletedBefore(cell, undoneAt)) continue;
       break;
     }
@@ -45,7 +50,7 @@ function replacementEnd(
     }
   }
   // What they typed after someone's reaction is another change.
-  const end = typed.find(at => createdAt(before[at] as Cell) < firstOtherAt);
+  const end = typed.find(at => stoodAsAdditionOf(before[at] as Cell, author, firstOtherAt));
   if (end === undefined || end > nearestOther) return undefined;
   let at = end + 1;
   while (isDeletedBy(before[at] as Cell, author)) at++;

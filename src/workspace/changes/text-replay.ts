@@ -133,6 +133,8 @@ export class TextReplay {
   readonly #keptFlags = new Map<string, MarkOp>();
   readonly #undoneFlags: MarkOp[] = [];
   #hasBegun = false;
+  /** The edits to leave out are those of an undo. */
+  #revertsUndo = false;
   /** By author, in the order of counters. */
   readonly #insertions = new Map<ReplicaId, Insertion[]>();
   /** The ends of what others have deleted since the first undone edit. */
@@ -181,6 +183,7 @@ export class TextReplay {
   /** Second pass: all edits, in the order of delivery. */
   replay(op: TextOp, origin: Origin): void {
     this.#hasBegun ||= isUndone(origin);
+    this.#revertsUndo ||= origin.role === 'requested' && origin.isTakeBack !== undefined;
     const time = this.#hasBegun && origin.role === 'kept' ? origin.time : -1;
     if (op.type === 'insert') this.#noteInsertion(op, time, origin);
     if (op.type === 'delete' && !isByEarlierUndo(origin)) this.#noteTaken(op, origin);
@@ -284,7 +287,9 @@ export class TextReplay {
           : [{ ...untouched, id, text: '', cutAt: 0, state: 'gone' }],
       ),
     );
-    const { cells, places } = withReplacements(this.#cells([...earlier]), ({ id }) => taken.has(opKey(id)));
+    // Only the latest undo is reverted, so there is no other order that would have to give the same text.
+    const isTaken = ({ id }: Cell): boolean => !this.#revertsUndo && taken.has(opKey(id));
+    const { cells, places } = withReplacements(this.#cells([...earlier]), isTaken);
     return { cells: cells.filter(cell => !earlier.has(cell)), places };
   }
 

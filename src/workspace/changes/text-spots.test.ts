@@ -38,15 +38,30 @@ class Page {
       if (this.#undone.has(author)) return 'undone-earlier';
       return culprits.includes(author) ? 'requested' : 'kept';
     };
-    const origins = this.#log.map(({ author }, time): Origin => ({ role: roleOf(author), author, time }));
+    const isEdited = this.#revert(roleOf, 'undo');
+    for (const culprit of culprits) this.#undone.add(culprit);
+    return isEdited;
+  }
+
+  /** Reverts the only undo. */
+  takeBack(): void {
+    this.#revert(author => (author === 'undo' ? 'requested' : 'kept'), 'take-back');
+  }
+
+  #revert(roleOf: (author: string) => Role, by: string): boolean {
+    const origins = this.#log.map(({ author }, time): Origin => ({
+      role: roleOf(author),
+      author,
+      time,
+      ...(author === 'undo' && { isTakeBack: false }),
+    }));
     const replay = new TextReplay(this.#text);
     for (const [at, { op }] of this.#log.entries()) if (isUndone(origins[at]!)) replay.watch(op);
     for (const [at, { op }] of this.#log.entries()) replay.replay(op, origins[at]!);
     const { undoing } = replay.finish();
-    for (const culprit of culprits) this.#undone.add(culprit);
     if (undoing === undefined) return false;
-    this.edit('undo', page => void page.takeBack(undoing.edit, false));
-    this.edit('undo', undoing.separate);
+    this.edit(by, page => void page.takeBack(undoing.edit, false));
+    this.edit(by, undoing.separate);
     return true;
   }
 }
@@ -202,3 +217,93 @@ for (const [suffix, numRuns, tags] of runs)
         { numRuns: numRuns / 4 },
       ),
   );
+
+/** A price that pupils type over, and that Ana writes directly beside. */
+class Price {
+  readonly page = new Page('Pay 120 today');
+  #before = 'Pay ';
+  #after = ' today';
+
+  textWith(value: string): string {
+    return this.#before + value + this.#after;
+  }
+  typeOver(author: string, value: string, isBehind: boolean): void {
+    const from = this.#before.length;
+    const to = this.page.text.length - this.#after.length;
+    this.page.edit(author, transaction => {
+      const last = transaction.idAt(to - 1);
+      transaction.replace(from, to, isBehind ? '' : value);
+      if (isBehind) transaction.insertBehind(from, value, last);
+    });
+  }
+  writeBeside(text: string): void {
+    const isPrefix = text === 'about ' || text === '~';
+    const at = isPrefix ? this.#before.length : this.page.text.length - this.#after.length;
+    this.page.edit('Ana', transaction => transaction.replace(at, at, text));
+    if (isPrefix) this.#before += text;
+    else this.#after = text + this.#after;
+  }
+}
+
+const reaction = fc.constantFrom('about ', '~', ' €', '!', ' each');
+/** Each edit is a pupil's name, or what Ana writes. All type over the price in the same way: see the limits in SPEC.md. */
+const priceEdits = fc.record({
+  edits: fc.array(fc.oneof(reaction, fc.constantFrom('Kim', 'Noor')), { minLength: 1, maxLength: 7 }),
+  isBehind: fc.boolean(),
+});
+function priceAfter({ edits, isBehind }: { edits: readonly string[]; isBehind: boolean }) {
+  const price = new Price();
+  const deeds = [{ author: 'Ana', value: '120' }];
+  for (const [at, edit] of edits.entries()) {
+    if (edit !== 'Kim' && edit !== 'Noor') price.writeBeside(edit);
+    else {
+      const value = String(2010 + 10 * at);
+      price.typeOver(edit, value, isBehind);
+      deeds.push({ author: edit, value });
+    }
+  }
+  return { price, deeds };
+}
+
+for (const [suffix, numRuns, tags] of runs) {
+  test(
+    `[WHO12] [WHO14] a price returns, also if it is typed over again after others wrote beside it${suffix}`,
+    { tags: [...tags] },
+    () =>
+      fc.assert(
+        fc.property(
+          priceEdits,
+          fc.constantFrom(...orders),
+          fc.array(reaction, { maxLength: 2 }),
+          (edits, order, between) => {
+            const { price, deeds } = priceAfter(edits);
+            const undone: string[] = [];
+            for (const culprits of order) {
+              price.page.undo(...culprits);
+              undone.push(...culprits);
+              const { value } = deeds.findLast(({ author }) => !undone.includes(author))!;
+              expect(price.page.text).toBe(price.textWith(value));
+              for (const text of between) price.writeBeside(text);
+            }
+          },
+        ),
+        { numRuns },
+      ),
+  );
+
+  test(
+    `[WHO12] [WHO13] an undo is taken back, although others wrote beside the price that it restored${suffix}`,
+    { tags: [...tags] },
+    () =>
+      fc.assert(
+        fc.property(priceEdits, fc.array(reaction, { maxLength: 2 }), (edits, later) => {
+          const { price, deeds } = priceAfter(edits);
+          price.page.undo('Kim', 'Noor');
+          for (const text of later) price.writeBeside(text);
+          price.page.takeBack();
+          expect(price.page.text).toBe(price.textWith(deeds.at(-1)!.value));
+        }),
+        { numRuns },
+      ),
+  );
+}

@@ -54,6 +54,14 @@ const isDigit = (cell: Cell | undefined): boolean => cell !== undefined && /\d/.
 const isInNumber = (before: Cell | undefined, cell: Cell, after: Cell | undefined): boolean =>
   '.,:'.includes(cell.text) && isDigit(before) && isDigit(after);
 
+/** Whether `author` had added it by `time`, and had not deleted it again. They may have typed over it since. */
+export function stoodAsAdditionOf(cell: Cell, author: string, time: number): boolean {
+  const { state, addedBy, addedAt, undoneBy, undoneAt } = cell;
+  if (addedAt < 0 || addedAt >= time) return false;
+  const isDeletedByWriter = (state === 'gone' || state === 'goes') && addedBy.size === 0;
+  return isDeletedByWriter ? undoneBy === author && undoneAt > time : addedBy.has(author);
+}
+
 const directions = [-1, 1] as const;
 type Direction = (typeof directions)[number];
 
@@ -220,7 +228,7 @@ class Judge {
     // Writing beside a replacement is writing elsewhere. Whoever wrote inside the passage still saw it.
     const firstNewAt = all.filter(isNew).reduce((first, cell) => Math.min(first, cell.writtenAt), Infinity);
     const isReplaced =
-      all.some(cell => isReplacement(cell) && cell.addedAt < firstNewAt) &&
+      all.some(cell => stoodAsAdditionOf(cell, cells[0]?.undoneBy ?? '', firstNewAt)) &&
       all.some(({ state }) => state === 'goes');
     const isRewritten =
       !isReplaced &&

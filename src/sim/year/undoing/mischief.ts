@@ -13,6 +13,7 @@ import { must } from '../../checker.ts';
 import { VirtualDevice } from '../device.ts';
 import { pick, storyOf, weighted, type Story } from '../steps.ts';
 import { VirtualWorld } from '../world.ts';
+import { PriceSpot } from './price.ts';
 import { sessionOf, revertLatest, undo } from './session.ts';
 import { addSpots, NumberSpot, pageId, type Spot } from './spots.ts';
 
@@ -26,7 +27,12 @@ const endings = [
 ] as const;
 
 interface Step {
-  readonly kind: keyof typeof duringMischief | keyof typeof afterwards | (typeof endings)[number][number];
+  readonly kind:
+    | keyof typeof duringMischief
+    | keyof typeof afterwards
+    | (typeof endings)[number][number]
+    | 'changePrice'
+    | 'writeBeside';
   readonly who: number;
   readonly spot: number;
   readonly choice: number;
@@ -47,14 +53,20 @@ export function planMischief(seed: string): MischiefPlan {
   const some = (count: number, kinds: readonly Step['kind'][]): Step[] =>
     Array.from({ length: count }, () => stepOf(pick(random, kinds)));
   const first = random.below(2);
-  const steps = [
-    ...some(10 + random.below(20), weighted(duringMischief)),
-    ...pick(random, endings).flatMap(kind => [
-      stepOf(kind, first),
-      ...some(random.below(4), weighted(afterwards)),
-    ]),
-  ];
-  return { seed, steps };
+  const mischief = some(10 + random.below(20), weighted(duringMischief));
+  const ending = pick(random, endings).flatMap(kind => [
+    stepOf(kind, first),
+    ...some(random.below(4), weighted(afterwards)),
+  ]);
+  const insert = (steps: Step[], kind: Step['kind']): void => {
+    steps.splice(random.below(steps.length + 1), 0, stepOf(kind));
+  };
+  for (let left = 1 + random.below(3); left > 0; left--) {
+    insert(mischief, 'changePrice');
+    insert(mischief, 'writeBeside');
+    insert(ending, 'writeBeside');
+  }
+  return { seed, steps: [...mischief, ...ending] };
 }
 
 /** Someone acted on a spot, and left this value there. */
@@ -78,6 +90,8 @@ class Mischief {
   readonly #teacher: VirtualDevice;
   #honest: VirtualDevice[] = [];
   #culprits: VirtualDevice[] = [];
+  /** Those that `mischief` and `react` pick from. */
+  #spots: readonly Spot[] = [];
   readonly #deeds = new Map<Spot, Deed[]>();
   /** The undos in force, the latest last. */
   readonly #undone: Undone[] = [];
@@ -108,7 +122,10 @@ class Mischief {
   async run({ steps }: MischiefPlan): Promise<void> {
     const teacher = this.#teacher;
     await teacher.open();
-    for (const spot of addSpots(teacher)) this.#deeds.set(spot, [{ by: teacher, value: spot.read(teacher) }]);
+    this.#spots = addSpots(teacher);
+    const price = new PriceSpot(teacher);
+    for (const spot of [...this.#spots, price])
+      this.#deeds.set(spot, [{ by: teacher, value: spot.read(teacher) }]);
     const pupils = ['Bo', 'Kim', 'Noor'].map(
       name => new VirtualDevice(this.#world, name, teacher.runtime.locks.shareLink()),
     );
@@ -117,12 +134,12 @@ class Mischief {
     this.#culprits = pupils.slice(1);
     await this.#settle();
     for (const step of steps) {
-      await this.#step(step);
+      await this.#step(step, price);
       await this.#settle();
     }
   }
 
-  async #step(step: Step): Promise<void> {
+  async #step(step: Step, price: PriceSpot): Promise<void> {
     const { kind, who } = step;
     const honest = this.#honest[who] as VirtualDevice;
     switch (kind) {
@@ -131,6 +148,16 @@ class Mischief {
         return;
       case 'react':
         this.#act(honest, step);
+        return;
+      case 'changePrice': {
+        const device = this.#culprits[who] as VirtualDevice;
+        const verb = price.act({ device, choice: step.choice, fresh: this.#freshValue() });
+        this.#note(device, verb, price);
+        return;
+      }
+      case 'writeBeside':
+        this.story.push(`${honest.name} writes "${price.writeBeside(honest, step.choice)}" beside the price`);
+        this.#count('reactionsBeside');
         return;
       case 'restore':
         return this.#restore(honest, step);
@@ -155,6 +182,11 @@ class Mischief {
     }
   }
 
+  #freshValue(): string {
+    this.#nextValue += 10;
+    return String(this.#nextValue);
+  }
+
   #note(device: VirtualDevice, verb: string, spot: Spot): void {
     const value = spot.read(device);
     this.story.push(`${device.name} ${verb} ${spot.name}: "${value}"`);
@@ -163,13 +195,14 @@ class Mischief {
   }
 
   #act(device: VirtualDevice, { spot: index, choice }: Step): void {
-    const [spot, deeds] = [...this.#deeds][index % this.#deeds.size] as [Spot, Deed[]];
+    const spot = this.#spots[index % this.#spots.length] as Spot;
+    const deeds = this.#deeds.get(spot) ?? [];
     const verb = spot.act({
       device,
       choice,
       isCulprit: this.#culprits.includes(device),
       isDisputed: deeds.some(({ by }) => this.#culprits.includes(by)),
-      fresh: String((this.#nextValue += 10)),
+      fresh: this.#freshValue(),
       original: deeds.findLast(({ by, value }) => this.#honest.includes(by) && value !== '')?.value ?? '',
     });
     if (verb !== undefined) this.#note(device, verb, spot);

@@ -35,7 +35,7 @@ export class PriceSpot implements Spot {
     const page = sessionOf(device).pageOf(pricesId);
     const from = this.#before.length;
     const to = page.text().length - this.#after.length;
-    // New text lands before or behind what it replaces. The first edit chooses for all: see the limits of WHO12.
+    // New text lands before or behind what it replaces. The first edit chooses for all: see the limits in changes/SPEC.md.
     this.#typesBehind ??= choice % 2 === 1;
     page.transact(transaction => {
       const last = transaction.idAt(to - 1);

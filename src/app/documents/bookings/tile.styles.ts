@@ -212,7 +212,8 @@ export const tileStyles = css`
     font-weight: 400;
     white-space: pre-line;
   }
-  .with {
+  .with,
+  .wish:has(.primary) .words {
     flex-basis: 100%;
   }
   .wish .button {
@@ -231,6 +232,7 @@ export const tileStyles = css`
     text-underline-offset: 3px;
   }
   .wish .primary {
+    margin-top: 4px;
     padding: 0 12px;
     margin-inline-end: 8px;
   }

@@ -88,7 +88,7 @@ test.for(['board', 'poll', 'bookings'] as const)(
         const copied = shownText(markdown, { hasMarkers: true }).within({ from, to: markdown.length }).text;
         const box = document.createElement('div');
         box.setAttribute(markdownAttribute, encodeMarkdown(markdown.slice(from)));
-        box.append(fragmentOf(markdown.slice(from), imageStore));
+        box.append(fragmentOf(markdown.slice(from), imageStore()));
         const pasted = readText(copied, box.outerHTML);
         const wanted = all.slice(first).map(({ title, remark }) => [title.text, remark.text]);
         if ('rows' in pasted)

@@ -61,9 +61,10 @@ export class Observer {
     // A candidacy can be over before the next tick.
     const stopRaft = group.subscribe(() => {
       const { raft, voters } = this.sample.observation;
+      const [own] = raft;
       const view = group.view();
-      const isSameRole = raft[0]?.role === this.#ownRole() && raft[0]?.term === view?.term;
-      if (!isSameRole || voters.length !== (view?.voters.length ?? 0)) read();
+      const areVotersSame = voters.length === (view?.voters.length ?? 0);
+      if (!areVotersSame || own?.role !== this.#ownRole() || own.term !== view?.term) read();
     });
     return () => {
       stopTicks();

@@ -194,7 +194,7 @@ describe('tree', () => {
   });
 
   test(
-    '[TREE8] [TREE11] replicas that settle at different times show the same, and write the same once they settled the same',
+    '[TREE8] [TREE11] replicas that call stable() at different times show the same tree, and encode alike once they have the same stable stamp',
     { tags: 'rest' },
     () => {
       fc.assert(

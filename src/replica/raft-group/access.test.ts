@@ -439,7 +439,7 @@ test('[AGREE26] an epoch record is not sent before it is stored', { tags: 'rest'
 });
 
 test(
-  '[AGREE29] a member shows what was confirmed until it has the state; giving up is no conflict',
+  '[AGREE29] a member shows earlier confirmations until it has the new state; a later cancellation is no conflict',
   { tags: 'rest' },
   async () => {
     const { world, ana, bo, cy } = await club('ana');

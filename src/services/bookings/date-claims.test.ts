@@ -49,7 +49,7 @@ test('a moved booking takes its new hour, and frees the old one', { tags: 'rest'
   expect(outcomes(moved, late, fresh)).toEqual(['confirmed', 'taken', 'confirmed']);
 });
 
-test('a slot that is moved onto a booked hour shares its place', { tags: 'rest' }, async () => {
+test('moving a slot onto a booked hour does not double-book it', { tags: 'rest' }, async () => {
   const { ana, bo, pass, meet, outcomes } = await club();
   ana.add(9);
   meet();

@@ -67,7 +67,7 @@ test(
 );
 
 test(
-  '[PEER2] it reports its state on this computer only, shows its key only to its user, and lets no second process in',
+  '[PEER2] the always-on replica reports its state on localhost only, shows its key only to its user, and admits no second process',
   { tags: 'slow' },
   async () => {
     const dataDir = join(root, 'two');
@@ -102,7 +102,7 @@ test(
 );
 
 test(
-  '[PEER5] it decides alone as soon as it is stable, keeps that over a restart, and goes on when the founder is gone',
+  '[PEER5] the always-on replica becomes the sole Raft voter once it is stable, stays so over a restart, and continues without the founder',
   { tags: 'rest' },
   async () => {
     const bounds = { ...raftGroupTuningDefault.bounds, stableMs: 500, goneMs: 2000 };

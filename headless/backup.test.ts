@@ -153,13 +153,17 @@ test.each(['damaged', 'deleted', 'last'])(
   },
 );
 
-test('an export counts the changes inside packs, as its import does', { tags: 'slow' }, async () => {
-  const file = join(root, 'packed.peerloom');
-  const ana = await opened('packed');
-  await write(ana, ...Array.from({ length: 2100 }, () => 'x'));
-  await expect.poll(() => ana.store.packKeys(), { timeout: 60_000 }).not.toEqual([]);
-  const count = await exportTo(file, ana.runtime);
-  const bo = await opened('unpacked');
-  expect(await importFrom(file, bo.runtime)).toEqual({ ok: true, added: count });
-  await Promise.all([ana.close(), bo.close()]);
-});
+test(
+  'an export counts the changes inside compressed packs, as its import does',
+  { tags: 'slow' },
+  async () => {
+    const file = join(root, 'packed.peerloom');
+    const ana = await opened('packed');
+    await write(ana, ...Array.from({ length: 2100 }, () => 'x'));
+    await expect.poll(() => ana.store.packKeys(), { timeout: 60_000 }).not.toEqual([]);
+    const count = await exportTo(file, ana.runtime);
+    const bo = await opened('unpacked');
+    expect(await importFrom(file, bo.runtime)).toEqual({ ok: true, added: count });
+    await Promise.all([ana.close(), bo.close()]);
+  },
+);

@@ -26,7 +26,7 @@ afterAll(async () => {
 const poll = { timeout: 60_000, interval: 50 };
 
 test(
-  '[PEER6] two processes with one copied folder both say so and are not well; when one stops, people are connected with the other',
+  '[PEER6] two processes with copies of one folder both report it and fail the health check; when one stops, peers connect to the other',
   { tags: 'slow' },
   async () => {
     const secret = crypto.getRandomValues(new Uint8Array(32));

@@ -26,7 +26,7 @@ afterAll(async () => {
 });
 
 test(
-  '[AGREE14] twelve members with at most eight real links each: all learn, three vote, and one without a link to the leader books; the leader goes, and they still decide',
+  '[AGREE14] of twelve members with at most eight real links each, all replicate, three vote, and one without a link to the leader books; bookings survive losing the leader',
   { tags: 'slow' },
   async () => {
     const people: Person[] = [];

@@ -57,7 +57,7 @@ test.each([
   [['--link', `http://x/s#${fragment}`, '--data', 'here', '--vitals', '70000']],
   [['--link', `http://x/s#${fragment}`, '--data', 'here', '--signaling', 'https://x']],
   [['--link', `http://x/s#${fragment}`, '--data', 'here', '--else', 'x']],
-])('[PEER3] refused with a sentence: %j', args => {
+])('[PEER3] invalid arguments are refused with an explanation: %j', args => {
   const read = readOptions(args, {});
   expect(read.ok).toBe(false);
   expect(read.ok === false ? read.reason.length : 0).toBeGreaterThan(20);

@@ -166,7 +166,7 @@ test.each(['put.written', 'put.kept'])(
 );
 
 test.concurrent(
-  '[VAULT3] another device with the keep link cannot put, drop or give a key',
+  '[VAULT3] another device with the vault’s link cannot upload, delete or change its key',
   { tags: 'slow' },
   async () => {
     const { ana, vault, dataDir } = await filled();
@@ -199,7 +199,7 @@ test.concurrent(
 );
 
 test.concurrent(
-  '[VAULT6] wherever a vault is stopped, its folder has a sound chain with all that it acknowledged',
+  '[VAULT6] wherever a vault is stopped, its folder has a valid chain of backups with all that it acknowledged',
   { tags: 'slow' },
   async () => {
     const stops: { point: string; copy: string; acknowledged: string }[] = [];

@@ -133,7 +133,7 @@ test('a comment and a picture stay, without the password that stood beside them 
 });
 
 test(
-  'a second tab and an always-on copy move too',
+  'a second tab and an always-on copy also follow an erasure of history',
   { tag: '@slow' },
   async ({ browser, server }, { outputDir }) => {
     await mkdir(outputDir, { recursive: true });
@@ -169,7 +169,7 @@ test(
 
 for (const change of ['an erasure', 'a lock by another admin'])
   test(
-    `after ${change}, a released tab asks to be reloaded, and loses nothing`,
+    `after ${change}, a tab of an earlier release asks to be reloaded, and loses nothing`,
     { tag: '@slow' },
     async ({ browser, startServer }) => {
       const [port, earlierPort] = [await freePort(), await freePort()];

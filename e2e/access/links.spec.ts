@@ -131,7 +131,7 @@ test(
 );
 
 test(
-  'in a space that nobody founded, an access list is an offer',
+  'in a space without a founder, a new access list is only a proposal',
   { tag: '@slow' },
   async ({ browser, server }) => {
     const link = `${server.url}/s#${encodeLinkFragment(randomBytes(32))}`;
@@ -167,7 +167,7 @@ test(
 );
 
 test(
-  'a tab of the released app is told to reload; with today’s it follows the key rotation and has lost nothing',
+  'after a key rotation, a tab of an earlier release is told to reload, and then follows it without loss',
   { tag: '@slow' },
   async ({ browser, startServer }) => {
     const [todays, earlier] = [await freePort(), await freePort()];

@@ -20,7 +20,7 @@ import {
 import { expect, test } from '../support/test.ts';
 import { Writer } from '../support/writer.ts';
 
-test('[LOCK37] [LOCK40] a stolen founder’s device leaves two spaces in one step @slow', async ({
+test('[LOCK37] [LOCK40] a founder’s stolen device is removed from two spaces in one step @slow', async ({
   browser,
   startServer,
 }, { outputDir }) => {
@@ -172,7 +172,7 @@ test('[LOCK33] [LOCK40] a tablet that receives a thief’s recovery code first e
   await recover(latest.code);
 });
 
-test('[LOCK40] a report that a reload interrupts is finished in a second tab @slow', async ({
+test('[LOCK40] a lost-device report that a reload interrupts is finished in a second tab @slow', async ({
   browser,
   server,
 }) => {
@@ -207,7 +207,7 @@ test('[LOCK40] a report that a reload interrupts is finished in a second tab @sl
   );
 });
 
-test('[LOCK33] denying a thief’s code says that it has ended the printed one @slow', async ({
+test('[LOCK33] rejecting a thief’s recovery code says that it has revoked the printed one @slow', async ({
   browser,
   startServer,
 }, { outputDir }) => {
@@ -238,7 +238,7 @@ test('[LOCK33] denying a thief’s code says that it has ended the printed one @
   await expect(page.getByText('Your recovery code was ended here, so replace it.').first()).toBeVisible();
 });
 
-test('[MAIL22] a device with a fast clock is lost during a new link, and its owner goes on from a copy @rest', async ({
+test('[MAIL22] a device with a fast clock is lost while the invitation link is renewed, and its owner continues from a copy @rest', async ({
   browser,
   startServer,
 }, { outputDir }) => {

@@ -53,7 +53,7 @@ async function look(page: Page, name: string): Promise<void> {
   }
 }
 
-test('the teacher finds who it was, removes her and restores everything in ten presses @rest', async ({
+test('a teacher identifies a vandal, removes her and restores everything in ten presses @rest', async ({
   browser,
   server,
 }) => {
@@ -142,7 +142,7 @@ test('the teacher finds who it was, removes her and restores everything in ten p
   expect([...teacher.errors, ...bo.writer.errors]).toEqual([]);
 });
 
-test('[WHO17] the passages of a wiped page come back if the teacher ticks that, and the question on it stays @rest', async ({
+test('[WHO17] undoing a vandal restores a wiped page if the teacher opts in, and keeps the question written on it since @rest', async ({
   browser,
   server,
 }) => {
@@ -175,7 +175,7 @@ test('[WHO17] the passages of a wiped page come back if the teacher ticks that, 
   await kim.shows('Trip\nPay 120\nBring maps\nwho deleted this?');
 });
 
-test('[WHO12] [WHO13] [WHO14] two pupils are undone after the teacher has reacted, and she takes that back @rest', async ({
+test('[WHO12] [WHO13] [WHO14] two pupils’ changes are undone after the teacher has edited on top of them, and she reverts that undo @rest', async ({
   browser,
   server,
 }) => {
@@ -281,7 +281,7 @@ test('[WHO10] [WHO11] a takeover under the teacher’s name shows who asks, and 
   await expect(notice(teacher)).not.toContainText('took over');
 });
 
-test('[WHO9] what a tab of 1.2.0 empties from the trash can be restored until history is erased @slow', async ({
+test('[WHO9] what a tab of version 1.2.0 empties from the trash can be restored until history is erased @slow', async ({
   browser,
   startServer,
 }) => {
@@ -349,7 +349,7 @@ test('[WHO9] what a tab of 1.2.0 empties from the trash can be restored until hi
   }
 });
 
-test('[WHO13] a tab of 1.3.0 follows an undo and its taking back, and its own reaction counts @slow', ({
+test('[WHO13] a tab of version 1.3.0 follows the undo of a person’s changes and its reversal, and its own later edit counts @slow', ({
   browser,
   startServer,
 }) =>

@@ -34,7 +34,7 @@ test('[LOCK25] the founder makes an admin, who removes somebody @slow', async ({
   await expect(notice(ana)).toContainText('Bo removed Eli');
 });
 
-test('[LOCK29] one link adds a phone, with two spaces, the name and the right to remove @slow', async ({
+test('[LOCK29] one pairing link adds a phone, with two spaces, the user’s name and admin rights @slow', async ({
   browser,
   server,
 }) => {
@@ -153,7 +153,7 @@ async function backUp(browser: Browser, url: string) {
   return { ana, eli, recover };
 }
 
-test('[LOCK31] without a mailbox or a member, a code opens a backup, with the right to remove @slow', async ({
+test('[LOCK31] without a mailbox or a member, a recovery code opens a backup, with admin rights @slow', async ({
   browser,
   server,
 }) => {
@@ -161,7 +161,7 @@ test('[LOCK31] without a mailbox or a member, a code opens a backup, with the ri
   await removes(await recover(), await Writer.open(eli.page.context(), server.url), 'Eli');
 });
 
-test('[LOCK31] a code opens a backup from before an erasure, and follows a member @slow', async ({
+test('[LOCK31] a recovery code opens a backup from before history was erased, and catches up with a member @slow', async ({
   browser,
   server,
 }) => {
@@ -177,7 +177,7 @@ test('[LOCK31] a code opens a backup from before an erasure, and follows a membe
   await removes(await recover(), member, 'Eli');
 });
 
-test('[LOCK34] a new code outlives a key rotation by an open tab of version 1.0 @slow', async ({
+test('[LOCK34] a new recovery code survives a key rotation by an open tab of version 1.0 @slow', async ({
   browser,
   startServer,
 }) => {

@@ -15,7 +15,7 @@ const submit = ({ page }: Booker) => page.getByRole('button', { name: 'Book toge
 const lineOf = ({ page }: Booker, at: number) => page.locator('ws-bookings .bookable').nth(at);
 const wordsOf = (one: Booker, at: number) => lineOf(one, at).locator('.wish .words');
 
-test('two who want the same two slots in opposite order never get one each, at once or across a partition @slow', async ({
+test('two people who book the same two slots in opposite order never get one each, at once or across a partition @slow', async ({
   browser,
   server,
 }) => {
@@ -90,7 +90,7 @@ test('a joint booking made offline goes on in the next tab, and frees its first 
   expect(errorsOf([ana])).toEqual([]);
 });
 
-test('a tab of 5d9ce444 decides a joint booking, and sees both slots taken or both free @slow', async ({
+test('a tab of release 5d9ce444 decides a two-slot booking, and sees both slots taken or both free @slow', async ({
   browser,
   startServer,
 }) => {

@@ -79,7 +79,7 @@ test('the leader is killed in the middle of a booking: one owner, and asking aga
 });
 
 test(
-  'a request outlives its tab; two devices say which of them decides, and who waits for it',
+  'a booking request survives closing its tab; both devices show who confirms bookings, and who waits',
   { tag: '@slow' },
   async ({ browser, server }) => {
     const [ana, bo] = (await bookers(browser, server.url, ['Ana', 'Bo'], {
@@ -120,7 +120,7 @@ test(
 );
 
 test(
-  'two tabs of the device that decides: the first is closed, and the second decides',
+  'when the first of the Raft leader’s two tabs is closed, the second confirms bookings',
   { tag: '@slow' },
   async ({ browser, server }) => {
     const slots = ['Court 1', 'Court 2'];
@@ -141,7 +141,7 @@ test(
   },
 );
 
-test('what is held is nobody else’s until it is confirmed, let go, or its time is over @slow', async ({
+test('nobody else can book a held slot until the hold is confirmed, released or expired @slow', async ({
   browser,
   server,
 }) => {
@@ -221,7 +221,7 @@ async function linkOf({ page }: Booker): Promise<string> {
   return page.evaluate(() => globalThis.peerloom?.session.shareLink() ?? '');
 }
 
-test('a ticket that a device has booked ahead is confirmed at once while nobody else is online; the next one waits @slow', async ({
+test('a ticket reserved for a device is confirmed at once while nobody else is online; the next request waits @slow', async ({
   browser,
   server,
 }) => {

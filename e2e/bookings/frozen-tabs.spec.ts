@@ -51,7 +51,7 @@ async function withSheet(phone: BrowserContext, url: string): Promise<Booker> {
   return first;
 }
 
-test('[AGREE35] [AGREE38] two tabs take the vote from each other, and the frozen one keeps its last edit @rest', async ({
+test('[AGREE35] [AGREE38] two tabs take their device’s Raft vote from each other, and the frozen one keeps its last edit @rest', async ({
   phone,
   server,
 }) => {
@@ -73,7 +73,7 @@ test('[AGREE35] [AGREE38] two tabs take the vote from each other, and the frozen
 });
 
 test(
-  '[AGREE39] a frozen tab of a7ae960a is named, and closing it helps',
+  '[AGREE39] the app reports a frozen tab of release a7ae960a, and closing that tab helps',
   { tag: '@slow' },
   async ({ phone, startServer }) => {
     const port = await freePort();
@@ -96,7 +96,7 @@ test(
 
 // Chromium aborts a frozen tab's transaction that blocks another, so this one is stopped in the debugger.
 test(
-  '[AGREE39] a stopped transaction is named in an open tab and in a new one',
+  '[AGREE39] a stalled database transaction is reported in an open tab and in a new one',
   { tag: '@slow' },
   async ({ context, server }) => {
     const first = await withSheet(context, server.url);

@@ -10,7 +10,7 @@ import { expect, test } from '../support/test.ts';
 import type { ReplicaId } from '../../src/base/ids.ts';
 
 test(
-  'what five tabs booked and swapped, through a cut and the kill of the leader, can have happened one after the other; with one booking confirmed twice it cannot',
+  'five tabs’ bookings and swaps are linearizable through a partition and a leader crash; with a double confirmation they are not',
   { tag: '@slow', lock: '-exclusive-' },
   async ({ browser, server }) => {
     const all = await bookers(browser, server.url, five, { voters: 3 });

@@ -25,7 +25,7 @@ async function sayTheSame(phone: Booker, laptop: Booker): Promise<void> {
 }
 const people = ({ page }: Booker) => page.getByRole('region', { name: 'People' });
 
-test('the phone that is the same person frees Monday, and the sheet says so @rest', async ({
+test('a person’s phone releases the booking of their lost laptop, and the sheet says so @rest', async ({
   browser,
   server,
 }) => {
@@ -103,7 +103,7 @@ test('renaming a booked slot asks first, tells its owner wherever they are, and 
   expect(errorsOf([ana, ben])).toEqual([]);
 });
 
-test('a question that is asked before the device has joined the Raft group arrives all the same @rest', async ({
+test('a pairing request made before the device has joined the Raft group still arrives @rest', async ({
   browser,
   server,
 }) => {
@@ -123,7 +123,7 @@ test('a question that is asked before the device has joined the Raft group arriv
   await expect(phone.page.getByText('Both devices are yours now.')).toBeVisible();
 });
 
-test('where there is no other device the founder frees it, and that stays to be read @slow', async ({
+test('the founder releases the booking of a person’s only device, and the sheet keeps a record of that @slow', async ({
   browser,
   server,
 }) => {
@@ -145,7 +145,7 @@ test('where there is no other device the founder frees it, and that stays to be 
 });
 
 test(
-  'a released version that decides does the same, and what it has confirmed stays',
+  'a lost device’s booking is also released under a leader of an earlier release, whose confirmations stay',
   { tag: '@slow' },
   async ({ browser, startServer }) => {
     const [todays, earlier] = [await freePort(), await freePort()];

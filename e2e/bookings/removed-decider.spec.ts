@@ -4,7 +4,7 @@ import { linkOf, lockWithout } from '../access/rotation.ts';
 import { expect, test } from '../support/test.ts';
 import { Writer } from '../support/writer.ts';
 
-test('[AGREE28] Eli’s device decides and is removed: what was confirmed stays so, and more is confirmed @slow', async ({
+test('[AGREE28] the device that confirms bookings is removed: confirmed bookings stay, and new ones are confirmed @slow', async ({
   browser,
   server,
 }) => {
@@ -45,7 +45,7 @@ test('[AGREE28] Eli’s device decides and is removed: what was confirmed stays 
   expect(errorsOf([ana, bo])).toEqual([]);
 });
 
-test('the ticket that a removed device had booked ahead goes back on sale @slow', async ({
+test('the ticket that was reserved for a removed device becomes available again @slow', async ({
   browser,
   server,
 }) => {

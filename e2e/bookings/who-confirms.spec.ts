@@ -20,7 +20,7 @@ async function hallOf(ana: Booker): Promise<string> {
   return invitationOf(ana);
 }
 
-test('[VOTE12] five tabs choose a majority, and go on when its leader is cut off @slow', async ({
+test('[VOTE12] five tabs switch to confirming bookings by majority, and continue when the leader is cut off @slow', async ({
   browser,
   plainServer,
 }) => {
@@ -51,7 +51,7 @@ test('[VOTE12] five tabs choose a majority, and go on when its leader is cut off
   await expect(cut.wish('Monday')).toHaveText(`Taken by ${leader.name}`);
 });
 
-test('[VOTE12] beside faf9f73f: a handover, a pending choice, a reply, a late request, and a takeover @slow', async ({
+test('[VOTE12] with a tab of release faf9f73f: a leader handover, a pending choice of leader, a reply, a late request, and a takeover @slow', async ({
   browser,
   plainServer,
 }) => {

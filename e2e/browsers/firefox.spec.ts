@@ -275,7 +275,7 @@ for (const lever of ['the app’s switch', 'an `offline` event'] as const)
   );
 
 test(
-  'five peers, two of them in Firefox, split 2 | 3 and edit each kind of document: healed, all is the same and so is its cloth',
+  'five peers, two of them in Firefox, split 2 | 3 and edit each kind of document: after healing, contents and fingerprints are equal',
   { tag: '@slow' },
   async ({ browser, server }) => {
     if (firefox === undefined) throw new Error('no Firefox');

@@ -86,7 +86,7 @@ test('pages are made, named by their first line, renamed, ordered, deleted and r
 });
 
 test(
-  'two who make documents apart have made two, and what they call the space is one name',
+  'documents that two people create while partitioned are both kept, and the space’s name converges',
   { tag: '@slow' },
   async ({ browser, server }) => {
     const { ana, bo } = await two(server, browser);
@@ -160,7 +160,7 @@ test('one card moved by two people at once, by hand and by keys, is in one place
   expect([...ana.errors, ...bo.errors]).toEqual([]);
 });
 
-test('votes given apart are all counted, a changed mind once; what is counted on both sides adds up @slow', async ({
+test('votes cast while partitioned all count, a changed vote once; tallies from both sides add up @slow', async ({
   browser,
   server,
 }) => {
@@ -200,7 +200,7 @@ test('votes given apart are all counted, a changed mind once; what is counted on
 });
 
 test(
-  'another space is made, and one comes back to the first with what was open there',
+  'after creating another space, returning to the first reopens its last document',
   { tag: '@slow' },
   async ({ browser, server }) => {
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');

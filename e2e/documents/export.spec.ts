@@ -147,7 +147,10 @@ test('what is printed is the whole document and nothing of the app @rest', async
   expect(ana.errors).toEqual([]);
 });
 
-test('the policy of the page is in the build as well as in its headers @rest', async ({ page, server }) => {
+test('the Content Security Policy is in the built HTML as well as in the headers @rest', async ({
+  page,
+  server,
+}) => {
   await page.goto(server.url);
   const inPage = await page.locator('meta[http-equiv="Content-Security-Policy"]').getAttribute('content');
   const inHeader = (await page.request.get(server.url)).headers()['content-security-policy'] ?? '';

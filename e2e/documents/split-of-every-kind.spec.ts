@@ -10,7 +10,7 @@ const names = ['Ana', 'Bo', 'Cleo', 'Dev', 'Eli'];
 const small = { viewport: { width: 960, height: 600 } };
 
 test(
-  'what five people did to each kind of document on two sides of a split is the same for all afterwards',
+  'five people’s edits to each kind of document on both sides of a partition converge',
   { tag: '@slow', lock: '-exclusive-' },
   async ({ browser, server }) => {
     const ana = await Writer.open(await browser.newContext(small), server.url, 'Ana');

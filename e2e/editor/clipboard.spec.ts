@@ -4,7 +4,7 @@ import { Writer } from '../support/writer.ts';
 
 const hostile = `<style>p{background:url(https://example.org/style.png)}</style><h2 style="color:red" onclick="harmed=1">Plan</h2><p><span style="font-weight:700">bold</span> <a href="javascript:harmed=2">run</a></p><img src="https://example.org/far.png" alt="Far"><img src="https://example.org/pixel.gif" width="1" height="1"><img src=x onerror="harmed=3"><script>harmed=4</script>`;
 
-test('a page with its picture goes from one space to another letter for letter, and to others with its headings @rest', async ({
+test('a page with its picture is pasted exactly into another space, and into other programs with its headings @rest', async ({
   browser,
   server,
 }) => {

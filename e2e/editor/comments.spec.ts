@@ -5,7 +5,7 @@
 import { expect, test } from '../support/test.ts';
 import { Writer, allEqual } from '../support/writer.ts';
 
-test('comments stand on their words through edits of both sides, offline, and an undo @rest', async ({
+test('comments stay anchored to their text through both sides’ offline edits and an undo @rest', async ({
   browser,
   server,
 }) => {

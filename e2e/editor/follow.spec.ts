@@ -5,7 +5,7 @@
 import { expect, test } from '../support/test.ts';
 import { Writer, allEqual } from '../support/writer.ts';
 
-test('one follows a caret through a long page and into another, and typing ends it @rest', async ({
+test('following someone’s caret works through a long page and into another, and typing ends it @rest', async ({
   browser,
   server,
 }) => {

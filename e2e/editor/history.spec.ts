@@ -5,7 +5,7 @@
 import { expect, test } from '../support/test.ts';
 import { allEqual, Writer } from '../support/writer.ts';
 
-test('scrubbing shows the recorded snapshots with their authors, and a restore travels @rest', async ({
+test('scrubbing the history shows the recorded snapshots with their authors, and a restore syncs @rest', async ({
   browser,
   server,
 }) => {

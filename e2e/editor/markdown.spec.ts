@@ -80,7 +80,7 @@ async function pastePicture(page: Page): Promise<void> {
   });
 }
 
-test('a pasted picture travels, is shown by its words, outlives a reload, and comes from nobody’s server @slow', async ({
+test('a pasted picture syncs, has its alt text, survives a reload, and is loaded from no server @slow', async ({
   browser,
   server,
 }) => {
@@ -178,11 +178,11 @@ async function meansHarm(server: AppServer, browser: Browser, texts: typeof heav
   expect(ana.errors).toEqual([]);
 }
 
-test('a page that means harm runs nothing and asks for nothing @rest', ({ browser, server }) =>
+test('a malicious page runs no script and makes no request @rest', ({ browser, server }) =>
   meansHarm(server, browser, heavy.slice(0, 1)));
 
 test(
-  'a page that means harm, with megabytes of it, freezes nobody @slow',
+  'a malicious page of several megabytes freezes no browser @slow',
   { lock: '-exclusive-' },
   ({ browser, server }) => meansHarm(server, browser, heavy),
 );

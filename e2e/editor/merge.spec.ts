@@ -5,7 +5,7 @@
 import { expect, test } from '../support/test.ts';
 import { Writer, allEqual } from '../support/writer.ts';
 
-test('back from offline it is said what was merged; one side’s words can go and come back, and no others with them @rest', async ({
+test('after reconnecting, the app shows what was merged; one side’s words can be removed and restored without affecting others @rest', async ({
   browser,
   server,
 }) => {

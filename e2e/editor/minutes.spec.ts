@@ -85,7 +85,7 @@ for (const way of ['mouse', 'touch', 'keyboard'] as const)
     expect(ana.errors).toEqual([]);
   });
 
-test('after a short split, a tick is there once, and both see competing values marked until one picks @slow', async ({
+test('after a short partition, a box that both ticked has one tick, and conflicting values are marked until someone picks one @slow', async ({
   browser,
   server,
 }) => {

@@ -27,7 +27,7 @@ async function choose({ page }: Writer, name: string): Promise<void> {
   await page.getByRole('option', { name, exact: true }).click();
 }
 
-test('moves, deleted rows and competing values outlast reloads, and erasing asks about them @rest', async ({
+test('table moves, deleted rows and conflicting values survive reloads, and erasing history asks about them @rest', async ({
   browser,
   server,
 }) => {
@@ -92,7 +92,7 @@ for (const [version, commit] of [
   ['1.3', '755f7a18'],
 ] as const)
   test(
-    `beside a tab of version ${version}, copies converge and both versions’ repairs come to rest`,
+    `with a tab of version ${version}, copies converge and both versions’ merge repairs terminate`,
     { tag: '@slow' },
     async ({ browser, startServer }) => {
       test.setTimeout(60_000 * (rounds + 1));

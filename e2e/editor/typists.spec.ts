@@ -29,7 +29,7 @@ async function expectRest(old: Writer, today: Writer): Promise<void> {
 }
 
 test(
-  'beside a tab of 1.2.0, copies converge and repairs come to rest',
+  'with a tab of version 1.2.0, copies converge and merge repairs terminate',
   { tag: '@slow' },
   ({ browser, startServer }) =>
     besideRelease(browser, startServer, 'faf9f73f', 'Pay 120\n\nWho: tbd\n\n- Food', async (old, today) => {
@@ -59,7 +59,7 @@ test(
 
 for (const mover of ['old', 'today'] as const)
   test(
-    `beside a tab of 1.3.0, moves by the ${mover} one lose no words, and repairs come to rest`,
+    `with a tab of version 1.3.0, moves by the ${mover} one lose no words, and merge repairs terminate`,
     { tag: '@slow' },
     ({ browser, startServer }) => {
       const lists = ['Nets Rope', 'Oars Tent', 'Maps Food', 'Cake Milk', 'Keys Lamp'];

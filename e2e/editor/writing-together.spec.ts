@@ -137,7 +137,7 @@ for (const way of ['the switch', 'DevTools offline'] as const) {
 }
 
 test(
-  'apart for longer than links live, two browsers find each other again',
+  'two browsers reconnect after being apart for longer than the connection timeout',
   { tag: '@slow' },
   async ({ browser, server }) => {
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
@@ -180,7 +180,7 @@ test('browser closed and server stopped: the page loads, the text is there, edit
   await allEqual([again, bo], text => text === 'Kept at home. Written without a server.');
 });
 
-test('tabs of one browser are peers of their own, and what any of them kept is in reach of the others @slow', async ({
+test('tabs of one browser are separate peers, and each can read what any of them has stored @slow', async ({
   context,
   server,
 }) => {

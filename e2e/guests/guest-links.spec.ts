@@ -290,7 +290,7 @@ test('200 guests behind one address count once, for two members and a tab of c55
   }
 });
 
-test('a moved date asks members and guests again, a cut link stays a partition, and an access list names the links that it ends @slow', async ({
+test('a moved date asks members and guests again, a cut connection stays a partition, and a new access list names the guest links that it revokes @slow', async ({
   browser,
   startServer,
   folder,
@@ -476,7 +476,7 @@ test('a father answers for two, a member is led to the app, and the chosen date 
 
 for (const commit of ['a7ae960a', 'faf9f73f', '755f7a18'])
   test(
-    `a guest with a page of ${commit} is confirmed, keeps her place on today’s page, and sees its change`,
+    `a guest on the guest page of release ${commit} is confirmed, keeps her place on the current one, and sees its change`,
     { tag: commit === '755f7a18' ? '@rest' : '@slow' },
     async ({ browser, startServer, folder }, info) => {
       const ana = await member(browser, (await startServer(['--mailboxes', folder])).url, 'Ana');

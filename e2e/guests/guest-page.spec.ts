@@ -150,7 +150,7 @@ test('[GUEST23] a festival with 48 shifts: one is full, two wait for it, and one
   await expect(main(back)).toContainText('Waiting list: 1. Ivy (guest)');
 });
 
-test('[GUEST20] a potluck: guests see the dishes of those who were told, and keep their link @rest', async ({
+test('[GUEST20] a potluck: guests see the replies of those who were told that replies are shared, and keep their link @rest', async ({
   browser,
   plainServer,
 }) => {
@@ -322,7 +322,7 @@ test('[GUEST26] a date poll starts in the organiser’s language, and a guest ch
   await look(guest, 'poll-narrow-es');
 });
 
-test('[GUEST23] a tab of faf9f73f may answer a waiting guest with Taken, and leaves one who has moved up @slow', async ({
+test('[GUEST23] a tab of release faf9f73f may answer a waitlisted guest with Taken, and leaves a promoted one alone @slow', async ({
   browser,
   plainServer,
 }) => {

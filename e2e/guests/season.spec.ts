@@ -55,7 +55,7 @@ async function statesOf(guest: GuestClient): Promise<string[]> {
   return guest.requests.map(({ state }) => state);
 }
 
-test('[GUEST22] past the window a page of 755f7a18 books and cancels, and a tab of faf9f73f cancels nothing @rest', async ({
+test('[GUEST22] on a sheet with more slots than are published, a guest page of release 755f7a18 books and cancels, and a tab of faf9f73f cancels nothing @rest', async ({
   browser,
   plainServer,
 }) => {

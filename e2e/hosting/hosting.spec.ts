@@ -117,7 +117,7 @@ async function doctorOf({ page, pill }: Writer) {
   return page.getByRole('region', { name: 'Connection doctor' }).locator('[data-step=meeting]');
 }
 
-test('under a path behind nginx, as in the example @rest', async ({ startServer }) => {
+test('the app works under a path behind nginx, as in the example @rest', async ({ startServer }) => {
   const server = await startServer(behindProxy);
   const { url } = await before('nginx', server);
   const { link } = await firstTest(`${url}/loom/`);
@@ -159,7 +159,7 @@ for (const proxy of ['nginx', 'caddy'] as const)
     await expect.poll(() => heard).toContain(`part ${id}`);
   });
 
-test('as plain files under a path, with the server and its mailboxes elsewhere @slow', async ({
+test('the app works as static files under a path, with the server and its mailboxes elsewhere @slow', async ({
   startServer,
 }) => {
   const port = await freePort();
@@ -182,7 +182,7 @@ test('as plain files under a path, with the server and its mailboxes elsewhere @
 });
 
 test(
-  'at the root behind nginx, where an invitation may have a "/" too many',
+  'the app works at the root behind nginx, even if an invitation has an extra "/"',
   slow,
   async ({ startServer }) => {
     const change = (example: string) => example.replace('location /loom/', 'location /');
@@ -264,7 +264,7 @@ for (const [fault, left, log, page] of [
   ],
 ] as const)
   test(
-    `with ${fault} the log, the doctor and a guest’s page name the cause`,
+    `with ${fault} the log, the connection check and a guest’s page name the cause`,
     slow,
     async ({ startServer }) => {
       const server = await startServer(behindProxy);

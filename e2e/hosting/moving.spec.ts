@@ -72,7 +72,7 @@ test('a redirect to another origin is offered without the fragment, and one with
 });
 
 test(
-  'the manual’s way to another name keeps bookings, and the right to confirm them',
+  'moving to another host name as the manual says keeps bookings, and the right to confirm them',
   { tag: '@slow' },
   async ({ browser, front }) => {
     const before = new Booker(await installed(browser, front.url), 'Ana');

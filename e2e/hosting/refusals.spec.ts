@@ -12,7 +12,7 @@ import { openShareOptions, Writer } from '../support/writer.ts';
 const harness = new Harness({ distDir: 'dist' });
 test.afterEach(() => harness.stop());
 
-test('a tab that a limit keeps out says so, until there is room @rest', async ({ page }) => {
+test('a tab that is refused by a server limit says so, until there is room @rest', async ({ page }) => {
   const server = await harness.started({ limits: { socketsPerAddress: 1 } });
   const other = await harness.joined(server, alice);
   await page.goto(`http://127.0.0.1:${String(server.port)}`);

@@ -53,7 +53,7 @@ class Started {
   }
 }
 
-test('it serves app and signaling on PORT, prints the addresses and ends with Ctrl+C @rest', async ({
+test('npm start serves app and signaling on PORT, prints the addresses and ends with Ctrl+C @rest', async ({
   context,
 }) => {
   const port = await freePort();
@@ -75,7 +75,7 @@ test('it serves app and signaling on PORT, prints the addresses and ends with Ct
   }
 });
 
-test('with --tls CERT KEY it speaks https and wss, where browsers trust the page and people meet @slow', async ({
+test('with --tls CERT KEY the server speaks https and wss, browsers trust the page, and peers connect @slow', async ({
   browser,
 }) => {
   const folder = await mkdtemp(join(tmpdir(), 'peerloom-tls-'));

@@ -58,7 +58,7 @@ test('an invitation outlives a disk that fails and the browser inside another pr
   expect(cay.url()).not.toContain(new URL(link).hash.slice(1));
 });
 
-test('an address that is no invitation says what it is and makes no space; who has its space is led to the page @slow', async ({
+test('a URL that is no invitation is explained and creates no space; a device that has its space opens the page @slow', async ({
   browser,
   server,
 }) => {
@@ -98,7 +98,7 @@ test('an address that is no invitation says what it is and makes no space; who h
   await expect(editorOf(page)).toBeFocused();
 });
 
-test('a browser without the keys of a device is told so, with those that have them, and keeps no space @rest', async ({
+test('a browser without Ed25519 is told which browsers work, and stores no space @rest', async ({
   browser,
   server,
 }) => {

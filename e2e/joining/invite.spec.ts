@@ -66,7 +66,7 @@ test('the link brings names, carets and text; its key is in no request and no si
   expect([...ana.errors, ...bo.errors]).toEqual([]);
 });
 
-test('a guest who comes while nobody is there waits for the space, or finds what they wrote behind the page’s own words @slow', async ({
+test('an invitee who arrives while nobody is online waits for the space, or finds what they wrote after the page’s existing text @slow', async ({
   browser,
   server,
 }) => {

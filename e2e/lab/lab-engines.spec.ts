@@ -1,7 +1,7 @@
 /** Experiments with other engines: loaded by those who open one, or compare. */
 import { expect, test } from '../support/test.ts';
 
-test('one compares engines, opens the moment of a figure, and goes on from there @rest', async ({
+test('a visitor compares consensus engines, opens the moment behind a metric, and continues from there @rest', async ({
   page,
   server,
 }) => {

@@ -59,7 +59,10 @@ test('the lesson can be taught on a projector @rest', async ({ page, server }) =
   );
 });
 
-test('pairs give one boat two owners, and the projector shows their link @rest', async ({ page, server }) => {
+test('students in pairs cause a double booking, and the projector shows their link @rest', async ({
+  page,
+  server,
+}) => {
   await page.goto(`${server.url}/lab#/bugs/commits-by-one-too-few`);
   const leader = (await page.locator('lab-map .leader .name').innerText()).trim();
   await cutOff(page, leader);
@@ -79,7 +82,7 @@ test('pairs give one boat two owners, and the projector shows their link @rest',
   await expect(verdict(page)).toContainText('Two were told');
 });
 
-test('in the Raft playground one splits three ways, changes the members, and sends the link on @rest', async ({
+test('in the Raft playground a visitor makes a three-way partition, changes the members, and shares the link @rest', async ({
   page,
   server,
 }) => {

@@ -43,7 +43,7 @@ async function playUntil(page: Page, name: string, told: RegExp): Promise<void> 
   await page.getByRole('button', { name: 'Pause' }).click();
 }
 
-test('one guesses, splits, books on both sides, goes back, branches, and sends the moment on @rest', async ({
+test('a visitor answers the quiz, partitions, books on both sides, rewinds, branches, and shares a link to that moment @rest', async ({
   browser,
   server,
 }) => {
@@ -162,7 +162,7 @@ test('on a laptop the picture of every experiment is in sight at its key step @s
   }
 });
 
-test('the machine finds a planted bug, and shows the schedule in the page @slow', async ({
+test('the automatic search finds a planted bug, and shows the failing schedule in the page @slow', async ({
   page,
   server,
 }) => {
@@ -187,7 +187,7 @@ test('the machine finds a planted bug, and shows the schedule in the page @slow'
   await expect(verdict).toContainText(/One owner at every moment|No booking is confirmed yet/);
 });
 
-test('who has opened it has it without a network @slow', async ({ browser, server }) => {
+test('the Lab works offline after one visit @slow', async ({ browser, server }) => {
   const context = await browser.newContext({ serviceWorkers: 'allow' });
   const page = await context.newPage();
   await page.goto(`${server.url}/lab`);
@@ -211,7 +211,10 @@ test('a damaged link is reported, and the first experiment is there @rest', asyn
   await expect(page.getByRole('heading', { name: /^Consensus/, level: 1 })).toBeVisible();
 });
 
-test('it loads nothing of a space, and a space nothing of it @rest', async ({ page, server }) => {
+test('the Lab loads none of the app’s scripts, and the app none of the Lab’s @rest', async ({
+  page,
+  server,
+}) => {
   const asked: string[] = [];
   page.on('request', request => asked.push(new URL(request.url()).pathname));
   await page.goto(`${server.url}/#/lab`);

@@ -36,7 +36,7 @@ const components: Record<keyof typeof journeys, string> = {
 const withoutText = 'avatar phi';
 const tagsOf = (names: string): string[] => names.split(' ').map(name => `ws-${name}`);
 
-test('every component of the app is on a journey', () => {
+test('every component of the app is covered by a translation walkthrough', () => {
   const sources = readdirSync('src', { recursive: true, encoding: 'utf8' })
     .filter(path => /^(app|ui)\b[^.]*\.ts$/.test(path))
     .map(path => readFileSync(`src/${path}`, 'utf8'));

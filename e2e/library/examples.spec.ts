@@ -18,7 +18,9 @@ async function two(browser: Browser, example: string): Promise<[Page, Page]> {
   return [ana, await library.openPage(await browser.newContext(), ana.url())];
 }
 
-test('of two who claim the same item at once, one gets it, and both see who @rest', async ({ browser }) => {
+test('of two users who claim the same item at once, one gets it, and both see who @rest', async ({
+  browser,
+}) => {
   const [ana, bo] = await two(browser, 'claim');
   await ana.getByLabel('Your name').fill('Ana');
   await bo.getByLabel('Your name').fill('Bo');

@@ -130,7 +130,7 @@ test('a space and all that it hands out work in a ref of Vue @slow', async () =>
 
 const othersOf = (page: Page) => page.evaluate('space.presence.others().length');
 
-test('hot reloads leave no ghost, and a page can still open a space twice @slow', async ({
+test('hot reloads leave no ghost peer, and a page can still open a space twice @slow', async ({
   page,
   startServer,
 }) => {

@@ -99,7 +99,7 @@ test('tabs that never asked for `locks` follow a removal, and a reading link ope
   expect(await itemsOf(cy)).not.toContain('after');
 });
 
-test('a page that receives an access list and cannot load its code stops under the old key @slow', async ({
+test('a page that receives an access list and cannot load the code for it stops syncing under the old key @slow', async ({
   browser,
 }) => {
   const contexts = [await browser.newContext(), await browser.newContext()];
@@ -117,7 +117,7 @@ test('a page that receives an access list and cannot load its code stops under t
   await expect.poll(() => again.evaluate(() => space!.locks.state.lock?.name)).toBe('Ana');
 });
 
-test('so does a tab that only finds the access list of another tab on the disk @slow', async ({
+test('a tab that finds another tab’s access list on disk and cannot load the code for it stops syncing under the old key @slow', async ({
   browser,
 }) => {
   const contexts = [await browser.newContext(), await browser.newContext()];

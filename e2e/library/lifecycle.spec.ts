@@ -81,7 +81,7 @@ async function leaveInMailbox({ page }: Writer): Promise<void> {
 
 for (const [name, subjectIn] of Object.entries(subjects))
   test.describe(name, () => {
-    test('signs its name, follows keys from a peer and from the mailbox in place, and learns of its removal @slow', async ({
+    test('a client signs its name, follows key rotations from a peer and from the mailbox without reopening, and learns of its removal @slow', async ({
       browser,
       context,
     }) => {
@@ -115,7 +115,7 @@ for (const [name, subjectIn] of Object.entries(subjects))
       await expect.poll(() => sam.evaluate(({ runtime }) => runtime.locks.isRemoved)).toBe(true);
     });
 
-    test('[SYNC58] takes back a lost tail before its first edit, and stores every edit before it closes @slow', async ({
+    test('[SYNC58] a client recovers the lost tail of its log before its first edit, and stores every edit before it closes @slow', async ({
       browser,
       context,
     }) => {
@@ -154,7 +154,7 @@ for (const [name, subjectIn] of Object.entries(subjects))
       expect(reopened).toEqual({ rows: 3000, isFromSnapshot: name !== 'the always-on copy' });
     });
 
-    test('records the bookings that it decides @slow', async ({ browser, context }) => {
+    test('a client records the bookings that it decides @slow', async ({ browser, context }) => {
       const subject = subjectIn(await browser.newContext());
       let sam = await start(subject);
       const link = await sam.evaluate(({ runtime }) => runtime.locks.shareLink());

@@ -16,7 +16,7 @@ for (const [end, until] of [
   ['switch', 'gone'],
 ] as const) {
   test(
-    `a cable pulled out at the ${end}, until its link is ${until}, stops delivery and heals within five seconds`,
+    `a network cable pulled out at the ${end}, until its link is ${until}, stops delivery and heals within five seconds`,
     { tag: '@slow', lock: '-exclusive-' },
     async ({ server }) => {
       await onCables(server, async ({ ana, bo, host }) => {
@@ -33,7 +33,7 @@ for (const [end, until] of [
 }
 
 test(
-  'a host that comes to another address, as from one network to the next, is met again there',
+  'peers reconnect to a host whose IP address changes, as when it switches networks',
   { tag: '@slow', lock: '-exclusive-' },
   async ({ server }) => {
     await onCables(server, async ({ ana, bo, host }) => {

@@ -48,7 +48,7 @@ async function allRead(members: readonly Classmate[], expected: string): Promise
 }
 
 test(
-  'thirty type, split in two, book the last seat on both sides, and heal',
+  'thirty peers type, are partitioned in two, book the last seat on both sides, and heal',
   { tag: '@slow', lock: '-exclusive-' },
   async ({ browser, server }, info) => {
     test.setTimeout(1_800_000);

@@ -2,7 +2,10 @@
 import { expect, test } from '../support/test.ts';
 import { Writer } from '../support/writer.ts';
 
-test('each step is said to work or not as it does, with what helps @rest', async ({ browser, server }) => {
+test('the connection check reports correctly whether each step works, with advice @rest', async ({
+  browser,
+  server,
+}) => {
   const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
   await ana.type('Together.');
   const bo = await Writer.open(await browser.newContext(), await ana.shareLink(), 'Bo');

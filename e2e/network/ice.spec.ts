@@ -54,7 +54,7 @@ function pairsInUse(writer: Writer): Promise<string[]> {
   });
 }
 
-test('a page learns of the STUN of its server, asks it, and is told where it came from @rest', async ({
+test('a page learns its server’s STUN address, queries it, and gets its own reflexive address @rest', async ({
   browser,
   server,
 }) => {

@@ -6,7 +6,7 @@ import { readFile } from 'node:fs/promises';
 import { expect, test } from '../support/test.ts';
 import { threeTogether } from '../support/three.ts';
 
-test('the last minute is drawn as it was, opens in the Lab with other words, and ShiViz reads it @rest', async ({
+test('the diagram shows the last minute of traffic, opens in the Lab without the real text, and ShiViz reads it @rest', async ({
   browser,
   server,
 }) => {

@@ -52,7 +52,7 @@ test(
 );
 
 test(
-  'somebody in the room who never answers is no person, holds up nobody, and costs one connection at a time',
+  'a peer in the signaling room that never answers is not listed, blocks nobody, and costs one connection at a time',
   { tag: '@slow' },
   async ({ browser, server }) => {
     const context = await browser.newContext();

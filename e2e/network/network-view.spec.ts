@@ -59,7 +59,7 @@ async function threeViews(server: AppServer, browser: Parameters<Parameters<type
   return { writers, ana, bo, cleo, anas, bos, cleos, views, cloths };
 }
 
-test('a split and its healing are watched: links, copies and the cloth say on each screen what is so there @rest', async ({
+test('during a partition and its healing, each device’s network view shows its own links, copies and fingerprint @rest', async ({
   browser,
   server,
 }) => {

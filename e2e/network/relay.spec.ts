@@ -69,7 +69,7 @@ test('a guest without WebRTC writes through the server, is shown so, and a cut l
 });
 
 test(
-  'with the relay switched off there is no link, and the doctor says why',
+  'with the relay switched off there is no link, and the connection check says why',
   { tag: '@slow' },
   async ({ browser, startServer }) => {
     const server = await startServer(['--no-relay']);
@@ -83,7 +83,7 @@ test(
 );
 
 test(
-  'what is more than the server lets through at once is said to be slowed, and arrives',
+  'changes above the relay’s rate limit are reported as slowed, and arrive',
   { tag: '@slow' },
   async ({ browser, startServer }) => {
     const limits = ['frameBytesPerRoomBurst=800000', 'frameBytesPerRoomPerSecond=30000'];
@@ -137,7 +137,7 @@ for (const [how, moves] of [
   ['has its firewall opened', false],
 ] as const) {
   test(
-    `with UDP dropped two write; one ${how}, the link becomes direct, and nothing is lost or doubled`,
+    `with UDP dropped two peers write over the relay; one ${how}, the link becomes direct, and nothing is lost or doubled`,
     { tag: '@slow', lock: '-exclusive-' },
     async ({ server }) => {
       const without = whyNoFirewall();

@@ -68,7 +68,7 @@ test('one of two servers is killed: no member notices, and a guest comes in by t
 });
 
 test(
-  'of four servers members are on the same two, wherever they came from, and the next stands in for a dead one',
+  'members pick the same two of four servers, wherever they came from, and the next replaces a dead one',
   { tag: '@slow' },
   async ({ browser, startServer }) => {
     const servers = await serversOf(startServer, 4);
@@ -107,7 +107,7 @@ test(
 );
 
 test(
-  'a space without a list, as every released one is, meets on all servers of the page',
+  'a space without a server list, as in all earlier releases, uses all of the page’s servers',
   { tag: '@slow' },
   async ({ browser, startServer }) => {
     const servers = await serversOf(startServer, 3);

@@ -40,7 +40,7 @@ test('a crash says no goodbye, a restart has its disk, and a link is cut in one 
   await expect(playground.editor('Bo')).toContainText('unheard');
 });
 
-test('random faults keep the verdicts, and leave the focus alone @rest', async ({ browser, server }) => {
+test('random faults violate no invariant, and leave the focus alone @rest', async ({ browser, server }) => {
   const playground = await PlaygroundPage.open(
     await browser.newContext(narrowScreen),
     server.url,
@@ -56,7 +56,7 @@ test('random faults keep the verdicts, and leave the focus alone @rest', async (
   await expect(playground.editor('Ana')).toContainText(/Tent./);
 });
 
-test('a planted bug turns each verdict red @rest', async ({ browser, server }) => {
+test('a planted bug turns each invariant’s indicator red @rest', async ({ browser, server }) => {
   // Raft's own assertions notice two leaders as well.
   allowPageError(/./);
   const context = await browser.newContext(narrowScreen);
@@ -113,7 +113,10 @@ test('a planted bug turns each verdict red @rest', async ({ browser, server }) =
   await expect(playground.verdicts).toContainText(/Confirmed twice: Dinghy for \w+, and Dinghy for \w+/);
 });
 
-test('it says so if WebRTC or the server is unavailable @rest', async ({ browser, server }) => {
+test('the playground reports it if WebRTC or the server is unavailable @rest', async ({
+  browser,
+  server,
+}) => {
   const context = await browser.newContext(narrowScreen);
   await context.addInitScript(() => Reflect.deleteProperty(globalThis, 'RTCPeerConnection'));
   const playground = await PlaygroundPage.open(context, server.url);

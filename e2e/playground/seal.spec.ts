@@ -33,7 +33,7 @@ const playgroundsOn = (page: Page) =>
     return [...new Set(names.filter(name => name.startsWith('playground/')).map(name => name.split('/')[1]))];
   });
 
-test('a real space beside it stays unchanged, after reloads and under the service worker of 1.4 @rest', async ({
+test('a real space beside the playground stays unchanged, after reloads and under the service worker of 1.4 @rest', async ({
   browser,
   startServer,
 }) => {

@@ -59,7 +59,7 @@ test('the five stories, one after another, on five devices @rest', async ({ brow
   await playground.isSound(6);
 });
 
-test('two people, one boat, in Firefox @rest', async ({ server }) => {
+test('the story of two people who book one boat runs in Firefox @rest', async ({ server }) => {
   needs('firefox-esr');
   const firefox = await startFirefox();
   try {

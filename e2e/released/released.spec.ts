@@ -109,7 +109,7 @@ test('a browser profile opens with its text, comment, cards, ballot and confirme
 });
 
 test(
-  'two browsers with copies of one profile soon have names of their own, and what each writes',
+  'two browsers with clones of one profile soon get separate replica ids, and each receives the other’s edits',
   { tag: '@slow' },
   async ({ startServer }) => {
     await expectFree(profilePort);
@@ -161,7 +161,7 @@ test('the folder of an always-on replica opens, and hands everything to a new de
 
 for (const commit of ['a15199c', 'c81ba9bf', 'c55d35de', 'a7ae960a', 'faf9f73f', '755f7a18'])
   test(
-    `a tab of ${commit} and one of today’s write to each other, and both know that the other has it`,
+    `a tab of release ${commit} and a current one sync both ways, and each sees the other’s acknowledgement`,
     { tag: commit === 'a15199c' || commit === '755f7a18' ? '@rest' : '@slow' },
     async ({ browser, startServer }) => {
       const [todays, earlier] = [await freePort(), await freePort()];

@@ -134,7 +134,7 @@ for (const name of ['desktop', 'phone'] as const)
     await shot(yoko, `files-${name}`);
   });
 
-test('a guest whom nobody awaits', async ({ browser, server }) => {
+test('an invitee’s waiting screen while no member is online', async ({ browser, server }) => {
   const yoko = await open(browser, server.url, 'Yoko');
   const link = await yoko.shareLink();
   await yoko.page.context().close();
@@ -143,7 +143,7 @@ test('a guest whom nobody awaits', async ({ browser, server }) => {
   await shot(guest, 'waiting');
 });
 
-test('paper, from the browser’s own menu', async ({ browser, server }) => {
+test('printing from the browser’s own menu', async ({ browser, server }) => {
   const yoko = await open(browser, server.url, 'Yoko', { ...screens.desktop, colorScheme: 'dark' });
   await yoko.page.keyboard.insertText(`${plan}\n${wide}\n${'One more line.\n\n'.repeat(60)}The end.`);
   await yoko.page.pdf({ path: 'screenshots/state-print.pdf', format: 'A4' });

@@ -78,7 +78,11 @@ test('a Worker that cannot open the database, or throws later, is replaced @rest
   await ana.shows('One. Two and three.');
 });
 
-test('a tab meets the others once the code for links loads @rest', async ({ browser, context, server }) => {
+test('a tab connects to its peers once the networking code loads @rest', async ({
+  browser,
+  context,
+  server,
+}) => {
   const end = await outage(context, 'links');
   const ana = await Writer.open(context, server.url, 'Ana');
   await ana.type('Hello.');

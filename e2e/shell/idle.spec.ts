@@ -1,7 +1,7 @@
 import { expect, test } from '../support/test.ts';
 import { Writer } from '../support/writer.ts';
 
-test('an idle tab stops its caret and slows its beat, and wakes for the next key @slow', async ({
+test('an idle tab stops blinking its caret and slows its timer, and wakes for the next key @slow', async ({
   browser,
   server,
 }) => {
@@ -34,7 +34,7 @@ test('an idle tab stops its caret and slows its beat, and wakes for the next key
   expect(await blinks()).toBe(true);
 });
 
-test('a first visit asks for nothing that shares the line with the editor @rest', async ({
+test('a first visit requests nothing that competes with the editor for bandwidth @rest', async ({
   page,
   server,
 }) => {

@@ -7,7 +7,7 @@ import { Keys } from '../support/keys.ts';
 import { expect, test } from '../support/test.ts';
 import { allEqual, Writer } from '../support/writer.ts';
 
-test('by keyboard: a first page, its evidence, an invitation that is copied and followed, and a name @rest', async ({
+test('by keyboard: write a first page, open its sync details, copy and follow an invitation, and set a name @rest', async ({
   browser,
   server,
 }) => {
@@ -69,7 +69,7 @@ test('by keyboard: a first page, its evidence, an invitation that is copied and 
 });
 
 test(
-  'by keyboard: a comment, its answer and its end; a moment that is looked at, named and restored',
+  'by keyboard: add, answer and resolve a comment; view, name and restore a version',
   { tag: '@slow' },
   async ({ browser, server }) => {
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
@@ -130,7 +130,7 @@ test(
 );
 
 test(
-  'by keyboard: off and on again, and after it what was merged, place by place',
+  'by keyboard: go offline and online again, then review each merged passage',
   { tag: '@slow' },
   async ({ browser, server }) => {
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
@@ -250,7 +250,7 @@ test(
 );
 
 test(
-  'by keyboard: a link that is cut and slowed, settings, the doctor, an export, home',
+  'by keyboard: cut and slow a link, and use settings, the connection check, export and home',
   { tag: '@slow' },
   async ({ browser, server }) => {
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');

@@ -145,7 +145,7 @@ test('the sheet of shortcuts lists the keys, and a letter that is typed on the p
   await expect(sheet).toBeHidden();
 });
 
-test('settings: the name travels, the look is kept, and the keys are told apart @slow', async ({
+test('settings: a new name syncs, the theme persists, and the space’s secret and the device’s key are explained separately @slow', async ({
   browser,
   server,
 }) => {
@@ -182,7 +182,7 @@ test('settings: the name travels, the look is kept, and the keys are told apart 
   await expect(ana.editor).toBeVisible();
 });
 
-test('home: a template is begun, and what was open lately leads back to it @slow', async ({
+test('home: a document is started from a template, and the recent list leads back to it @slow', async ({
   browser,
   server,
 }) => {

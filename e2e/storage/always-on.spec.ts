@@ -19,7 +19,7 @@ test.afterEach(async () => {
 
 const pillOf = async (writer: Writer) => (await writer.status()).pill;
 
-test('what one wrote and closed, another reads who comes later, through a replica that was killed in between @slow', async ({
+test('a later visitor gets an absent author’s edits from an always-on replica that was killed in between @slow', async ({
   browser,
   server,
 }) => {

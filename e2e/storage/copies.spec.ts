@@ -18,7 +18,7 @@ async function allowKeeping(page: Page, origin: string): Promise<void> {
   });
 }
 
-test('two full copies, one protected: on both screens, and what an absent one has @slow', async ({
+test('both devices show two full copies, one in persistent storage, and what an absent device has @slow', async ({
   browser,
   server,
 }) => {

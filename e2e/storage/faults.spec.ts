@@ -143,7 +143,7 @@ test(
 );
 
 test(
-  'a full disk is said, loses nothing kept, sends nothing unkept, and goes on when there is room',
+  'a full disk is reported, loses nothing saved, sends nothing unsaved, and saving resumes when there is room',
   { tag: '@slow' },
   async ({ browser, server }) => {
     const profile = await mkdtemp(join(tmpdir(), 'peerloom-full-'));
@@ -190,7 +190,7 @@ test(
   },
 );
 
-test('a dead signaling server is said and retried, and people already connected go on @slow', async ({
+test('a dead signaling server is reported and retried, and connected peers continue @slow', async ({
   browser,
   server,
 }) => {

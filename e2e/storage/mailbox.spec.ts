@@ -503,7 +503,7 @@ test('a tab of 5d9ce444 works beside a mailbox, and a newer tab carries its chan
 });
 
 for (const commit of ['a7ae960a', 'faf9f73f', '755f7a18'])
-  test(`a tab of ${commit} and one of today’s take turns in one mailbox @rest`, async ({
+  test(`a tab of release ${commit} and a current one take turns in one mailbox @rest`, async ({
     browser,
     startServer,
     folder,

@@ -23,7 +23,7 @@ const history = ({ page }: Writer, call: string) =>
   page.evaluate(`peerloom.session.runtime.history().then(history => history.${call})`);
 const textOf = ({ page }: Writer) => page.evaluate('globalThis.peerloom?.session.page.text()');
 
-test('a tab of c81ba9bf gets all of a packed space from a new device, and is told once it is compacted @slow', async ({
+test('a tab of release c81ba9bf gets a space’s whole compressed history from a new device, and is told once it is compacted @slow', async ({
   browser,
   startServer,
 }) => {

@@ -111,7 +111,10 @@ test('remove someone, back up, lose every device: a fresh one has the bookings, 
   expect([fresh, bo, reader].flatMap(({ writer }) => writer.errors)).toEqual([]);
 });
 
-test('a backup that does not know the link goes on by a new link @slow', async ({ browser, server }) => {
+test('a device restored from a backup that lacks the current invitation link continues with a new link @slow', async ({
+  browser,
+  server,
+}) => {
   const ana = await device(browser, server.url, 'Ana');
   await ana.type('Dig first.');
   const bo = await device(browser, await ana.shareLink(), 'Bo');

@@ -22,7 +22,7 @@ test('a tab that reloads a moment after it has shown what another wrote shows it
   expect(bo.errors).toEqual([]);
 });
 
-test('what was shown and cannot be had now is said, and the person may go on without @rest', async ({
+test('after a reload, changes that were shown but are now unavailable are reported, and the user may continue without them @rest', async ({
   browser,
   server,
 }) => {

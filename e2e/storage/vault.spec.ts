@@ -200,7 +200,7 @@ test(
 );
 
 test(
-  'a shortened file is refused and said so, and the device that set the vault up replaces it',
+  'a truncated backup file is refused and reported, and the device that set the vault up replaces it',
   { tag: '@slow' },
   async ({ browser, server }) => {
     const { ana, peer, spaceLink, keepLink } = await setUp(server, browser);
@@ -248,7 +248,7 @@ test(
 );
 
 test(
-  'the link of a space is refused by a vault, which keeps and says nothing of it',
+  'a vault refuses a space’s invitation link, and neither stores nor prints it',
   { tag: '@slow' },
   async ({ browser, server }) => {
     const link = await (await Writer.open(await browser.newContext(), server.url)).shareLink();

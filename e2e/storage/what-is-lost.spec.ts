@@ -7,7 +7,7 @@ import type { Page } from '@playwright/test';
 import { expect, test } from '../support/test.ts';
 import { Writer } from '../support/writer.ts';
 
-test('how many full copies of the space there are is said, by devices @slow', async ({ browser, server }) => {
+test('the app shows how many devices have a full copy of the space @slow', async ({ browser, server }) => {
   const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
   await ana.type('Kept twice.');
   const copies = ana.page.getByRole('dialog', { name: 'Where your work is' });
@@ -30,7 +30,7 @@ test('how many full copies of the space there are is said, by devices @slow', as
 });
 
 test(
-  'of two whose clocks differ both are told so, of three the one that is off, until it is set',
+  'clock skew is reported to both of two devices, and to only the wrong one of three, until it is corrected',
   { tag: '@slow' },
   async ({ browser, server }) => {
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
@@ -108,7 +108,7 @@ async function damage(page: Page, replicaId: string, sequence: number): Promise<
 }
 
 test(
-  'a record that is damaged and that nobody has is said, and what is whole can be taken along',
+  'a damaged record that no peer has is reported, and the intact data can be exported',
   { tag: '@slow' },
   async ({ browser, server }) => {
     const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');

@@ -23,7 +23,7 @@ test.each([
   ['Google', `${iPhone} GSA/334.0.674067880 Mobile/15E148 Safari/604.1`],
   ['unknown', webView],
   ['unknown', `${iPhone} Mobile/15E148`],
-])('%s brings its own browser along: %s', (program, userAgent) => {
+])('the in-app browser of %s is detected: %s', (program, userAgent) => {
   expect(around(userAgent)).toBe(program);
 });
 
@@ -43,11 +43,11 @@ test.each([
   'Mozilla/5.0 (Android 14; Mobile; rv:137.0) Gecko/137.0 Firefox/137.0',
   'Mozilla/5.0 (X11; Linux x86_64; rv:137.0) Gecko/20100101 Firefox/137.0',
   'Mozilla/5.0 (Macintosh; Intel Mac OS X 10_15_7) AppleWebKit/605.1.15 (KHTML, like Gecko) Version/18.4 Safari/605.1.15',
-])('a browser of its own is none: %s', userAgent => {
+])('a standalone browser is not taken for an in-app browser: %s', userAgent => {
   expect(around(userAgent)).toBeUndefined();
 });
 
-test('nor is an app on the home screen, which calls itself the same as one', () => {
+test('an app on the home screen is not taken for an in-app browser, despite the same user agent', () => {
   expect(around(`${iPhone} Mobile/15E148`, { isInstalled: true })).toBeUndefined();
 });
 
@@ -56,7 +56,7 @@ test.each([
   [true, `${iPhone} CriOS/137.0.7151.79 Mobile/15E148 Safari/604.1`],
   [false, webView],
   [false, 'Mozilla/5.0 (X11; Linux x86_64; rv:140.0) Gecko/20100101 Firefox/140.0'],
-])('[GUEST26] whether it forgets after a week is %s: %s', (forgets, userAgent) => {
+])('[GUEST26] whether the browser deletes storage after a week is %s: %s', (forgets, userAgent) => {
   expect(forgetsAfterAWeek({ userAgent, isInstalled: false, isTelegram: false })).toBe(forgets);
   expect(forgetsAfterAWeek({ userAgent, isInstalled: true, isTelegram: false })).toBe(false);
 });

@@ -10,16 +10,19 @@ type Lines = readonly ReturnType<typeof lineOf>[];
 const listed = (lines: Lines): string[] =>
   bundlesOf(lines).map(bundle => `${bundle.key}: ${bundle.lines.map(({ key }) => key).join(' ')}`);
 
-describe('a long list as short ones', () => {
-  test.each([1, 2, 3, 4, 7])('all in their order, some dozens each, made %i operations apart', step => {
-    const lines = Array.from({ length: 5000 }, (_, n) => lineOf(1 + n * step));
-    const bundles = bundlesOf(lines);
-    expect(bundles.flatMap(bundle => bundle.lines)).toEqual(lines);
-    expect(bundles.length).toBeGreaterThan(100);
-    expect(Math.max(...bundles.map(bundle => bundle.lines.length))).toBeLessThan(100);
-  });
+describe('splitting a long list into short ones', () => {
+  test.each([1, 2, 3, 4, 7])(
+    'keeps all lines in order, some dozens per list, for lines created %i operations apart',
+    step => {
+      const lines = Array.from({ length: 5000 }, (_, n) => lineOf(1 + n * step));
+      const bundles = bundlesOf(lines);
+      expect(bundles.flatMap(bundle => bundle.lines)).toEqual(lines);
+      expect(bundles.length).toBeGreaterThan(100);
+      expect(Math.max(...bundles.map(bundle => bundle.lines.length))).toBeLessThan(100);
+    },
+  );
 
-  test('a line that comes or goes changes its own list, and at most joins two or parts one', () => {
+  test('adding or removing a line changes its own list, and at most joins two or splits one', () => {
     const lines = Array.from({ length: 1000 }, (_, n) => lineOf(1 + 2 * n));
     const before = new Set(listed(lines));
     for (let at = 0; at < 1000; at += 37) {
@@ -29,7 +32,7 @@ describe('a long list as short ones', () => {
     }
   });
 
-  test('a short one stays one', () => {
+  test('a short list stays one list', () => {
     expect(bundlesOf(Array.from({ length: 50 }, (_, n) => lineOf(n + 1)))).toHaveLength(1);
     expect(bundlesOf([])).toHaveLength(1);
   });

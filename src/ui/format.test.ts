@@ -27,7 +27,7 @@ test('a time ahead of our clock is neither today nor a day of this week', () => 
   expect(dayOf(at(2051, 3, 14), now)).toBe('14 March 2051');
 });
 
-test('whose clock is a few seconds ahead writes today, at midnight too', () => {
+test('a time from a clock that is a few seconds ahead shows as today, at midnight too', () => {
   expect(whenOf(now + 30_000, now)).toBe('today 20:00');
   const midnight = at(2026, 11, 27, 0, 0);
   expect(whenOf(midnight + 5000, midnight - 5000)).toMatch(/^today/);

@@ -14,7 +14,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-test('nobody types: what others send is taken at once', () => {
+test('while nobody types, remote updates are applied at once', () => {
   comes('a');
   expect(done).toEqual(['a']);
 });
@@ -31,7 +31,7 @@ test('while someone types, what others send waits for the next letter to be draw
   expect(done).toEqual(['a', 'b']);
 });
 
-test('a key sets no timer while nothing waits, and what comes as it is drawn follows that frame', () => {
+test('a keystroke sets no timer while nothing waits, and an update that arrives during its frame follows that frame', () => {
   press();
   expect(vi.getTimerCount()).toBe(0);
   comes('a');
@@ -40,7 +40,7 @@ test('a key sets no timer while nothing waits, and what comes as it is drawn fol
   expect(done).toEqual(['a']);
 });
 
-test('people who stop typing see what waited, and then everything at once', () => {
+test('when typing stops, waiting updates are applied, and later ones at once', () => {
   press();
   vi.advanceTimersByTime(50);
   comes('a');
@@ -50,7 +50,7 @@ test('people who stop typing see what waited, and then everything at once', () =
   expect(done).toEqual(['a', 'b']);
 });
 
-test('a document that comes does not wait', () => {
+test('a burst of updates, as when a whole document arrives, does not wait for typing', () => {
   press();
   for (let piece = 0; piece < 33; piece++) comes(String(piece));
   expect(done).toHaveLength(33);

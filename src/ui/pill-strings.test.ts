@@ -10,7 +10,7 @@ const sentence = (pill: Pill, joining = false): string => {
 };
 const signaling = 'connected';
 
-describe('the pill', () => {
+describe('the status indicator', () => {
   test.each<[Pill, string]>([
     [{ type: 'offline', changes: 12 }, 'Offline · 12 changes saved here'],
     [{ type: 'offline', changes: 1 }, 'Offline · 1 change saved here'],
@@ -31,7 +31,7 @@ describe('the pill', () => {
     );
   });
 
-  test('says that what is shown is someone’s words, unless something worse is so', () => {
+  test('says “Not yet verified” while history loads, unless there is a worse problem', () => {
     const looking = {
       verification: { type: 'promised', signer: peer(1).deviceId!, done: 0, of: 2000, isStalled: false },
     } as const;
@@ -42,7 +42,7 @@ describe('the pill', () => {
     expect(words({ type: 'offline', changes: 0 }).word).toBe('Offline');
   });
 
-  test('takes fewer devices than before for a dip, more devices and other news for news', () => {
+  test('treats a drop in the device count as a transient dip, but not a rise or another change', () => {
     const at = (holding: number, known = 3, keeping = false) =>
       status({ type: 'together', holding, known, keeping, signaling });
     expect(isDip(at(3), at(1))).toBe(true);
@@ -52,7 +52,7 @@ describe('the pill', () => {
     expect(isDip(at(3), status({ type: 'offline', changes: 1 }))).toBe(false);
   });
 
-  test('never takes it for a dip that someone’s words are shown, however short that is', () => {
+  test('never treats unverified content as a transient dip', () => {
     const together: Pill = { type: 'together', holding: 1, known: 1, keeping: false, signaling };
     const looking = status(
       { ...together, keeping: true },

@@ -36,7 +36,7 @@ function luminanceOf(token: string): number {
 }
 
 describe.each(['light', 'dark'])('%s', scheme => {
-  test('every ink reaches 4.5:1 on what it stands on', () => {
+  test('every text colour has 4.5:1 contrast with its background', () => {
     document.documentElement.dataset.theme = scheme;
     const faint = pairs.flatMap(([ink, ground]) => {
       const [darker = 0, lighter = 0] = [luminanceOf(ink), luminanceOf(ground)].sort((a, b) => a - b);

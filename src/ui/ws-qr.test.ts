@@ -34,7 +34,7 @@ function show(text: string): WsQr {
 // As long as offers are, and with every character that they use.
 const text = `AQ-_${'0aZ9'.repeat(8)}.${'Sealed-and_base64url'.repeat(70)}`;
 
-test('what is drawn reads back as the text', async () => {
+test('the QR code decodes to its text', async () => {
   const { renderRoot } = show(text);
   await expect.poll(() => renderRoot.querySelector('path')).not.toBeNull();
   const drawn = renderRoot.querySelector('svg');
@@ -43,7 +43,7 @@ test('what is drawn reads back as the text', async () => {
   expect(decodeQR(await pixelsOf(drawn))).toBe(text);
 });
 
-test('another text is another code, and one too long for any is none', async () => {
+test('another text gives another QR code, and a text that is too long gives none', async () => {
   const element = show(text);
   const path = () => element.renderRoot.querySelector('path')?.getAttribute('d');
   await expect.poll(path).toBeDefined();

@@ -50,7 +50,7 @@ function openOn(kind: 'board' | 'poll' | 'bookings'): void {
   showSpace(root(), session);
 }
 
-test('a page is shown to be read, with a mark in the bar', { tags: 'rest' }, async () => {
+test('a reader sees a page read-only, with an indicator in the top bar', { tags: 'rest' }, async () => {
   showSpace(root(), session);
   await expect.element(page.getByRole('article').getByRole('heading', { name: 'Plan' })).toBeVisible();
   await expect.element(page.getByRole('button', { name: 'You can read' })).toBeVisible();
@@ -60,32 +60,36 @@ test('a page is shown to be read, with a mark in the bar', { tags: 'rest' }, asy
   expect(await accessibilityFaults()).toEqual([]);
 });
 
-test('the rail, People and the palette have nothing that writes', { tags: 'rest' }, async () => {
-  session.catalogue.transact(catalogue => {
-    addDocument(catalogue, id, 'poll', 'Old');
-    removeDocument(catalogue, id, { name: 'Ana', wallMs: 0 });
-  });
-  showSpace(root(), session);
-  await page.getByText('Deleted').click();
-  await expect.element(page.getByText('Old', { exact: true })).toBeVisible();
-  expect(controlsOf('ws-rail')).toEqual([
-    'Search all documents',
-    expect.stringContaining('Commands'),
-    'Plan: more',
-    'Files',
-  ]);
-  expect(controlsOf('ws-panel')).not.toContain('Ana: more');
-  await page.getByRole('button', { name: 'Plan: more' }).click();
-  await expect.element(page.getByRole('menu')).toHaveTextContent(/^Print Export…$/);
-  await userEvent.keyboard('{Escape}');
-  await page.getByRole('button', { name: 'Commands' }).click();
-  await expect.element(page.getByRole('option', { name: 'Export…' })).toBeInTheDocument();
-  const options = page
-    .getByRole('option')
-    .elements()
-    .map(({ textContent }) => textContent);
-  expect(options.join()).not.toMatch(/New |from |Rename|Duplicate|Delete|Move|write|Meeting/);
-});
+test(
+  'a reader’s sidebar, People panel and command palette offer nothing that writes',
+  { tags: 'rest' },
+  async () => {
+    session.catalogue.transact(catalogue => {
+      addDocument(catalogue, id, 'poll', 'Old');
+      removeDocument(catalogue, id, { name: 'Ana', wallMs: 0 });
+    });
+    showSpace(root(), session);
+    await page.getByText('Deleted').click();
+    await expect.element(page.getByText('Old', { exact: true })).toBeVisible();
+    expect(controlsOf('ws-rail')).toEqual([
+      'Search all documents',
+      expect.stringContaining('Commands'),
+      'Plan: more',
+      'Files',
+    ]);
+    expect(controlsOf('ws-panel')).not.toContain('Ana: more');
+    await page.getByRole('button', { name: 'Plan: more' }).click();
+    await expect.element(page.getByRole('menu')).toHaveTextContent(/^Print Export…$/);
+    await userEvent.keyboard('{Escape}');
+    await page.getByRole('button', { name: 'Commands' }).click();
+    await expect.element(page.getByRole('option', { name: 'Export…' })).toBeInTheDocument();
+    const options = page
+      .getByRole('option')
+      .elements()
+      .map(({ textContent }) => textContent);
+    expect(options.join()).not.toMatch(/New |from |Rename|Duplicate|Delete|Move|write|Meeting/);
+  },
+);
 
 test('comments can be read, and the one that is chosen marks its place', { tags: 'rest' }, async () => {
   const draft = { anchor: session.page.anchorOf(2, 6), quote: 'Plan' };

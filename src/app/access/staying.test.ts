@@ -48,12 +48,12 @@ test.each<[string, Partial<Listed>, onRemoval: boolean | undefined, onNewLink: b
   expect(proposalFor(one, [one], { ...renewing, type: 'reading' }).stays).toBe(true);
 });
 
-test('of two always-on copies, neither is proposed for a new link', () => {
+test('of two always-on copies, neither keeps access by default when the link is renewed', () => {
   const one = { ...member, ...copy };
   expect(proposalFor(one, [one, { ...one, deviceId: device(3) }], renewing).stays).toBeUndefined();
 });
 
-test('a person goes as a whole, and is kept device by device', () => {
+test('unticking a device removes all of its person’s devices; ticking one keeps only that device', () => {
   const elis = [device(1), device(2)];
   const together: Together = () => elis;
   const without = withChoice(new Map(), device(2), false, together);

@@ -81,21 +81,25 @@ async function shareReading(): Promise<void> {
 const stays = () => locks.made.map(({ stay }) => stay.map(id => parseInt(id, 16)).sort());
 
 describe.each(['light', 'dark'])('accessibility, %s', scheme => {
-  test('of an offer, of who stays, and of Share', { tags: 'slow' }, async () => {
-    document.documentElement.style.setProperty('color-scheme', scheme);
-    locks.show({ lock: lockOf([0, 1, 2, 3], [2]), offer: { ...signed, devices: [device(0), device(1)] } });
-    open();
-    await expect.element(notice()).toBeVisible();
-    expect(await faultsInTheme(scheme)).toEqual([]);
-    await remove('Eli');
-    await expect.element(box(/^Eli/)).toBeVisible();
-    expect(await faultsInTheme(scheme)).toEqual([]);
-    await button('Cancel').click();
-    await shareReading();
-    await page.getByText('Options').click();
-    await page.getByText('Manage links').click();
-    expect(await faultsInTheme(scheme)).toEqual([]);
-  });
+  test(
+    'of a proposed access list, of the choice of devices that stay, and of Share',
+    { tags: 'slow' },
+    async () => {
+      document.documentElement.style.setProperty('color-scheme', scheme);
+      locks.show({ lock: lockOf([0, 1, 2, 3], [2]), offer: { ...signed, devices: [device(0), device(1)] } });
+      open();
+      await expect.element(notice()).toBeVisible();
+      expect(await faultsInTheme(scheme)).toEqual([]);
+      await remove('Eli');
+      await expect.element(box(/^Eli/)).toBeVisible();
+      expect(await faultsInTheme(scheme)).toEqual([]);
+      await button('Cancel').click();
+      await shareReading();
+      await page.getByText('Options').click();
+      await page.getByText('Manage links').click();
+      expect(await faultsInTheme(scheme)).toEqual([]);
+    },
+  );
 });
 
 test(
@@ -113,9 +117,9 @@ test(
   },
 );
 
-describe('removing', () => {
+describe('removing a device', () => {
   test(
-    'leaves out the removed, and makes the person choose for strangers and the long gone',
+    'excludes the removed device, and requires a choice for devices never met or long absent',
     { tags: 'rest' },
     async () => {
       open();
@@ -161,22 +165,18 @@ describe('removing', () => {
     },
   );
 
-  test(
-    'follows from a lost device, and keeps the other devices of its person',
-    { tags: 'rest' },
-    async () => {
-      (await session.group.loadPersons()).ours = [device(0), device(3), device(2)];
-      open();
-      await button('Eli: more').click();
-      await page.getByRole('menuitem', { name: 'This device is lost…' }).click();
-      await button('Mark it as lost').click();
-      await leaveOutTheDoubtful();
-      await button('Remove the device').click();
-      await expect.poll(stays).toEqual([[1, 2]]);
-    },
-  );
+  test('follows marking it as lost, and keeps its owner’s other devices', { tags: 'rest' }, async () => {
+    (await session.group.loadPersons()).ours = [device(0), device(3), device(2)];
+    open();
+    await button('Eli: more').click();
+    await page.getByRole('menuitem', { name: 'This device is lost…' }).click();
+    await button('Mark it as lost').click();
+    await leaveOutTheDoubtful();
+    await button('Remove the device').click();
+    await expect.poll(stays).toEqual([[1, 2]]);
+  });
 
-  test('takes the other devices of that person along', { tags: 'rest' }, async () => {
+  test('also removes its owner’s other devices', { tags: 'rest' }, async () => {
     (await session.group.loadPersons()).theirs = [[device(3), device(2)]];
     open();
     await remove('Eli');
@@ -197,18 +197,22 @@ describe('removing', () => {
     await expect.poll(stays).toHaveLength(1);
   });
 
-  test('is the founder’s; others can go on without that device', { tags: 'rest' }, async () => {
-    locks.show(anas);
-    open();
-    await remove('Eli');
-    await expect.element(page.getByRole('dialog', { name: 'Only Ana can do this' })).toBeVisible();
-    await button('Take over this space…').click();
-    await leaveOutTheDoubtful();
-    await button('Ask the others to agree').click();
-    await expect.poll(stays).toEqual([[2]]);
-  });
+  test(
+    'is reserved for the founder; others can propose a takeover without the founder’s device',
+    { tags: 'rest' },
+    async () => {
+      locks.show(anas);
+      open();
+      await remove('Eli');
+      await expect.element(page.getByRole('dialog', { name: 'Only Ana can do this' })).toBeVisible();
+      await button('Take over this space…').click();
+      await leaveOutTheDoubtful();
+      await button('Ask the others to agree').click();
+      await expect.poll(stays).toEqual([[2]]);
+    },
+  );
 
-  test('is an offer in an old space', { tags: 'rest' }, async () => {
+  test('is only a proposal in an old space without a founder', { tags: 'rest' }, async () => {
     locks.show({ isFounder: false, founder: undefined });
     open();
     await remove('Eli');
@@ -237,7 +241,7 @@ describe('People', () => {
     await expect.element(people().getByText('change of access')).not.toBeInTheDocument();
   });
 
-  test('says that an always-on copy needs a new link after an offer, unless it has had one', async () => {
+  test('says that an always-on copy needs a new link after a proposed access list, unless it has had one', async () => {
     const devices = [{ deviceId: device(6), replicaIds: [], lacks: undefined, isCatchingUp: false }];
     session.show({ ...status(together, { peers: [peer(1)] }), devices }, ['Ana']);
     session.logged.names.set(device(6), { name: 'Pi', isAlwaysOn: true, wallMs: 0 });
@@ -396,7 +400,7 @@ describe('notices', () => {
   );
 
   test(
-    'an offer names who goes on and who does not, as text, and is answered',
+    'a proposed access list names who stays and who does not, as text, and can be answered',
     { tags: 'rest' },
     async () => {
       const name = '<b>Ana</b>';
@@ -481,7 +485,7 @@ describe('notices', () => {
     },
   );
 
-  test('[LOCK42] a split is shown until it is closed', async () => {
+  test('[LOCK42] a split between two access lists is shown until it is closed', async () => {
     locks.show({ split: signed });
     open();
     await expect.element(notice()).toHaveTextContent(/split in two.*open its link.*called Ana/);

@@ -76,7 +76,7 @@ async function undone(
 }
 
 // If theirs had lost, it is not in the text, and stays in Review.
-test('[WHO5] a value that had lost to theirs takes its place', async () => {
+test('[WHO5] undoing a person’s value brings back the concurrent value that had lost to it', async () => {
   for (const [bos, anas] of [
     ['150', '180'],
     ['220', '125'],

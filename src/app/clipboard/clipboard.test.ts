@@ -87,7 +87,7 @@ const heading = {
   'text/plain': 'Plan\nOne bold word',
 };
 
-describe('formatted text', () => {
+describe('pasted formatted text', () => {
   test(
     'becomes Markdown in one edit, which one undo takes back and nothing else',
     { tags: 'rest' },
@@ -157,7 +157,7 @@ describe('formatted text', () => {
   });
 
   test(
-    'stays plain in code, by Ctrl+Shift+V, and where the HTML says no more than the words',
+    'stays plain in code, by Ctrl+Shift+V, and where the HTML adds no formatting',
     { tags: 'rest' },
     async () => {
       const code = open('```\n¦\n```');
@@ -184,7 +184,7 @@ describe('formatted text', () => {
     },
   );
 
-  test('that nothing is left of still brings its words', async () => {
+  test('falls back to plain text if nothing is left of its HTML', async () => {
     const { view, becomes } = open();
     paste(view, { 'text/html': '<b><svg><text>x</text></svg></b>', 'text/plain': 'the words' });
     await becomes('the words');
@@ -232,10 +232,10 @@ describe('cells and code', () => {
   });
 });
 
-describe('an address', () => {
+describe('a pasted URL', () => {
   const address = 'https://example.org/a_(b)?c=d';
   const linked = 'https://example.org/a_%28b%29?c=d';
-  test('over words links them, and undo leaves the words', async () => {
+  test('over selected words links them, and undo leaves the words', async () => {
     const { page, view } = open('See [[the plan]] today');
     // Edge puts the page's title there, as a link.
     paste(view, { 'text/plain': address, 'text/html': `<a href="${address}">A title</a>` });
@@ -248,12 +248,12 @@ describe('an address', () => {
     ['over two lines', '[[a\nb]]', address],
     ['in code', '`[[a]]`', `\`${address}\``],
     ['with no selection', 'See ¦.', `See ${address}.`],
-  ])('%s it is text', (_where, before, after) => {
+  ])('%s is inserted as text', (_where, before, after) => {
     const { page, view } = open(before);
     paste(view, { 'text/plain': address });
     expect(page.text()).toBe(after);
   });
-  test('that runs something is no address', () => {
+  test('that would run a script is not made a link', () => {
     const { page, view } = open('[[a]]');
     paste(view, { 'text/plain': 'javascript:alert(1)' });
     expect(page.text()).toBe('javascript:alert(1)');
@@ -295,7 +295,7 @@ describe('pictures', () => {
     expect(page.text()).toBe('See this here');
   });
 
-  test('in a text come along if the clipboard holds them; the others stay links, and that is said', async () => {
+  test('in pasted text are included if the clipboard holds them; the others stay links, and the user is told', async () => {
     const { view, becomes, said } = open();
     const [map, chart] = [await picture(), await picture(20, 20, 'blue')];
     const digits = [...new Uint8Array(await chart.arrayBuffer())].map(byte =>
@@ -314,7 +314,7 @@ describe('pictures', () => {
     expect(said).toEqual([expect.stringMatching(/^A picture stays a link/)]);
   });
 
-  test('in Markdown from Google Docs or HackMD leave no wall of letters', async () => {
+  test('in Markdown from Google Docs or HackMD leave no base64 in the text', async () => {
     const source = `data:image/png;base64,${await base64(await picture())}`;
     const { view, becomes } = open();
     paste(view, {
@@ -323,7 +323,7 @@ describe('pictures', () => {
     await becomes(/^# Trip\n\nThe map: !\[Picture\]\(peerloom:\w+\)\n\n!\[dot\]\(peerloom:\w+\)\n$/);
   });
 
-  test('that take long say so where they will be, and people write on', { tags: 'slow' }, async () => {
+  test('that take long show a placeholder, and typing continues', { tags: 'slow' }, async () => {
     const { page, parent, view, becomes } = open('');
     paste(view, {}, await picture(9000, 6000), await picture(9000, 6000, 'blue'));
     await userEvent.keyboard('typed');
@@ -372,14 +372,14 @@ describe('copying', () => {
     expect(there.shelf.get(id)).toBeDefined();
   });
 
-  test('plain words, and code, are plain', () => {
+  test('plain words and code are copied as plain text', () => {
     const { view } = open('[[just words]]');
     expect(copy(view)).toEqual({ 'text/plain': 'just words', [markdownType]: 'just words' });
     const code = open('```\n[[# a *b*\n- c]]\n```');
     expect(copy(code.view)).toEqual({ 'text/plain': '# a *b*\n- c', [markdownType]: '\\# a \\*b\\*\n\\- c' });
   });
 
-  test('cutting does the same', () => {
+  test('cutting fills the clipboard as copying does', () => {
     const { page, view } = open('a [[**b**]]');
     const data = copy(view, 'cut');
     expect(data).toMatchObject({ 'text/plain': 'b', [markdownType]: '**b**' });

@@ -55,7 +55,7 @@ test('Google Docs: a nested list stands beside its item, and a box is a picture'
   );
 });
 
-test('Google Docs: a table has its first row as head, and lines in a typewriter’s face are code', async () => {
+test('Google Docs: a table’s first row is its header, and monospace lines are code', async () => {
   const cell = (text: string): string =>
     `<td style="border:solid #000 1pt;vertical-align:top;padding:5pt;">${line(run(text))}</td>`;
   const mono = (text: string): string =>
@@ -108,14 +108,14 @@ test('LibreOffice: old elements, classes and paragraphs in items', async () => {
   expect(await read(html)).toBe('### Příští schůzka\n\n**Kdy**: ve _středu_\n\n2. klíče\n3. čaj\n   - cukr');
 });
 
-test('Excel and Sheets: cells are a table, and numbers keep their side', async () => {
+test('Excel and Sheets: cells are a table, and numbers keep their alignment', async () => {
   const excel = `<html xmlns:x="urn:schemas-microsoft-com:office:excel"><head><meta name=ProgId content=Excel.Sheet><style><!--table {mso-displayed-decimal-separator:"\\,";} .xl65 {font-weight:700;}--></style></head><body link="#0563C1"><table border=0 cellpadding=0 cellspacing=0 width=174 style='border-collapse:collapse;width:131pt'><!--StartFragment--><col width=87 span=2 style='width:65pt'><tr height=21 style='height:16.0pt'><td height=21 class=xl65 width=87>名前</td><td class=xl65 width=87>時間</td></tr><tr height=21><td height=21>田中<br>花子</td><td align=right>3,5</td></tr><!--EndFragment--></table></body></html>`;
   expect(await read(excel)).toBe('| 名前 | 時間 |\n| --- | --: |\n| 田中 花子 | 3,5 |');
   const sheets = `<meta charset='utf-8'><google-sheets-html-origin><style type="text/css"><!--td {border: 1px solid #cccccc;}br {mso-data-placement:same-cell;}--></style><table xmlns="http://www.w3.org/1999/xhtml" cellspacing="0" cellpadding="0" dir="ltr" border="1" data-sheets-root="1"><colgroup><col width="100"/><col width="100"/></colgroup><tbody><tr style="height:21px;"><td style="font-weight:bold;">Name</td><td style="text-align:right;">Hours</td></tr><tr style="height:21px;"><td><a class="in-cell-link" target="_blank" href="https://example.org/">Ana</a></td><td style="text-align:right;">3</td></tr></tbody></table></google-sheets-html-origin>`;
   expect(await read(sheets)).toBe('| Name | Hours |\n| --- | --: |\n| [Ana](https://example.org/) | 3 |');
 });
 
-test('Gmail: lines stay lines, an empty one parts paragraphs, and what is hidden stays away', async () => {
+test('Gmail: lines stay lines, an empty one separates paragraphs, and hidden content is dropped', async () => {
   const html = `<div dir="ltr"><div style="display:none;max-height:0">Preview text</div>Hi Bo,<div><br></div><div>two lines<br></div><div>of one thought, 2 * 3 * 4 &amp; file_name.txt</div><div><br></div><div><b>Ana</b></div></div><img src="https://track.example/open?u=1" width="1" height="1">`;
   expect(await read(html)).toBe('Hi Bo,\n\ntwo lines\nof one thought, 2 * 3 * 4 & file_name.txt\n\n**Ana**');
 });
@@ -130,19 +130,19 @@ test('a web page: code with its language, quotes, rules, and no sign that only l
   );
 });
 
-test('marks stand where they form: not at spaces, and not between a letter and a full stop', async () => {
+test('emphasis markers go only where Markdown parses them: not at spaces, and not between a letter and a full stop', async () => {
   expect(await read('<p>a<b> bold </b>b <b>Note:</b>text <i><b>「重要」</b></i>です</p>')).toBe(
     'a **bold** b **Note**:text 「_**重要**_」です',
   );
 });
 
-test('words that look like marks stay words', async () => {
+test('text that looks like Markdown syntax stays text', async () => {
   expect(
     await read('<p># no heading <b>x</b></p><p>- no list</p><p>1. no list</p><p>[a](b) &lt;b&gt;</p>'),
   ).toBe('\\# no heading **x**\n\n\\- no list\n\n1\\. no list\n\n\\[a]\\(b) \\<b>');
 });
 
-test('what means harm does nothing: no script, no link that runs, no request, no freeze', async () => {
+test('malicious HTML has no effect: no script, no executable link, no request, no freeze', async () => {
   const asked = vi.spyOn(globalThis, 'fetch');
   const before = performance.getEntriesByType('resource').length;
   const html = `<script>harmed = 1</script><img src=x onerror="harmed = 2"><img src="/never-asked-for.png"><svg onload="harmed = 3"><script>harmed = 4</script></svg><p onclick="harmed = 5"><a href="javascript:harmed=6">run</a> <a href=" java&#10;script:harmed=7">this</a> <a href="data:text/html,x">or that</a></p><iframe srcdoc="<script>parent.harmed = 8</script>"></iframe><math><mtext><table><mglyph><style><!--</style><img title="--&gt;&lt;img src=1 onerror=harmed=9&gt;">`;

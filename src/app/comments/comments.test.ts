@@ -47,7 +47,7 @@ test('a thread stays with its words through edits of both sides, and an undone d
   expect(text.toString()).toBe('Well: The ferry leaves at nine. Sharp.');
 });
 
-test('what is answered, resolved and deleted apart reads the same afterwards, and each word is its author’s', () => {
+test('replies, resolutions and deletions made while partitioned converge, and keep their authors', () => {
   const [ana, bo] = [documentOf('a1'), documentOf('b2')];
   const anchor = { start: { id: null, assoc: 1 }, end: { id: null, assoc: -1 } } as const;
   ana.transact(() => beginThread(ana, id(1), { anchor, quote: 'x' }, words('Which?')));
@@ -68,7 +68,7 @@ test('what is answered, resolved and deleted apart reads the same afterwards, an
   expect([...readThreads(ana), ...readThreads(bo)]).toEqual([]);
 });
 
-test('whatever others wrote there is read safely or not at all', () => {
+test('arbitrary comment data from peers is read safely or ignored', () => {
   const ana = documentOf('a1');
   ana.transact(() => {
     const comments = ana.map('comments');

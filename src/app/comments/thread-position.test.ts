@@ -46,7 +46,7 @@ test.each([true, false])('a thread follows a cut and paste (stored with context:
   expect(page.shown()).toBe('Bring  to Europe. A [rope]!');
 });
 
-test('it does not jump to equal words that were there before', () => {
+test('a thread does not jump to equal words that were there before', () => {
   const page = commented('One rope, a second [rope], a third rope.');
   page.cut();
   expect(page.shown()).toBeUndefined();

@@ -104,7 +104,7 @@ test(
   },
 );
 
-test('what is deleted and undone carries its comment again', { tags: 'rest' }, async () => {
+test('undoing a deletion of text restores its comment', { tags: 'rest' }, async () => {
   await open();
   await expect.poll(() => root().querySelector('.cm-comment')?.textContent).toBe('ferry');
   await userEvent.keyboard('{Control>}a{/Control}{Backspace}');

@@ -31,22 +31,18 @@ describe.each(['light', 'dark'])('%s', scheme => {
     document.documentElement.style.setProperty('color-scheme', scheme);
   });
 
-  test(
-    'a page that nothing is known of is waited for, and opens when it comes',
-    { tags: 'rest' },
-    async () => {
-      open();
-      await expect.element(page.getByRole('heading', { name: 'This page isn’t here yet' })).toBeVisible();
-      await expect.element(page.getByRole('link', { name: 'Go to Ferry notes' })).toBeVisible();
-      expect(editor.query()).toBeNull();
-      expect(await faultsInTheme(scheme)).toEqual([]);
-      add();
-      await expect.element(editor).toHaveTextContent('Menu');
-      expect(session.positions.map(place => place.lastDocument)).toEqual([session.firstPage, menu]);
-    },
-  );
+  test('an unknown page is waited for, and opens when it arrives', { tags: 'rest' }, async () => {
+    open();
+    await expect.element(page.getByRole('heading', { name: 'This page isn’t here yet' })).toBeVisible();
+    await expect.element(page.getByRole('link', { name: 'Go to Ferry notes' })).toBeVisible();
+    expect(editor.query()).toBeNull();
+    expect(await faultsInTheme(scheme)).toEqual([]);
+    add();
+    await expect.element(editor).toHaveTextContent('Menu');
+    expect(session.positions.map(place => place.lastDocument)).toEqual([session.firstPage, menu]);
+  });
 
-  test('a deleted one says who deleted it and when, and is restored', { tags: 'rest' }, async () => {
+  test('a deleted document says who deleted it and when, and can be restored', { tags: 'rest' }, async () => {
     add();
     remove();
     open();

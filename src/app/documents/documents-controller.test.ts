@@ -24,7 +24,7 @@ async function shown(): Promise<{ session: TestSession; rest: () => void }> {
   return { session, rest };
 }
 
-test('once the page rests, the address names what is shown', async () => {
+test('once the app is idle, the URL names the document that is shown', async () => {
   const { session, rest } = await shown();
   rest();
   expect(location.hash).toBe(documentHref(session.spaceId, session.firstPage));
@@ -35,7 +35,7 @@ test.each([
   ['the settings', () => settingsHref],
   ['a document', ({ spaceId }: TestSession) => documentHref(spaceId, pollId)],
 ])(
-  'a link to %s holds if the page rests before the browser tells of it',
+  'navigation to %s survives if the app goes idle before the browser reports the URL change',
   { tags: 'rest' },
   async (_, hrefIn) => {
     const { session, rest } = await shown();

@@ -80,7 +80,7 @@ describe('catalogue', () => {
     expect(titles(ana).indexOf('2')).toBe(titles(ana).indexOf('1') - 1);
   });
 
-  test('what was removed is kept aside and comes back as it was', () => {
+  test('a deleted document goes to the trash, and is restored as it was', () => {
     const [ana, bo] = pair();
     ana.transact(() => addDocument(ana, id(1), 'board', 'Packing'));
     syncAll(ana, bo);
@@ -94,7 +94,7 @@ describe('catalogue', () => {
     expect(bothRead(ana, bo, titles)).toEqual([first, 'Bags']);
   });
 
-  test('reading it step by step gives the same as reading it whole, and unchanged parts stay the same objects', () => {
+  test('reading it incrementally equals reading it whole, and unchanged parts stay the same objects', () => {
     const random = new SeededRandom('catalogue');
     const [ana, bo] = pair();
     const live = new LiveCatalogue({ document: ana }, first);
@@ -123,7 +123,7 @@ describe('catalogue', () => {
     expect(live.read().documents.at(-1)).toEqual({ documentId: id(22), kind: 'page', title: 'Twenty-two' });
   });
 
-  test('whatever others wrote there is listed safely or not at all', () => {
+  test('arbitrary entries from peers are listed safely or ignored', () => {
     const [ana] = pair();
     ana.transact(() => {
       ana.map('documents').map(id(2)).set('kind', 'page');
@@ -256,7 +256,7 @@ describe('poll', () => {
     expect(bothRead(ana, bo, document => readPoll(document).voted)).toBe(1);
   });
 
-  test('two tabs of a device that chose apart have no vote until they choose again', () => {
+  test('two tabs of a device that voted differently while apart have no vote until they choose again', () => {
     const { ana, bo, keys } = harbours();
     const [north = '', south = ''] = keys;
     ana.transact(() => vote(ana1, north)(ana));
@@ -271,7 +271,7 @@ describe('poll', () => {
     expect(bothRead(ana, bo, votes)).toEqual(['North: Ana', 'South: Ana']);
   });
 
-  test('of what is counted at once nothing is lost', () => {
+  test('a tally loses no concurrent increment', () => {
     const { ana, bo, keys } = harbours();
     const [north = ''] = keys;
     for (let n = 0; n < 3; n++) ana.transact(() => count(north, 1)(ana));
@@ -283,7 +283,7 @@ describe('poll', () => {
 });
 
 describe('Markdown files', () => {
-  test('a board and a poll are lists in which nothing that people wrote becomes a mark', () => {
+  test('a board and a poll are exported as lists in which user text never becomes Markdown syntax', () => {
     const document = documentOf('a1');
     document.transact(() => {
       beginBoard(document, ['To *do*']);
@@ -302,7 +302,7 @@ describe('Markdown files', () => {
     expect(pollAsMarkdown('Where?', readPoll(document))).toBe('# Where?\n\n- North: 1 (Ana)\n');
   });
 
-  test('a file name is one that every disk takes; text from outside has whole lines and characters', () => {
+  test('file names are valid on every file system; imported text has whole lines and characters', () => {
     expect(fileNameOf('../Plan: für <Samstag>?', 'md')).toBe('Plan für Samstag.md');
     expect(fileNameOf('///', 'md')).toBe('document.md');
     expect(cleanText('a\r\nb\rc\ud800')).toBe('a\nb\nc\ufffd');

@@ -205,9 +205,9 @@ describe('undo', () => {
   );
 });
 
-describe('what others voted for', () => {
+describe('a poll answer that others voted for', () => {
   test(
-    'is renamed only after a question, which survives a reload; they are told, and a trace stays',
+    'is renamed only after a confirmation, which survives a reload; voters are told, and a record stays',
     { tags: 'rest' },
     async () => {
       votes(bo, 0);
@@ -239,18 +239,22 @@ describe('what others voted for', () => {
     },
   );
 
-  test('the question itself asks too, also in the list of documents', { tags: 'rest' }, async () => {
-    votes(bo, 0);
-    open(pollId);
-    await choose('Which harbour?: more', 'Rename');
-    await textbox('Name of the document').fill('Who pays?');
-    await userEvent.keyboard('{Enter}');
-    await button('Rename it').click();
-    await expect.element(page.getByText('This was “Which harbour?” when Bo voted for it.')).toBeVisible();
-  });
+  test(
+    'renaming the poll’s question needs a confirmation too, also in the list of documents',
+    { tags: 'rest' },
+    async () => {
+      votes(bo, 0);
+      open(pollId);
+      await choose('Which harbour?: more', 'Rename');
+      await textbox('Name of the document').fill('Who pays?');
+      await userEvent.keyboard('{Enter}');
+      await button('Rename it').click();
+      await expect.element(page.getByText('This was “Which harbour?” when Bo voted for it.')).toBeVisible();
+    },
+  );
 
   test(
-    'a change of the rules asks, and says whose vote waits without blaming them',
+    'a change of the rules needs a confirmation, and says whose vote waits without blaming them',
     { tags: 'rest' },
     async () => {
       session.valuesOf(pollId).transact(document => setSeveral(document, true));

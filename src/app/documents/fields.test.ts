@@ -168,22 +168,25 @@ const rivals: Record<string, (node: OpId) => readonly [Value, Value]> = {
   winner: node => [keyOf(node), ''],
 };
 
-test.each([...registerFields.keys()])('a value of “%s” that lost is offered in Review', key => {
-  const { ana, bo, meet, node, on } = club('poll');
-  const target = ['limit', 'description', 'winner'].includes(key)
-    ? undefined
-    : { tree: poll.items.tree, id: node };
-  const values = rivals[key]!(node);
-  for (const [n, session] of [ana, bo].entries())
-    if (key === 'when') on(session).retitle(node, datedTitle(at(2 + n)), values[n]);
-    else on(session).apply(setValue(target, key, values[n]!));
-  meet();
-  const present = () => valueOf(bo.valuesOf(id).document, target, key);
-  const winner = present();
-  expect(entriesFor(bo)).toMatchObject([{ type: 'value' }]);
-  lostValueOf(bo, entriesFor(bo)[0]!)?.restore(on(bo));
-  expect([new Set([winner, present()]), entriesFor(bo)]).toEqual([new Set(values), []]);
-});
+test.each([...registerFields.keys()])(
+  'a value of “%s” that lost a merge conflict is offered in Review',
+  key => {
+    const { ana, bo, meet, node, on } = club('poll');
+    const target = ['limit', 'description', 'winner'].includes(key)
+      ? undefined
+      : { tree: poll.items.tree, id: node };
+    const values = rivals[key]!(node);
+    for (const [n, session] of [ana, bo].entries())
+      if (key === 'when') on(session).retitle(node, datedTitle(at(2 + n)), values[n]);
+      else on(session).apply(setValue(target, key, values[n]!));
+    meet();
+    const present = () => valueOf(bo.valuesOf(id).document, target, key);
+    const winner = present();
+    expect(entriesFor(bo)).toMatchObject([{ type: 'value' }]);
+    lostValueOf(bo, entriesFor(bo)[0]!)?.restore(on(bo));
+    expect([new Set([winner, present()]), entriesFor(bo)]).toEqual([new Set(values), []]);
+  },
+);
 
 test('a new due date of one’s card is news, and is coming up', () => {
   const { ana, bo, node, on, newsOfBo } = club('board');

@@ -13,7 +13,7 @@ test('a file is called as people know it', () => {
   expect(titleOfFile('v1.2 notes.md')).toBe('v1.2 notes');
 });
 
-test('what systems and programs keep for themselves is known', () => {
+test('hidden and system files are recognised', () => {
   expect(
     ['.obsidian/app.json', 'a/.DS_Store', '__MACOSX/._a.md', 'Thumbs.db', 'a/b.md', 'a.b/c.md'].filter(
       isHidden,

@@ -11,7 +11,7 @@ const decides = ['../runtime/raft-group-services.ts', '../runtime/local-raft-gro
 /** What's new is a list of named events, such as an assigned card. A kind without any needs no line there. */
 const news = ['../news/findings.ts', '../news/news.ts'];
 
-test('a kind of document is a folder and a line: nothing outside of documents/ names one, but the page', () => {
+test('no code outside documents/ names a kind of document, except the page', () => {
   const names = documentKinds.filter(kind => kind !== 'page').join('|');
   const named = new RegExp(`'(?:${names})'|\\bws-(?:${names})\\b|documents/(?:${names})/`);
   const files = Object.entries(sources).filter(([path]) => ![...decides, ...news].includes(path));

@@ -51,7 +51,7 @@ describe('a table', () => {
     expect(list.items.map(noteOf)).toEqual(['First line\nsecond line', '']);
   });
 
-  test('columns that others name like ours fill what they name', () => {
+  test('columns with other programs’ names for our fields fill those fields', () => {
     const [card] = listOfTable(
       'Card Name,List Name,Labels,Members,Due\nPaint the boat,Doing,"sea, summer",Ana,2026-05-01',
     ).items;
@@ -93,7 +93,7 @@ describe('a table', () => {
     expect(remarks).toHaveLength(values === undefined ? 1 : 0);
   });
 
-  test('what our own export keeps from being computed is as it was written', () => {
+  test('the apostrophe with which our CSV export escapes formulas is removed on import', () => {
     expect(titles(listOfTable("Card,Note\n'=1+1,\n'-5 °C,\n'tis,"))).toEqual(['=1+1', '-5 °C', "'tis"]);
   });
 
@@ -109,7 +109,7 @@ describe('a table', () => {
     expect(item).toMatchObject({ title: 'Rope', group: 'Doing', tags: ['sea'], people: ['Ana'] });
   });
 
-  test('a first row that may be an item is one', () => {
+  test('a first row that may be an item is not taken for a header', () => {
     expect(titles(listOfTable('Ana,Harbour\nBo,Station'))).toEqual(['Ana', 'Bo']);
   });
 });
@@ -143,7 +143,7 @@ test.each(['"Gull" needs paint', '"Gull needs paint'])('the stray quote of %s sw
   expect(list.remarks).toEqual([expect.stringContaining(cell)]);
 });
 
-test('whatever a limit cuts is named', () => {
+test('whatever a limit cuts off is reported', () => {
   const long = 'a'.repeat(201);
   const list = listOfText(`Slot\tSeats\nConcert\t500\nClosed\t0\n${long}\t2`);
   const { items, cuts } = fitItems('bookings', list.items);

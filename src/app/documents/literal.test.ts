@@ -53,7 +53,7 @@ const text = fc.array(pieces, { minLength: 1, maxLength: 12 }).map(parts => part
 const same = /[ \t\u00a0]+/g;
 const read = (element: Element | null): string => (element?.textContent ?? '').replace(same, ' ').trim();
 
-test('a card called as it likes comes back as just that', () => {
+test('a card title full of Markdown characters is exported so that it renders literally', () => {
   for (const name of [
     '# 1 | **x** <b>',
     '---',

@@ -116,7 +116,7 @@ test('an older tab that wins against a concurrent edit deletes nothing', () => {
   expect(shownOn(ana)).toBe('Green. Two tins.\n\nA ladder.');
 });
 
-test('the note of an older tab that loses is offered in Review', () => {
+test('an older tab’s note that loses a merge conflict is offered in Review', () => {
   const { ana, bo, meet, asOlderTab, noteOf, shownOn } = withOldNote('Green.');
   for (const note of ['1', '2', 'Green. Two tins.']) asOlderTab(ana, note);
   asOlderTab(bo, 'Green. A ladder.');

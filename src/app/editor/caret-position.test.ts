@@ -34,13 +34,13 @@ function open(text: string, isNewHere = true): { page: PlainPage; view: EditorVi
   return { page, view: editor.view };
 }
 
-test('people who type at once write a paragraph at the end, and go on there', async () => {
+test('typing right after a page opens starts a paragraph at its end, and continues there', async () => {
   const { page } = open(plan);
   await userEvent.keyboard('quick');
   expect(page.text()).toBe(`${plan}\n\nquick`);
 });
 
-test('so do people who paste, or write without a key', async () => {
+test('pasting or inserting text right after a page opens starts a paragraph at its end', async () => {
   const { page, view } = open(`${plan}\n`);
   await cdp().send('Input.insertText', { text: 'quick' });
   await expect.poll(() => page.text()).toBe(`${plan}\n\nquick`);
@@ -55,7 +55,7 @@ test('so do people who paste, or write without a key', async () => {
   expect(view).not.toBe(other.view);
 });
 
-test('and people who were about to write on an empty page when its words arrived', async () => {
+test('typing on an empty page whose text has just arrived starts a paragraph at its end', async () => {
   const { page } = open('', false);
   page.receive([{ from: 0, to: 0, insert: plan }], ana);
   await userEvent.keyboard('quick');
@@ -65,7 +65,7 @@ test('and people who were about to write on an empty page when its words arrived
 test.each([
   ['a key that moves nothing', () => userEvent.keyboard('{Control>}{Home}{/Control}')],
   ['a click', () => userEvent.click(host.querySelector('.cm-line')!, { position: { x: 1, y: 5 } })],
-])('a place that was chosen is kept, were it the first: %s', async (_, choose) => {
+])('a caret position that the user chose is kept, even at the very start: %s', async (_, choose) => {
   const { page } = open('Bring rope.');
   await choose();
   await userEvent.keyboard('Do ');
@@ -78,7 +78,7 @@ test.each([
   ['within a line that somebody parts stays behind what stood before it', 'onetwo', 3, '\n', ana, 3],
   ['before words that become a paragraph goes on with them', 'onetwo', 3, '\n\n', undefined, 5],
   ['before a word stays where another is put there', 'two', 0, 'one ', ana, 0],
-])('a caret %s', (_, text, caret, insert, author, head) => {
+])('after a remote insertion, a caret %s', (_, text, caret, insert, author, head) => {
   const { page, view } = open(text, false);
   view.dispatch({ selection: { anchor: caret } });
   page.receive([{ from: caret, to: caret, insert }], author);

@@ -15,7 +15,7 @@ const [{ openEditor }, { EditorView }, { preview }] = await Promise.all([
 // CodeMirror has read it by now. A hook would not run in a tier that skips these tests, and later files would inherit it.
 await beAgent(userAgent);
 
-test('CodeMirror takes this for Android', () => {
+test('CodeMirror detects the test browser as Android', () => {
   const { contentDOM } = new EditorView();
   expect(contentDOM).toHaveProperty('editContext', expect.any(EventTarget));
 });

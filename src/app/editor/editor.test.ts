@@ -43,7 +43,7 @@ function open(text = ''): {
   return { page, editor, view, root: host, titles };
 }
 
-test('what is typed reaches the page, with the caret', { tags: 'rest' }, async () => {
+test('typed text and the caret position reach the shared document', { tags: 'rest' }, async () => {
   const { page, editor, titles } = open();
   editor.focus();
   await userEvent.keyboard('# Hi');
@@ -54,7 +54,7 @@ test('what is typed reaches the page, with the caret', { tags: 'rest' }, async (
   await eventually(() => expect(page.selection).toBeUndefined());
 });
 
-test('no rule of the editor has the browser look through a whole space when the focus moves', () => {
+test('no CSS rule of the editor combines :focus with a descendant selector', () => {
   open('text');
   const rules = document.adoptedStyleSheets.flatMap(({ cssRules }) => [...cssRules]);
   const selectors = rules.flatMap(rule => (rule instanceof CSSStyleRule ? [rule.selectorText] : []));
@@ -62,7 +62,7 @@ test('no rule of the editor has the browser look through a whole space when the 
   expect(selectors.filter(selector => /:focus[\w-]* /.test(selector))).toEqual([]);
 });
 
-test('a letter is in the page while the browser is still at its key', async () => {
+test('a typed letter is in the shared document by the end of its input event', async () => {
   const { page, editor } = open();
   const seen: string[] = [];
   const look = (): number => seen.push(page.text());
@@ -73,7 +73,7 @@ test('a letter is in the page while the browser is still at its key', async () =
   expect(seen).toEqual(['a', 'ab']);
 });
 
-test('an edit by another moves neither caret nor sight, and is not reported back', async () => {
+test('a remote edit moves neither caret nor viewport, and is not echoed back', async () => {
   const lines = Array.from({ length: 200 }, (_, i) => `line ${String(i)}`).join('\n');
   const { page, editor, view } = open(lines);
   editor.focus();
@@ -102,7 +102,7 @@ test('undo and redo affect only one’s own edits', { tags: 'rest' }, async () =
   expect(page.text()).toBe('theirs mine');
 });
 
-test('carriage returns never part the editor from its page', () => {
+test('carriage returns never make the editor diverge from the shared document', () => {
   const { page, view } = open('a\r\nb');
   expect(view.state.doc.length).toBe(page.text().length);
   page.receive([{ from: 1, to: 1, insert: '\r' }]);
@@ -184,7 +184,7 @@ test(
   },
 );
 
-test('a link leads only where links may', () => {
+test('a link opens only allowed URLs', () => {
   expect(safeHref('https://example.org/a')).toBe('https://example.org/a');
   expect(safeHref('www.example.org')).toBe('https://www.example.org/');
   expect(safeHref('mailto:ana@example.org')).toBe('mailto:ana@example.org');

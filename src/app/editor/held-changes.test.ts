@@ -56,7 +56,7 @@ class Pair {
   }
 }
 
-test('whatever is written on both sides while words are composed, the texts are equal after it', () => {
+test('the texts converge after any local and remote edits during an IME composition', () => {
   const step = fc.oneof(
     { weight: 4, arbitrary: fc.record({ type: fc.constant('write' as const), edit: someEdit }) },
     { weight: 4, arbitrary: fc.record({ type: fc.constant('receive' as const), edit: someEdit }) },

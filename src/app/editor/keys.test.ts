@@ -152,7 +152,7 @@ test('Escape, then Tab leaves the page in either direction', async () => {
   await eventually(() => expect(view.hasFocus).toBe(false));
 });
 
-test('people who do not know how to leave are told', async () => {
+test('the editor explains how to leave it by keyboard', async () => {
   const { view } = open('words|');
   await userEvent.keyboard('{Tab}');
   expect(view.dom.querySelector('.cm-announced')?.textContent).toContain('Escape');

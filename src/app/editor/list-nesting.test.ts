@@ -25,7 +25,7 @@ test.each([
   ['a second level', '- a\n  - b\n→  - c', '- a\n  - b\n    - c'],
   ['with empty lines between', '- a\n\n→- b', '- a\n\n  - b'],
   ['by a line of its text', '- a\n- b\n→  more', '- a\n  - b\n    more'],
-])('deeper and back: %s', (_, before, deeper) => {
+])('indent and outdent: %s', (_, before, deeper) => {
   expect(after(before, true)).toBe(deeper);
   const chosen = before.split('\n').map(line => line.includes('→'));
   const marked = deeper.split('\n').map((line, n) => (chosen[n] === true ? `→${line}` : line));
@@ -45,7 +45,7 @@ test('tabs are as wide as Markdown has them', () => {
   expect(after('- a\n→\t- b', false)).toBe('- a\n- b');
 });
 
-test('what is no list is none', () => {
+test('indenting does nothing outside a list', () => {
   expect(after('→words', true)).toBeUndefined();
   expect(after('- a\n\n→words', true)).toBeUndefined();
   expect(after('→-5 degrees', true)).toBeUndefined();

@@ -51,9 +51,9 @@ function open(text: string) {
 const lines = (length: number, line = 'some words\n'): string =>
   line.repeat(Math.ceil(length / line.length)).slice(0, length);
 
-describe('what a page takes', () => {
+describe('the length limit of a page', () => {
   test.each(['paste', 'drop'] as const)(
-    'as much as stays quick by %s, and nothing of more',
+    'a %s is accepted up to the limit, and refused whole beyond it',
     { tags: 'slow' },
     type => {
       const { page, said, give } = open('here: ');
@@ -71,7 +71,7 @@ describe('what a page takes', () => {
   );
 
   test(
-    'what others make longer while it is open is shown as plain words from then on, at the same caret',
+    'an open page that others make too long is shown as plain text from then on, with the same caret',
     { tags: 'slow' },
     async () => {
       const { page, editor, said } = open('# words\nmine');
@@ -86,14 +86,18 @@ describe('what a page takes', () => {
     },
   );
 
-  test('what others made longer is shown as plain words, and written on', { tags: 'slow' }, async () => {
-    const { page, editor, said } = open(lines(2 * pageLengthMax + 1, '# words\n'));
-    expect(said).toEqual(['long']);
-    expect(editor.view.contentDOM.querySelector('.md-h1')).toBeNull();
-    editor.focus();
-    await userEvent.keyboard('mine ');
-    expect(page.start(12)).toBe('# mine words');
-  });
+  test(
+    'a page that others made too long is shown as plain text, and stays editable',
+    { tags: 'slow' },
+    async () => {
+      const { page, editor, said } = open(lines(2 * pageLengthMax + 1, '# words\n'));
+      expect(said).toEqual(['long']);
+      expect(editor.view.contentDOM.querySelector('.md-h1')).toBeNull();
+      editor.focus();
+      await userEvent.keyboard('mine ');
+      expect(page.start(12)).toBe('# mine words');
+    },
+  );
 });
 
 test.each([
@@ -116,7 +120,7 @@ test.each([
   },
 );
 
-test('of a quote of ten thousand lines those in sight are looked at', async () => {
+test('a keystroke in a quote of ten thousand lines examines only the visible ones', async () => {
   const { editor } = open(lines(100_000, '> said so\n'));
   editor.focus();
   const looked = vi.spyOn(Text.prototype, 'lineAt');

@@ -16,7 +16,7 @@ const star = new Star();
 const someText = fc.string({ unit: fc.constantFrom('a', ' ', '\n', '\r', '😀', 'ب'), maxLength: 30 });
 const anyPlace = fc.integer({ min: -3, max: 70 });
 
-test('any range is covered but for its line breaks, and its first line shows what stands for it', () => {
+test('a replacing decoration covers any range except its line breaks, with the widget on its first line', () => {
   fc.assert(
     fc.property(someText, anyPlace, anyPlace, fc.boolean(), (text, from, to, isShown) => {
       const pieces = replaceText(Text.of(text.split('\n')), from, to, isShown ? star : undefined);

@@ -110,7 +110,7 @@ describe('if the preview throws, people can write on the page without it', () =>
       expect(alive).toBe(0);
     });
 
-  test('at an edit by somebody else, which is applied once', async () => {
+  test('when it throws on a remote edit, which is applied once', async () => {
     const { page, editor, onPlain, onTitle } = open('one\ntwo', fromX(fail, 1));
     page.receive([{ from: 0, to: 0, insert: 'x' }]);
     page.receive([{ from: 1, to: 1, insert: 'y' }]);
@@ -121,7 +121,7 @@ describe('if the preview throws, people can write on the page without it', () =>
     expect(page.edits).toEqual([]);
   });
 
-  test('in a frame, when somebody scrolls to what cannot be drawn, and stays there', async () => {
+  test('when it throws in a frame, as the user scrolls to what cannot be drawn and stays there', async () => {
     const far = EditorView.decorations.of(view => {
       failIf(view.viewport.from > 2000);
       return Decoration.none;

@@ -24,7 +24,7 @@ const someChanges = (length: number) =>
 const textAndChanges = someText.chain(text => fc.tuple(fc.constant(text), someChanges(text.length)));
 
 describe('sequentialChanges', () => {
-  test('one after the other they make the same text', () => {
+  test('applied in sequence, the changes give the same text', () => {
     fc.assert(
       fc.property(textAndChanges, ([text, specs]) => {
         const before = textOf(text);

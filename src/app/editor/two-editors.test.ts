@@ -176,7 +176,7 @@ async function write(text: string, steps: readonly (readonly [who: 0 | 1, step: 
 const timeLimitMs = 240_000 * inject('properties').runsFactor;
 
 test(
-  'two editors show what their pages have after whatever is typed, pasted, cut and received',
+  'two editors match their shared documents after any typing, pasting, cutting and syncing',
   { tags: 'rest', timeout: timeLimitMs + 60_000 },
   async () => {
     const logged = vi.spyOn(console, 'error');

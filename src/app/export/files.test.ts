@@ -74,7 +74,7 @@ async function furnished() {
 }
 
 describe('a space as files', () => {
-  test('Markdown: a file each, of names that no disk confuses, with the pictures beside them', async () => {
+  test('Markdown: one file per document, with names that collide on no file system, and the pictures beside them', async () => {
     const { session, documents } = await furnished();
     const { name, blob } = await exportSpace(session, 'Harbour', documents, 'markdown');
     expect(name).toBe('Harbour.zip');
@@ -188,7 +188,7 @@ describe('a space as files', () => {
   });
 });
 
-describe('what a page says cannot act', () => {
+describe('exported HTML is inert', () => {
   let imageStore: ImageStore;
   beforeEach(async () => {
     imageStore = new ImageStore(await openSession());
@@ -205,7 +205,7 @@ describe('what a page says cannot act', () => {
 | --- | --- |
 | <form action=//example.org><input name=a></form> | <style>*{background:url(//example.org)}</style> |
 `;
-  test('elements, attributes and addresses are those of a list', () => {
+  test('elements, attributes and URLs come from an allowlist', () => {
     const fragment = fragmentOf(hostile, imageStore);
     const elements = [...fragment.querySelectorAll('*')];
     expect(elements.length).toBeGreaterThan(5);
@@ -219,7 +219,7 @@ describe('what a page says cannot act', () => {
     expect(fragment.textContent).toContain('<script>harmed=2</script>');
   });
 
-  test('a page that no parser finishes stays plain, and nobody waits for it', () => {
+  test('a page that is too slow to parse is exported as plain text, without blocking', () => {
     for (const text of [
       'word '.repeat(700_000),
       `${'>'.repeat(50_000)} deep`,

@@ -12,7 +12,7 @@ const moment = (n: number, wallMs: number) => ({
   wallMs,
 });
 
-test('a pause and another author end a period of the history, and every change is in one', () => {
+test('a pause or another author ends a period of the history, and every change is in one', () => {
   const moments = [
     moment(1, 0),
     moment(1, 5000),
@@ -30,7 +30,7 @@ test('a pause and another author end a period of the history, and every change i
   expect(periods.map(({ last }) => last)).toEqual([moments[1], moments[2], moments[3], moments[4]]);
 });
 
-test('pieces without the removed ones are the text after, and without the added ones the text before', () => {
+test('a diff without its removals is the new text, and without its additions the old text', () => {
   const change = fc.record({ gap: fc.nat(4), removed: fc.nat(3), insert: fc.string({ maxLength: 3 }) });
   fc.assert(
     fc.property(

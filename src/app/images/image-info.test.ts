@@ -11,7 +11,7 @@ async function drawn(type: string, width: number, height: number): Promise<Uint8
   return new Uint8Array(await blob!.arrayBuffer());
 }
 
-test('form and size of what browsers write are read from its first bytes', async () => {
+test('an image’s format and size are read from its first bytes, for what browsers write', async () => {
   for (const type of ['image/png', 'image/jpeg', 'image/webp'])
     for (const [width, height] of [
       [1, 1],
@@ -21,7 +21,7 @@ test('form and size of what browsers write are read from its first bytes', async
       expect(imageInfo(await drawn(type, width, height))).toEqual({ type, width, height });
 });
 
-test('no bytes throw', async () => {
+test('arbitrary bytes never throw', async () => {
   const samples = await Promise.all(
     ['image/png', 'image/jpeg', 'image/webp'].map(type => drawn(type, 20, 20)),
   );

@@ -86,7 +86,7 @@ test(
   },
 );
 
-test('few bytes are kept as they are: an icon grows no dot and loses none', async () => {
+test('a small image is kept byte for byte', async () => {
   const icon = await drawn('image/png', 20, 30, halves);
   expect((await shrunk(icon)).bytes).toEqual(icon);
 });
@@ -102,7 +102,7 @@ test.each([
 });
 
 test.each([8000, 20_000])(
-  'one of 1080 × %i comes in parts that can be read, and nothing is missing',
+  'a picture of 1080 × %i is split into legible parts, and nothing is missing',
   { tags: 'slow' },
   async whole => {
     const rows: Draw = (context, width, height) => {
@@ -121,11 +121,11 @@ test.each([8000, 20_000])(
   },
 );
 
-describe('if a canvas writes no WebP', () => {
+describe('if the canvas cannot encode WebP', () => {
   test.each([
     ['small', 200],
     ['large', 1500],
-  ])('what is transparent stays so, %s', { tags: 'rest' }, async (_size, edge) => {
+  ])('a transparent picture stays transparent, %s', { tags: 'rest' }, async (_size, edge) => {
     withoutWebp();
     const { bytes, info } = await here(await drawn('image/png', edge, edge, withHole));
     expect(info.type).toBe('image/png');
@@ -133,34 +133,30 @@ describe('if a canvas writes no WebP', () => {
     expect((await dotAt(bytes, 0.8, 0.5))[3]).toBe(255);
   });
 
-  test('what is not becomes JPEG, which keeps more of it', { tags: 'rest' }, async () => {
+  test('an opaque picture becomes JPEG', { tags: 'rest' }, async () => {
     withoutWebp();
     const { info } = await here(await drawn('image/png', 1500, 1500, noise));
     expect(info.type).toBe('image/jpeg');
   });
 });
 
-test(
-  'a browser that keeps pages from reading what they draw gives no false picture',
-  { tags: 'rest' },
-  async () => {
-    const large = await drawn('image/png', 1500, 1500, noise);
-    const small = await drawn('image/png', 20, 30, halves);
-    const { getImageData } = OffscreenCanvasRenderingContext2D.prototype;
-    vi.spyOn(OffscreenCanvasRenderingContext2D.prototype, 'getImageData').mockImplementation(function (
-      this: OffscreenCanvasRenderingContext2D,
-      ...place
-    ) {
-      const data = getImageData.apply(this, place);
-      data.data.fill(255);
-      return data;
-    });
-    expect(await fitImage(new Blob([large]))).toEqual({ ok: false, reason: 'blocked' });
-    expect(await fitImage(new Blob([small]))).toMatchObject({ ok: true, parts: [small] });
-  },
-);
+test('a browser that blocks canvas readback produces no corrupt picture', { tags: 'rest' }, async () => {
+  const large = await drawn('image/png', 1500, 1500, noise);
+  const small = await drawn('image/png', 20, 30, halves);
+  const { getImageData } = OffscreenCanvasRenderingContext2D.prototype;
+  vi.spyOn(OffscreenCanvasRenderingContext2D.prototype, 'getImageData').mockImplementation(function (
+    this: OffscreenCanvasRenderingContext2D,
+    ...place
+  ) {
+    const data = getImageData.apply(this, place);
+    data.data.fill(255);
+    return data;
+  });
+  expect(await fitImage(new Blob([large]))).toEqual({ ok: false, reason: 'blocked' });
+  expect(await fitImage(new Blob([small]))).toMatchObject({ ok: true, parts: [small] });
+});
 
-describe('what stands beside a picture', () => {
+describe('image metadata', () => {
   const place = 'GPS 48.2082 N 16.3738 E';
   const holds = (bytes: Uint8Array): boolean => new TextDecoder('latin1').decode(bytes).includes(place);
   const chunk = (name: string, data: Uint8Array): Uint8Array => {
@@ -178,7 +174,7 @@ describe('what stands beside a picture', () => {
       utf8(place),
     );
 
-  test('the place where it was taken goes, and a photograph stands upright without its notes', async () => {
+  test('the location is stripped, and a photograph stays upright without its EXIF data', async () => {
     const jpeg = await drawn('image/jpeg', 80, 40, halves);
     const photo = concatBytes(jpeg.subarray(0, 2), segment(0xe1, turned(6)), jpeg.subarray(2), utf8(place));
     expect(holds(photo)).toBe(true);
@@ -188,7 +184,7 @@ describe('what stands beside a picture', () => {
     expect((await dotAt(bytes, 0.5, 0.1))[0]).toBeGreaterThan(200);
   });
 
-  test('comments, texts and what hangs on behind go from bytes that are kept', async () => {
+  test('comments, text chunks and trailing data are stripped from an image that is not re-encoded', async () => {
     const jpeg = await drawn('image/jpeg', 80, 40, halves);
     const commented = concatBytes(
       jpeg.subarray(0, 2),
@@ -205,7 +201,7 @@ describe('what stands beside a picture', () => {
   });
 });
 
-test('a drawing that has a shape and no size is as large as it says, and runs nothing', async () => {
+test('an SVG with an aspect ratio and no size is as large as it says, and runs no script', async () => {
   const svg = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 640 200" onload="harmed = 1"><rect width="320" height="200" fill="red"/></svg>`;
   const { bytes, info } = await shrunk(utf8(svg), 'image/svg+xml');
   expect([info.width, info.height]).toEqual([640, 200]);
@@ -214,7 +210,7 @@ test('a drawing that has a shape and no size is as large as it says, and runs no
   expect('harmed' in globalThis).toBe(false);
 });
 
-describe('what moves', () => {
+describe('animated pictures', () => {
   /** A GIF whose codes all have the same length: it is cleared before they would grow. */
   function gif(
     width: number,
@@ -271,7 +267,7 @@ describe('what moves', () => {
     return { dots, plays: decoder.tracks.selectedTrack!.repetitionCount };
   };
 
-  test('a GIF goes on moving, in a form that pages show, dot for dot', async () => {
+  test('a GIF stays animated, in a format that pages show, pixel for pixel', async () => {
     const pixels = (seed: number) => Array.from({ length: 30 * 20 }, (_, n) => (n * seed + (n >> 3)) % 4);
     const source = gif(30, 20, [pixels(1), pixels(3), pixels(7)]);
     const { bytes, info, isStilled } = await shrunk(source, 'image/gif');
@@ -282,36 +278,44 @@ describe('what moves', () => {
   const random = new SeededRandom('noise');
   const noise = (length: number): number[] => Array.from({ length }, () => random.below(4));
 
-  test('a GIF that is too large gets smaller, and goes on moving for as long', { tags: 'slow' }, async () => {
-    const frames = Array.from({ length: 24 }, () => noise(300 * 200));
-    const source = gif(300, 200, frames);
-    const { bytes, isStilled, info } = await shrunk(source, 'image/gif');
-    expect([isStilled, info.type]).toEqual([false, 'image/webp']);
-    expect(info.width).toBeGreaterThanOrEqual(100);
-    expect(info.width / info.height).toBeCloseTo(1.5, 1);
-    const decoder = new ImageDecoder({ data: bytes, type: 'image/webp' });
-    await decoder.tracks.ready;
-    const { frameCount } = decoder.tracks.selectedTrack!;
-    let durationMs = 0;
-    for (let frameIndex = 0; frameIndex < frameCount; frameIndex++) {
-      const { image } = await decoder.decode({ frameIndex });
-      durationMs += (image.duration ?? 0) / 1000;
-      image.close();
-    }
-    expect(frameCount).toBeGreaterThan(6);
-    expect(durationMs).toBe(24 * 200);
-  });
+  test(
+    'a GIF that is too large is shrunk, and keeps its animation’s duration',
+    { tags: 'slow' },
+    async () => {
+      const frames = Array.from({ length: 24 }, () => noise(300 * 200));
+      const source = gif(300, 200, frames);
+      const { bytes, isStilled, info } = await shrunk(source, 'image/gif');
+      expect([isStilled, info.type]).toEqual([false, 'image/webp']);
+      expect(info.width).toBeGreaterThanOrEqual(100);
+      expect(info.width / info.height).toBeCloseTo(1.5, 1);
+      const decoder = new ImageDecoder({ data: bytes, type: 'image/webp' });
+      await decoder.tracks.ready;
+      const { frameCount } = decoder.tracks.selectedTrack!;
+      let durationMs = 0;
+      for (let frameIndex = 0; frameIndex < frameCount; frameIndex++) {
+        const { image } = await decoder.decode({ frameIndex });
+        durationMs += (image.duration ?? 0) / 1000;
+        image.close();
+      }
+      expect(frameCount).toBeGreaterThan(6);
+      expect(durationMs).toBe(24 * 200);
+    },
+  );
 
-  test('if a browser writes no WebP it stands still, and the person is told', { tags: 'rest' }, async () => {
-    withoutWebp();
-    const source = gif(
-      300,
-      200,
-      Array.from({ length: 24 }, () => noise(300 * 200)),
-    );
-    const { isStilled, info } = await here(source);
-    expect([isStilled, info.width]).toEqual([true, 300]);
-  });
+  test(
+    'if the browser cannot encode WebP the picture becomes a still, and the user is told',
+    { tags: 'rest' },
+    async () => {
+      withoutWebp();
+      const source = gif(
+        300,
+        200,
+        Array.from({ length: 24 }, () => noise(300 * 200)),
+      );
+      const { isStilled, info } = await here(source);
+      expect([isStilled, info.width]).toEqual([true, 300]);
+    },
+  );
 
   test('a GIF that is cut short or damaged throws nothing', { tags: 'rest' }, async () => {
     const source = gif(30, 20, [

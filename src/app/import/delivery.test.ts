@@ -39,7 +39,7 @@ async function exported(
 }
 
 test.each(samples)(
-  '$from: goes in and out with the same text',
+  '$from: import and export keep the same text',
   { tags: 'rest' },
   async ({ path, text, title, bytes }) => {
     const { session, outcome } = await deliver([brought(path, bytes ?? text)]);
@@ -64,7 +64,7 @@ test.each(tables)(
 );
 
 test(
-  'web pages bring their pictures and their links to each other, and what is missing is said',
+  'imported web pages bring their pictures and their links to each other, and what is missing is reported',
   { tags: 'rest' },
   async () => {
     const html = `<h1>Trip</h1><script>document.title = 'ran'</script>
@@ -158,7 +158,7 @@ test(
   },
 );
 
-test('what came in can be stopped, and taken back', { tags: 'rest' }, async () => {
+test('an import can be stopped, and undone', { tags: 'rest' }, async () => {
   const files = Array.from({ length: 40 }, (_, n) => brought(`${String(n)}.md`, `Note ${String(n)}`));
   const session = await openSession();
   const delivery: Delivery = new Delivery({
@@ -190,7 +190,7 @@ test('thousands of cards come in groups that fit into a batch', { tags: 'slow' }
 });
 
 test(
-  'taking an import back removes its folders, but not one that holds something else',
+  'undoing an import removes its folders, but not one that holds something else',
   { tags: 'rest' },
   async () => {
     const { session, outcome } = await deliver(

@@ -9,7 +9,7 @@ test.each([
   ['Obsidian', '---\naliases:\n  - Boxes\ntags: [help]\n---\nDig', ''],
   ['Hugo', '+++\ntitle = "Garden"\ndraft = true\n+++\nDig', 'Garden'],
   ['dots at its end', '---\ntitle: Garden\n...\nDig', 'Garden'],
-])('of %s', (_name, text, title) => {
+])('reads the front matter of %s', (_name, text, title) => {
   const matter = frontMatterOf(text);
   expect(matter.title).toBe(title);
   expect(text.slice(matter.end)).toBe('Dig');
@@ -21,11 +21,11 @@ test.each([
   ['a list between lines', '---\n- one\n- two\n---\nDig'],
   ['no end', '---\ntitle: Garden\nDig'],
   ['words before it', 'Dig\n---\ntitle: Garden\n---\n'],
-])('%s is text', (_name, text) => {
+])('%s is text, not front matter', (_name, text) => {
   expect(frontMatterOf(text)).toEqual({ end: 0, title: '', aliases: [] });
 });
 
-test('names that repeat themselves without end are not followed', () => {
+test('a YAML alias bomb is not expanded', () => {
   const bomb = [
     'a: &a [x,x,x,x,x,x,x,x,x]',
     ...'bcdefghi'.split('').map((name, at) => {

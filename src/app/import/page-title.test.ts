@@ -10,11 +10,11 @@ test.each([
   ['its file, where it has nothing', '', 'Lake.md', 'Lake'],
   ['its first line, where its file is named by it', 'Buy 2/3 of it\n', 'Buy 2 3 of it.md', ''],
   ['its first line, where its file has no name', 'Water', 'Untitled 2.md', ''],
-])('a page goes by %s', (_name, text, path, title) => {
+])('an imported page is titled after %s', (_name, text, path, title) => {
   expect(pageTitle(text, 0, '', path)).toBe(title);
 });
 
-test('what a page says of itself comes before its heading', () => {
+test('a title in the front matter takes precedence over the heading', () => {
   const text = '---\ntitle: Plan\n---\n# Garden\n';
   expect(pageTitle(text, 20, 'The plan', 'a.md')).toBe('The plan');
   // The list of documents skips front matter, and finds the heading.

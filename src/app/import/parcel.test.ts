@@ -198,7 +198,7 @@ test('two files of the same name are two documents', async () => {
   expect(documents.map(({ path }) => path)).toEqual(['b/Plan.md', 'Plan.md']);
 });
 
-test('what the person says of one file holds for those that came with it', async () => {
+test('the encoding that the user picks for one file applies to the others in that import', async () => {
   const asked: string[] = [];
   const bytes = Uint8Array.from([0xcf, 0xf0, 0xe8, 0xe2, 0xe5, 0xf2, 0x2c, 0x20, 0xcc, 0xe8, 0xf0]);
   const { documents } = await opened([brought('a.txt', bytes), brought('b.txt', bytes)], {

@@ -55,7 +55,7 @@ test.each([
   expect(read(text)).toBe(wanted);
 });
 
-test('text that no parser is quick with stays as it is', () => {
+test('text that is too slow to parse stays unchanged', () => {
   const text = `${'['.repeat(70_000)}\n\n${'> '.repeat(5000)}deep`;
   expect(read(text)).toBe(text);
 });

@@ -40,7 +40,7 @@ test.each([
   ['shift_jis', '今日は天気がいいです。買い物リスト'],
   ['gb18030', '今天天气很好,我们去公园。'],
   ['macintosh', 'Le café est fermé cet été'],
-])('asks for %s, and offers what is right: %s', (encoding, text) => {
+])('asks about the encoding of %s text, and offers the right reading: %s', (encoding, text) => {
   const bytes = encodedIn(encoding, text);
   const decoded = decodeText(bytes);
   expect(decoded.type).toBe('unsure');
@@ -48,7 +48,7 @@ test.each([
   expect(decodeText(bytes, encoding)).toEqual({ type: 'text', text, isDamaged: false });
 });
 
-describe('what is damaged', () => {
+describe('damaged input', () => {
   test('a few broken letters do not change the others', () => {
     const bytes = utf8('Café, crème, thé, été, à, ça, où et Noël');
     bytes[4] = 0xff;

@@ -51,18 +51,22 @@ test.each(['light', 'dark'])(
   },
 );
 
-test('one file that comes in well opens, and everything can be deleted again', { tags: 'slow' }, async () => {
-  const session = await open();
-  drop(list(), new File(['Dig'], 'Garden.md'));
-  await expect.element(page.getByText('“Garden” is here.')).toBeVisible();
-  expect(location.hash).not.toBe('');
-  drop(list(), new File(['1'], 'one.md'), new File(['2'], 'two.md'));
-  await page.getByRole('button', { name: 'Delete these 2' }).click();
-  await expect.element(page.getByText('2 documents deleted.')).toBeVisible();
-  expect(titles(session)).toEqual(['', 'Garden']);
-});
+test(
+  'a single file that imports cleanly opens, and everything can be deleted again',
+  { tags: 'slow' },
+  async () => {
+    const session = await open();
+    drop(list(), new File(['Dig'], 'Garden.md'));
+    await expect.element(page.getByText('“Garden” is here.')).toBeVisible();
+    expect(location.hash).not.toBe('');
+    drop(list(), new File(['1'], 'one.md'), new File(['2'], 'two.md'));
+    await page.getByRole('button', { name: 'Delete these 2' }).click();
+    await expect.element(page.getByText('2 documents deleted.')).toBeVisible();
+    expect(titles(session)).toEqual(['', 'Garden']);
+  },
+);
 
-test('the person chooses how a text reads right', { tags: 'slow' }, async () => {
+test('the user chooses the encoding of a text', { tags: 'slow' }, async () => {
   await open();
   drop(list(), new File([encodedIn('windows-1251', 'Посадить яблони до мая')], 'сад.txt'));
   await page.getByRole('button', { name: 'Посадить яблони до мая' }).click();

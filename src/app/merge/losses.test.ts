@@ -98,7 +98,7 @@ test.each([
   ['title', 2],
   ['deletion', 3],
 ] as const)(
-  'a lost description hides no %s whose operation has the same id, also once it is closed',
+  'a description that lost a conflict hides no %s whose operation has the same id, also once it is closed',
   (kind, keystrokes) => {
     const all = board();
     const { ana, bo, review } = all;
@@ -113,7 +113,7 @@ test.each([
   },
 );
 
-test('a loss that version 1.0 also stores shows once, and one that it closed is not added by a newcomer', () => {
+test('a lost value that version 1.0 also stores shows once, and one that it closed is not added by a newcomer', () => {
   const { ana, bo, review } = board();
   const asInVersion1 = (entry: ReviewEntry) => ({ ...entry, key: untypedKeyOf(entry) });
   type(ana, { documentId }, 'green');
@@ -132,7 +132,7 @@ test('a loss that version 1.0 also stores shows once, and one that it closed is 
   expect(review()).toEqual([asInVersion1(next!)]);
 });
 
-test('a loser stays in Review although a later title has its letters around others', () => {
+test('a losing title stays in Review although a later title has its letters around others', () => {
   const { ana, bo, review } = board();
   const write = (session: ContentSession, ...titles: string[]) => {
     for (const title of titles)

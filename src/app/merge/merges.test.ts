@@ -27,8 +27,8 @@ function onePlace(before: string, ...edits: readonly (readonly ApartEdit[])[]) {
   return { page, place: place!, editOf };
 }
 
-describe('places', () => {
-  test('words put in one place by both sides are one place that says whose is whose', () => {
+describe('merged passages', () => {
+  test('both sides’ insertions at one position are one passage that shows who wrote what', () => {
     const { page, place } = onePlace('holds the table', [add(10, 'round ')], [add(10, 'long ')]);
     const pieces = piecesOf(place, page, true);
     expect(pieces.map(({ text }) => text).join('')).toBe(page.text());
@@ -37,7 +37,7 @@ describe('places', () => {
     expect(labels(place, page)).toEqual(['Keep both', 'Keep only mine', 'Keep only Ana’s']);
   });
 
-  test('what one side did far from the other is a place of its own, and its button says whose words go', () => {
+  test('one side’s edit far from the other’s is a separate passage, and its button says whose words it removes', () => {
     const { page, text } = writtenApart(
       'supper at eight, call Mika',
       [add(26, ' before nine')],
@@ -71,7 +71,7 @@ describe('places', () => {
       expect(otherName(writers, yoko!)).toBeUndefined();
   });
 
-  test('of three people each place names those who wrote there', () => {
+  test('with three people, each passage names those who wrote there', () => {
     const { text } = writtenApart(
       'one two three four',
       [add(0, 'a')],
@@ -85,12 +85,12 @@ describe('places', () => {
   });
 });
 
-describe('one side alone', () => {
+describe('keeping only one side of a merge', () => {
   const before = 'Supper.';
   const mine = [add(7, ' Yoko brings the table.')];
   const theirs = [add(7, ' Ana brings the lanterns.')];
 
-  test('takes nothing that was written since, and its undo brings back exactly what went', () => {
+  test('removes nothing that was written since, and its undo restores exactly what was removed', () => {
     const { page, place, editOf } = onePlace(before, mine, theirs);
     const at = page.text().indexOf('lanterns');
     page.receive([{ from: at, to: at, insert: 'GREEN ' }], { name: 'Bo', colour: 3 });
@@ -132,7 +132,7 @@ describe('one side alone', () => {
     expect(isWhole(editOf('mine'), page) && isWhole(editOf('theirs'), page)).toBe(true);
   });
 
-  test('the editor’s own undo brings it back too, and passes over what was brought back by the button', () => {
+  test('the editor’s own undo restores the removed side too, and skips what the button has restored', () => {
     const { page, editOf } = onePlace(before, mine, theirs);
     const whole = page.text();
     page.edit([{ from: 0, to: 0, insert: '!' }]);

@@ -74,7 +74,7 @@ test.each([
 });
 
 test(
-  'by keyboard: whose words go is said before and after, the place keeps the focus, and undo brings them back',
+  'by keyboard: whose words are removed is announced before and after, the passage keeps the focus, and undo restores them',
   { tags: 'rest' },
   async () => {
     await open(['Ana'], usual);
@@ -101,7 +101,7 @@ test(
   },
 );
 
-test('to keep both changes no word, and can be thought over', { tags: 'rest' }, async () => {
+test('“Keep both” changes no text, and the user can choose again', { tags: 'rest' }, async () => {
   await open(['Ana'], usual);
   const whole = session.page.text();
   await button('Keep both').click();
@@ -123,7 +123,7 @@ test('what only one side deleted can be brought back by name', { tags: 'rest' },
 });
 
 test(
-  'what another device does to a place, or a later writer, is shown at once, and can be undone here',
+  'another device’s choice for a merged passage, or a later edit, is shown at once, and can be undone here',
   { tags: 'rest' },
   async () => {
     await open(['Ana'], usual);

@@ -7,7 +7,7 @@ const print = (...changed: readonly (readonly [at: number, byte: number])[]): Ui
   return bytes;
 };
 
-test('each bit of the first eight bytes is one crossing', () => {
+test('each bit of the fingerprint’s first eight bytes sets one crossing of the woven pattern', () => {
   expect(weaveOf(print())).toEqual(Array.from({ length: 64 }, () => false));
   for (let bit = 0; bit < 64; bit++) {
     const over = weaveOf(print([bit >> 3, 1 << (bit & 7)]));
@@ -16,7 +16,7 @@ test('each bit of the first eight bytes is one crossing', () => {
   }
 });
 
-test('each of 256 bytes is a word of its own', () => {
+test('each of the 256 byte values has a distinct word', () => {
   const said = Array.from({ length: 256 }, (_, byte) => wordsOf(print([8, byte]))[0]);
   expect(new Set(said).size).toBe(256);
   for (const word of said) expect(word).toMatch(/^[a-z]{3,8}$/);

@@ -11,7 +11,7 @@ test('every log is shown while there is room, in the order of the ids', () => {
   expect(logs).toEqual({ logs: [replica(1), replica(2), replica(3)], more: 0 });
 });
 
-test('when there is none, what differs somewhere is shown before what is equal everywhere', () => {
+test('when room is short, logs that differ between replicas are shown before those that are equal everywhere', () => {
   const many = Array.from({ length: 20 }, (_, n) => [n, 5] as const);
   const here = clock(...many);
   const there = clock(...many.slice(0, 19), [19, 4]);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { mapOf, positionsOf, strokeOf } from './mesh-layout.ts';
 
-test('places are inside the map, apart from each other, and ours is on the left', () => {
+test('nodes are inside the map and apart from each other, with this device on the left', () => {
   for (let count = 1; count <= 12; count++) {
     const places = positionsOf(count);
     const { width, height, radius } = mapOf(count);

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { bytesOf, copyText, linkStrings, meshSentence } from './network-strings.ts';
 import { peer } from '../testing/plain-status.ts';
 
-test('a link is named by what stops it first: the tab, our cut, then what was heard', () => {
+test('a link’s label names its first obstacle: the tab being offline, our cut, then the peer’s state', () => {
   const silent = peer(1, { state: 'silent', silentMs: 6100 });
   expect(linkStrings(peer(1), true)).toMatchObject({ state: 'connected', label: 'Connected' });
   expect(linkStrings(silent, true)).toMatchObject({ state: 'silent', label: 'Silent 6 s' });
@@ -34,7 +34,7 @@ test('bytes have at most three digits', () => {
   ]);
 });
 
-test('the picture in a sentence counts the links that pass something', () => {
+test('the map’s text alternative counts the links that carry traffic', () => {
   const peers = [peer(1), peer(2, { linkOn: false }), peer(3, { state: 'gone' })];
   expect(meshSentence(peers, true)).toBe('1 of 3 links connected.');
   expect(meshSentence(peers, false)).toContain('off');

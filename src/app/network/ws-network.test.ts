@@ -73,7 +73,7 @@ describe('keyboard', () => {
 });
 
 describe('behaviour', () => {
-  test('each link is a row: how it stands, what passed, and its levers', { tags: 'rest' }, async () => {
+  test('each link is a row with its state, traffic and controls', { tags: 'rest' }, async () => {
     await open();
     const ana = view().getByRole('row', { name: /^Ana Connected/ });
     await expect.element(ana).toHaveTextContent('12 ms');
@@ -96,7 +96,7 @@ describe('behaviour', () => {
   });
 
   test(
-    'the cloth and its words are those of the fingerprint, and change with it',
+    'the woven pattern and its words come from the fingerprint, and change with it',
     { tags: 'rest' },
     async () => {
       await open();

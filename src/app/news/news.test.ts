@@ -85,7 +85,7 @@ test('a document is marked by what others change in it, until it is shown', () =
   expect(news.isChanged(boardId)).toBe(false);
 });
 
-test('in a first copy only the person’s name is news, once they have one', () => {
+test('in a newly joined space only mentions of the user’s name are news, once they have one', () => {
   const { ana, bo, news, card, found } = club(8e15);
   const page = ana.pageOf(pageId);
   bo.setProfile({ name: 'Member 123', colour: 1 });
@@ -108,7 +108,7 @@ test('in a first copy only the person’s name is news, once they have one', () 
   expect(found(new News(bo))).toEqual([]);
 });
 
-test('a guest who moved up is named with a message, while they have the place', () => {
+test('news names a guest who was promoted from the waiting list, with a message, while they have the place', () => {
   // She began to wait before Bo came.
   const { bo, news, found } = club(5);
   const id = guestIdPrefix.padEnd(32, '2') as DeviceId;

@@ -86,7 +86,7 @@ const anyLine = fc
   .map(([start, words, end]) => start + words.join('') + end);
 const anyLines = fc.array(anyLine, { minLength: 20, maxLength: 60 });
 
-test('pieces read as another parser reads the whole paragraph', () => {
+test('a paragraph parsed in pieces reads as another parser reads it whole', () => {
   fc.assert(
     fc.property(anyLines, lines => {
       const text = ['Start', ...lines, 'End'].join('\n');

@@ -36,7 +36,7 @@ test('a page has a name and no fault that a screen reader would meet', async () 
   expect(said).toEqual([]);
 });
 
-test('if the editor’s chunk is there, the words stand before the browser can draw a frame', async () => {
+test('if the editor’s chunk is loaded, the text is rendered before the browser can draw a frame', async () => {
   await load.editor();
   const element = Object.assign(new WsPage(), { page: new PlainPage('one'), values: new PlainValues() });
   document.body.append(element);
@@ -65,7 +65,7 @@ const button = (element: WsPage, name: string): HTMLButtonElement =>
 const reader = (element: WsPage): ShadowRoot => element.renderRoot.querySelector('ws-reading')!.shadowRoot!;
 
 test(
-  'the page to read has all of it as real HTML, and no fault that a screen reader would meet',
+  'the reading view has the whole page as real HTML, and no accessibility violation',
   { tags: 'slow' },
   async () => {
     const far = Array.from({ length: 500 }, (_, n) => `Line ${String(n)}.`).join('\n\n');
@@ -86,7 +86,7 @@ test(
   },
 );
 
-test('one writes on at the place that one has read', { tags: 'rest' }, async () => {
+test('editing resumes at the position that the user was reading', { tags: 'rest' }, async () => {
   const text = Array.from({ length: 300 }, (_, n) => `Line ${String(n)}.`).join('\n\n');
   const { element, page } = await open(text);
   element.style.height = '500px';

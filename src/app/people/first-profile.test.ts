@@ -2,14 +2,14 @@ import { expect, test } from 'vitest';
 import tokens from '../../ui/tokens.css?raw';
 import { clearerColour, firstProfile, freeColour, hueDegrees, isDrawnName } from './first-profile.ts';
 
-test('the hues stand where the stylesheet has them', () => {
+test('the hues match those of the stylesheet', () => {
   const degrees = [...tokens.matchAll(/--peer-\d+: light-dark\(oklch\(\S+ \S+ (\d+)\)/g)].map(([, one]) =>
     Number(one),
   );
   expect(degrees).toEqual(hueDegrees);
 });
 
-test('a newcomer looks like nobody who is here, as long as there is such a colour', () => {
+test('a newcomer gets a colour unlike that of anyone present, as long as there is one', () => {
   const taken = new Set([1]);
   const apart = (a: number, b: number) => {
     const [x = 0, y = 0] = [hueDegrees[a - 1], hueDegrees[b - 1]];
@@ -36,7 +36,7 @@ test('a colour that looks like another’s is changed, while there is a clearer 
   expect(clearerColour(ochre, all)).toBe(amber);
 });
 
-test('a name that was drawn is known from one that was chosen', () => {
+test('a randomly assigned name is distinguished from a chosen one', () => {
   expect(firstProfile().name).toMatch(/^Member \d+$/);
   for (const name of [firstProfile().name, 'Cedar Shore']) expect(isDrawnName(name)).toBe(true);
   for (const name of ['Ana', 'Amber', 'Heather Hill', 'Linden Cove the third'])

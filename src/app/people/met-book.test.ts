@@ -5,7 +5,7 @@ import { MetBook } from './met-book.ts';
 const profile = { name: 'Bo', colour: 2 };
 const store = { store: () => Promise.resolve(), close: () => undefined };
 
-test('a device that is there through others is met now, and stays so when they lose it', () => {
+test('a device reached through other peers is recorded as seen now, and keeps that time when they lose it', () => {
   const book = new MetBook(store, [], () => profile);
   const far = peer(1, { state: 'through', silentMs: Infinity });
   book.note({ peers: [far] }, 5000);
@@ -13,7 +13,7 @@ test('a device that is there through others is met now, and stays so when they l
   expect([...book.met.values()]).toEqual([{ profile, metMs: 5000 }]);
 });
 
-test('a stored meeting without a time is none', () => {
+test('a stored last-seen record without a time is ignored', () => {
   const book = new MetBook(store, [{ deviceId: device(1), ...profile, metMs: -Infinity }], () => profile);
   expect(book.met.size).toBe(0);
 });

@@ -71,7 +71,7 @@ beforeEach(async () => {
   [phone, laptop, founder] = await Promise.all([device(), device(), device()]);
 });
 
-test('[AGREE22] one device asks, and what the other answers makes them one person or not', async () => {
+test('[AGREE22] one device asks to pair, and the other’s answer decides whether they are one person', async () => {
   for (const isSame of [false, true]) {
     await phone!.book.ask(laptop!.id);
     await look();
@@ -87,7 +87,7 @@ test('[AGREE22] one device asks, and what the other answers makes them one perso
 });
 
 test.each(['unavailable', 'in-doubt'] as const)(
-  '[AGREE22] a question and its answer are repeated when the Raft group is %s',
+  '[AGREE22] a pairing request and its answer are repeated when the Raft group is %s',
   async reason => {
     trouble = reason;
     await phone!.book.ask(laptop!.id);
@@ -104,7 +104,7 @@ test.each(['unavailable', 'in-doubt'] as const)(
   },
 );
 
-test('[AGREE23] [AGREE24] a lost one is taken out by the other, which can still release what that had booked', async () => {
+test('[AGREE23] [AGREE24] a person’s other device unpairs a lost one, and can still release its bookings', async () => {
   await phone!.book.ask(laptop!.id);
   await look();
   await laptop!.book.answer(true);

@@ -88,7 +88,7 @@ test(
   },
 );
 
-test('what another device asks stands at the edge until it is answered', async () => {
+test('another device’s pairing request stays on screen until it is answered', async () => {
   persons.asker = device(2);
   await open();
   const asked = page.getByRole('region', { name: 'Is this you, too?' });
@@ -101,7 +101,7 @@ test('what another device asks stands at the edge until it is answered', async (
 });
 
 test(
-  'a person with two devices is one in the list, and a lost one of ours is taken out',
+  'a person with two devices is listed once, and our own lost device can be unpaired',
   { tags: 'rest' },
   async () => {
     persons.ours = [device(0), device(1)];

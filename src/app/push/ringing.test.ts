@@ -10,7 +10,7 @@ import { Ringing } from './ringing.ts';
 
 const pageId = 'ab'.repeat(16) as DocumentId;
 
-test('a mention rings an absent member once the mailbox has it, and again only if the server has failed', async () => {
+test('a mention sends a push to an absent member once the mailbox has it, and again only if the server has failed', async () => {
   const { ana, bo, meet } = twoDevices();
   const status = { isOn: true, isCurrent: false };
   const names = new Map([[bo.deviceId, { name: 'Bo', wallMs: 1 }]]);

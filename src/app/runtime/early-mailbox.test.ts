@@ -36,7 +36,7 @@ function host(_server: string, request: Request): Promise<Reply> {
 
 afterEach(() => vi.restoreAllMocks());
 
-test('the list, the listing and the checkpoint cost two requests, made before anybody asks', async () => {
+test('the mailbox’s part list, listing and checkpoint are prefetched in two requests', async () => {
   const send = vi.fn(host);
   const early = new EarlyMailbox('server', token, send);
   await expect.poll(() => send.mock.calls.length).toBe(2);
@@ -53,14 +53,14 @@ test.each([
   ['a part beyond the budget', only('old')],
   ['a second list', list],
   ['a poll for new parts', only('none')],
-])('%s goes to the server, and so does all that follows', async (_name, request) => {
+])('%s bypasses the prefetch and goes to the server, as do all later requests', async (_name, request) => {
   const early = new EarlyMailbox('server', token, host);
   await early.answer('server', list);
   expect(await early.answer('server', request)).toBeUndefined();
   expect(await early.answer('server', only('listing'))).toBeUndefined();
 });
 
-test('it answers for no other server or mailbox, not after a failure, and not when it is old', async () => {
+test('the prefetch answers for no other server or mailbox, not after a failure, and not when it is stale', async () => {
   const early = new EarlyMailbox('server', token, host);
   expect(await early.answer('other', list)).toBeUndefined();
   expect(await early.answer('server', { ...list, token: token.map(() => 1) })).toBeUndefined();

@@ -36,15 +36,18 @@ afterEach(() => {
   ServerEnd.all.length = 0;
 });
 
-test.each(['before', 'after'])('the first word is said once, %s the socket is open', async when => {
-  const [end] = ServerEnd.all;
-  if (when === 'after') end?.open();
-  early.sendFirst('join');
-  if (when === 'before') end?.open();
-  expect(early.take(url, 'join')).toBe(end);
-  await Promise.resolve();
-  expect(end?.heard).toEqual(['join']);
-});
+test.each(['before', 'after'])(
+  'the first message is sent once, when requested %s the socket is open',
+  async when => {
+    const [end] = ServerEnd.all;
+    if (when === 'after') end?.open();
+    early.sendFirst('join');
+    if (when === 'before') end?.open();
+    expect(early.take(url, 'join')).toBe(end);
+    await Promise.resolve();
+    expect(end?.heard).toEqual(['join']);
+  },
+);
 
 test('early messages reach the listener in order, and before later ones', async () => {
   const [end] = ServerEnd.all;

@@ -31,7 +31,7 @@ async function ahead() {
   return { spoken, mesh, heard };
 }
 
-test('a mesh that went ahead tells its session what has happened, and goes on', async () => {
+test('a mesh that started before its session replays its events to the session, and continues', async () => {
   const { spoken, mesh, heard } = await ahead();
   expect(heard).toEqual([]);
   mesh.setOnline(true);
@@ -40,7 +40,7 @@ test('a mesh that went ahead tells its session what has happened, and goes on', 
   expect([heard, spoken.switched]).toEqual([[met], [true, true]]);
 });
 
-test('a mesh that went ahead goes offline with its session', async () => {
+test('a mesh that started before its session goes offline with it', async () => {
   const { spoken, mesh } = await ahead();
   mesh.setOnline(false);
   expect(spoken.switched).toEqual([true, false]);

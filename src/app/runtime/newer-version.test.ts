@@ -32,14 +32,14 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-test('a tab that stays in sight asks about once an hour, whether or not it is answered', () => {
+test('a visible tab checks for a new version about once an hour, whether or not it gets an answer', () => {
   expect(update).not.toHaveBeenCalled();
   vi.advanceTimersByTime(24 * askEveryMs);
   expect(update.mock.calls.length).toBeGreaterThanOrEqual(20);
   expect(update.mock.calls.length).toBeLessThanOrEqual(24);
 });
 
-test('a tab that nobody looks at asks nothing and has no timer; it asks once when somebody comes back', () => {
+test('a hidden tab makes no update check and has no timer; it checks once when it becomes visible', () => {
   looksAway();
   expect(vi.getTimerCount()).toBe(0);
   vi.advanceTimersByTime(72 * hourMs);
@@ -48,7 +48,7 @@ test('a tab that nobody looks at asks nothing and has no timer; it asks once whe
   expect(update).toHaveBeenCalledOnce();
 });
 
-test('a person who switches between tabs does not ask each time', () => {
+test('switching between tabs does not check for an update each time', () => {
   for (let second = 0; second < askAgainAfterMs / 1000 - 1; second += 10) {
     looksAway();
     vi.advanceTimersByTime(10_000);
@@ -57,7 +57,7 @@ test('a person who switches between tabs does not ask each time', () => {
   expect(update.mock.calls.length).toBeLessThanOrEqual(1);
 });
 
-test('offline nothing is asked, and the network’s return is a reason to', () => {
+test('no update check is made offline, and coming back online triggers one', () => {
   is({ onLine: false });
   vi.advanceTimersByTime(5 * hourMs);
   looksBack();
@@ -67,7 +67,7 @@ test('offline nothing is asked, and the network’s return is a reason to', () =
   expect(update).toHaveBeenCalledOnce();
 });
 
-test('a clock that was set back by years does not end the asking', () => {
+test('a clock that was set back by years does not stop update checks', () => {
   vi.setSystemTime(new Date(2001, 1, 1));
   looksBack();
   expect(update).toHaveBeenCalledOnce();

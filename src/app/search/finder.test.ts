@@ -52,7 +52,7 @@ describe('Finder', () => {
     }
   });
 
-  test('what Markdown puts around words is not shown, and what was found is marked all the same', () => {
+  test('search results hide Markdown syntax, and still highlight the match', () => {
     const finder = new Finder();
     finder.put(
       page(
@@ -118,7 +118,7 @@ describe('Finder', () => {
     expect(finder.find('paint', 400).found).toHaveLength(301);
   });
 
-  test('what is written again is found as it is now, and what is dropped is not', () => {
+  test('rewritten text is found in its new form, and removed text is not found', () => {
     const finder = new Finder();
     finder.put(page(1, 'lantern'));
     finder.put(page(1, 'rope'));

@@ -29,7 +29,7 @@ test('each device that lacks something is named, and nothing is claimed of one t
   expect(behindText(six)).toMatch(/^A is 2 changes behind\. .* 2 more are behind\.$/);
 });
 
-test('only a full copy counts as a protected one', () => {
+test('only a full copy counts as protected from eviction', () => {
   expect(protectedText([{ isProtected: true, lacks: 3 }])).toBe('');
   expect(protectedText([{ isProtected: true, lacks: 0 }])).toBe(
     'One other copy is protected from being cleared.',
@@ -77,7 +77,7 @@ test("a peer's line says whether they are here, and what they lack if not", () =
   expect(peerLine(peer(1, { linkOn: false, state: 'gone', behind: 1 }))).toBe('Link off · 1 change behind');
 });
 
-test('that a clock is wrong is said in words', () => {
+test('a wrong clock is described in words', () => {
   expect(clockText({ aheadMs: 2 * 3_600_000, isOurs: true })).toBe(
     'This device’s clock is 2 h fast. Set it right, then reload.',
   );

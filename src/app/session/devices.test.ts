@@ -25,7 +25,7 @@ test('two tabs of one browser are one line, which shows the state of the best-co
   expect(others[0]).toMatchObject({ best: here, profile: { name: 'Ana' }, lacks: 4, away: false });
 });
 
-test('a device looks elsewhere when each of its tabs that is here does', () => {
+test('a device is away when all of its connected tabs are', () => {
   const tabs = [1, 2].map(n => peer(n, { deviceId: device(7) }));
   const away = (...aways: boolean[]) =>
     devicesOf(

@@ -13,7 +13,7 @@ const together = (holding: number, keeping: boolean) =>
   ({ type: 'together', holding, known: 3, keeping, signaling: 'connected' }) as const;
 const peers = [peer(1), peer(2)];
 
-test('while changes are on their way the screens are not drawn again, unless the disk refuses', async () => {
+test('pending changes do not re-render the screens, unless the disk refuses a write', async () => {
   const session = await openSession();
   session.show(status(together(1, true), { peers }));
   const host = document.body.appendChild(new Host());

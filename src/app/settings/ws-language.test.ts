@@ -21,7 +21,7 @@ function show(fetchCatalogue: WsLanguage['fetchCatalogue'] = () => Promise.resol
   return reload;
 }
 
-test('a choice is stored and asks for a reload, and so does the way back', async () => {
+test('choosing a language is stored and asks for a reload, and so does switching back', async () => {
   localStorage.setItem(languageKey, 'fr');
   const reload = show();
   await expect.element(select).toHaveValue('fr');
@@ -32,7 +32,7 @@ test('a choice is stored and asks for a reload, and so does the way back', async
   expect(reload).toHaveBeenCalledTimes(2);
 });
 
-test('a catalogue that does not load changes nothing', async () => {
+test('a message catalogue that does not load changes nothing', async () => {
   const reload = show(() => Promise.reject(new TypeError('offline')));
   await select.selectOptions('de');
   await expect.element(page.getByText(/didn’t load/)).toBeVisible();

@@ -37,7 +37,7 @@ test.each(['light', 'dark'])(
   },
 );
 
-test('only where the browser deletes after seven days away, that is said, with what helps', async () => {
+test('a warning with advice appears only in browsers that delete storage after seven days without a visit', async () => {
   const words = page.getByText('Safari deletes this copy');
   await expect.element(page.getByText('The browser may clear it')).toBeVisible();
   expect(words.query()).toBeNull();
@@ -48,7 +48,7 @@ test('only where the browser deletes after seven days away, that is said, with w
   vendor.mockRestore();
 });
 
-test('keyboard: asking the browser, and its answer is said', async () => {
+test('keyboard: requesting persistent storage announces the browser’s answer', async () => {
   await expect.element(page.getByRole('button', { name: 'Ask the browser' })).toBeVisible();
   await userEvent.keyboard('{Tab}{Enter}');
   await expect.element(page.getByText('The browser didn’t agree.')).toBeVisible();

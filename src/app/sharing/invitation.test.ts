@@ -27,11 +27,11 @@ test.each([
   ['/', undefined],
   ['/settings', undefined],
   ['/s#/0123', undefined],
-])('%s was opened with %j', (address, invitation) => {
+])('the invitation in the URL %s is %j', (address, invitation) => {
   expect(at(address)).toBe(invitation);
 });
 
-test('it leaves the address, stays in its own entry, and of two each has its own', async () => {
+test('an invitation moves from the URL into its history entry, and two entries each keep their own', async () => {
   const back = () =>
     new Promise(resolve => {
       addEventListener('popstate', resolve, { once: true });
@@ -47,14 +47,14 @@ test('it leaves the address, stays in its own entry, and of two each has its own
   expect(invitationHere(location)).toBe('first');
 });
 
-test('the servers that it names leave the address with it, and stay in its entry', () => {
+test('an invitation’s servers move from the URL into its history entry with it', () => {
   history.pushState(null, '', '/s?via=wss://a.example/signal&via=nonsense#AQEabc');
   hideInvitation('AQEabc');
   expect(location.href).toBe(`${location.origin}/`);
   expect(serversInvitedTo()).toEqual(['wss://a.example/signal']);
 });
 
-test('what another page has left in the entry is no invitation', () => {
+test('state that another page has left in the history entry is not read as an invitation', () => {
   for (const state of ['text', 5, { invitation: 7 }]) {
     history.replaceState(state, '', '/');
     expect(invitationHere(location)).toBeUndefined();

@@ -6,7 +6,7 @@ import { onlyHere, peer, status } from '../testing/plain-status.ts';
 const saying = (now: ReturnType<typeof status>, have = 0, waitedMs = 0) =>
   joiningSteps(now, () => 'Ana', have, waitedMs).map(({ state, title }) => `${state}: ${title}`);
 
-test('each step comes after the one before it, and says how far it is', () => {
+test('the steps of joining come in order, and each shows its progress', () => {
   expect(saying(status(onlyHere, { signaling: 'connecting' }))).toEqual([
     'now: Connecting to the server',
     'waiting: Find someone who has the space',
@@ -28,7 +28,7 @@ test('each step comes after the one before it, and says how far it is', () => {
   ]);
 });
 
-test('a step that does not come says why and what helps', () => {
+test('a stalled step of joining gives the reason and advice', () => {
   const failed = (now: ReturnType<typeof status>, waitedMs = 0) =>
     joiningSteps(now, () => undefined, 0, waitedMs).find(({ state }) => state === 'failed');
   expect(failed(status({ type: 'offline', changes: 0 }))?.help).toContain('back online');

@@ -68,7 +68,7 @@ test(
   },
 );
 
-describe('what it does', () => {
+describe('connecting by pasted offer and answer', () => {
   test(
     'an offer is shown whole; a wrong answer says why and may be tried again',
     { tags: 'rest' },

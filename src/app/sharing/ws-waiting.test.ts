@@ -33,7 +33,7 @@ describe.each([
   ['light', 1280],
   ['dark', 390],
 ] as const)('accessibility, %s', (scheme, width) => {
-  test('of what is said in the place of the page', { tags: 'rest' }, async () => {
+  test('of the waiting screen that replaces the page', { tags: 'rest' }, async () => {
     document.documentElement.style.setProperty('color-scheme', scheme);
     await page.viewport(width, 780);
     const session = await comeBack();
@@ -47,7 +47,7 @@ describe.each([
 });
 
 test(
-  'there is no page, nothing to share and no copy of nothing until someone is reached, and then a caret',
+  'an invitee sees no page, Share or People until a peer is reached, and then gets a caret',
   { tags: 'rest' },
   async () => {
     const session = await comeBack();
@@ -76,7 +76,7 @@ test('people who made the space, or have met the others before, are never kept f
   await expect.element(title).not.toBeInTheDocument();
 });
 
-test('the network that is off in this tab is switched on there', { tags: 'rest' }, async () => {
+test('the waiting screen can switch this tab’s network back on', { tags: 'rest' }, async () => {
   const session = await comeBack();
   await expect.element(title).toBeVisible();
   await page.getByRole('button', { name: 'Looking for the others…' }).click();

@@ -45,17 +45,21 @@ test('a poll’s copy moves all dates to the new first day, at the same time on 
   expect(readPoll(document).answers.map(({ title }) => title)).toEqual(moved);
 });
 
-test('so does a sheet’s, with single and pooled slots', { tags: 'rest' }, async () => {
-  const session = await openSession();
-  const values = session.valuesOf(documentId);
-  values.transact(
-    document =>
-      void addSlotNode(document, { title: datedTitle(spans[0]!), kind: 'slot', places: 1, when: spans[0] }),
-  );
-  for (const edit of slotEdits([spans[1]!], 1, true)) values.transact(edit);
-  const { id, document } = await copyOf(session, 'bookings');
-  expect(readBookings(document, id).slots.map(({ title }) => title)).toEqual(moved);
-});
+test(
+  'a booking sheet’s copy moves all dates to the new first day, with single and pooled slots',
+  { tags: 'rest' },
+  async () => {
+    const session = await openSession();
+    const values = session.valuesOf(documentId);
+    values.transact(
+      document =>
+        void addSlotNode(document, { title: datedTitle(spans[0]!), kind: 'slot', places: 1, when: spans[0] }),
+    );
+    for (const edit of slotEdits([spans[1]!], 1, true)) values.transact(edit);
+    const { id, document } = await copyOf(session, 'bookings');
+    expect(readBookings(document, id).slots.map(({ title }) => title)).toEqual(moved);
+  },
+);
 
 test('a board’s copy moves its due days, and nothing in it is done', { tags: 'rest' }, async () => {
   const session = await openSession();

@@ -16,21 +16,25 @@ beforeEach(() => {
   return () => idle.mockRestore();
 });
 
-test('a space that has left the screen leaves the key to the next one', { tags: 'rest' }, async () => {
-  const editor = page.getByRole('textbox', { name: 'Page' });
-  showSpace(root(), await openSession('First'));
-  await expect.element(editor).toBeVisible();
-  root().remove();
+test(
+  'a space that has left the screen leaves the palette shortcut to the next one',
+  { tags: 'rest' },
+  async () => {
+    const editor = page.getByRole('textbox', { name: 'Page' });
+    showSpace(root(), await openSession('First'));
+    await expect.element(editor).toBeVisible();
+    root().remove();
 
-  const next = document.body.appendChild(document.createElement('div'));
-  onTestFinished(() => next.remove());
-  showSpace(next, await openSession('Second'));
-  await expect.element(editor).toBeVisible();
-  await userEvent.keyboard('{ControlOrMeta>}k{/ControlOrMeta}');
-  await expectFocus(page.getByRole('combobox', { name: 'Command or document' }));
-});
+    const next = document.body.appendChild(document.createElement('div'));
+    onTestFinished(() => next.remove());
+    showSpace(next, await openSession('Second'));
+    await expect.element(editor).toBeVisible();
+    await userEvent.keyboard('{ControlOrMeta>}k{/ControlOrMeta}');
+    await expectFocus(page.getByRole('combobox', { name: 'Command or document' }));
+  },
+);
 
-test('an early key opens the palette, unless the loaded keys have done that already', () => {
+test('a shortcut pressed during loading opens the palette, unless the loaded handlers have done so already', () => {
   const palette = vi.fn();
   loadToolsSoon(root(), palette);
   dispatchEvent(key());

@@ -145,16 +145,20 @@ describe('behaviour', () => {
     },
   );
 
-  test('a document of an unknown kind is listed, kept, and said to be one', { tags: 'rest' }, async () => {
-    session.catalogue.transact(catalogue => {
-      const entry = catalogue.map('documents').map(idOf(9));
-      entry.set('kind', 'hologram');
-      entry.set('title', 'From next year');
-    });
-    open(idOf(9));
-    await expect.element(page.getByRole('heading', { name: 'Made by a newer version' })).toBeVisible();
-    await expect.element(page.getByRole('link', { name: 'From next year' })).toBeVisible();
-  });
+  test(
+    'a document of an unknown kind is listed, kept, and labelled as unknown',
+    { tags: 'rest' },
+    async () => {
+      session.catalogue.transact(catalogue => {
+        const entry = catalogue.map('documents').map(idOf(9));
+        entry.set('kind', 'hologram');
+        entry.set('title', 'From next year');
+      });
+      open(idOf(9));
+      await expect.element(page.getByRole('heading', { name: 'Made by a newer version' })).toBeVisible();
+      await expect.element(page.getByRole('link', { name: 'From next year' })).toBeVisible();
+    },
+  );
 
   test(
     'dragging a card among a thousand looks at few, and the card lands where it is dropped',
@@ -213,7 +217,7 @@ describe('behaviour', () => {
     },
   );
 
-  test('a device remembers where it was', { tags: 'rest' }, async () => {
+  test('a device remembers which document was open', { tags: 'rest' }, async () => {
     open(pollId);
     await expect.element(page.getByRole('textbox', { name: 'Name of the poll' })).toBeVisible();
     expect(session.positions.at(-1)).toEqual({

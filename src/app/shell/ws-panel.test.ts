@@ -64,7 +64,7 @@ describe('keyboard', () => {
     await expect.poll(focused).toBe(page.getByRole('tab', { name: 'Comments' }).element());
   });
 
-  test('the slider goes through the moments and says each', { tags: 'rest' }, async () => {
+  test('the history slider steps through the versions and announces each', { tags: 'rest' }, async () => {
     await open();
     await history().click();
     await expect.element(slider()).toHaveValue('3');
@@ -119,16 +119,20 @@ describe('behaviour', () => {
     },
   );
 
-  test('a restore asks for that moment and shows the page as it is', { tags: 'rest' }, async () => {
-    await open();
-    await history().click();
-    await lines().nth(1).getByRole('button').click();
-    await page.getByRole('button', { name: 'Restore this version' }).click();
-    expect(first.history.restored).toBe(2);
-    await expect.element(asItWas()).not.toBeInTheDocument();
-  });
+  test(
+    'a restore requests the selected version, and returns to the current page',
+    { tags: 'rest' },
+    async () => {
+      await open();
+      await history().click();
+      await lines().nth(1).getByRole('button').click();
+      await page.getByRole('button', { name: 'Restore this version' }).click();
+      expect(first.history.restored).toBe(2);
+      await expect.element(asItWas()).not.toBeInTheDocument();
+    },
+  );
 
-  test('going back to People goes back to now', { tags: 'rest' }, async () => {
+  test('switching back to People returns to the current version', { tags: 'rest' }, async () => {
     await open();
     await history().click();
     await lines().nth(1).getByRole('button').click();

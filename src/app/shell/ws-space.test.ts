@@ -26,7 +26,7 @@ async function open(text = '# Plan\n\nwords', joining = false): Promise<void> {
 
 describe.each(['light', 'dark'])('accessibility, %s', scheme => {
   test(
-    'of a space with people, its evidence, its colours and its share dialog',
+    'of a space with people, its sync details, its colours and its share dialog',
     { tags: 'slow' },
     async () => {
       document.documentElement.style.setProperty('color-scheme', scheme);
@@ -63,8 +63,8 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
 describe.each([
   ['light', 1280],
   ['dark', 390],
-] as const)('what was lost and is back, or was shown and is not, %s', (scheme, width) => {
-  test('is said in a line under the bar, and closed by its button', { tags: 'rest' }, async () => {
+] as const)('data that was lost and recovered, or shown and now missing, %s', (scheme, width) => {
+  test('is reported in a line under the top bar, and dismissed by its button', { tags: 'rest' }, async () => {
     document.documentElement.style.setProperty('color-scheme', scheme);
     await page.viewport(width, 780);
     await open();
@@ -173,7 +173,7 @@ describe('behaviour', () => {
     },
   );
 
-  test('who opens something else follows nobody any more', { tags: 'rest' }, async () => {
+  test('opening something else stops following a person', { tags: 'rest' }, async () => {
     await open();
     session.show(together(), ['Ana', 'Bo']);
     session.carets.set(replica(1), { documentId: session.firstPage, at: 3 });
@@ -233,7 +233,7 @@ describe('behaviour', () => {
     await expect.element(name).toHaveValue('Mik');
   });
 
-  test('a blink of keeping is not shown, a longer one is', { tags: 'rest' }, async () => {
+  test('a brief “Saving” state is not shown, a longer one is', { tags: 'rest' }, async () => {
     await open();
     session.show(together(), ['Ana', 'Bo']);
     const keeping = together({

@@ -141,7 +141,7 @@ test(
   },
 );
 
-test('a command that has nothing to do here is not there', { tags: 'rest' }, async () => {
+test('a command that does not apply here is not listed', { tags: 'rest' }, async () => {
   await command('settings');
   await expect.element(page.getByRole('heading', { name: 'Settings', level: 2 })).toBeVisible();
   await userEvent.keyboard('{ControlOrMeta>}k{/ControlOrMeta}');

@@ -13,7 +13,7 @@ const seen = (calm: Seen['calm'], more: Partial<Seen> = {}): Seen => ({
 });
 const sentenceOf = (view: Seen, key: string) => evidence(view).find(one => one.key === key)?.sentence;
 
-test('the evidence tells the switch from the browser, and says what a server that is away means', () => {
+test('the sync details distinguish the network switch from an offline browser, and explain an unreachable server', () => {
   const offline = status({ type: 'offline', changes: 1 });
   expect(sentenceOf(seen(offline, { networkSwitch: false }), 'network')).toContain('You switched it off');
   expect(sentenceOf(seen(offline), 'network')).toContain('This device is offline');

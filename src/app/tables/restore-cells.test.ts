@@ -80,7 +80,7 @@ test('[TABLE5] Restore reads further back if the deletion is older than the rece
   expect(asMarkdown(ana, id)).toBe(costs.replace('120', '150'));
 });
 
-test('one competing value is stored, and the export has both, also after a move and the loser’s undo', () => {
+test('one conflicting value is stored, and the export has both, also after a move and the loser’s undo', () => {
   const { ana, bo, meet } = shared();
   overtype(ana, '150');
   overtype(bo, '180');

@@ -267,7 +267,7 @@ test.each([
   ['splits the table', '\n| d', '\n\nSo\n\n| d'],
   ['types behind a row', 'f |', 'f | g'],
   ['removes the dashes', '\n| --- | --- | --- |', ''],
-])('[TABLE6] nobody tidies after someone %s by hand', (_name, old, insert) => {
+])('[TABLE6] no automatic repair runs after someone %s in the Markdown source', (_name, old, insert) => {
   const { devices, settle } = devicesOn(table, 2);
   devices[0]!.run(commands.down, 1, 0);
   devices[0]!.transact(one => editMarkdown(one, changesBetween(table, table.replace(old, insert))));

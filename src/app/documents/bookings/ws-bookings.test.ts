@@ -145,7 +145,7 @@ test(
   },
 );
 
-test('what others request is everybody’s to see, who came first, until it is decided', async () => {
+test('everyone sees others’ pending requests, and who asked first, until they are decided', async () => {
   session.group.show(view(1));
   const at = new Date().setHours(0, 1, 0, 0);
   const bo = requestOf(device(1), 'Bo', 1, 0, 1, at);
@@ -205,7 +205,7 @@ test('what another device of mine has booked is mine: I cancel it, and the sheet
 });
 
 test(
-  'who may releases what a lost device had booked, after a question; nobody else is offered that',
+  'an authorised member releases a lost device’s booking after confirming; nobody else is offered that',
   { tags: 'slow' },
   async () => {
     const name = booked(device(1), 'Ana');
@@ -233,28 +233,32 @@ test(
   },
 );
 
-test('of several places that others have one is chosen', { tags: 'rest' }, async () => {
-  session.group.isFounder = true;
-  const [, second] = [4, 5].map((place, n) => {
-    const name = requestOf(device(1 + n), ['Ana', 'Bo'][n]!, 2 + n, 2, place);
-    session.group.requests.set(name, { type: 'confirmed', place });
-    owns(2, place, name);
-    return name;
-  });
-  open();
-  await page.getByRole('button', { name: 'Supper: more' }).click();
-  await page.getByRole('menuitem', { name: 'Release…' }).click();
-  await page.getByRole('radio', { name: 'No. 5, Bo' }).click();
-  await page.getByRole('button', { name: 'Release it' }).click();
-  await expect.poll(() => session.group.persons?.calls).toEqual([`release ${second!}`]);
-});
+test(
+  'when releasing, the user picks one of the several places that others have booked',
+  { tags: 'rest' },
+  async () => {
+    session.group.isFounder = true;
+    const [, second] = [4, 5].map((place, n) => {
+      const name = requestOf(device(1 + n), ['Ana', 'Bo'][n]!, 2 + n, 2, place);
+      session.group.requests.set(name, { type: 'confirmed', place });
+      owns(2, place, name);
+      return name;
+    });
+    open();
+    await page.getByRole('button', { name: 'Supper: more' }).click();
+    await page.getByRole('menuitem', { name: 'Release…' }).click();
+    await page.getByRole('radio', { name: 'No. 5, Bo' }).click();
+    await page.getByRole('button', { name: 'Release it' }).click();
+    await expect.poll(() => session.group.persons?.calls).toEqual([`release ${second!}`]);
+  },
+);
 
 const metBefore = (days: number): void => {
   const metMs = Date.now() - days * 24 * 60 * 60 * 1000;
   for (const n of [1, 2]) session.metBefore.set(device(n), { profile: { name: 'Ana', colour: 1 }, metMs });
 };
 
-test('Enter in the title goes on to what can be booked', async () => {
+test('Enter in the title moves the focus to the field for a new slot', async () => {
   open();
   await page.getByRole('textbox', { name: 'Name of the booking sheet' }).fill('Court');
   await userEvent.keyboard('{Enter}');
@@ -263,18 +267,22 @@ test('Enter in the title goes on to what can be booked', async () => {
   await expect.element(page.getByRole('link', { name: 'Court' })).toBeVisible();
 });
 
-test('beside another’s booking it says how that is freed, and offers no hold', { tags: 'rest' }, async () => {
-  const hers = requestOf(device(1), 'Ana', 2, 0, 1);
-  session.group.requests.set(hers, { type: 'confirmed', place: 1 });
-  owns(0, 1, hers);
-  open();
-  await page.getByText('How bookings work').click();
-  await expect.element(page.getByText(/ask the person who started this space/)).toBeVisible();
-  await page.getByRole('button', { name: 'Saturday 10:00: more' }).click();
-  await expect.element(page.getByRole('menuitem', { name: 'Hold it for now' })).toBeDisabled();
-});
+test(
+  'for another’s booking, the sheet explains how to get it released, and offers no hold',
+  { tags: 'rest' },
+  async () => {
+    const hers = requestOf(device(1), 'Ana', 2, 0, 1);
+    session.group.requests.set(hers, { type: 'confirmed', place: 1 });
+    owns(0, 1, hers);
+    open();
+    await page.getByText('How bookings work').click();
+    await expect.element(page.getByText(/ask the person who started this space/)).toBeVisible();
+    await page.getByRole('button', { name: 'Saturday 10:00: more' }).click();
+    await expect.element(page.getByRole('menuitem', { name: 'Hold it for now' })).toBeDisabled();
+  },
+);
 
-test('who was here last week is not given up: it says from when on one may', async () => {
+test('a voter that was seen last week cannot be declared lost, and the sheet says from when it can', async () => {
   metBefore(7);
   session.group.refusal = undefined;
   session.group.show(view(1));
@@ -285,7 +293,7 @@ test('who was here last week is not given up: it says from when on one may', asy
 });
 
 test(
-  'a device takes over only after weeks and the question, and not when it is answered with no',
+  'a device takes over confirming bookings only after weeks of absence, and only if the user confirms',
   { tags: 'rest' },
   async () => {
     metBefore(22);
@@ -329,7 +337,7 @@ test(
 );
 
 test(
-  'a space that keeps no more things says so, and takes no request that nobody could decide',
+  'a space at its limit of bookable resources says so, and takes no request that could not be decided',
   { tags: 'rest' },
   async () => {
     requestOf(session.deviceId, 'Yoko', 1, 0, 1);

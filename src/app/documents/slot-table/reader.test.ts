@@ -37,7 +37,7 @@ test.each([
   '19 juin 2038',
   '2038年6月19日',
   '2038-06-19 00:00:00',
-])('the date %s', date => {
+])('reads the date %s', date => {
   expect(read(`${head}\nCake;${date};14:00;16:00;3`)).toEqual(evident);
 });
 
@@ -51,7 +51,7 @@ test.each([
   '1400;1600',
   '14;16',
   '14:00 – 16:00;',
-])('the hours %s', hours => {
+])('reads the hours %s', hours => {
   expect(read(`${head}\nCake;2038-06-19;${hours};3`)).toEqual(evident);
 });
 
@@ -61,7 +61,7 @@ test.each([
   'Subject,Start Date,Start Time,End Date,End Time,Seats\nCake,6/19/2038,2:00 PM,6/19/2038,4:00 PM,3',
   'title|start_time|end_time|places\nCake|2038-06-19T14:00|2038-06-19T16:00|3',
   'What,When,Spots\nCake,19 June 2038 2-4pm,3',
-])('the columns of %j', text => {
+])('maps the columns of %j', text => {
   expect(read(text)).toEqual(evident);
 });
 
@@ -110,11 +110,11 @@ test('columns that are not mapped are named, and join no title', () => {
   expect(read('Slot;Contact\nKayak;Bo\n;Mia').slots).toEqual(['Kayak × 1']);
 });
 
-test('a header alone says so', () => {
+test('a table with only a header is reported', () => {
   expect(read(head).said).toContain('no rows below');
 });
 
-test('what could mean two things is asked', () => {
+test('the user is asked about ambiguous values', () => {
   const text = `${head}\nCake;3/4/2038;2:00;4:00;3`;
   expect(read(text)).toMatchObject({ slots: [], isEvident: false });
   expect(read(text, { order: 'month-first', half: 'pm' })).toMatchObject({

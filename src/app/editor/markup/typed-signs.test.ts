@@ -66,7 +66,7 @@ async function faultsOf(all: readonly Case[]): Promise<string[]> {
   return faults;
 }
 
-test('signs at the edges of a line show as typed', async () => {
+test('Markdown characters at the edges of a line show as typed', async () => {
   const known: Case[] = [
     ['paragraph', '>10 people'],
     ['bullet', '>', 'ab'],
@@ -79,10 +79,14 @@ test('signs at the edges of a line show as typed', async () => {
   expect(await faultsOf(known)).toEqual([]);
 });
 
-test('so does any sign, in any kind of line', { tags: 'rest' }, async () => {
+test('sampled Markdown characters show as typed in any kind of line', { tags: 'rest' }, async () => {
   expect(await faultsOf(fc.sample(fc.noBias(fc.constantFrom(...cases)), 100))).toEqual([]);
 });
 
-test.for(Object.keys(kinds))('so does every sign in a %s', { tags: 'slow' }, async kind => {
-  expect(await faultsOf(cases.filter(one => one[0] === kind))).toEqual([]);
-});
+test.for(Object.keys(kinds))(
+  'every Markdown character shows as typed in a %s',
+  { tags: 'slow' },
+  async kind => {
+    expect(await faultsOf(cases.filter(one => one[0] === kind))).toEqual([]);
+  },
+);

@@ -118,7 +118,7 @@ test('pasted cells fill cells, and the table grows', async () => {
 });
 
 test(
-  'a composition outlasts others’ edits of the page, the rows, the columns and its own cell',
+  'an IME composition survives others’ edits of the page, the rows, the columns and its own cell',
   { tags: 'rest' },
   async () => {
     const { page, insert } = await open(`Top\n\n${table}\n\nEnd`, 5);

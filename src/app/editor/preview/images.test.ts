@@ -94,7 +94,7 @@ test(
   },
 );
 
-test('a photo that this browser cannot read is called by its form, even if the system does not know the form', async () => {
+test('a photo that this browser cannot decode is reported by its format, even if the system does not know the format', async () => {
   const { page, view, said } = open('');
   give(view, 'drop', new File(['\0\0\0\x18ftypheic'], 'IMG_0012.HEIC'));
   await eventually(() => expect(said).toEqual([expect.stringContaining('IMG_0012.HEIC is a HEIC photo')]));

@@ -56,7 +56,7 @@ Some **bold**, _soft_, ~~gone~~, \`code\`, \\*plain\\* and [words](https://examp
 ***
 end`;
 
-test('marks are hidden, also under the caret', async () => {
+test('Markdown syntax is hidden, also under the caret', async () => {
   const { root, view, lines, page } = open(markdown);
   const read = [
     'Heading ',
@@ -88,7 +88,7 @@ test('marks are hidden, also under the caret', async () => {
   expect(root.querySelector('.md-link')?.getAttribute('title')).toContain('https://example.org');
 });
 
-test('a page that opens shows no marks, and a letter spoils no heading', async () => {
+test('a page opens with its Markdown syntax hidden, and typing a letter breaks no heading', async () => {
   const { view, lines, page } = open('## Plan\n\n| a |\n| - |\n');
   view.focus();
   await new Promise(requestAnimationFrame);
@@ -150,7 +150,7 @@ test('a line is no heading while somebody begins a list below it', async () => {
   }
 });
 
-test('Home and End go to the edges of the line, whatever marks are hidden there', async () => {
+test('Home and End go to the edges of the line, whatever syntax is hidden there', async () => {
   const text = '[a link](https://example.org) and **bold**';
   const { view } = open(`${text}\nend`);
   view.focus();
@@ -193,7 +193,7 @@ test('the caret never stands before a bullet', async () => {
   }
 });
 
-test('what is broken over lines is out of sight on each of them', async () => {
+test('link and image syntax that spans lines is hidden on each of them', async () => {
   const picture = `![a⏎plan](peerloom:${'ab'.repeat(16)}⏎"title")`;
   const text = `a [link](⏎https://example.org) more⏎⏎[one⏎two](https://example.org "a⏎title") end⏎⏎${picture} end`;
   const { lines, root, view } = open(text.replaceAll('⏎', '\n'));
@@ -218,7 +218,7 @@ test('code is shown as code, without its fences, until the caret is at one of th
   await eventually(() => expect(lines()).toEqual(['before', '', '```sh', 'ls -l', '', '']));
 });
 
-test('an address that runs something is no link and stays in sight', () => {
+test('a URL that would run a script is not a link, and stays visible', () => {
   const text =
     '[click](javascript:alert(1)) ![x](javascript:alert(1)) [d](data:text/html,x) <javascript:alert(1)>';
   const { lines, root } = open(text);
@@ -226,7 +226,7 @@ test('an address that runs something is no link and stays in sight', () => {
   expect(root.querySelector('.md-link, a, .md-image')).toBeNull();
 });
 
-test('a picture from elsewhere is a link, and nothing asks for it', () => {
+test('an external picture is shown as a link, and is never requested', () => {
   const { root, lines } = open('![a harbour](https://example.org/harbour.png)');
   expect(lines()).toEqual(['a harbour']);
   expect(root.querySelector<HTMLImageElement>('img.md-image')).toBeNull();
@@ -329,7 +329,7 @@ function paste(view: EditorView, file: File): void {
 
 describe('pictures', () => {
   test(
-    'a pasted one is made small, kept under its hash, and shown with its words',
+    'a pasted one is downscaled, stored under its hash, and shown with its alt text',
     { tags: 'rest' },
     async () => {
       const { root, view, shelf: imageStore, page, said } = open('here\n');
@@ -352,7 +352,7 @@ describe('pictures', () => {
     },
   );
 
-  test('what is no picture is said and not taken', async () => {
+  test('a file that is not a picture is reported and refused', async () => {
     const { view, page, said } = open('');
     view.focus();
     paste(

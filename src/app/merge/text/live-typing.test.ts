@@ -75,13 +75,13 @@ async function expectAllKept(style: keyof typeof styles, count: number, wordsEac
   expect(lettersOf(text)).toBe(lettersOf(`start${words.flat(2).join('')}`));
 }
 
-test('people who correct their own typos compete with nobody', { tags: 'rest' }, async () => {
+test('people who correct their own typos cause no conflict', { tags: 'rest' }, async () => {
   await expectAllKept('whole words', 2, 12, 21);
   await expectAllKept('whole words', 3, 12, 7);
   await expectAllKept('single keys', 3, 12, 1);
 });
 
-test('the same holds for random typing that outlasts a search', { tags: 'slow' }, async () => {
+test('long random typing causes no conflict and loses no word', { tags: 'slow' }, async () => {
   const style = fc.constantFrom('whole words', 'single keys');
   await fc.assert(
     fc.asyncProperty(style, fc.integer({ min: 2, max: 4 }), fc.constant(40), fc.nat(), expectAllKept),
@@ -98,7 +98,7 @@ function retype(page: PageSession | undefined, before: string, old: string, type
   page!.replace(at, at + old.length, typed);
 }
 
-test('in a passage that was just typed, only the value that two people replace competes', async () => {
+test('in a passage that was just typed, only the value that two people replace conflicts', async () => {
   const { pages, pass, settle } = await connectedDevices(3, 'Plan: ');
   const [ana, bo, cleo] = pages;
   retype(ana, 'Plan: ', '', 'buy nets for 120 euros');
@@ -112,7 +112,7 @@ test('in a passage that was just typed, only the value that two people replace c
   expect(text).toMatch(/^Our Plan: buy nets for 1[58]0 euros by May$/);
 });
 
-test('a replacement does not compete with someone who has seen it', async () => {
+test('a replacement does not conflict with an edit by someone who has seen it', async () => {
   const { pages, pass, settle } = await connectedDevices(3, 'Buy nets');
   const [ana, bo, cleo] = pages;
   retype(ana, 'Buy ', 'nets', 'boats');
@@ -140,7 +140,7 @@ test('a replacement of several words stays whole when its author types on beside
   expect([phrases, phrases.toReversed()].map(both => `Meet on ${both.join(' ')} here`)).toContain(text);
 });
 
-test('[MERGE5] a repair waits while someone types in its line, but not for typing in the next', async () => {
+test('[MERGE5] a merge repair waits while someone types in its line, but not for typing in the next', async () => {
   const { pages, pass } = await connectedDevices(2, 'Pay 120 to \nNext ');
   const [ana, bo] = pages;
   retype(ana, 'Pay ', '120', '350');

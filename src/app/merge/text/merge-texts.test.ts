@@ -262,7 +262,7 @@ test(
 );
 
 test.for([...pairsByPlace.keys()])(
-  'the same holds for every pair of commands at place %i',
+  'every pair of concurrent commands at position %i merges without visible syntax, ragged tables or lost values',
   { tags: 'slow' },
   place => {
     expectSoundMerges(pairsByPlace[place]!);

@@ -80,11 +80,15 @@ test('[MERGE8] a moved line that someone else deletes, moves or corrects stays o
     ['cut and paste', 'correcting', 1],
   ]));
 
-test('[MERGE8] so it does for any move and any edit', { tags: 'rest' }, () =>
-  expectOneLine(fc.sample(fc.noBias(fc.constantFrom(...pairs)), 15)),
+test(
+  '[MERGE8] a line stays one line for sampled pairs of a move and a concurrent edit',
+  { tags: 'rest' },
+  () => expectOneLine(fc.sample(fc.noBias(fc.constantFrom(...pairs)), 15)),
 );
 
-test('[MERGE8] so it does for every move and every edit', { tags: 'slow' }, () => expectOneLine(pairs));
+test('[MERGE8] a line stays one line for every pair of a move and a concurrent edit', { tags: 'slow' }, () =>
+  expectOneLine(pairs),
+);
 
 const up: Turn = [0, 'Oars‸', '{Alt-ArrowUp}'];
 const undoBy = (device: number): Turn => [device, '', '{Mod-z}'];
@@ -124,7 +128,7 @@ test.for<readonly [string, readonly Turn[], string]>([
   expect(await merged(turns)).toBe(text);
 });
 
-test('[MERGE2] two corrections in a moved line compete', { tags: 'rest' }, async () => {
+test('[MERGE2] two corrections in a moved line conflict', { tags: 'rest' }, async () => {
   const text = await merged([up, [1, '‸120‸', '150'], [2, '‸120‸', '180']]);
   expect(text).toMatch(/^- Nets\n- Oars for 1[58]0\n- Rope\n- Tent$/);
   expect((await driver!.devices[0]!.snapshot()).conflicts.flat().sort()).toEqual(['150', '180']);
@@ -203,7 +207,7 @@ test.for<readonly [string, string, readonly Turn[], string]>([
   expect(await merged(turns, text)).toBe(result);
 });
 
-test('the judge of `bench -- merging` passes a sound merge, and finds a doubled line', async () => {
+test('the checker of `bench -- merging` passes a correct merge, and finds a duplicated line', async () => {
   await driver?.close();
   driver = undefined;
   const story = storyKinds.moves(1);
@@ -227,7 +231,11 @@ test('the judge of `bench -- merging` passes a sound merge, and finds a doubled 
   expect((await runStory(doubling, twice)).damage).toContain(`doubled ${move!.word}`);
 });
 
-test('[MERGE1] three devices that indent one item at once come to rest', { tags: 'rest' }, async () => {
-  driver = undefined;
-  expect((await runStory(openPeerloom, storyKinds.meetings(30_317))).damage).toEqual([]);
-});
+test(
+  '[MERGE1] merge repairs terminate when three devices indent one item at once',
+  { tags: 'rest' },
+  async () => {
+    driver = undefined;
+    expect((await runStory(openPeerloom, storyKinds.meetings(30_317))).damage).toEqual([]);
+  },
+);

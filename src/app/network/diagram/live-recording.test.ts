@@ -50,7 +50,7 @@ test('the other end of a message is half a round trip away', () => {
   ]);
 });
 
-test('what is sent into silence is lost, and so is what is sent into a link that is cut here', () => {
+test('a message to a silent peer is drawn as lost, and so is one on a link that is cut here', () => {
   const { messages, faults } = read([
     heard('ana', 80_000),
     sent('ana', 81_000),
@@ -66,7 +66,7 @@ test('what is sent into silence is lost, and so is what is sent into a link that
   expect(faults).toEqual([{ words: 'Link to Bo cut', devices: [0, 2], fromMs: 83_000, untilMs: 85_000 }]);
 });
 
-test('an experiment of it has the links as they were, and none of the words', () => {
+test('a Lab experiment made from live traffic has the links as they were, and none of the users’ text', () => {
   const passed: Taped[] = [
     heard('ana', 50_000),
     { type: 'up', atMs: 60_000, linkId: 'bo', replicaId: replica(2) },
@@ -102,7 +102,7 @@ test('an experiment of it has the links as they were, and none of the words', ()
   ]);
 });
 
-test('the tape forgets what is older than a minute, and what would fill the memory', () => {
+test('the recording drops events that are older than a minute, or would fill the memory', () => {
   const tape = new Tape();
   for (let atMs = 0; atMs <= 90_000; atMs += 1000) tape.note(heard('ana', atMs));
   expect(tape.entries()[0]?.atMs).toBe(30_000);

@@ -60,7 +60,7 @@ beforeEach(() => {
   room.look();
 });
 
-test('no way leads across a cut, no matter who sits where and who allows it', () => {
+test('no path crosses a lecturer’s partition, whoever sits where and whoever consents', () => {
   fc.assert(
     fc.property(
       fc.array(fc.option(fc.integer({ min: 1, max: 6 })), { minLength: 1, maxLength: 12 }),
@@ -83,7 +83,7 @@ test('no way leads across a cut, no matter who sits where and who allows it', ()
   );
 });
 
-test('one is asked once a lecture, and obeys only who was let', () => {
+test('a device is asked for consent once per lecture, and obeys only a lecturer whom it has accepted', () => {
   expect(lecture(guest).asks).toBe(replica(lecturer));
   lecture(guest).refuse(replica(lecturer));
   room.look();
@@ -116,7 +116,7 @@ test('a device that falls silent behind the partition is heard from there again'
   expect(room.hears(guest, front)).toBe(false);
 });
 
-test('a lecture that is over ends what was let in it, and the next one asks anew', () => {
+test('consent ends with the lecture, and the next lecture asks again', () => {
   lecture(lecturer).end();
   room.look();
   expect([front, back].map(n => lecture(n).seat)).toEqual([undefined, undefined]);
@@ -124,7 +124,7 @@ test('a lecture that is over ends what was let in it, and the next one asks anew
   expect(lecture(back).asks).toBe(replica(lecturer));
 });
 
-test('a parting that was begun before one sat down is not for them', () => {
+test('a partition does not apply to a device that took its seat after it began', () => {
   lecture(lecturer).part(2, 60);
   room.look();
   lecture(guest).sit(replica(lecturer), 5);
@@ -132,7 +132,7 @@ test('a parting that was begun before one sat down is not for them', () => {
   expect(lecture(guest).seat?.apart).toBeUndefined();
 });
 
-test('words of another form are none', () => {
+test('malformed lecture state is rejected', () => {
   const sits = { type: 'sits', row: 3, lecturer: replica(1) };
   expect(readLectureState(sits)).toEqual(sits);
   const parting = { number: 1, fromRow: 2, forS: 60 };

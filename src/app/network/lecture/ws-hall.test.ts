@@ -46,7 +46,7 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
     [1280, 800],
     [390, 780],
   ])(
-    'of the question, of what was let, and of the wall, on %d × %d',
+    'of the consent prompt, the notice after consenting, and the projected view, on %d × %d',
     { tags: 'rest' },
     async (width, height) => {
       document.documentElement.style.setProperty('color-scheme', scheme);
@@ -90,7 +90,7 @@ test(
   },
 );
 
-test('who says no is not asked again', async () => {
+test('a user who declines is not asked again', async () => {
   await asked();
   await question().getByRole('button', { name: 'No, just take part' }).click();
   await expect.element(question()).not.toBeInTheDocument();

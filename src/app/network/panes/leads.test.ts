@@ -4,7 +4,7 @@ import { leaderOf } from './leads.ts';
 
 const leads = (term: number) => ({ role: 'leader', term }) as const;
 
-test('one tab leads: not one that is gone, nor one that has not heard of a later term', () => {
+test('one tab is shown as leader: not one that is gone, nor one that has not heard of a later term', () => {
   const statuses = new Map([
     [replica(1), leads(4)],
     [replica(2), leads(6)],

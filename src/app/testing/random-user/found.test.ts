@@ -428,23 +428,31 @@ test('deleting a competing value settles it, and undo brings it back', { tags: '
   expect(await screens()).toBe(before);
 });
 
-test('a competing value that is cut and pasted keeps all versions', { tags: 'rest' }, async () => {
+test('a conflicting value that is cut and pasted keeps all versions', { tags: 'rest' }, async () => {
   await merged('Bus 300 return', [...prices, 'meet', [2, '‸', '{Mod-a}{cut}{paste}']]);
   expect(await screens()).toMatch(/^Bus (350 \/ 380|380 \/ 350) return$/);
 });
 
-test.for([0, 1])('side %i of a competing number undoes without a splice', { tags: 'rest' }, async device => {
-  await merged('Nets 120', [[0, '‸120‸', '35'], [1, '‸120‸', '48'], 'meet', [device, '‸', '{Mod-z}']]);
-  expect(await screens()).toMatch(/^Nets (120|35|48) \/ (35|48)$/);
-});
+test.for([0, 1])(
+  'undo by side %i of a conflicting number does not mix the digits',
+  { tags: 'rest' },
+  async device => {
+    await merged('Nets 120', [[0, '‸120‸', '35'], [1, '‸120‸', '48'], 'meet', [device, '‸', '{Mod-z}']]);
+    expect(await screens()).toMatch(/^Nets (120|35|48) \/ (35|48)$/);
+  },
+);
 
-test('values from before an erasure compete', { tags: 'rest' }, async () => {
-  await merged('Nets 120', []);
-  await driver.erase();
-  await act(driver.devices[0]!, '1‸2‸0', '5');
-  await act(driver.devices[1]!, '1‸20‸', '85');
-  expect(await screens()).toMatch(/^Nets (150 \/ 185|185 \/ 150)$/);
-});
+test(
+  'concurrent edits of a value from before history was erased still conflict',
+  { tags: 'rest' },
+  async () => {
+    await merged('Nets 120', []);
+    await driver.erase();
+    await act(driver.devices[0]!, '1‸2‸0', '5');
+    await act(driver.devices[1]!, '1‸20‸', '85');
+    expect(await screens()).toMatch(/^Nets (150 \/ 185|185 \/ 150)$/);
+  },
+);
 
 test.for([
   ['‸120‸', '150', 'The fee is 150 euros.'],
@@ -464,19 +472,23 @@ test.for([
   },
 );
 
-test('[MERGE3] Review quotes longer rivals until someone keeps them', { tags: 'rest' }, async () => {
-  const text = await merged('Who: tbd', [
-    [0, '‸tbd‸', 'not me'],
-    [1, '‸tbd‸', 'ask Bo'],
-  ]);
-  const cy = driver.devices[2]!;
-  expect((await cy.snapshot()).rivals).toEqual([text]);
-  await cy.click('review', (await cy.actionIds('review')).indexOf('Keep'));
-  expect([await screens(), (await driver.devices[0]!.snapshot()).rivals]).toEqual([text, []]);
-});
+test(
+  '[MERGE3] Review quotes longer conflicting versions until someone keeps them',
+  { tags: 'rest' },
+  async () => {
+    const text = await merged('Who: tbd', [
+      [0, '‸tbd‸', 'not me'],
+      [1, '‸tbd‸', 'ask Bo'],
+    ]);
+    const cy = driver.devices[2]!;
+    expect((await cy.snapshot()).rivals).toEqual([text]);
+    await cy.click('review', (await cy.actionIds('review')).indexOf('Keep'));
+    expect([await screens(), (await driver.devices[0]!.snapshot()).rivals]).toEqual([text, []]);
+  },
+);
 
 test.for([0, 1])(
-  '[MERGE6] keys of device %i behind a competing value stay together',
+  '[MERGE6] keystrokes of device %i after a conflicting value stay together',
   { tags: 'rest' },
   async device => {
     const text = await merged('Fee 120 a\nb', [

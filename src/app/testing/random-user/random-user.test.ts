@@ -69,15 +69,17 @@ else {
     { tags: 'rest' },
     () => expectSeeds(range(firstSeed, 3)),
   );
-  test('the same holds for a shortcut directly before bold words', { tags: 'rest' }, () =>
+  test('no word is lost or invented with a shortcut directly before bold words', { tags: 'rest' }, () =>
     expectSeeds([3142]),
   );
-  test('the same holds for a new item behind a line break that an undone move carries away', () =>
+  test('no word is lost or invented with a new item after a line break that an undone move carries away', () =>
     expectSeeds([779]));
-  test('the same holds for 40 more seeds', { tags: 'slow' }, () => expectSeeds(range(4, 40)));
+  test('random co-editing loses and invents no word for 40 more seeds', { tags: 'slow' }, () =>
+    expectSeeds(range(4, 40)),
+  );
 
   test.for(range(0, 20))(
-    'in hundred number %i of 2,000 seeds no text is lost, and damage is rare',
+    'in block %i of 2,000 seeds no text is lost, and damage is rare',
     { tags: 'slow' },
     hundred => expectOnlyRareDamage(range(100 * hundred + 1, 100)),
   );

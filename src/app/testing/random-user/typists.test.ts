@@ -17,13 +17,15 @@ const { VITE_SEEDS: seeds } = import.meta.env as Readonly<Record<string, string 
 if (seeds !== undefined) test(`seeds ${seeds} pass`, { timeout: 0 }, () => expectSeeds(parseSeeds(seeds)));
 else {
   test('[MERGE1] what people type at the same time stays whole', () => expectSeeds([1]));
-  test('the same holds for 20 more seeds, and lists keep their shape', { tags: 'rest' }, () =>
+  test('concurrent typing stays whole for 20 more seeds, and lists keep their shape', { tags: 'rest' }, () =>
     expectSeeds(range(2, 20)),
   );
-  test('the same holds for seeds that once failed', { tags: 'rest' }, () =>
+  test('concurrent typing stays whole for seeds that once failed', { tags: 'rest' }, () =>
     expectSeeds([2272, 2297, 2320, 2395, 2425, 4408, 6310, 9004]),
   );
-  test.for(range(0, 5))('the same holds for hundred number %i of 500 seeds', { tags: 'slow' }, hundred =>
-    expectSeeds(range(1001 + 100 * hundred, 100)),
+  test.for(range(0, 5))(
+    'concurrent typing stays whole for block %i of 500 seeds',
+    { tags: 'slow' },
+    hundred => expectSeeds(range(1001 + 100 * hundred, 100)),
   );
 }
